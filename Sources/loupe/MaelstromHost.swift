@@ -9,7 +9,7 @@ import Shell
 
 /// `loupe maelstrom`: runs one node, which exchanges newline-delimited messages with Maelstrom.
 final class MaelstromHost {
-  private static let pieceSizeBytes = 64 << 10
+  private static let chunkSizeBytes = 64 << 10
 
   private var server: MaelstromServer
   private let input = DescriptorInput(STDIN_FILENO, interrupt: Signals.interrupt)
@@ -25,7 +25,7 @@ final class MaelstromHost {
 
   /// Runs the node until standard input is closed.
   func run() -> ExitStatus {
-    var piece = [UInt8](repeating: 0, count: Self.pieceSizeBytes)
+    var chunk = [UInt8](repeating: 0, count: Self.chunkSizeBytes)
     var line: [UInt8] = []
     while !Signals.interrupt.isSet {
       if let deadline = server.nextDeadline {
@@ -35,18 +35,18 @@ final class MaelstromHost {
           continue
         }
       }
-      let count = piece.withUnsafeMutableBytes { input.read(into: $0) }
+      let count = chunk.withUnsafeMutableBytes { input.read(into: $0) }
       guard count > 0 else { break }
-      for byte in piece[..<count] {
+      for byte in chunk[..<count] {
         guard byte == 0x0A else {
           line.append(byte)
           continue
         }
-        take(line)
+        handle(line)
         line.removeAll(keepingCapacity: true)
       }
     }
-    take(line)
+    handle(line)
     if let failure = input.failure {
       errors.write("loupe: \(failure.message)\n")
       errors.flush()
@@ -55,7 +55,7 @@ final class MaelstromHost {
     return Signals.interrupt.isSet ? .interrupted : .ok
   }
 
-  private func take(_ line: [UInt8]) {
+  private func handle(_ line: [UInt8]) {
     guard line.contains(where: { $0 > 0x20 }) else { return }
     do throws(EngineError) { write(try server.receive(line, at: now)) } catch {
       errors.write("loupe: \(error.message)\n")

@@ -54,7 +54,7 @@ extension Program {
       gateway.close()
       finish(console, .cannotOpen)
     }
-    gateway.startTurns()
+    gateway.startScheduler()
     gateway.startClusterTime()
   }
 
@@ -88,15 +88,15 @@ extension Program {
     gateway.run(until: {
       guard status == nil, Signals.childChanged.isSet else { return status != nil }
       Signals.childChanged.clear()
-      status = child.endStatus()
+      status = child.exitStatus()
       return status != nil
     })
-    if status == nil { child.end() }
+    if status == nil { child.terminate() }
     close()
     do throws(EngineError) { try workbench.close() } catch {
       errors.write("loupe: \(error.message)\n")
     }
     errors.flush()
-    exit(status ?? Signals.endingStatus ?? ExitStatus.interrupted.rawValue)
+    exit(status ?? Signals.terminationStatus ?? ExitStatus.interrupted.rawValue)
   }
 }

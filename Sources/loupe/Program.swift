@@ -24,17 +24,18 @@ struct Program {
 
   func run() -> Int32 {
     let options: Arguments
-    do throws(Arguments.Refusal) { options = try Arguments(parsing: arguments) } catch {
-      return refuse(error.message, hint: error.hint ?? "loupe --help lists the options")
+    do throws(Arguments.UsageError) { options = try Arguments(parsing: arguments) } catch {
+      return reportUsageError(error.message, hint: error.hint ?? "loupe --help lists the options")
     }
     switch options.command {
-    case .help: return say(Usage.text)
-    case .version: return say("loupe \(Usage.version)\n" + Usage.missingLibraries)
-    case .later(let name): return refuse("loupe \(name) is not supported yet", hint: nil)
+    case .help: return printText(Usage.text)
+    case .version: return printText("loupe \(Usage.version)\n" + Usage.missingLibraries)
+    case .unimplemented(let name):
+      return reportUsageError("loupe \(name) is not supported yet", hint: nil)
     case .histories:
       Signals.install()
-      let checker = HistoryChecker(output: output, errors: errors, explains: options.isExplaining)
-      let status = checker.judge(options.histories)
+      let checker = HistoriesCommand(output: output, errors: errors, explains: options.isExplaining)
+      let status = checker.check(options.histories)
       return (hasLostOutput() ? .cannotOpen : status).rawValue
     case .demo:
       Signals.install()
@@ -53,17 +54,17 @@ struct Program {
       Signals.install()
       if let seconds = options.timeoutSeconds { Signals.startTimer(seconds: seconds) }
       let status = ControlClient(output: output, errors: errors).run(options)
-      return Signals.endingStatus ?? (hasLostOutput() ? .cannotOpen : status).rawValue
+      return Signals.terminationStatus ?? (hasLostOutput() ? .cannotOpen : status).rawValue
     case .shell, .run, .pipe, .serve, .learn, .test: return run(options)
     }
   }
 
-  private func say(_ text: String) -> Int32 {
+  private func printText(_ text: String) -> Int32 {
     output.write(text)
     return hasLostOutput() ? ExitStatus.cannotOpen.rawValue : ExitStatus.ok.rawValue
   }
 
-  private func refuse(_ message: String, detail: String? = nil, hint: String?) -> Int32 {
+  private func reportUsageError(_ message: String, detail: String? = nil, hint: String?) -> Int32 {
     errors.write("loupe: \(message)\n")
     if let detail { errors.write("DETAIL:  \(detail)\n") }
     if let hint { errors.write("HINT:  \(hint)\n") }
@@ -73,7 +74,8 @@ struct Program {
 
   private func run(_ options: Arguments) -> Int32 {
     if let directory = options.directory, let nearest = mistypedCommand(directory) {
-      return refuse("there is no folder '\(directory)'", hint: "Did you mean `loupe \(nearest)`?")
+      return reportUsageError(
+        "there is no folder '\(directory)'", hint: "Did you mean `loupe \(nearest)`?")
     }
     warnOfAmbiguousFolder(options)
     Signals.install()
@@ -81,18 +83,19 @@ struct Program {
     let opensPrompt =
       options.command == .serve
       ? options.program.isEmpty : options.command == .shell && options.inputs.isEmpty
-    let isInteractive = opensPrompt && TerminalState.isUsed
+    let isInteractive = opensPrompt && TerminalState.isInteractive
     if let message = options.screenConflict(isInteractive: isInteractive) {
-      return refuse(message, hint: nil)
+      return reportUsageError(message, hint: nil)
     }
     let workbench = makeWorkbench(options, isInteractive: isInteractive)
-    output.mayLeave = { [errors] in workbench.isInMemory || Self.writeLogs(of: workbench, errors) }
+    output.shouldFlush = { [errors] in workbench.isInMemory || Self.writeLogs(of: workbench, errors)
+    }
     do throws(EngineError) {
       if let name = options.family {
         workbench.switchTo(family: try workbench.familyIndex(named: name))
       }
     } catch {
-      return refuse(error.message, hint: error.hint)
+      return reportUsageError(error.message, hint: error.hint)
     }
     var gateway: Gateway?
     do throws(EngineError) {
@@ -100,7 +103,7 @@ struct Program {
       if options.command == .serve { gateway = try openGateway(workbench, options) }
     } catch {
       for notice in error.notices { errors.write(notice + "\n") }
-      _ = refuse(error.message, detail: error.detail, hint: error.hint)
+      _ = reportUsageError(error.message, detail: error.detail, hint: error.hint)
       end(workbench, .cannotOpen)
     }
     if options.command == .pipe { servePipe(workbench) }
@@ -113,7 +116,7 @@ struct Program {
     do throws(EngineError) {
       if let name = options.format { console.presentation.format = try OutputFormat.named(name) }
     } catch {
-      return refuse(error.message, hint: error.hint)
+      return reportUsageError(error.message, hint: error.hint)
     }
     if let gateway { prepareToServe(gateway, console, options) }
     if let gateway, isHeadless { serve(gateway, console, options) }
@@ -169,7 +172,7 @@ struct Program {
       families: families, disks: disks, folderPath: options.directory.map(Workspace.expanded),
       clock: clock,
       budget: StatementBudget(
-        interrupt: Signals.interrupt, memory: ProcessMemory(wishedBytes: options.memoryBytes),
+        interrupt: Signals.interrupt, memory: ProcessMemory(userLimitBytes: options.memoryBytes),
         timer: statementTimer, secondCore: SecondThread()),
       options: Workbench.Options(
         seed: options.seed ?? (options.hasVirtualClock ? 0 : Self.randomSeed()),
@@ -210,9 +213,9 @@ struct Program {
     console.keepsGoing = options.keepsGoing
     for variable in options.variables { console.variables[variable.name] = variable.value }
     console.glossary = { Glossary(markdown: BundledLessons.glossary) }
-    console.settleDraft = { [unowned console, output, errors] (path) throws(EngineError) in
+    console.finalizeDraft = { [unowned console, output, errors] (path) throws(EngineError) in
       try LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
-        .settleDraft(path)
+        .finalizeDraft(path)
     }
     console.sleep = { milliseconds in
       // A signal ends the sleep early.
@@ -222,11 +225,11 @@ struct Program {
   }
 
   private func makeInteractive(_ console: Console, _ options: Arguments) -> Interactive {
-    let runningLine = RunningLine()
+    let runningLine = ProgressIndicator()
     for stream in [output, errors] {
-      let mayLeave = stream.mayLeave
-      stream.mayLeave = {
-        runningLine.giveWay()
+      let mayLeave = stream.shouldFlush
+      stream.shouldFlush = {
+        runningLine.hide()
         return mayLeave()
       }
     }
@@ -278,7 +281,7 @@ struct Program {
     switch input {
     case .text(let text): return console.runText(text)
     case .file(let path):
-      if LessonPlaces.isLesson(path) {
+      if LessonPaths.isLesson(path) {
         return LessonRunner(
           with: SandboxConfiguration(of: console), output: console.output, errors: errors
         ).transcribe(
@@ -343,7 +346,7 @@ struct Program {
   /// - Returns: false if the buffered results must be withheld, because they may report a change
   ///   that is not on the disk.
   private static func writeLogs(of workbench: Workbench, _ errors: DescriptorOutput) -> Bool {
-    do throws(EngineError) { try workbench.settleChanges() } catch {
+    do throws(EngineError) { try workbench.flushChanges() } catch {
       errors.write(
         "loupe: \(error.message)\n"
           + "loupe: the latest changes may not be saved, so their results are not shown\n")
@@ -364,6 +367,6 @@ struct Program {
     if status == .ok || status == .interrupted, Signals.interrupt.isSet {
       status = Signals.timeLimit.isSet ? .timeLimit : .interrupted
     }
-    exit(Signals.endingStatus ?? status.rawValue)
+    exit(Signals.terminationStatus ?? status.rawValue)
   }
 }

@@ -14,10 +14,10 @@ struct ScriptPicture {
   ) {
     let screen = Screen.forPicture(of: console, rows: size.rows, columns: size.columns)
     (self.screen, self.path, streams) = (screen, path, [output, errors])
-    output.diversion = { screen.scrollback.write(TerminalText.escaped($0, keepsColors: true)) }
+    output.redirect = { screen.scrollback.write(TerminalText.escaped($0, keepsColors: true)) }
     // Errors appear in the picture, but also go to standard error to explain the exit status.
     let standardError = DescriptorOutput(2)
-    errors.diversion = { bytes in
+    errors.redirect = { bytes in
       let escaped = TerminalText.escaped(bytes, keepsColors: true)
       screen.scrollback.write(escaped)
       standardError.write(TerminalText.uncolored(escaped))
@@ -28,7 +28,7 @@ struct ScriptPicture {
   /// Writes the file.
   /// - Returns: the run's exit status, or a failure status if the file could not be written.
   func finish(_ status: ExitStatus) -> ExitStatus {
-    defer { streams.forEach { $0.diversion = nil } }
+    defer { streams.forEach { $0.redirect = nil } }
     do throws(EngineError) { try screen.savePicture(to: path) } catch {
       screen.console.report(error, in: "", at: nil)
       return .cannotOpen

@@ -20,7 +20,7 @@ package final class ClusterBench {
   private let clock = VirtualClock()
   package let interrupt = InterruptFlag()
   /// Formats the view that `\versions` reads. Its type is internal to `Topologies`.
-  package var describeVersions: (any Snapshot) -> String = { _ in "no format for versions" }
+  package var describeVersions: (any ViewModel) -> String = { _ in "no format for versions" }
 
   /// - Parameter topology: the arguments of `\topology`, or nil for a single node.
   package init(_ family: Family, _ topology: String?, disk: any Disk = MemoryDisk())
@@ -32,7 +32,7 @@ package final class ClusterBench {
       family = try Topology(parsing: words).replicating(family)
     }
     host = try EngineHost(
-      EngineHost.Recipe(
+      EngineHost.Configuration(
         family: family, clock: WorkbenchClock(virtual: clock),
         budget: StatementBudget(interrupt: interrupt), seed: 1), disk: disk)
   }
@@ -40,7 +40,7 @@ package final class ClusterBench {
   /// Checks a golden script whose blocks each begin with `\topology FAMILY …`.
   package static func check(
     _ script: GoldenScript, among families: [Family],
-    versions: ((any Snapshot) -> String)? = nil, sourceLocation: SourceLocation = #_sourceLocation
+    versions: ((any ViewModel) -> String)? = nil, sourceLocation: SourceLocation = #_sourceLocation
   ) throws {
     var bench: ClusterBench?
     try script.check(sourceLocation: sourceLocation, beforeBlock: { bench = nil }) { line in
@@ -56,21 +56,21 @@ package final class ClusterBench {
   }
 
   package func run(_ line: String) -> String {
-    var answer: String
-    do throws(EngineError) { answer = try outcome(of: line) } catch {
-      answer = "error \(error.code): \(error.message)"
+    var output: String
+    do throws(EngineError) { output = try outcome(of: line) } catch {
+      output = "error \(error.code): \(error.message)"
     }
     for event in host.takeEvents() {
       switch event {
-      case .finished(let conversation, .success(let outcome)):
-        answer += "; \(conversation.name) gets \((try? Renderer.brief(outcome)) ?? "?")"
-      case .finished(let conversation, .failure(let error)):
-        answer += "; \(conversation.name) gets error \(error.code)"
-      case .pushed(let conversation, _): answer += "; \(conversation.name) hears something"
+      case .finished(let session, .success(let outcome)):
+        output += "; \(session.name) gets \((try? Renderer.brief(outcome)) ?? "?")"
+      case .finished(let session, .failure(let error)):
+        output += "; \(session.name) gets error \(error.code)"
+      case .pushed(let session, _): output += "; \(session.name) hears something"
       case .dropped: break
       }
     }
-    return answer
+    return output
   }
 
   private func outcome(of line: String) throws(EngineError) -> String {
@@ -85,13 +85,13 @@ package final class ClusterBench {
     case "connect": return try execute(line)
     case "perform": return try Renderer.brief(try host.perform(.checkpoint))
     case "versions":
-      let view = try host.engine.snapshot(of: words[1], arguments: Array(words.dropFirst(2)))
+      let view = try host.engine.viewModel(of: words[1], arguments: Array(words.dropFirst(2)))
       return describeVersions(view)
     case "claim":
-      return try host.engine.snapshot(of: words[1], arguments: []).claim?.words ?? "nothing"
+      return try host.engine.viewModel(of: words[1], arguments: []).claim?.words ?? "nothing"
     default:
       let outcome = try execute(line, in: ClusterCommand.sessionName)
-      if case .view(_, let snapshot) = outcome { return snapshot.claim?.words ?? "" }
+      if case .view(_, let viewModel) = outcome { return viewModel.claim?.words ?? "" }
       return try Renderer.brief(outcome)
     }
     return "done"
@@ -114,8 +114,8 @@ package final class ClusterBench {
     }
     let outcome = try execute(text, in: name)
     let remarks = outcome.notices.map { " (\($0))" }.joined()
-    let answer = try Renderer.brief(outcome)
-    return (answer.isEmpty ? "nothing" : answer) + remarks
+    let output = try Renderer.brief(outcome)
+    return (output.isEmpty ? "nothing" : output) + remarks
   }
 
   private func execute(_ text: String, in session: String) throws(EngineError) -> Outcome {

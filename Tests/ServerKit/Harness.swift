@@ -9,19 +9,19 @@ import Workbench
 /// A server harness with simulated clients instead of sockets, and a manual clock.
 package final class Harness {
   package let workbench: Workbench
-  package let reception: ConnectionManager
+  package let connections: ConnectionManager
   package let services: [Service]
   private var received: [Int: [UInt8]] = [:]
   private var lastID = 0
   /// Clients whose connection the server has closed.
-  package private(set) var ended: Set<Int> = []
+  package private(set) var closedClients: Set<Int> = []
 
   package init(_ families: [Family]) {
     services = families.compactMap { $0.support(WireProtocol.self)?.service }
     workbench = Workbench(
       families: families, disks: .memory, clock: WorkbenchClock(virtual: VirtualClock()),
       interrupt: InterruptFlag())
-    reception = ConnectionManager(workbench)
+    connections = ConnectionManager(workbench)
   }
 
   /// Shards the first family.
@@ -36,7 +36,7 @@ package final class Harness {
       return
     }
     lastID = max(lastID, id)
-    reception.open(
+    connections.open(
       id, service, address: "127.0.0.1:\(50_000 + id)", serverAddress: "127.0.0.1:\(service.port)")
   }
 
@@ -49,7 +49,7 @@ package final class Harness {
 
   /// Sends bytes to the server and returns what the client receives.
   package func send(_ bytes: [UInt8], from id: Int) -> [UInt8] {
-    reception.receive(bytes, from: id)
+    connections.receive(bytes, from: id)
     return take(id)
   }
 
@@ -59,20 +59,20 @@ package final class Harness {
 
   /// Like ``send(_:from:)``, for a client that stops reading after the first delivery.
   package func sendOnce(_ bytes: [UInt8], from id: Int) -> [UInt8] {
-    reception.receive(bytes, from: id)
-    return reception.takeDeliveries().filter { $0.id == id }.flatMap(\.bytes)
+    connections.receive(bytes, from: id)
+    return connections.takeDeliveries().filter { $0.id == id }.flatMap(\.bytes)
   }
 
   /// Returns the bytes that a client has received since the last call.
   package func take(_ id: Int) -> [UInt8] {
-    reception.note(unsentSizeBytes: 0, of: id)
+    connections.note(unsentSizeBytes: 0, of: id)
     repeat {
-      for delivery in reception.takeDeliveries() {
+      for delivery in connections.takeDeliveries() {
         received[delivery.id, default: []] += delivery.bytes
-        if delivery.isLast { ended.insert(delivery.id) }
-        reception.note(unsentSizeBytes: 0, of: delivery.id)
+        if delivery.isLast { closedClients.insert(delivery.id) }
+        connections.note(unsentSizeBytes: 0, of: delivery.id)
       }
-    } while reception.isBusy
+    } while connections.isBusy
     return received.removeValue(forKey: id) ?? []
   }
 
@@ -81,24 +81,24 @@ package final class Harness {
   /// - Returns: how many messages were sent.
   package func sendMangled(_ messages: [[UInt8]], _ random: inout SeededRandom) -> Int {
     let id = connect()
-    defer { leave(id) }
+    defer { disconnect(id) }
     // Often leave the first messages intact, so that later ones are reached.
     let wholeCount = random.below(2) == 0 ? 0 : random.below(messages.count)
     for (index, message) in messages.enumerated() {
-      guard !ended.contains(id) else { return index }
+      guard !closedClients.contains(id) else { return index }
       _ = send(index < wholeCount ? message : message.mangled(&random), from: id)
     }
     return messages.count
   }
 
-  package func leave(_ id: Int) { reception.close(id) }
+  package func disconnect(_ id: Int) { connections.close(id) }
 
   package func wait(milliseconds: Int64) { workbench.clock.advance(byMilliseconds: milliseconds) }
 
   /// Handles the first bytes of a new connection as the socket thread would, such as a cancel
   /// request.
   package func handleEarly(at bytes: [UInt8]) -> [UInt8]? {
-    reception.cancellations.handleEarly(at: bytes, for: services)
+    connections.cancellations.handleEarly(at: bytes, for: services)
   }
 }
 
@@ -107,12 +107,12 @@ extension [UInt8] {
   func mangled(_ random: inout SeededRandom) -> [UInt8] {
     var bytes = self
     for _ in 0..<random.below(4) where !bytes.isEmpty {
-      let place = random.below(bytes.count)
+      let index = random.below(bytes.count)
       switch random.below(8) {
-      case 0: bytes.remove(at: place)
-      case 1: bytes.insert(bytes[place], at: place)
-      case 2: bytes[place] = [0, 0x7F, 0x80, 0xFF][random.below(4)]
-      default: bytes[place] = UInt8(truncatingIfNeeded: random.next())
+      case 0: bytes.remove(at: index)
+      case 1: bytes.insert(bytes[index], at: index)
+      case 2: bytes[index] = [0, 0x7F, 0x80, 0xFF][random.below(4)]
+      default: bytes[index] = UInt8(truncatingIfNeeded: random.next())
       }
     }
     return bytes

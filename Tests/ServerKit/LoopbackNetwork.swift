@@ -14,7 +14,7 @@ package final class LoopbackNetwork: Network, @unchecked Sendable {
   /// The server runs the next request that contains this text, and then the connection breaks.
   package var lostResponseMarker: String?
   /// Mock handlers for non-default ports.
-  package var others: [Int: ([UInt8]) -> [UInt8]] = [:]
+  package var mockPorts: [Int: ([UInt8]) -> [UInt8]] = [:]
   package var variables = ["USER": "postgres"]
   package var files: [String: ClientFile] = [:]
   /// The current time, which advances only during sleeps.
@@ -26,24 +26,24 @@ package final class LoopbackNetwork: Network, @unchecked Sendable {
   package func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError)
     -> any Link
   {
-    if let answer = others[port] { return LoopbackLink(exchange: { answer($0) }) }
+    if let handler = mockPorts[port] { return LoopbackLink(exchange: { handler($0) }) }
     guard let server, let service = server.services.first(where: { $0.port == port }) else {
       throw .connection("could not connect to \(host):\(port): Connection refused")
     }
-    let (id, place) = (server.connect(service.family), sent.count)
+    let (id, index) = (server.connect(service.family), sent.count)
     sent.append([])
     return LoopbackLink(
       exchange: { [self] bytes in
         guard server === self.server else { return nil }
-        if !bytes.isEmpty { sent[place].append(bytes) }
-        if let answer = server.handleEarly(at: bytes) { return answer }
-        let answer = bytes.isEmpty ? server.take(id) : server.send(bytes, from: id)
+        if !bytes.isEmpty { sent[index].append(bytes) }
+        if let response = server.handleEarly(at: bytes) { return response }
+        let response = bytes.isEmpty ? server.take(id) : server.send(bytes, from: id)
         if let marker = lostResponseMarker, bytes.text.contains(marker) {
           lostResponseMarker = nil
           return nil
         }
-        return answer.isEmpty && server.ended.contains(id) ? nil : alter(answer)
-      }, end: { server.leave(id) })
+        return response.isEmpty && server.closedClients.contains(id) ? nil : alter(response)
+      }, end: { server.disconnect(id) })
   }
 
   package func variable(_ name: String) -> String? { variables[name] }
@@ -76,8 +76,8 @@ private final class LoopbackLink: Link {
   deinit { end() }
 
   func send(_ bytes: [UInt8]) throws(EngineError) {
-    guard let answer = exchange(bytes) else { throw .connection("the connection is closed") }
-    input += answer
+    guard let response = exchange(bytes) else { throw .connection("the connection is closed") }
+    input += response
   }
 
   func receive(waitingMilliseconds: Int) throws(EngineError) -> [UInt8] {

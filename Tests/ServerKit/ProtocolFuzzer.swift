@@ -44,7 +44,7 @@ package struct ProtocolFuzzer {
       }
       let prompt = ConnectedPrompt([family])
       prompt.network.server = server
-      return complaint(aboutConnecting: prompt)
+      return connectionFailure(at: prompt)
     }
   }
 
@@ -64,11 +64,11 @@ package struct ProtocolFuzzer {
       for line in lines.dropFirst() { _ = prompt.reply(line) }
       count += alteredCount
       prompt.network.alter = { $0 }
-      return complaint(aboutConnecting: prompt)
+      return connectionFailure(at: prompt)
     }
   }
 
-  private func complaint(aboutConnecting prompt: ConnectedPrompt) -> String? {
+  private func connectionFailure(at prompt: ConnectedPrompt) -> String? {
     let reply = prompt.reply(lines[0])
     return reply.hasPrefix("\(family.name) is connected to") ? nil : "connecting gives: \(reply)"
   }

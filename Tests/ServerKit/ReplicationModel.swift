@@ -10,18 +10,18 @@ package struct ReplicationModel: Sendable {
   var family: Family
   var setup: [String]
   /// Queries that together read all data.
-  var questions: [String]
+  var queries: [String]
   var statements: @Sendable (inout SeededRandom) -> [String]
   var transaction: (begin: String, ends: [String])?
   /// Statements that resolve the outcome of a write that timed out.
   var resolving: [String]
 
   package init(
-    family: Family, setup: [String] = [], questions: [String],
+    family: Family, setup: [String] = [], queries: [String],
     statements: @escaping @Sendable (inout SeededRandom) -> [String],
     transaction: (begin: String, ends: [String])? = nil, resolving: [String] = []
   ) {
-    (self.family, self.setup, self.questions) = (family, setup, questions)
+    (self.family, self.setup, self.queries) = (family, setup, queries)
     (self.statements, self.transaction, self.resolving) = (statements, transaction, resolving)
   }
 
@@ -35,7 +35,7 @@ package struct ReplicationModel: Sendable {
         },
         holds: { lines in
           var comparison = try Comparison(self, on: topology)
-          return try comparison.complaint(about: lines)
+          return try comparison.mismatch(after: lines)
         })
     }
   }
@@ -50,7 +50,7 @@ package struct ReplicationModel: Sendable {
     case 4, 5: return "\\heal"
     case 6: return "\\advance \(Gen.oneOf(&random, ["5ms", "100ms", "1s"]))"
     case 7: return Gen.oneOf(&random, ["\\pause \(node)", "\\partition \(node) > \(other)"])
-    case 8: return "\(node): \(Gen.oneOf(&random, questions))"
+    case 8: return "\(node): \(Gen.oneOf(&random, queries))"
     case 9: return "undo"
     case 10 where !isLeaderless:
       return transaction.map { Gen.oneOf(&random, [$0.begin] + $0.ends) } ?? "\\heal"
@@ -87,7 +87,7 @@ private struct Comparison {
     return cluster.run(line)
   }
 
-  private func alone(_ log: [String]) throws(EngineError) -> ClusterBench {
+  private func standalone(_ log: [String]) throws(EngineError) -> ClusterBench {
     let bench = try ClusterBench(family.family, nil)
     for line in log { _ = bench.run(line) }
     return bench
@@ -95,10 +95,10 @@ private struct Comparison {
 
   /// Rebuilds the single engine from a different statement log.
   private mutating func replaceLog(_ new: [String]) throws(EngineError) {
-    (log, model) = (new, try alone(new))
+    (log, model) = (new, try standalone(new))
   }
 
-  mutating func complaint(about lines: [String]) throws(EngineError) -> String? {
+  mutating func mismatch(after lines: [String]) throws(EngineError) -> String? {
     for line in lines {
       if line == "undo" {
         guard !isInTransaction, let last = groups.popLast() else { continue }
@@ -109,45 +109,47 @@ private struct Comparison {
       let logCount = log.count
       stepCount = 0
       let wasInTransaction = isInTransaction
-      if let complaint = try step(line) { return "\(line): \(complaint)" }
+      if let mismatch = try step(line) { return "\(line): \(mismatch)" }
       groups.append((stepCount, logCount))
       // Do not undo into a transaction, since that would leave it half applied.
       if isInTransaction || wasInTransaction { groups.removeAll() }
     }
-    if isInTransaction, let end = family.transaction?.ends.last, let complaint = try step(end) {
-      return complaint
+    if isInTransaction, let end = family.transaction?.ends.last, let mismatch = try step(end) {
+      return mismatch
     }
     recover()
-    return difference(cluster, alone: model)
+    return difference(cluster, standalone: model)
   }
 
   private mutating func step(_ line: String) throws(EngineError) -> String? {
-    let answer = run(line)
+    let output = run(line)
     // Skip commands, and reads from a specific node, which may be stale.
-    if line.hasPrefix("\\") || family.questions.contains(where: { line.hasSuffix(": \($0)") }) {
+    if line.hasPrefix("\\") || family.queries.contains(where: { line.hasSuffix(": \($0)") }) {
       return nil
     }
     let text = line.hasPrefix("n") ? String(line.dropFirst(4)) : line
-    if answer.contains("connection was lost") { return try rollBack() }
+    if output.contains("connection was lost") { return try rollBack() }
     let hasNotHappened = [
       "no-leader", "unreachable", "57P03", "CLUSTERDOWN", "ReadTimeout", "ReadConcern",
       "FailedToSatisfyReadPreference",
       "Unavailable",
     ]
-    if hasNotHappened.contains(where: { answer.hasPrefix("error \($0)") }) {
+    if hasNotHappened.contains(where: { output.hasPrefix("error \($0)") }) {
       // The failed EXEC ends a read-only transaction, whether or not the client can detect that.
-      let isOver = answer.hasPrefix("error CLUSTERDOWN") && isInTransaction && text == "EXEC"
+      let isOver = output.hasPrefix("error CLUSTERDOWN") && isInTransaction && text == "EXEC"
       return isOver ? try rollBack() : nil
     }
     let isOpen = ["40003", "NOREPLICAS", "WriteTimeout", "WriteConcernFailed", "InterruptedDueTo"]
-    if isOpen.contains(where: { answer.hasPrefix("error \($0)") }) { return try decide(text) }
+    if isOpen.contains(where: { output.hasPrefix("error \($0)") }) {
+      return try resolveInDoubt(text)
+    }
     // Without a timeout, MongoDB's write waits for its majority until the cluster recovers.
-    if answer == "(waits)" { return try decide(text) }
+    if output == "(waits)" { return try resolveInDoubt(text) }
     log.append(text)
-    let due = model.run(text)
+    let expected = model.run(text)
     if text == family.transaction?.begin { isInTransaction = true }
     if family.transaction?.ends.contains(text) == true { isInTransaction = false }
-    return answer == due ? nil : "answers \(answer), and one engine \(due)"
+    return output == expected ? nil : "answers \(output), and one engine \(expected)"
   }
 
   /// Rolls back the model's transaction after the cluster has lost it.
@@ -163,7 +165,7 @@ private struct Comparison {
 
   /// Resolves a write whose outcome is unknown. The cluster must match the model either with or
   /// without it.
-  private mutating func decide(_ line: String) throws(EngineError) -> String? {
+  private mutating func resolveInDoubt(_ line: String) throws(EngineError) -> String? {
     var without = log
     if isInTransaction, let end = family.transaction?.ends.last {
       _ = run(end)
@@ -173,13 +175,13 @@ private struct Comparison {
     recover()
     let isEnd = family.transaction?.ends.contains(line) == true
     for candidate in [without, isEnd || without.count == log.count ? log + [line] : without] {
-      let bench = try alone(candidate)
-      if difference(cluster, alone: bench) == nil {
+      let bench = try standalone(candidate)
+      if difference(cluster, standalone: bench) == nil {
         (log, model) = (candidate, bench)
         return nil
       }
     }
-    return difference(cluster, alone: try alone(without))
+    return difference(cluster, standalone: try standalone(without))
   }
 
   private mutating func recover() {
@@ -190,12 +192,12 @@ private struct Comparison {
     for line in family.resolving { _ = run("serial: \(line)") }
   }
 
-  private mutating func difference(_ cluster: ClusterBench, alone: ClusterBench) -> String? {
-    for question in family.questions {
-      let due = alone.run("look: \(question)")
+  private mutating func difference(_ cluster: ClusterBench, standalone: ClusterBench) -> String? {
+    for question in family.queries {
+      let expected = standalone.run("look: \(question)")
       for prefix in ["look", "n1", "n2", "n3"] {
         let found = run("\(prefix): \(question)")
-        if found != due { return "\(prefix): \(question) is \(found), and due is \(due)" }
+        if found != expected { return "\(prefix): \(question) is \(found), and due is \(expected)" }
       }
     }
     return nil

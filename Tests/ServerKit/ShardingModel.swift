@@ -9,15 +9,15 @@ package struct ShardingModel: Sendable {
   var family: Family
   var setup: [String]
   /// Queries that together read all data.
-  var questions: [String]
+  var queries: [String]
   var statements: @Sendable (inout SeededRandom) -> [String]
   var hasTransactions: Bool
 
   package init(
-    family: Family, setup: [String] = [], questions: [String],
+    family: Family, setup: [String] = [], queries: [String],
     statements: @escaping @Sendable (inout SeededRandom) -> [String], hasTransactions: Bool = false
   ) {
-    (self.family, self.setup, self.questions) = (family, setup, questions)
+    (self.family, self.setup, self.queries) = (family, setup, queries)
     (self.statements, self.hasTransactions) = (statements, hasTransactions)
   }
 
@@ -28,8 +28,8 @@ package struct ShardingModel: Sendable {
         seeds: 1, sourceLocation: sourceLocation,
         generate: { random in (0..<25).map { _ in group(&random) } },
         holds: { groups in
-          var comparison = try SpreadComparison(self, on: topology)
-          return try comparison.complaint(about: groups)
+          var comparison = try ShardComparison(self, on: topology)
+          return try comparison.mismatch(after: groups)
         })
     }
   }
@@ -50,7 +50,7 @@ package struct ShardingModel: Sendable {
       guard hasTransactions else { fallthrough }
       let some = (0..<1 + random.below(3)).map { _ in Gen.oneOf(&random, statements(&random)) }
       return ["BEGIN;"] + some + [random.below(5) == 0 ? "ROLLBACK;" : "COMMIT;"]
-    default: return [Gen.oneOf(&random, statements(&random) + questions)]
+    default: return [Gen.oneOf(&random, statements(&random) + queries)]
     }
   }
 
@@ -58,9 +58,9 @@ package struct ShardingModel: Sendable {
 
 /// A sharded cluster, and the log of statements acknowledged to clients for replay on a single
 /// engine.
-private struct SpreadComparison {
+private struct ShardComparison {
   /// Errors that an unavailable shard causes. They leave the statement's outcome unknown.
-  private static let open = [
+  private static let inDoubtErrors = [
     "error unreachable", "error 40001", "error 40003", "error 08006", "error connection",
     "error 55P03",
   ]
@@ -76,38 +76,39 @@ private struct SpreadComparison {
     for line in log { _ = cluster.run(line) }
   }
 
-  private func alone(_ log: [String]) throws(EngineError) -> ClusterBench {
+  private func standalone(_ log: [String]) throws(EngineError) -> ClusterBench {
     let bench = try ClusterBench(family.family, nil)
     for line in log { _ = bench.run(line) }
     return bench
   }
 
   /// Removes the trailing shard statistics from the output.
-  private static func bare(_ answer: String) -> String {
-    guard let start = answer.range(of: " (n") ?? answer.range(of: " (sent to ") else {
-      return answer
+  private static func withoutShardStatistics(_ output: String) -> String {
+    guard let start = output.range(of: " (n") ?? output.range(of: " (sent to ") else {
+      return output
     }
-    return String(answer[..<start.lowerBound])
+    return String(output[..<start.lowerBound])
   }
 
-  mutating func complaint(about groups: [[String]]) throws(EngineError) -> String? {
+  mutating func mismatch(after groups: [[String]]) throws(EngineError) -> String? {
     for group in groups {
       if group[0].hasPrefix("\\") {
         for line in group { _ = cluster.run(line) }
         continue
       }
-      let answers = group.map { Self.bare(cluster.run($0)) }
-      if answers.contains(where: { answer in Self.open.contains { answer.hasPrefix($0) } }) {
-        if let complaint = try decide(group) { return "\(group): \(complaint)" }
+      let outputs = group.map { Self.withoutShardStatistics(cluster.run($0)) }
+      if outputs.contains(where: { output in Self.inDoubtErrors.contains { output.hasPrefix($0) } })
+      {
+        if let mismatch = try resolveInDoubt(group) { return "\(group): \(mismatch)" }
         continue
       }
-      let model = try alone(log)
-      let due = group.map { Self.bare(model.run($0)) }
-      if answers != due { return "\(group) answers \(answers), and one engine \(due)" }
+      let model = try standalone(log)
+      let expected = group.map { Self.withoutShardStatistics(model.run($0)) }
+      if outputs != expected { return "\(group) answers \(outputs), and one engine \(expected)" }
       log += group
     }
     recover()
-    return difference(alone: try alone(log))
+    return difference(standalone: try standalone(log))
   }
 
   private func recover() {
@@ -117,21 +118,24 @@ private struct SpreadComparison {
 
   /// Resolves a group whose outcome is unknown. Either all of it or none of it must have been
   /// applied.
-  private mutating func decide(_ group: [String]) throws(EngineError) -> String? {
+  private mutating func resolveInDoubt(_ group: [String]) throws(EngineError) -> String? {
     recover()
-    guard let without = difference(alone: try alone(log)) else { return nil }
+    guard let without = difference(standalone: try standalone(log)) else { return nil }
     let all = log + group
-    guard difference(alone: try alone(all)) != nil else {
+    guard difference(standalone: try standalone(all)) != nil else {
       log = all
       return nil
     }
     return without
   }
 
-  private func difference(alone: ClusterBench) -> String? {
-    for question in family.questions {
-      let (found, due) = (Self.bare(cluster.run(question)), Self.bare(alone.run(question)))
-      if found != due { return "\(question) is \(found), and due is \(due)" }
+  private func difference(standalone: ClusterBench) -> String? {
+    for question in family.queries {
+      let (found, expected) = (
+        Self.withoutShardStatistics(cluster.run(question)),
+        Self.withoutShardStatistics(standalone.run(question))
+      )
+      if found != expected { return "\(question) is \(found), and due is \(expected)" }
     }
     return nil
   }

@@ -100,12 +100,14 @@ enum Declarations {
       guard Words.contains(file.code[index], "public") else { return nil }
       let words = Words.words(of: file.code[index])
       guard words.first.map({ $0 == "public" || $0.hasPrefix("@") }) == true,
-        let place = words.firstIndex(where: { typeKinds.contains($0) || $0 == "func" })
+        let keywordIndex = words.firstIndex(where: { typeKinds.contains($0) || $0 == "func" })
       else { return nil }
       let kind =
-        words[place] == "class" && place + 1 < words.count && words[place + 1] == "func"
-        ? "func" : words[place]
-      let name = place + 1 < words.count ? words[place + 1] : operatorName(file, index)
+        words[keywordIndex] == "class" && keywordIndex + 1 < words.count
+          && words[keywordIndex + 1] == "func"
+        ? "func" : words[keywordIndex]
+      let name =
+        keywordIndex + 1 < words.count ? words[keywordIndex + 1] : operatorName(file, index)
       return Public(
         kind: kind, name: name, line: index + 1, isDocumented: hasComment(file, before: index),
         isOneLine: file.code[index].last == UInt8(ascii: "}"))
@@ -114,12 +116,12 @@ enum Declarations {
 
   /// Whether a doc comment precedes the declaration, skipping any attributes between them.
   private static func hasComment(_ file: SourceFile, before index: Int) -> Bool {
-    var place = index - 1
-    while place >= 0 {
-      let line = file.lines[place].drop { $0 == 0x20 }
+    var lineIndex = index - 1
+    while lineIndex >= 0 {
+      let line = file.lines[lineIndex].drop { $0 == 0x20 }
       if line.starts(with: "///".utf8) { return true }
       guard line.first == UInt8(ascii: "@") else { return false }
-      place -= 1
+      lineIndex -= 1
     }
     return false
   }
@@ -137,8 +139,8 @@ enum Declarations {
     for line in file.code {
       let words = Words.words(of: line)
       if words.contains("protocol") { isInside = true }
-      if isInside, let place = words.firstIndex(of: "func"), place + 1 < words.count {
-        names.append(words[place + 1])
+      if isInside, let keywordIndex = words.firstIndex(of: "func"), keywordIndex + 1 < words.count {
+        names.append(words[keywordIndex + 1])
       }
       if line.first == UInt8(ascii: "}") { isInside = false }
     }

@@ -54,7 +54,7 @@ enum ImportRules {
     "Sources/Base/Core/Numbers/Math.swift": ["Glibc", "Darwin"],
     "Sources/Base/Core/Bytes/CRC32C.swift": ["CChecksum"],
     // A separate thread draws the progress line while a statement runs.
-    "Sources/loupe/Interactive/RunningLine.swift": ["Synchronization"],
+    "Sources/loupe/Interactive/ProgressIndicator.swift": ["Synchronization"],
     "Sources/loupe/System/SecondThread.swift": ["Synchronization"],
     // Its signal handler reads an atomic.
     "Tests/TestKit/Properties/Fuzzing.swift": ["Glibc", "Darwin", "Synchronization"],
@@ -66,7 +66,7 @@ enum ImportRules {
   ]
 
   /// Returns the rule that an import violates, or nil if it is allowed.
-  static func complaint(about imported: String, in file: SourceFile) -> String? {
+  static func violation(importing imported: String, in file: SourceFile) -> String? {
     let group = groups[imported]
     if file.isTest {
       guard let group, group.hasPrefix("Families/"), file.group.hasPrefix("Families/"),
@@ -96,14 +96,15 @@ enum ImportRules {
     file.code.enumerated().compactMap { index, line in
       guard Words.contains(line, "import") else { return nil }
       let words = Words.words(of: line)
-      guard let place = words.firstIndex(of: "import"), place + 1 < words.count,
-        words[..<place].allSatisfy({ $0.hasPrefix("@") || $0 == "public" || $0 == "internal" })
+      guard let importIndex = words.firstIndex(of: "import"), importIndex + 1 < words.count,
+        words[..<importIndex].allSatisfy({ $0.hasPrefix("@") || $0 == "public" || $0 == "internal" }
+        )
       else { return nil }
       // In a scoped import such as `import struct Module.Name`, the module is the second word after
       // `import`.
       let kinds: Set<String> = ["struct", "class", "enum", "protocol", "func", "var", "typealias"]
-      let isScoped = kinds.contains(words[place + 1]) && place + 2 < words.count
-      return (words[place + (isScoped ? 2 : 1)], index + 1)
+      let isScoped = kinds.contains(words[importIndex + 1]) && importIndex + 2 < words.count
+      return (words[importIndex + (isScoped ? 2 : 1)], index + 1)
     }
   }
 }

@@ -7,7 +7,7 @@ import Testing
   private static let columnsMax = 100
 
   /// Whether the file defines these rules, and therefore mentions the words that they ban.
-  private static func namesRules(_ file: SourceFile) -> Bool {
+  private static func definesRules(_ file: SourceFile) -> Bool {
     file.path.hasPrefix("Tests/TidyTests/")
   }
 
@@ -47,8 +47,8 @@ import Testing
   @Test func `dependencies point down only`() {
     for file in tree.swiftFiles {
       for (name, line) in ImportRules.imports(in: file) {
-        if let complaint = ImportRules.complaint(about: name, in: file) {
-          expect(false, file, line, complaint)
+        if let violation = ImportRules.violation(importing: name, in: file) {
+          expect(false, file, line, violation)
         }
       }
     }
@@ -61,11 +61,11 @@ import Testing
     ("Families/SQL/PostgresWire", "Demos"), ("Families/SQL/SQLFamily", "Shell"),
     ("Libraries/Storage", "EngineHost"), ("Base/Core", "Storage"), ("Lab/Demos", "Foundation"),
   ])
-  func `the import rules refuse a dependency that points up or sideways`(
+  func `the import rules reject a dependency that points up or sideways`(
     folder: String, imported: String
   ) {
     let file = SourceFile(path: "Sources/\(folder)/File.swift", bytes: [])
-    #expect(ImportRules.complaint(about: imported, in: file) != nil)
+    #expect(ImportRules.violation(importing: imported, in: file) != nil)
   }
 
   /// Uses of a family's name with an unrelated meaning.
@@ -111,8 +111,8 @@ import Testing
     }
   }
 
-  @Test func `banned words have a replacement`() {
-    for file in tree.swiftFiles where !Self.namesRules(file) {
+  @Test func `no banned word is used`() {
+    for file in tree.swiftFiles where !Self.definesRules(file) {
       for word in BannedWord.inCode where word.applies(file) {
         for (index, line) in file.code.enumerated() where Words.contains(line, word.text) {
           expect(false, file, index + 1, "\(word.text) is banned; instead: \(word.replacement)")
@@ -126,7 +126,7 @@ import Testing
     }
   }
 
-  @Test func `nothing is unwrapped by force`() {
+  @Test func `nothing is force-unwrapped`() {
     for file in tree.swiftFiles where !file.isTest {
       for (index, line) in file.code.enumerated() where Self.unwraps(line) {
         expect(false, file, index + 1, "a forced unwrap is banned; instead: guard let, or ??")
@@ -134,7 +134,7 @@ import Testing
     }
   }
 
-  @Test func `public types and functions say what they are`() {
+  @Test func `public types and functions have doc comments`() {
     let satisfied = Set(tree.swiftFiles.flatMap { Declarations.requirements(in: $0) })
       .union(["next", "hash", "encode", "==", "<"])
     for file in tree.swiftFiles where !file.isTest {
@@ -158,8 +158,8 @@ import Testing
     }
   }
 
-  @Test func `the tree holds no leftovers`() {
-    for file in tree.swiftFiles + tree.otherFiles where !Self.namesRules(file) {
+  @Test func `the tree has no merge markers or placeholder files`() {
+    for file in tree.swiftFiles + tree.otherFiles where !Self.definesRules(file) {
       for (index, line) in file.lines.enumerated() {
         let isMarker =
           line.starts(with: "<<<<<<< ".utf8) || line.starts(with: ">>>>>>> ".utf8)
@@ -192,16 +192,16 @@ import Testing
   /// Detects a force unwrap: a `!` directly after a name or closing bracket, and not followed by
   /// `=`.
   private static func unwraps(_ line: ArraySlice<UInt8>) -> Bool {
-    guard var place = line.firstIndex(of: UInt8(ascii: "!")) else { return false }
-    while place < line.endIndex {
-      if line[place] == UInt8(ascii: "!"), place > line.startIndex {
-        let before = line[place - 1]
-        let after = place + 1 < line.endIndex ? line[place + 1] : 0x20
-        let isBehindValue =
+    guard var index = line.firstIndex(of: UInt8(ascii: "!")) else { return false }
+    while index < line.endIndex {
+      if line[index] == UInt8(ascii: "!"), index > line.startIndex {
+        let before = line[index - 1]
+        let after = index + 1 < line.endIndex ? line[index + 1] : 0x20
+        let isAfterValue =
           Words.isWordByte(before) || before == UInt8(ascii: ")") || before == UInt8(ascii: "]")
-        if isBehindValue && after != UInt8(ascii: "=") { return true }
+        if isAfterValue && after != UInt8(ascii: "=") { return true }
       }
-      place += 1
+      index += 1
     }
     return false
   }

@@ -67,7 +67,7 @@ import Testing
       "maelstrom --workload lin-kv",
       { ($0.command, $0.workload) = (.maelstrom, .linearizableStore) }
     ),
-    ("bench", { $0.command = .later("bench") }),
+    ("bench", { $0.command = .unimplemented("bench") }),
   ]
 
   private static let workloads =
@@ -105,15 +105,15 @@ import Testing
     ("-x", "there is no option '-x' (Did you mean `-c`?)"),
   ]
 
-  @Test func `the command line is read`() {
+  @Test func `command-line arguments are parsed`() {
     for (words, change) in Self.accepted {
-      var due = Arguments()
-      change(&due)
+      var expected = Arguments()
+      change(&expected)
       let found = try? Arguments(parsing: words.split(separator: " ").map(String.init))
-      check(found == due, words)
+      check(found == expected, words)
     }
     for (words, message) in Self.refused {
-      do throws(Arguments.Refusal) {
+      do throws(Arguments.UsageError) {
         _ = try Arguments(parsing: words.split(separator: " ").map(String.init))
         check(false, words)
       } catch {

@@ -27,11 +27,11 @@ import Topologies
               ? .statement(session: ClusterCommand.sessionName, Gen.oneOf(&random, Self.faults))
               : .statement(session: HostedSession.mainName, workload.statement(&random))
           }
-        }, holds: { try property.complaint(about: $0) })
+        }, holds: { try property.refutation(after: $0) })
     }
   }
 
-  @Test func `one replica's copy of a key does not promise that a read succeeds`() throws {
+  @Test func `one replica's copy of a key does not imply that a read succeeds`() throws {
     let workload = try #require(Workload.all.first { $0.family == "kv" })
     let property = try Self.property("kv", "quorum", workload)
     let (cluster, main) = (ClusterCommand.sessionName, HostedSession.mainName)
@@ -40,11 +40,11 @@ import Topologies
       .statement(session: cluster, "\\advance 20s"), .statement(session: main, "XADD x * f v"),
     ]
     Fuzzing.onLargeStack {
-      forAll(seeds: 1, generate: { _ in steps }, holds: { try property.complaint(about: $0) })
+      forAll(seeds: 1, generate: { _ in steps }, holds: { try property.refutation(after: $0) })
     }
   }
 
-  @Test func `without a primary, an explanation promises no later read`() throws {
+  @Test func `without a primary, an explanation predicts no later read`() throws {
     let workload = try #require(Workload.all.first { $0.family == "kv" })
     let property = try Self.property("kv", "replicas", workload)
     let cluster = ClusterCommand.sessionName
@@ -53,7 +53,7 @@ import Topologies
       .statement(session: cluster, "\\stop n1"), .statement(session: cluster, "\\stop n2"),
     ]
     Fuzzing.onLargeStack {
-      forAll(seeds: 1, generate: { _ in steps }, holds: { try property.complaint(about: $0) })
+      forAll(seeds: 1, generate: { _ in steps }, holds: { try property.refutation(after: $0) })
     }
   }
 
@@ -63,10 +63,10 @@ import Topologies
     let single = try #require(ReplayTests.families.first { $0.name == name })
     let property = ClaimProperty(try Topology(parsing: [topology]).replicating(single), workload)
     // The views of a single node are tested by `ClaimTests`.
-    let recipe = EngineHost.Recipe(
+    let configuration = EngineHost.Configuration(
       family: single, clock: WorkbenchClock(virtual: VirtualClock()),
       budget: StatementBudget(interrupt: InterruptFlag()), seed: 1)
-    let nodeTopics = try EngineHost(recipe, disk: MemoryDisk()).engine.topics.map(\.name)
+    let nodeTopics = try EngineHost(configuration, disk: MemoryDisk()).engine.topics.map(\.name)
     property.includesTopic = { !nodeTopics.contains($0) }
     return property
   }

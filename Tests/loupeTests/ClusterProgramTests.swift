@@ -59,7 +59,7 @@ import Testing
     #expect(output.hasSuffix("alive\n"), "\(output)")
   }
 
-  @Test func `a compared file works in a folder, and its settings end with it`() throws {
+  @Test func `a compared file works in a data folder, and its settings end with it`() throws {
     let home = try ScratchHome([
       "g.txt": "GET a\n\\set v 2\n\\o leak.txt\n\\watch wal\n\\fork try\n\\quit\n"
     ])
@@ -69,15 +69,15 @@ import Testing
     #expect(!output.contains("ERROR"), "\(output)")
   }
 
-  @Test func `maelstrom is answered line by line`() throws {
+  @Test func `the maelstrom command replies line by line`() throws {
     let questions = [
       #"{"type": "init", "msg_id": 1, "node_id": "n1", "node_ids": ["n1"]}"#,
       #"{"type": "add", "msg_id": 2, "element": 4}"#, #"{"type": "read", "msg_id": 3}"#,
     ].map { "{\"src\": \"c1\", \"dest\": \"n1\", \"body\": \($0)}\n" }
-    let answers = try run(["maelstrom", "--workload", "g-set"], input: questions.joined())
+    let replies = try run(["maelstrom", "--workload", "g-set"], input: questions.joined())
     let head = #"{"src":"n1","dest":"c1","body":{"type":"#
     #expect(
-      answers.split(separator: "\n").map(String.init) == [
+      replies.split(separator: "\n").map(String.init) == [
         head + #""init_ok","in_reply_to":1}}"#, head + #""add_ok","in_reply_to":2}}"#,
         head + #""read_ok","value":[4],"in_reply_to":3}}"#,
       ])

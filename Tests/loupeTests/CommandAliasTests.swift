@@ -36,12 +36,12 @@ import Workbench
       budget: StatementBudget(interrupt: InterruptFlag()))
     let family = families.first { $0.name == name }
     let error = EngineError("x", .syntax, "no")
-    return CommandAliases(workbench).improving(error, of: typed, in: family).hint ?? "-"
+    return CommandAliases(workbench).addingHint(error, of: typed, in: family).hint ?? "-"
   }
 
-  @Test func `the hint is the line to type`() {
-    for (name, typed, due) in Self.aliases {
-      #expect(hint(typed, in: name, among: loupe.families) == due, "\(name): \(typed)")
+  @Test func `the hint shows the equivalent command`() {
+    for (name, typed, expected) in Self.aliases {
+      #expect(hint(typed, in: name, among: loupe.families) == expected, "\(name): \(typed)")
     }
   }
 

@@ -121,7 +121,7 @@ import Testing
     #expect(output.hasSuffix("sum\n20\n"), "\(output)")
   }
 
-  @Test func `a file is read as a script, and its results are whole`() throws {
+  @Test func `a file is run as a script, and its results are not truncated`() throws {
     let words = (1...30).map { "word\($0)" }
     let file = "-- a comment\nSELECT 1,\n  '\(words.joined(separator: " "))' AS v;\n"
     let output = try run("\\compare raft vs default c.sql", "sql", files: ["c.sql": file])
@@ -129,7 +129,7 @@ import Testing
     #expect(output.components(separatedBy: "word30").count == 4, "\(output)")
   }
 
-  @Test func `sides go back together, and not past the start`() throws {
+  @Test func `both sides undo together, and not past the start`() throws {
     let output = try run(
       "SET a 0 / \\compare raft vs default / SET a 1 / \\stop n3 / \\undo / GET a / \\back 9 / \\back / "
         + "GET a", "kv")
@@ -144,7 +144,7 @@ import Testing
     ("\\compare raft vs raft / \\last", "not available during a comparison"),
     ("\\compare raft vs raft / \\compare raft vs raft", "already open"),
   ])
-  func `a wrong command is refused`(script: String, message: String) throws {
+  func `an invalid command is rejected`(script: String, message: String) throws {
     #expect(try run(script, "kv").contains(message))
   }
 }

@@ -8,7 +8,7 @@ import Testing
     "sql SELECT count(*) FROM generate_series(1, 9000000) a, generate_series(1, 9000) b WHERE a < b"
 
   @Test(arguments: [SIGILL, SIGSEGV, SIGABRT])
-  func `the statement is shown, and recovery leaves it out`(number: Int32) throws {
+  func `the report shows the statement, and recovery skips it`(number: Int32) throws {
     let home = try ScratchHome()
     let terminal = try home.start("exec \"$LOUPE\"")
     try terminal.type("", until: "kv>")
@@ -32,7 +32,7 @@ import Testing
     try terminal.type("", until: "kv>")
     try terminal.type("\\save shop\r", until: "saved in shop")
     try terminal.type("sql CREATE ROLE ann PASSWORD 'tiger';\r", until: "CREATE ROLE")
-    terminal.settle()
+    terminal.waitUntilQuiet()
     let start = terminal.output.count
     let digits = try #require(home.text(of: "pid")).trimmingCharacters(in: .newlines)
     kill(try #require(Int32(digits)), SIGSEGV)

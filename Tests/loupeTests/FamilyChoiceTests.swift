@@ -120,7 +120,7 @@ import Testing
     #expect(output.contains("700") && !output.contains("1400"), "\(output)")
   }
 
-  @Test func `lists at the prompt are not cut in a small window`() throws {
+  @Test func `lists at the prompt are not truncated in a small window`() throws {
     let home = try ScratchHome()
     defer { withExtendedLifetime(home) {} }
     let terminal = try home.start("exec \"$LOUPE\" --no-history")

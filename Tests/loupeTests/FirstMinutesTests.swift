@@ -30,7 +30,7 @@ import Testing
     ("sql SELECT a FROM t;\r", "1234567"), ("quit\r", "left with 0"),
   ]
 
-  @Test func `nothing is lost to who has read nothing`() throws {
+  @Test func `a new user loses no work, even if the process is killed`() throws {
     let home = try ScratchHome()
     let killed = try home.start("exec \"$LOUPE\"")
     try type(Self.first, at: killed)
@@ -50,7 +50,7 @@ import Testing
   }
 
   private func type(_ keys: [Key], at terminal: PseudoTerminal) throws {
-    for (text, due) in keys { try terminal.type(text, until: due) }
+    for (text, expected) in keys { try terminal.type(text, until: expected) }
   }
 
   private func sessions(in home: ScratchHome) throws -> [URL] {

@@ -15,7 +15,8 @@ struct GeneratedIDTests {
     #expect(Set(ids).count == 5, "\(output)")
   }
 
-  @Test func `a replay draws the same numbers after it has restored a session's settings`() throws {
+  @Test func `a replay generates the same random numbers after restoring session settings`() throws
+  {
     // The long statement makes the undo journal take an image.
     let script = """
       :param n => 3

@@ -6,7 +6,7 @@ import Testing
 /// Kills the program in the middle of its work.
 @Suite struct KillTests {
   @Test(arguments: Workload.names)
-  func `what was answered survives a kill`(name: String) throws {
+  func `acknowledged writes survive a kill`(name: String) throws {
     try kill(try #require(Workload.all.first { $0.family == name }), as: name, count: 2)
   }
 
@@ -27,7 +27,7 @@ import Testing
   @Test func `a Kafka cluster keeps acknowledged records through a kill`() throws {
     let workload = Workload(
       family: "stream", setup: ["\\topology stream cluster", "topic create t partitions=1"],
-      questions: ["consume t from=beginning"], chance: { _ in "topic describe t" },
+      queries: ["consume t from=beginning"], nondeterministic: { _ in "topic describe t" },
       statement: { "produce t timestamp=1000 v\($0.below(1000))" })
     try kill(workload, as: "stream-cluster", count: 1)
   }
@@ -54,7 +54,7 @@ import Testing
       .run(killCount: Effort.times(count), seed: seed)
     print(
       "kills: \(name): \(report.killCount), \(report.acknowledgedCount) statements acknowledged")
-    if let complaint = report.complaint { Issue.record(Comment(rawValue: complaint)) }
+    if let failure = report.failure { Issue.record(Comment(rawValue: failure)) }
   }
 }
 
@@ -62,17 +62,19 @@ extension Workload {
   /// Each query reads one key, so that its result does not depend on the shard map.
   fileprivate static let sharded = [
     Workload(
-      family: "kv", questions: ["DBSIZE"] + (0..<40).map { "GET c\($0)" }, chance: { _ in "PING" },
+      family: "kv", queries: ["DBSIZE"] + (0..<40).map { "GET c\($0)" },
+      nondeterministic: { _ in "PING" },
       statement: { "INCRBY c\($0.below(40)) \($0.below(1000))" }),
     Workload(
-      family: "doc", questions: ["db.c.find().sort({_id: 1}).toArray()"], chance: { _ in "1" },
+      family: "doc", queries: ["db.c.find().sort({_id: 1}).toArray()"],
+      nondeterministic: { _ in "1" },
       statement: { "db.c.updateOne({_id: \($0.below(40))}, {$inc: {n: 1}}, {upsert: true})" }),
     Workload(
       family: "sql",
       setup: [
         "CREATE TABLE t (id int PRIMARY KEY, n int);",
         "INSERT INTO t SELECT i, 0 FROM generate_series(0, 39) i;",
-      ], questions: ["SELECT * FROM t ORDER BY id;"], chance: { _ in "SELECT 1;" },
+      ], queries: ["SELECT * FROM t ORDER BY id;"], nondeterministic: { _ in "SELECT 1;" },
       statement: { "UPDATE t SET n = n + \($0.below(1000)) WHERE id % 7 = \($0.below(7));" }),
   ]
 }

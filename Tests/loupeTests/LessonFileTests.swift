@@ -24,7 +24,7 @@ import Testing
       output.contains(path == "private.sql" ? "no such file" : "only files in its own folder"))
   }
 
-  @Test func `what it writes can be read back, and is not on the disk`() throws {
+  @Test func `files that a lesson writes can be read back but never reach the disk`() throws {
     let (home, output) = try play([
       "\\o notes.csv", "SELECT 1;", "\\o", "\\copy (SELECT 1) to ~/notes.csv", "\\save kept",
       "\\dump own.sql", "\\record new.txt", "\\record off",

@@ -25,9 +25,9 @@ import Testing
         "LANG": "C.UTF-8",
       ])
     let shown = try #require(terminal)
-    for (text, due) in Self.keys {
+    for (text, expected) in Self.keys {
       shown.send(text)
-      let isThere = shown.wait { $0.text.contains { $0.contains(due) } }
+      let isThere = shown.wait { $0.text.contains { $0.contains(expected) } }
       #expect(isThere, "\(text): \(shown.screen.text.joined(separator: "|"))")
     }
     let progress = try String(contentsOf: home.appending(path: ".loupe_lessons"), encoding: .utf8)

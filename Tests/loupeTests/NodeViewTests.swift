@@ -30,7 +30,7 @@ import Testing
     #expect(try output(Self.lagging, ["kv@n2 \\nodes", "GET new"]).hasSuffix("\n2\n"))
   }
 
-  @Test func `the JSON of a node's view has the usual members`() throws {
+  @Test func `the JSON of a node's view has the usual fields`() throws {
     let (leader, named) = (["\\view keyspace --json"], ["\\view keyspace @n1 --json"])
     #expect(try output(Self.lagging, leader) == output(Self.lagging, named))
   }
@@ -65,7 +65,7 @@ import Testing
     #expect(try output(raft, ["\\view wal", "\\prove"]).contains("cannot be tested"))
   }
 
-  @Test func `nodes are completed`() throws {
+  @Test func `node names are completed`() throws {
     let home = try ScratchHome()
     let terminal = try home.start("exec $LOUPE --no-history")
     try terminal.type("\\topology kv raft nodes=1\r", until: "kv@raft>")

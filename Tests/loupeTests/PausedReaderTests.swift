@@ -62,9 +62,10 @@ import Testing
   ]
 
   @Test(arguments: cases)
-  func `other clients of the family work`(example: ServingProgramTests.Case) throws {
+  func `other clients of the family make progress`(example: ServingProgramTests.Case) throws {
     var example = example
     example.script = Self.prelude + example.script
-    try PausedStatementTests().`other clients work during a long statement`(example: example)
+    try PausedStatementTests().`other clients make progress during a long statement`(
+      example: example)
   }
 }

@@ -117,7 +117,9 @@ import Testing
   ]
 
   @Test(arguments: cases)
-  func `other clients work during a long statement`(example: ServingProgramTests.Case) throws {
+  func `other clients make progress during a long statement`(example: ServingProgramTests.Case)
+    throws
+  {
     let folder = URL.temporaryDirectory.appending(path: "loupe-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }

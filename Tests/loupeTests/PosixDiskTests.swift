@@ -67,7 +67,7 @@ import Testing
     }
   }
 
-  @Test func `a folder does what the disk in memory does`() {
+  @Test func `a real folder behaves like the in-memory disk`() {
     forAll(seeds: 8, generate: Self.operations) { operations in
       let path = Self.newPath()
       defer { try? FileManager.default.removeItem(atPath: path) }
@@ -101,7 +101,7 @@ import Testing
     "\(NSTemporaryDirectory())/loupe-test-\(UInt64.random(in: 0 ... .max))/kv"
   }
 
-  @Test func `a folder has one user at a time`() throws {
+  @Test func `a folder can be opened by only one user at a time`() throws {
     let path = Self.newPath()
     defer { try? FileManager.default.removeItem(atPath: path) }
     var first: PosixDisk? = try PosixDisk(path: path)
@@ -113,7 +113,7 @@ import Testing
     check(Self.failure { _ = try PosixDisk(path: "/dev/null/x") } == .refused, "nor there")
   }
 
-  @Test func `a file that was never named durably is gone after a crash`() throws {
+  @Test func `a file whose directory entry was never synced is lost in a crash`() throws {
     let path = Self.newPath()
     defer { try? FileManager.default.removeItem(atPath: path) }
     let disk = try PosixDisk(path: path)
@@ -127,7 +127,7 @@ import Testing
 
   /// Recreates the files left by a process killed in the middle of a restore, and an incomplete
   /// copy of them.
-  @Test func `going back to an image is finished or dropped by whoever opens next`() throws {
+  @Test func `an interrupted restore is completed or discarded on the next open`() throws {
     let old = DiskImage(files: ["a": BlockedBytes([1]), "b": BlockedBytes([2, 2]), "c": .init()])
     let image = DiskImage(files: ["a": BlockedBytes([3, 3, 3]), "d": BlockedBytes([4])])
     for movedCount in 0...2 {
@@ -135,7 +135,7 @@ import Testing
       defer { try? FileManager.default.removeItem(atPath: path) }
       var disk: PosixDisk? = try PosixDisk(path: path)
       try disk?.restore(old)
-      try disk?.takeStep(to: image, keeping: [])
+      try disk?.commitRestore(to: image, keeping: [])
       disk = nil
       for name in ["a", "d"].prefix(movedCount) {
         try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
@@ -155,13 +155,13 @@ import Testing
     try Data([9]).write(to: URL(filePath: "\(path)/restoring/a"))
     check(try PosixDisk(path: path).image() == old, "what was not taken up has no effect")
     disk = try PosixDisk(path: path)
-    try disk?.takeStep(to: image, keeping: [])
+    try disk?.commitRestore(to: image, keeping: [])
     disk = nil
     try FileManager.default.removeItem(atPath: "\(path)/restored/d")
     check(Self.failure { _ = try PosixDisk(path: path) } == .damaged, "a part of a copy is refused")
   }
 
-  @Test func `a list that names a file outside the folder is refused`() throws {
+  @Test func `a list that names a file outside the folder is rejected`() throws {
     let path = Self.newPath()
     defer { try? FileManager.default.removeItem(atPath: path) }
     let outside = path + "-outside"

@@ -122,7 +122,7 @@ import Testing
   ]
 
   @Test(arguments: cases)
-  func `the program ends as it should`(example: Case) throws {
+  func `the program exits with the expected output and status`(example: Case) throws {
     let (status, output, errors) = try run(example.arguments, input: example.input)
     #expect(status == example.status, "status; it said: \(errors)")
     let isExact = example.output.hasSuffix("\n") || example.output.isEmpty
@@ -154,7 +154,7 @@ import Testing
   ]
 
   @Test(arguments: shellLines.indices)
-  func `what does not arrive, and who is told to end, is in the status`(index: Int) throws {
+  func `the exit status reports failed writes and termination signals`(index: Int) throws {
     let folder = "\(NSTemporaryDirectory())/loupe-program-\(UInt64.random(in: 0 ... .max))"
     defer { try? FileManager.default.removeItem(atPath: folder) }
     let process = Process()
@@ -169,7 +169,7 @@ import Testing
     #expect(process.terminationStatus == line.status, "\(line.line)")
   }
 
-  @Test func `a signal at the prompt gives the terminal back`() throws {
+  @Test func `a signal at the prompt restores the terminal`() throws {
     let script = #"""
       sh -c '(sleep 2; kill -TERM $$) & exec "$LOUPE" --no-history --family kv'
       status=$?

@@ -22,7 +22,7 @@ import Testing
     ("z", "kv/B> (nil)"),
   ]
 
-  @Test func `answers fit the window, and long statements say that they run`() throws {
+  @Test func `results fit the window, and long statements show progress`() throws {
     let home = FileManager.default.temporaryDirectory.appending(path: "loupe-\(UUID())")
     try FileManager.default.createDirectory(at: home, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: home) }
@@ -35,9 +35,9 @@ import Testing
         "LANG": "C.UTF-8",
       ])
     let shown = try #require(terminal)
-    for (text, due) in Self.keys {
+    for (text, expected) in Self.keys {
       shown.send(text)
-      let isThere = shown.wait { $0.text.contains { $0.contains(due) } }
+      let isThere = shown.wait { $0.text.contains { $0.contains(expected) } }
       #expect(isThere, "\(text): \(shown.screen.text.joined(separator: "|"))")
     }
     shown.send("q")

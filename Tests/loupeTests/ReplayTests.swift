@@ -18,14 +18,14 @@ import WideColumnFamily
   ]
 
   @Test(arguments: Workload.names)
-  func `the same statements over the same image give the same state`(name: String) throws {
+  func `replaying statements on the same image gives the same state`(name: String) throws {
     let family = try #require(Self.families.first { $0.name == name })
     let workload = try #require(Workload.all.first { $0.family == name })
     let property = ReplayProperty(family, workload)
     Fuzzing.onLargeStack {
       forAll(
         seeds: 4, generate: { property.steps(&$0, countMax: 60) },
-        holds: { try property.complaint(about: $0) })
+        holds: { try property.mismatch(after: $0) })
     }
   }
 }

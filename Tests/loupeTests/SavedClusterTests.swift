@@ -6,7 +6,7 @@ import Testing
 @Suite struct SavedClusterTests {
   /// A sequence of program runs on one folder. Each has its lines, separated by `; `, and the
   /// expected end of its output.
-  struct Story: Sendable, CustomTestStringConvertible {
+  struct SavedClusterCase: Sendable, CustomTestStringConvertible {
     var testDescription: String
     var runs: [(lines: String, ending: String)]
 
@@ -16,15 +16,15 @@ import Testing
   }
 
   static let stories = [
-    Story(
+    SavedClusterCase(
       "the same command resumes the cluster, without faults",
       (#"\topology raft; INCR a"#, "1"), (#"\topology kv raft nodes=3; INCR a"#, "2"),
       (#"\stop n1; \stop n2; \topology raft; INCR a"#, "3"), ("kv@n3 GET a", "3")),
-    Story(
+    SavedClusterCase(
       "a resumed cluster keeps the session's settings",
       (#"\topology raft; SELECT 2; SET a 1; \topology raft; GET a"#, "1"),
       (#"SELECT 2; \topology replicas; \topology raft; GET a"#, "1")),
-    Story(
+    SavedClusterCase(
       "each topology keeps its own data",
       (#"SET a 10; \topology raft; INCR a; \topology sharded; INCRBY a 5"#, "15"),
       ("GET a", "15"), (#"\topology raft; GET a"#, "11"), ("GET a", "11"),
@@ -33,41 +33,41 @@ import Testing
         "Deleted the 2 kv clusters saved in data.\nkv runs on a single node again, with "
           + "its original data"
       ), (#"\topology raft; GET a"#, "10")),
-    Story(
+    SavedClusterCase(
       "a topology that is refused changes nothing",
       (#"\topology raft; SET a 1"#, "OK"), (#"\topology raft nodes=0; GET a"#, "1")),
-    Story(
+    SavedClusterCase(
       "reset empties the cluster and not the standalone data",
       (#"SET a 1; \topology sharded; \reset; SET b 2"#, "OK"), ("EXISTS a", "0"),
       ("GET b", "2"), (#"\topology standalone; GET a"#, "1")),
-    Story(
+    SavedClusterCase(
       "crash and restart keep the nodes",
       (#"\topology raft; SET a 1; \join; \crash; \leave n1; \restart; INCR a"#, "2"),
       ("kv@n4 GET a", "2")),
-    Story(
+    SavedClusterCase(
       "a stopped shard loses only unsynced writes",
       (#"\topology sharded nodes=1; SET a 1; \flush; SET b 2; \stop n1"#, ""),
       ("GET a", "1"), ("EXISTS b", "0")),
-    Story(
+    SavedClusterCase(
       "an exit finishes a split",
       (#"MSET a 1 b 2 c 3 d 4; \topology sharded nodes=1; \split n1"#, ""),
       (#"\view keyspace @n2; DBSIZE"#, "4")),
-    Story(
+    SavedClusterCase(
       "the standalone data can be visited",
       (#"\topology raft; SET a 1; \fork main; SET a 2"#, "OK"), ("GET a", "1"),
       (#"\fork drop @raft"#, "dropped @raft"), ("GET a", "2")),
-    Story(
+    SavedClusterCase(
       "save copies all clusters",
       (#"\topology sharded; SET a 1; \topology raft; SET a 2; \save copy; INCR a"#, "3"),
       ("GET a", "2"), (#"\open copy; kv@n2 GET a"#, "3"),
       (#"\open copy; \topology sharded; GET a"#, "1")),
-    Story(
+    SavedClusterCase(
       "commands find the only cluster before its family is used",
       (#"\topology doc raft nodes=5"#, ""), (#"\nodes"#, "without losing the quorum")),
   ]
 
   @Test(arguments: stories)
-  func `commands act on a saved cluster`(story: Story) throws {
+  func `commands act on a saved cluster`(story: SavedClusterCase) throws {
     let home = try ScratchHome()
     for run in story.runs {
       let output = try home.run(lines: run.lines.components(separatedBy: "; "), ["data"])
@@ -93,7 +93,7 @@ import Testing
     ("sed -i.old s/sharded/mesh/ topology.json", "names the topology 'mesh'"),
     ("rm 1/cluster", "the file 'cluster' is missing"),
   ])
-  func `a damaged cluster is refused until it is deleted`(damage: String, message: String) throws {
+  func `a corrupt cluster is rejected until it is deleted`(damage: String, message: String) throws {
     let home = try ScratchHome()
     try home.run(lines: ["SET a 1", "\\topology sharded", "SET a 2"], ["data"])
     #expect(try home.run(shell: "cd data/kv.cluster && \(damage)").status == 0)

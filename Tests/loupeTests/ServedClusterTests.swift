@@ -138,7 +138,7 @@ import Testing
   ]
 
   @Test(arguments: cases)
-  func `clients meet the nodes of a served cluster`(example: Case) throws {
+  func `clients connect to the nodes of a served cluster`(example: Case) throws {
     let process = Process()
     process.executableURL = ProgramTests.program
     process.arguments = [

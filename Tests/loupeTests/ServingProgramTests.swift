@@ -48,7 +48,7 @@ import Testing
   ]
 
   @Test(arguments: cases)
-  func `a program that is served gets its answers`(example: Case) throws {
+  func `a program run by serve gets the expected responses`(example: Case) throws {
     let certificate = "\(NSTemporaryDirectory())/loupe-\(UInt64.random(in: 0 ... .max)).pem"
     defer { try? FileManager.default.removeItem(atPath: certificate) }
     let process = Process()

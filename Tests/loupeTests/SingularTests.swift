@@ -29,7 +29,7 @@ import Testing
   ]
 
   @Test(arguments: sessions)
-  func `one of a thing is in the singular`(family: String, lines: [String]) throws {
+  func `a count of one uses the singular`(family: String, lines: [String]) throws {
     let home = try ScratchHome()
     let views = try home.run(lines: ["\\view"], ["--family", family]).split(separator: "\n")
       .dropFirst().map { "\\view " + $0.prefix { $0 != "\t" } }

@@ -9,13 +9,13 @@ extension Workload {
       "db.codes.createIndex({code: 1}, {unique: true})",
       "for (let i = 0; i < 6; i++) db.people.insertOne({_id: i, name: 'p' + i, age: i, tags: []})",
     ],
-    questions: [
+    queries: [
       "db.people.find().sort({_id: 1}).toArray()", "db.people.find({name: 'p3'}).toArray()",
       "db.people.countDocuments({tags: 'x', age: {$gt: 1}})", "db.codes.find().toArray()",
       "db.log.find({}, {_id: 0}).toArray()", "db.getCollectionNames()", "db.people.getIndexes()",
     ],
-    isDoneInParts: { $0.hasPrefix("for ") || $0.contains("bulkWrite") },
-    chance: { random in
+    isNonAtomic: { $0.hasPrefix("for ") || $0.contains("bulkWrite") },
+    nondeterministic: { random in
       Gen.oneOf(
         &random,
         [

@@ -10,7 +10,7 @@ extension Workload {
       "CREATE CONSTRAINT tag_name FOR (t:Tag) REQUIRE t.name IS UNIQUE;",
       "UNWIND range(0, 5) AS n CREATE (:Person {name: 'p' + n, age: n});",
     ],
-    questions: [
+    queries: [
       "MATCH (n) RETURN id(n), labels(n), properties(n) ORDER BY id(n);",
       "MATCH (a)-[r]->(b) RETURN id(r), type(r), id(a), id(b), properties(r) ORDER BY id(r);",
       "MATCH (p:Person {name: 'p3'}) RETURN count(p) AS count;", "SHOW INDEXES;",
@@ -18,8 +18,8 @@ extension Workload {
         + "score;",
       "SHOW CONSTRAINTS;",
     ],
-    isDoneInParts: { $0.contains("IN TRANSACTIONS") },
-    chance: { random in
+    isNonAtomic: { $0.contains("IN TRANSACTIONS") },
+    nondeterministic: { random in
       Gen.oneOf(
         &random,
         [

@@ -9,15 +9,15 @@ extension Workload {
       "exchange.declare x type=topic durable",
       "queue.declare a durable", "queue.declare b durable x-max-length=6 x-dead-letter-exchange=x",
       "queue.declare p durable x-max-priority=3", "queue.bind a x routing_key=#",
-    ], preamble: ["channel.open"],
-    questions: ["a", "b", "p"].flatMap { queue in
+    ], sessionSetup: ["channel.open"],
+    queries: ["a", "b", "p"].flatMap { queue in
       ["queue.declare \(queue) passive", "peek \(queue) count=100"]
     } + [
       "rabbitmqctl list_bindings", "rabbitmqctl list_queues name durable policy",
       "rabbitmqctl list_exchanges name type", "rabbitmqctl list_users",
       "rabbitmqctl list_permissions", "rabbitmqctl list_policies",
     ],
-    chance: brokerSituation,
+    nondeterministic: brokerScenario,
     statement: { random in
       let (number, queue) = (random.below(1000), Gen.oneOf(&random, ["a", "b", "p"]))
       return Gen.oneOf(
@@ -41,7 +41,7 @@ extension Workload {
 
   /// Generates a statement that exercises consumers, transactions, time or state that does not
   /// survive a restart.
-  @Sendable private static func brokerSituation(_ random: inout SeededRandom) -> String {
+  @Sendable private static func brokerScenario(_ random: inout SeededRandom) -> String {
     let (number, queue) = (random.below(1000), Gen.oneOf(&random, ["a", "b", "p", "t"]))
     let tag = 1 + random.below(5)
     let groups: [[String]] = [

@@ -13,7 +13,7 @@ extension Workload {
       "CREATE TABLE f (k int REFERENCES t ON DELETE CASCADE, n int);",
       "INSERT INTO t (k, v, w) SELECT g, g * 90, 'W' || g FROM generate_series(0, 11) g;",
     ],
-    questions: [
+    queries: [
       "SELECT * FROM t ORDER BY k;", "SELECT count(*), sum(g), max(pad) FROM b;",
       "SELECT * FROM f ORDER BY k, n;",
       "SET enable_seqscan = off;", "SELECT k FROM t WHERE lower(w) = 'w3' ORDER BY k;",
@@ -22,7 +22,7 @@ extension Workload {
       "SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace ORDER BY relname;",
     ],
     arguments: ["sql.mvcc": [["t"], (0..<12).map(String.init)], "sql.locks": []],
-    chance: { random in
+    nondeterministic: { random in
       if random.chance(4, in: 5) { return transactional(&random) }
       let key = random.below(40)
       return Gen.oneOf(

@@ -10,14 +10,14 @@ extension Workload {
       "PUT /books/_doc/0?refresh=true {\"title\": \"The first of all\", \"n\": 0}",
     ],
     // Refresh first, because reopening makes unrefreshed documents searchable.
-    questions: [
+    queries: [
       "POST /_refresh",
       "GET /books/_search?size=100 {\"sort\": \"_doc\", \"version\": true, "
         + "\"seq_no_primary_term\": true}",
       "GET /_mapping", "GET /_alias", "GET /books/_count?q=title:fox", "GET /_template",
       "GET /_all/_ilm/explain",
     ],
-    chance: { random in
+    nondeterministic: { random in
       Gen.oneOf(
         &random,
         [

@@ -16,8 +16,8 @@ extension Workload {
     ],
     // With idempotence, each producer's last batch survives compaction. A killed process has had
     // more producers than the reference, so the logs would differ.
-    preamble: ["set enable.idempotence=false"],
-    questions: ["topic list", "group offsets g0", "group offsets g1"]
+    sessionSetup: ["set enable.idempotence=false"],
+    queries: ["topic list", "group offsets g0", "group offsets g1"]
       + ["t0/0", "t0/1", "c0/0", "x0/0", "x1/0"].flatMap { partition in
         [
           "log watermarks \(partition)", "log offsets \(partition)",
@@ -27,10 +27,10 @@ extension Workload {
     arguments: [
       "stream.group": [["g0", "g1", "g2"]]
     ],
-    isDoneInParts: { $0.hasPrefix("kafka-console-producer") },
-    chance: { random in
+    isNonAtomic: { $0.hasPrefix("kafka-console-producer") },
+    nondeterministic: { random in
       let (number, group) = (random.below(4), random.below(3))
-      return Gen.oneOf(&random, Gen.oneOf(&random, streamSituations(number, group)))
+      return Gen.oneOf(&random, Gen.oneOf(&random, streamScenarios(number, group)))
     },
     statement: { random in
       let (key, value, partition) = (random.below(6), random.below(1_000_000), random.below(2))
@@ -68,7 +68,7 @@ extension Workload {
 
   /// Statement groups that exercise consumers joining and leaving, transactions and buffered
   /// records.
-  private static func streamSituations(_ number: Int, _ group: Int) -> [[String]] {
+  private static func streamScenarios(_ number: Int, _ group: Int) -> [[String]] {
     [
       [
         "subscribe t0 group=g\(group)",

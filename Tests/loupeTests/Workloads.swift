@@ -12,7 +12,7 @@ extension Workload {
 
   static let keyValue = Workload(
     family: "kv",
-    questions: ["DBSIZE"]
+    queries: ["DBSIZE"]
       + (0..<6).flatMap { key in
         [
           "GET s\(key)", "GET c\(key)", "HLEN h\(key)",
@@ -21,9 +21,9 @@ extension Workload {
           "XRANGE x\(key) - +", "STRLEN b\(key)", "TTL s\(key)",
         ]
       },
-    chance: { random in
+    nondeterministic: { random in
       let key = random.below(6)
-      if random.chance(2, in: 3) { return keyValueSituation(&random) }
+      if random.chance(2, in: 3) { return keyValueScenario(&random) }
       return Gen.oneOf(
         &random,
         [
@@ -58,7 +58,7 @@ extension Workload {
   /// Generates a statement that exercises blocking, subscriptions, open transactions, memory limits
   /// or table growth. The memory limits are close to the size of the keys, so every byte of
   /// accounting matters.
-  private static func keyValueSituation(_ random: inout SeededRandom) -> String {
+  private static func keyValueScenario(_ random: inout SeededRandom) -> String {
     let (key, count) = (random.below(3), 1 + random.below(40))
     let groups: [[String]] = [
       [
@@ -94,8 +94,8 @@ extension Workload {
         + "PRIMARY KEY (p, c)) WITH CLUSTERING ORDER BY (c DESC);",
       "CREATE TABLE k.n (p int PRIMARY KEY, hits counter);", "CREATE INDEX tv ON k.t (v);",
     ],
-    preamble: ["USE k;"],
-    questions: [
+    sessionSetup: ["USE k;"],
+    queries: [
       "SELECT p, c, v, w, s, l, m FROM t;", "SELECT * FROM n;", "SELECT p, c FROM t WHERE v = 3;",
       "SELECT table_name FROM system_schema.tables WHERE keyspace_name = 'k';",
     ],
@@ -103,7 +103,7 @@ extension Workload {
       "cql.partition": [(0..<7).map(String.init), ["k.t", "k.t", "k.n"]],
       "cql.bloom": [(0..<7).map(String.init), ["k.t", "k.t", "k.n"]],
     ],
-    chance: { random in
+    nondeterministic: { random in
       let (p, c) = (random.below(6), random.below(12))
       return Gen.oneOf(
         &random,

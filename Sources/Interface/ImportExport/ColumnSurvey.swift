@@ -3,23 +3,23 @@ import EngineAPI
 /// Accumulates the evidence for a column's type over all of its cells.
 struct ColumnSurvey {
   /// Outliers are reported if at most one cell in this many is an outlier.
-  private static let oddShare = 10
+  private static let outlierRatio = 10
   private static let amountSampleCount = 100
 
   private(set) var valueCount = 0
   /// The types that fit all cells except the outliers; nil before the first value.
-  private(set) var readings: TypeCandidates?
+  private(set) var candidates: TypeCandidates?
   /// The types that the cells would have if they were not explicitly marked as text.
-  private(set) var textReadings: TypeCandidates?
+  private(set) var textCandidates: TypeCandidates?
   /// The first cell that can be parsed in two ways, as a number or as a date.
   private(set) var ambiguous: String?
-  private var oddCount = 0
+  private var outlierCount = 0
   /// The first outlier: a cell that can only be text, or shares no type with the earlier cells.
-  private(set) var odd: (line: Int, text: String)?
+  private(set) var firstOutlier: (line: Int, text: String)?
   /// Whether all outliers have the same text, which then probably marks a missing value.
-  private var hasOneOddText = true
+  private var hasSingleOutlierText = true
   /// Whether all outliers are amounts, such as `$5`. The first ``amountSampleCount`` are checked.
-  private(set) var hasOnlyOddAmounts = true
+  private(set) var hasOnlyAmountOutliers = true
   /// The first ``MissingValueWord``, and whether it was written without quotes.
   private(set) var placeholder: (text: String, isBare: Bool)?
   /// Whether placeholders count as values instead of NULL, which makes the column text.
@@ -32,7 +32,7 @@ struct ColumnSurvey {
   private var hasEmptyText = false
   private var hasOnlyTexts = true
   /// The boolean words seen. Both are required, so that a column of only `f` stays text.
-  private var words: (hasTrue: Bool, hasFalse: Bool) = (false, false)
+  private var booleansSeen: (hasTrue: Bool, hasFalse: Bool) = (false, false)
 
   mutating func add(_ record: Record, _ index: Int, _ classifier: inout CellClassifier) {
     let form = record.form(index)
@@ -49,59 +49,61 @@ struct ColumnSurvey {
     }
     if form != .text { hasOnlyTexts = false }
     if form == .json { hasNested = true }
-    let own = classifier.readings(of: record, index)
+    let own = classifier.candidates(of: record, index)
     if form == .text {
-      let plain = classifier.readings(of: record[index])
-      textReadings = textReadings?.intersection(plain) ?? plain
+      let plain = classifier.candidates(of: record[index])
+      textCandidates = textCandidates?.intersection(plain) ?? plain
     } else {
-      textReadings = []
+      textCandidates = []
     }
     if own == .json { hasStructure = true }
     if own == .tf || own == .yesNo {
       let isTrue = record[index].first.map { $0 | 0x20 == 116 || $0 | 0x20 == 121 } ?? false
-      if isTrue { words.hasTrue = true } else { words.hasFalse = true }
+      if isTrue { booleansSeen.hasTrue = true } else { booleansSeen.hasFalse = true }
     }
     if ambiguous == nil,
-      ColumnReading.isAmbiguousNumber(own) || ColumnReading.isAmbiguousDate(own)
+      ColumnConverter.isAmbiguousNumber(own) || ColumnConverter.isAmbiguousDate(own)
     {
       ambiguous = record.text(index)
     }
-    let common = readings?.intersection(own) ?? own
+    let common = candidates?.intersection(own) ?? own
     // `tight` and `narrow` are only qualifiers, not types.
     if common.subtracting([.tight, .narrow]).isEmpty {
-      oddCount += 1
-      if odd == nil { odd = (record.line, String(record.text(index).prefix(30))) }
-      if hasOnlyOddAmounts, oddCount <= Self.amountSampleCount {
-        hasOnlyOddAmounts = NumberText.isAmount(record[index])
+      outlierCount += 1
+      if firstOutlier == nil { firstOutlier = (record.line, String(record.text(index).prefix(30))) }
+      if hasOnlyAmountOutliers, outlierCount <= Self.amountSampleCount {
+        hasOnlyAmountOutliers = NumberText.isAmount(record[index])
       }
-      hasOneOddText = hasOneOddText && odd?.text.utf8.elementsEqual(record[index]) == true
+      hasSingleOutlierText =
+        hasSingleOutlierText && firstOutlier?.text.utf8.elementsEqual(record[index]) == true
     } else {
-      readings = common
+      candidates = common
     }
   }
 
   /// The types that fit every cell; empty if only text does, and nil if there are no values.
-  var commonReadings: TypeCandidates? {
+  var commonCandidates: TypeCandidates? {
     guard valueCount > 0 else { return nil }
     let isText =
       hasEmptyText && hasOnlyTexts || placeholder != nil && (hasOnlyTexts || keepsPlaceholders)
-    if oddCount > 0 || readings == nil || isText { return hasNested ? .json : [] }
-    var result = readings ?? []
+    if outlierCount > 0 || candidates == nil || isText { return hasNested ? .json : [] }
+    var result = candidates ?? []
     if result.subtracting([.tight, .narrow]) == .json {
       return hasNested || hasStructure && placeholder == nil ? .json : []
     }
-    if result.intersection([.tf, .yesNo]) != [], !words.hasTrue || !words.hasFalse {
+    if result.intersection([.tf, .yesNo]) != [], !booleansSeen.hasTrue || !booleansSeen.hasFalse {
       result.subtract([.tf, .yesNo])
     }
     return result
   }
 
   /// The line of the column's only outlier; nil unless there is exactly one.
-  var oddLine: Int? { oddCount == 1 && valueCount > 2 ? odd?.line : nil }
+  var outlierLine: Int? { outlierCount == 1 && valueCount > 2 ? firstOutlier?.line : nil }
 
   /// The column's types if its few outliers are ignored; nil if there are none or too many.
-  var nearlyReadings: TypeCandidates? {
-    let areFew = oddCount * Self.oddShare <= valueCount || hasOneOddText && valueCount > 2
-    return oddCount > 0 && areFew ? readings : nil
+  var candidatesWithoutOutliers: TypeCandidates? {
+    let areFew =
+      outlierCount * Self.outlierRatio <= valueCount || hasSingleOutlierText && valueCount > 2
+    return outlierCount > 0 && areFew ? candidates : nil
   }
 }

@@ -40,7 +40,7 @@ public struct ImportOptions: Equatable, Sendable {
   ]
 
   /// The file format.
-  public enum Form: String, CaseIterable, Sendable {
+  public enum Format: String, CaseIterable, Sendable {
     case delimited = "csv"
     case json
     case workbook = "xlsx"
@@ -64,7 +64,7 @@ public struct ImportOptions: Equatable, Sendable {
   public var types: [TableShape.Column] = []
   public var nullWords: [String] = []
   public var sheet: String?
-  public var form: Form?
+  public var format: Format?
   /// The JSON member that holds the rows; empty for none, nil to infer it.
   public var rowsMember: String?
   /// The name of the key column; empty for none, nil to infer it.
@@ -147,8 +147,8 @@ public struct ImportOptions: Equatable, Sendable {
     case "sheet": sheet = value
     case "rows": rowsMember = value == "none" ? "" : value
     default:
-      guard let read = Form(rawValue: value.lowercased()) else { throw wrong }
-      form = read
+      guard let read = Format(rawValue: value.lowercased()) else { throw wrong }
+      format = read
     }
   }
 

@@ -80,13 +80,13 @@ struct Layout: Equatable {
     var hasValue = false
     var years: [(column: Int, year: Int)] = []
     for column in 0..<first.count where first.form(column) != .missing {
-      let own = classifier.readings(of: first, column)
+      let own = classifier.candidates(of: first, column)
       if let year = year(first, column) { years.append((column, year)) }
       guard !own.isEmpty else { continue }
       hasValue = true
       var survey = ColumnSurvey()
       for record in rest { survey.add(record, column, &classifier) }
-      if let below = survey.commonReadings, !below.isEmpty, below.isDisjoint(with: own) {
+      if let below = survey.commonCandidates, !below.isEmpty, below.isDisjoint(with: own) {
         return true
       }
     }

@@ -24,7 +24,7 @@ struct Record {
   var line = 0
   /// Whether a cell has an explicit word for NULL, so the row is not blank even if it has no
   /// values.
-  private var saysMissing = false
+  private var hasExplicitNull = false
 
   var count: Int { ends.count }
 
@@ -39,13 +39,13 @@ struct Record {
 
   var valueCount: Int { forms.count { $0 != .missing } }
 
-  var isBlank: Bool { !saysMissing && forms.allSatisfy { $0 == .missing } }
+  var isBlank: Bool { !hasExplicitNull && forms.allSatisfy { $0 == .missing } }
 
   mutating func begin(line: Int) {
     bytes.removeAll(keepingCapacity: true)
     ends.removeAll(keepingCapacity: true)
     forms.removeAll(keepingCapacity: true)
-    saysMissing = false
+    hasExplicitNull = false
     self.line = line
   }
 
@@ -64,9 +64,9 @@ struct Record {
   }
 
   /// The bytes appended to the current cell so far.
-  var openCell: ArraySlice<UInt8> { bytes[(ends.last ?? 0)...] }
+  var currentCell: ArraySlice<UInt8> { bytes[(ends.last ?? 0)...] }
 
-  mutating func dropBlanksAtEnd() {
+  mutating func trimTrailingSpaces() {
     let start = ends.last ?? 0
     while bytes.count > start, bytes[bytes.count - 1] == 0x20 { bytes.removeLast() }
   }
@@ -84,25 +84,25 @@ struct Record {
 
   /// Ends the current cell as an explicit NULL.
   mutating func endMissing() {
-    saysMissing = true
+    hasExplicitNull = true
     endCell(.missing)
   }
 
   /// Pads the row with missing cells until it has `count` cells.
-  mutating func fill(to count: Int) {
+  mutating func pad(to count: Int) {
     while ends.count < count { endCell(.missing) }
   }
 
   /// Treats the quoted cells of the given columns as strings.
-  mutating func takeQuotesForTexts(in columns: [Int]) {
+  mutating func treatQuotedAsText(in columns: [Int]) {
     for column in columns where form(column) == .quoted { forms[column] = .text }
   }
 
   /// Marks the cells that equal one of `words` as NULL.
-  mutating func forget(_ words: [[UInt8]]) {
+  mutating func markNull(_ words: [[UInt8]]) {
     for index in forms.indices where words.contains(where: { self[index].elementsEqual($0) }) {
       forms[index] = .missing
-      saysMissing = true
+      hasExplicitNull = true
     }
   }
 

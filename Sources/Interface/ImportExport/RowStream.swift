@@ -26,7 +26,7 @@ struct RowStream {
   private let budget: StatementBudget
   private let nullWords: [[UInt8]]
   private let omittedLines: Set<Int>
-  private var leftCount: Int
+  private var remainingSkipCount: Int
   private var pollCountdown = 0
   private(set) var blankCount = 0
   /// The line of the first row that has fewer cells than the table.
@@ -38,7 +38,7 @@ struct RowStream {
     self.reader = reader
     self.layout = layout
     self.budget = budget
-    leftCount = layout.skippedCount + (layout.hasHeader ? 1 : 0)
+    remainingSkipCount = layout.skippedCount + (layout.hasHeader ? 1 : 0)
   }
 
   mutating func next(_ record: inout Record) throws(EngineError) -> Bool {
@@ -50,12 +50,12 @@ struct RowStream {
         try budget.checkLimits()
         return false
       }
-      if leftCount > 0 {
-        leftCount -= 1
+      if remainingSkipCount > 0 {
+        remainingSkipCount -= 1
         continue
       }
       if !omittedLines.isEmpty, omittedLines.contains(record.line) { continue }
-      if !nullWords.isEmpty { record.forget(nullWords) }
+      if !nullWords.isEmpty { record.markNull(nullWords) }
       if record.isBlank {
         blankCount += 1
       } else {
@@ -78,10 +78,10 @@ struct RowStream {
             + "a name in the header."
           : "Quote values that contain the separator.")
     }
-    record.takeQuotesForTexts(in: layout.textColumns)
+    record.treatQuotedAsText(in: layout.textColumns)
     if record.count < layout.width {
       shortLine = shortLine ?? record.line
-      record.fill(to: layout.width)
+      record.pad(to: layout.width)
     }
   }
 }

@@ -34,7 +34,7 @@ public final class SourceFile {
   }
 
   /// Whether a file that starts with these bytes is compressed or is an archive.
-  public static func isPacked(_ head: ArraySlice<UInt8>, name: String) -> Bool {
+  public static func isCompressed(_ head: ArraySlice<UInt8>, name: String) -> Bool {
     Codec(fileHead: head, name: name) != nil || head.starts(with: zipMagic)
       || unsupportedCodecs.contains { head.starts(with: $0.magic) }
   }
@@ -96,7 +96,7 @@ public final class SourceFile {
     if let compressed = source as? DecompressingInput {
       return try compressed.decompressAll(after: prefix)
     }
-    return try source.readAll(behind: prefix)
+    return try source.readAll(after: prefix)
   }
 
   /// The lowercase extension of the contents' name.
@@ -120,8 +120,8 @@ public final class SourceFile {
   public func text() throws(EngineError) -> (bytes: [UInt8], encoding: TextEncoding) {
     let bytes = try contents()
     do throws(EngineError) {
-      try FileForm.refuseBinary(head)
-      var encoding = TextEncoding.told(by: head[...]) ?? .utf8
+      try FormatDetector.rejectBinary(head)
+      var encoding = TextEncoding.detected(from: head[...]) ?? .utf8
       if encoding == .utf8, String(validating: bytes, as: UTF8.self) == nil {
         try checkWindows1252(hasEncodingOption: false)
         encoding = .windows1252

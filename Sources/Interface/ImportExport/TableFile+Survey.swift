@@ -29,13 +29,13 @@ extension TableFile {
       sizeBytes += record.bytes.count
       swap(&record, &last)
     }
-    if case .documents(let reader) = rows.reader, case .documents(_, let encoding) = way {
-      way = .documents(member: reader.values.foundMember ?? "", encoding)
+    if case .documents(let reader) = rows.reader, case .documents(_, let encoding) = plan {
+      plan = .documents(member: reader.values.foundMember ?? "", encoding)
       shape = TableShape(documentsNamed: shape.name)
-      (places, readings, looseReadings) = ([0], [.json], [.json])
-      assumptions = Assumptions(self, reader, encoding).all
+      (positions, candidates, looseCandidates) = ([0], [.json], [.json])
+      inferredSettings = InferenceReport(self, reader, encoding).all
     } else {
-      try settle(columns, rows, keys, last: last)
+      try resolveColumns(columns, rows, keys, last: last)
     }
     return nil
   }
@@ -47,41 +47,41 @@ extension TableFile {
   }
 
   /// Determines the columns' names and types from the survey.
-  private func settle(
+  private func resolveColumns(
     _ columns: [ColumnSurvey], _ rows: RowStream, _ keys: KeySurvey?, last: Record
   ) throws(EngineError) {
     var names = names(in: rows)
     names += repeatElement("", count: max(0, columns.count - names.count))
-    if case .json(let reader) = rows.reader, case .json(_, _, let encoding) = way {
-      way = .json(names: names, member: reader.values.foundMember ?? "", encoding)
+    if case .json(let reader) = rows.reader, case .json(_, _, let encoding) = plan {
+      plan = .json(names: names, member: reader.values.foundMember ?? "", encoding)
     }
-    places = names.indices.filter { index in
+    positions = names.indices.filter { index in
       !names[index].isEmpty || index < columns.count && columns[index].valueCount > 0
     }
-    guard !places.isEmpty else { throw .file("the file contains no table") }
-    var kept = places.map { $0 < columns.count ? columns[$0] : ColumnSurvey() }
-    shape.keyIndex = keys?.uniqueIndex.flatMap { places.firstIndex(of: $0) }
+    guard !positions.isEmpty else { throw .file("the file contains no table") }
+    var kept = positions.map { $0 < columns.count ? columns[$0] : ColumnSurvey() }
+    shape.keyIndex = keys?.uniqueIndex.flatMap { positions.firstIndex(of: $0) }
     // A key cannot be NULL.
     if let index = shape.keyIndex { kept[index].keepsPlaceholders = true }
-    readings = kept.map(\.commonReadings)
-    looseReadings = kept.map(\.readings)
-    settlePreference()
-    shape.columns = zip(ColumnNames.unique(places.map { (names[$0], $0) }), readings).map {
-      TableShape.Column($0, ColumnReading($1, preference).type)
+    candidates = kept.map(\.commonCandidates)
+    looseCandidates = kept.map(\.candidates)
+    inferPreference()
+    shape.columns = zip(ColumnNames.unique(positions.map { (names[$0], $0) }), candidates).map {
+      TableShape.Column($0, ColumnConverter($1, preference).type)
     }
     try applyTypes()
-    assumptions = Assumptions(self, kept, rows, names, last: last).all
+    inferredSettings = InferenceReport(self, kept, rows, names, last: last).all
   }
 
   /// Applies the decimal mark and date order found in unambiguous columns to the ambiguous ones.
-  private func settlePreference() {
-    let known = readings.compactMap { $0 }
+  private func inferPreference() {
+    let known = candidates.compactMap { $0 }
     let hasComma = known.contains { $0.contains(.comma) && !$0.contains(.point) }
     let hasPoint = known.contains { $0.contains(.point) && !$0.contains(.comma) }
-    if case .delimited(let dialect, _) = way {
+    if case .delimited(let dialect, _) = plan {
       preference.hasSemicolons = dialect.separator == UInt8(ascii: ";")
     }
-    preference.isSaid = options.hasDecimalComma != nil
+    preference.isExplicit = options.hasDecimalComma != nil
     preference.hasComma = options.hasDecimalComma ?? (hasComma == hasPoint ? nil : hasComma)
     func proves(_ order: DateOrder, _ other: DateOrder) -> Bool {
       known.contains {
@@ -97,19 +97,19 @@ extension TableFile {
   }
 
   private func applyTypes() throws(EngineError) {
-    for wish in options.types {
+    for requested in options.types {
       let names = shape.columns.map(\.name)
-      let lower = wish.name.lowercased()
+      let lower = requested.name.lowercased()
       guard
-        let index = names.firstIndex(of: wish.name)
+        let index = names.firstIndex(of: requested.name)
           ?? names.firstIndex(where: { $0.lowercased() == lower })
       else {
         throw .option(
-          "there is no column '\(wish.name)' in \(name)",
-          hint: NearestName.hint(wish.name, among: names)
+          "there is no column '\(requested.name)' in \(name)",
+          hint: NearestName.hint(requested.name, among: names)
             ?? "Available: \(names.prefix(20).joined(separator: ", "))")
       }
-      shape.columns[index].type = wish.type
+      shape.columns[index].type = requested.type
     }
   }
 }
@@ -120,12 +120,12 @@ enum ColumnNames {
   static let sizeBytesMax = 63
 
   /// - Parameter names: the names in the file, each with its column position.
-  static func unique(_ names: [(name: String, place: Int)]) -> [String] {
+  static func unique(_ names: [(name: String, index: Int)]) -> [String] {
     var used: Set<String> = []
     var lastNumbers: [String: Int] = [:]
-    return names.map { name, place in
+    return names.map { name, position in
       let short = shortened(name, to: sizeBytesMax)
-      let wanted = short.isEmpty ? "column\(place + 1)" : short
+      let wanted = short.isEmpty ? "column\(position + 1)" : short
       var result = wanted
       // Case-insensitive databases treat `Id` and `id` as the same name.
       let key = wanted.lowercased()
@@ -153,24 +153,25 @@ struct KeySurvey {
 
   /// The position of the candidate column in the file; nil if there is none.
   private let index: Int?
-  private let isWished: Bool
+  private let isRequested: Bool
   private var seen: Set<UInt64> = []
   private var isUnique = true
 
   /// - Parameter requested: the key column's name; empty for no key, nil to infer it.
-  init(_ names: [String], _ wish: String?) throws(EngineError) {
-    isWished = wish != nil
+  init(_ names: [String], _ requested: String?) throws(EngineError) {
+    isRequested = requested != nil
     let lower = names.map { $0.lowercased() }
-    guard let wish else {
+    guard let requested else {
       index =
         Self.likelyNames.lazy.compactMap { lower.firstIndex(of: $0) }.first
         ?? lower.firstIndex { $0.hasSuffix("_id") } ?? (names.isEmpty ? nil : 0)
       return
     }
-    index = wish.isEmpty ? nil : lower.firstIndex(of: wish.lowercased())
-    guard wish.isEmpty || index != nil else {
+    index = requested.isEmpty ? nil : lower.firstIndex(of: requested.lowercased())
+    guard requested.isEmpty || index != nil else {
       throw .option(
-        "there is no column '\(wish)' for 'key'", hint: NearestName.hint(wish, among: names))
+        "there is no column '\(requested)' for 'key'",
+        hint: NearestName.hint(requested, among: names))
     }
   }
 
@@ -182,7 +183,7 @@ struct KeySurvey {
     if hasValue, seen.insert(StableHash.hash(Array(record[index]))).inserted { return }
     isUnique = false
     seen = []
-    guard isWished else { return }
+    guard isRequested else { return }
     throw .file(
       line: record.line,
       hasValue ? "another row has the key '\(record.text(index))'" : "the key has no value",

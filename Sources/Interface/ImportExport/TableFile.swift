@@ -12,7 +12,7 @@ import EngineAPI
 /// workbook cannot be read sequentially, so its compressed bytes are held in memory.
 public final class TableFile {
   /// The detected format, with the settings needed to read the file again.
-  enum Way {
+  enum ReadPlan {
     case delimited(Dialect, TextEncoding)
     case json(names: [String], member: String?, TextEncoding)
     /// JSON objects that are kept whole.
@@ -22,20 +22,20 @@ public final class TableFile {
 
   let source: SourceFile
   let options: ImportOptions
-  var way = Way.json(names: [], member: nil, .utf8)
+  var plan = ReadPlan.json(names: [], member: nil, .utf8)
   var layout = Layout()
   /// For each imported column, its position in the file and its candidate types.
-  var places: [Int] = []
-  var readings: [TypeCandidates?] = []
+  var positions: [Int] = []
+  var candidates: [TypeCandidates?] = []
   /// Each column's candidate types if outlier cells are ignored.
-  var looseReadings: [TypeCandidates?] = []
-  var preference = ColumnReading.Preference()
+  var looseCandidates: [TypeCandidates?] = []
+  var preference = ColumnConverter.Preference()
   /// The table's name and columns. The name comes from the file unless an option overrides it.
   public internal(set) var shape: TableShape
   public internal(set) var rowCount = 0
   /// The total size of all cells.
   public internal(set) var sizeBytes = 0
-  public internal(set) var assumptions: [Assumption] = []
+  public internal(set) var inferredSettings: [InferredSetting] = []
   var name: String { source.name }
 
   /// Scans a whole file to infer its format and columns.
@@ -53,7 +53,7 @@ public final class TableFile {
     let name = keepsName ? Self.stem(of: source.name) : Self.tableName(of: source.name)
     shape = TableShape(name: options.target ?? name, columns: [])
     do throws(EngineError) {
-      try look(findsKey, keepsDocuments: keepsDocuments && !options.refersToColumns)
+      try analyze(findsKey, keepsDocuments: keepsDocuments && !options.refersToColumns)
     } catch { throw error.inFile(source.name) }
   }
 
@@ -71,19 +71,20 @@ public final class TableFile {
 
   // MARK: - Analysis
 
-  private func look(_ findsKey: Bool, keepsDocuments: Bool) throws(EngineError) {
-    let form = if let given = options.form { given } else { try FileForm.form(of: source) }
+  private func analyze(_ findsKey: Bool, keepsDocuments: Bool) throws(EngineError) {
+    let form =
+      if let given = options.format { given } else { try FormatDetector.format(of: source) }
     if form == .workbook {
       guard let archive = source.archive else { throw .file("it is not an Excel workbook") }
-      return try look(at: try Workbook(archive), findsKey)
+      return try analyze(sheetsOf: try Workbook(archive), findsKey)
     }
     // Each line of JSON Lines is a row, even if there is only one.
     let isLines = ["jsonl", "ndjson"].contains(source.fileExtension)
     let member = options.rowsMember ?? (isLines ? "" : nil)
-    var encoding = options.encoding ?? TextEncoding.told(by: source.head[...]) ?? .utf8
+    var encoding = options.encoding ?? TextEncoding.detected(from: source.head[...]) ?? .utf8
     while true {
       if form == .json {
-        way =
+        plan =
           keepsDocuments
           ? .documents(member: member, encoding) : .json(names: [], member: member, encoding)
         layout = Layout()
@@ -91,7 +92,7 @@ public final class TableFile {
         let guess = try DialectGuess(options, source.budget) { () throws(EngineError) in
           try decoded(encoding)
         }
-        way = .delimited(guess.dialect, encoding)
+        plan = .delimited(guess.dialect, encoding)
         layout = Layout(guess.records, options)
       }
       guard let line = try survey(findsKey) else { return }
@@ -100,11 +101,11 @@ public final class TableFile {
       }
       try source.checkWindows1252(hasEncodingOption: true)
       encoding = .windows1252
-      assumptions = []
+      inferredSettings = []
     }
   }
 
-  private func look(at workbook: Workbook, _ findsKey: Bool) throws(EngineError) {
+  private func analyze(sheetsOf workbook: Workbook, _ findsKey: Bool) throws(EngineError) {
     var sheet = try workbook.sheet(named: options.sheet)
     var sample = try Self.sample(of: sheet, workbook)
     // The first sheet may be a cover page, so search for one that contains a table.
@@ -116,7 +117,7 @@ public final class TableFile {
         break
       }
     }
-    way = .workbook(workbook, sheet)
+    plan = .workbook(workbook, sheet)
     layout = Layout(sample, options)
     _ = try survey(findsKey)
   }
@@ -144,7 +145,7 @@ public final class TableFile {
   /// Opens a new stream at the first data row.
   func stream() throws(EngineError) -> RowStream {
     let reader: RowStream.Reader =
-      switch way {
+      switch plan {
       case .delimited(let dialect, let encoding):
         .delimited(DelimitedReader(try decoded(encoding), dialect))
       case .json(let names, let member, let encoding):
@@ -164,11 +165,11 @@ public final class TableFile {
   /// - Parameter types: the type of each column; those of ``shape`` unless the target table
   ///   differs.
   public func rows(as types: [ValueType]) throws(EngineError) -> TableRows {
-    var columns: [ColumnReading] = []
+    var columns: [ColumnConverter] = []
     for (index, type) in types.enumerated() {
-      var reading = ColumnReading(readings[index], preference)
+      var reading = ColumnConverter(candidates[index], preference)
       if reading.type != type {
-        reading = ColumnReading(looseReadings[index], preference)
+        reading = ColumnConverter(looseCandidates[index], preference)
         reading.type = type
         if reading.order == .yearFirst {
           reading.order = preference.startsWithDay ? .dayFirst : .monthFirst

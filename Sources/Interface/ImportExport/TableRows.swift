@@ -13,14 +13,14 @@ public final class TableRows: RowSource {
   /// The range of file lines that the last batch came from.
   public private(set) var lines = 0...0
   /// The values that were changed so far: one example for each kind of change.
-  public private(set) var assumptions: [Assumption] = []
+  public private(set) var inferredSettings: [InferredSetting] = []
   private var changes: Set<Change> = []
   private let file: TableFile
-  private let readings: [ColumnReading]
+  private let readings: [ColumnConverter]
   private var rows: RowStream
   private var record = Record()
 
-  init(_ file: TableFile, _ rows: RowStream, _ readings: [ColumnReading]) {
+  init(_ file: TableFile, _ rows: RowStream, _ readings: [ColumnConverter]) {
     self.file = file
     self.rows = rows
     self.readings = readings
@@ -47,15 +47,15 @@ public final class TableRows: RowSource {
       if batch.rowCount == 0 { firstLine = record.line }
       lastLine = max(firstLine, record.line)
       for (index, reading) in readings.enumerated() {
-        let place = file.places[index]
-        let form = record.form(place)
-        let isEmpty = form == .missing || reading.type != .text && record[place].isEmpty
+        let position = file.positions[index]
+        let form = record.form(position)
+        let isEmpty = form == .missing || reading.type != .text && record[position].isEmpty
         guard !isEmpty, !isPlaceholder(index) else {
           batch.append(nil as [UInt8]?)
           continue
         }
         cell.removeAll(keepingCapacity: true)
-        guard reading.convert(record[place], form, into: &cell) else { throw mismatch(index) }
+        guard reading.convert(record[position], form, into: &cell) else { throw mismatch(index) }
         noteLoss(in: cell, index)
         batch.append(cell)
         sizeBytes += cell.count
@@ -67,7 +67,7 @@ public final class TableRows: RowSource {
   }
 
   private func isPlaceholder(_ index: Int) -> Bool {
-    let (cell, type) = (record[file.places[index]], readings[index].type)
+    let (cell, type) = (record[file.positions[index]], readings[index].type)
     guard type != .text, type != .json, MissingValueWord.matches(cell) else { return false }
     note(.placeholder(Array(cell)), "is read as NULL", index)
     return true
@@ -78,7 +78,7 @@ public final class TableRows: RowSource {
     case .real where !DecimalDigits.fitsDouble(converted[...]):
       note(.rounded, "is rounded to a double", index)
     case .time, .timestamp, .instant:
-      guard DecimalDigits.fractionCount(ofTime: record[file.places[index]]) > 6 else { return }
+      guard DecimalDigits.fractionCount(ofTime: record[file.positions[index]]) > 6 else { return }
       note(.truncated, "is truncated to microseconds", index)
     default: break
     }
@@ -86,14 +86,14 @@ public final class TableRows: RowSource {
 
   private func note(_ change: Change, _ effect: String, _ index: Int) {
     guard changes.insert(change).inserted else { return }
-    let (text, column) = (record.text(file.places[index]).prefix(40), columns[index].name)
-    assumptions.append(
-      Assumption(
+    let (text, column) = (record.text(file.positions[index]).prefix(40), columns[index].name)
+    inferredSettings.append(
+      InferredSetting(
         "`\(text)` in \(column) \(effect)", otherwise: ImportOptions.option(column, as: .text)))
   }
 
   private func mismatch(_ index: Int) -> EngineError {
-    let text = String(record.text(file.places[index]).prefix(40))
+    let text = String(record.text(file.positions[index]).prefix(40))
     let column = columns[index].name
     return .file(
       line: record.line,

@@ -32,7 +32,7 @@ public final class Renderer {
       try render(source, to: output)
     case .documents(let source): try render(source, to: output)
     case .value(let value): render(value: value, to: output)
-    case .written(let text, let next):
+    case .printed(let text, let next):
       let lines = ArraySlice(text.utf8).dropLast(text.hasSuffix("\n") ? 1 : 0)
       for line in VisibleText.lines(lines) { output.write(line + "\n") }
       if let next { try render(next, to: output) }
@@ -42,7 +42,7 @@ public final class Renderer {
     case .tag(let tag, let notices): render(tag: tag, notices: notices, to: output)
     case .plan(let figure): render(plan: figure, to: output)
     case .blocked(let session): renderBlocked(waitingFor: session, to: output)
-    case .view(let name, let snapshot): render(view: name, snapshot, to: output)
+    case .view(let name, let viewModel): render(view: name, viewModel, to: output)
     }
   }
 

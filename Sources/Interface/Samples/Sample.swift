@@ -36,18 +36,18 @@ public struct SampleScript: Sendable {
   public var probe: String?
   public var statements: [String]
   /// The statement that rolls back a failed load; nil if only the first statement can fail.
-  public var abandoning: String?
+  public var rollback: String?
   /// A summary of the loaded data, such as "3 rooms, 40 messages".
   public var contents: String
   /// A suggested first query.
-  public var question: String
+  public var exampleQuery: String
 
   package init(
-    probe: String? = nil, statements: [String], abandoning: String? = nil, contents: String,
-    question: String
+    probe: String? = nil, statements: [String], rollback: String? = nil, contents: String,
+    exampleQuery: String
   ) {
-    (self.probe, self.statements, self.abandoning) = (probe, statements, abandoning)
-    (self.contents, self.question) = (contents, question)
+    (self.probe, self.statements, self.rollback) = (probe, statements, rollback)
+    (self.contents, self.exampleQuery) = (contents, exampleQuery)
   }
 }
 

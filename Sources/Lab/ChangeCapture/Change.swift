@@ -21,7 +21,7 @@ package struct Change: Equatable {
   /// The row after the change; nil if it was deleted.
   package var row: [JSON.Member]?
   /// The source's position after this change, in a source-specific format. It is not serialized.
-  package var place = ""
+  package var position = ""
 
   /// The ``RecordKey`` text, which is sent as the key of the stream record.
   package var name = ""
@@ -52,10 +52,11 @@ package struct Change: Equatable {
   }
 
   package init(
-    number: Int, _ operation: Operation, key: [JSON.Member], row: [JSON.Member]?, place: String = ""
+    number: Int, _ operation: Operation, key: [JSON.Member], row: [JSON.Member]?,
+    position: String = ""
   ) {
     (self.number, self.operation, self.key) = (number, operation, key)
-    (self.row, self.place) = (row, place)
+    (self.row, self.position) = (row, position)
   }
 
   /// Formats a value for display, with strings unquoted.

@@ -15,7 +15,7 @@ import EngineAPI
 /// older versions that they have not applied yet.
 public struct ChangeFlow: Sendable {
   /// One stage of the pipeline, with its counters since the flow was created.
-  struct Station: Equatable, Sendable {
+  struct PipelineStage: Equatable, Sendable {
     var family: String
     var changeCount = 0
     /// How many of the changes were duplicates.
@@ -35,15 +35,15 @@ public struct ChangeFlow: Sendable {
   private let topic: any ChangeLog
   private let targets: [any ChangeTarget]
   private(set) var shape: FlowShape
-  private(set) var sourceStation: Station
-  private(set) var streamStation: Station
-  private(set) var targetStations: [Station]
+  private(set) var sourceStage: PipelineStage
+  private(set) var streamStage: PipelineStage
+  private(set) var targetStages: [PipelineStage]
   /// The changes that have been sent to the stream but not yet acknowledged to the source.
-  private var sent: Set<String> = []
+  private var unacknowledged: Set<String> = []
   /// Per target: the offset below which every change has been delivered at least once.
-  private var reached: [Int]
+  private var deliveredOffsets: [Int]
   /// Per target: the shape that it was last opened for.
-  private var opened: [FlowShape?]
+  private var openedShapes: [FlowShape?]
   /// Per target: its stored offset, which is valid while its database has that version.
   private var offsets: [(offset: Int, version: DatabaseVersion)?]
   /// The version of the source in which ``shape`` was last confirmed.
@@ -68,7 +68,10 @@ public struct ChangeFlow: Sendable {
         "flow", .usage, "changes cannot be captured in \(family)", hint: "Sources: \(known).")
     }
     guard let source = capture == nil ? first : sources.first(where: { $0.method == capture })
-    else { throw EngineError("flow", .usage, "\(family) captures changes only by \(first.way)") }
+    else {
+      throw EngineError(
+        "flow", .usage, "\(family) captures changes only by \(first.methodDescription)")
+    }
     guard let makeLog = supports.compactMap(\.log).first else {
       throw EngineError("flow", .unsupported, "this build has no family that can carry changes")
     }
@@ -84,11 +87,11 @@ public struct ChangeFlow: Sendable {
       return target
     }
     topic = log
-    opened = targets.map { _ in nil }
+    openedShapes = targets.map { _ in nil }
     offsets = targets.map { _ in nil }
-    (sourceStation, streamStation) = (Station(family: family), Station(family: log.family))
-    targetStations = targets.map { Station(family: $0.family) }
-    reached = targets.map { _ in 0 }
+    (sourceStage, streamStage) = (PipelineStage(family: family), PipelineStage(family: log.family))
+    targetStages = targets.map { PipelineStage(family: $0.family) }
+    deliveredOffsets = targets.map { _ in 0 }
   }
 
   /// Whether two flows of different tables would write under the same names.
@@ -100,24 +103,24 @@ public struct ChangeFlow: Sendable {
   /// Creates the required objects in each database, and starts the initial snapshot.
   /// - Throws: `conflict` if other data already uses the names that the flow would write to.
   public mutating func begin(_ databases: any Databases) throws(EngineError) {
-    try takeUp(databases)
+    try adoptActiveSource(databases)
     shape = try source.shape(databases)
     for target in targets { try target.expectFree(shape, databases) }
     let newest = try topic.open(databases)
     for index in targets.indices { try open(index, databases) }
-    try source.begin(shape, isAgain: newest != nil, databases)
+    try source.begin(shape, isResnapshot: newest != nil, databases)
     // The table may have been altered while no flow ran.
     if let schema = newest?.schema { shape.version = schema }
   }
 
   /// Switches to a capture method that is already active on the table, if there is one.
-  private mutating func takeUp(_ databases: any Databases) throws(EngineError) {
+  private mutating func adoptActiveSource(_ databases: any Databases) throws(EngineError) {
     let table = shape.table
     for other in sources where other.method != source.method {
-      guard try other.isNoting(databases) else { continue }
+      guard try other.isCapturing(databases) else { continue }
       if capture != nil {
         throw EngineError(
-          "flow", .usage, "\(table) is already captured by \(other.way)",
+          "flow", .usage, "\(table) is already captured by \(other.methodDescription)",
           hint: "`\\flow \(other.family) \(table) to …` resumes that, and `\\flow off` ends it.")
       }
       source = other
@@ -126,7 +129,7 @@ public struct ChangeFlow: Sendable {
 
   private mutating func open(_ index: Int, _ databases: any Databases) throws(EngineError) {
     try targets[index].open(shape, databases)
-    opened[index] = shape
+    openedShapes[index] = shape
   }
 
   /// Moves all waiting changes to the targets.
@@ -134,14 +137,14 @@ public struct ChangeFlow: Sendable {
   @discardableResult
   public mutating func advance(_ databases: any Databases) -> Bool {
     relay(databases)
-    if followAlteration(databases) { relay(databases) }
+    if resnapshotIfAltered(databases) { relay(databases) }
     deliver(databases)
-    return sourceStation.fault == nil && targetStations.allSatisfy { $0.fault == nil }
+    return sourceStage.fault == nil && targetStages.allSatisfy { $0.fault == nil }
   }
 
   /// Starts a new snapshot if the table has been altered.
   /// - Returns: whether it has been.
-  private mutating func followAlteration(_ databases: any Databases) -> Bool {
+  private mutating func resnapshotIfAltered(_ databases: any Databases) -> Bool {
     let version = databases.version(of: source.family)
     if version?.hasDefinitions(of: shapeVersion) == true { return false }
     do throws(EngineError) {
@@ -151,12 +154,12 @@ public struct ChangeFlow: Sendable {
       // `\undo` rolls back the topic together with the table.
       if try topic.newest(databases)?.change?.schema != current.version {
         try source.end(databases)
-        try source.begin(current, isAgain: true, databases)
+        try source.begin(current, isResnapshot: true, databases)
       }
       shape = current
       return true
     } catch {
-      sourceStation.fault = error.message
+      sourceStage.fault = error.message
       return false
     }
   }
@@ -168,25 +171,27 @@ public struct ChangeFlow: Sendable {
   private mutating func relay(_ databases: any Databases) {
     do throws(EngineError) {
       while true {
-        let changes = try source.waiting(type(of: topic).batchCount, databases)
-        sourceStation.fault = nil
+        let changes = try source.pendingChanges(type(of: topic).batchCount, databases)
+        sourceStage.fault = nil
         if changes.isEmpty { return }
         for change in changes { try send(change, databases) }
-        try source.take(changes, databases)
-        sent = []
+        try source.acknowledge(changes, databases)
+        unacknowledged = []
       }
     } catch {
-      sourceStation.fault = error.message
+      sourceStage.fault = error.message
     }
   }
 
   private mutating func send(_ change: Change, _ databases: any Databases) throws(EngineError) {
     var change = change
     (change.key, change.schema) = (shape.ordered(change.key), shape.version)
-    if change.name.isEmpty { change.name = RowName.of(change.key, in: shape) }
+    if change.name.isEmpty { change.name = RecordKey.of(change.key, in: shape) }
     try topic.append(change, databases)
-    streamStation.changeCount += 1
-    if !sent.insert("\(change.number) \(change.name)").inserted { streamStation.repeatedCount += 1 }
+    streamStage.changeCount += 1
+    if !unacknowledged.insert("\(change.number) \(change.name)").inserted {
+      streamStage.repeatedCount += 1
+    }
   }
 
   /// Moves changes from the stream to the targets, round-robin, so that each batch is read only
@@ -199,16 +204,16 @@ public struct ChangeFlow: Sendable {
       do throws(EngineError) {
         let offset = if let known { known } else { try resume(index, databases) }
         let records = try reader.records(from: offset, databases)
-        targetStations[index].fault = nil
+        targetStages[index].fault = nil
         if let last = records.last {
           try deliver(records, to: index, databases)
-          try targets[index].run(targets[index].saving(place: last.offset + 1, shape), databases)
+          try targets[index].run(targets[index].saving(offset: last.offset + 1, shape), databases)
           turns.append((index, last.offset + 1))
         } else {
           offsets[index] = databases.version(of: targets[index].family).map { (offset, $0) }
         }
       } catch {
-        targetStations[index].fault = error.message
+        targetStages[index].fault = error.message
       }
     }
   }
@@ -221,9 +226,9 @@ public struct ChangeFlow: Sendable {
     for record in records {
       guard let change = record.change else { continue }
       try apply(change, at: record.offset, to: targets[index], databases)
-      targetStations[index].changeCount += 1
-      if record.offset < reached[index] { targetStations[index].repeatedCount += 1 }
-      reached[index] = max(reached[index], record.offset + 1)
+      targetStages[index].changeCount += 1
+      if record.offset < deliveredOffsets[index] { targetStages[index].repeatedCount += 1 }
+      deliveredOffsets[index] = max(deliveredOffsets[index], record.offset + 1)
     }
   }
 
@@ -235,13 +240,13 @@ public struct ChangeFlow: Sendable {
     let known = offsets[index].take().flatMap {
       $0.version == databases.version(of: target.family) ? $0.offset : nil
     }
-    let stored: Int? = if let known { known } else { try target.place(shape, databases) }
+    let stored: Int? = if let known { known } else { try target.storedOffset(shape, databases) }
     // Reopen the target, because a crash may have lost the objects created for it.
-    if stored == nil || targetStations[index].fault != nil || opened[index] != shape {
+    if stored == nil || targetStages[index].fault != nil || openedShapes[index] != shape {
       try open(index, databases)
     }
     // An offset marks the destination as the flow's own, so it is written before any row.
-    if stored == nil { try target.run(target.saving(place: 0, shape), databases) }
+    if stored == nil { try target.run(target.saving(offset: 0, shape), databases) }
     return stored ?? 0
   }
 
@@ -260,25 +265,26 @@ public struct ChangeFlow: Sendable {
   }
 
   /// The view immediately after an ``advance(_:)`` that delivered all changes.
-  package var completeSnapshot: FlowSnapshot {
-    FlowSnapshot(
-      table: shape.table, way: source.way,
-      stations: [sourceStation, streamStation] + targetStations)
+  package var completeViewModel: FlowViewModel {
+    FlowViewModel(
+      table: shape.table, way: source.methodDescription,
+      stations: [sourceStage, streamStage] + targetStages)
   }
 
   /// Builds a view of each stage's progress and lag.
-  public func snapshot(_ databases: any Databases) -> FlowSnapshot {
-    var stations = completeSnapshot.stations
+  public func viewModel(_ databases: any Databases) -> FlowViewModel {
+    var stations = completeViewModel.stations
     do throws(EngineError) {
-      stations[0].waitingCount = try source.waitingCount(databases)
+      stations[0].waitingCount = try source.pendingCount(databases)
       if try source.shape(databases) != shape { stations[0].waitingCount += 1 }
       let end = try topic.newest(databases).map { $0.offset + 1 } ?? 0
       for (index, target) in targets.enumerated() {
         do throws(EngineError) {
-          stations[index + 2].waitingCount = max(0, end - (try target.place(shape, databases) ?? 0))
+          stations[index + 2].waitingCount = max(
+            0, end - (try target.storedOffset(shape, databases) ?? 0))
         } catch { stations[index + 2].fault = error.message }
       }
     } catch { stations[0].fault = stations[0].fault ?? error.message }
-    return FlowSnapshot(table: shape.table, way: source.way, stations: stations)
+    return FlowViewModel(table: shape.table, way: source.methodDescription, stations: stations)
   }
 }

@@ -7,21 +7,21 @@ package protocol ChangeSource: Sendable {
   /// The word after `by` that selects it; nil if the family has only one method.
   var method: ChangeFlow.Capture? { get }
   /// A description of the capture method for views, such as `its log`.
-  var way: String { get }
+  var methodDescription: String { get }
   /// Whether capture is already active, possibly started by another process.
-  func isNoting(_ databases: any Databases) throws(EngineError) -> Bool
+  func isCapturing(_ databases: any Databases) throws(EngineError) -> Bool
   /// The table's current schema.
   func shape(_ databases: any Databases) throws(EngineError) -> FlowShape
   /// Starts to capture changes, beginning with a snapshot of all rows. Does nothing if it has
   /// started already.
   /// - Parameter isResnapshot: the targets have an earlier snapshot, so a truncation is sent first.
-  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError)
+  func begin(_ shape: FlowShape, isResnapshot: Bool, _ databases: any Databases) throws(EngineError)
   /// Up to `countMax` of the oldest unacknowledged changes.
-  func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change]
+  func pendingChanges(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change]
   /// Acknowledges changes that have reached the stream, so that the source can discard them.
-  func take(_ changes: [Change], _ databases: any Databases) throws(EngineError)
+  func acknowledge(_ changes: [Change], _ databases: any Databases) throws(EngineError)
   /// The number of unacknowledged changes.
-  func waitingCount(_ databases: any Databases) throws(EngineError) -> Int
+  func pendingCount(_ databases: any Databases) throws(EngineError) -> Int
   /// Stops capturing changes.
   func end(_ databases: any Databases) throws(EngineError)
 }

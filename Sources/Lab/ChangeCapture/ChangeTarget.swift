@@ -19,8 +19,8 @@ package protocol ChangeTarget: Sendable {
   func run(_ statement: RawStatement, _ databases: any Databases) throws(EngineError)
   func statements(for change: Change, _ shape: FlowShape) -> [RawStatement]
   /// The offset of the next change in the topic; nil if no flow has written here.
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int?
-  func saving(place: Int, _ shape: FlowShape) -> RawStatement
+  func storedOffset(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int?
+  func saving(offset: Int, _ shape: FlowShape) -> RawStatement
 }
 
 extension ChangeTarget {
@@ -35,7 +35,7 @@ extension ChangeTarget {
         "flow", .conflict, "flows store their offsets in \(destination(shape)) of \(family)",
         hint: "Rename \(shape.table).")
     }
-    guard try place(shape, databases) == nil, try hasData(shape, databases) else { return }
+    guard try storedOffset(shape, databases) == nil, try hasData(shape, databases) else { return }
     throw EngineError(
       "flow", .conflict,
       "\(family) already has data in \(destination(shape)), which the flow could overwrite",

@@ -3,7 +3,7 @@ import Core
 /// A bitset of a history's operations, with a hash that is updated incrementally in O(1).
 struct OperationSet: Hashable {
   private var words: [UInt64]
-  private var mixed: UInt64 = 0
+  private var incrementalHash: UInt64 = 0
 
   /// - Parameter capacity: the number of operations in the history.
   init(capacity: Int) { words = [UInt64](repeating: 0, count: (capacity + 63) / 64) }
@@ -13,12 +13,12 @@ struct OperationSet: Hashable {
   /// Inserts an operation if it is absent, and removes it otherwise.
   mutating func toggle(_ number: Int) {
     words[number >> 6] ^= 1 << UInt64(number & 63)
-    mixed ^= StableHash.hash(UInt64(number))
+    incrementalHash ^= StableHash.hash(UInt64(number))
   }
 
   static func == (one: OperationSet, other: OperationSet) -> Bool {
-    one.mixed == other.mixed && one.words == other.words
+    one.incrementalHash == other.incrementalHash && one.words == other.words
   }
 
-  func hash(into hasher: inout Hasher) { hasher.combine(mixed) }
+  func hash(into hasher: inout Hasher) { hasher.combine(incrementalHash) }
 }

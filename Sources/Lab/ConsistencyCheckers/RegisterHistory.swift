@@ -24,7 +24,7 @@ public struct RegisterHistory: Sendable {
   public mutating func append(
     _ action: Action, by client: Int, on key: Int, call: Int, end: Int?
   ) {
-    let (asked, answer): (Operation.Action, HistoryValue?) =
+    let (request, result): (Operation.Action, HistoryValue?) =
       switch action {
       case .read(let found): (.read, found.map { .number($0) } ?? .nothing)
       case .write(let value): (.write(.number(value)), end == nil ? nil : .nothing)
@@ -32,14 +32,14 @@ public struct RegisterHistory: Sendable {
         (.compareAndSet(from: .number(from), to: .number(to)), hasSwapped.map { .flag($0) })
       }
     operations.append(
-      Operation(client: client, key: key, action: asked, answer: answer, call: call, end: end))
+      Operation(client: client, key: key, action: request, result: result, call: call, end: end))
     keyCount = max(keyCount, key + 1)
   }
 
   private var history: ObjectHistory { ObjectHistory(.register, operations, keyCount: keyCount) }
 
   /// Whether each operation can have taken effect atomically; nil if the search exceeded its limit.
-  public var isLinearizable: Bool? { Linearizability.judge(history) }
+  public var isLinearizable: Bool? { Linearizability.check(history) }
 
   /// The session guarantees that hold; nil if the values read do not identify their writes.
   public var sessions: SessionGuarantees? {
@@ -48,7 +48,7 @@ public struct RegisterHistory: Sendable {
 
   /// The first read that missed a write completed before it began, and that write, as indexes in
   /// insertion order.
-  public var staleRead: (read: Int, missed: Int)? { Regularity.firstBreak(in: operations) }
+  public var staleRead: (read: Int, missed: Int)? { Regularity.firstViolation(in: operations) }
 
   /// The first read that returned an older value than a read that ended before it began, and that
   /// earlier read. Each value must be written only once.

@@ -6,7 +6,7 @@ import Simulation
 ///
 /// All of them can be crashed together before any statement.
 public final class MemoryDatabases: Databases {
-  private struct Place {
+  private struct Instance {
     var disk = MemoryDisk()
     var engine: (any Engine)?
     /// The engine's open sessions, by client name.
@@ -17,7 +17,7 @@ public final class MemoryDatabases: Databases {
   let families: [Family]
   private let seed: UInt64
   private let budget: StatementBudget
-  private var places: [Place]
+  private var instances: [Instance]
   /// The number of statements that still run before a simulated power failure; nil if none is
   /// scheduled.
   public var statementsUntilCrash: Int?
@@ -27,8 +27,8 @@ public final class MemoryDatabases: Databases {
   public init(families: [Family], seed: UInt64) {
     self.families = families
     self.seed = seed
-    budget = StatementBudget(interrupt: Simulating.interrupt ?? InterruptFlag())
-    places = families.map { _ in Place() }
+    budget = StatementBudget(interrupt: SimulationControl.interrupt ?? InterruptFlag())
+    instances = families.map { _ in Instance() }
   }
 
   public func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome {
@@ -48,7 +48,7 @@ public final class MemoryDatabases: Databases {
       throw EngineError("reference", .reference, "there is no family '\(family)'")
     }
     let session = try session(index, client)
-    try places[index].engine?.advance()
+    try instances[index].engine?.advance()
     let outcome: Outcome
     switch statement {
     case .text(let text): outcome = try session.execute(text.span, parameters: .none)
@@ -62,25 +62,25 @@ public final class MemoryDatabases: Databases {
   }
 
   private func session(_ index: Int, _ name: String) throws(EngineError) -> any Session {
-    if let open = places[index].sessions[name] { return open }
+    if let open = instances[index].sessions[name] { return open }
     let engine: any Engine
-    if let open = places[index].engine {
+    if let open = instances[index].engine {
       engine = open
     } else {
       engine = try families[index].open(
-        Environment(time: clock, disk: places[index].disk, budget: budget, seed: seed))
-      places[index].engine = engine
+        Environment(time: clock, disk: instances[index].disk, budget: budget, seed: seed))
+      instances[index].engine = engine
     }
     let session = try engine.openSession(named: name)
-    places[index].sessions[name] = session
+    instances[index].sessions[name] = session
     return session
   }
 
   /// The total size of a family's files, after flushing its buffers.
   func sizeBytes(of family: String) throws(EngineError) -> Int {
     guard let index = families.firstIndex(where: { $0.name == family }) else { return 0 }
-    try places[index].engine?.settle()
-    let disk = places[index].disk
+    try instances[index].engine?.flushBuffers()
+    let disk = instances[index].disk
     var sizeBytes = 0
     do throws(DiskError) {
       for name in try disk.names() { sizeBytes += try disk.open(name, create: false).sizeBytes }
@@ -91,9 +91,9 @@ public final class MemoryDatabases: Databases {
   /// Restarts after a power failure. Unsynced data is lost, and each engine reopens on first use.
   public func restart() throws(EngineError) {
     statementsUntilCrash = nil
-    for index in places.indices {
-      (places[index].engine, places[index].sessions) = (nil, [:])
-      do throws(DiskError) { try places[index].disk.crash() } catch { throw .device(error) }
+    for index in instances.indices {
+      (instances[index].engine, instances[index].sessions) = (nil, [:])
+      do throws(DiskError) { try instances[index].disk.crash() } catch { throw .device(error) }
     }
   }
 }

@@ -4,7 +4,7 @@ import Simulation
 /// A cluster's simulated time, as the time controls need it.
 package struct ClusterTime {
   /// What `\advance` prints if no node reported anything.
-  package static let silence = "no events to report"
+  package static let noEventsMessage = "no events to report"
 
   package var now: Tick
   /// Whether the cluster runs Raft, whose timeouts are too short to follow in real time.
@@ -21,9 +21,9 @@ package struct ClusterTime {
   package init?(_ engine: any Engine) {
     switch engine {
     case let ring as RingEngine: now = ring.cluster.network.now
-    case let native as NativeEngine: now = native.cluster.network.now
+    case let native as NativeClusterEngine: now = native.cluster.network.now
     case let sharded as ShardedEngine: now = sharded.world.now
-    case let replicated as ReplicatedEngine:
+    case let replicated as LogShippingEngine:
       let world = replicated.world
       (now, isRaft) = (world.now, true)
       untilEvent = world.nextEventTime.map { $0 - world.now }

@@ -33,7 +33,7 @@ package struct ServedCluster {
   package init?(_ engine: any Engine) {
     self.engine = engine
     switch engine {
-    case let native as NativeEngine:
+    case let native as NativeClusterEngine:
       let network = native.cluster.network
       (followsClock, addresses) = (network.followsClock, network.addresses)
       settings = native.topology.settings
@@ -55,7 +55,7 @@ package struct ServedCluster {
           state: isMember ? Self.state(of: $0.id, in: network) : .stopped,
           generation: network.life(of: $0.id), hasLeft: $0.status == .left)
       }
-    case let replicated as ReplicatedEngine: followsClock = replicated.wallClock.isFollowed
+    case let replicated as LogShippingEngine: followsClock = replicated.wallClock.isFollowed
     case let sharded as ShardedEngine: followsClock = sharded.wallClock.isFollowed
     default: return nil
     }
@@ -90,9 +90,9 @@ package struct ServedCluster {
       network.followsClock = followsClock
     }
     switch engine {
-    case let native as NativeEngine: configure(native.cluster.network)
+    case let native as NativeClusterEngine: configure(native.cluster.network)
     case let ring as RingEngine: configure(ring.cluster.network)
-    case let replicated as ReplicatedEngine:
+    case let replicated as LogShippingEngine:
       replicated.wallClock.follow(followsClock ? replicated.environment.time : nil)
     case let sharded as ShardedEngine:
       sharded.wallClock.follow(followsClock ? sharded.environment.time : nil)

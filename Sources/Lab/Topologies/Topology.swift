@@ -64,7 +64,7 @@ public struct Topology: Equatable, Sendable {
     }
     for typed in words.dropFirst() {
       let word = typed.lowercased()
-      if kind == .sharded, try sharding.take(typed) {
+      if kind == .sharded, try sharding.apply(typed) {
         if let count = sharding.shardCount { nodeCount = count }
       } else if kind == .replicas, let mode = Mode(rawValue: word) {
         self.mode = mode
@@ -121,7 +121,7 @@ public struct Topology: Equatable, Sendable {
       case .majority: .majority
       case .asynchronous: .leader
       case .semiSynchronous: .followers(min(1, nodeCount - 1))
-      case .synchronous: .everybody
+      case .synchronous: .all
       }
     return options
   }
@@ -142,7 +142,7 @@ public struct Topology: Equatable, Sendable {
       let own = try ClusterSettings(settings, of: family.name, examples: support.settings)
       _ = try support.nodeCount(own)
       replicated.open = { (environment) throws(EngineError) in
-        try NativeEngine(family, support, own, on: self, environment)
+        try NativeClusterEngine(family, support, own, on: self, environment)
       }
       return replicated
     }
@@ -155,7 +155,7 @@ public struct Topology: Equatable, Sendable {
             + "acknowledged")
       }
       replicated.open = { (environment) throws(EngineError) in
-        try ReplicatedEngine(family, on: self, environment)
+        try LogShippingEngine(family, on: self, environment)
       }
     case .sharded:
       guard let support = family.support(ShardingSupport.self) else {

@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 /// A cluster whose nodes can be viewed one at a time: `\view memtable @n2`.
-protocol NodeViewing: ClusterEngine {
+protocol NodeViewProvider: ClusterEngine {
   /// The nodes that are part of the cluster, from 0.
   var members: [Int] { get }
   /// - Parameter node: nil for the node that views show by default.
@@ -10,7 +10,7 @@ protocol NodeViewing: ClusterEngine {
   func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode
 }
 
-extension NodeViewing {
+extension NodeViewProvider {
   /// Takes a trailing `@n2` off the arguments of a view.
   /// - Throws: `usage` if there is no such node.
   func takeNode(from arguments: inout [String]) throws(EngineError) -> Int? {
@@ -43,7 +43,7 @@ package enum NodeViews {
   /// The names of a cluster's nodes; none for another engine.
   package static func nodeNames(of engine: any Engine) -> [String] {
     let count = (engine as? any ClusterEngine)?.nodeCount ?? 0
-    return ((engine as? any NodeViewing)?.members ?? Array(0..<count)).map { "n\($0 + 1)" }
+    return ((engine as? any NodeViewProvider)?.members ?? Array(0..<count)).map { "n\($0 + 1)" }
   }
 
   /// The views of one node. A cluster has default panes of its own, so these are not among them.
@@ -52,14 +52,15 @@ package enum NodeViews {
   }
 
   /// Why an experiment cannot run on one node of a cluster; nil if it can.
-  package static func obstacle(to experiment: Experiment, in engine: any Engine) -> String? {
-    guard engine is any NodeViewing else {
+  package static func unsupportedReason(to experiment: Experiment, in engine: any Engine) -> String?
+  {
+    guard engine is any NodeViewProvider else {
       return "the experiment needs a single engine, and this topology cannot isolate a node"
     }
     return switch experiment.start {
     case .copy: nil
     case .beforeLast: "the experiment repeats the last statement, which the whole cluster ran"
-    case .powerCut where engine is ReplicatedEngine:
+    case .powerCut where engine is LogShippingEngine:
       "it describes the engine's own log, but here the replicated log makes writes durable"
     case .powerCut: nil
     }
@@ -73,7 +74,7 @@ package enum NodeViews {
     from cluster: any Engine, arguments: [String], as family: Family, isCrashed: Bool,
     in environment: Environment
   ) throws(EngineError) -> (engine: any Engine, sessionNames: [String]) {
-    guard let cluster = cluster as? any NodeViewing else { return (cluster, []) }
+    guard let cluster = cluster as? any NodeViewProvider else { return (cluster, []) }
     var arguments = arguments
     var node = try cluster.viewedNode(try cluster.takeNode(from: &arguments))
     if isCrashed, let disk = node.disk {
@@ -119,12 +120,12 @@ private final class IsolatedEngine: Engine {
     set { node.engine.events = newValue }
   }
 
-  var recovery: any Snapshot { node.engine.recovery }
+  var recovery: any ViewModel { node.engine.recovery }
 
-  func settle() throws(EngineError) { try node.engine.settle() }
+  func flushBuffers() throws(EngineError) { try node.engine.flushBuffers() }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
-    try node.engine.snapshot(of: topic, arguments: arguments)
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
+    try node.engine.viewModel(of: topic, arguments: arguments)
   }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {

@@ -24,7 +24,7 @@ struct WallClockFollower {
   }
 
   /// The duration by which the caller must now advance the world; nil if no time has passed.
-  mutating func takePassedTime(on time: any TimeSource) -> Tick? {
+  mutating func takeElapsedTime(on time: any TimeSource) -> Tick? {
     guard let last = lastMilliseconds else { return nil }
     lastMilliseconds = time.nowMilliseconds
     let passed = Int(min(time.nowMilliseconds - last, Self.stepMillisecondsMax)) * Ticks.millisecond

@@ -70,7 +70,8 @@ extension DatePattern {
         if zone == .utc { output += utcName.utf8 } else { appendOffset("X", 3) }
         return
       }
-      output += (isAbbreviated ? rules.kind(atUnixSeconds: Int(seconds)).abbreviation : name).utf8
+      output +=
+        (isAbbreviated ? rules.localTimeType(atUnixSeconds: Int(seconds)).abbreviation : name).utf8
     }
 
     /// `+02`, `+0200`, `+02:00`, `GMT+02:00` or `Z`.

@@ -7,8 +7,8 @@ public struct PosixZoneRule: Sendable, Equatable {
     var seconds: Int
   }
 
-  private var standard: TimeZoneRules.Kind
-  private var daylight: TimeZoneRules.Kind?
+  private var standard: TimeZoneRules.LocalTimeType
+  private var daylight: TimeZoneRules.LocalTimeType?
   private var start = Change(month: 3, week: 2, weekday: 0, seconds: 7200)
   private var end = Change(month: 11, week: 1, weekday: 0, seconds: 7200)
 
@@ -18,13 +18,13 @@ public struct PosixZoneRule: Sendable, Equatable {
     guard let first = parts.first else { return nil }
     var rest = Array(first.utf8)[...]
     guard let name = Self.takeName(&rest), let offset = Self.takeTime(&rest) else { return nil }
-    standard = TimeZoneRules.Kind(
+    standard = TimeZoneRules.LocalTimeType(
       abbreviation: name, secondsEast: -offset, isDaylightSaving: false)
     if !rest.isEmpty {
       guard let daylightName = Self.takeName(&rest) else { return nil }
       let daylightOffset = rest.isEmpty ? offset - 3600 : Self.takeTime(&rest)
       guard let daylightOffset, rest.isEmpty else { return nil }
-      daylight = TimeZoneRules.Kind(
+      daylight = TimeZoneRules.LocalTimeType(
         abbreviation: daylightName, secondsEast: -daylightOffset, isDaylightSaving: true)
     }
     guard parts.count > 1 else { return }
@@ -34,19 +34,20 @@ public struct PosixZoneRule: Sendable, Equatable {
     (start, end) = (from, to)
   }
 
-  func kind(at moment: Int) -> TimeZoneRules.Kind {
+  func localTimeType(at unixSeconds: Int) -> TimeZoneRules.LocalTimeType {
     guard let daylight else { return standard }
-    let days = Calendar.floorDivide(Int64(moment + standard.secondsEast), 86_400).quotient
+    let days = Calendar.floorDivide(Int64(unixSeconds + standard.secondsEast), 86_400).quotient
     let year = Calendar.date(julianDay: Int(days) + Calendar.unixEpochDay).year
-    let from = Self.moment(start, in: year) - standard.secondsEast
-    let to = Self.moment(end, in: year) - daylight.secondsEast
+    let from = Self.transitionTime(start, in: year) - standard.secondsEast
+    let to = Self.transitionTime(end, in: year) - daylight.secondsEast
     let isDaylight =
-      from < to ? moment >= from && moment < to : !(moment >= to && moment < from)
+      from < to
+      ? unixSeconds >= from && unixSeconds < to : !(unixSeconds >= to && unixSeconds < from)
     return isDaylight ? daylight : standard
   }
 
   /// The time of a transition in a given year, in seconds since 1970 in the local time before it.
-  private static func moment(_ change: Change, in year: Int) -> Int {
+  private static func transitionTime(_ change: Change, in year: Int) -> Int {
     let first = Calendar.julianDay(year: year, month: change.month, day: 1)
     var day = first + (change.weekday - Calendar.weekday(julianDay: first) + 7) % 7
     day += (change.week - 1) * 7

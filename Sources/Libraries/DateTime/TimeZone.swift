@@ -17,7 +17,7 @@ public enum TimeZone: Equatable, Sendable {
   public func secondsEast(at seconds: Int64) -> Int64 {
     switch self {
     case .fixed(let east): Int64(east)
-    case .region(_, let rules): Int64(rules.kind(atUnixSeconds: Int(seconds)).secondsEast)
+    case .region(_, let rules): Int64(rules.localTimeType(atUnixSeconds: Int(seconds)).secondsEast)
     }
   }
 

@@ -3,7 +3,7 @@ import Core
 /// A time zone's UTC offsets and the transitions between them.
 public struct TimeZoneRules: Sendable, Equatable {
   /// The UTC offset, abbreviation and daylight saving flag in effect between two transitions.
-  public struct Kind: Sendable, Equatable {
+  public struct LocalTimeType: Sendable, Equatable {
     public var abbreviation: String
     public var secondsEast: Int
     public var isDaylightSaving: Bool
@@ -17,33 +17,33 @@ public struct TimeZoneRules: Sendable, Equatable {
 
   private struct Change: Sendable, Equatable {
     /// The time of the transition, in Unix seconds.
-    var moment: Int
+    var unixSeconds: Int
     /// The index in `types` of the local time type that takes effect.
-    var kind: Int
+    var typeIndex: Int
   }
 
-  private var kinds: [Kind] = []
+  private var types: [LocalTimeType] = []
   /// The transitions, in chronological order.
   private var changes: [Change] = []
   private var rule: PosixZoneRule?
 
   /// - Parameter row: a row of ``TimeZoneTable``, without the zone name.
   init(row: ArraySlice<UInt8>) {
-    var moment = 0
+    var unixSeconds = 0
     for word in row.split(whereSeparator: { $0 == 0x20 || $0 == 0x0A }) {
       if word.first == UInt8(ascii: "=") {
         rule = PosixZoneRule(String(decoding: word.dropFirst(), as: UTF8.self))
       } else if word.contains(UInt8(ascii: ":")) {
         let parts = word.split(separator: UInt8(ascii: ":"))
-        kinds.append(
-          Kind(
+        types.append(
+          LocalTimeType(
             abbreviation: String(decoding: parts[0], as: UTF8.self),
             secondsEast: Self.number(parts[1], radix: 10), isDaylightSaving: parts[2] == [0x31]))
       } else {
         let end = word.lastIndex(of: UInt8(ascii: ".")) ?? word.endIndex
-        moment += Self.number(word[..<end], radix: 36)
+        unixSeconds += Self.number(word[..<end], radix: 36)
         let kind = Self.number(word[end...].dropFirst(), radix: 36)
-        changes.append(Change(moment: moment, kind: kind))
+        changes.append(Change(unixSeconds: unixSeconds, typeIndex: kind))
       }
     }
   }
@@ -61,31 +61,32 @@ public struct TimeZoneRules: Sendable, Equatable {
   public init(_ rule: PosixZoneRule) { self.rule = rule }
 
   /// The local time type in effect at a Unix timestamp.
-  public func kind(atUnixSeconds moment: Int) -> Kind {
-    if let rule, changes.last.map({ moment >= $0.moment }) ?? true {
-      return rule.kind(at: moment)
+  public func localTimeType(atUnixSeconds unixSeconds: Int) -> LocalTimeType {
+    if let rule, changes.last.map({ unixSeconds >= $0.unixSeconds }) ?? true {
+      return rule.localTimeType(at: unixSeconds)
     }
-    guard let first = changes.first, moment >= first.moment else {
-      return kinds.first ?? Kind(abbreviation: "UTC", secondsEast: 0, isDaylightSaving: false)
+    guard let first = changes.first, unixSeconds >= first.unixSeconds else {
+      return types.first
+        ?? LocalTimeType(abbreviation: "UTC", secondsEast: 0, isDaylightSaving: false)
     }
     var low = 0
     var high = changes.count
     while high - low > 1 {
       let middle = (low + high) / 2
-      if changes[middle].moment <= moment { low = middle } else { high = middle }
+      if changes[middle].unixSeconds <= unixSeconds { low = middle } else { high = middle }
     }
-    return kinds[changes[low].kind]
+    return types[changes[low].typeIndex]
   }
 
   /// The UTC offset for a local time. A time skipped in spring uses the offset before the
   /// transition, and a time repeated in the fall uses standard time.
   /// - Parameter local: the local time in seconds since 1970, as if it were UTC.
   public func secondsEast(atLocalSeconds local: Int) -> Int {
-    let before = kind(atUnixSeconds: local - 86_400).secondsEast
-    let after = kind(atUnixSeconds: local + 86_400).secondsEast
+    let before = localTimeType(atUnixSeconds: local - 86_400).secondsEast
+    let after = localTimeType(atUnixSeconds: local + 86_400).secondsEast
     if before == after { return before }
-    let earlyHolds = kind(atUnixSeconds: local - before).secondsEast == before
-    let lateHolds = kind(atUnixSeconds: local - after).secondsEast == after
+    let earlyHolds = localTimeType(atUnixSeconds: local - before).secondsEast == before
+    let lateHolds = localTimeType(atUnixSeconds: local - after).secondsEast == after
     if earlyHolds != lateHolds { return earlyHolds ? before : after }
     return min(before, after)
   }

@@ -13,7 +13,7 @@ import Synchronization
 public enum TimeZoneTable {
   /// Looks up a zone by name, ignoring case. Returns its canonical spelling and its rules.
   public static func zone(named name: String) -> (name: String, rules: TimeZoneRules)? {
-    guard let entry = entries[hash(name.utf8)], let proper = entry.name.proper(name) else {
+    guard let entry = entries[hash(name.utf8)], let proper = entry.name.canonicalName(name) else {
       return nil
     }
     return (proper, entry.zone.rules)
@@ -25,7 +25,7 @@ public enum TimeZoneTable {
   }
 
   private struct Entry: Sendable {
-    var name: Place
+    var name: TableSlice
     var zone: Zone
   }
 
@@ -36,7 +36,7 @@ public enum TimeZoneTable {
     for part in parts {
       for row in rows(of: part) {
         let name = row.prefix { $0 != UInt8(ascii: " ") }
-        let rest = Place(text: part, range: name.range.upperBound..<row.range.upperBound)
+        let rest = TableSlice(text: part, range: name.range.upperBound..<row.range.upperBound)
         result[hash(name.bytes)] = Entry(name: name, zone: Zone(rest))
       }
     }
@@ -59,17 +59,17 @@ public enum TimeZoneTable {
   }
 
   /// Splits the table into rows, each including its continuation lines.
-  private static func rows(of text: StaticString) -> [Place] {
+  private static func rows(of text: StaticString) -> [TableSlice] {
     text.withUTF8Buffer { buffer in
       let bytes = UnsafeRawBufferPointer(buffer)
-      var rows: [Place] = []
+      var rows: [TableSlice] = []
       var start = 0
       while start < bytes.count {
         var end = ByteSearch.firstIndex(of: 0x0A, in: bytes, from: start) ?? bytes.count
         while end + 1 < bytes.count, bytes[end + 1] == UInt8(ascii: " ") {
           end = ByteSearch.firstIndex(of: 0x0A, in: bytes, from: end + 1) ?? bytes.count
         }
-        rows.append(Place(text: text, range: start..<end))
+        rows.append(TableSlice(text: text, range: start..<end))
         start = end + 1
       }
       return rows
@@ -77,7 +77,7 @@ public enum TimeZoneTable {
   }
 
   /// A byte range of the table's static text.
-  private struct Place: Sendable {
+  private struct TableSlice: Sendable {
     var text: StaticString
     var range: Range<Int>
 
@@ -85,13 +85,13 @@ public enum TimeZoneTable {
 
     var string: String { text.withUTF8Buffer { String(decoding: $0[range], as: UTF8.self) } }
 
-    func prefix(while isMember: (UInt8) -> Bool) -> Place {
+    func prefix(while isMember: (UInt8) -> Bool) -> TableSlice {
       let end = text.withUTF8Buffer { $0[range].prefix(while: isMember).endIndex }
-      return Place(text: text, range: range.lowerBound..<end)
+      return TableSlice(text: text, range: range.lowerBound..<end)
     }
 
     /// The canonical spelling of the name; nil if `typed` differs by more than case.
-    func proper(_ typed: String) -> String? {
+    func canonicalName(_ typed: String) -> String? {
       text.withUTF8Buffer { text in
         guard typed.utf8.count == range.count else { return nil }
         var isExact = true
@@ -106,7 +106,7 @@ public enum TimeZoneTable {
 
   /// A zone whose row is parsed lazily, on first use.
   private final class Zone: Sendable {
-    private let row: Place
+    private let row: TableSlice
     private let parsed = AtomicLazyReference<Parsed>()
 
     private final class Parsed: Sendable {
@@ -115,7 +115,7 @@ public enum TimeZoneTable {
       init(_ rules: TimeZoneRules) { self.rules = rules }
     }
 
-    init(_ row: Place) { self.row = row }
+    init(_ row: TableSlice) { self.row = row }
 
     var rules: TimeZoneRules {
       if let parsed = parsed.load() { return parsed.rules }

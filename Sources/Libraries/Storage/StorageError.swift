@@ -5,7 +5,7 @@ public enum StorageError: Error, Equatable, Sendable, CustomStringConvertible {
   /// A file is corrupt in a way that a torn write at its end cannot explain.
   case damaged(file: String, offset: Int, reason: String)
   /// A file is intact, but uses a format from a newer release.
-  case later(file: String, format: Int)
+  case newerFormat(file: String, format: Int)
   case device(DiskError)
   /// The user canceled the statement that needed this operation.
   case interrupted
@@ -14,7 +14,7 @@ public enum StorageError: Error, Equatable, Sendable, CustomStringConvertible {
     switch self {
     case .damaged(let file, let offset, let reason):
       "file '\(file)' is damaged at offset \(offset): \(reason)"
-    case .later(let file, let format):
+    case .newerFormat(let file, let format):
       "file '\(file)' has format \(format), which needs a newer version of Loupe"
     case .device(let error): error.description
     case .interrupted: EngineError.interrupted().message
@@ -25,7 +25,7 @@ public enum StorageError: Error, Equatable, Sendable, CustomStringConvertible {
   public var engineError: EngineError {
     switch self {
     case .damaged: EngineError("damaged", .corruption, description)
-    case .later: EngineError("format", .unsupported, description)
+    case .newerFormat: EngineError("format", .unsupported, description)
     case .device(let error): .device(error)
     case .interrupted: .interrupted()
     }

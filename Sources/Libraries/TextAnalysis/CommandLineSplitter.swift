@@ -128,7 +128,7 @@ public struct CommandLineSplitter {
     var depth = 0
     var isInText = false
     while true {
-      takeRun(into: &bytes) { !Self.isMark($0, isInText) }
+      takeRun(into: &bytes) { !Self.isJSONDelimiter($0, isInText) }
       guard !scanner.isAtEnd else { break }
       let byte = scanner.peek()
       bytes.append(byte)
@@ -154,7 +154,7 @@ public struct CommandLineSplitter {
   }
 
   /// Whether a byte of JSON begins or ends a string or a bracket.
-  private static func isMark(_ byte: UInt8, _ isInText: Bool) -> Bool {
+  private static func isJSONDelimiter(_ byte: UInt8, _ isInText: Bool) -> Bool {
     switch byte {
     case UInt8(ascii: "\""): true
     case UInt8(ascii: "\\"): isInText

@@ -26,34 +26,36 @@ public enum ThaiWords {
   /// - Parameter text: a run of Thai letters in UTF-8.
   public static func forEach(in text: [UInt8], _ body: (Range<Int>) -> Void) {
     // The best segmentation up to each offset: unmatched letters, word count and last word's start.
-    var ways: [(missing: Int, count: Int, start: Int, isWord: Bool)?] =
+    var paths: [(missing: Int, count: Int, start: Int, isWord: Bool)?] =
       [(0, 0, 0, true)] + [_?](repeating: nil, count: text.count)
-    for place in text.indices where text[place] & 0xC0 != 0x80 {
-      guard let way = ways[place] else { continue }
+    for offset in text.indices where text[offset] & 0xC0 != 0x80 {
+      guard let path = paths[offset] else { continue }
       func offer(_ end: Int, missing: Int, isWord: Bool) {
-        let own = (way.missing + missing, way.count + (isWord ? 1 : 0), place, isWord)
-        if let known = ways[end], (known.missing, known.count) <= (own.0, own.1) { return }
-        ways[end] = own
+        let candidate = (path.missing + missing, path.count + (isWord ? 1 : 0), offset, isWord)
+        if let known = paths[end], (known.missing, known.count) <= (candidate.0, candidate.1) {
+          return
+        }
+        paths[end] = candidate
       }
-      var next = place + 1
+      var next = offset + 1
       while next < text.count, text[next] & 0xC0 == 0x80 { next += 1 }
       offer(next, missing: 1, isWord: false)
-      for end in next...max(next, min(text.count, place + lengthMax))
-      where words.contains(Array(text[place..<end])) {
+      for end in next...max(next, min(text.count, offset + lengthMax))
+      where words.contains(Array(text[offset..<end])) {
         offer(end, missing: 0, isWord: true)
       }
     }
     var ranges: [Range<Int>] = []
     var (end, isLastWord) = (text.count, true)
-    while end > 0, let way = ways[end] {
+    while end > 0, let path = paths[end] {
       // Merge adjacent unmatched letters into one token.
-      if !way.isWord, let last = ranges.last, last.lowerBound == end, !isLastWord {
-        ranges[ranges.count - 1] = way.start..<last.upperBound
+      if !path.isWord, let last = ranges.last, last.lowerBound == end, !isLastWord {
+        ranges[ranges.count - 1] = path.start..<last.upperBound
       } else {
-        ranges.append(way.start..<end)
+        ranges.append(path.start..<end)
       }
-      isLastWord = way.isWord
-      end = way.start
+      isLastWord = path.isWord
+      end = path.start
     }
     for range in ranges.reversed() { body(range) }
   }

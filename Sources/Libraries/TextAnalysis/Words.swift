@@ -40,11 +40,11 @@ public enum Words {
       }
       // Punctuation between two letters or two digits is part of the word, but a trailing one is
       // not.
-      let behind = skipExtenders(in: text, from: end + length)
-      guard behind < text.count else { break }
-      let (next, nextLength) = character(in: text, at: behind)
+      let afterMark = skipExtenders(in: text, from: end + length)
+      guard afterMark < text.count else { break }
+      let (next, nextLength) = character(in: text, at: afterMark)
       guard bridges(last, kind, next) else { break }
-      end = skipExtenders(in: text, from: behind + nextLength)
+      end = skipExtenders(in: text, from: afterMark + nextLength)
       last = next
     }
     return (end, isWord)

@@ -14,7 +14,7 @@ import Core
 /// its number, so the same vectors always give the same graph.
 public struct HNSWIndex {
   /// A vector's number in the set, and its closeness to the target.
-  public typealias Found = (number: Int, closeness: Float)
+  public typealias Neighbor = (number: Int, closeness: Float)
 
   /// Up to this many vectors, comparing all of them takes no longer than following links.
   public static let exhaustiveCountMax = 10_000
@@ -22,34 +22,34 @@ public struct HNSWIndex {
   /// The paper's M. Layer 0 allows twice as many links.
   private let linkCountMax: Int
   /// The paper's efConstruction: the number of candidate neighbors considered on insertion.
-  private let choiceCount: Int
+  private let candidateCount: Int
 
   /// The links of layer 0, which has every vector.
-  private var ground: [[UInt32]] = []
+  private var baseLayer: [[UInt32]] = []
   private var layers: [[UInt32: [UInt32]]] = []
   private var entry = 0
 
-  public init(linkCountMax: Int, choiceCount: Int) {
+  public init(linkCountMax: Int, candidateCount: Int) {
     self.linkCountMax = linkCountMax
-    self.choiceCount = choiceCount
+    self.candidateCount = candidateCount
   }
 
   /// The number of vectors indexed so far, which are a prefix of the set.
-  public var count: Int { ground.count }
+  public var count: Int { baseLayer.count }
 
   /// Adds the first vector of the set that is not in the graph yet.
   public mutating func addNext(of vectors: VectorSet) {
     let number = count
-    ground.append([])
+    baseLayer.append([])
     let top = layer(of: number)
     guard number > 0 else {
       layers = Array(repeating: [0: []], count: top)
       return
     }
     let target = VectorSet.Target(Array(vectors[number]))
-    var near: [Found] = [(entry, vectors.closeness(entry, to: target))]
+    var near: [Neighbor] = [(entry, vectors.closeness(entry, to: target))]
     for layer in stride(from: layers.count, through: 0, by: -1) {
-      near = walk(from: near, on: layer, to: target, layer > top ? 1 : choiceCount, vectors)
+      near = walk(from: near, on: layer, to: target, layer > top ? 1 : candidateCount, vectors)
       if layer <= top { link(number, near, on: layer, vectors) }
     }
     while layers.count < top {
@@ -59,9 +59,10 @@ public struct HNSWIndex {
   }
 
   /// At most `count` vectors, nearest first.
-  public func nearest(to target: VectorSet.Target, count: Int, in vectors: VectorSet) -> [Found] {
-    guard !ground.isEmpty else { return [] }
-    var near: [Found] = [(entry, vectors.closeness(entry, to: target))]
+  public func nearest(to target: VectorSet.Target, count: Int, in vectors: VectorSet) -> [Neighbor]
+  {
+    guard !baseLayer.isEmpty else { return [] }
+    var near: [Neighbor] = [(entry, vectors.closeness(entry, to: target))]
     for layer in stride(from: layers.count, through: 0, by: -1) {
       near = walk(from: near, on: layer, to: target, layer > 0 ? 1 : count, vectors)
     }
@@ -74,19 +75,19 @@ public struct HNSWIndex {
   }
 
   private func links(_ number: Int, _ layer: Int) -> [UInt32] {
-    layer == 0 ? ground[number] : layers[layer - 1][UInt32(number)] ?? []
+    layer == 0 ? baseLayer[number] : layers[layer - 1][UInt32(number)] ?? []
   }
 
   private mutating func set(_ links: [UInt32], _ number: Int, _ layer: Int) {
-    if layer == 0 { ground[number] = links } else { layers[layer - 1][UInt32(number)] = links }
+    if layer == 0 { baseLayer[number] = links } else { layers[layer - 1][UInt32(number)] = links }
   }
 
   /// Greedily searches one layer for the vectors nearest to the target.
   private func walk(
-    from start: [Found], on layer: Int, to target: VectorSet.Target, _ count: Int,
+    from start: [Neighbor], on layer: Int, to target: VectorSet.Target, _ count: Int,
     _ vectors: VectorSet
-  ) -> [Found] {
-    var seen = [UInt64](repeating: 0, count: ground.count / 64 + 1)
+  ) -> [Neighbor] {
+    var seen = [UInt64](repeating: 0, count: baseLayer.count / 64 + 1)
     func isNew(_ number: Int) -> Bool {
       let bit: UInt64 = 1 << UInt64(number & 63)
       defer { seen[number >> 6] |= bit }
@@ -113,7 +114,8 @@ public struct HNSWIndex {
   }
 
   /// Links a vector to its neighbors, in both directions.
-  private mutating func link(_ number: Int, _ near: [Found], on layer: Int, _ vectors: VectorSet) {
+  private mutating func link(_ number: Int, _ near: [Neighbor], on layer: Int, _ vectors: VectorSet)
+  {
     let chosen = choose(near, linkCountMax, vectors)
     set(chosen.map { UInt32($0.number) }, number, layer)
     let most = layer == 0 ? 2 * linkCountMax : linkCountMax
@@ -131,9 +133,9 @@ public struct HNSWIndex {
 
   /// Prefers candidates that are nearer to the vector than to each other, so that links lead in all
   /// directions.
-  private func choose(_ near: [Found], _ count: Int, _ vectors: VectorSet) -> [Found] {
-    var chosen: [(found: Found, target: VectorSet.Target)] = []
-    var others: [Found] = []
+  private func choose(_ near: [Neighbor], _ count: Int, _ vectors: VectorSet) -> [Neighbor] {
+    var chosen: [(found: Neighbor, target: VectorSet.Target)] = []
+    var others: [Neighbor] = []
     for found in near where chosen.count < count {
       let isCovered = chosen.contains {
         vectors.closeness(found.number, to: $0.target) > found.closeness

@@ -37,14 +37,14 @@ public struct VectorSet {
 
   /// A similarity score: higher means nearer.
   public func closeness(_ number: Int, to target: Target) -> Float {
-    let own = self[number]
+    let stored = self[number]
     switch metric {
-    case .euclidean: return -VectorMath.squaredDistance(own, target.vector)
-    case .taxicab: return -VectorMath.taxicabDistance(own, target.vector)
-    case .innerProduct: return VectorMath.dot(own, target.vector)
+    case .euclidean: return -VectorMath.squaredDistance(stored, target.vector)
+    case .taxicab: return -VectorMath.taxicabDistance(stored, target.vector)
+    case .innerProduct: return VectorMath.dot(stored, target.vector)
     case .cosine:
       let size = magnitudes[number] * target.magnitude
-      return size == 0 ? 0 : VectorMath.dot(own, target.vector) / size
+      return size == 0 ? 0 : VectorMath.dot(stored, target.vector) / size
     }
   }
 }

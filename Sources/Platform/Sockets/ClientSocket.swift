@@ -16,20 +16,20 @@ public final class ClientSocket {
   private let interrupt: InterruptFlag
   /// Data received while a send was blocked. Reading it avoids deadlock with a server that is
   /// blocked writing.
-  private var early: [UInt8] = []
+  private var bufferedInput: [UInt8] = []
 
   public init(to host: String, port: Int, timeoutMilliseconds: Int, interrupt: InterruptFlag)
-    throws(SocketRefusal)
+    throws(SocketError)
   {
     let made = loupe_connect(host, Int32(port), Int32(clamping: timeoutMilliseconds))
-    guard made >= 0 else { throw SocketRefusal() }
+    guard made >= 0 else { throw SocketError() }
     (descriptor, self.interrupt) = (made, interrupt)
   }
 
   /// Connects to a Unix socket.
-  public init(toPath path: String, interrupt: InterruptFlag) throws(SocketRefusal) {
+  public init(toPath path: String, interrupt: InterruptFlag) throws(SocketError) {
     let made = loupe_connect_local(path)
-    guard made >= 0 else { throw SocketRefusal() }
+    guard made >= 0 else { throw SocketError() }
     (descriptor, self.interrupt) = (made, interrupt)
   }
 
@@ -37,7 +37,7 @@ public final class ClientSocket {
 
   /// Sends all bytes, blocking until the kernel has accepted them.
   /// - Throws: `EINTR` after Ctrl-C.
-  public func send(_ bytes: [UInt8]) throws(SocketRefusal) {
+  public func send(_ bytes: [UInt8]) throws(SocketError) {
     var rest = bytes[...]
     while !rest.isEmpty {
       let count = rest.withUnsafeBytes { loupe_send(descriptor, $0.baseAddress, $0.count) }
@@ -45,19 +45,19 @@ public final class ClientSocket {
         rest = rest.dropFirst(count)
         continue
       }
-      guard errno == EAGAIN || errno == EINTR else { throw SocketRefusal() }
-      guard !interrupt.isSet else { throw SocketRefusal(code: EINTR) }
+      guard errno == EAGAIN || errno == EINTR else { throw SocketError() }
+      guard !interrupt.isSet else { throw SocketError(code: EINTR) }
       wait(for: POLLIN | POLLOUT, milliseconds: Self.sliceMilliseconds)
-      early += try read()
+      bufferedInput += try read()
     }
   }
 
   /// Returns the bytes received, or an empty array on timeout.
   /// - Throws: `ECONNRESET` if the server has closed the connection.
-  public func receive(waitingMilliseconds: Int) throws(SocketRefusal) -> [UInt8] {
-    guard early.isEmpty else {
-      defer { early = [] }
-      return early
+  public func receive(waitingMilliseconds: Int) throws(SocketError) -> [UInt8] {
+    guard bufferedInput.isEmpty else {
+      defer { bufferedInput = [] }
+      return bufferedInput
     }
     return wait(for: POLLIN, milliseconds: Int32(clamping: waitingMilliseconds)) ? try read() : []
   }
@@ -68,12 +68,12 @@ public final class ClientSocket {
     return poll(&polled, 1, milliseconds) > 0
   }
 
-  private func read() throws(SocketRefusal) -> [UInt8] {
-    var (count, refusal) = (0, SocketRefusal(code: ECONNRESET))
+  private func read() throws(SocketError) -> [UInt8] {
+    var (count, refusal) = (0, SocketError(code: ECONNRESET))
     let bytes = withUnsafeTemporaryAllocation(of: UInt8.self, capacity: Self.readSizeBytes) {
       room in
       count = recv(descriptor, room.baseAddress, room.count, 0)
-      if count < 0 { refusal = SocketRefusal() }
+      if count < 0 { refusal = SocketError() }
       return Array(room[..<max(0, count)])
     }
     guard count > 0 || refusal.code == EAGAIN || refusal.code == EINTR else { throw refusal }

@@ -22,8 +22,8 @@ final class Socket {
   /// Whether no input from this connection has been delivered as an event yet.
   var isNew = true
   /// Whether to close the connection once all output has been sent.
-  var isEnding = false
-  var untakenCount = 0 { didSet { updateInterests() } }
+  var closesWhenDrained = false
+  var unconsumedCount = 0 { didSet { updateInterests() } }
   /// Nothing is read while its port is paused.
   var isPaused = false { didSet { updateInterests() } }
   private var unsent: [UInt8] = []
@@ -51,7 +51,7 @@ final class Socket {
   func send(_ plain: [UInt8]) -> Bool {
     var bytes = plain
     if let tls {
-      guard (try? tls.seal(plain)) != nil else { return false }
+      guard (try? tls.encrypt(plain)) != nil else { return false }
       bytes = tls.takeOutput()
     }
     if unsent.isEmpty {
@@ -72,16 +72,16 @@ final class Socket {
   }
 
   private func updateInterests() {
-    let wanted = (untakenCount <= Self.inputSizeMax && !isPaused, !unsent.isEmpty)
+    let wanted = (unconsumedCount <= Self.inputSizeMax && !isPaused, !unsent.isEmpty)
     guard wanted != interests else { return }
     interests = wanted
     loupe_poll_for(poller, descriptor, interests.reading, interests.writing)
   }
 
   /// The local or peer address of a connection, such as `127.0.0.1:51734`.
-  static func address(of descriptor: Int32, isOwn: Bool) -> (text: String, port: Int) {
+  static func address(of descriptor: Int32, isLocal: Bool) -> (text: String, port: Int) {
     var letters = [CChar](repeating: 0, count: 64)
-    let port = Int(loupe_address(descriptor, isOwn, &letters, letters.count))
+    let port = Int(loupe_address(descriptor, isLocal, &letters, letters.count))
     let bytes = letters.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }
     let host = String(decoding: bytes, as: UTF8.self)
     return ("\(host.contains(":") ? "[\(host)]" : host):\(port)", port)
@@ -89,7 +89,7 @@ final class Socket {
 }
 
 /// A failed socket operation, such as listening on a port or connecting to one.
-public struct SocketRefusal: Error {
+public struct SocketError: Error {
   /// The `errno` value.
   public var code = errno
 

@@ -21,7 +21,7 @@ public final class SocketServer: Sendable {
   /// The port number that events use for the Unix socket.
   public static let localPort = -1
   /// The watchdog takes over when the main thread has not polled for this long.
-  private static let absenceMicroseconds: UInt32 = 10_000
+  private static let takeoverDelayMicroseconds: UInt32 = 10_000
   /// How long a statement may run between two pauses.
   private static let sliceMilliseconds: Int32 = 5
   /// The watchdog's poll timeout while no statement responds to its pause requests.
@@ -33,10 +33,10 @@ public final class SocketServer: Sendable {
   private let table: Mutex<SocketTable>
   private let wake: @Sendable () -> Void
   private let interrupt: InterruptFlag
-  private let lingering = Mutex(Lingering())
-  private let lookCount = Atomic<Int>(0)
-  private let isAwaited = Atomic<Bool>(false)
-  private let wasAsked = Atomic<Bool>(false)
+  private let busyPollPolicy = Mutex(BusyPollPolicy())
+  private let pollCount = Atomic<Int>(0)
+  private let isMainThreadPolling = Atomic<Bool>(false)
+  private let hadRecentEvents = Atomic<Bool>(false)
   private let isClosed = Atomic<Bool>(false)
 
   /// - Parameters:
@@ -53,65 +53,66 @@ public final class SocketServer: Sendable {
   ) {
     table = Mutex(SocketTable(poller: descriptor, tls: tls, handleEarly: handleEarly))
     (self.interrupt, self.wake) = (interrupt, wake)
-    _ = QuietThread { [self] in deputize() }
+    _ = QuietThread { [self] in runWatchdog() }
   }
 
   /// Listens on a port.
   /// - Parameter port: 0 selects any free port.
   /// - Returns: the bound port number.
-  public func listen(on host: String, port: Int) throws(SocketRefusal) -> Int {
-    try table.withLock { (table) throws(SocketRefusal) in try table.listen(on: host, port: port) }
+  public func listen(on host: String, port: Int) throws(SocketError) -> Int {
+    try table.withLock { (table) throws(SocketError) in try table.listen(on: host, port: port) }
   }
 
   /// Listens on an additional address, which counts as the port `target` in events and modes.
-  public func listen(on host: String, port: Int, aliasOf target: Int) throws(SocketRefusal) {
-    try table.withLock { (table) throws(SocketRefusal) in
+  public func listen(on host: String, port: Int, aliasOf target: Int) throws(SocketError) {
+    try table.withLock { (table) throws(SocketError) in
       try table.listen(on: host, port: port, aliasOf: target)
     }
   }
 
   /// Listens on a new Unix socket, which only its owner can open.
-  public func listen(atPath path: String) throws(SocketRefusal) {
-    try table.withLock { (table) throws(SocketRefusal) in try table.listen(atPath: path) }
+  public func listen(atPath path: String) throws(SocketError) {
+    try table.withLock { (table) throws(SocketError) in try table.listen(atPath: path) }
   }
 
   /// Changes how a port treats clients. The caller ends the connections of a closed port.
-  public func set(_ mode: PortMode, forPort port: Int) throws(SocketRefusal) {
-    try table.withLock { (table) throws(SocketRefusal) in try table.set(mode, forPort: port) }
+  public func set(_ mode: PortMode, forPort port: Int) throws(SocketError) {
+    try table.withLock { (table) throws(SocketError) in try table.set(mode, forPort: port) }
   }
 
   /// Polls from the main thread: calls `wait` to block on ``descriptor`` unless events are pending,
   /// then reads the ready sockets.
-  public func look(after wait: () -> Void) {
-    isAwaited.store(true, ordering: .relaxed)
-    lookCount.add(1, ordering: .relaxed)
-    if table.withLock({ $0.events.isEmpty }), !linger() {
+  public func pollEvents(after wait: () -> Void) {
+    isMainThreadPolling.store(true, ordering: .relaxed)
+    pollCount.add(1, ordering: .relaxed)
+    if table.withLock({ $0.events.isEmpty }), !busyPoll() {
       wait()
-      attend(waitingMilliseconds: 0)
+      serviceReadySockets(waitingMilliseconds: 0)
     }
-    lookCount.add(1, ordering: .relaxed)
-    isAwaited.store(false, ordering: .relaxed)
+    pollCount.add(1, ordering: .relaxed)
+    isMainThreadPolling.store(false, ordering: .relaxed)
   }
 
   /// Polls the sockets with a timeout, without putting the watchdog back to sleep.
   /// - Returns: whether there are events.
-  public func glance(waitingMilliseconds: Int32) -> Bool {
-    attend(waitingMilliseconds: waitingMilliseconds)
+  public func pollBriefly(waitingMilliseconds: Int32) -> Bool {
+    serviceReadySockets(waitingMilliseconds: waitingMilliseconds)
   }
 
   /// Busy-polls briefly after a request, if that has recently been effective.
   /// - Returns: whether there are events.
-  private func linger() -> Bool {
-    guard wasAsked.load(ordering: .relaxed), lingering.withLock({ $0.isWorthTrying() }) else {
+  private func busyPoll() -> Bool {
+    guard hadRecentEvents.load(ordering: .relaxed), busyPollPolicy.withLock({ $0.shouldPoll() })
+    else {
       return false
     }
-    let end = Self.nowNanoseconds + Lingering.nanosecondsMax
-    var isFound = attend(waitingMilliseconds: 0)
+    let end = Self.nowNanoseconds + BusyPollPolicy.nanosecondsMax
+    var isFound = serviceReadySockets(waitingMilliseconds: 0)
     while !isFound, Self.nowNanoseconds < end {
       sched_yield()
-      isFound = attend(waitingMilliseconds: 0)
+      isFound = serviceReadySockets(waitingMilliseconds: 0)
     }
-    lingering.withLock { $0.note(foundRequest: isFound) }
+    busyPollPolicy.withLock { $0.record(foundRequest: isFound) }
     return isFound
   }
 
@@ -124,7 +125,7 @@ public final class SocketServer: Sendable {
   /// Removes and returns the pending events, oldest first.
   public func takeEvents() -> [SocketEvent] {
     let events = table.withLock { $0.takeEvents() }
-    wasAsked.store(!events.isEmpty, ordering: .relaxed)
+    hadRecentEvents.store(!events.isEmpty, ordering: .relaxed)
     return events
   }
 
@@ -134,15 +135,15 @@ public final class SocketServer: Sendable {
   public func send(_ bytes: [UInt8], to id: Int, isLast: Bool) -> Int {
     table.withLock { table in
       guard let socket = table[id] else { return 0 }
-      socket.isEnding = isLast
+      socket.closesWhenDrained = isLast
       return table.send(bytes, to: socket) ? socket.unsentSizeBytes : 0
     }
   }
 
   /// Closes a connection immediately.
-  public func end(_ id: Int) {
+  public func disconnect(_ id: Int) {
     table.withLock { table in
-      if let socket = table[id] { table.end(socket) }
+      if let socket = table[id] { table.disconnect(socket) }
     }
   }
 
@@ -154,11 +155,11 @@ public final class SocketServer: Sendable {
 
   /// - Returns: whether there are events.
   @discardableResult
-  private func attend(waitingMilliseconds: Int32) -> Bool {
+  private func serviceReadySockets(waitingMilliseconds: Int32) -> Bool {
     withUnsafeTemporaryAllocation(of: Int32.self, capacity: Self.readyCountMax) { ready in
       let count = loupe_poll(descriptor, ready.baseAddress, Int32(ready.count), waitingMilliseconds)
       return table.withLock { table in
-        for index in 0..<max(0, Int(count)) { table.attend(to: ready[index]) }
+        for index in 0..<max(0, Int(count)) { table.handleReadiness(of: ready[index]) }
         return !table.events.isEmpty
       }
     }
@@ -166,17 +167,18 @@ public final class SocketServer: Sendable {
 
   // The watchdog thread.
 
-  private func deputize() {
+  private func runWatchdog() {
     while !isClosed.load(ordering: .relaxed) {
-      let count = lookCount.load(ordering: .relaxed)
-      usleep(Self.absenceMicroseconds)
-      while lookCount.load(ordering: .relaxed) == count, !isAwaited.load(ordering: .relaxed),
+      let count = pollCount.load(ordering: .relaxed)
+      usleep(Self.takeoverDelayMicroseconds)
+      while pollCount.load(ordering: .relaxed) == count,
+        !isMainThreadPolling.load(ordering: .relaxed),
         !isClosed.load(ordering: .relaxed)
       {
         let isIdle = interrupt.isPauseRequested
         interrupt.isPauseRequested = true
         let milliseconds = isIdle ? Self.idleMilliseconds : Self.sliceMilliseconds
-        guard attend(waitingMilliseconds: milliseconds) else { continue }
+        guard serviceReadySockets(waitingMilliseconds: milliseconds) else { continue }
         wake()
         // Without this delay, a stream of requests would leave a statement no time between pauses.
         usleep(1_000)

@@ -65,30 +65,30 @@ struct SocketTable {
   /// Looks up a connection. An ID has a connection counter in its high half and the descriptor in
   /// its low half.
   subscript(id: Int) -> Socket? {
-    let place = id & 0xFFFF_FFFF
-    return place < sockets.count && sockets[place]?.id == id ? sockets[place] : nil
+    let index = id & 0xFFFF_FFFF
+    return index < sockets.count && sockets[index]?.id == id ? sockets[index] : nil
   }
 
-  mutating func listen(on host: String, port: Int) throws(SocketRefusal) -> Int {
+  mutating func listen(on host: String, port: Int) throws(SocketError) -> Int {
     let descriptor = loupe_listen(host, Int32(port))
-    guard descriptor >= 0 else { throw SocketRefusal() }
-    let port = Socket.address(of: descriptor, isOwn: true).port
+    guard descriptor >= 0 else { throw SocketError() }
+    let port = Socket.address(of: descriptor, isLocal: true).port
     bindings[port] = [Binding(host: host, port: port, descriptor: descriptor)]
     addListener(descriptor, port: port)
     return port
   }
 
-  mutating func listen(on host: String, port: Int, aliasOf target: Int) throws(SocketRefusal) {
+  mutating func listen(on host: String, port: Int, aliasOf target: Int) throws(SocketError) {
     let isClosed = modes[target] == .closed
     let descriptor = isClosed ? loupe_reserve(host, Int32(port)) : loupe_listen(host, Int32(port))
-    guard descriptor >= 0 else { throw SocketRefusal() }
+    guard descriptor >= 0 else { throw SocketError() }
     bindings[target]?.append(Binding(host: host, port: port, descriptor: descriptor))
     if !isClosed { addListener(descriptor, port: target) }
   }
 
-  mutating func listen(atPath path: String) throws(SocketRefusal) {
+  mutating func listen(atPath path: String) throws(SocketError) {
     let descriptor = loupe_listen_local(path)
-    guard descriptor >= 0 else { throw SocketRefusal() }
+    guard descriptor >= 0 else { throw SocketError() }
     addListener(descriptor, port: SocketServer.localPort)
   }
 
@@ -97,14 +97,14 @@ struct SocketTable {
     loupe_poll_for(poller, descriptor, true, false)
   }
 
-  mutating func set(_ mode: PortMode, forPort port: Int) throws(SocketRefusal) {
+  mutating func set(_ mode: PortMode, forPort port: Int) throws(SocketError) {
     let old = modes[port] ?? .open
     guard mode != old, let all = bindings[port] else { return }
     for (index, binding) in all.enumerated() {
       if old == .closed, listeners[binding.descriptor] == nil {
         let descriptor = reopen(binding)
         bindings[port]?[index].descriptor = descriptor
-        guard descriptor >= 0 else { throw SocketRefusal() }
+        guard descriptor >= 0 else { throw SocketError() }
         addListener(descriptor, port: port)
       } else if mode == .closed {
         listeners[binding.descriptor] = nil
@@ -124,7 +124,7 @@ struct SocketTable {
   }
 
   /// Accepts, writes or reads on a descriptor that polled as ready. Stale readiness is harmless.
-  mutating func attend(to descriptor: Int32) {
+  mutating func handleReadiness(of descriptor: Int32) {
     guard descriptor < sockets.count, let socket = sockets[Int(descriptor)] else {
       if let port = listeners[descriptor] { accept(at: descriptor, port: port) }
       return
@@ -148,8 +148,8 @@ struct SocketTable {
       sockets[Int(descriptor)] = socket
       events.append(
         .opened(
-          id, port: port, address: Socket.address(of: descriptor, isOwn: false).text,
-          serverAddress: Socket.address(of: descriptor, isOwn: true).text))
+          id, port: port, address: Socket.address(of: descriptor, isLocal: false).text,
+          serverAddress: Socket.address(of: descriptor, isLocal: true).text))
     }
     guard errno == EMFILE || errno == ENFILE else { return }
     close(spare)
@@ -160,7 +160,7 @@ struct SocketTable {
   private mutating func read(_ socket: Socket) {
     let count = recv(socket.descriptor, &buffer, Self.readSizeBytes, 0)
     guard count > 0 else {
-      if count == 0 || errno != EAGAIN && errno != EINTR { end(socket) }
+      if count == 0 || errno != EAGAIN && errno != EINTR { disconnect(socket) }
       return
     }
     var bytes = buffer.withUnsafeBufferPointer { Array($0[..<count]) }
@@ -169,35 +169,35 @@ struct SocketTable {
         socket.tls = try TLSSession(tls)
       }
       if let session = socket.tls {
-        bytes = try session.unsealed(bytes)
+        bytes = try session.decrypt(bytes)
         // Send any output that the TLS handshake produced.
         guard send([], to: socket), !bytes.isEmpty else { return }
       }
-    } catch { return end(socket) }
-    if socket.isNew, let answer = handleEarly(bytes) {
-      if answer.isEmpty { end(socket) } else { send(answer, to: socket) }
+    } catch { return disconnect(socket) }
+    if socket.isNew, let reply = handleEarly(bytes) {
+      if reply.isEmpty { disconnect(socket) } else { send(reply, to: socket) }
       return
     }
     socket.isNew = false
-    socket.untakenCount += bytes.count
+    socket.unconsumedCount += bytes.count
     events.append(.received(socket.id, bytes))
   }
 
   /// - Returns: whether the connection is still open.
   @discardableResult
   mutating func send(_ bytes: [UInt8], to socket: Socket) -> Bool {
-    if socket.send(bytes), !socket.isEnding || socket.unsentSizeBytes > 0 { return true }
-    end(socket)
+    if socket.send(bytes), !socket.closesWhenDrained || socket.unsentSizeBytes > 0 { return true }
+    disconnect(socket)
     return false
   }
 
-  mutating func end(_ socket: Socket) {
+  mutating func disconnect(_ socket: Socket) {
     sockets[Int(socket.descriptor)] = nil
     events.append(.closed(socket.id))
   }
 
   mutating func takeEvents() -> [SocketEvent] {
-    for case .received(let id, _) in events { self[id]?.untakenCount = 0 }
+    for case .received(let id, _) in events { self[id]?.unconsumedCount = 0 }
     defer { events = [] }
     return events
   }

@@ -22,7 +22,7 @@ public struct SCRAM {
   private let digest: Digest
   private let password: String
   private let nonce: String
-  private let introduction: String
+  private let firstMessageBare: String
   private let header: String
   private let bindingData: [UInt8]
   private var signature: [UInt8]?
@@ -40,11 +40,11 @@ public struct SCRAM {
     }
     (self.digest, self.password, self.nonce) = (digest, password, nonce)
     let name = user.map { $0 == "=" ? "=3D" : $0 == "," ? "=2C" : String($0) }.joined()
-    introduction = "n=\(name),r=\(nonce)"
+    firstMessageBare = "n=\(name),r=\(nonce)"
   }
 
   /// The client-first message.
-  public var opening: [UInt8] { Array((header + introduction).utf8) }
+  public var firstMessage: [UInt8] { Array((header + firstMessageBare).utf8) }
 
   /// Computes the client-final message from the server-first message.
   public mutating func proof(for challenge: [UInt8]) throws(EngineError) -> [UInt8] {
@@ -53,14 +53,14 @@ public struct SCRAM {
       let salt = Self.attribute("s", in: text).flatMap(Base64.bytes(of:)),
       let rounds = Self.attribute("i", in: text).flatMap({ Int32($0) }),
       (1...Self.roundsMax).contains(rounds)
-    else { throw .unreadableAnswer("invalid SCRAM challenge") }
+    else { throw .malformedResponse("invalid SCRAM challenge") }
     let salted = digest.pbkdf2(Array(password.utf8), salt: salt, rounds: Int(rounds))
-    let answer = "c=\(Base64.text(of: Array(header.utf8) + bindingData)),r=\(both)"
-    let conversation = Array("\(introduction),\(text),\(answer)".utf8)
+    let finalWithoutProof = "c=\(Base64.text(of: Array(header.utf8) + bindingData)),r=\(both)"
+    let authMessage = Array("\(firstMessageBare),\(text),\(finalWithoutProof)".utf8)
     let key = digest.hmac(Array("Client Key".utf8), key: salted)
-    let mask = digest.hmac(conversation, key: digest.hash(key))
-    signature = digest.hmac(conversation, key: digest.hmac(Array("Server Key".utf8), key: salted))
-    return Array("\(answer),p=\(Base64.text(of: zip(key, mask).map { $0 ^ $1 }))".utf8)
+    let mask = digest.hmac(authMessage, key: digest.hash(key))
+    signature = digest.hmac(authMessage, key: digest.hmac(Array("Server Key".utf8), key: salted))
+    return Array("\(finalWithoutProof),p=\(Base64.text(of: zip(key, mask).map { $0 ^ $1 }))".utf8)
   }
 
   /// Verifies the server-final message.

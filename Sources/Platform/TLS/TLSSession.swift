@@ -50,7 +50,7 @@ public final class TLSContext: Sendable {
 ///
 ///     peer ─► decrypt ─► plaintext        plaintext ─► encrypt ─► takeOutput ─► peer
 public final class TLSSession {
-  private static let pieceSize = 16 << 10
+  private static let chunkSize = 16 << 10
 
   private let session: UnsafeMutableRawPointer
 
@@ -89,20 +89,20 @@ public final class TLSSession {
 
   /// Decrypts bytes received from the peer, and returns the plaintext of all complete records.
   /// - Throws: if the connection has ended and no plaintext remains.
-  public func unsealed(_ bytes: [UInt8]) throws(EngineError) -> [UInt8] {
+  public func decrypt(_ bytes: [UInt8]) throws(EngineError) -> [UInt8] {
     loupe_tls_feed(session, bytes, Int32(bytes.count))
     var plain: [UInt8] = []
-    var piece = [UInt8](repeating: 0, count: Self.pieceSize)
+    var chunk = [UInt8](repeating: 0, count: Self.chunkSize)
     while true {
-      let count = Int(loupe_tls_read(session, &piece, Int32(Self.pieceSize)))
+      let count = Int(loupe_tls_read(session, &chunk, Int32(Self.chunkSize)))
       if count < 0, plain.isEmpty { throw failure }
       guard count > 0 else { return plain }
-      plain += piece[..<count]
+      plain += chunk[..<count]
     }
   }
 
   /// Encrypts plaintext and queues it for ``takeOutput()``.
-  public func seal(_ plain: [UInt8]) throws(EngineError) {
+  public func encrypt(_ plain: [UInt8]) throws(EngineError) {
     for start in stride(from: 0, to: plain.count, by: 1 << 24) {
       let count = plain[start...].prefix(1 << 24).withUnsafeBytes {
         loupe_tls_write(session, $0.baseAddress, Int32($0.count))
@@ -114,9 +114,9 @@ public final class TLSSession {
   /// Removes and returns the bytes to send to the peer.
   public func takeOutput() -> [UInt8] {
     var output: [UInt8] = []
-    var piece = [UInt8](repeating: 0, count: Self.pieceSize)
-    while case let count = loupe_tls_drain(session, &piece, Int32(Self.pieceSize)), count > 0 {
-      output += piece[..<Int(count)]
+    var chunk = [UInt8](repeating: 0, count: Self.chunkSize)
+    while case let count = loupe_tls_drain(session, &chunk, Int32(Self.chunkSize)), count > 0 {
+      output += chunk[..<Int(count)]
     }
     return output
   }

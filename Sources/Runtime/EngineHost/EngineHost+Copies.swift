@@ -11,34 +11,36 @@ extension EngineHost {
   /// Captures the engine's committed state.
   /// - Returns: nil for a cluster, whose state only a replay can restore.
   package func image() throws(EngineError) -> Image? {
-    guard let enginePreamble = engine.preamble else { return nil }
-    try settle()
+    guard let engineStatements = engine.restoreStatements else { return nil }
+    try flushBuffers()
     // An engine's restore statements can refer to its sessions. Open transactions are lost, as in a
     // crash.
     let sessions = hostedSessions.map { hosted in
-      guard !hosted.isWaiting, let preamble = hosted.session.preamble else {
-        return UndoHistory.SessionRecipe(name: hosted.name, preamble: [])
+      guard !hosted.isWaiting, let restoreStatements = hosted.session.restoreStatements else {
+        return UndoHistory.RestorableSession(name: hosted.name, restoreStatements: [])
       }
-      return UndoHistory.SessionRecipe(
-        name: hosted.name, preamble: preamble, savedState: hosted.session.savedState)
+      return UndoHistory.RestorableSession(
+        name: hosted.name, restoreStatements: restoreStatements,
+        savedState: hosted.session.savedState)
     }
     let seed = takeSeed()
     var journal = UndoHistory()
     do throws(DiskError) {
       journal.begin(
-        image: try disk.image(), seed: seed, enginePreamble: enginePreamble, sessions: sessions,
+        image: try disk.image(), seed: seed, engineStatements: engineStatements, sessions: sessions,
         clock: clock, cause: nil)
     } catch { throw .device(error) }
     return Image(journal: journal, seed: seed)
   }
 
   /// Starts a host in memory, without sessions.
-  package convenience init(_ image: Image, as recipe: Recipe) throws(EngineError) {
-    var recipe = recipe
-    (recipe.seed, recipe.hasCheapImages) = (image.seed, true)
-    try self.init(replaying: image.journal, upTo: image.journal.end, of: recipe, disk: MemoryDisk())
+  package convenience init(_ image: Image, as configuration: Configuration) throws(EngineError) {
+    var configuration = configuration
+    (configuration.seed, configuration.hasCheapImages) = (image.seed, true)
+    try self.init(
+      replaying: image.journal, upTo: image.journal.end, of: configuration, disk: MemoryDisk())
     closeSessions()
-    if let reason = recipe.journalRefusal { journal.giveUp(reason) }
+    if let reason = configuration.journalDisabledReason { journal.discard(reason) }
   }
 
   /// Closes the sessions inherited by a copy, which would otherwise keep their locks.

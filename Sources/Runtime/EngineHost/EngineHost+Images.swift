@@ -2,13 +2,13 @@ import EngineAPI
 
 extension EngineHost {
   func beginJournal(seed: UInt64, cause: UndoHistory.Cause?) {
-    guard recipe.journalRefusal == nil else { return }
+    guard configuration.journalDisabledReason == nil else { return }
     do throws(DiskError) {
       let image = try disk.image()
       journal.begin(
-        image: image, seed: seed, enginePreamble: [], sessions: [], clock: clock, cause: cause)
+        image: image, seed: seed, engineStatements: [], sessions: [], clock: clock, cause: cause)
     } catch {
-      journal.giveUp(error.description)
+      journal.discard(error.description)
     }
   }
 
@@ -23,11 +23,12 @@ extension EngineHost {
   public func runStep<Result>(
     named name: String, sizeBytes: Int, _ work: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
-    guard isWorthImage(sizeBytes), sessionRecipes() != nil, engine.preamble != nil else {
+    guard isWorthImage(sizeBytes), restorableSessions() != nil, engine.restoreStatements != nil
+    else {
       return try work()
     }
     journal.isPaused = true
-    var cause = UndoHistory.Cause(description: name, step: recipe.steps.next())
+    var cause = UndoHistory.Cause(description: name, step: configuration.steps.next())
     do throws(EngineError) {
       let result = try work()
       journal.isPaused = false
@@ -45,14 +46,15 @@ extension EngineHost {
   /// discarded.
   /// - Parameter cause: an unjournaled operation whose effects only this image captures.
   public func takeImage(after cause: UndoHistory.Cause? = nil) {
-    guard recipe.journalRefusal == nil, journal.isRecording || awaitsJournalRestart,
+    guard configuration.journalDisabledReason == nil, journal.isRecording || awaitsJournalRestart,
       !journal.isPaused
     else { return }
     guard !isBusy else { return isImageDue = true }
-    guard let sessions = sessionRecipes(), let enginePreamble = engine.preamble else {
+    guard let sessions = restorableSessions(), let engineStatements = engine.restoreStatements
+    else {
       if journal.isOverfull || cause != nil {
-        let isOpen = hostedSessions.contains { $0.session.preamble == nil }
-        journal.giveUp(
+        let isOpen = hostedSessions.contains { $0.session.restoreStatements == nil }
+        journal.discard(
           isOpen || cause != nil
             ? "a transaction was open for too many statements"
             : "the undo history has exceeded its size limit")
@@ -60,23 +62,23 @@ extension EngineHost {
       return
     }
     (isImageDue, awaitsJournalRestart) = (false, false)
-    if !recipe.hasCheapImages, cause == nil, isImageTooDear { return }
+    if !configuration.hasCheapImages, cause == nil, isImageTooExpensive { return }
     // Short statements do not report their allocations, so check the memory gauge once per image.
-    _ = recipe.budget.poll(taking: StatementBudget.readingIntervalBytes)
+    _ = configuration.budget.poll(taking: StatementBudget.readingIntervalBytes)
     let seed = takeSeed()
     do throws(EngineError) {
-      try settle()
+      try flushBuffers()
       do throws(DiskError) {
         let image = try disk.image()
         engine.reseed(seed)
         journal.begin(
-          image: image, seed: seed, enginePreamble: enginePreamble, sessions: sessions,
+          image: image, seed: seed, engineStatements: engineStatements, sessions: sessions,
           clock: clock, cause: cause)
       } catch {
-        journal.giveUp(error.description)
+        journal.discard(error.description)
       }
     } catch {
-      journal.giveUp(error.message)
+      journal.discard(error.message)
     }
   }
 
@@ -90,33 +92,34 @@ extension EngineHost {
   /// Discards the journal, and begins a new one as soon as an image can be taken.
   func restartJournal(_ reason: String) {
     guard journal.isRecording else { return }
-    journal.giveUp("\(reason), and the history restarts when no transaction is open")
+    journal.discard("\(reason), and the history restarts when no transaction is open")
     (isImageDue, awaitsJournalRestart) = (true, true)
   }
 
   private func isWorthImage(_ sizeBytes: Int) -> Bool {
     guard journal.isRecording, sizeBytes > UndoHistory.sizeBytesPerImage else { return false }
-    return recipe.hasCheapImages
+    return configuration.hasCheapImages
       || sizeBytes > min(journal.imageSizeBytes, UndoHistory.sizeBytesMax / 2)
   }
 
   /// Whether fewer statement bytes have been journaled than a copy of the on-disk folder would
   /// take.
-  private var isImageTooDear: Bool {
+  private var isImageTooExpensive: Bool {
     guard let last = journal.segments.last, last.isReplayable else { return false }
     return last.bytes.count < max(UndoHistory.sizeBytesPerImage, journal.imageSizeBytes)
   }
 
-  func sessionRecipes() -> [UndoHistory.SessionRecipe]? {
-    var recipes: [UndoHistory.SessionRecipe] = []
-    for conversation in hostedSessions {
-      guard !conversation.isWaiting, let preamble = conversation.session.preamble else {
+  func restorableSessions() -> [UndoHistory.RestorableSession]? {
+    var restorable: [UndoHistory.RestorableSession] = []
+    for hosted in hostedSessions {
+      guard !hosted.isWaiting, let restoreStatements = hosted.session.restoreStatements else {
         return nil
       }
-      recipes.append(
-        UndoHistory.SessionRecipe(
-          name: conversation.name, preamble: preamble, savedState: conversation.session.savedState))
+      restorable.append(
+        UndoHistory.RestorableSession(
+          name: hosted.name, restoreStatements: restoreStatements,
+          savedState: hosted.session.savedState))
     }
-    return recipes
+    return restorable
   }
 }

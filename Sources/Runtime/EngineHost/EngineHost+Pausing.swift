@@ -12,7 +12,7 @@ extension EngineHost {
   public var areSessionsReadable: Bool { !isBusy || interleaving != nil }
 
   /// Whether responses must be held back, because changes are not yet written to the disk.
-  public var holdsResponses: Bool { isBusy && hasUnsettledChanges }
+  public var holdsResponses: Bool { isBusy && hasBufferedChanges }
 
   /// The engine's decision about work that arrives now.
   public func admission(of work: PendingWork) -> Admission {
@@ -21,29 +21,29 @@ extension EngineHost {
     guard !others.isEmpty else { return .run }
     guard let interleaving else { return .wait }
     if case .exclusive = work { return .wait }
-    return interleaving.admission(of: work, beside: others.map(\.pausedStatement))
+    return interleaving.admission(of: work, alongside: others.map(\.pausedStatement))
   }
 
   /// Marks a session's running statement as paused.
   /// - Returns: a function that must be called before the statement continues.
-  package func pause(_ conversation: HostedSession) -> () -> Void {
+  package func pause(_ hosted: HostedSession) -> () -> Void {
     // The timers that ran before this statement must also precede the others in a replay.
-    if !conversation.isOverlapping {
+    if !hosted.isOverlapping {
       journal.record(.advance, isStep: false, by: origin(0, isStep: false))
     }
-    conversation.isOverlapping = true
-    if conversation.arrivalNumber == nil { conversation.arrivalNumber = nextArrivalNumber() }
-    let age = conversation.pausedMilliseconds ?? 0
-    conversation.pausedMilliseconds = age
-    let place = pausedSessions.firstIndex { $0.pausedMilliseconds ?? 0 < age }
-    pausedSessions.insert(conversation, at: place ?? pausedSessions.count)
+    hosted.isOverlapping = true
+    if hosted.arrivalNumber == nil { hosted.arrivalNumber = nextArrivalNumber() }
+    let age = hosted.pausedMilliseconds ?? 0
+    hosted.pausedMilliseconds = age
+    let index = pausedSessions.firstIndex { $0.pausedMilliseconds ?? 0 < age }
+    pausedSessions.insert(hosted, at: index ?? pausedSessions.count)
     let restoreClock = clock.setAside()
-    let restoreEngine = interleaving?.setAsideStatement(of: conversation.session)
+    let restoreEngine = interleaving?.setAsideStatement(of: hosted.session)
     let changeCount = interleaving?.changeCount ?? 0
     return { [self] in
-      pausedSessions.removeAll { $0 === conversation }
+      pausedSessions.removeAll { $0 === hosted }
       let othersChangeCount = (interleaving?.changeCount ?? 0) - changeCount
-      conversation.othersChangeCount += othersChangeCount
+      hosted.othersChangeCount += othersChangeCount
       if othersChangeCount != 0 { isImageDue = true }
       restoreClock()
       restoreEngine?()
@@ -51,11 +51,11 @@ extension EngineHost {
   }
 
   /// Called when a statement that could have been paused has ended.
-  package func endPausable(_ conversation: HostedSession) {
-    conversation.arrivalNumber = nil
-    guard conversation.pausedMilliseconds != nil else { return }
-    conversation.pausedMilliseconds = nil
-    if let entry = conversation.resumeEntry.take() { dequeue(entry) }
+  package func endPausable(_ hosted: HostedSession) {
+    hosted.arrivalNumber = nil
+    guard hosted.pausedMilliseconds != nil else { return }
+    hosted.pausedMilliseconds = nil
+    if let entry = hosted.resumeEntry.take() { dequeue(entry) }
     reconsiderQueue()
   }
 }

@@ -10,8 +10,8 @@ import EngineAPI
 ///    unless the two are independent. An entry therefore cannot starve.
 extension EngineHost {
   /// Whether a session's work has to go through the queue.
-  package func isContended(for conversation: HostedSession?) -> Bool {
-    isBusy || !queue.entries.isEmpty || blockingResult.map { $0.owner !== conversation } == true
+  package func isContended(for hosted: HostedSession?) -> Bool {
+    isBusy || !queue.entries.isEmpty || blockingResult.map { $0.owner !== hosted } == true
   }
 
   func nextArrivalNumber() -> Int {
@@ -77,7 +77,7 @@ extension EngineHost {
 
   package func waitsForResult(_ entry: QueuedWork) -> Bool {
     switch entry.work {
-    case .open, .settle, .resume, .exclusive: false
+    case .open, .flushBuffers, .resume, .exclusive: false
     case .text(_, let session), .words(_, let session), .request(_, let session),
       .close(let session), .read(let session), .unblock(let session), .cancelWait(let session):
       blockingResult.map { $0.owner.session !== session } == true
@@ -85,9 +85,9 @@ extension EngineHost {
   }
 
   /// Keeps track of a client's result, if other clients have to wait for it.
-  package func tracked(_ rows: any RowSource, of conversation: HostedSession) -> any RowSource {
+  package func tracked(_ rows: any RowSource, of hosted: HostedSession) -> any RowSource {
     guard queue.resumesWaits, resuming != nil else { return rows }
-    let result = ClientRows(rows, of: conversation)
+    let result = ClientRows(rows, of: hosted)
     openResult = result
     return result
   }

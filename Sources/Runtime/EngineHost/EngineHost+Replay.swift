@@ -4,7 +4,7 @@ extension EngineHost {
   /// Replays events over a segment's image, from which the engine has just been opened. Results are
   /// discarded, because they were shown when the statements first ran.
   func replay(from first: Int, upTo end: UndoHistory.Position) throws(EngineError) {
-    try restorePreambles(journal.segments[first])
+    try runRestoreStatements(journal.segments[first])
     for segment in first...end.segment {
       if segment > first {
         // This segment's image was discarded, but the engine was reseeded when it was taken.
@@ -21,7 +21,7 @@ extension EngineHost {
     var parameters = Parameters.none
     var position = UndoHistory.Position(segment: segment, event: 0)
     while position.event < eventCount, let event = journal.event(at: position) {
-      clock.nowMilliseconds &+= event.millisecondsPassed
+      clock.nowMilliseconds &+= event.elapsedMilliseconds
       if event.kind == .parameters, case .text(let text) = event.payload {
         parameters = Parameters(journalText: text)
       } else {
@@ -32,24 +32,25 @@ extension EngineHost {
     }
   }
 
-  private func restorePreambles(_ segment: UndoHistory.Segment) throws(EngineError) {
-    if !segment.enginePreamble.isEmpty {
+  private func runRestoreStatements(_ segment: UndoHistory.Segment) throws(EngineError) {
+    if !segment.engineStatements.isEmpty {
       let session = try engine.openSession(named: "preamble")
-      for statement in segment.enginePreamble { _ = try session.execute(statement) }
+      for statement in segment.engineStatements { _ = try session.execute(statement) }
       session.close()
     }
-    for recipe in segment.sessions { try restore(recipe) }
+    for saved in segment.sessions { try restore(saved) }
     // Restore statements may draw random numbers that the original run did not draw after its
     // image.
     let hasRun =
-      !segment.enginePreamble.isEmpty || segment.sessions.contains { !$0.preamble.isEmpty }
+      !segment.engineStatements.isEmpty
+      || segment.sessions.contains { !$0.restoreStatements.isEmpty }
     if hasRun, !segment.opensSessionsAfterSeed { engine.reseed(segment.seed) }
   }
 
-  func restore(_ recipe: UndoHistory.SessionRecipe) throws(EngineError) {
-    let conversation = try addSession(recipe.name, journal.number(ofSession: recipe.name))
-    for statement in recipe.preamble { _ = try conversation.session.execute(statement) }
-    if !recipe.savedState.isEmpty { try conversation.session.restore(recipe.savedState) }
+  func restore(_ saved: UndoHistory.RestorableSession) throws(EngineError) {
+    let hosted = try addSession(saved.name, journal.number(ofSession: saved.name))
+    for statement in saved.restoreStatements { _ = try hosted.session.execute(statement) }
+    if !saved.savedState.isEmpty { try hosted.session.restore(saved.savedState) }
   }
 
   private func replay(
@@ -64,7 +65,7 @@ extension EngineHost {
     case .open where event.isStep: _ = try? sessionForReplay(name)
     case .open: _ = try sessionForReplay(name)
     case .close:
-      if let conversation = existingSession(named: name) { remove(conversation) }
+      if let hosted = existingSession(named: name) { remove(hosted) }
     case .cancelWait:
       existingSession(named: name)?.session.cancelWait()
       existingSession(named: name)?.waitCount = 0
@@ -86,38 +87,38 @@ extension EngineHost {
   }
 
   private func replayUnblock(
-    _ event: UndoHistory.Event, _ elapsed: ElapsedTimes?, in conversation: HostedSession
+    _ event: UndoHistory.Event, _ elapsed: ElapsedTimes?, in hosted: HostedSession
   ) {
-    if event.wasInterrupted { recipe.budget.interrupt.set() }
+    if event.wasInterrupted { configuration.budget.interrupt.set() }
     if let elapsed { clock.beginReplaying(elapsed) }
-    _ = resuming?.continueStatement(of: conversation.session)
+    _ = resuming?.continueStatement(of: hosted.session)
     clock.endStatement()
-    if event.wasInterrupted { recipe.budget.interrupt.clear() }
+    if event.wasInterrupted { configuration.budget.interrupt.clear() }
   }
 
   /// Replays a statement. A failure is part of the recorded history and is ignored.
   private func replayStatement(
     _ event: UndoHistory.Event, _ parameters: Parameters, _ elapsed: ElapsedTimes?,
-    in conversation: HostedSession
+    in hosted: HostedSession
   ) throws(EngineError) {
     do throws(EngineError) {
       if !event.skipsTimers { try engine.advance() }
-      if event.wasInterrupted { recipe.budget.interrupt.set() }
-      defer { if event.wasInterrupted { recipe.budget.interrupt.clear() } }
+      if event.wasInterrupted { configuration.budget.interrupt.set() }
+      defer { if event.wasInterrupted { configuration.budget.interrupt.clear() } }
       var outcome: Outcome?
       do {
         if let elapsed { clock.beginReplaying(elapsed) }
         defer { clock.endStatement() }
         switch event.payload {
         case .text(let text):
-          outcome = try conversation.session.execute(text.span, parameters: parameters)
-        case .words(let words): outcome = try conversation.session.execute(words: words)
+          outcome = try hosted.session.execute(text.span, parameters: parameters)
+        case .words(let words): outcome = try hosted.session.execute(words: words)
         default: break
         }
       }
-      while case .written(_, let next)? = outcome { outcome = next }
+      while case .printed(_, let next)? = outcome { outcome = next }
       switch outcome {
-      case .blocked: conversation.waitCount += 1
+      case .blocked: hosted.waitCount += 1
       case .rows(let rows): while try rows.nextBatch() != nil {}
       case .documents(let documents): while try documents.nextBatch() != nil {}
       default: break

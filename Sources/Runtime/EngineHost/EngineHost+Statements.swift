@@ -3,52 +3,52 @@ import EngineAPI
 /// Running statements, and recording them in the undo journal.
 extension EngineHost {
   public func execute(
-    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: HostedSession
+    _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
     let engine = engine
-    recipe.clock.set(clock)
-    conversation.interrupt.begin()
-    recipe.budget.statement.set(statement)
-    memoryStopCount = recipe.budget.memoryStopCount
-    conversation.isOverlapping = isBusy
+    configuration.clock.set(clock)
+    hosted.interrupt.begin()
+    configuration.budget.statement.set(statement)
+    memoryStopCount = configuration.budget.memoryStopCount
+    hosted.isOverlapping = isBusy
     if !isBusy { try engine.advance() }
-    let changes = ownChangeCount(of: conversation)
+    let changes = changeCountExcludingOthers(of: hosted)
     do throws(EngineError) {
-      let outcome = try executeAndRecord(statement, parameters, in: conversation)
-      finish(conversation, changes, outcome)
+      let outcome = try executeAndRecord(statement, parameters, in: hosted)
+      finish(hosted, changes, outcome)
       guard case .rows(let rows) = outcome, rows.isStreaming else { return outcome }
       return .rows(HostedRows(rows, of: self))
     } catch {
-      finish(conversation, changes, error)
+      finish(hosted, changes, error)
       throw error
     }
   }
 
   /// Runs a statement, and records it with its readings of the elapsed time.
   private func executeAndRecord(
-    _ statement: Span<UInt8>, _ parameters: Parameters, in conversation: HostedSession
+    _ statement: Span<UInt8>, _ parameters: Parameters, in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
-    beginMeasuring(for: conversation)
+    beginMeasuring(for: hosted)
     defer {
-      let origin = origin(conversation.journalNumber, isStep: true)
+      let origin = origin(hosted.journalNumber, isStep: true)
       if let json = parameters.json { journal.record(parameters: json, by: origin) }
       journal.record(statement: statement, by: origin)
       if let elapsed = clock.endStatement() { journal.record(elapsed) }
     }
-    return try conversation.session.execute(statement, parameters: parameters)
+    return try hosted.session.execute(statement, parameters: parameters)
   }
 
-  private func beginMeasuring(for conversation: HostedSession) {
-    takeQueuedTime(of: conversation)
-    if !recipe.clock.isVirtual {
-      clock.beginMeasuring(offsetMilliseconds: recipe.clock.offsetMilliseconds)
+  private func beginMeasuring(for hosted: HostedSession) {
+    takeQueuedTime(of: hosted)
+    if !configuration.clock.isVirtual {
+      clock.beginMeasuring(offsetMilliseconds: configuration.clock.offsetMilliseconds)
     }
   }
 
-  private func takeQueuedTime(of conversation: HostedSession) {
-    guard conversation.queuedMilliseconds > 0 else { return }
-    (clock.queuedMilliseconds, conversation.queuedMilliseconds) = (
-      conversation.queuedMilliseconds, 0
+  private func takeQueuedTime(of hosted: HostedSession) {
+    guard hosted.queuedMilliseconds > 0 else { return }
+    (clock.queuedMilliseconds, hosted.queuedMilliseconds) = (
+      hosted.queuedMilliseconds, 0
     )
   }
 
@@ -64,77 +64,77 @@ extension EngineHost {
   }
 
   /// Continues an unblocked statement. For `\undo`, it belongs to the step that unblocked it.
-  package func continueStatement(of conversation: HostedSession) {
-    recipe.clock.set(clock)
-    conversation.interrupt.begin()
-    memoryStopCount = recipe.budget.memoryStopCount
-    conversation.isOverlapping = isBusy
-    let changes = ownChangeCount(of: conversation)
-    beginMeasuring(for: conversation)
-    let failure = resuming?.continueStatement(of: conversation.session)
-    journal.record(.unblock, isStep: false, by: origin(conversation.journalNumber, isStep: false))
+  package func continueStatement(of hosted: HostedSession) {
+    configuration.clock.set(clock)
+    hosted.interrupt.begin()
+    memoryStopCount = configuration.budget.memoryStopCount
+    hosted.isOverlapping = isBusy
+    let changes = changeCountExcludingOthers(of: hosted)
+    beginMeasuring(for: hosted)
+    let failure = resuming?.continueStatement(of: hosted.session)
+    journal.record(.unblock, isStep: false, by: origin(hosted.journalNumber, isStep: false))
     if let elapsed = clock.endStatement() { journal.record(elapsed) }
-    conversation.hasChangedData = changes != ownChangeCount(of: conversation)
-    if conversation.hasChangedData {
+    hosted.hasChangedData = changes != changeCountExcludingOthers(of: hosted)
+    if hosted.hasChangedData {
       journal.markLastStepAsChange()
       noteChange()
     }
     discardJournalIfBroken()
-    if let failure { noteFailure(failure, in: conversation) }
+    if let failure { noteFailure(failure, in: hosted) }
   }
 
   /// Runs the leading statements of a client's input; see ``Session/execute(pipeline:into:)``. Each
   /// becomes a step of its own. The engine must not be busy.
   package func execute(
-    pipeline input: Span<UInt8>, in conversation: HostedSession, into results: inout PipelineResults
+    pipeline input: Span<UInt8>, in hosted: HostedSession, into results: inout PipelineResults
   ) {
-    recipe.clock.set(clock)
-    conversation.interrupt.begin()
-    defer { conversation.interrupt.end() }
-    recipe.budget.statement.set(input)
-    memoryStopCount = recipe.budget.memoryStopCount
+    configuration.clock.set(clock)
+    hosted.interrupt.begin()
+    defer { hosted.interrupt.end() }
+    configuration.budget.statement.set(input)
+    memoryStopCount = configuration.budget.memoryStopCount
     // If the engine cannot advance, the first statement reports that when it runs by itself.
-    try? conversation.session.execute(pipeline: input, into: &results)
+    try? hosted.session.execute(pipeline: input, into: &results)
     guard !results.statements.isEmpty else { return }
     journal.record(
-      results.statements, of: input, session: conversation.journalNumber, recipe.steps, clock)
+      results.statements, of: input, session: hosted.journalNumber, configuration.steps, clock)
     if results.statements.contains(where: \.hasChangedData) { noteChange() }
-    conversation.hasChangedData = results.statements.last?.hasChangedData == true
-    if let error = results.error { noteFailure(error, in: conversation) } else { takeImageIfDue() }
+    hosted.hasChangedData = results.statements.last?.hasChangedData == true
+    if let error = results.error { noteFailure(error, in: hosted) } else { takeImageIfDue() }
   }
 
-  public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
+  public func execute(words: [[UInt8]], in hosted: HostedSession) throws(EngineError)
     -> Outcome
   {
-    try execute(nil, storedAs: words, in: conversation)
+    try execute(nil, storedAs: words, in: hosted)
   }
 
-  public func execute(request: any Request, in conversation: HostedSession) throws(EngineError)
+  public func execute(request: any Request, in hosted: HostedSession) throws(EngineError)
     -> Outcome
   {
-    try execute(request, storedAs: request.storedWords, in: conversation)
+    try execute(request, storedAs: request.storedWords, in: hosted)
   }
 
   private func execute(
-    _ request: (any Request)?, storedAs words: [[UInt8]], in conversation: HostedSession
+    _ request: (any Request)?, storedAs words: [[UInt8]], in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
-    let (engine, session) = (engine, conversation.session)
-    recipe.clock.set(clock)
-    conversation.interrupt.begin()
-    recipe.budget.statement.set(words: words)
-    memoryStopCount = recipe.budget.memoryStopCount
-    conversation.hasChangedData = false
+    let (engine, session) = (engine, hosted.session)
+    configuration.clock.set(clock)
+    hosted.interrupt.begin()
+    configuration.budget.statement.set(words: words)
+    memoryStopCount = configuration.budget.memoryStopCount
+    hosted.hasChangedData = false
     let peeked =
       if let request { try session.peek(request: request) } else { try session.peek(words: words) }
     if let peeked { return peeked }
-    conversation.isOverlapping = isBusy
+    hosted.isOverlapping = isBusy
     if !isBusy { try engine.advance() }
-    let changes = ownChangeCount(of: conversation)
+    let changes = changeCountExcludingOthers(of: hosted)
     let outcome: Outcome
     do throws(EngineError) {
-      takeQueuedTime(of: conversation)
+      takeQueuedTime(of: hosted)
       defer {
-        journal.record(words: words, by: origin(conversation.journalNumber, isStep: true))
+        journal.record(words: words, by: origin(hosted.journalNumber, isStep: true))
         if let elapsed = clock.endStatement() { journal.record(elapsed) }
       }
       outcome =
@@ -144,52 +144,52 @@ extension EngineHost {
           try session.execute(words: words)
         }
     } catch {
-      finish(conversation, changes, error)
+      finish(hosted, changes, error)
       throw error
     }
-    finish(conversation, changes, outcome)
+    finish(hosted, changes, outcome)
     return outcome
   }
 
   /// Post-statement bookkeeping: records whether it blocked or changed data, and takes an image if
   /// one is due.
-  private func finish(_ conversation: HostedSession, _ changes: Int?, _ outcome: Outcome) {
+  private func finish(_ hosted: HostedSession, _ changes: Int?, _ outcome: Outcome) {
     if case .blocked = outcome {
-      conversation.waitCount += 1
+      hosted.waitCount += 1
     }
-    noteChange(by: conversation, since: changes)
+    noteChange(by: hosted, since: changes)
     takeImageIfDue()
   }
 
   private func takeImageIfDue() {
-    if journal.wantsImage || isImageDue || wasShortOfMemory { takeImage() }
+    if journal.needsImage || isImageDue || wasShortOfMemory { takeImage() }
   }
 
-  private var wasShortOfMemory: Bool { recipe.budget.memoryStopCount != memoryStopCount }
+  private var wasShortOfMemory: Bool { configuration.budget.memoryStopCount != memoryStopCount }
 
-  private func finish(_ conversation: HostedSession, _ changes: Int?, _ error: EngineError) {
-    noteChange(by: conversation, since: changes)
-    noteFailure(error, in: conversation)
+  private func finish(_ hosted: HostedSession, _ changes: Int?, _ error: EngineError) {
+    noteChange(by: hosted, since: changes)
+    noteFailure(error, in: hosted)
   }
 
   /// A failure with an external cause cannot be replayed, so an image is due immediately.
-  private func noteFailure(_ error: EngineError, in conversation: HostedSession) {
+  private func noteFailure(_ error: EngineError, in hosted: HostedSession) {
     switch wasShortOfMemory ? .interrupted : error.category {
     case .interrupted:
       journal.markLastInterrupted()
-      guard conversation.hasChangedData else { return takeImage() }
+      guard hosted.hasChangedData else { return takeImage() }
       journal.keepNextImage()
       isImageDue = true
       takeImage()
       // Outside a transaction, it may have committed a part of its work, which a replay would omit.
-      if !journal.isAtImage, !journal.isPaused, conversation.session.preamble != nil {
+      if !journal.isAtImage, !journal.isPaused, hosted.session.restoreStatements != nil {
         restartJournal("a write was interrupted")
       }
     case .device:
       journal.keepNextImage()
       takeImage()
       if journal.isRecording, !journal.isAtImage, !journal.isPaused {
-        journal.giveUp("a statement failed with a disk error: \(error.message)")
+        journal.discard("a statement failed with a disk error: \(error.message)")
       }
     default: break
     }
@@ -197,20 +197,20 @@ extension EngineHost {
 
   /// The engine's change count, excluding changes that other sessions made while this one was
   /// paused.
-  private func ownChangeCount(of conversation: HostedSession) -> Int? {
-    engine.changeCount.map { $0 - conversation.othersChangeCount }
+  private func changeCountExcludingOthers(of hosted: HostedSession) -> Int? {
+    engine.changeCount.map { $0 - hosted.othersChangeCount }
   }
 
-  private func noteChange(by conversation: HostedSession, since changes: Int?) {
+  private func noteChange(by hosted: HostedSession, since changes: Int?) {
     discardJournalIfBroken()
-    if conversation.isOverlapping { journal.markLastSkippingTimers() }
-    conversation.hasChangedData = changes == nil || changes != ownChangeCount(of: conversation)
-    if conversation.hasChangedData { noteChange() } else { journal.markLastIdle() }
+    if hosted.isOverlapping { journal.markLastSkippingTimers() }
+    hosted.hasChangedData = changes == nil || changes != changeCountExcludingOthers(of: hosted)
+    if hosted.hasChangedData { noteChange() } else { journal.markLastIdle() }
   }
 
   private func noteChange() {
-    hasUnsettledChanges = true
-    if !undone.isEmpty { undone.removeAll() }
-    if !journal.isRecording { journal.noteUnrecorded(recipe.steps.last) }
+    hasBufferedChanges = true
+    if !redoStack.isEmpty { redoStack.removeAll() }
+    if !journal.isRecording { journal.noteUnrecorded(configuration.steps.last) }
   }
 }

@@ -6,7 +6,7 @@ import EngineAPI
 /// recorded when it ends, with the clock reading from its start.
 public final class EngineHost {
   /// The configuration of a host, shared by a family's forks.
-  public struct Recipe {
+  public struct Configuration {
     public var family: Family
     public var clock: WorkbenchClock
     /// The resource limits for each statement.
@@ -17,7 +17,7 @@ public final class EngineHost {
     /// Whether taking a disk image is nearly free.
     public var hasCheapImages: Bool
     /// The reason that journaling is disabled; nil if it is enabled.
-    public var journalRefusal: String?
+    public var journalDisabledReason: String?
     /// The call depth limit; see ``Environment/callDepthMax``.
     public var callDepthMax: Int
     /// Whether the host resumes unblocked statements (``ResumingEngine``). It must not change,
@@ -27,7 +27,7 @@ public final class EngineHost {
     public init(
       family: Family, clock: WorkbenchClock, budget: StatementBudget, seed: UInt64,
       steps: StepNumbers = StepNumbers(), hasCheapImages: Bool = true,
-      journalRefusal: String? = nil, callDepthMax: Int = Environment.smallCallDepthMax
+      journalDisabledReason: String? = nil, callDepthMax: Int = Environment.smallCallDepthMax
     ) {
       self.family = family
       self.clock = clock
@@ -35,17 +35,17 @@ public final class EngineHost {
       self.seed = seed
       self.steps = steps
       self.hasCheapImages = hasCheapImages
-      self.journalRefusal = journalRefusal
+      self.journalDisabledReason = journalDisabledReason
       self.callDepthMax = callDepthMax
     }
   }
 
-  let recipe: Recipe
+  let configuration: Configuration
   private(set) var disk: any Disk
   private(set) var clock: StatementClock
   public private(set) var engine: any Engine {
     didSet {
-      engineNumber = recipe.steps.nextEngineNumber()
+      engineNumber = configuration.steps.nextEngineNumber()
       attachEngine()
     }
   }
@@ -63,7 +63,7 @@ public final class EngineHost {
   public private(set) var hostedSessions: [HostedSession] = []
   public internal(set) var journal: UndoHistory
   /// The redo stack, with the most recent undo last. The next change clears it.
-  public internal(set) var undone: [Undone] = []
+  public internal(set) var redoStack: [RedoEntry] = []
   private var byName: [String: HostedSession] = [:]
   /// The number of seeds taken for images and restarts.
   var seedCount: UInt64 = 0
@@ -72,62 +72,66 @@ public final class EngineHost {
   /// The sessions whose statement is paused, oldest first.
   var pausedSessions: [HostedSession] = []
   /// Whether a statement has changed data since the last ``flushBuffers()``.
-  package internal(set) var hasUnsettledChanges = false
+  package internal(set) var hasBufferedChanges = false
   /// The number of times that ``flushBuffers()`` has failed.
-  package private(set) var failedSettleCount = 0
+  package private(set) var failedFlushCount = 0
   /// The journal has been discarded, and restarts with the next image.
   var awaitsJournalRestart = false
   /// Data has changed during a paused statement. A replay runs the two one after the other, which
   /// gives the same data but may store it differently.
   var isImageDue = false
 
-  public var family: Family { recipe.family }
+  public var family: Family { configuration.family }
 
   /// Returns a seed that has never been used with this data. Reusing a seed would generate UUIDs
   /// that the engine has already stored.
   func takeSeed() -> UInt64 {
     seedCount += 1
-    return StableHash.hash(seedCount, seed: recipe.seed)
+    return StableHash.hash(seedCount, seed: configuration.seed)
   }
 
   /// Opens the engine from a disk's contents.
-  public convenience init(_ recipe: Recipe, disk: any Disk) throws(EngineError) {
-    try self.init(recipe, disk: disk, open: recipe.family.open)
+  public convenience init(_ configuration: Configuration, disk: any Disk) throws(EngineError) {
+    try self.init(configuration, disk: disk, open: configuration.family.open)
   }
 
   /// Creates a host around a custom engine.
   /// - Parameter open: creates the initial engine, instead of the family's factory.
-  init(_ recipe: Recipe, disk: any Disk, open: (Environment) throws(EngineError) -> any Engine)
+  init(
+    _ configuration: Configuration, disk: any Disk,
+    open: (Environment) throws(EngineError) -> any Engine
+  )
     throws(EngineError)
   {
-    self.recipe = recipe
+    self.configuration = configuration
     self.disk = disk
-    queue = StatementQueue(resumesWaits: recipe.resumesWaits)
-    engineNumber = recipe.steps.nextEngineNumber()
-    clock = StatementClock(stopwatch: recipe.clock.stopwatch)
-    recipe.clock.set(clock)
-    journal = recipe.journalRefusal.map { UndoHistory(unavailable: $0) } ?? UndoHistory()
-    engine = try open(Self.environment(recipe, disk, clock, seed: recipe.seed))
+    queue = StatementQueue(resumesWaits: configuration.resumesWaits)
+    engineNumber = configuration.steps.nextEngineNumber()
+    clock = StatementClock(stopwatch: configuration.clock.stopwatch)
+    configuration.clock.set(clock)
+    journal =
+      configuration.journalDisabledReason.map { UndoHistory(unavailable: $0) } ?? UndoHistory()
+    engine = try open(Self.environment(configuration, disk, clock, seed: configuration.seed))
     attachEngine()
-    beginJournal(seed: recipe.seed, cause: nil)
+    beginJournal(seed: configuration.seed, cause: nil)
   }
 
   /// Creates a host that continues from another's state, for a fork.
   public init(
-    replaying journal: UndoHistory, upTo end: UndoHistory.Position, of recipe: Recipe,
+    replaying journal: UndoHistory, upTo end: UndoHistory.Position, of configuration: Configuration,
     disk: any Disk
   ) throws(EngineError) {
-    self.recipe = recipe
+    self.configuration = configuration
     self.disk = disk
-    queue = StatementQueue(resumesWaits: recipe.resumesWaits)
-    engineNumber = recipe.steps.nextEngineNumber()
+    queue = StatementQueue(resumesWaits: configuration.resumesWaits)
+    engineNumber = configuration.steps.nextEngineNumber()
     self.journal = UndoHistory()
-    let (first, image) = journal.beginning(before: end)
+    let (first, image) = journal.baseImage(before: end)
     let segment = journal.segments[first]
     clock = StatementClock(
-      nowMilliseconds: segment.nowMilliseconds, stopwatch: recipe.clock.stopwatch)
+      nowMilliseconds: segment.nowMilliseconds, stopwatch: configuration.clock.stopwatch)
     do throws(DiskError) { try disk.restore(image) } catch { throw .device(error) }
-    engine = try Self.openEngine(recipe, disk, clock, seed: segment.seed)
+    engine = try Self.openEngine(configuration, disk, clock, seed: segment.seed)
     attachEngine()
     self.journal = journal
     try replay(from: first, upTo: end)
@@ -145,21 +149,22 @@ public final class EngineHost {
   }
 
   private static func openEngine(
-    _ recipe: Recipe, _ disk: any Disk, _ clock: StatementClock, seed: UInt64
+    _ configuration: Configuration, _ disk: any Disk, _ clock: StatementClock, seed: UInt64
   ) throws(EngineError) -> any Engine {
-    try recipe.family.open(environment(recipe, disk, clock, seed: seed))
+    try configuration.family.open(environment(configuration, disk, clock, seed: seed))
   }
 
   private static func environment(
-    _ recipe: Recipe, _ disk: any Disk, _ clock: StatementClock, seed: UInt64
+    _ configuration: Configuration, _ disk: any Disk, _ clock: StatementClock, seed: UInt64
   ) -> Environment {
     Environment(
-      time: clock, disk: disk, budget: recipe.budget, seed: seed, callDepthMax: recipe.callDepthMax)
+      time: clock, disk: disk, budget: configuration.budget, seed: seed,
+      callDepthMax: configuration.callDepthMax)
   }
 
   /// Reopens the engine from the disk's current contents.
-  func openEngineAnew(seed: UInt64) throws(EngineError) {
-    engine = try Self.openEngine(recipe, disk, clock, seed: seed)
+  func reopenEngine(seed: UInt64) throws(EngineError) {
+    engine = try Self.openEngine(configuration, disk, clock, seed: seed)
   }
 
   /// Opens an empty engine in memory, and replaces the disk's files with its files in one step. A
@@ -167,7 +172,7 @@ public final class EngineHost {
   func openEmptyEngine() throws(EngineError) {
     let memory = MemoryDisk()
     let handover = HandoverDisk(memory)
-    let empty = try Self.openEngine(recipe, handover, clock, seed: recipe.seed)
+    let empty = try Self.openEngine(configuration, handover, clock, seed: configuration.seed)
     do throws(DiskError) {
       try disk.restore(try memory.image())
       try handover.handOver(to: disk)
@@ -176,14 +181,14 @@ public final class EngineHost {
   }
 
   /// Adopts the engine, sessions, clock and journal of a host at another point in time.
-  func become(_ other: EngineHost, _ disk: any Disk) {
-    forgetSessions()
+  func adoptState(_ other: EngineHost, _ disk: any Disk) {
+    dropSessions()
     (engine, clock, journal) = (other.engine, other.clock, other.journal)
     self.disk = disk
     hostedSessions = other.hostedSessions
-    for conversation in hostedSessions {
-      conversation.host = self
-      byName[conversation.name] = conversation
+    for hosted in hostedSessions {
+      hosted.host = self
+      byName[hosted.name] = hosted
     }
   }
 
@@ -198,9 +203,9 @@ public final class EngineHost {
     if let open = byName[name] { return open }
     let number = journal.number(ofSession: name)
     do throws(EngineError) {
-      let conversation = try addSession(name, number)
+      let hosted = try addSession(name, number)
       journal.record(.open, isStep: false, by: origin(number, isStep: false))
-      return conversation
+      return hosted
     } catch {
       // A cluster has waited for a leader meanwhile, so a replay must repeat the attempt.
       if error.category != .usage {
@@ -213,31 +218,31 @@ public final class EngineHost {
   }
 
   func addSession(_ name: String, _ number: Int) throws(EngineError) -> HostedSession {
-    let conversation = HostedSession(
+    let hosted = HostedSession(
       name: name, session: try engine.openSession(named: name), host: self, journalNumber: number,
-      interrupt: InterruptFlag.Holder(of: recipe.budget.interrupt))
-    hostedSessions.append(conversation)
-    byName[name] = conversation
-    return conversation
+      interrupt: InterruptFlag.Holder(of: configuration.budget.interrupt))
+    hostedSessions.append(hosted)
+    byName[name] = hosted
+    return hosted
   }
 
-  public func close(_ conversation: HostedSession) {
-    journal.record(.close, isStep: false, by: origin(conversation.journalNumber, isStep: false))
-    journal.release(session: conversation.name)
-    remove(conversation)
+  public func close(_ hosted: HostedSession) {
+    journal.record(.close, isStep: false, by: origin(hosted.journalNumber, isStep: false))
+    journal.release(session: hosted.name)
+    remove(hosted)
   }
 
-  func remove(_ conversation: HostedSession) {
-    conversation.isOpen = false
-    conversation.session.close()
-    byName[conversation.name] = nil
-    _ = engine.events.take { $0.session == conversation.name }
-    hostedSessions.removeAll { $0 === conversation }
+  func remove(_ hosted: HostedSession) {
+    hosted.isOpen = false
+    hosted.session.close()
+    byName[hosted.name] = nil
+    _ = engine.events.take { $0.session == hosted.name }
+    hostedSessions.removeAll { $0 === hosted }
   }
 
   /// Drops all sessions without notifying the engine, which is gone or about to be replaced.
-  public func forgetSessions() {
-    for conversation in hostedSessions { conversation.isOpen = false }
+  public func dropSessions() {
+    for hosted in hostedSessions { hosted.isOpen = false }
     hostedSessions.removeAll()
     byName.removeAll()
   }
@@ -247,11 +252,12 @@ public final class EngineHost {
   /// The session, step number and clock to record with the next journal event.
   func origin(_ session: Int, isStep: Bool) -> UndoHistory.Origin {
     UndoHistory.Origin(
-      session: session, step: isStep ? recipe.steps.next() : recipe.steps.last, clock: clock)
+      session: session, step: isStep ? configuration.steps.next() : configuration.steps.last,
+      clock: clock)
   }
 
   public func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
-    recipe.clock.set(clock)
+    configuration.clock.set(clock)
     try engine.advance()
     let kind: UndoHistory.Kind =
       switch task {
@@ -267,7 +273,7 @@ public final class EngineHost {
 
   /// Runs the engine's timers up to the current time.
   public func advance() throws(EngineError) {
-    recipe.clock.set(clock)
+    configuration.clock.set(clock)
     journal.record(.advance, isStep: false, by: origin(0, isStep: false))
     guard !isBusy else {
       journal.markLastSkippingTimers()
@@ -281,13 +287,13 @@ public final class EngineHost {
   }
 
   /// Writes the engine's buffers to the disk when no more input is pending.
-  public func settle() throws(EngineError) {
+  public func flushBuffers() throws(EngineError) {
     if isBusy {
-      guard case .run = admission(of: .settle) else { return }
+      guard case .run = admission(of: .flushBuffers) else { return }
     }
-    hasUnsettledChanges = false
-    do throws(EngineError) { try engine.settle() } catch {
-      failedSettleCount += 1
+    hasBufferedChanges = false
+    do throws(EngineError) { try engine.flushBuffers() } catch {
+      failedFlushCount += 1
       throw error
     }
   }
@@ -297,12 +303,12 @@ public final class EngineHost {
     isBusy ? interleaving?.nextTimerMilliseconds : engine.nextDeadlineMilliseconds
   }
 
-  public func cancelWait(of conversation: HostedSession) {
-    recipe.clock.set(clock)
+  public func cancelWait(of hosted: HostedSession) {
+    configuration.clock.set(clock)
     journal.record(
-      .cancelWait, isStep: false, by: origin(conversation.journalNumber, isStep: false))
-    conversation.session.cancelWait()
-    conversation.waitCount = 0
+      .cancelWait, isStep: false, by: origin(hosted.journalNumber, isStep: false))
+    hosted.session.cancelWait()
+    hosted.waitCount = 0
   }
 
   // Shuts the engine down cleanly.

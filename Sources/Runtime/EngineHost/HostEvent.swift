@@ -14,8 +14,8 @@ extension EngineHost {
 
   /// Continues the unblocked statements of the shell's sessions. A server continues its clients'.
   private func continueShellStatements() {
-    while !isBusy, let conversation = nextUnblocked(where: { $0.listener == nil }) {
-      continueStatement(of: conversation)
+    while !isBusy, let hosted = nextUnblocked(where: { $0.listener == nil }) {
+      continueStatement(of: hosted)
     }
   }
 
@@ -23,7 +23,7 @@ extension EngineHost {
   public func notifyListeners() {
     if !hasEvents { return }
     let events = engine.events.take { existingSession(named: $0.session)?.listener != nil }
-    for event in events { _ = hosted(event) }
+    for event in events { _ = hostEvent(event) }
   }
 
   /// The events since the last call, in order, except those of closed sessions and those that go to
@@ -34,17 +34,17 @@ extension EngineHost {
   }
 
   func takeEngineEvents() -> [HostEvent] {
-    hasEvents ? engine.events.take().compactMap(hosted) : []
+    hasEvents ? engine.events.take().compactMap(hostEvent) : []
   }
 
   /// The messages pushed to one session.
-  public func takePushes(of conversation: HostedSession) -> [HostEvent] {
+  public func takePushes(of hosted: HostedSession) -> [HostEvent] {
     if !hasEvents { return [] }
     return engine.events.take { event in
       if case .finished = event { return false }
-      return event.session == conversation.name
+      return event.session == hosted.name
     }
-    .compactMap(hosted)
+    .compactMap(hostEvent)
   }
 
   /// Removes and returns the results of blocked statements, leaving pushed messages queued.
@@ -56,21 +56,21 @@ extension EngineHost {
   func takeEngineFinishedWaits() -> [HostEvent] {
     if !hasEvents { return [] }
     return engine.events.take { if case .finished = $0 { true } else { false } }
-      .compactMap(hosted)
+      .compactMap(hostEvent)
   }
 
-  private func hosted(_ event: EngineEvent) -> HostEvent? {
-    guard let conversation = existingSession(named: event.session) else { return nil }
-    let hosted: HostEvent
+  private func hostEvent(_ event: EngineEvent) -> HostEvent? {
+    guard let session = existingSession(named: event.session) else { return nil }
+    let result: HostEvent
     switch event {
     case .finished(let wait):
-      conversation.waitCount = max(0, conversation.waitCount - 1)
-      hosted = .finished(conversation, wait.result)
-    case .pushed(let push, _): hosted = .pushed(conversation, push)
-    case .dropped(let count, _): hosted = .dropped(conversation, count)
+      session.waitCount = max(0, session.waitCount - 1)
+      result = .finished(session, wait.result)
+    case .pushed(let push, _): result = .pushed(session, push)
+    case .dropped(let count, _): result = .dropped(session, count)
     }
-    guard let listener = conversation.listener else { return hosted }
-    listener(hosted)
+    guard let listener = session.listener else { return result }
+    listener(result)
     return nil
   }
 }

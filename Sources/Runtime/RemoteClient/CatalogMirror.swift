@@ -15,11 +15,11 @@ final class CatalogMirror {
   init(of remote: ServerSession) throws(EngineError) {
     engine = try remote.engine.emptyEngine()
     session = try engine.openSession(named: remote.name)
-    for question in remote.engine.system.catalog {
-      let text = Array(question.statement.utf8)
-      let answer = try remote.relay.relay(text.span, parameters: .none, to: remote)
-      let rows = try Self.rows(of: answer, field: question.field)
-      for statement in question.remake(Array(rows.prefix(Self.rowCountMax))) {
+    for query in remote.engine.system.catalog {
+      let text = Array(query.statement.utf8)
+      let outcome = try remote.relay.relay(text.span, parameters: .none, to: remote)
+      let rows = try Self.rows(of: outcome, field: query.field)
+      for statement in query.recreate(Array(rows.prefix(Self.rowCountMax))) {
         // Objects that the local engine does not support are left out of completion.
         _ = try? session.execute(statement)
       }
@@ -61,18 +61,18 @@ package struct CatalogQuery: Sendable {
   var statement: String
   /// The field that holds the name, if the result consists of records.
   var field = ""
-  var remake: @Sendable ([[String]]) -> [String]
+  var recreate: @Sendable ([[String]]) -> [String]
 
-  package init(_ statement: String, all remake: @escaping @Sendable ([[String]]) -> [String]) {
-    (self.statement, self.remake) = (statement, remake)
+  package init(_ statement: String, all recreate: @escaping @Sendable ([[String]]) -> [String]) {
+    (self.statement, self.recreate) = (statement, recreate)
   }
 
   /// Creates a query with one local statement per row.
   /// - Parameter recreate: builds the statement from the row's first cell.
   package init(
-    _ statement: String, field: String = "", each remake: @escaping @Sendable (String) -> String
+    _ statement: String, field: String = "", each recreate: @escaping @Sendable (String) -> String
   ) {
-    self.init(statement, all: { $0.compactMap(\.first).map(remake) })
+    self.init(statement, all: { $0.compactMap(\.first).map(recreate) })
     self.field = field
   }
 }

@@ -32,11 +32,10 @@ package final class Dialer {
   /// - Parameter begin: performs the login.
   /// - Throws: the last endpoint's connection error, or the error with which a server rejected the
   ///   login.
-  package func dial(beginning begin: (Wire) throws(EngineError) -> Void) throws(EngineError) -> Wire
-  {
+  package func dial(login begin: (Wire) throws(EngineError) -> Void) throws(EngineError) -> Wire {
     var failure = EngineError.connection("the address has no host name")
-    for place in address.places {
-      do throws(EngineError) { return try dial(place, beginning: begin) } catch {
+    for endpoint in address.endpoints {
+      do throws(EngineError) { return try dial(endpoint, login: begin) } catch {
         guard error.category == .device else { throw error }
         failure = error
       }
@@ -48,14 +47,15 @@ package final class Dialer {
   }
 
   package func dial(
-    _ place: ServerAddress.Place, beginning begin: (Wire) throws(EngineError) -> Void
+    _ endpoint: ServerAddress.ServerEndpoint, login begin: (Wire) throws(EngineError) -> Void
   )
     throws(EngineError) -> Wire
   {
     let link = try network.open(
-      place.networkAddress ?? place.host, port: place.port, timeoutMilliseconds: timeoutMilliseconds
+      endpoint.networkAddress ?? endpoint.host, port: endpoint.port,
+      timeoutMilliseconds: timeoutMilliseconds
     )
-    let wire = Wire(link, to: place, budget)
+    let wire = Wire(link, to: endpoint, budget)
     wire.waitLimitMilliseconds = timeoutMilliseconds
     if !settings.negotiatesTLS, encryption.level != .none { try encrypt(wire) }
     try begin(wire)
@@ -72,18 +72,20 @@ package final class Dialer {
     tlsContext = context
     try wire.encrypt(
       try TLSSession(
-        context, host: encryption.serverName ?? wire.place.host,
+        context, host: encryption.serverName ?? wire.endpoint.host,
         checksHost: encryption.level == .verified))
   }
 
   /// Adds nodes of a cluster to the hosts that later connections may use.
-  package func discover(_ places: [ServerAddress.Place]) {
-    for place in places where !address.places.contains(place) { address.places.append(place) }
+  package func discover(_ endpoints: [ServerAddress.ServerEndpoint]) {
+    for endpoint in endpoints where !address.endpoints.contains(endpoint) {
+      address.endpoints.append(endpoint)
+    }
   }
 
   /// Makes later connections try a host last.
-  package func demote(_ place: ServerAddress.Place) {
-    address.places = address.places.filter { $0 != place } + [place]
+  package func demote(_ endpoint: ServerAddress.ServerEndpoint) {
+    address.endpoints = address.endpoints.filter { $0 != endpoint } + [endpoint]
   }
 
   /// Queues a notice for the user. Retries and result pages repeat a warning; it is shown once.

@@ -65,7 +65,7 @@ extension ProtocolClient {
   /// A request-response server sends nothing between requests, except to close the connection.
   package func takeEvents(withinMilliseconds milliseconds: Int) throws(EngineError) -> [DriverEvent]
   {
-    if try wire.hasInput() { throw .unreadableAnswer("it does not match any request") }
+    if try wire.hasInput() { throw .malformedResponse("it does not match any request") }
     return []
   }
 

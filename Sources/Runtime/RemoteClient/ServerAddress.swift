@@ -8,17 +8,17 @@ import EngineAPI
 /// Errors never quote any part of the text, because a misplaced password could appear anywhere in
 /// it.
 package struct ServerAddress: Equatable, Sendable {
-  package struct Place: Hashable, Sendable, CustomStringConvertible {
+  package struct ServerEndpoint: Hashable, Sendable, CustomStringConvertible {
     package var host: String
     package var port: Int
     /// The IP address to connect to instead of resolving ``host``.
     package var networkAddress: String?
 
     /// Parses `host`, `host:port` or `[::1]:port`.
-    package init?(_ text: Substring, usualPort: Int) {
+    package init?(_ text: Substring, defaultPort: Int) {
       let colon = text.lastIndex(of: ":").flatMap { text[$0...].contains("]") ? nil : $0 }
       host = String(text[..<(colon ?? text.endIndex)].filter { $0 != "[" && $0 != "]" })
-      guard let number = colon.map({ Int(text[$0...].dropFirst()) }) ?? usualPort,
+      guard let number = colon.map({ Int(text[$0...].dropFirst()) }) ?? defaultPort,
         (1...65_535).contains(number)
       else { return nil }
       port = number
@@ -31,7 +31,7 @@ package struct ServerAddress: Equatable, Sendable {
   package var user: String?
   package var password: String?
   /// The endpoints to try, in order. There is at least one.
-  package var places: [Place] = []
+  package var endpoints: [ServerEndpoint] = []
   /// The database, keyspace or virtual host; empty if none is specified.
   package var path = ""
   /// Whether the text specifies a host and a port. If not, ``endpoints`` holds the defaults.
@@ -45,7 +45,7 @@ package struct ServerAddress: Equatable, Sendable {
   /// The text before `://`, in lowercase.
   static func scheme(of text: String) -> String { text.prefix { $0 != ":" }.lowercased() }
 
-  init(_ text: String, usualPort: Int, optionSeparators: String = "&") throws(EngineError) {
+  init(_ text: String, defaultPort: Int, optionSeparators: String = "&") throws(EngineError) {
     scheme = Self.scheme(of: text)
     // Protocols use a zero byte to end a field.
     guard !Self.decoded(text[...]).utf8.contains(0) else {
@@ -63,20 +63,20 @@ package struct ServerAddress: Equatable, Sendable {
       authority = authority[at...].dropFirst()
     }
     for part in authority.split(separator: ",", omittingEmptySubsequences: false) {
-      guard var place = Place(part, usualPort: usualPort) else {
+      guard var endpoint = ServerEndpoint(part, defaultPort: defaultPort) else {
         throw EngineError(
           "usage", .usage, "the port must be a number from 1 to 65535",
           hint: "In a password, write `/` as %2F and `?` as %3F.")
       }
-      guard Self.isHost(Self.decoded(place.host[...])) else {
+      guard Self.isHost(Self.decoded(endpoint.host[...])) else {
         throw .address(
           "the host of the address is not a host name",
           hint: "Options follow a `?`. Unix-domain sockets are not supported.")
       }
-      hasHost = hasHost || !place.host.isEmpty
-      hasPort = hasPort || Place(part, usualPort: 0) != nil
-      if place.host.isEmpty { place.host = "localhost" }
-      places.append(place)
+      hasHost = hasHost || !endpoint.host.isEmpty
+      hasPort = hasPort || ServerEndpoint(part, defaultPort: 0) != nil
+      if endpoint.host.isEmpty { endpoint.host = "localhost" }
+      endpoints.append(endpoint)
     }
     path = Self.decoded(rest.prefix { $0 != "?" }.dropFirst())
     for option in rest.drop(while: { $0 != "?" }).dropFirst().split(

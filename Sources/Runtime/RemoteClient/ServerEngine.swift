@@ -9,20 +9,20 @@ import Workbench
 /// responses, so local and remote results look the same. Each session has its own connection.
 final class ServerEngine: RemoteEngine {
   /// The polling interval while unsolicited messages are expected.
-  private static let lookingMilliseconds: Int64 = 50
+  private static let pollIntervalMilliseconds: Int64 = 50
 
   let system: WireProtocol
   private let settings: ConnectionSettings
   private let family: Family
   private let network: any Network
   private let environment: Environment
-  private let standIn: any Engine
+  private let localEngine: any Engine
   private(set) var sessions: [ServerSession] = []
   var events = EventQueue()
   var notices: [String] = []
   /// Details of the most recently opened connection.
   var connection = RemoteConnection()
-  private var lookedMilliseconds: Int64 = 0
+  private var lastPollMilliseconds: Int64 = 0
 
   init(
     _ system: WireProtocol, _ settings: ConnectionSettings, _ family: Family,
@@ -31,7 +31,7 @@ final class ServerEngine: RemoteEngine {
   ) throws(EngineError) {
     (self.system, self.settings, self.family) = (system, settings, family)
     (self.network, self.environment) = (network, environment)
-    standIn = try Self.emptyEngine(family, environment, network)
+    localEngine = try Self.emptyEngine(family, environment, network)
     notices = settings.ignoredOptions.map {
       "the option '\($0)' of the address is not used"
     }
@@ -55,36 +55,37 @@ final class ServerEngine: RemoteEngine {
 
   func openSession(named name: String) throws(EngineError) -> any Session {
     let dialer = Dialer(settings, network, environment.budget)
-    let session = try ServerSession(try standIn.openSession(named: name), dialer, of: self)
+    let session = try ServerSession(try localEngine.openSession(named: name), dialer, of: self)
     sessions.append(session)
     return session
   }
 
   func comparable(_ line: String) -> String { system.comparable(line) }
 
-  func forget(_ session: ServerSession) {
+  func remove(_ session: ServerSession) {
     notices += session.dialer.notices
     sessions.removeAll { $0 === session }
   }
 
   func advance() {
-    lookedMilliseconds = environment.time.nowMilliseconds
+    lastPollMilliseconds = environment.time.nowMilliseconds
     for session in sessions where session.expectsEvents { session.takeEvents() }
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    sessions.contains(where: \.expectsEvents) ? lookedMilliseconds + Self.lookingMilliseconds : nil
+    sessions.contains(where: \.expectsEvents)
+      ? lastPollMilliseconds + Self.pollIntervalMilliseconds : nil
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
-    throw .onlyHere("\\view")
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
+    throw .builtInOnly("\\view")
   }
 
-  var recovery: any Snapshot { standIn.recovery }
+  var recovery: any ViewModel { localEngine.recovery }
 
   func close() { for session in sessions { session.close() } }
 
-  func takeRemarks() -> [String] {
+  func takeNotices() -> [String] {
     for session in sessions {
       notices += session.dialer.notices
       session.dialer.notices = []

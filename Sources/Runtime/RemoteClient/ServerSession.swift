@@ -11,59 +11,63 @@ import Workbench
 /// | while a statement runs | it fails and is not retried, because it may have taken effect |
 final class ServerSession: Session, RemoteServer {
   /// How long to wait for statements that this one unblocks, so that their results follow its own.
-  private static let freeingMilliseconds = 100
+  private static let unblockWaitMilliseconds = 100
 
   unowned let engine: ServerEngine
-  let standIn: any Session
+  let localSession: any Session
   let relay: any RemoteExecution
   let dialer: Dialer
   /// The protocol client; nil while disconnected.
   private(set) var driver: (any ProtocolClient)?
   /// The state of the lost connection, until it is restored or discarded.
-  private var lost = SessionState()
+  private var lostState = SessionState()
   /// A mirror of the server's object names for completion; nil until it is first needed.
   var mirror: CatalogMirror?
 
-  init(_ standIn: any Session, _ dialer: Dialer, of engine: ServerEngine) throws(EngineError) {
-    guard let relay = standIn as? any RemoteExecution else { throw .onlyHere("this family") }
-    (self.standIn, self.relay, self.dialer, self.engine) = (standIn, relay, dialer, engine)
+  init(_ localSession: any Session, _ dialer: Dialer, of engine: ServerEngine) throws(EngineError) {
+    guard let relay = localSession as? any RemoteExecution else {
+      throw .builtInOnly("this family")
+    }
+    (self.localSession, self.relay, self.dialer, self.engine) = (
+      localSession, relay, dialer, engine
+    )
     do throws(EngineError) { _ = try connect() } catch {
-      standIn.close()
+      localSession.close()
       var error = error
       error.notices = dialer.notices + error.notices
       throw error
     }
-    if let statement = engine.system.standInSetup(dialer.address.path) {
-      _ = try standIn.execute(statement)
+    if let statement = engine.system.localSessionSetup(dialer.address.path) {
+      _ = try localSession.execute(statement)
     }
   }
 
-  var name: String { standIn.name }
+  var name: String { localSession.name }
 
   func extent(of text: Span<UInt8>, isAtEnd: Bool) -> StatementExtent {
-    standIn.extent(of: text, isAtEnd: isAtEnd)
+    localSession.extent(of: text, isAtEnd: isAtEnd)
   }
 
   func execute(_ statement: Span<UInt8>, parameters: Parameters) throws(EngineError) -> Outcome {
     defer { finishStatement() }
-    return named(try relay.relay(statement, parameters: parameters, to: self))
+    return namingLockHolder(try relay.relay(statement, parameters: parameters, to: self))
   }
 
   func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
     defer { finishStatement() }
-    return named(try relay.relay(words: words, to: self))
+    return namingLockHolder(try relay.relay(words: words, to: self))
   }
 
   private func finishStatement() {
     mirror?.isStale = true
     for session in engine.sessions where session === self || session.expectsEvents {
       let isFreed = session !== self && session.driver?.isWaiting == true
-      session.takeEvents(withinMilliseconds: isFreed ? Self.freeingMilliseconds : 0)
+      session.takeEvents(withinMilliseconds: isFreed ? Self.unblockWaitMilliseconds : 0)
     }
   }
 
   /// Reports a lock wait with the name of the session that holds the lock.
-  private func named(_ outcome: Outcome) -> Outcome {
+  private func namingLockHolder(_ outcome: Outcome) -> Outcome {
     guard case .blocked(let process?) = outcome else { return outcome }
     let holder = engine.sessions.first { $0.driver?.serverProcess == Int(process) }
     return .blocked(waitsFor: holder?.name)
@@ -71,33 +75,34 @@ final class ServerSession: Session, RemoteServer {
 
   // Connection handling.
 
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if driver?.isWaiting != true { takeEvents() }
     let ending = engine.system.ending(words)
-    if lost.hasTransaction, let ending {
-      lost.hasTransaction = false
+    if lostState.hasTransaction, let ending {
+      lostState.hasTransaction = false
       guard case .rollback(let tag) = ending else {
         throw .connection("the transaction was lost with its connection; nothing was committed")
       }
       return .tag(tag, notices: [])
     }
     let isNewSession = engine.system.startsNewSession(words)
-    let before = lost
-    if isNewSession { lost = SessionState() }
+    let before = lostState
+    if isNewSession { lostState = SessionState() }
     do throws(EngineError) {
-      return try using { (driver) throws(EngineError) in try driver.ask(words) }
+      return try withConnection { (driver) throws(EngineError) in try driver.sendRequest(words) }
     } catch {
       // The user has ended the transaction, whatever its outcome.
-      if ending != nil { lost.hasTransaction = false }
+      if ending != nil { lostState.hasTransaction = false }
       if isNewSession, before.hasTransaction || before.unrestorable != nil {
-        (driver, lost) = (nil, before)
+        (driver, lostState) = (nil, before)
       }
       throw error
     }
   }
 
   /// Runs `work` on the connection, reconnecting first if it was closed.
-  func using<Result>(_ work: (any ProtocolClient) throws(EngineError) -> Result) throws(EngineError)
+  func withConnection<Result>(_ work: (any ProtocolClient) throws(EngineError) -> Result)
+    throws(EngineError)
     -> Result
   {
     guard driver?.isWaiting != true else {
@@ -111,9 +116,9 @@ final class ServerSession: Session, RemoteServer {
     let state = driver.sessionState
     do throws(EngineError) { return try work(driver) } catch {
       // Closing an AMQP channel also aborts its transaction.
-      if error.scope == .channel { lost.hasTransaction = state.hasTransaction }
+      if error.scope == .channel { lostState.hasTransaction = state.hasTransaction }
       guard error.endsConnection else { throw error }
-      (self.driver, lost) = (nil, state)
+      (self.driver, lostState) = (nil, state)
       var error = error
       if error.category == .device {
         error.hint =
@@ -124,12 +129,12 @@ final class ServerSession: Session, RemoteServer {
   }
 
   private func refuseIfStateIsLost() throws(EngineError) {
-    if lost.hasTransaction {
+    if lostState.hasTransaction {
       throw .connection(
         "the transaction was lost with its connection; this statement was not sent",
         hint: "Run \(engine.system.rollbackCommand), then retry the transaction.")
     }
-    if let name = lost.unrestorable {
+    if let name = lostState.unrestorable {
       throw .connection(
         "the session's \(name) were lost with its connection; this statement was not sent",
         hint: "Run \\connect ADDRESS to start a new session.")
@@ -138,25 +143,25 @@ final class ServerSession: Session, RemoteServer {
 
   private func connect() throws(EngineError) -> any ProtocolClient {
     let made = try engine.system.makeClient(dialer)
-    for request in lost.setup {
-      do throws(EngineError) { _ = try made.ask(request) } catch {
+    for request in lostState.setup {
+      do throws(EngineError) { _ = try made.sendRequest(request) } catch {
         made.close()
         throw .connection(
           "could not restore the session's settings; this statement was not sent: \(error.message)",
           hint: "Run \\connect ADDRESS to start a new session.")
       }
     }
-    (driver, lost) = (made, SessionState())
+    (driver, lostState) = (made, SessionState())
     engine.connection = RemoteConnection(
-      product: made.product, place: "\(made.wire.place)", isEncrypted: made.wire.isEncrypted)
+      product: made.product, endpoint: "\(made.wire.endpoint)", isEncrypted: made.wire.isEncrypted)
     return made
   }
 
   private func reconnect() throws(EngineError) -> any ProtocolClient {
-    let restored = lost.setup.isEmpty ? "" : " and restored the session's settings"
+    let restored = lostState.setup.isEmpty ? "" : " and restored the session's settings"
     let made = try connect()
     if !engine.system.isStateless {
-      engine.notices.append("reconnected to \(made.wire.place)\(restored)")
+      engine.notices.append("reconnected to \(made.wire.endpoint)\(restored)")
     }
     return made
   }
@@ -169,16 +174,16 @@ final class ServerSession: Session, RemoteServer {
     let (wasWaiting, wasListening) = (driver.isWaiting, driver.isListening)
     var state = driver.sessionState
     // AMQP may have lost the transaction with a channel already.
-    state.hasTransaction = state.hasTransaction || lost.hasTransaction
+    state.hasTransaction = state.hasTransaction || lostState.hasTransaction
     do throws(EngineError) {
       for event in try driver.takeEvents(withinMilliseconds: milliseconds) {
         switch event {
-        case .pushed(let push): engine.events.append(relay.shown(push), to: name)
+        case .pushed(let push): engine.events.append(relay.formatPush(push), to: name)
         case .finished(let result): engine.events.append(.init(session: name, result: result))
         }
       }
     } catch {
-      (self.driver, lost) = (nil, state)
+      (self.driver, lostState) = (nil, state)
       if wasWaiting {
         engine.events.append(.init(session: name, result: .failure(error)))
       } else if wasListening {
@@ -189,14 +194,14 @@ final class ServerSession: Session, RemoteServer {
 
   func cancelWait() {
     guard let driver, driver.isWaiting, !driver.cancelWait() else { return }
-    (self.driver, lost) = (nil, driver.sessionState)
+    (self.driver, lostState) = (nil, driver.sessionState)
   }
 
   func close() {
     cancelWait()
     driver?.close()
     driver = nil
-    standIn.close()
-    engine.forget(self)
+    localSession.close()
+    engine.remove(self)
   }
 }

@@ -9,7 +9,7 @@ package final class Wire {
   /// The maximum message size of any supported protocol.
   private static let messageSizeMax = 1 << 30
 
-  package let place: ServerAddress.Place
+  package let endpoint: ServerAddress.ServerEndpoint
   private let link: any Link
   private let budget: StatementBudget
   private var tls: TLSSession?
@@ -20,10 +20,10 @@ package final class Wire {
   /// The read timeout; nil to wait indefinitely.
   package var waitLimitMilliseconds: Int?
   /// False while a driver waits for the server's response to Ctrl-C.
-  package var hearsInterrupt = true
+  package var isInterruptible = true
 
-  init(_ link: any Link, to place: ServerAddress.Place, _ budget: StatementBudget) {
-    (self.link, self.place, self.budget) = (link, place, budget)
+  init(_ link: any Link, to endpoint: ServerAddress.ServerEndpoint, _ budget: StatementBudget) {
+    (self.link, self.endpoint, self.budget) = (link, endpoint, budget)
   }
 
   package var isEncrypted: Bool { tls != nil }
@@ -35,7 +35,7 @@ package final class Wire {
   func encrypt(_ session: TLSSession) throws(EngineError) {
     // Plaintext received before the handshake must not be mistaken for encrypted data.
     guard start == input.count else {
-      throw .unreadableAnswer("unexpected data before the TLS handshake")
+      throw .malformedResponse("unexpected data before the TLS handshake")
     }
     while true {
       let isOver = try session.handshake(with: try take(input.count - start))
@@ -44,17 +44,17 @@ package final class Wire {
       try fill()
     }
     (tls, awaitsTLSAcceptance) = (session, true)
-    input += try session.unsealed([])
+    input += try session.decrypt([])
   }
 
   package func send(_ bytes: [UInt8]) throws(EngineError) {
     guard let tls else { return try link.send(bytes) }
-    try tls.seal(bytes)
-    do throws(EngineError) { try link.send(tls.takeOutput()) } catch { throw explained(error) }
+    try tls.encrypt(bytes)
+    do throws(EngineError) { try link.send(tls.takeOutput()) } catch { throw addingTLSHint(error) }
   }
 
   /// Adds the likely cause if the connection has ended right after the TLS handshake.
-  private func explained(_ error: EngineError) -> EngineError {
+  private func addingTLSHint(_ error: EngineError) -> EngineError {
     var error = error
     if awaitsTLSAcceptance, error.category == .device, error.hint == nil {
       error.hint = "The server may require a client certificate: add `?cert=FILE&key=FILE`."
@@ -76,7 +76,8 @@ package final class Wire {
   /// Returns the next `count` bytes without consuming them.
   package func peek(_ count: Int) throws(EngineError) -> [UInt8] {
     guard (0...Self.messageSizeMax).contains(count) else {
-      throw .unreadableAnswer("a message has \(count) bytes; the port may belong to another system")
+      throw .malformedResponse(
+        "a message has \(count) bytes; the port may belong to another system")
     }
     while input.count - start < count { try fill() }
     return Array(input[start..<start + count])
@@ -109,7 +110,7 @@ package final class Wire {
   }
 
   /// Reads until the server closes the connection.
-  package func rest() throws(EngineError) -> [UInt8] {
+  package func readToEnd() throws(EngineError) -> [UInt8] {
     do throws(EngineError) { while true { try fill() } } catch {
       guard error.category == .device else { throw error }
       return try take(input.count - start)
@@ -120,11 +121,11 @@ package final class Wire {
   private func fill() throws(EngineError) {
     var waited = 0
     repeat {
-      if hearsInterrupt, budget.interrupt.isSet { throw .interrupted() }
+      if isInterruptible, budget.interrupt.isSet { throw .interrupted() }
       if let waitLimitMilliseconds, waited >= waitLimitMilliseconds {
         let (seconds, rest) = waitLimitMilliseconds.quotientAndRemainder(dividingBy: 1000)
         let time = rest == 0 ? "\(seconds) s" : "\(waitLimitMilliseconds) ms"
-        throw .connection("\(place) has not responded for \(time)")
+        throw .connection("\(endpoint) has not responded for \(time)")
       }
       waited += Self.sliceMilliseconds
     } while try !receive(waitingMilliseconds: Self.sliceMilliseconds)
@@ -134,8 +135,8 @@ package final class Wire {
     var bytes: [UInt8]
     do throws(EngineError) {
       bytes = try link.receive(waitingMilliseconds: waitingMilliseconds)
-    } catch { throw explained(error) }
-    if let tls, !bytes.isEmpty { bytes = try tls.unsealed(bytes) }
+    } catch { throw addingTLSHint(error) }
+    if let tls, !bytes.isEmpty { bytes = try tls.decrypt(bytes) }
     guard !bytes.isEmpty else { return false }
     awaitsTLSAcceptance = false
     // Decoding the bytes takes about as much memory again.

@@ -41,7 +41,7 @@ public struct WireProtocol: Sendable {
   /// A connection holds no state, so reconnecting is not reported.
   package var isStateless = false
   /// The statement that selects the address's database in the local session, if one is needed.
-  package var standInSetup: @Sendable (_ database: String) -> String? = { _ in nil }
+  package var localSessionSetup: @Sendable (_ database: String) -> String? = { _ in nil }
   /// Normalizes output for comparison; see ``RemoteEngine/comparable(_:)``.
   package var comparable: @Sendable (String) -> String = { $0 }
 
@@ -72,7 +72,7 @@ public struct WireProtocol: Sendable {
   /// Parses an address that has one of this protocol's schemes.
   func address(_ text: String) throws(EngineError) -> ServerAddress {
     try ServerAddress(
-      text, usualPort: schemePorts[ServerAddress.scheme(of: text)] ?? service.port,
+      text, defaultPort: schemePorts[ServerAddress.scheme(of: text)] ?? service.port,
       optionSeparators: optionSeparators)
   }
 }

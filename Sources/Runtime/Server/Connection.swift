@@ -27,8 +27,8 @@ public final class Connection {
   /// Notifies the connection manager that this connection has work or output.
   var markReady: (Connection) -> Void = { _ in }
   /// Whether the connection is already in the manager's active list.
-  var isStirred = false
-  private var dialogue: (any ProtocolHandler)?
+  var hasActivity = false
+  private var handler: (any ProtocolHandler)?
   private var input: [UInt8] = []
   private var start = 0
   /// Called when its sessions are about to be closed.
@@ -39,7 +39,7 @@ public final class Connection {
   public var output: [UInt8] = []
   /// Whether the connection is closing: it accepts no more input, and closes once its output is
   /// sent.
-  public private(set) var isEnding = false
+  public private(set) var isClosing = false
   /// The monotonic time until which output is held back; nil for no delay.
   private var heldUntilNanoseconds: UInt64?
   /// Set when a wait ends, so that ``receive(_:)`` must be called again.
@@ -60,20 +60,20 @@ public final class Connection {
     (self.serverAddress, socketAddress) = (advertisedAddress ?? serverAddress, serverAddress)
     self.notes = notes
     protocolName = service.protocolName
-    dialogue = service.makeHandler(self)
+    handler = service.makeHandler(self)
     client.resume = { [unowned self] in
       isReady = true
       markReady(self)
     }
-    client.isCanceledByDisconnect = { [unowned self] in dialogue?.disconnectRule == .cancel }
+    client.isCanceledByDisconnect = { [unowned self] in handler?.disconnectRule == .cancel }
     client.takePush = { [unowned self] push, session in
-      dialogue?.take(push, for: session)
+      handler?.take(push, for: session)
       markReady(self)
     }
   }
 
   /// Whether there are bytes to send, or the connection must be closed.
-  var hasOutput: Bool { !isInCall && (!output.isEmpty || isEnding) }
+  var hasOutput: Bool { !isInCall && (!output.isEmpty || isClosing) }
 
   /// Whether the client keeps up with its output. After a false result, the caller is resumed once
   /// there is room.
@@ -112,27 +112,27 @@ public final class Connection {
 
   /// Calls the handler, unless it is in a call already.
   private func call(_ work: (any ProtocolHandler) -> Void) {
-    guard !isInCall, let dialogue else { return }
+    guard !isInCall, let handler else { return }
     isInCall = true
-    work(dialogue)
+    work(handler)
     (isInCall, client.isCancelRequested) = (false, false)
     // Other fibers may have removed it from the active list or seen its socket close in the
     // meantime.
-    if !isStirred { markReady(self) }
+    if !hasActivity { markReady(self) }
     if client.hasLeft { leave() }
   }
 
-  private func proceed(_ dialogue: any ProtocolHandler) {
+  private func proceed(_ handler: any ProtocolHandler) {
     isReady = false
     // The last delivery took the buffer, so reserve capacity to avoid repeated doubling.
     if output.capacity == 0, start < input.count { output.reserveCapacity(480) }
     if client.isLost, client.hasLostNode { end() }
-    while !isEnding, dialogue.isConcurrent || !client.isWaiting {
-      let isFree = dialogue.resume()
+    while !isClosing, handler.isConcurrent || !client.isWaiting {
+      let isFree = handler.resume()
       if client.isLost { end() }
-      guard isFree, !isEnding, start < input.count else { break }
+      guard isFree, !isClosing, start < input.count else { break }
       let all = input
-      let used = dialogue.receive(all.span.extracting(start..<all.count))
+      let used = handler.receive(all.span.extracting(start..<all.count))
       guard used > 0 else { break }
       start += used
       if client.isLost { end() }
@@ -142,7 +142,7 @@ public final class Connection {
 
   /// Lets the protocol handler check whether a delayed response can be sent now.
   func pollPending() {
-    guard client.wakeMilliseconds != nil, !isEnding, !isFrozen, !isInCall else { return }
+    guard client.wakeMilliseconds != nil, !isClosing, !isFrozen, !isInCall else { return }
     call { $0.pollPending() }
     if client.wakeMilliseconds == nil { isReady = true }
   }
@@ -179,17 +179,17 @@ public final class Connection {
   }
 
   /// Closes the connection when the output has been sent.
-  public func end() { isEnding = true }
+  public func end() { isClosing = true }
 
   /// Closes the connection because its node is gone. Output that was still held back is lost.
   func drop() {
     if isHeld() { output = [] }
-    (isEnding, isFrozen, heldUntilNanoseconds) = (true, false, nil)
+    (isClosing, isFrozen, heldUntilNanoseconds) = (true, false, nil)
   }
 
   /// Discards the output, which reports a change that is not on the disk, and closes the
   /// connection.
-  func withholdOutput() { (output, isEnding) = ([], true) }
+  func withholdOutput() { (output, isClosing) = ([], true) }
 
   /// Called when the socket has closed or is about to. The sessions stay open until the request in
   /// progress has ended, if its ``DisconnectRule`` says so.
@@ -197,10 +197,10 @@ public final class Connection {
     client.hasLeft = true
     guard !isInCall else { return }
     let hasWork = client.isWaiting || isReady && !isFrozen
-    if hasWork, !isEnding, !client.isLost, dialogue?.disconnectRule == .finish { return }
-    (isEnding, isInCall) = (true, true)
+    if hasWork, !isClosing, !client.isLost, handler?.disconnectRule == .finish { return }
+    (isClosing, isInCall) = (true, true)
     willClose(self)
     client.leave()
-    dialogue = nil
+    handler = nil
   }
 }

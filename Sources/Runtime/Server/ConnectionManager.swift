@@ -14,7 +14,7 @@ public final class ConnectionManager {
   private var notes: [String: SharedNotes] = [:]
   /// The connections that may have work or output, in the order in which they became active. Idle
   /// connections are not visited.
-  private var stirred: [Connection] = []
+  private var activeConnections: [Connection] = []
   /// The connections whose last output has been handed out, and which are still to be closed.
   private var ended: [Int] = []
   /// Receives the errors of log writes and timers, which belong to no single request.
@@ -91,9 +91,9 @@ public final class ConnectionManager {
   }
 
   private func markReady(_ connection: Connection) {
-    guard !connection.isStirred else { return }
-    connection.isStirred = true
-    stirred.append(connection)
+    guard !connection.hasActivity else { return }
+    connection.hasActivity = true
+    activeConnections.append(connection)
   }
 
   public func receive(_ bytes: [UInt8], from id: Int) {
@@ -125,25 +125,25 @@ public final class ConnectionManager {
 
   private func deliverMissedCancels() {
     for number in cancellations.takeMissed() {
-      guard let asker = connections.values.first(where: { $0.client.number == number }) else {
+      guard let connection = connections.values.first(where: { $0.client.number == number }) else {
         continue
       }
-      markReady(asker)
-      asker.interrupt()
+      markReady(connection)
+      connection.interrupt()
     }
   }
 
   private func remove(_ connection: Connection) {
     connections[connection.id] = nil
-    if connection.isStirred { stirred.removeAll { $0 === connection } }
+    if connection.hasActivity { activeConnections.removeAll { $0 === connection } }
     // Leave the flag set so that nothing re-adds the connection while it closes.
-    connection.isStirred = true
+    connection.hasActivity = true
   }
 
   /// The time until the next timer is due, if no input arrives; nil if there is none.
   public var millisecondsToDeadline: Int? {
     var earliest = workbench.millisecondsToDeadline
-    for connection in stirred {
+    for connection in activeConnections {
       guard let milliseconds = connection.millisecondsToDeadline else { continue }
       earliest = min(earliest ?? milliseconds, milliseconds)
     }
@@ -164,21 +164,21 @@ public final class ConnectionManager {
     closeEnded()
     do throws(EngineError) { try workbench.advanceDue() } catch { report(error) }
     deliverMissedCancels()
-    tellAll()
-    guard !stirred.isEmpty else { return [] }
-    do throws(EngineError) { try workbench.settle() } catch { report(error) }
+    processEvents()
+    guard !activeConnections.isEmpty else { return [] }
+    do throws(EngineError) { try workbench.flushBuffers() } catch { report(error) }
     var deliveries: [Delivery] = []
-    deliveries.reserveCapacity(stirred.count)
-    for connection in stirred where connection.hasOutput && !connection.isHeld() {
+    deliveries.reserveCapacity(activeConnections.count)
+    for connection in activeConnections where connection.hasOutput && !connection.isHeld() {
       if !connection.client.confirmReportedChanges() { connection.withholdOutput() }
       deliveries.append(
-        Delivery(id: connection.id, bytes: connection.output, isLast: connection.isEnding))
+        Delivery(id: connection.id, bytes: connection.output, isLast: connection.isClosing))
       connection.output = []
     }
-    for connection in stirred {
-      connection.isStirred = connection.hasOutput || connection.client.wakeMilliseconds != nil
+    for connection in activeConnections {
+      connection.hasActivity = connection.hasOutput || connection.client.wakeMilliseconds != nil
     }
-    stirred.removeAll { !$0.isStirred }
+    activeConnections.removeAll { !$0.hasActivity }
     for delivery in deliveries where delivery.isLast {
       ended.append(delivery.id)
       // Other clients may have been waiting for its locks.
@@ -192,13 +192,13 @@ public final class ConnectionManager {
   private func closeEnded() { while !ended.isEmpty { close(ended.removeFirst()) } }
 
   /// Delivers events and resumes finished waits until no more work results.
-  private func tellAll() {
+  private func processEvents() {
     var isGoingOn = true
     while isGoingOn {
       workbench.closeAbandonedSessions()
       isGoingOn = workbench.runDeferredWork()
       workbench.notifyClients()
-      for connection in stirred {
+      for connection in activeConnections {
         connection.pollPending()
         guard connection.isReady, !connection.isFrozen, !connection.isInCall else { continue }
         connection.proceed()

@@ -9,13 +9,13 @@ package final class SharedNotes {
   package subscript(key: [UInt8]) -> String? {
     get { texts[key] }
     set {
-      guard let newValue else { return forget(key) }
+      guard let newValue else { return remove(key) }
       if texts.updateValue(newValue, forKey: key) == nil { keys.append(key) }
-      if keys.count > Self.countMax { forget(keys[0]) }
+      if keys.count > Self.countMax { remove(keys[0]) }
     }
   }
 
-  private func forget(_ key: [UInt8]) {
+  private func remove(_ key: [UInt8]) {
     texts[key] = nil
     keys.removeAll { $0 == key }
   }

@@ -65,7 +65,7 @@ struct FamilySlot {
 
   mutating func remove(_ name: String) -> Bool {
     guard let index = forks.firstIndex(where: { $0.name == name }), index > 0 else { return false }
-    forks.remove(at: index).host.forgetSessions()
+    forks.remove(at: index).host.dropSessions()
     if name == cluster?.name { cluster = nil }
     if currentIndex == index { currentIndex = 0 } else if currentIndex > index { currentIndex -= 1 }
     return true

@@ -35,13 +35,13 @@ extension Workbench {
     try waitForStatements()
     var restored = families.map { _ in FamilySlot() }
     for (index, image) in baseline.images {
-      let host = try EngineHost(image, as: recipe(for: families[index], on: disks))
+      let host = try EngineHost(image, as: hostConfiguration(for: families[index], on: disks))
       restored[index].add(host, named: Self.mainFork)
     }
-    for (_, host) in slots.flatMap(\.forks) { host.forgetSessions() }
+    for (_, host) in slots.flatMap(\.forks) { host.dropSessions() }
     (slots, flows, clientFaults) = (restored, baseline.flows, [])
     setClock(moved: baseline.clockMovedMilliseconds)
-    forgetPlaces()
+    clearCachedState()
     switchTo(family: currentFamilyIndex)
     for client in clients {
       client.isLost = true

@@ -13,13 +13,13 @@ extension Workbench {
     let family = try topology.replicating(families[familyIndex], among: families)
     let current = try host(familyIndex)
     let source = isReplicated(familyIndex) ? slots[familyIndex].clusterSource ?? current : current
-    if let conversation = source.unsettledSession { throw .unsettled(conversation) }
-    try slots[familyIndex].mainCluster?.settle()
+    if let hosted = source.unmovableSession { throw .unmovableSession(hosted) }
+    try slots[familyIndex].mainCluster?.flushBuffers()
     if source === slots[familyIndex].main, let store = ClusterStore(family, on: disks) {
       return try replicate(familyIndex, from: source, as: family, on: topology, in: store)
     }
     let host = try source.moved(
-      to: MemoryDisk(), as: recipe(for: family, on: .memory), reseeds: false)
+      to: MemoryDisk(), as: hostConfiguration(for: family, on: .memory), reseeds: false)
     try enterCluster(host, of: familyIndex, on: topology)
     return unsavedWarnings(of: [familyIndex])
   }
@@ -28,7 +28,7 @@ extension Workbench {
     _ familyIndex: Int, from source: EngineHost, as family: Family, on topology: Topology,
     in store: ClusterStore
   ) throws(EngineError) -> String {
-    let (entries, recipe) = (try store.entries(), recipe(for: family, on: disks))
+    let (entries, configuration) = (try store.entries(), hostConfiguration(for: family, on: disks))
     let found = entries.last { $0.topology?.describesSameCluster(as: topology) == true }
     let (name, folder) = (family.name, folderPath ?? "")
     let host: EngineHost
@@ -37,17 +37,17 @@ extension Workbench {
       // Restart a resumed cluster so that, like a new one, it starts without faults.
       if host.engine.changeCount != 0 { try host.restartKeepingSessions() }
     } else if let found {
-      host = try EngineHost(recipe, disk: try store.disk(of: found))
+      host = try EngineHost(configuration, disk: try store.disk(of: found))
       host.copySessions(from: slots[familyIndex].current ?? source)
       try store.write(entries.filter { $0 != found } + [found])
     } else {
       host = try store.add(topology.settings) { (disk) throws(EngineError) in
-        let host = try source.moved(to: disk, as: recipe, reseeds: false)
+        let host = try source.moved(to: disk, as: configuration, reseeds: false)
         // If the folder opened in a cluster, the user's sessions are there.
         if source.hostedSessions.isEmpty, let current = slots[familyIndex].current {
           host.copySessions(from: current)
         }
-        try host.settle()
+        try host.flushBuffers()
         return host
       }
     }
@@ -75,7 +75,7 @@ extension Workbench {
       dropCluster(familyIndex)
       slots[familyIndex].addCluster(host, on: topology)
     }
-    forgetPlaces()
+    clearCachedState()
     switchTo(family: familyIndex)
     // Opening a session waits for a leader. If completion opened it later, typing would end an
     // election that the user is watching.
@@ -112,7 +112,7 @@ extension Workbench {
     let (isInside, cluster) = (isReplicated(familyIndex), slots[familyIndex].cluster)
     if let cluster { _ = slots[familyIndex].remove(cluster.name) }
     if isInside { _ = slots[familyIndex].select(slots[familyIndex].clusterOrigin) }
-    forgetPlaces()
+    clearCachedState()
     if currentSessionName.contains("@") { switchTo(family: currentFamilyIndex) }
     return cluster != nil || isInside
   }
@@ -130,7 +130,7 @@ extension Workbench {
   package func openSavedCluster(_ familyIndex: Int) throws(EngineError) {
     guard !isOpen(familyIndex), ClusterStore(families[familyIndex], on: disks)?.exists == true
     else { return }
-    _ = try ownHost(familyIndex)
+    _ = try localHost(familyIndex)
   }
 
   /// The cluster that commands act on: the current family's, or else the only one that exists.
@@ -147,19 +147,19 @@ extension Workbench {
   /// Runs a cluster command as a statement, so that it can be undone.
   package func runClusterCommand(_ command: String) throws(EngineError) -> Outcome {
     let host = try clusterHost()
-    let conversation = try host.hostedSession(named: ClusterCommand.sessionName)
-    return try host.execute(Array("\\\(command)".utf8).span, in: conversation)
+    let hosted = try host.hostedSession(named: ClusterCommand.sessionName)
+    return try host.execute(Array("\\\(command)".utf8).span, in: hosted)
   }
 
   /// A view of the cluster's nodes.
-  package func nodes() throws(EngineError) -> any Snapshot {
+  package func nodes() throws(EngineError) -> any ViewModel {
     let host = try clusterHost()
     try host.advance()
-    return try host.engine.snapshot(of: "\(host.family.name).nodes", arguments: [])
+    return try host.engine.viewModel(of: "\(host.family.name).nodes", arguments: [])
   }
 
   /// Like ``nodes()``, and makes them the view that `\prove` tests.
-  package func viewNodes() throws(EngineError) -> any Snapshot {
+  package func viewNodes() throws(EngineError) -> any ViewModel {
     let name = try clusterHost().family.name
     lastView = families.index(named: name).map {
       .topic("\(name).nodes", arguments: [], familyIndex: $0)

@@ -9,7 +9,7 @@ extension Workbench {
   /// that the cluster started from.
   /// - Throws: a `history` error if a journal cannot reproduce its engine's state.
   package func copied() throws(EngineError) -> Workbench {
-    try expectOwnEngine(currentFamilyIndex)
+    try expectLocalEngine(currentFamilyIndex)
     let now = VirtualClock(startMilliseconds: clock.nowMilliseconds)
     var options = options
     options.keepsJournal = true
@@ -44,44 +44,45 @@ extension Workbench {
   /// Without a journal, a copy starts from the files. No transaction may be open, and a cluster
   /// starts without its faults.
   private func copied(_ host: EngineHost, for copy: Workbench) throws(EngineError) -> EngineHost {
-    let recipe = copy.recipe(for: host.family, on: copy.disks)
-    guard !options.keepsJournal else { return try host.copied(as: recipe) }
+    let configuration = copy.hostConfiguration(for: host.family, on: copy.disks)
+    guard !options.keepsJournal else { return try host.copied(as: configuration) }
     return try Topology.isReplicated(host.engine)
-      ? host.restarted(on: MemoryDisk(), as: recipe) : host.moved(to: MemoryDisk(), as: recipe)
+      ? host.restarted(on: MemoryDisk(), as: configuration)
+      : host.moved(to: MemoryDisk(), as: configuration)
   }
 
   // Fork management.
 
   /// A separate engine that starts from a family's current state.
   func copyOfHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    let source = try ownHost(familyIndex)
-    return try source.copied(as: recipe(for: source.family, on: disks))
+    let source = try localHost(familyIndex)
+    return try source.copied(as: hostConfiguration(for: source.family, on: disks))
   }
 
   /// Copies a family's current state into a new fork and switches to it.
   package func fork(_ familyIndex: Int, named name: String) throws(EngineError) {
-    try settleBeforeLeaving(familyIndex)
+    try flushBeforeLeaving(familyIndex)
     slots[familyIndex].add(try copyOfHost(familyIndex), named: name)
-    currentFound = nil
+    cachedSession = nil
   }
 
   /// Switches to an existing fork; returns false if there is none with that name.
   package func switchFork(_ familyIndex: Int, to name: String) throws(EngineError) -> Bool {
-    try settleBeforeLeaving(familyIndex)
-    currentFound = nil
+    try flushBeforeLeaving(familyIndex)
+    cachedSession = nil
     return slots[familyIndex].select(name)
   }
 
   /// ``flushBuffers()`` reaches only the current fork, so the log of the fork being left would stay
   /// buffered.
-  private func settleBeforeLeaving(_ familyIndex: Int) throws(EngineError) {
-    if !isInMemory { try slots[familyIndex].current?.settle() }
+  private func flushBeforeLeaving(_ familyIndex: Int) throws(EngineError) {
+    if !isInMemory { try slots[familyIndex].current?.flushBuffers() }
   }
 
   /// Drops a fork and everything in it. Dropping a cluster is the same as leaving it.
   /// - Returns: message lines that say which files were deleted; nil if there is no such fork.
   package func dropFork(_ familyIndex: Int, named name: String) throws(EngineError) -> String? {
-    currentFound = nil
+    cachedSession = nil
     if !isInMemory, let cluster = slots[familyIndex].cluster, cluster.isFromMain,
       cluster.name == name
     {

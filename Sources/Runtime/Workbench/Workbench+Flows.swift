@@ -5,7 +5,7 @@ import EngineHost
 /// A running flow, which propagates changes to other families between statements.
 package struct LiveFlow {
   /// The state that a flow last saw, for detecting new changes.
-  package struct Sight: Equatable {
+  package struct SourceVersion: Equatable {
     var changeCount: Int?
     /// A reopened engine may have lost data.
     var engines: [Int?]
@@ -13,7 +13,7 @@ package struct LiveFlow {
 
   package var flow: ChangeFlow
   package var isPaused = false
-  package var seen: Sight?
+  package var lastSourceVersion: SourceVersion?
 }
 
 extension Workbench {
@@ -23,7 +23,7 @@ extension Workbench {
   /// Starts a flow, or resumes one that another process started.
   package func begin(_ flow: ChangeFlow) throws(EngineError) {
     var flow = flow
-    try expectOwnEngine(try familyIndex(named: flow.sourceFamily))
+    try expectLocalEngine(try familyIndex(named: flow.sourceFamily))
     if let other = flows.first(where: { $0.flow.collides(with: flow) })?.flow {
       throw EngineError(
         "flow", .conflict,
@@ -45,7 +45,10 @@ extension Workbench {
     guard !hasPausedStatements else { return }
     for index in flows.indices where !flows[index].isPaused {
       let family = flows[index].flow.sourceFamily
-      if host?.family.name == family || sight(of: family) == flows[index].seen { continue }
+      if host?.family.name == family || sourceVersion(of: family) == flows[index].lastSourceVersion
+      {
+        continue
+      }
       _ = advanceFlow(index)
     }
   }
@@ -56,13 +59,13 @@ extension Workbench {
     steps.holdLast()
     let isComplete = flows[index].flow.advance(HostedDatabases(self))
     steps.release()
-    flows[index].seen = sight(of: flows[index].flow.sourceFamily)
+    flows[index].lastSourceVersion = sourceVersion(of: flows[index].flow.sourceFamily)
     return isComplete
   }
 
-  private func sight(of family: String) -> LiveFlow.Sight {
+  private func sourceVersion(of family: String) -> LiveFlow.SourceVersion {
     let index = families.firstIndex { $0.name == family }
-    return LiveFlow.Sight(
+    return LiveFlow.SourceVersion(
       changeCount: index.flatMap { slots[$0].current?.engine.changeCount },
       engines: slots.map { $0.current?.engineNumber })
   }
@@ -74,16 +77,16 @@ extension Workbench {
   }
 
   /// Advances all flows, including those that were refused before, and reports their state.
-  package func retryFlows() -> any Snapshot {
-    for index in flows.indices { flows[index].seen = nil }
+  package func retryFlows() -> any ViewModel {
+    for index in flows.indices { flows[index].lastSourceVersion = nil }
     let isComplete = flows.indices.map {
       !hasPausedStatements && !flows[$0].isPaused && advanceFlow($0)
     }
     // The target of one flow may be the source of another.
-    if isComplete == [true] { return FlowsSnapshot(flows: [flows[0].flow.completeSnapshot]) }
+    if isComplete == [true] { return FlowsViewModel(flows: [flows[0].flow.completeViewModel]) }
     steps.holdLast()
     defer { steps.release() }
-    return FlowsSnapshot(flows: flows.map { $0.flow.snapshot(HostedDatabases(self)) })
+    return FlowsViewModel(flows: flows.map { $0.flow.viewModel(HostedDatabases(self)) })
   }
 }
 
@@ -97,15 +100,15 @@ private final class HostedDatabases: Databases {
 
   func run(_ statement: RawStatement, in family: String) throws(EngineError) -> Outcome {
     let index = try workbench.familyIndex(named: family)
-    let host = try workbench.ownHost(index)
-    let conversation = try host.hostedSession(named: Workbench.flowSession)
+    let host = try workbench.localHost(index)
+    let hosted = try host.hostedSession(named: Workbench.flowSession)
     let outcome: Outcome
     switch statement {
-    case .text(let text): outcome = try host.execute(text.span, in: conversation)
-    case .words(let words): outcome = try host.execute(words: words, in: conversation)
+    case .text(let text): outcome = try host.execute(text.span, in: hosted)
+    case .words(let words): outcome = try host.execute(words: words, in: hosted)
     }
     guard case .blocked(let holder) = outcome else { return outcome }
-    host.cancelWait(of: conversation)
+    host.cancelWait(of: hosted)
     throw EngineError(
       "waits", .conflict,
       "\(family) would have to wait" + (holder.map { " for session \($0)" } ?? ""))
@@ -127,8 +130,8 @@ private final class HostedDatabases: Databases {
 }
 
 /// A view of all flows, stacked vertically.
-struct FlowsSnapshot: Snapshot {
-  var flows: [FlowSnapshot]
+struct FlowsViewModel: ViewModel {
+  var flows: [FlowViewModel]
 
   var claim: Claim? { flows.count == 1 ? flows[0].claim : nil }
 

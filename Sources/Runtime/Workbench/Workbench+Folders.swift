@@ -12,14 +12,15 @@ extension Workbench {
     slot.add(try openMain(of: family, on: disks), named: Self.mainFork)
     if let store = ClusterStore(family, on: disks), let entry = try store.entries().last {
       let (clustered, topology) = try store.clustered(family, as: entry)
-      let host = try EngineHost(recipe(for: clustered, on: disks), disk: try store.disk(of: entry))
+      let host = try EngineHost(
+        hostConfiguration(for: clustered, on: disks), disk: try store.disk(of: entry))
       slot.addCluster(host, on: topology)
     }
     return slot
   }
 
   func openMain(of family: Family, on disks: DiskProvider) throws(EngineError) -> EngineHost {
-    try EngineHost(recipe(for: family, on: disks), disk: openDisk(of: family, on: disks))
+    try EngineHost(hostConfiguration(for: family, on: disks), disk: openDisk(of: family, on: disks))
   }
 
   /// Saves the current data to a new folder and continues there. On failure, nothing changes.
@@ -28,14 +29,14 @@ extension Workbench {
     var moved: [FamilySlot]
     do throws(EngineError) {
       // In a folder, families that have not been opened yet can have data too.
-      if !isInMemory { for index in families.indices { _ = try ownHost(index) } }
-      try expectSettled()
+      if !isInMemory { for index in families.indices { _ = try localHost(index) } }
+      try expectMovableSessions()
       moved = slots
       for (index, slot) in slots.enumerated() {
         guard let host = slot.main else { continue }
         let disk = try openDisk(of: host.family, on: folder.disks)
-        let recipe = recipe(for: host.family, on: folder.disks)
-        moved[index].replace(host, with: try host.moved(to: disk, as: recipe))
+        let configuration = hostConfiguration(for: host.family, on: folder.disks)
+        moved[index].replace(host, with: try host.moved(to: disk, as: configuration))
         try saveClusters(of: &moved[index], host.family, on: folder.disks)
       }
       do throws(DiskError) { try folder.finish() } catch { throw .cannotOpen(error) }
@@ -68,7 +69,7 @@ extension Workbench {
     }
     guard let host = slot.mainCluster, let topology = slot.cluster?.topology else { return }
     let copy = try store.add(topology.settings) { (disk) throws(EngineError) in
-      try host.restarted(on: disk, as: recipe(for: host.family, on: target))
+      try host.restarted(on: disk, as: hostConfiguration(for: host.family, on: target))
     }
     slot.replace(host, with: copy)
   }
@@ -96,7 +97,7 @@ extension Workbench {
   /// - Throws: `conflict` if data that exists only in memory would be lost.
   package func open(_ folder: DataFolder) throws(EngineError) {
     guard folder.path != folderPath else { throw .usage("\(folder.path) is already open") }
-    try expectSettled()
+    try expectMovableSessions()
     let unsaved = slots.flatMap(\.forks).map(\.host)
     if isInMemory, let host = unsaved.first(where: { $0.engine.changeCount != 0 }) {
       throw .onlyInMemory(host.family.name)
@@ -110,9 +111,9 @@ extension Workbench {
 
   /// Checks that all sessions can be moved to another disk.
   /// - Throws: `conflict` if a session is blocked or has an open transaction.
-  private func expectSettled() throws(EngineError) {
+  private func expectMovableSessions() throws(EngineError) {
     for host in slots.flatMap(\.savedHosts) {
-      if let conversation = host.unsettledSession { throw .unsettled(conversation) }
+      if let hosted = host.unmovableSession { throw .unmovableSession(hosted) }
     }
   }
 
@@ -124,10 +125,10 @@ extension Workbench {
     disks = folder.disks
     folderPath = folder.path
     didChangeFolder?()
-    forgetPlaces()
+    clearCachedState()
     returnTo(family: currentFamilyIndex, session: currentSessionName)
     for host in left {
-      host.forgetSessions()
+      host.dropSessions()
       if !wasInMemory { try host.closeEngine() }
     }
   }

@@ -23,15 +23,15 @@ extension Workbench {
   }
 
   /// Writes the engines' buffers to their disks before waiting for input.
-  public func settle() throws(EngineError) {
-    try forEach(liveHosts) { (host) throws(EngineError) in try host.settle() }
+  public func flushBuffers() throws(EngineError) {
+    try forEach(liveHosts) { (host) throws(EngineError) in try host.flushBuffers() }
   }
 
   /// Writes the logs of the engines that have changed, before their results leave the process.
   /// - Throws: if a change that those results may report is not on the disk.
-  public func settleChanges() throws(EngineError) {
+  public func flushChanges() throws(EngineError) {
     try forEach(liveHosts) { (host) throws(EngineError) in
-      if host.hasUnsettledChanges { try host.settle() }
+      if host.hasBufferedChanges { try host.flushBuffers() }
     }
   }
 
@@ -54,7 +54,7 @@ extension Workbench {
   /// - Parameter duration: the nonnegative time to advance, in milliseconds.
   /// - Throws: `usage` if the clock would pass ``WorkbenchClock/lastMilliseconds``.
   package func moveClock(byMilliseconds duration: Int64) throws(EngineError) {
-    try expectOwnEngine(currentFamilyIndex)
+    try expectLocalEngine(currentFamilyIndex)
     guard duration <= WorkbenchClock.lastMilliseconds - clock.nowMilliseconds else {
       throw .usage("the clock cannot advance past the year 2500")
     }
@@ -96,16 +96,16 @@ extension Workbench {
   /// Undoes the last step that changed data, in every family that it changed.
   /// - Parameter familyIndex: restricts the undo to this family.
   package func undo(in familyIndex: Int?) throws(EngineError) -> [Undone] {
-    try expectOwnEngine(familyIndex ?? currentFamilyIndex)
+    try expectLocalEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }
     let hosts = openHostsByFamily.filter { familyIndex == nil || $0.familyIndex == familyIndex }
     let newest = hosts.compactMap(\.host.journal.newestChange).max()
     guard let newest else {
-      let reason = hosts.compactMap(\.host.journal.unavailable).first
+      let reason = hosts.compactMap(\.host.journal.unavailableReason).first
       throw .noHistory(reason ?? "nothing has been changed yet")
     }
     var undone: [Undone] = []
-    travelCount += 1
+    undoCount += 1
     do throws(EngineError) {
       for (familyIndex, host) in hosts where host.journal.newestChange == newest {
         undone += try rewind(host, familyIndex, stepCount: 1, skipsIdle: true)
@@ -120,7 +120,7 @@ extension Workbench {
   /// Undoes a family's last `stepCount` steps, whether or not they changed data.
   /// - Returns: the undone steps, newest first.
   package func rewind(_ familyIndex: Int, stepCount: Int) throws(EngineError) -> [Undone] {
-    travelCount += 1
+    undoCount += 1
     return try rewind(try host(familyIndex), familyIndex, stepCount: stepCount, skipsIdle: false)
   }
 
@@ -129,13 +129,13 @@ extension Workbench {
   {
     let journal = host.journal
     guard journal.isRecording else {
-      throw .noHistory(journal.unavailable ?? "nothing has been recorded")
+      throw .noHistory(journal.unavailableReason ?? "nothing has been recorded")
     }
     guard let way = journal.undoPath(stepCount: stepCount, skipsIdle: skipsIdle) else {
       let steps = stepCount == 1 ? "the last step" : "\(stepCount) steps"
       throw .noHistory("the undo history does not include \(steps)")
     }
-    try host.rewind(to: way.position, number: travelCount)
+    try host.rewind(to: way.position, number: undoCount)
     return way.undone.map {
       Undone(familyIndex: familyIndex, description: name(of: $0, in: journal), count: $0.count)
     }
@@ -156,14 +156,14 @@ extension Workbench {
   /// Reapplies the most recently undone steps.
   /// - Returns: the indexes of the affected families.
   package func redo(in familyIndex: Int?) throws(EngineError) -> [Int] {
-    try expectOwnEngine(familyIndex ?? currentFamilyIndex)
+    try expectLocalEngine(familyIndex ?? currentFamilyIndex)
     if let familyIndex { _ = try host(familyIndex) }
     let hosts = openHostsByFamily.filter { familyIndex == nil || $0.familyIndex == familyIndex }
-    guard let newest = hosts.compactMap(\.host.undone.last?.number).max() else {
+    guard let newest = hosts.compactMap(\.host.redoStack.last?.number).max() else {
       throw .noHistory("nothing was undone, or the data has changed since", verb: "redo")
     }
-    let found = hosts.filter { $0.host.undone.last?.number == newest }
-    let moved = found.compactMap(\.host.undone.last?.departure.clockMilliseconds).max() ?? 0
+    let found = hosts.filter { $0.host.redoStack.last?.number == newest }
+    let moved = found.compactMap(\.host.redoStack.last?.undoStart.clockMilliseconds).max() ?? 0
     for (_, host) in found { try host.redo() }
     // `\back` may have reverted `\clock`.
     setClock(moved: max(moved, clock.movedMilliseconds))

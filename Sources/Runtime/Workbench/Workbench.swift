@@ -52,7 +52,7 @@ public final class Workbench {
   let routing: RoutingTable
   package internal(set) var steps = StepNumbers()
   /// The number of undo and rewind operations so far.
-  var travelCount: UInt64 = 0
+  var undoCount: UInt64 = 0
   var clockMoves = ClockMoves()
   var disks: DiskProvider
   /// The data folder's path as the user specified it; nil if the data is in memory.
@@ -66,12 +66,12 @@ public final class Workbench {
   package private(set) var currentFamilyIndex: Int
   package private(set) var currentSessionName = Workbench.mainSession
   /// A cache of the current session; cleared by a switch of session or fork.
-  var currentFound: HostedSession?
+  var cachedSession: HostedSession?
   /// The session that ran the last statement, and the statement's failure, if any.
   var lastSession: HostedSession?
-  var lastFailure: FailureSnapshot?
+  var lastFailure: FailureViewModel?
   /// The view that `\prove` tests.
-  package var lastView: Sight?
+  package var lastView: ShownView?
   /// The running flows, which propagate table changes to other families.
   package var flows: [LiveFlow] = []
   /// External clients, in the order in which they connected.
@@ -84,7 +84,7 @@ public final class Workbench {
   /// The faults configured for clients.
   package var clientFaults: [ClientFault] = []
   /// Pauses long statements; nil unless clients are served.
-  public internal(set) var turns: Turns?
+  public internal(set) var fiberScheduler: FiberScheduler?
   /// The last ``servedCluster(of:)`` of each family, reused while one of its statements is paused.
   var servedClusters: [Int: ServedCluster] = [:]
   /// The copies of a family's data that some clients use.
@@ -153,24 +153,24 @@ public final class Workbench {
   /// The local engine that a family's commands act on, opened if necessary.
   /// - Throws: `unsupported` while the family is connected to a real server.
   package func host(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    try expectOwnEngine(familyIndex)
-    return try ownHost(familyIndex)
+    try expectLocalEngine(familyIndex)
+    return try localHost(familyIndex)
   }
 
   /// The host that receives a family's statements: a real server's, or the local engine's.
-  package func spokenHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+  package func activeHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
     let host =
       if let server = chosenServer(of: familyIndex) { server.host } else {
         try openedHost(familyIndex)
       }
     guard !host.areSessionsReadable else { return host }
     try waitForSessions(of: host)
-    return try spokenHost(familyIndex)
+    return try activeHost(familyIndex)
   }
 
   /// The family's current engine in this process, once none of its statements is paused.
-  package func ownHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    while turns != nil, let host = slots[familyIndex].current, host.isBusy {
+  package func localHost(_ familyIndex: Int) throws(EngineError) -> EngineHost {
+    while fiberScheduler != nil, let host = slots[familyIndex].current, host.isBusy {
       try waitUntilFree(host)
     }
     return try openedHost(familyIndex)
@@ -198,22 +198,22 @@ public final class Workbench {
     do throws(DiskError) { return try disks.open(family.name) } catch { throw .cannotOpen(error) }
   }
 
-  func recipe(for family: Family, on disks: DiskProvider) -> EngineHost.Recipe {
-    var recipe = EngineHost.Recipe(
+  func hostConfiguration(for family: Family, on disks: DiskProvider) -> EngineHost.Configuration {
+    var configuration = EngineHost.Configuration(
       family: family, clock: clock, budget: budget,
       seed: StableHash.hash(family.name, seed: options.seed), steps: steps,
       hasCheapImages: disks.isInMemory,
-      journalRefusal: options.keepsJournal ? nil : "this mode has no undo history",
+      journalDisabledReason: options.keepsJournal ? nil : "this mode has no undo history",
       callDepthMax: options.callDepthMax)
-    recipe.resumesWaits = options.servesClients
-    return recipe
+    configuration.resumesWaits = options.servesClients
+    return configuration
   }
 
   /// The current host of each open family, in family order.
   package var openHosts: [EngineHost] { slots.compactMap(\.current) }
 
   /// The open local hosts, followed by the hosts of connected servers.
-  package var spokenHosts: [EngineHost] {
+  package var activeHosts: [EngineHost] {
     servers.isEmpty ? openHosts : openHosts + servers.map(\.host)
   }
 
@@ -232,15 +232,15 @@ public final class Workbench {
   public func hostedSession(family familyIndex: Int, session: String) throws(EngineError)
     -> HostedSession
   {
-    try hostedSession(named: session, at: try spokenHost(familyIndex))
+    try hostedSession(named: session, at: try activeHost(familyIndex))
   }
 
   /// The session that receives lines without a family prefix.
   public func currentSession() throws(EngineError) -> HostedSession {
-    if let found = currentFound, found.isOpen, !found.host.isBusy { return found }
+    if let found = cachedSession, found.isOpen, !found.host.isBusy { return found }
     guard !families.isEmpty else { throw .noFamilies() }
     let found = try hostedSession(family: currentFamilyIndex, session: currentSessionName)
-    currentFound = found
+    cachedSession = found
     return found
   }
 
@@ -256,7 +256,7 @@ public final class Workbench {
   public func switchTo(family familyIndex: Int, session: String = Workbench.mainSession) {
     currentFamilyIndex = familyIndex
     currentSessionName = session
-    currentFound = nil
+    cachedSession = nil
   }
 
   /// Switches back to an earlier session. If it was on a node of a cluster that no longer exists,
@@ -267,53 +267,53 @@ public final class Workbench {
   }
 
   /// Clears cached references into an engine that is no longer current.
-  func forgetPlaces() {
-    (currentFound, lastSession, lastFailure, lastView) = (nil, nil, nil, nil)
+  func clearCachedState() {
+    (cachedSession, lastSession, lastFailure, lastView) = (nil, nil, nil, nil)
   }
 
   // Running statements.
 
   /// Runs one statement as typed.
   public func execute(
-    _ statement: Span<UInt8>, parameters: Parameters = .none, in conversation: HostedSession
+    _ statement: Span<UInt8>, parameters: Parameters = .none, in hosted: HostedSession
   ) throws(EngineError) -> Outcome {
-    lastSession = conversation
+    lastSession = hosted
     if case .some = lastFailure { lastFailure = nil }
-    if !flows.isEmpty { advanceFlows(before: conversation.host) }
-    defer { if options.servesClients { continueShellStatements(at: conversation.host) } }
+    if !flows.isEmpty { advanceFlows(before: hosted.host) }
+    defer { if options.servesClients { continueShellStatements(at: hosted.host) } }
     do throws(EngineError) {
-      if conversation.host.isContended(for: conversation) {
+      if hosted.host.isContended(for: hosted) {
         let text = statement.withUnsafeBufferPointer { Array($0) }
-        if let answer = try admit(.text(text, conversation.session), in: conversation) {
-          return answer
+        if let outcome = try admit(.text(text, hosted.session), in: hosted) {
+          return outcome
         }
       }
-      return try pausable(conversation) { () throws(EngineError) in
-        try conversation.host.execute(statement, parameters: parameters, in: conversation)
+      return try pausable(hosted) { () throws(EngineError) in
+        try hosted.host.execute(statement, parameters: parameters, in: hosted)
       }
     } catch {
-      lastFailure = FailureSnapshot(statement.withUnsafeBufferPointer { Array($0) }, error)
+      lastFailure = FailureViewModel(statement.withUnsafeBufferPointer { Array($0) }, error)
       throw error
     }
   }
 
   /// Runs one command whose words are already split.
-  public func execute(words: [[UInt8]], in conversation: HostedSession) throws(EngineError)
+  public func execute(words: [[UInt8]], in hosted: HostedSession) throws(EngineError)
     -> Outcome
   {
-    lastSession = conversation
+    lastSession = hosted
     if case .some = lastFailure { lastFailure = nil }
-    if !flows.isEmpty { advanceFlows(before: conversation.host) }
-    if conversation.host.isContended(for: conversation),
-      let answer = try admit(.words(words, conversation.session), in: conversation)
+    if !flows.isEmpty { advanceFlows(before: hosted.host) }
+    if hosted.host.isContended(for: hosted),
+      let outcome = try admit(.words(words, hosted.session), in: hosted)
     {
-      return answer
+      return outcome
     }
-    return try conversation.host.execute(words: words, in: conversation)
+    return try hosted.host.execute(words: words, in: hosted)
   }
 
   /// The explanation of the last statement; nil if there was none.
-  package func why() -> (any Snapshot)? {
+  package func why() -> (any ViewModel)? {
     guard let lastSession, lastSession.isOpen, !lastSession.host.isBusy else { return lastFailure }
     let session = lastSession.session
     guard let lastFailure else { return session.why() }
@@ -324,29 +324,29 @@ public final class Workbench {
   package var lastHost: EngineHost? { lastSession.flatMap { $0.isOpen ? $0.host : nil } }
 
   /// The events of all families, in order within each family.
-  public func takeEvents() -> [HostEvent] { spokenHosts.flatMap { $0.takeEvents() } }
+  public func takeEvents() -> [HostEvent] { activeHosts.flatMap { $0.takeEvents() } }
 
   /// Cancels a session's blocked statement.
-  public func cancelWait(of conversation: HostedSession) {
-    prepareToCancelWait(of: conversation)
-    if conversation.isOpen { conversation.host.cancelWait(of: conversation) }
+  public func cancelWait(of hosted: HostedSession) {
+    prepareToCancelWait(of: hosted)
+    if hosted.isOpen { hosted.host.cancelWait(of: hosted) }
   }
 
   /// Waits until the engine can cancel a wait. A statement that has continued is interrupted.
-  func prepareToCancelWait(of conversation: HostedSession) {
-    if conversation.isContinuing, conversation.pausedMilliseconds != nil {
-      conversation.isStopRequested = true
+  func prepareToCancelWait(of hosted: HostedSession) {
+    if hosted.isContinuing, hosted.pausedMilliseconds != nil {
+      hosted.isStopRequested = true
     }
-    admitUninterrupted(.cancelWait(conversation.session), in: conversation)
+    admitUninterrupted(.cancelWait(hosted.session), in: hosted)
   }
 
   /// Closes a session, which rolls back its transaction, unsubscribes it and frees its name.
-  package func closeHostedSession(_ conversation: HostedSession) {
-    if conversation.pausedMilliseconds != nil, conversation.listener != nil {
-      conversation.isStopRequested = true
+  package func closeHostedSession(_ hosted: HostedSession) {
+    if hosted.pausedMilliseconds != nil, hosted.listener != nil {
+      hosted.isStopRequested = true
     }
-    admitUninterrupted(.close(conversation.session), in: conversation)
-    if conversation.isOpen { conversation.host.close(conversation) }
+    admitUninterrupted(.close(hosted.session), in: hosted)
+    if hosted.isOpen { hosted.host.close(hosted) }
   }
 
   /// Closes the engines. In-memory data is left for process exit to free, which is faster.

@@ -26,11 +26,11 @@ extension EngineError {
   }
 
   /// The error for a session that must finish its work before its data can move.
-  static func unsettled(_ conversation: HostedSession) -> EngineError {
-    let what = conversation.isWaiting ? "is waiting" : "has an open transaction"
-    let (family, name) = (conversation.host.family.name, conversation.name)
+  static func unmovableSession(_ hosted: HostedSession) -> EngineError {
+    let what = hosted.isWaiting ? "is waiting" : "has an open transaction"
+    let (family, name) = (hosted.host.family.name, hosted.name)
     return EngineError(
-      "unsettled", .conflict, "\(conversation.label) \(what)",
+      "unsettled", .conflict, "\(hosted.label) \(what)",
       hint: "Finish it first, or cancel it with `\\close \(name)` in \(family).")
   }
 

@@ -8,23 +8,23 @@ extension Arguments {
     var rows: Int
   }
 
-  func checkScreenOptions() throws(Refusal) {
+  func checkScreenOptions() throws(UsageError) {
     guard command != .help, command != .version else { return }
     let hasLesson = inputs.contains {
-      if case .file(let path) = $0 { LessonPlaces.isLesson(path) } else { false }
+      if case .file(let path) = $0 { LessonPaths.isLesson(path) } else { false }
     }
     let runsScripts = (command == .shell || command == .run) && !hasLesson
-    if pictureSize != nil, picturePath == nil { throw Refusal(message: "--size needs --svg") }
+    if pictureSize != nil, picturePath == nil { throw UsageError(message: "--size needs --svg") }
     if let picturePath {
       guard runsScripts else {
-        throw Refusal(message: "--svg draws a script", hint: "loupe run FILE --svg FILE.svg")
+        throw UsageError(message: "--svg draws a script", hint: "loupe run FILE --svg FILE.svg")
       }
       guard picturePath.lowercased().hasSuffix(".svg") else {
-        throw Refusal(message: "--svg needs a file name that ends in .svg, not '\(picturePath)'")
+        throw UsageError(message: "--svg needs a file name that ends in .svg, not '\(picturePath)'")
       }
     }
     if opensPanes, !runsScripts, command != .learn, command != .serve || !program.isEmpty {
-      throw Refusal(message: "--panes works at a prompt, with a script, and with learn or serve")
+      throw UsageError(message: "--panes works at a prompt, with a script, and with learn or serve")
     }
   }
 
@@ -34,12 +34,12 @@ extension Arguments {
       return "--svg draws a script; at the prompt, use \\screenshot FILE.svg"
     }
     let needsTerminal = opensPanes && (command == .serve || command == .learn)
-    return needsTerminal && !TerminalState.isUsed ? "--panes needs a terminal here" : nil
+    return needsTerminal && !TerminalState.isInteractive ? "--panes needs a terminal here" : nil
   }
 }
 
 extension Arguments.PictureSize {
-  init(parsing text: String) throws(Arguments.Refusal) {
+  init(parsing text: String) throws(Arguments.UsageError) {
     let numbers = text.split(separator: "x", omittingEmptySubsequences: false).map { Int($0) ?? 0 }
     guard numbers.count == 2, (40...400).contains(numbers[0]), (16...200).contains(numbers[1])
     else {

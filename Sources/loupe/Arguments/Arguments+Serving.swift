@@ -7,19 +7,19 @@ extension Arguments {
   static func primaryPortName(of service: Service) -> String { service.family + "-primary" }
 
   mutating func setServerOption(_ kind: Usage.Option.Kind, _ name: String, _ value: String)
-    throws(Refusal)
+    throws(UsageError)
   {
     switch kind {
     case .port: ports.append(try Self.port(value, of: name))
     case .advertise where value.contains("="):
       advertisedPorts.append(try Self.port(value, of: name))
       if advertisedPorts.last?.number == 0 {
-        throw Refusal(message: "\(name) needs a port above 0")
+        throw UsageError(message: "\(name) needs a port above 0")
       }
     case .advertise: advertisedHost = try Self.host(value, of: name)
     case .listen: listeningAddress = value
     case .controlPath:
-      guard !value.isEmpty else { throw Refusal(message: "\(name) needs a PATH") }
+      guard !value.isEmpty else { throw UsageError(message: "\(name) needs a PATH") }
       controlPath = value
     case .wait: waitsForServer = true
     case .addresses: printsAddresses = true
@@ -29,32 +29,32 @@ extension Arguments {
     }
   }
 
-  func checkServerOptions(_ given: [Usage.Option]) throws(Refusal) {
+  func checkServerOptions(_ given: [Usage.Option]) throws(UsageError) {
     let ofControl: [Usage.Option.Kind] = [
       .format, .family, .keepGoing, .timeout, .controlPath, .wait, .addresses,
     ]
     for option in given where command != .help {
       let name = option.names[0]
       if command == .control, !ofControl.contains(option.kind) {
-        throw Refusal(
+        throw UsageError(
           message: "control does not accept \(name)",
           hint: "It takes commands as arguments, and --format, --family, --keep-going, --timeout, "
             + "--control, --wait and --addresses.")
       }
       switch option.kind {
       case .advertise where command != .serve:
-        throw Refusal(message: "\(name) works only with serve")
+        throw UsageError(message: "\(name) works only with serve")
       case .controlPath where command != .serve && command != .control:
-        throw Refusal(message: "\(name) works only with serve and control")
+        throw UsageError(message: "\(name) works only with serve and control")
       case .wait where command != .control, .addresses where command != .control:
-        throw Refusal(message: "\(name) works only with control")
+        throw UsageError(message: "\(name) works only with control")
       default: break
       }
     }
   }
 
   /// A host name or an IP address that clients can connect to.
-  private static func host(_ text: String, of option: String) throws(Refusal) -> String {
+  private static func host(_ text: String, of option: String) throws(UsageError) -> String {
     let host =
       text.hasPrefix("[") && text.hasSuffix("]") ? String(text.dropFirst().dropLast()) : text
     let isPlain = host.allSatisfy {
@@ -62,7 +62,7 @@ extension Arguments {
     }
     let hasPort = host.count { $0 == ":" } == 1
     guard isPlain, !hasPort, !["", "0.0.0.0", "::"].contains(host) else {
-      throw Refusal(
+      throw UsageError(
         message: "\(option) needs a host that clients can connect to, not '\(text)'",
         hint: "Give a port separately: \(option) localhost \(option) doc=37017")
     }
@@ -70,23 +70,23 @@ extension Arguments {
   }
 
   /// Parses a port assignment such as `sql=5433`.
-  private static func port(_ text: String, of option: String) throws(Refusal)
+  private static func port(_ text: String, of option: String) throws(UsageError)
     -> Port
   {
     let parts = text.split(separator: "=", omittingEmptySubsequences: false)
     guard parts.count == 2, let number = Int(parts[1]), 0...65535 ~= number else {
-      throw Refusal(message: "\(option) must be FAMILY=NUMBER, as in sql=5433, not '\(text)'")
+      throw UsageError(message: "\(option) must be FAMILY=NUMBER, as in sql=5433, not '\(text)'")
     }
     let others =
       auxiliaryServices.map(\.name) + services.filter { $0.primaryURL != nil }.map(primaryPortName)
     if others.contains(String(parts[0])) { return Port(family: String(parts[0]), number: number) }
     let name = families.canonicalName(of: String(parts[0]))
     if let error = omittedFamilies.first(where: { $0.name == name })?.omissionError {
-      throw Refusal(message: error.message, hint: error.hint)
+      throw UsageError(message: error.message, hint: error.hint)
     }
     let known = services.map(\.family)
     guard let family = name, known.contains(family) else {
-      throw Refusal(
+      throw UsageError(
         message: "'\(parts[0])' is not a family with a port",
         hint: "Available: " + (known + others).joined(separator: ", ") + ".")
     }

@@ -24,7 +24,7 @@ struct Arguments: Equatable {
     case help
     case version
     /// A planned command that is not implemented yet.
-    case later(String)
+    case unimplemented(String)
   }
 
   /// A statement text or script file. Inputs run in command-line order.
@@ -33,7 +33,7 @@ struct Arguments: Equatable {
     case file(String)
   }
 
-  struct Refusal: Error, Equatable {
+  struct UsageError: Error, Equatable {
     var message: String
     var hint: String?
   }
@@ -114,14 +114,15 @@ struct Arguments: Equatable {
   init() {}
 
   /// - Parameter kind: returns the file type at a path.
-  init(parsing words: [String], kind: (String) -> PathKind = PathKind.init(of:)) throws(Refusal) {
+  init(parsing words: [String], kind: (String) -> PathKind = PathKind.init(of:)) throws(UsageError)
+  {
     var rest = words[...]
-    var places: [String] = []
+    var positionals: [String] = []
     var readsOptions = true
     var given: [Usage.Option] = []
     while let word = rest.popFirst() {
       if readsOptions, word == "--" {
-        if places.first == "serve" {
+        if positionals.first == "serve" {
           program = Array(rest)
           break
         }
@@ -129,72 +130,76 @@ struct Arguments: Equatable {
       } else if readsOptions, word.hasPrefix("-"), word.count > 1 {
         given.append(try readOption(word, &rest))
       } else {
-        places.append(word)
+        positionals.append(word)
       }
     }
-    try place(places, kind)
+    try parsePositionals(positionals, kind)
     try checkServerOptions(given)
     if keyPath != nil, certificatePath == nil {
-      throw Refusal(message: "--key needs --certificate")
+      throw UsageError(message: "--key needs --certificate")
     }
     if testing.isStrict || testing.isVerbose, command != .test, command != .help {
-      throw Refusal(message: "--strict and --verbose work only with test")
+      throw UsageError(message: "--strict and --verbose work only with test")
     }
     if progressReportPath != nil, command != .learn, command != .help {
-      throw Refusal(message: "--report works only with learn")
+      throw UsageError(message: "--report works only with learn")
     }
     try checkScreenOptions()
   }
 
   // Positional arguments.
 
-  private mutating func place(_ places: [String], _ kind: (String) -> PathKind) throws(Refusal) {
-    guard command == .shell, let first = places.first else { return }
-    let others = Array(places.dropFirst())
+  private mutating func parsePositionals(_ positionals: [String], _ kind: (String) -> PathKind)
+    throws(UsageError)
+  {
+    guard command == .shell, let first = positionals.first else { return }
+    let others = Array(positionals.dropFirst())
     switch first {
     case "pipe":
       command = .pipe
-      try refuse(others)
-      if !inputs.isEmpty { throw Refusal(message: "pipe reads requests, not -c or -f") }
+      try rejectExtraArguments(others)
+      if !inputs.isEmpty { throw UsageError(message: "pipe reads requests, not -c or -f") }
     case "serve":
       command = .serve
-      if let word = others.first, try !takeAsFamily(word, kind(word)) { directory = word }
-      try refuse(Array(others.dropFirst()))
+      if let word = others.first, try !parseAsFamily(word, kind(word)) { directory = word }
+      try rejectExtraArguments(Array(others.dropFirst()))
     case "control":
       (command, controlCommands) = (.control, others)
       guard !others.isEmpty || waitsForServer || printsAddresses else {
-        throw Refusal(message: "control needs a COMMAND", hint: "loupe control 'sql \\stop n1'")
+        throw UsageError(message: "control needs a COMMAND", hint: "loupe control 'sql \\stop n1'")
       }
     case "run":
       command = .run
-      guard !others.isEmpty else { throw Refusal(message: "run needs a FILE") }
+      guard !others.isEmpty else { throw UsageError(message: "run needs a FILE") }
       inputs += others.map { .file($0) }
     case "learn":
       (command, lessons) = (.learn, others)
     case "test":
       (command, lessons) = (.test, others)
-      guard !others.isEmpty else { throw Refusal(message: "test needs a FILE") }
+      guard !others.isEmpty else { throw UsageError(message: "test needs a FILE") }
     case "histories":
       (command, histories) = (.histories, others)
-      guard !others.isEmpty else { throw Refusal(message: "histories needs a FILE") }
+      guard !others.isEmpty else { throw UsageError(message: "histories needs a FILE") }
     case "demo": (command, demonstrations) = (.demo, others)
     case "maelstrom":
       command = .maelstrom
-      try refuse(others)
+      try rejectExtraArguments(others)
       guard workload != nil else {
-        throw Refusal(message: "maelstrom needs --workload NAME", hint: Self.workloadHint)
+        throw UsageError(message: "maelstrom needs --workload NAME", hint: Self.workloadHint)
       }
     case "help": command = .help
     case _ where first.drop { $0 != ":" }.hasPrefix("://"):
       serverAddress = first
-      try refuse(others)
-    case _ where Usage.laterCommands.contains(first): command = .later(first)
+      try rejectExtraArguments(others)
+    case _ where Usage.unimplementedCommands.contains(first): command = .unimplemented(first)
     default:
-      if try !takeAsFamily(first, kind(first)) {
-        guard directory == nil else { throw Refusal(message: "only one data folder can be given") }
+      if try !parseAsFamily(first, kind(first)) {
+        guard directory == nil else {
+          throw UsageError(message: "only one data folder can be given")
+        }
         directory = first
       }
-      try refuse(others)
+      try rejectExtraArguments(others)
     }
   }
 
@@ -202,7 +207,7 @@ struct Arguments: Equatable {
   /// DIR.
   /// - Returns: whether the word names a family, which is then selected.
   /// - Throws: if it names a script or another file.
-  private mutating func takeAsFamily(_ word: String, _ kind: PathKind) throws(Refusal) -> Bool {
+  private mutating func parseAsFamily(_ word: String, _ kind: PathKind) throws(UsageError) -> Bool {
     let named = families.canonicalName(of: word)
     if kind == .folder {
       if named != nil, family == nil { folderNamedLikeFamily = word }
@@ -210,7 +215,7 @@ struct Arguments: Equatable {
     }
     if let named {
       if let family, families.canonicalName(of: family) != named {
-        throw Refusal(
+        throw UsageError(
           message: "'\(word)' names a family, and --family names another",
           hint: "To keep data in a folder of that name, write ./\(word)")
       }
@@ -222,8 +227,8 @@ struct Arguments: Equatable {
     guard isScript || kind == .file else { return false }
     let runHint = "To run it as a script: loupe run \(word)"
     throw kind == .file
-      ? Refusal(message: "'\(word)' is a file, not a folder for data", hint: runHint)
-      : Refusal(
+      ? UsageError(message: "'\(word)' is a file, not a folder for data", hint: runHint)
+      : UsageError(
         message: "'\(word)' looks like a script, and there is no such file",
         hint: "To run a script: loupe run FILE. To keep data in a new folder: loupe \(word)/")
   }
@@ -232,11 +237,11 @@ struct Arguments: Equatable {
     "Available: " + MaelstromWorkload.allCases.map(\.rawValue).joined(separator: ", ") + "."
   }
 
-  private func refuse(_ words: [String]) throws(Refusal) {
+  private func rejectExtraArguments(_ words: [String]) throws(UsageError) {
     guard let word = words.first else { return }
     // An address may contain a password.
     guard !word.contains("://") else {
-      throw Refusal(message: "unexpected address", hint: "To connect to a server: loupe ADDRESS")
+      throw UsageError(message: "unexpected address", hint: "To connect to a server: loupe ADDRESS")
     }
     let hint =
       if let name = families.canonicalName(of: word) {
@@ -246,34 +251,35 @@ struct Arguments: Equatable {
       } else {
         "To run a file: loupe run \(word)"
       }
-    throw Refusal(message: "unexpected argument '\(word)'", hint: hint)
+    throw UsageError(message: "unexpected argument '\(word)'", hint: hint)
   }
 
   // Option parsing.
 
-  private mutating func readOption(_ word: String, _ rest: inout ArraySlice<String>) throws(Refusal)
+  private mutating func readOption(_ word: String, _ rest: inout ArraySlice<String>)
+    throws(UsageError)
     -> Usage.Option
   {
     let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let name = String(parts[0])
     guard let option = Usage.options.first(where: { $0.names.contains(name) }) else {
       let known = Usage.options.flatMap(\.names)
-      throw Refusal(
+      throw UsageError(
         message: "there is no option '\(name)'",
         hint: NearestName.find(name, among: known).map { "Did you mean `\($0)`?" })
     }
     var value = parts.count > 1 ? String(parts[1]) : nil
-    if option.value == nil, value != nil { throw Refusal(message: "\(name) takes no value") }
+    if option.value == nil, value != nil { throw UsageError(message: "\(name) takes no value") }
     if let wanted = option.value, value == nil {
       value = rest.popFirst()
-      if value == nil { throw Refusal(message: "\(name) needs a \(wanted)") }
+      if value == nil { throw UsageError(message: "\(name) needs a \(wanted)") }
     }
     try set(option.kind, name, value ?? "")
     return option
   }
 
   private mutating func set(_ kind: Usage.Option.Kind, _ name: String, _ value: String)
-    throws(Refusal)
+    throws(UsageError)
   {
     switch kind {
     case .text: inputs.append(.text(value))
@@ -293,7 +299,7 @@ struct Arguments: Equatable {
     case .report: progressReportPath = value
     case .cast: castPath = value
     case .pace:
-      guard value == "human" else { throw Refusal(message: "\(name) must be `human`") }
+      guard value == "human" else { throw UsageError(message: "\(name) must be `human`") }
       hasHumanPace = true
     case .panes: opensPanes = true
     case .picture: picturePath = value
@@ -302,27 +308,27 @@ struct Arguments: Equatable {
     case .check: isChecking = true
     case .workload:
       guard let known = MaelstromWorkload(rawValue: value) else {
-        throw Refusal(message: "there is no workload '\(value)'", hint: Self.workloadHint)
+        throw UsageError(message: "there is no workload '\(value)'", hint: Self.workloadHint)
       }
       workload = known
     case .help: command = .help
     case .version: command = .version
     case .seed:
-      guard let number = UInt64(value) else { throw Refusal(message: "\(name) needs a number") }
+      guard let number = UInt64(value) else { throw UsageError(message: "\(name) needs a number") }
       seed = number
     case .clock:
       guard value == "virtual" || value == "real" else {
-        throw Refusal(message: "\(name) must be `virtual` or `real`, not '\(value)'")
+        throw UsageError(message: "\(name) must be `virtual` or `real`, not '\(value)'")
       }
       hasVirtualClock = value == "virtual"
     case .timeout:
       guard let number = Double(value), number > 0, number < 1e8 else {
-        throw Refusal(message: "\(name) needs a number of seconds")
+        throw UsageError(message: "\(name) needs a number of seconds")
       }
       timeoutSeconds = number
     case .memory:
       guard let size = ByteSize.bytes(of: value), size > 0 else {
-        throw Refusal(message: "\(name) needs a size like 500MB or 4GB, not '\(value)'")
+        throw UsageError(message: "\(name) needs a size like 500MB or 4GB, not '\(value)'")
       }
       memoryBytes = size
     case .set: variables.append(try Self.variable(value, of: name))
@@ -330,10 +336,10 @@ struct Arguments: Equatable {
   }
 
   /// `key=user:1`
-  private static func variable(_ text: String, of option: String) throws(Refusal) -> Variable {
+  private static func variable(_ text: String, of option: String) throws(UsageError) -> Variable {
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, Variables.isName(String(parts[0])) else {
-      throw Refusal(message: "\(option) needs NAME=VALUE, not '\(text)'")
+      throw UsageError(message: "\(option) needs NAME=VALUE, not '\(text)'")
     }
     return Variable(name: String(parts[0]), value: String(parts[1]))
   }

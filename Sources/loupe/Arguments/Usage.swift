@@ -17,11 +17,11 @@ enum Usage {
   static let missingLibraries = luaNotice + openSSLNotice
 
   /// Planned commands that are not implemented yet.
-  static let laterCommands = ["bench"]
+  static let unimplementedCommands = ["bench"]
 
   static let commands =
     ["run", "serve", "control", "learn", "test", "histories", "demo", "maelstrom", "pipe", "help"]
-    + laterCommands
+    + unimplementedCommands
 
   struct Option: Sendable {
     enum Kind: Sendable {

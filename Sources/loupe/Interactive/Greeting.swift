@@ -17,11 +17,11 @@ struct Greeting {
       let gap = String(repeating: " ", count: width - statement.count + 3)
       return "  \(statement)" + (isNarrow ? "" : gap + family.system)
     }
-    let place =
+    let storageNote =
       folder.map { "Your data is stored in \($0)." }
       ?? "Data is in memory and is lost on exit, unless you run \\save DIR."
     return ["loupe \(Usage.version): several kinds of database in one program. Try one:"]
-      + examples + ["Type \\help for help, \\learn for lessons, or \\q to quit.", place]
+      + examples + ["Type \\help for help, \\learn for lessons, or \\q to quit.", storageNote]
       + Self.buildNotice
   }
 

@@ -13,9 +13,9 @@ import Workbench
 /// between them.
 struct Interactive {
   private let console: Console
-  private let runningLine: RunningLine
+  private let progressIndicator: ProgressIndicator
   private let history: StatementHistory
-  private let typing: InputRewriter
+  private let rewriter: InputRewriter
   /// The history file; nil if history is not saved.
   private let historyPath: String?
   private let source: any LineSource
@@ -24,13 +24,14 @@ struct Interactive {
 
   /// - Parameter streams: the outputs that are connected to the terminal.
   init(
-    _ console: Console, _ runningLine: RunningLine, streams: [DescriptorOutput], keepsHistory: Bool
+    _ console: Console, _ progressIndicator: ProgressIndicator, streams: [DescriptorOutput],
+    keepsHistory: Bool
   ) {
     self.console = console
-    self.runningLine = runningLine
+    self.progressIndicator = progressIndicator
     historyPath = keepsHistory ? Self.historyPath : nil
     history = StatementHistory(path: historyPath)
-    typing = InputRewriter(console)
+    rewriter = InputRewriter(console)
     console.suggestsEquivalents = true
     let history = history
     console.history = { Array(history.entries.suffix($0)) }
@@ -54,11 +55,11 @@ struct Interactive {
   /// Creates a line editor if the terminal supports one, and a plain line reader otherwise.
   private static func makeSource(_ history: StatementHistory) -> any LineSource {
     TerminalSignals.install()
-    CrashReport.hasPrompt = TerminalState.isUsed
+    CrashReport.hasPrompt = TerminalState.isInteractive
     let isInterrupted = { Signals.interrupt.isSet }
     return LineEditor(history: history, isInterrupted: isInterrupted)
       ?? PlainLineReader(
-        output: TerminalState.isUsed ? STDOUT_FILENO : nil, history: history,
+        output: TerminalState.isInteractive ? STDOUT_FILENO : nil, history: history,
         isInterrupted: isInterrupted)
   }
 
@@ -75,17 +76,19 @@ struct Interactive {
     greet()
     for line in gateway?.summary ?? [] { console.output.write(line + "\n") }
     for line in gateway?.otherAddresses ?? [] { console.output.write(line + "\n") }
-    offerTerminal()
-    followSession()
+    installTerminalCallbacks()
+    setUpSessionRecovery()
     defer {
       // Keep the session file for `\recover` if a signal or a closed terminal ended the session.
-      if Signals.endingStatus == nil, TerminalState.isUsed { console.statementLog?.end() }
+      if Signals.terminationStatus == nil, TerminalState.isInteractive {
+        console.statementLog?.end()
+      }
     }
     let (console, terminal) = (console, terminal)
     console.learn = { (arguments) throws(EngineError) in
       try LessonLoop(console, source, terminal).run(arguments)
     }
-    let assistant = AssistantBridge(typing)
+    let assistant = AssistantBridge(rewriter)
     var idle = IdleWork(
       delayMilliseconds: {
         gateway?.millisecondsToDeadline ?? console.workbench.millisecondsToDeadline
@@ -101,7 +104,7 @@ struct Interactive {
       terminal?.repaintIfDue()
       sleep(milliseconds)
     }
-    console.workbench.turns?.mayWait = false
+    console.workbench.fiberScheduler?.mayWait = false
     while !console.isQuitting, !console.output.isClosed {
       Signals.interrupt.clear()
       console.flushBeforeWaiting()
@@ -109,12 +112,12 @@ struct Interactive {
       if Signals.interrupt.isFinal { break }
       terminal?.refresh()
       let entry = source.readStatement(
-        prompt: typing.prompt, continuationPrompt: console.continuationPrompt,
+        prompt: rewriter.prompt, continuationPrompt: console.continuationPrompt,
         assistant: assistant, idle: idle)
       switch entry {
       case .statement(let text): terminal.run(text) { run(text) }
       case .interrupted:
-        terminal.run(nil) { typing.drop() }
+        terminal.run(nil) { rewriter.discardDraft() }
         console.cancelCurrentWait()
       case .endOfInput: return .ok
       }
@@ -123,14 +126,14 @@ struct Interactive {
   }
 
   /// Installs the console callbacks that need a terminal: prompts, paging and the progress line.
-  private func offerTerminal() {
-    let runningLine = runningLine
+  private func installTerminalCallbacks() {
+    let runningLine = progressIndicator
     let output = console.output
     console.presentation.hasPrompt = true
     console.runMeter = runningLine
     let (source, terminal) = (source, terminal)
-    let readAnswer = { (prompt: String, choices: [String]) -> String? in
-      runningLine.giveWay()
+    let readReply = { (prompt: String, choices: [String]) -> String? in
+      runningLine.hide()
       output.flush()
       let entry = source.readStatement(
         prompt: prompt, continuationPrompt: prompt, assistant: ChoiceAssistant(choices))
@@ -138,24 +141,24 @@ struct Interactive {
       if case .statement(let text) = entry { return text }
       return nil
     }
-    console.readAnswer = readAnswer
-    console.ask = { question in
+    console.readReply = readReply
+    console.confirm = { question in
       if terminal?.isOpen == true {
-        return readAnswer(question + " [y/N] ", [])?.lowercased().hasPrefix("y") ?? false
+        return readReply(question + " [y/N] ", [])?.lowercased().hasPrefix("y") ?? false
       }
       output.write(question + " [y/N] ")
       output.flush()
-      return TerminalState.readAnswer().lowercased().hasPrefix("y")
+      return TerminalState.readInputLine().lowercased().hasPrefix("y")
     }
     console.page = { (write) throws(EngineError) in
-      runningLine.giveWay()
+      runningLine.hide()
       guard let terminal else { return try Pager().show(write) }
-      try terminal.lend { () throws(EngineError) in try Pager().show(write) }
+      try terminal.whileSuspended { () throws(EngineError) in try Pager().show(write) }
     }
   }
 
   /// Offers to recover a crashed session, and starts logging this one if its data is in memory.
-  private func followSession() {
+  private func setUpSessionRecovery() {
     guard let historyPath else { return }
     let (console, files) = (console, console.files)
     if console.workbench.isInMemory {
@@ -177,7 +180,7 @@ struct Interactive {
         log.append(lost.entries)
         lost.remove()
       }
-      let isWhole = console.takeUp(lost.entries)
+      let isWhole = console.replay(lost.entries)
       return .tag("recovered \(isWhole ? "" : "part of ")\(lost.summary)", notices: [])
     }
   }
@@ -187,8 +190,8 @@ struct Interactive {
     // A command from a pane's key binding is not appended to a partial statement or added to the
     // history.
     let isFromKey = (source as? LineEditor)?.isEntryFromKey ?? false
-    guard let text = isFromKey ? text : typing.take(text) else { return }
-    if !isFromKey { source.addHistory(text, isSensitive: typing.isSensitive(text)) }
+    guard let text = isFromKey ? text : rewriter.take(text) else { return }
+    if !isFromKey { source.addHistory(text, isSensitive: rewriter.isSensitive(text)) }
     let size = TerminalState.size(of: STDOUT_FILENO)
     if terminal?.isOpen != true,
       size.width != console.presentation.width || size.height != console.presentation.height
@@ -198,9 +201,9 @@ struct Interactive {
     }
     // Run every statement of a pasted block even after an error, as if each had been typed
     // separately.
-    console.workbench.turns?.mayWait = true
-    runningLine.accompany { _ = console.runText(text, keepsGoing: true) }
-    console.workbench.turns?.mayWait = false
+    console.workbench.fiberScheduler?.mayWait = true
+    progressIndicator.showWhileRunning { _ = console.runText(text, keepsGoing: true) }
+    console.workbench.fiberScheduler?.mayWait = false
     if let problem = console.statementLog?.takeProblem() {
       console.errors.write(problem + "\n")
       console.errors.flush()
@@ -221,17 +224,17 @@ struct Interactive {
 
 /// Adapts the shell to the line editor, so that neither module depends on the other.
 private final class AssistantBridge: LineAssistant {
-  private let typing: InputRewriter
+  private let rewriter: InputRewriter
 
-  init(_ typing: InputRewriter) { self.typing = typing }
+  init(_ rewriter: InputRewriter) { self.rewriter = rewriter }
 
-  func isComplete(_ text: String) -> Bool { typing.isComplete(text) }
+  func isComplete(_ text: String) -> Bool { rewriter.isComplete(text) }
 
-  func tokens(in text: String) -> [Token] { typing.tokens(in: text) }
+  func tokens(in text: String) -> [Token] { rewriter.tokens(in: text) }
 
-  func hint(after text: String) -> String? { typing.hint(after: text) }
+  func hint(after text: String) -> String? { rewriter.hint(after: text) }
 
   func completions(in text: String, at offset: Int) -> CompletionList {
-    typing.completions(in: text, at: offset)
+    rewriter.completions(in: text, at: offset)
   }
 }

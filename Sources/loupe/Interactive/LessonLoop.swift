@@ -17,7 +17,7 @@ import Workbench
 /// is erased after each entry, so the page contains only the lesson and its results.
 struct LessonLoop {
   /// The rows reserved for a three-line footer, the prompt, and one line of the preceding text.
-  private static let rowsBesidesText = 5
+  private static let reservedRowCount = 5
 
   private let console: Console
   private let source: any LineSource
@@ -59,13 +59,13 @@ struct LessonLoop {
     presentation.hasPrompt = false
     let tutor = try Tutor(with: SandboxConfiguration(of: console, presentation), on: page)
     tutor.seed = seed
-    follow(tutor)
+    fitToWindow(tutor)
     try tutor.begin(arguments)
     while !tutor.isOver, !output.isClosed {
       Signals.interrupt.clear()
       if Signals.interrupt.isFinal { break }
       terminal?.screen.attach(tutor.console ?? console)
-      let size = follow(tutor)
+      let size = fitToWindow(tutor)
       let footer = showFooter(of: tutor, size.width)
       let prompt = tutor.prompt
       let assistant = TutorAssistant(tutor)
@@ -76,7 +76,7 @@ struct LessonLoop {
       case .endOfInput: return
       case .interrupted: terminal.run(nil) { tutor.console?.cancelCurrentWait() }
       case .statement(let text):
-        if !footer.isEmpty { wipe(footer.count, above: text, prompt, size) }
+        if !footer.isEmpty { eraseFooter(footer.count, above: text, prompt, size) }
         if text.allSatisfy(\.isWhitespace) { terminal?.dropEntry() }
         terminal.run(text) { receive(text, assistant, tutor) }
       }
@@ -110,14 +110,14 @@ struct LessonLoop {
   }
 
   @discardableResult
-  private func follow(_ tutor: Tutor) -> (width: Int, height: Int) {
+  private func fitToWindow(_ tutor: Tutor) -> (width: Int, height: Int) {
     var size = TerminalState.size(of: STDOUT_FILENO)
     if let terminal, terminal.isOpen {
       size = (terminal.promptSize.columns, terminal.promptSize.rows)
     }
     if isTerminal {
       // A long task makes the footer taller.
-      let reserved = max(Self.rowsBesidesText, tutor.footer.count + 2)
+      let reserved = max(Self.reservedRowCount, tutor.footer.count + 2)
       tutor.resize(width: size.width, rowsMax: max(1, size.height - reserved))
     }
     return size
@@ -133,7 +133,7 @@ struct LessonLoop {
   }
 
   /// Erases the footer, and also the prompt if the entry was blank.
-  private func wipe(
+  private func eraseFooter(
     _ footerCount: Int, above text: String, _ prompt: String, _ size: (width: Int, height: Int)
   ) {
     let rows = text.split(separator: "\n", omittingEmptySubsequences: false).reduce(0) {
@@ -151,36 +151,36 @@ struct LessonLoop {
 private final class TutorAssistant: LineAssistant {
   private let tutor: Tutor
   /// Nil while the list of lessons is shown.
-  private let typing: InputRewriter?
+  private let rewriter: InputRewriter?
 
   init(_ tutor: Tutor) {
     self.tutor = tutor
-    typing = tutor.console.map(InputRewriter.init)
+    rewriter = tutor.console.map(InputRewriter.init)
   }
 
   func isComplete(_ text: String) -> Bool {
-    tutor.isCommand(text) || typing?.isComplete(text) != false
+    tutor.isCommand(text) || rewriter?.isComplete(text) != false
   }
 
   /// Returns the text to run. A tutor command in the middle of a statement runs by itself, and the
   /// statement is discarded.
   func take(_ text: String) -> String? {
     tutor.isCommand(text) || text.allSatisfy(\.isWhitespace)
-      ? text : typing.map { $0.take(text) } ?? text
+      ? text : rewriter.map { $0.take(text) } ?? text
   }
 
   func tokens(in text: String) -> [Token] {
-    tutor.isCommand(text) ? [] : typing?.tokens(in: text) ?? []
+    tutor.isCommand(text) ? [] : rewriter?.tokens(in: text) ?? []
   }
 
-  func hint(after text: String) -> String? { typing?.hint(after: text) }
+  func hint(after text: String) -> String? { rewriter?.hint(after: text) }
 
   func completions(in text: String, at offset: Int) -> CompletionList {
-    typing?.completions(in: text, at: offset)
+    rewriter?.completions(in: text, at: offset)
       ?? CompletionList(replaced: offset..<offset, candidates: [])
   }
 
-  func isSensitive(_ text: String) -> Bool { typing?.isSensitive(text) ?? false }
+  func isSensitive(_ text: String) -> Bool { rewriter?.isSensitive(text) ?? false }
 }
 
 extension SandboxConfiguration {
@@ -195,9 +195,9 @@ extension SandboxConfiguration {
 
 extension Tutor {
   /// A tutor with the built-in course and the user's own progress.
-  convenience init(with recipe: SandboxConfiguration, on page: Page) throws(EngineError) {
+  convenience init(with configuration: SandboxConfiguration, on page: Page) throws(EngineError) {
     try self.init(
-      with: recipe, on: page, lessons: StaticFiles(BundledLessons.files),
-      folder: BundledLessons.folder, progressPath: LessonPlaces.progressPath)
+      with: configuration, on: page, lessons: StaticFiles(BundledLessons.files),
+      folder: BundledLessons.folder, progressPath: LessonPaths.progressPath)
   }
 }

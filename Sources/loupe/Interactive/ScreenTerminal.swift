@@ -44,7 +44,7 @@ final class ScreenTerminal: EditorSurface {
   private func enter() {
     for stream in streams {
       stream.flush()
-      stream.diversion = { [unowned self] bytes in
+      stream.redirect = { [unowned self] bytes in
         screen.scrollback.write(bytes)
         if prompt == nil, millisecondsToFrame == 0 { paint() }
       }
@@ -52,14 +52,14 @@ final class ScreenTerminal: EditorSurface {
     for line in firstLines() { screen.scrollback.append(line) }
     (prompt, painted, isStale) = (nil, nil, true)
     paintedNanoseconds = SystemClock().monotonicNanoseconds
-    followWindow()
+    fitToWindow()
     AlternateScreen.enter()
   }
 
   private func leave() {
     for stream in streams {
       stream.flush()
-      stream.diversion = nil
+      stream.redirect = nil
     }
     AlternateScreen.leave()
     for line in screen.scrollback.take() { terminal.write(unescaped: line + "\n") }
@@ -67,7 +67,7 @@ final class ScreenTerminal: EditorSurface {
   }
 
   /// Hands the terminal to another program, such as the pager, while `work` runs.
-  func lend(_ work: () throws(EngineError) -> Void) throws(EngineError) {
+  func whileSuspended(_ work: () throws(EngineError) -> Void) throws(EngineError) {
     let wasShown = AlternateScreen.leave()
     defer {
       if wasShown { AlternateScreen.enter() }
@@ -102,7 +102,7 @@ final class ScreenTerminal: EditorSurface {
   func refresh() {
     guard screen.isOpen else { return }
     for stream in streams { stream.flush() }
-    followWindow()
+    fitToWindow()
     screen.refresh()
     isStale = false
   }
@@ -140,7 +140,7 @@ final class ScreenTerminal: EditorSurface {
 
   // Painting.
 
-  private func followWindow() {
+  private func fitToWindow() {
     let size = TerminalState.size(of: STDOUT_FILENO)
     screen.resize(rows: size.height, columns: size.width)
     let signalCount = TerminalSignals.resizeCount + TerminalSignals.continuationCount
@@ -148,7 +148,7 @@ final class ScreenTerminal: EditorSurface {
   }
 
   private func paint() {
-    followWindow()
+    fitToWindow()
     var canvas = screen.draw(prompt)
     if prompt == nil { canvas.cursor = (canvas.area.rows - 1, 0) }
     terminal.write(unescaped: canvas.controls(replacing: painted))
@@ -161,7 +161,7 @@ final class ScreenTerminal: EditorSurface {
   var isOpen: Bool { screen.isOpen }
 
   var promptSize: TerminalSize {
-    followWindow()
+    fitToWindow()
     let area = screen.textArea
     return TerminalSize(columns: max(1, area.columns), rows: max(1, area.rows))
   }

@@ -19,19 +19,19 @@ import Shell
 /// 2. A clean exit removes the file.
 /// 3. Only its owner can read the file.
 final class SessionFile: StatementLog {
-  static let mark = ".session-"
+  static let nameInfix = ".session-"
   private static let interrupted = JSON.Member("interrupted", .bool(true))
 
   private let path: String
   /// Nil before the first statement and after the session ends.
   private var descriptor: Int32?
-  private var isOver = false
+  private var isClosed = false
   /// The write error that stopped logging, kept until it has been reported.
   private var problem: String?
 
   /// - Parameter historyPath: the history file, whose path is the prefix of the session file's.
   init(beside historyPath: String) {
-    path = "\(historyPath)\(Self.mark)\(SystemClock().nowMilliseconds)-\(getpid())"
+    path = "\(historyPath)\(Self.nameInfix)\(SystemClock().nowMilliseconds)-\(getpid())"
   }
 
   func append(_ entries: [LoggedStatement]) {
@@ -48,7 +48,7 @@ final class SessionFile: StatementLog {
   func noteInterrupt() { write([.object([Self.interrupted])]) }
 
   func note(isRunning: Bool) {
-    CrashReport.runningEntryDescriptor = isRunning && !isOver ? descriptor : nil
+    CrashReport.runningEntryDescriptor = isRunning && !isClosed ? descriptor : nil
   }
 
   func takeProblem() -> String? {
@@ -57,7 +57,7 @@ final class SessionFile: StatementLog {
   }
 
   func end() {
-    isOver = true
+    isClosed = true
     note(isRunning: false)
     guard let descriptor else { return }
     unlink(path)
@@ -67,11 +67,11 @@ final class SessionFile: StatementLog {
 
   /// Appends the lines in a single write. If that fails, the session continues without a log.
   private func write(_ lines: [JSON]) {
-    guard !isOver else { return }
+    guard !isClosed else { return }
     if descriptor == nil {
       let opened = systemOpen(
         path, O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC | O_NOFOLLOW, Folder.fileMode)
-      guard opened >= 0 else { return giveUp() }
+      guard opened >= 0 else { return stopLogging() }
       flock(opened, LOCK_EX)
       descriptor = opened
     }
@@ -84,14 +84,14 @@ final class SessionFile: StatementLog {
     var rest = bytes[...]
     while !rest.isEmpty {
       let count = rest.withUnsafeBytes { systemWrite(descriptor, $0.baseAddress, $0.count) }
-      guard count > 0 || errno == EINTR else { return giveUp() }
+      guard count > 0 || errno == EINTR else { return stopLogging() }
       rest = rest.dropFirst(max(0, count))
     }
   }
 
-  private func giveUp() {
+  private func stopLogging() {
     problem = SystemMessage.text(of: errno)
-    isOver = true
+    isClosed = true
   }
 }
 
@@ -103,7 +103,7 @@ struct LostSession {
   /// The newest lost session next to a history file; nil if all sessions ended cleanly or are still
   /// running.
   static func newest(beside historyPath: String, files: any FileStore) -> LostSession? {
-    for path in files.paths(startingWith: historyPath + SessionFile.mark).reversed() {
+    for path in files.paths(startingWith: historyPath + SessionFile.nameInfix).reversed() {
       let descriptor = systemOpen(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW)
       guard descriptor >= 0 else { continue }
       guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {

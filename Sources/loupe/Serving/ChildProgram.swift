@@ -26,7 +26,7 @@ struct ChildProgram {
   }
 
   /// The exit status as a shell would report it; nil while the program is running.
-  func endStatus() -> Int32? {
+  func exitStatus() -> Int32? {
     var status: Int32 = 0
     guard waitpid(identifier, &status, WNOHANG) == identifier else { return nil }
     let signal = status & 0x7F
@@ -34,5 +34,5 @@ struct ChildProgram {
   }
 
   /// Forwards a termination request to the program as SIGTERM.
-  func end() { kill(identifier, SIGTERM) }
+  func terminate() { kill(identifier, SIGTERM) }
 }

@@ -29,7 +29,7 @@ struct ControlClient {
     (request.keepsGoing, request.wantsAddresses) = (options.keepsGoing, options.printsAddresses)
     if isatty(STDOUT_FILENO) == 1 { request.width = TerminalState.size(of: STDOUT_FILENO).width }
     let socket: ClientSocket
-    do throws(SocketRefusal) {
+    do throws(SocketError) {
       socket = try connect(to: path, waits: options.waitsForServer)
     } catch {
       let source = options.controlPath == nil ? name : "--control"
@@ -56,9 +56,9 @@ struct ControlClient {
   private var interruptedStatus: ExitStatus { Signals.timeLimit.isSet ? .timeLimit : .interrupted }
 
   /// A server creates its socket when its data is loaded and its ports are open.
-  private func connect(to path: String, waits: Bool) throws(SocketRefusal) -> ClientSocket {
+  private func connect(to path: String, waits: Bool) throws(SocketError) -> ClientSocket {
     while true {
-      do throws(SocketRefusal) {
+      do throws(SocketError) {
         return try ClientSocket(toPath: path, interrupt: Signals.interrupt)
       } catch {
         guard waits, [ENOENT, ECONNREFUSED].contains(error.code), !Signals.interrupt.isSet else {
@@ -72,7 +72,7 @@ struct ControlClient {
   /// - Returns: everything that the server sent before it closed the connection.
   private func exchange(_ request: ControlRequest, over socket: ClientSocket) -> [UInt8] {
     var received: [UInt8] = []
-    do throws(SocketRefusal) {
+    do throws(SocketError) {
       try socket.send(request.bytes)
       while !Signals.interrupt.isSet {
         received += try socket.receive(waitingMilliseconds: Self.sliceMilliseconds)

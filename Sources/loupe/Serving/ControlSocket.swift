@@ -27,7 +27,7 @@ struct ControlSocket {
       path = String(cString: current) + "/" + chosen
     }
     if Self.isAbandonedSocket(path) { unlink(path) }
-    do throws(SocketRefusal) { try server.listen(atPath: path) } catch {
+    do throws(SocketError) { try server.listen(atPath: path) } catch {
       guard error.code == EADDRINUSE else { throw .file(path, error.code) }
       throw EngineError("control", .device, "\(path) is another server's socket, or another file")
     }
@@ -36,7 +36,7 @@ struct ControlSocket {
   private static func isAbandonedSocket(_ path: String) -> Bool {
     var status = stat()
     guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFSOCK else { return false }
-    do throws(SocketRefusal) {
+    do throws(SocketError) {
       _ = try ClientSocket(toPath: path, interrupt: Signals.interrupt)
     } catch {
       return error.code == ECONNREFUSED
@@ -52,7 +52,7 @@ struct ControlSocket {
     guard let created = preferred.flatMap(Self.makeDirectory) ?? Self.makeDirectory(in: "/tmp")
     else { throw .file("/tmp", errno) }
     (directory, path) = (created, created + "/control")
-    do throws(SocketRefusal) { try server.listen(atPath: path) } catch {
+    do throws(SocketError) { try server.listen(atPath: path) } catch {
       remove()
       throw .file(path, error.code)
     }

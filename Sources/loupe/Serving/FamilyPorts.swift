@@ -52,7 +52,7 @@ final class FamilyPorts {
   }
 
   /// Listens on the additional ports that a cluster needs.
-  func grow(for cluster: ServedCluster, on server: SocketServer) throws(SocketRefusal) {
+  func grow(for cluster: ServedCluster, on server: SocketServer) throws(SocketError) {
     while ports.count < cluster.nodes.count {
       let port = try listen(on: server, offset: ports.count)
       ports.append(port)
@@ -67,7 +67,7 @@ final class FamilyPorts {
     }
   }
 
-  private func listen(on server: SocketServer, offset: Int) throws(SocketRefusal) -> Int {
+  private func listen(on server: SocketServer, offset: Int) throws(SocketError) -> Int {
     let next = ports[0] + offset
     if !picksAnyPort, next <= 65535, let port = try? server.listen(on: host, port: next) {
       return port

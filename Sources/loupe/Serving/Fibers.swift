@@ -13,7 +13,7 @@ import Workbench
 ///     round ─► a new fiber serves pending requests ─► each suspended fiber runs once
 ///
 /// A fiber is suspended while its statement is paused, or while it waits for a busy engine.
-final class Fibers: TurnSource {
+final class Fibers: FiberHost {
   private final class Fiber {
     var handle: OpaquePointer?
     let work: () -> Void
@@ -37,13 +37,13 @@ final class Fibers: TurnSource {
 
   /// Serves the requests that have arrived.
   var serve: () -> Void = {}
-  var turns: Turns?
+  var scheduler: FiberScheduler?
   private let stackSizeBytes: Int
   private let timer: IntervalTimer
   private var suspended: [Fiber] = []
   /// Nil on the main stack.
   private var current: Fiber?
-  private var isServingInPlace = false
+  private var isServingOnMainStack = false
   private let clock = SystemClock()
   /// The total number of fiber suspensions so far.
   private(set) var suspensionCount = 0
@@ -61,10 +61,10 @@ final class Fibers: TurnSource {
   func start(_ work: @escaping () -> Void) -> Bool {
     if let fiber = Fiber(stackSizeBytes: stackSizeBytes, work) { return resume(fiber) }
     // Without memory for a stack, new requests wait until the suspended ones have ended.
-    if !hasSuspended, !isServingInPlace {
-      isServingInPlace = true
-      turns?.switching(work)
-      isServingInPlace = false
+    if !hasSuspended, !isServingOnMainStack {
+      isServingOnMainStack = true
+      scheduler?.switching(work)
+      isServingOnMainStack = false
     }
     return false
   }
@@ -91,7 +91,7 @@ final class Fibers: TurnSource {
   private func resume(_ fiber: Fiber) -> Bool {
     let caller = current
     current = fiber
-    turns?.switching { loupe_fiber_resume(fiber.handle) }
+    scheduler?.switching { loupe_fiber_resume(fiber.handle) }
     current = caller
     guard !fiber.isFinished else { return false }
     suspended.append(fiber)

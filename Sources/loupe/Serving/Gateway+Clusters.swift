@@ -15,18 +15,18 @@ extension Gateway {
         warn(error.message)
       }
     }
-    followClusters()
+    syncWithClusters()
   }
 
   /// Makes cluster time follow the wall clock from now on, unless the clock is virtual.
   func startClusterTime() {
     runsClusterTime = !workbench.clock.isVirtual
-    followClusters()
+    syncWithClusters()
   }
 
   /// - Returns: whether a cluster or the state of a node has changed since the last call.
   @discardableResult
-  func followClusters() -> Bool {
+  func syncWithClusters() -> Bool {
     var hasChanged = false
     for family in familyPorts {
       let (old, new) = (family.served, workbench.servedCluster(of: family.familyIndex))
@@ -41,9 +41,9 @@ extension Gateway {
       // Ports close before connections do, so that a client that reconnects at once is refused.
       for (node, port) in family.ports.enumerated() { set(port, of: family, toFollow: node) }
       if let port = family.primaryPort { set(port, of: family, toFollow: family.primary) }
-      reception.followNodes(of: family.familyIndex, dropsAll: old?.host !== new?.host)
+      connectionManager.followNodes(of: family.familyIndex, dropsAll: old?.host !== new?.host)
       if family.primary != oldPrimary {
-        for id in family.primaryConnections.sorted() { reception.drop(id) }
+        for id in family.primaryConnections.sorted() { connectionManager.drop(id) }
       }
       hasChanged = true
     }
@@ -51,7 +51,7 @@ extension Gateway {
   }
 
   private func set(_ port: Int, of family: FamilyPorts, toFollow node: Int?) {
-    do throws(SocketRefusal) { try server.set(family.mode(of: node), forPort: port) } catch {
+    do throws(SocketError) { try server.set(family.mode(of: node), forPort: port) } catch {
       warn("port \(port) of \(family.service.family): \(error.reason)")
     }
   }
@@ -59,7 +59,7 @@ extension Gateway {
   private func announcePorts(
     of family: FamilyPorts, to cluster: ServedCluster, at owner: EngineHost
   ) {
-    do throws(SocketRefusal) { try family.grow(for: cluster, on: server) } catch {
+    do throws(SocketError) { try family.grow(for: cluster, on: server) } catch {
       warn("no further port for \(family.service.family)'s cluster: \(error.reason)")
     }
     let addresses = family.discoveryAddresses(count: cluster.nodes.count, at: advertisedHost)

@@ -18,7 +18,7 @@ import Workbench
 ///        ▲──────────────── deliveries ◄───────────────┘
 final class Gateway {
   let workbench: Workbench
-  let reception: ConnectionManager
+  let connectionManager: ConnectionManager
   let server: SocketServer
   let host: String
   let advertisement: Advertisement
@@ -41,22 +41,22 @@ final class Gateway {
     _ workbench: Workbench, host: String, advertisement: Advertisement, tls: TLSContext?,
     control: ControlServer, fibers: Fibers, errors: DescriptorOutput
   ) {
-    reception = ConnectionManager(
+    connectionManager = ConnectionManager(
       workbench, secret: .random(in: 0...UInt64.max), nonceSecret: .random(in: 0...UInt128.max),
       offersTLS: tls != nil)
     (self.workbench, self.host, self.control, self.errors) = (workbench, host, control, errors)
     (self.fibers, self.advertisement) = (fibers, advertisement)
-    let cancellations = reception.cancellations
+    let cancellations = connectionManager.cancellations
     TerminalSignals.install()
     server = SocketServer(
       tls: tls, handleEarly: { cancellations.handleEarly(at: $0, for: services) },
       interrupt: workbench.interrupt, wake: { TerminalSignals.wake() })
-    reception.report = { [unowned self] in warn($0.message) }
-    workbench.didChangeCluster = { [weak self] in _ = self?.followClusters() }
+    connectionManager.report = { [unowned self] in warn($0.message) }
+    workbench.didChangeCluster = { [weak self] in _ = self?.syncWithClusters() }
     control.describeAddresses = { [unowned self] in addresses }
     control.serveClients = { [unowned self] milliseconds in
       serve(waitingAtMost: milliseconds)
-      if ownsMainLoop, Signals.farewell.isSet { workbench.interrupt.set() }
+      if ownsMainLoop, Signals.shutdown.isSet { workbench.interrupt.set() }
     }
   }
 
@@ -66,10 +66,10 @@ final class Gateway {
   ///   - isAnyFree: whether families that are not in `ports` get any free port.
   func open(_ ports: [Arguments.Port], isAnyFree: Bool) throws(EngineError) {
     for service in services {
-      let asked = ports.last { $0.family == service.family }?.number
-      let port = asked ?? (isAnyFree ? 0 : service.port)
+      let requested = ports.last { $0.family == service.family }?.number
+      let port = requested ?? (isAnyFree ? 0 : service.port)
       let familyIndex = try workbench.familyIndex(named: service.family)
-      do throws(SocketRefusal) {
+      do throws(SocketError) {
         let bound = try server.listen(on: host, port: port)
         familyPorts.append(
           FamilyPorts(
@@ -82,30 +82,30 @@ final class Gateway {
     for family in familyPorts {
       let name = Arguments.primaryPortName(of: family.service)
       guard let port = ports.last(where: { $0.family == name })?.number else { continue }
-      do throws(SocketRefusal) {
+      do throws(SocketError) {
         family.primaryPort = try server.listen(on: host, port: port)
       } catch {
         throw failure(error, at: port, of: family.service, named: name)
       }
     }
     for auxiliary in auxiliaryServices {
-      try open(auxiliary, asked: ports.last { $0.family == auxiliary.name }?.number)
+      try open(auxiliary, requested: ports.last { $0.family == auxiliary.name }?.number)
     }
   }
 
   /// Only an explicitly requested port must be free. The default port is used only while the family
   /// has its own default port, because otherwise the real server may need both.
-  private func open(_ auxiliary: AuxiliaryService, asked: Int?) throws(EngineError) {
+  private func open(_ auxiliary: AuxiliaryService, requested: Int?) throws(EngineError) {
     let service = auxiliary.service
     let isFamilyAtDefault = familyPorts.contains {
       $0.service.family == service.family && $0.ports[0] == $0.service.port
     }
-    let port = asked ?? (isFamilyAtDefault ? service.port : 0)
-    do throws(SocketRefusal) {
+    let port = requested ?? (isFamilyAtDefault ? service.port : 0)
+    do throws(SocketError) {
       auxiliaryPorts.append((auxiliary, try server.listen(on: host, port: port)))
     } catch {
       let failure = failure(error, at: port, of: service, named: auxiliary.name)
-      guard asked == nil else { throw failure }
+      guard requested == nil else { throw failure }
       guard let free = try? server.listen(on: host, port: 0) else {
         return warn("the \(auxiliary.title) is not available: \(failure.message)")
       }
@@ -115,7 +115,7 @@ final class Gateway {
   }
 
   private func failure(
-    _ error: SocketRefusal, at port: Int, of service: Service, named name: String
+    _ error: SocketError, at port: Int, of service: Service, named name: String
   )
     -> EngineError
   {
@@ -159,21 +159,21 @@ final class Gateway {
 
   /// Processes all input and sends all output. A control request gets its reply last, after its
   /// effect on ports and connections is complete.
-  func serveArrived() {
-    followClusters()
+  func servePending() {
+    syncWithClusters()
     // Events left unhandled by a suspended fiber are processed first.
     events.insert(contentsOf: server.takeEvents().reversed(), at: 0)
     while let event = events.popLast() { handle(event) }
     var hasChanged = true
     while hasChanged {
-      let deliveries = reception.takeDeliveries()
-      hasChanged = followClusters()
+      let deliveries = connectionManager.takeDeliveries()
+      hasChanged = syncWithClusters()
       for delivery in deliveries {
         let size = server.send(delivery.bytes, to: delivery.id, isLast: delivery.isLast)
-        reception.note(unsentSizeBytes: size, of: delivery.id)
-        if size > Connection.outputSizeMax { server.end(delivery.id) }
+        connectionManager.note(unsentSizeBytes: size, of: delivery.id)
+        if size > Connection.outputSizeMax { server.disconnect(delivery.id) }
       }
-      if control.proceed() { hasChanged = true }
+      if control.runPendingCommands() { hasChanged = true }
     }
     for (id, bytes) in control.takeResponses() { _ = server.send(bytes, to: id, isLast: true) }
   }
@@ -184,12 +184,12 @@ final class Gateway {
     case .opened(let id, let port, let address, let serverAddress):
       open(id, at: port, address: address, serverAddress: serverAddress)
     case .received(let id, let bytes) where control.owns(id): control.receive(bytes, from: id)
-    case .received(let id, let bytes): reception.receive(bytes, from: id)
-    case .drained(let id, let size): reception.note(unsentSizeBytes: size, of: id)
+    case .received(let id, let bytes): connectionManager.receive(bytes, from: id)
+    case .drained(let id, let size): connectionManager.note(unsentSizeBytes: size, of: id)
     case .closed(let id):
       for family in familyPorts { family.primaryConnections.remove(id) }
       control.close(id)
-      reception.close(id)
+      connectionManager.close(id)
     }
   }
 
@@ -200,15 +200,15 @@ final class Gateway {
     }
     if let auxiliary = auxiliaryPorts.first(where: { $0.port == port })?.auxiliary {
       let outside = advertisement.port(of: auxiliary.name) ?? port
-      return reception.open(
+      return connectionManager.open(
         id, auxiliary.service, address: address, serverAddress: serverAddress,
         advertisedAddress: advertised(auxiliary.name, outside))
     }
     for family in familyPorts where port == family.primaryPort || family.ports.contains(port) {
       let node = port == family.primaryPort ? family.primary : family.ports.firstIndex(of: port)
-      guard family.mode(of: node) != .closed else { return server.end(id) }
+      guard family.mode(of: node) != .closed else { return server.disconnect(id) }
       if port == family.primaryPort { family.primaryConnections.insert(id) }
-      reception.open(
+      connectionManager.open(
         id, family.service, address: address, serverAddress: serverAddress,
         advertisedAddress: advertised(family.service.family, family.advertised(port)),
         node: family.nodes.isEmpty ? nil : node)
@@ -216,11 +216,11 @@ final class Gateway {
   }
 
   func close() {
-    endTurns()
+    stopScheduler()
     workbench.didChangeCluster = nil
     controlSocket.take()?.remove()
     control.finish()
-    reception.closeAll()
+    connectionManager.closeAll()
     server.close()
   }
 

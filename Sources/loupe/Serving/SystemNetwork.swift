@@ -12,16 +12,16 @@ struct SystemNetwork: Network {
   private static let fileSizeBytesMax = 16 << 20
 
   func open(_ host: String, port: Int, timeoutMilliseconds: Int) throws(EngineError) -> any Link {
-    let place = "\(host):\(port)"
-    do throws(SocketRefusal) {
+    let address = "\(host):\(port)"
+    do throws(SocketError) {
       let socket = try ClientSocket(
         to: host, port: port, timeoutMilliseconds: timeoutMilliseconds, interrupt: Signals.interrupt
       )
-      return SocketLink(socket, place: place)
+      return SocketLink(socket, address: address)
     } catch {
       if Signals.interrupt.isSet { throw .interrupted() }
       throw .connection(
-        "could not connect to \(place): \(error.reason)", hint: "Is the server running there?")
+        "could not connect to \(address): \(error.reason)", hint: "Is the server running there?")
     }
   }
 
@@ -50,25 +50,25 @@ struct SystemNetwork: Network {
 
 private final class SocketLink: Link {
   private let socket: ClientSocket
-  private let place: String
+  private let address: String
 
-  init(_ socket: ClientSocket, place: String) { (self.socket, self.place) = (socket, place) }
+  init(_ socket: ClientSocket, address: String) { (self.socket, self.address) = (socket, address) }
 
   func send(_ bytes: [UInt8]) throws(EngineError) {
-    do throws(SocketRefusal) { try socket.send(bytes) } catch { throw failure(error) }
+    do throws(SocketError) { try socket.send(bytes) } catch { throw failure(error) }
   }
 
   func receive(waitingMilliseconds: Int) throws(EngineError) -> [UInt8] {
-    do throws(SocketRefusal) {
+    do throws(SocketError) {
       return try socket.receive(waitingMilliseconds: waitingMilliseconds)
     } catch { throw failure(error) }
   }
 
-  private func failure(_ refusal: SocketRefusal) -> EngineError {
+  private func failure(_ refusal: SocketError) -> EngineError {
     switch refusal.code {
     case EINTR: .interrupted()
-    case ECONNRESET, EPIPE: .connection("\(place) has closed the connection")
-    default: .connection("the connection to \(place) is broken: \(refusal.reason)")
+    case ECONNRESET, EPIPE: .connection("\(address) has closed the connection")
+    default: .connection("the connection to \(address) is broken: \(refusal.reason)")
     }
   }
 }

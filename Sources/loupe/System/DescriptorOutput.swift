@@ -27,13 +27,13 @@ final class DescriptorOutput: TerminalOutput {
   private var buffer: [UInt8] = []
   private(set) var isClosed = false
   private(set) var failure: EngineError?
-  private var hasLetGo = false
+  private var hasClosedDescriptor = false
   /// Called before the buffer is written. If it returns false, the buffer is discarded.
-  var mayLeave: () -> Bool = { true }
+  var shouldFlush: () -> Bool = { true }
   /// Whether ``shouldFlush`` has caused any text to be discarded.
   private(set) var hasWithheldText = false
   /// If set, receives the text instead of the descriptor. Used for the screen's transcript.
-  var diversion: (([UInt8]) -> Void)?
+  var redirect: (([UInt8]) -> Void)?
 
   init(
     _ descriptor: Int32, name: String = "writing results", closesAtEnd: Bool = false,
@@ -60,7 +60,7 @@ final class DescriptorOutput: TerminalOutput {
   /// Writes terminal control sequences. They are dropped while output is redirected to a
   /// transcript.
   func write(unescaped text: String) {
-    if diversion == nil { append(text) }
+    if redirect == nil { append(text) }
   }
 
   private func append(_ text: String) {
@@ -73,8 +73,8 @@ final class DescriptorOutput: TerminalOutput {
     guard !buffer.isEmpty else { return }
     defer { buffer.removeAll(keepingCapacity: true) }
     guard !isClosed else { return }
-    guard mayLeave() else { return hasWithheldText = true }
-    if let diversion { return diversion(buffer) }
+    guard shouldFlush() else { return hasWithheldText = true }
+    if let redirect { return redirect(buffer) }
     buffer.withUnsafeBytes { bytes in
       var rest = bytes[...]
       while !rest.isEmpty, !isClosed {
@@ -124,8 +124,8 @@ final class DescriptorOutput: TerminalOutput {
   /// Flushes and closes the output. Some file systems report a full disk only on close.
   private func close() {
     flush()
-    guard closesAtEnd, !hasLetGo else { return }
-    hasLetGo = true
+    guard closesAtEnd, !hasClosedDescriptor else { return }
+    hasClosedDescriptor = true
     if systemClose(descriptor) != 0, errno != EINTR { fail(errno) }
     isClosed = true
   }

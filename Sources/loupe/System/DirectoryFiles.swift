@@ -26,7 +26,7 @@ final class DirectoryFiles: FileStore {
       }
       return DescriptorInput(STDIN_FILENO, interrupt: interrupt)
     }
-    let path = TerminalState.atHome(path)
+    let path = TerminalState.expandingTilde(path)
     let descriptor = systemOpen(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw .file(path, errno) }
     var status = stat()
@@ -38,29 +38,29 @@ final class DirectoryFiles: FileStore {
   }
 
   func create(_ path: String) throws(EngineError) -> any TextOutput {
-    let path = TerminalState.atHome(path)
+    let path = TerminalState.expandingTilde(path)
     let descriptor = systemOpen(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o644)
     guard descriptor >= 0 else { throw .file(path, errno) }
     return DescriptorOutput(descriptor, name: path, closesAtEnd: true)
   }
 
   func replace(_ path: String) throws(EngineError) -> any TextOutput {
-    let path = TerminalState.atHome(path)
+    let path = TerminalState.expandingTilde(path)
     // Devices, pipes and symbolic links are written directly instead of being replaced.
     var status = stat()
-    let isThere = lstat(path, &status) == 0
-    if isThere, status.st_mode & S_IFMT != S_IFREG { return try create(path) }
+    let exists = lstat(path, &status) == 0
+    if exists, status.st_mode & S_IFMT != S_IFREG { return try create(path) }
     return try ReplacingOutput(path)
   }
 
   func hasContent(_ path: String) -> Bool {
     var status = stat()
-    guard stat(TerminalState.atHome(path), &status) == 0 else { return false }
+    guard stat(TerminalState.expandingTilde(path), &status) == 0 else { return false }
     return status.st_mode & S_IFMT == S_IFREG && status.st_size > 0
   }
 
   func realPath(_ path: String) -> String? {
-    guard let real = realpath(TerminalState.atHome(path), nil) else { return nil }
+    guard let real = realpath(TerminalState.expandingTilde(path), nil) else { return nil }
     defer { free(real) }
     return String(cString: real)
   }
@@ -75,7 +75,7 @@ final class DirectoryFiles: FileStore {
 
   func paths(startingWith prefix: String) -> [String] {
     let folder = prefix.lastIndex(of: "/").map { String(prefix[...$0]) } ?? ""
-    guard let stream = opendir(folder.isEmpty ? "." : TerminalState.atHome(folder)) else {
+    guard let stream = opendir(folder.isEmpty ? "." : TerminalState.expandingTilde(folder)) else {
       return []
     }
     defer { closedir(stream) }

@@ -16,19 +16,19 @@ final class IntervalTimer: StatementTimer {
     /// A process's first timer may have ID 0, which Swift reads as nil, so `isCreated` tracks its
     /// existence.
     private var timer: timer_t?
-    private var isMade = false
+    private var isCreated = false
   #endif
 
   func start(milliseconds: Int64) {
     let whole = Int(milliseconds / 1000)
     let rest = Int(milliseconds % 1000)
     #if canImport(Glibc)
-      if !isMade {
+      if !isCreated {
         var event = sigevent()
         event.sigev_notify = Int32(SIGEV_SIGNAL)
         event.sigev_signo = SIGVTALRM
         guard timer_create(CLOCK_MONOTONIC, &event, &timer) == 0 else { return }
-        isMade = true
+        isCreated = true
       }
       set(
         itimerspec(
@@ -45,7 +45,7 @@ final class IntervalTimer: StatementTimer {
   func suspend() -> Int64? {
     #if canImport(Glibc)
       var left = itimerspec()
-      guard isMade, timer_gettime(timer, &left) == 0 else { return nil }
+      guard isCreated, timer_gettime(timer, &left) == 0 else { return nil }
       let nanoseconds = Int64(left.it_value.tv_sec) * 1_000_000_000 + Int64(left.it_value.tv_nsec)
     #else
       var left = itimerval()
@@ -69,7 +69,7 @@ final class IntervalTimer: StatementTimer {
 
   #if canImport(Glibc)
     private func set(_ value: itimerspec) {
-      guard isMade else { return }
+      guard isCreated else { return }
       var value = value
       timer_settime(timer, 0, &value, nil)
     }

@@ -27,20 +27,20 @@ extension PosixDisk {
     let present = try names()
     var kept: Set<String> = []
     for name in present {
-      if let bytes = image.files[name], try begins(name, with: bytes) { kept.insert(name) }
+      if let bytes = image.files[name], try fileStarts(name, with: bytes) { kept.insert(name) }
     }
     let isSame =
       kept.count == present.count && kept.count == image.files.count
-      && kept.allSatisfy { states[$0]?.known?.count == image.files[$0]?.count }
+      && kept.allSatisfy { states[$0]?.cachedContents?.count == image.files[$0]?.count }
     for name in kept.sorted() where states[name]?.isSynced == false {
       try open(name, create: false).sync()
     }
-    if !isSame { try takeStep(to: image, keeping: kept) }
+    if !isSame { try commitRestore(to: image, keeping: kept) }
     generation += 1
     states = image.files.mapValues { bytes in
       let state = PosixFileState()
       state.syncedSizeBytes = bytes.count
-      state.know(bytes)
+      state.cacheContents(bytes)
       return state
     }
     if !isSame { try finishRestoring() }
@@ -48,7 +48,7 @@ extension PosixDisk {
 
   /// Whether a file starts with `bytes`. Comparing is cheaper than rewriting, and data that is
   /// unchanged since the last image is not read again.
-  private func begins(_ name: String, with bytes: BlockedBytes) throws(DiskError) -> Bool {
+  private func fileStarts(_ name: String, with bytes: BlockedBytes) throws(DiskError) -> Bool {
     guard let size = try folder.size(of: name), size >= bytes.count,
       size <= Self.imageSizeBytesMax
     else { return false }
@@ -58,7 +58,7 @@ extension PosixDisk {
   }
 
   /// Stages and commits a restore. On error, the directory is unchanged.
-  func takeStep(to image: DiskImage, keeping kept: Set<String>) throws(DiskError) {
+  func commitRestore(to image: DiskImage, keeping kept: Set<String>) throws(DiskError) {
     do throws(DiskError) { try stage(image, keeping: kept) } catch {
       let failure = error
       // Free the staged files' space, since the disk may be full. If this fails, the next open
@@ -126,7 +126,7 @@ extension PosixDisk {
     try folder.sync()
     let files = try restoredFiles(staged)
     for file in files { try check(file, staged) }
-    for file in files { try place(file, staged) }
+    for file in files { try install(file, staged) }
     let kept = Set(files.map(\.name) + [Self.lockName, Self.restoredName, Self.restoringName])
     for name in try folder.names() where !kept.contains(name) {
       try folder.remove(name, .restore)
@@ -150,14 +150,14 @@ extension PosixDisk {
 
   private func restoredFiles(_ staged: Folder) throws(DiskError) -> [RestoredFile] {
     let descriptor = openat(staged.descriptor, Self.listName, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { throw notWhole("its file list is missing") }
+    guard descriptor >= 0 else { throw incompleteRestoreError("its file list is missing") }
     let input = PosixFile(
       descriptor: descriptor, name: Self.listName, state: PosixFileState(), disk: self,
       generation: generation)
     let text = String(decoding: try input.read(at: 0, count: .max), as: UTF8.self)
     var lines = text.split(separator: "\n")
     guard lines.popLast() == "end", text.hasSuffix("\n") else {
-      throw notWhole("its file list is truncated")
+      throw incompleteRestoreError("its file list is truncated")
     }
     var files: [RestoredFile] = []
     for line in lines {
@@ -165,7 +165,7 @@ extension PosixDisk {
       // Reject names that escape the directory, because the list may come from an untrusted source.
       guard parts.count == 3, let size = Int(parts[1]), size >= 0, !parts[2].contains("/"),
         parts[2] != ".", parts[2] != ".."
-      else { throw notWhole("its file list is unreadable") }
+      else { throw incompleteRestoreError("its file list is unreadable") }
       files.append(
         RestoredFile(isStaged: parts[0] == "put", sizeBytes: size, name: String(parts[2])))
     }
@@ -180,10 +180,10 @@ extension PosixDisk {
     } else if let here, here >= file.sizeBytes {
       return
     }
-    throw notWhole("'\(file.name)' is missing or truncated")
+    throw incompleteRestoreError("'\(file.name)' is missing or truncated")
   }
 
-  private func place(_ file: RestoredFile, _ staged: Folder) throws(DiskError) {
+  private func install(_ file: RestoredFile, _ staged: Folder) throws(DiskError) {
     if file.isStaged {
       let isMoved =
         renameat(staged.descriptor, file.name, folder.descriptor, file.name) == 0 || errno == ENOENT
@@ -193,7 +193,7 @@ extension PosixDisk {
     }
   }
 
-  private func notWhole(_ what: String) -> DiskError {
+  private func incompleteRestoreError(_ what: String) -> DiskError {
     DiskError(
       .damaged, .restore, file: "\(folder.path)/\(Self.restoredName)",
       reason: "\(what); the folder was copied in the middle of \\undo: copy it again")

@@ -121,7 +121,7 @@ final class PosixDisk: Disk {
 
   /// The contents of a file. Only the part that changed since the last image is read from disk.
   func contents(of name: String, sizeBytesMax: Int) throws(DiskError) -> BlockedBytes {
-    if let state = states[name], let known = state.known, state.changedFrom == .max {
+    if let state = states[name], let known = state.cachedContents, state.changedFrom == .max {
       return known
     }
     let file = try open(name, create: false)
@@ -132,7 +132,7 @@ final class PosixDisk: Disk {
         reason: "the folder holds more than \(Self.imageSizeBytesMax >> 20) MiB")
     }
     let state = states[name]
-    var bytes = state?.known ?? BlockedBytes()
+    var bytes = state?.cachedContents ?? BlockedBytes()
     bytes.resize(to: min(size, bytes.count, state?.changedFrom ?? 0))
     while bytes.count < size {
       let rest = BlockedBytes.blockSizeBytes - bytes.count % BlockedBytes.blockSizeBytes
@@ -140,7 +140,7 @@ final class PosixDisk: Disk {
       if piece.isEmpty { break }
       piece.withUnsafeBytes { bytes.write($0, at: bytes.count) }
     }
-    state?.know(bytes)
+    state?.cacheContents(bytes)
     return bytes
   }
 
@@ -180,12 +180,12 @@ final class PosixFileState {
   /// Whether the file is unchanged since its last sync.
   var isSynced = true
   /// The file's contents at the last image; nil before the first image.
-  private(set) var known: BlockedBytes?
+  private(set) var cachedContents: BlockedBytes?
   /// The lowest offset that has changed since the last image; `.max` if nothing has.
   private(set) var changedFrom = Int.max
 
-  func know(_ bytes: BlockedBytes) {
-    known = bytes
+  func cacheContents(_ bytes: BlockedBytes) {
+    cachedContents = bytes
     changedFrom = .max
   }
 

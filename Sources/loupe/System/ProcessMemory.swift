@@ -21,18 +21,18 @@ final class ProcessMemory: MemoryGauge {
   /// programs.
   private static let machineShare = 0.9
 
-  private let wishedBytes: Int?
+  private let userLimitBytes: Int?
   private let status = systemOpen("/proc/self/statm", O_RDONLY | O_CLOEXEC)
   private let pageSizeBytes = Int(sysconf(Int32(_SC_PAGESIZE)))
   private lazy var addressLimitBytes = Self.addressSpaceLimit()
   private lazy var residentLimitBytes =
-    [wishedBytes, ContainerLimit.memoryBytes()].compactMap { $0 }.min() ?? .max
+    [userLimitBytes, ContainerLimit.memoryBytes()].compactMap { $0 }.min() ?? .max
   /// The machine's free memory and this process's resident size at the last check.
   private var machine: (freeBytes: Int, residentBytes: Int)?
   private var hugePages = HugePages()
 
   /// - Parameter userLimitBytes: the limit that the user set; nil to use the system's limits.
-  init(wishedBytes: Int?) { self.wishedBytes = wishedBytes }
+  init(userLimitBytes: Int?) { self.userLimitBytes = userLimitBytes }
 
   deinit { systemClose(status) }
 
@@ -53,19 +53,19 @@ final class ProcessMemory: MemoryGauge {
     if addressLimitBytes == .max, residentLimitBytes > HugePages.limitBytesMin {
       hugePages.advise(residentBytes: used.residentBytes)
     }
-    var free = Self.rest(of: addressLimitBytes, used.mappedBytes - unusedBytes)
-    free = min(free, Self.rest(of: residentLimitBytes, used.residentBytes))
-    return min(free, machineRest(used.residentBytes))
+    var free = Self.headroom(of: addressLimitBytes, used.mappedBytes - unusedBytes)
+    free = min(free, Self.headroom(of: residentLimitBytes, used.residentBytes))
+    return min(free, machineHeadroom(used.residentBytes))
   }
 
-  private static func rest(of limitBytes: Int, _ usedBytes: Int) -> Int {
+  private static func headroom(of limitBytes: Int, _ usedBytes: Int) -> Int {
     limitBytes == .max
       ? .max : limitBytes - min(limitBytes / 16, reserveBytesMax) - usedBytes
   }
 
   /// Estimates the machine's free memory. It is measured again once the resident size has changed
   /// by an eighth of it.
-  private func machineRest(_ residentBytes: Int) -> Int {
+  private func machineHeadroom(_ residentBytes: Int) -> Int {
     if let machine {
       let grown = residentBytes - machine.residentBytes
       if abs(grown) < machine.freeBytes / 8 { return machine.freeBytes - grown }
@@ -123,10 +123,10 @@ enum ContainerLimit {
     for line in SystemFile.lines(of: "/proc/self/cgroup") {
       let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
       guard parts.count == 3 else { continue }
-      let isSecond = parts[0] == "0"
-      guard isSecond || parts[1].split(separator: ",").contains("memory") else { continue }
-      let root = isSecond ? "/sys/fs/cgroup" : "/sys/fs/cgroup/memory"
-      let name = isSecond ? "memory.max" : "memory.limit_in_bytes"
+      let isV2 = parts[0] == "0"
+      guard isV2 || parts[1].split(separator: ",").contains("memory") else { continue }
+      let root = isV2 ? "/sys/fs/cgroup" : "/sys/fs/cgroup/memory"
+      let name = isV2 ? "memory.max" : "memory.limit_in_bytes"
       var path = parts[2]
       while true {
         let text = SystemFile.lines(of: "\(root)\(path == "/" ? "" : path)/\(name)").first

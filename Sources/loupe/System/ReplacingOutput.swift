@@ -11,15 +11,15 @@ import EngineAPI
 /// temporary file is removed.
 final class ReplacingOutput: TextOutput {
   private let path: String
-  private let partPath: String
+  private let temporaryPath: String
   private let output: DescriptorOutput
-  private var isOver = false
+  private var isFinished = false
 
   init(_ path: String) throws(EngineError) {
     self.path = path
-    partPath = "\(path).part-\(getpid())"
+    temporaryPath = "\(path).part-\(getpid())"
     let flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC
-    let descriptor = systemOpen(partPath, flags, 0o644)
+    let descriptor = systemOpen(temporaryPath, flags, 0o644)
     guard descriptor >= 0 else { throw .file(path, errno) }
     // Preserve the permissions of the file that is being replaced.
     var status = stat()
@@ -28,7 +28,7 @@ final class ReplacingOutput: TextOutput {
   }
 
   deinit {
-    if !isOver { unlink(partPath) }
+    if !isFinished { unlink(temporaryPath) }
   }
 
   func write(_ bytes: [UInt8]) { output.write(bytes) }
@@ -41,7 +41,7 @@ final class ReplacingOutput: TextOutput {
 
   func finish() throws(EngineError) {
     try output.finish()
-    guard rename(partPath, path) == 0 else { throw .file(path, errno) }
-    isOver = true
+    guard rename(temporaryPath, path) == 0 else { throw .file(path, errno) }
+    isFinished = true
   }
 }

@@ -15,11 +15,11 @@ import Synchronization
 ///
 /// The thread starts with the first job, and short statements submit none.
 final class SecondThread: SecondCore {
-  private let offers = Offers()
+  private let queue = JobQueue()
   /// Whether the worker thread was started. It is not under `ulimit -v`, where its heap would use
   /// address space that statements need.
   private lazy var isRunning =
-    Self.hasTwoCores && ProcessMemory.addressSpaceLimit() == .max && offers.startThread()
+    Self.hasTwoCores && ProcessMemory.addressSpaceLimit() == .max && queue.startThread()
 
   private static var hasTwoCores: Bool {
     let mask = SystemFile.lines(of: "/proc/self/status").first { $0.hasPrefix("Cpus_allowed_list") }
@@ -29,12 +29,12 @@ final class SecondThread: SecondCore {
   func offer<Result: Sendable>(_ work: @escaping @Sendable () -> Result) -> () -> Result {
     guard isRunning else { return work }
     let promise = Promise(work)
-    let ticket = Ticket(promise, offers)
+    let ticket = Ticket(promise, queue)
     return {
       if ticket.withdraw() { return work() }
       while true {
         if let result = promise.result.withLock({ $0 }) { return result }
-        if let other = ticket.offers.takeOldest() { other.run() } else { sched_yield() }
+        if let other = ticket.queue.takeOldest() { other.run() } else { sched_yield() }
       }
     }
   }
@@ -58,29 +58,29 @@ private final class Promise<Result: Sendable>: Job {
 
 /// Keeps a job queued, and withdraws it on deinitialization.
 private final class Ticket {
-  let offers: Offers
+  let queue: JobQueue
   private let job: any Job
 
-  init(_ job: any Job, _ offers: Offers) {
-    (self.job, self.offers) = (job, offers)
-    offers.add(job)
+  init(_ job: any Job, _ queue: JobQueue) {
+    (self.job, self.queue) = (job, queue)
+    queue.add(job)
   }
 
   deinit { _ = withdraw() }
 
   /// - Returns: false if the job has already started.
-  func withdraw() -> Bool { offers.remove(job) }
+  func withdraw() -> Bool { queue.remove(job) }
 }
 
 /// The queue of jobs that have not started, and the pipe that wakes the worker thread.
-private final class Offers: Sendable {
+private final class JobQueue: Sendable {
   /// Waking the worker costs a system call, so it is woken only when this many jobs are queued.
-  private static let wakingCount = 3
+  private static let wakeThreshold = 3
 
   private struct State {
     var jobs: [any Job] = []
     var isAsleep = false
-    var wakingEnd: Int32 = -1
+    var wakeDescriptor: Int32 = -1
   }
 
   private let state = Mutex(State())
@@ -89,7 +89,7 @@ private final class Offers: Sendable {
     var ends: [Int32] = [-1, -1]
     guard pipe(&ends) == 0 else { return false }
     for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
-    state.withLock { $0.wakingEnd = ends[1] }
+    state.withLock { $0.wakeDescriptor = ends[1] }
     return QuietThread { [self, end = ends[0]] in serve(wokenBy: end) } != nil
   }
 
@@ -107,9 +107,9 @@ private final class Offers: Sendable {
   func add(_ job: any Job) {
     let end = state.withLock { state -> Int32? in
       state.jobs.append(job)
-      guard state.isAsleep, state.jobs.count >= Self.wakingCount else { return nil }
+      guard state.isAsleep, state.jobs.count >= Self.wakeThreshold else { return nil }
       state.isAsleep = false
-      return state.wakingEnd
+      return state.wakeDescriptor
     }
     var byte: UInt8 = 0
     if let end { _ = write(end, &byte, 1) }
@@ -122,8 +122,8 @@ private final class Offers: Sendable {
   /// - Returns: whether the job was still queued.
   func remove(_ job: any Job) -> Bool {
     state.withLock { state in
-      guard let place = state.jobs.firstIndex(where: { $0 === job }) else { return false }
-      state.jobs.remove(at: place)
+      guard let index = state.jobs.firstIndex(where: { $0 === job }) else { return false }
+      state.jobs.remove(at: index)
       return true
     }
   }

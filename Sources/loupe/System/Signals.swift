@@ -24,7 +24,7 @@ enum Signals {
   static let interrupt = InterruptFlag()
   /// Set by Ctrl-C and never cleared by a statement, so that a server without a prompt shuts down
   /// even while it runs clients' statements.
-  static let farewell = InterruptFlag()
+  static let shutdown = InterruptFlag()
   /// Set when the `--timeout` limit expires.
   static let timeLimit = InterruptFlag()
   /// Set when a child process may have ended.
@@ -33,7 +33,7 @@ enum Signals {
   private static let hangUp = InterruptFlag()
 
   /// The exit status after SIGTERM or SIGHUP; nil if neither has been received.
-  static var endingStatus: Int32? {
+  static var terminationStatus: Int32? {
     termination.isSet ? 128 + SIGTERM : hangUp.isSet ? 128 + SIGHUP : nil
   }
 
@@ -41,7 +41,7 @@ enum Signals {
     // Initialize the lazy flags now, because a signal handler must not allocate.
     interrupt.clear()
     timeLimit.clear()
-    farewell.clear()
+    shutdown.clear()
     termination.clear()
     hangUp.clear()
     // A child process inherits an ignored signal, but not a handler.
@@ -57,14 +57,14 @@ enum Signals {
     sigprocmask(SIG_UNBLOCK, &listened, nil)
     handle(SIGINT) { _ in
       Signals.interrupt.set()
-      Signals.farewell.set()
+      Signals.shutdown.set()
       TerminalSignals.wake()
     }
     // A statement timeout must interrupt only the running statement, so restart system calls.
     handle(SIGVTALRM, flags: SA_RESTART) { _ in Signals.interrupt.set(.statementTimeout) }
-    handle(SIGTERM) { _ in Signals.end(Signals.termination) }
+    handle(SIGTERM) { _ in Signals.terminate(Signals.termination) }
     // Keep SIGHUP ignored under `nohup`.
-    if !isIgnored(SIGHUP) { handle(SIGHUP) { _ in Signals.end(Signals.hangUp) } }
+    if !isIgnored(SIGHUP) { handle(SIGHUP) { _ in Signals.terminate(Signals.hangUp) } }
   }
 
   /// Installs a SIGCHLD handler that wakes the main loop when a child process exits.
@@ -86,14 +86,14 @@ enum Signals {
     sigprocmask(SIG_SETMASK, &before, nil)
   }
 
-  private static func end(_ asked: InterruptFlag) {
-    if let status = endingStatus {
+  private static func terminate(_ asked: InterruptFlag) {
+    if let status = terminationStatus {
       AlternateScreen.leave()
       TerminalSignals.restoreTerminal()
       _exit(status)
     }
     asked.set()
-    interrupt.set(.end)
+    interrupt.set(.termination)
     TerminalSignals.wake()
   }
 

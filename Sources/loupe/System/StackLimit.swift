@@ -9,7 +9,7 @@ import EngineAPI
 /// Manages the process's stack size limit (`RLIMIT_STACK`).
 enum StackLimit {
   /// The desired stack size. It is smaller than the gap that the kernel leaves below the stack.
-  private static let wantedBytes: rlim_t = 64 << 20
+  private static let desiredBytes: rlim_t = 64 << 20
   /// The call depth that fits in `desiredBytes` of stack, even in a debug build.
   private static let callDepth = 1_000
 
@@ -39,9 +39,9 @@ enum StackLimit {
   /// - Returns: the maximum call depth under the resulting limit.
   static func callDepthMax() -> Int {
     guard var limit = inherited else { return Environment.smallCallDepthMax }
-    if limit.rlim_cur < wantedBytes {
-      limit.rlim_cur = min(wantedBytes, limit.rlim_max)
-      guard setrlimit(kind, &limit) == 0, limit.rlim_cur == wantedBytes else {
+    if limit.rlim_cur < desiredBytes {
+      limit.rlim_cur = min(desiredBytes, limit.rlim_max)
+      guard setrlimit(kind, &limit) == 0, limit.rlim_cur == desiredBytes else {
         return Environment.smallCallDepthMax
       }
     }

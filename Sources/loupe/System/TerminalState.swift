@@ -9,7 +9,7 @@ import Rendering
 /// Detects the terminal's size and capabilities, and reads related environment variables.
 enum TerminalState {
   /// Whether both standard input and standard output are terminals.
-  static var isUsed: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
+  static var isInteractive: Bool { isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 }
 
   static func size(of descriptor: Int32) -> (width: Int, height: Int) {
     var size = winsize()
@@ -18,13 +18,13 @@ enum TerminalState {
   }
 
   /// Expands a leading `~` to the home directory, as a shell does.
-  static func atHome(_ path: String) -> String {
+  static func expandingTilde(_ path: String) -> String {
     guard path == "~" || path.hasPrefix("~/"), let home = variable("HOME") else { return path }
     return home + path.dropFirst()
   }
 
   /// Reads a line from standard input without the line editor; empty after Ctrl-C.
-  static func readAnswer() -> String {
+  static func readInputLine() -> String {
     var line: [UInt8] = []
     var byte: UInt8 = 0
     while read(STDIN_FILENO, &byte, 1) == 1, byte != 0x0A { line.append(byte) }

@@ -120,7 +120,7 @@ extension Workspace {
 
   /// Expands `~` and removes trailing slashes.
   static func expanded(_ typed: String) -> String {
-    var path = TerminalState.atHome(typed)
+    var path = TerminalState.expandingTilde(typed)
     while path.count > 1, path.hasSuffix("/") { path.removeLast() }
     return path
   }

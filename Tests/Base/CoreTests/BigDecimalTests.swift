@@ -16,7 +16,7 @@ import Testing
       && number.exactScale <= max(number.displayScale, number.isZero ? 0 : number.exactScale)
   }
 
-  @Test func `integers reckon as the machine does`() {
+  @Test func `integer arithmetic matches native integers`() {
     forAll(seeds: 3_000) { random in
       let a = Int64(bitPattern: random.next()) >> Int64(random.below(64))
       let b = Int64(bitPattern: random.next()) >> Int64(random.below(64))
@@ -45,7 +45,7 @@ import Testing
     return bytes
   }
 
-  @Test func `sums, products and quotients can be taken back`() {
+  @Test func `addition and multiplication can be inverted exactly`() {
     forAll(seeds: 500) { random in
       let (a, b) = (number(&random), number(&random))
       let results = [a + b, a - b, a * b]
@@ -64,7 +64,7 @@ import Testing
     }
   }
 
-  @Test func `texts and bytes read back`() {
+  @Test func `text and byte encodings round-trip`() {
     forAll(seeds: 1_000) { random in
       let value = number(&random)
       let whole = value.truncated(toScale: 0)
@@ -78,7 +78,7 @@ import Testing
     }
   }
 
-  @Test func `halves are rounded as the rule says`() {
+  @Test func `ties are rounded according to the rounding mode`() {
     let table: [(String, Int, String, String, String)] = [
       ("2.5", 0, "3", "2", "2"), ("-3.5", 0, "-4", "-4", "-3"),
       ("9999.9999", 3, "10000.000", "10000.000", "9999.999"),
@@ -89,7 +89,7 @@ import Testing
       for (rounding, due) in [(.halfUp, up), (.halfEven, even), (.towardsZero, down)]
         as [(BigDecimal.Rounding, String)]
       {
-        let result = value.cut(toScale: scale, rounding)
+        let result = value.rounded(toScale: scale, rounding)
         checkEqual(String(decoding: result.text, as: UTF8.self), due, "\(text) \(rounding)")
         let quotient = BigDecimal.divide(
           value * BigDecimal(7), BigDecimal(7), scale: scale, rounding)

@@ -11,7 +11,7 @@ import Testing
     #expect(PercentEncoding.text(of: ArraySlice(text.utf8)) == decoded)
   }
 
-  @Test func `a writer gives what appending one by one does, on the stack and beyond it`() {
+  @Test func `a byte writer matches individual appends, for small and large outputs`() {
     forAll(seeds: 200) { random in
       let number = Gen.signed(&random)
       let bytes = [UInt8](repeating: 7, count: random.below(1200))
@@ -30,7 +30,7 @@ import Testing
     }
   }
 
-  @Test func `a varint takes as few bytes as the table says and reads back`() {
+  @Test func `a varint has the expected size and round-trips`() {
     let table: [(UInt64, [UInt8])] = [
       (0, [0]), (1, [1]), (127, [127]), (128, [0x80, 1]), (300, [0xAC, 2]), (16_383, [0xFF, 0x7F]),
       (16_384, [0x80, 0x80, 1]),
@@ -76,7 +76,7 @@ import Testing
     }
   }
 
-  @Test func `a varint that ends too soon or is too long is refused`() {
+  @Test func `a truncated or overlong varint is rejected`() {
     let broken: [[UInt8]] = [
       [], [0x80], [0xFF, 0xFF], Array(repeating: 0x80, count: 10) + [1],
       Array(repeating: 0xFF, count: 9) + [2],
@@ -90,7 +90,7 @@ import Testing
     }
   }
 
-  @Test func `encoded bytes have the order of the values`() {
+  @Test func `ordered encodings sort like their values`() {
     forAll(seeds: 2_000) { random in
       let unsigned = (Gen.unsigned(&random), Gen.unsigned(&random))
       let signed = (Gen.signed(&random), Gen.signed(&random))
@@ -114,7 +114,7 @@ import Testing
     }
   }
 
-  @Test func `encoded values read back`() {
+  @Test func `ordered encodings round-trip`() {
     forAll(seeds: 500) { random in
       let unsigned = Gen.unsigned(&random)
       let signed = Gen.signed(&random)
@@ -132,15 +132,15 @@ import Testing
         number == double || number.isNaN && double.isNaN,
         OrderedEncoding.readBytes(output[...], at: &offset) == bytes, offset == output.count
       else { return "\(unsigned) \(signed) \(double) \(bytes)" }
-      var place = 1
+      var cutOffset = 1
       let cut = output[..<(output.count - 1)]
-      _ = OrderedEncoding.readUnsigned(cut, at: &place)
-      place += 16
-      return OrderedEncoding.readBytes(cut, at: &place) == nil ? nil : "reads a cut string"
+      _ = OrderedEncoding.readUnsigned(cut, at: &cutOffset)
+      cutOffset += 16
+      return OrderedEncoding.readBytes(cut, at: &cutOffset) == nil ? nil : "reads a cut string"
     }
   }
 
-  @Test func `the checksum has its check values, in one piece or in two`() {
+  @Test func `the checksum matches its test vectors, in one pass or incrementally`() {
     let table: [([UInt8], UInt32)] = [
       (Array("123456789".utf8), 0xE306_9283), ([], 0),
       // RFC 3720, appendix B.4.

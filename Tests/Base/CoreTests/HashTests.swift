@@ -3,7 +3,7 @@ import TestKit
 import Testing
 
 @Suite struct HashTests {
-  @Test func `hashes and draws are the same for ever`() {
+  @Test func `hashes and seeded random numbers never change`() {
     // Files and token rings depend on these values, so changing one changes the format.
     let hashes: [(String, UInt64, UInt64)] = [
       ("", 0, 0x96EB_BE17_3FF7_2A30),
@@ -31,7 +31,7 @@ import Testing
       (0..<8).map { _ in random.below(10) }, [9, 7, 7, 8, 7, 5, 6, 2], "small draws of seed 42")
   }
 
-  @Test func `every bit of a hash is set for half of all keys, and buckets fill evenly`() {
+  @Test func `each hash bit is set for about half of the keys, and buckets fill evenly`() {
     let count = 20_000
     var bits = [Int](repeating: 0, count: 64)
     var buckets = [Int](repeating: 0, count: 64)
@@ -47,7 +47,7 @@ import Testing
     }
   }
 
-  @Test func `texts of every length up to 64 differ in their hash`() {
+  @Test func `near-identical inputs shorter than 64 bytes have distinct hashes`() {
     var seen: Set<UInt64> = []
     for length in 0..<64 {
       let bytes = [UInt8](repeating: 0, count: length)
@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  @Test func `a draw below a bound is below it and reaches every number`() {
+  @Test func `bounded random numbers stay below the bound and cover the range`() {
     var random = SeededRandom(seed: 1)
     for bound in 1...20 {
       let drawn = Set((0..<1_000).map { _ in random.below(bound) })

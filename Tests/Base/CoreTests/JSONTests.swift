@@ -3,7 +3,7 @@ import TestKit
 import Testing
 
 @Suite struct JSONTests {
-  @Test func `a value that is written reads back`() {
+  @Test func `serialized JSON parses back to the same value`() {
     forAll(seeds: 500) { random in
       let value = json(&random, depth: 4)
       for spaced in [false, true] {
@@ -14,7 +14,7 @@ import Testing
     }
   }
 
-  @Test func `what is no JSON is refused with its place`() throws {
+  @Test func `invalid JSON is rejected with the error position`() throws {
     let table: [(String, Int)] = [
       ("", 0), ("  ", 2), ("tru", 0), ("01", 0), ("-", 0), ("1.", 2), ("1e", 2), ("+1", 0),
       ("[1,]", 3), ("[1 2]", 3), ("{\"a\"}", 4), ("{a:1}", 1), ("{\"a\":1,}", 7), ("\"a", 2),
@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func `escapes are read and written as RFC 8259 has them`() throws {
+  @Test func `escapes are parsed and written according to RFC 8259`() throws {
     let table: [(String, String)] = [
       (#""\u0041\n\"\\\/""#, "A\n\"\\/"), (#""\ud83d\ude00""#, "😀"), (#""\ud83d""#, "\u{FFFD}"),
       (#""\ud83d\u0041""#, "\u{FFFD}A"), (#""\udc00""#, "\u{FFFD}"), (#""é漢""#, "é漢"),
@@ -53,7 +53,7 @@ import Testing
     }
   }
 
-  @Test func `any bytes are read or refused, and nesting has a bound`() throws {
+  @Test func `arbitrary bytes are parsed or rejected, and nesting depth is limited`() throws {
     let pieces: [[UInt8]] = [
       "{", "}", "[", "]", "\"", "\\", "\\u", ":", ",", "1", "-", ".", "e", "null",
     ]

@@ -1,7 +1,7 @@
 import EngineAPI
 import Testing
 
-@Test func `A scanner steps over quoted texts, comments and words`() {
+@Test func `a scanner skips quoted strings, comments and words`() {
   var quoted = ByteScanner(Array("'it''s' rest".utf8))
   #expect(quoted.skipQuoted() && quoted.offset == 7)
   var open = ByteScanner(Array("'it''s".utf8))
@@ -16,7 +16,7 @@ import Testing
   #expect(word.peek(100) == 0)
 }
 
-@Test func `Quoting a text and reading it gives the text`() {
+@Test func `quoting and unquoting a string round-trips`() {
   for text in ["", "a", "it's", "''", "\"", "ü\n"] {
     for quote in [UInt8(ascii: "'"), UInt8(ascii: "\"")] {
       let quoted = Array(QuotedText.quoted(text, with: quote).utf8)
@@ -25,21 +25,21 @@ import Testing
   }
 }
 
-@Test func `Hexadecimal digits and bytes turn into each other`() {
+@Test func `hexadecimal encoding and decoding round-trip`() {
   let bytes = (0...255).map { UInt8($0) }
   #expect(Hexadecimal.bytes(of: Hexadecimal.digits(of: bytes)) == bytes)
   #expect(Hexadecimal.bytes(of: Array("abc".utf8)) == nil)
   #expect(Hexadecimal.bytes(of: Array("zz".utf8)) == nil)
 }
 
-@Test func `A place is told by its line and by its column in characters`() {
+@Test func `a text position has a line and a column counted in characters`() {
   let text = Array("a\nüb\nc".utf8)
   #expect(TextPosition(of: 0, in: text).column == 0)
-  let place = TextPosition(of: 4, in: text)
-  #expect(place.line == 2 && place.column == 1)
+  let position = TextPosition(of: 4, in: text)
+  #expect(position.line == 2 && position.column == 1)
 }
 
-@Test func `Sizes are read with their units`() {
+@Test func `sizes are parsed with their units`() {
   for (text, due) in [
     ("64mb", 64 << 20), ("4GB", 4 << 30), ("100", 100), ("7b", 7), ("2k", 2048), ("2t", 2 << 40),
     ("mb", nil), ("1x", nil), ("1kbb", nil), ("-1", nil), ("9999999999gb", nil), ("", nil),

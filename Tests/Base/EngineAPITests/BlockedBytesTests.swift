@@ -21,20 +21,20 @@ private enum Operation: CustomStringConvertible {
   static func random(_ random: inout SeededRandom) -> Operation {
     // Offsets near block boundaries are the most likely to expose bugs.
     let block = BlockedBytes.blockSizeBytes
-    let place = max(0, block * random.below(3) + random.below(9) - 4)
+    let offset = max(0, block * random.below(3) + random.below(9) - 4)
     switch random.below(8) {
     case 0...3:
       let count = Gen.oneOf(&random, [0, 1, 5, block - 1, block, block + 3, 2 * block])
-      return .write(offset: place, count: count, byte: UInt8(1 + random.below(255)))
-    case 4, 5: return .resize(place)
-    case 6: return .read(offset: place, count: Gen.oneOf(&random, [0, 3, block, 2 * block]))
+      return .write(offset: offset, count: count, byte: UInt8(1 + random.below(255)))
+    case 4, 5: return .resize(offset)
+    case 6: return .read(offset: offset, count: Gen.oneOf(&random, [0, 3, block, 2 * block]))
     default: return .fork
     }
   }
 }
 
 @Suite struct BlockedBytesTests {
-  @Test func `a byte string in blocks does what an array does`() {
+  @Test func `a blocked byte string behaves like an array`() {
     forAll(
       seeds: 6, generate: { Gen.array(&$0, countMax: 12) { Operation.random(&$0) } },
       holds: { run($0) })

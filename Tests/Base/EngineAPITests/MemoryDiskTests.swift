@@ -82,7 +82,7 @@ private struct Model {
 }
 
 @Suite struct MemoryDiskTests {
-  @Test func `after a crash a disk holds what was synced, under the names that were`() {
+  @Test func `after a crash, a disk holds the synced data under the synced file names`() {
     forAll(
       seeds: 800, generate: { Gen.array(&$0, countMax: 25) { Operation.random(&$0) } },
       holds: { operations in
@@ -99,7 +99,7 @@ private struct Model {
       })
   }
 
-  @Test func `a torn crash leaves synced bytes, written bytes and gaps, and nothing else`() {
+  @Test func `a crash with torn writes leaves only synced bytes, written bytes and gaps`() {
     forAll(seeds: 800) { random in
       let disk = MemoryDisk()
       let base = Gen.array(&random, countMax: 10) { UInt8(1 + $0.below(99)) }
@@ -127,7 +127,7 @@ private struct Model {
     }
   }
 
-  @Test func `a file opened before a crash refuses everything after it`() throws {
+  @Test func `a file opened before a crash rejects all operations after it`() throws {
     let disk = MemoryDisk()
     let file = try disk.open("a", create: true)
     try file.write([1, 2], at: 0)

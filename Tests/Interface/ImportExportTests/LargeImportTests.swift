@@ -17,18 +17,18 @@ import Testing
 
   /// Each file has a row that ends after the first 256 KiB.
   @Test(arguments: 0..<5)
-  func `the form of a file does not depend on its first bytes`(index: Int) {
+  func `format detection does not depend on a file's first bytes alone`(index: Int) {
     let (file, query, expected) = [
       ("\(Self.long)1;b\n1;2\n", "sum(b)", "2"), ("a;b\n\"\(Self.long)\";2\nx;3\n", "sum(b)", "5"),
       ("\(Self.long),2\n\(Self.long),3\n", "sum(column2)", "5"),
       ("a\tb\n2\t\\N\n\(Self.filler)3\tC:\\dir\n", "min(b)", "C:\\\\dir"),
       ("a\tb\n2\tp\\tq\n\(Self.filler)3\t\\N\n", "min(length(b))", "3"),
     ][index]
-    let stage = ImportStage()
-    stage.files.contents["t.csv"] = Array(file.utf8)
-    let report = stage.reply("sql\n\\import t.csv")
+    let harness = ImportHarness()
+    harness.files.contents["t.csv"] = Array(file.utf8)
+    let report = harness.reply("sql\n\\import t.csv")
     #expect(
-      stage.reply("SELECT \(query) AS r FROM t;") == "r\n" + expected, "\(report.prefix(200))")
+      harness.reply("SELECT \(query) AS r FROM t;") == "r\n" + expected, "\(report.prefix(200))")
   }
 
   static let families = [
@@ -38,32 +38,32 @@ import Testing
   ]
 
   @Test(arguments: families.indices)
-  func `a large file is one step, and Ctrl-C leaves nothing`(index: Int) {
+  func `a large import is one undo step, and Ctrl-C rolls it back`(index: Int) {
     let (family, question, earlier) = Self.families[index]
-    let stage = ImportStage()
-    _ = stage.reply("file before.csv id,x\\n1,2\\n")
-    stage.files.contents["big.csv"] = Self.file(rowCount: 3_000)
-    #expect(stage.reply(family) == "")
-    _ = stage.reply("\\import before.csv")
-    let nothing = stage.reply(question)
-    let before = stage.reply(earlier)
+    let harness = ImportHarness()
+    _ = harness.reply("file before.csv id,x\\n1,2\\n")
+    harness.files.contents["big.csv"] = Self.file(rowCount: 3_000)
+    #expect(harness.reply(family) == "")
+    _ = harness.reply("\\import before.csv")
+    let nothing = harness.reply(question)
+    let before = harness.reply(earlier)
     // Interrupt the second pass over the rows.
     var readCount = 0
-    stage.files.willRead = {
+    harness.files.willRead = {
       readCount += 1
-      if readCount == 45 { stage.interrupt.set() }
+      if readCount == 45 { harness.interrupt.set() }
     }
-    #expect(stage.reply("\\import big.csv").contains("cancel"))
-    #expect(readCount >= 45 && stage.reply(question) == nothing)
-    stage.files.willRead = {}
-    #expect(stage.reply("\\import big.csv").contains("3000 rows"))
-    let full = stage.reply(question)
+    #expect(harness.reply("\\import big.csv").contains("cancel"))
+    #expect(readCount >= 45 && harness.reply(question) == nothing)
+    harness.files.willRead = {}
+    #expect(harness.reply("\\import big.csv").contains("3000 rows"))
+    let full = harness.reply(question)
     #expect(full != nothing)
-    #expect(stage.reply("\\undo") == "undone: \\import big.csv")
-    #expect(stage.reply(question) == nothing && stage.reply(earlier) == before)
-    _ = stage.reply("\\redo")
-    #expect(stage.reply(question) == full)
-    _ = stage.reply("\\undo")
-    #expect(stage.reply("\\undo") == "undone: \\import before.csv")
+    #expect(harness.reply("\\undo") == "undone: \\import big.csv")
+    #expect(harness.reply(question) == nothing && harness.reply(earlier) == before)
+    _ = harness.reply("\\redo")
+    #expect(harness.reply(question) == full)
+    _ = harness.reply("\\undo")
+    #expect(harness.reply("\\undo") == "undone: \\import before.csv")
   }
 }

@@ -12,9 +12,9 @@ import Testing
     ),
   ])
   func `a script with CRLF runs as it does with LF`(script: String, expected: String) {
-    let plain = ImportStage().reply(script)
+    let plain = ImportHarness().reply(script)
     let lines = script.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(plain.contains(expected), "\(plain)")
-    #expect(ImportStage().reply(lines.joined(separator: "\r\n")) == plain)
+    #expect(ImportHarness().reply(lines.joined(separator: "\r\n")) == plain)
   }
 }

@@ -18,28 +18,28 @@ import Testing
   /// Bytes that are significant in at least one file format.
   private static let marks = Array("\"\",;|\t\n\r\\{}[]:0123456789.,-+eE /'tfTN\u{0}\u{FF}é".utf8)
 
-  @Test func `any bytes are a table, or refused, and never both`() {
+  @Test func `a file is either rejected up front or read without errors`() {
     Fuzzing.run("files read", seeds: 12) { random, count in
       for _ in 0..<40 {
         var bytes = Array(Self.samples[random.below(Self.samples.count)].utf8)
         for _ in 0...random.below(6) where !bytes.isEmpty {
-          let place = random.below(bytes.count)
+          let index = random.below(bytes.count)
           switch random.below(4) {
-          case 0: bytes.remove(at: place)
-          case 1: bytes[place] = UInt8(truncatingIfNeeded: random.next())
-          case 2: bytes.insert(Self.marks[random.below(Self.marks.count)], at: place)
-          default: bytes += bytes[place...].prefix(random.below(40))
+          case 0: bytes.remove(at: index)
+          case 1: bytes[index] = UInt8(truncatingIfNeeded: random.next())
+          case 2: bytes.insert(Self.marks[random.below(Self.marks.count)], at: index)
+          default: bytes += bytes[index...].prefix(random.below(40))
           }
         }
         count += 1
-        if let complaint = Self.complaint(about: bytes) { return complaint }
+        if let mismatch = Self.mismatch(in: bytes) { return mismatch }
       }
       return nil
     }
   }
 
   /// Types are inferred from all cells, so every cell must parse as its column's type.
-  private static func complaint(about bytes: [UInt8]) -> String? {
+  private static func mismatch(in bytes: [UInt8]) -> String? {
     guard let file = try? table(bytes, "a.dat") else { return nil }
     do {
       let rows = try cells(file)
@@ -48,7 +48,7 @@ import Testing
     } catch { return "\(error) in \(String(decoding: bytes, as: UTF8.self).debugDescription)" }
   }
 
-  @Test func `texts come back as they were written`() {
+  @Test func `text values round-trip`() {
     let pieces = [
       "00123", "12", "1.5", "1,5", "a", "é", "\"", ",", ";", "\n", "\r", " ", "NULL", "\\N", "true",
       "2024-01-02", "31.12.2024", "{", "[1]", "=1+1", "\\", "\\\\", "\t", "'", "e",

@@ -21,15 +21,18 @@ struct WorkbookCellTests {
     ("1900-02-28", false), ("10000-01-01", false), ("10:00:01.001", true), ("24:00:00", false),
     ("2024-01-01 10:00:00.0001", false), ("2024-01-01 10:00:00+02", false),
   ])
-  func `only what a cell holds is a number or a date`(text: String, fits: Bool) throws {
-    let isMoment = text.contains(":") || text.count { $0 == "-" } == 2
-    #expect(try Self.xml(Array(text.utf8), isMoment ? .moment : .number).contains("<v>") == fits)
+  func `only values that Excel can represent are written as numbers or dates`(
+    text: String, fits: Bool
+  ) throws {
+    let isTimestamp = text.contains(":") || text.count { $0 == "-" } == 2
+    #expect(
+      try Self.xml(Array(text.utf8), isTimestamp ? .temporal : .number).contains("<v>") == fits)
   }
 
-  @Test func `what no cell holds is an error`() throws {
+  @Test func `a value that fits in no cell is an error`() throws {
     let emoji = Array(String(repeating: "😀", count: 16_384).utf8)
-    #expect(throws: WorkbookCell.Fault.tooLong) { try Self.xml(emoji, .text) }
-    #expect(throws: WorkbookCell.Fault.invalidUTF8) { try Self.xml([0xFF], .text) }
+    #expect(throws: WorkbookCell.CellError.tooLong) { try Self.xml(emoji, .text) }
+    #expect(throws: WorkbookCell.CellError.invalidUTF8) { try Self.xml([0xFF], .text) }
     let columns = Array(repeating: Column("a", type: "text", kind: .text), count: 16_385)
     #expect(throws: EngineError.self) {
       try WorkbookWriter(TextBuffer(), hasHeader: true).begin(columns)

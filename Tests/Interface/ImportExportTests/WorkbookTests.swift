@@ -57,7 +57,7 @@ import Testing
     ),
   ]
 
-  @Test func `a workbook's cells are what people see in it`() throws {
+  @Test func `cells are read as Excel displays them`() throws {
     let file = try ReaderFuzzTests.table(zip(Self.parts), "a.xlsx")
     #expect(file.shape.columns.map(\.name) == ["Name", "Zip", "Day", "Sum", "At", "Ok"])
     #expect(
@@ -95,7 +95,7 @@ import Testing
         == ReaderFuzzTests.cells(try ReaderFuzzTests.table(usual, "a.xlsx")))
   }
 
-  @Test func `missing strings are refused, and lost values are reported`() throws {
+  @Test func `missing strings are rejected, and lost values are reported`() throws {
     let withoutStrings = zip(Self.parts.filter { $0.0 != "xl/sharedStrings.xml" })
     #expect(throws: EngineError.self) { try ReaderFuzzTests.table(withoutStrings, "a.xlsx") }
     var parts = Self.parts
@@ -103,13 +103,13 @@ import Testing
       <worksheet><sheetData><row><c><v>1</v></c><c><f>A1*2</f><v/></c></row>
       <row><c><v>2</v></c><c t="e"><v>#REF!</v></c></row></sheetData></worksheet>
       """
-    let notes = try ReaderFuzzTests.table(zip(parts), "a.xlsx").assumptions.map(\.text)
+    let notes = try ReaderFuzzTests.table(zip(parts), "a.xlsx").inferredSettings.map(\.text)
     #expect(notes.contains("errors, such as #REF! in line 2, are read as NULL"))
     #expect(notes.contains("formulas without a saved result, as in line 1, are read as NULL"))
   }
 
-  @Test func `a ZIP archive with one file stands for that file`() throws {
-    let stage = ImportStage()
+  @Test func `a ZIP archive with one file is read as that file`() throws {
+    let stage = ImportHarness()
     stage.files.contents["a.zip"] = zip([("data/", ""), ("data/a.csv", "id,name\n1,nut\n")])
     stage.files.contents["b.zip"] = zip([("a.csv", "1\n"), ("b.csv", "2\n")])
     #expect(stage.reply("\\import a.zip").hasPrefix("table a: 1 row"))
@@ -118,7 +118,7 @@ import Testing
     #expect(stage.reply("LOAD CSV FROM 'b.zip' AS r RETURN r;").contains("several files"))
   }
 
-  @Test func `more rows than a sheet holds are refused`() throws {
+  @Test func `more rows than a sheet can hold are rejected`() throws {
     var rows = RowBatch(columnCount: 1)
     for _ in 0...Workbook.rowCountMax { rows.append(nil as [UInt8]?) }
     let writer = WorkbookWriter(TextBuffer(), hasHeader: false)
@@ -126,7 +126,7 @@ import Testing
     #expect(throws: EngineError.self) { try writer.write(rows) }
   }
 
-  @Test func `a row that no sheet has is refused`() {
+  @Test func `an out-of-range row number is rejected`() {
     var parts = Self.parts
     let last = Int.max
     parts[parts.count - 1].1 = """

@@ -6,15 +6,15 @@ import Testing
 
 /// Tests of lesson lists, topic search, a teacher's folder, saved progress and Markdown.
 @Suite struct CourseTests {
-  private let classroom = Classroom()
+  private let fixture = LessonFixture()
   private let output = TextBuffer()
 
   private func tutor(rowsMax: Int? = nil) throws -> Tutor {
-    var recipe = classroom.recipe
-    recipe.glossary = { Classroom.glossary }
+    var configuration = fixture.configuration
+    configuration.glossary = { LessonFixture.glossary }
     return try Tutor(
-      with: recipe, on: Page(output, width: 80, rowsMax: rowsMax), lessons: classroom,
-      folder: "\(Classroom.root)/Tutorials", progressPath: "progress")
+      with: configuration, on: Page(output, width: 80, rowsMax: rowsMax), lessons: fixture,
+      folder: "\(LessonFixture.root)/Tutorials", progressPath: "progress")
   }
 
   @Test func `the parts and each part's lessons fit on one screen`() throws {
@@ -39,14 +39,16 @@ import Testing
       "bloom filter": "bloom-filters", "outbox": "two-writes",
     ]
     for (topic, name) in topics {
-      let found = try course.search(topic) { Classroom.glossary }.map { course.lessons[$0].name }
+      let found = try course.search(topic) { LessonFixture.glossary }.map {
+        course.lessons[$0].name
+      }
       #expect(found.contains(name), "\(topic): \(found)")
     }
-    #expect(throws: EngineError.self) { try course.search("knitting") { Classroom.glossary } }
+    #expect(throws: EngineError.self) { try course.search("knitting") { LessonFixture.glossary } }
   }
 
   @Test func `progress from before the rewrite carries over`() throws {
-    classroom.contents["progress"] = "first-steps 4 0 1 2 3 4\nleaderboard 2 0 1\n"
+    fixture.contents["progress"] = "first-steps 4 0 1 2 3 4\nleaderboard 2 0 1\n"
     try tutor().begin(["leaderboard"])
     #expect(output.take().hasPrefix("2. "))
     try tutor().report([], to: "-", or: output)
@@ -56,7 +58,7 @@ import Testing
   }
 
   @Test func `a teacher's course has its own progress and report`() throws {
-    classroom.contents["week 1/a.lesson.md"] = PlayerTests.text
+    fixture.contents["week 1/a.lesson.md"] = PlayerTests.text
       .replacing("lesson: counting", with: "lesson: first-steps")
       .replacing("title: Counting", with: "title: A | <b>")
     let learner = try tutor()
@@ -65,11 +67,11 @@ import Testing
     try tutor().report(["week 1"], to: "r.json", or: output)
     try tutor().report(["week 1"], to: "r.md", or: output)
     try tutor().report([], to: "all.md", or: output)
-    let json = classroom.written["r.json"]?.text ?? ""
+    let json = fixture.written["r.json"]?.text ?? ""
     #expect(json.contains(#""exercisesPassed":1,"passedAfterSolution":1"#), "\(json)")
-    let markdown = classroom.written["r.md"]?.text ?? ""
+    let markdown = fixture.written["r.md"]?.text ?? ""
     #expect(markdown.contains(#"| A \| \<b\> | started | 1/2 | 1/1 | 1 |"#), "\(markdown)")
-    #expect(classroom.written["all.md"]?.text.contains("| started |") == false)
+    #expect(fixture.written["all.md"]?.text.contains("| started |") == false)
   }
 
   static let pages: [(markdown: String, shown: String)] = [

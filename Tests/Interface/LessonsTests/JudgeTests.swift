@@ -129,12 +129,13 @@ import Testing
   ]
 
   @Test(arguments: attempts.indices)
-  func `an attempt gets its verdict`(index: Int) throws {
+  func `each attempt gets the expected verdict`(index: Int) throws {
     let (name, lines, expected) = Self.attempts[index]
     let lesson = try Lesson(parsing: Self.head + #require(Self.exercises[name]), path: "f")
     let output = TextBuffer()
     let player = try LessonPlayer(
-      lesson, with: Classroom().recipe, on: Page(output, width: 80, rowsMax: nil), progress: .init()
+      lesson, with: LessonFixture().configuration, on: Page(output, width: 80, rowsMax: nil),
+      progress: .init()
     )
     var response = ""
     for line in lines {

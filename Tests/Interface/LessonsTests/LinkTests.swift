@@ -16,61 +16,61 @@ import Workbench
     TutorialTests.course.lessons.compactMap { $0.path.split(separator: "/").last.map(String.init) })
 
   /// Returns a sandbox in which to resolve links.
-  private static func stage() -> LessonSandbox {
+  private static func sandbox() -> LessonSandbox {
     var lesson = Lesson(path: "")
     lesson.families = ["kv"]
-    let stage = LessonSandbox(for: lesson, with: Classroom().recipe)
-    stage.console.glossary = { Classroom.glossary }
-    return stage
+    let sandbox = LessonSandbox(for: lesson, with: LessonFixture().configuration)
+    sandbox.console.glossary = { LessonFixture.glossary }
+    return sandbox
   }
 
-  @Test func `every cell of the guide leads somewhere`() throws {
-    let stage = Self.stage()
-    let families = stage.console.workbench.families.map(\.name)
+  @Test func `every link in the guide resolves`() throws {
+    let sandbox = Self.sandbox()
+    let families = sandbox.console.workbench.families.map(\.name)
     var count = 0
     for system in Guide.systems where families.contains(system.family) {
       let uses = Guide.uses.filter { $0.family == system.family }.map(\.reason)
-      for sight in (system.cells + uses).compactMap(\.sight) {
+      for sight in (system.cells + uses).compactMap(\.link) {
         count += 1
-        expect(sight.text, on: stage)
+        expect(sight.text, on: sandbox)
       }
     }
-    for idea in Guide.ideas { expect(idea.sight.text, on: stage) }
+    for idea in Guide.ideas { expect(idea.link.text, on: sandbox) }
     for comparison in Guide.comparisons {
-      for row in comparison.rows { expect(row.sight.text, on: stage) }
-      expect("\\guide \(comparison.name)", on: stage)
+      for row in comparison.rows { expect(row.link.text, on: sandbox) }
+      expect("\\guide \(comparison.name)", on: sandbox)
     }
     #expect(count > 45)
   }
 
   @Test func `a transcript's session applies inside a comparison`() {
-    let stage = Self.stage()
-    _ = stage.run(#"\compare default vs "appendfsync always""#)
-    _ = stage.run(Input(address: .init(label: "kv/B"), text: "MULTI"))
-    let other = stage.run(Input(address: .init(label: "kv/A"), text: "PING"))
+    let sandbox = Self.sandbox()
+    _ = sandbox.run(#"\compare default vs "appendfsync always""#)
+    _ = sandbox.run(Input(address: .init(label: "kv/B"), text: "MULTI"))
+    let other = sandbox.run(Input(address: .init(label: "kv/A"), text: "PING"))
     #expect(other.lines.joined().contains("PONG"), "\(other.lines)")
   }
 
-  @Test func `every wish is fulfilled`() throws {
-    for intention in Intention.all {
-      let stage = Self.stage()
-      let answer = stage.run("\\vs \(intention.name)")
+  @Test func `every example query runs on all engines that support it`() throws {
+    for intention in ExampleQuery.all {
+      let sandbox = Self.sandbox()
+      let answer = sandbox.run("\\vs \(intention.name)")
       #expect(!answer.hasFailed, "\(answer.lines)")
-      for way in intention.ways {
+      for way in intention.variants {
         #expect(answer.lines.contains { $0.contains(way.family) }, "\(intention.name)")
       }
       // Statements and results are wrapped, never truncated, and cells are not separated by tabs.
       let text = answer.lines.dropFirst().joined().filter { $0 != " " }
       #expect(!text.contains("\\t") && !text.contains("…"), "\(answer.lines)")
-      for way in intention.ways { #expect(text.contains(way.statement.filter { $0 != " " })) }
+      for way in intention.variants { #expect(text.contains(way.statement.filter { $0 != " " })) }
     }
-    #expect(Intention.named("friends of friends")?.name == "friends")
+    #expect(ExampleQuery.named("friends of friends")?.name == "friends")
   }
 
-  @Test func `every link of a lesson leads somewhere`() throws {
-    let stage = Self.stage()
+  @Test func `every link in a lesson resolves`() throws {
+    let sandbox = Self.sandbox()
     for lesson in TutorialTests.course.lessons {
-      let text = String(decoding: try Classroom().open(lesson.path).readAll(), as: UTF8.self)
+      let text = String(decoding: try LessonFixture().open(lesson.path).readAll(), as: UTF8.self)
       for target in Self.pieces(of: text, between: "](", and: ")")
       where !target.contains(" ") && !target.hasPrefix("http") && !target.hasPrefix("../docs/") {
         #expect(Self.names.contains(target), "\(lesson.path): \(target)")
@@ -78,19 +78,19 @@ import Workbench
       for command in Self.pieces(of: text, between: "`\\", and: "`")
       where command.hasPrefix("help ") || command.hasPrefix("learn ") {
         guard command.hasPrefix("help ") else {
-          expect("\\" + command, on: stage)
+          expect("\\" + command, on: sandbox)
           continue
         }
-        let works = lesson.families.contains { !stage.run("\($0) \\\(command)").hasFailed }
+        let works = lesson.families.contains { !sandbox.run("\($0) \\\(command)").hasFailed }
         #expect(works, "\(lesson.path): \(command)")
       }
     }
   }
 
-  @Test func `every glossary term leads to its entry, its lesson and its view`() throws {
-    let (stage, glossary) = (Self.stage(), Classroom.glossary)
+  @Test func `every glossary term links to its entry, its lesson and its view`() throws {
+    let (sandbox, glossary) = (Self.sandbox(), LessonFixture.glossary)
     let clusters = ["cql cluster", "kv raft", "sql sharded", "sql replicas"].map { topology in
-      let cluster = Self.stage()
+      let cluster = Self.sandbox()
       #expect(!cluster.run("\\topology \(topology)").hasFailed)
       return cluster
     }
@@ -100,45 +100,45 @@ import Workbench
       #expect(entry.lesson.map(Self.lessons.contains) != false, "\(entry.term)")
       // A cluster's views exist only while it runs.
       guard let name = entry.view?.split(separator: " ").dropFirst().first else { continue }
-      let stages = [stage] + clusters
+      let stages = [sandbox] + clusters
       #expect(
         stages.contains { (try? $0.console.workbench.findTopic(String(name))) != nil }, "\(name)")
     }
     for term in ["mvcc", "write skew", "Bloom filters", "checkpoint", "WAL", "quorum"] {
-      #expect(stage.run("\\help \(term)").lines.contains { $0.contains("\\learn ") }, "\(term)")
+      #expect(sandbox.run("\\help \(term)").lines.contains { $0.contains("\\learn ") }, "\(term)")
     }
   }
 
   @Test func `each lesson links to the next one`() throws {
     let lessons = TutorialTests.course.lessons
     for (lesson, next) in zip(lessons, lessons.dropFirst()) {
-      let text = String(decoding: try Classroom().open(lesson.path).readAll(), as: UTF8.self)
+      let text = String(decoding: try LessonFixture().open(lesson.path).readAll(), as: UTF8.self)
       let file = next.path.split(separator: "/").last ?? ""
       #expect(text.hasSuffix("Next: [\(next.title)](\(file))\n"), "\(lesson.path)")
     }
   }
 
-  @Test func `every topic of the help has a page`() {
-    let stage = Self.stage()
-    for family in stage.console.workbench.families.map(\.name) {
-      _ = stage.run(family)
-      for topic in HelpSystem(stage.console.workbench, stage.console).topics {
-        expect("\\help \(topic.name)", on: stage)
+  @Test func `every help topic has a page`() {
+    let sandbox = Self.sandbox()
+    for family in sandbox.console.workbench.families.map(\.name) {
+      _ = sandbox.run(family)
+      for topic in HelpSystem(sandbox.console.workbench, sandbox.console).topics {
+        expect("\\help \(topic.name)", on: sandbox)
       }
     }
   }
 
-  private func expect(_ command: String, on stage: LessonSandbox) {
+  private func expect(_ command: String, on sandbox: LessonSandbox) {
     let words = command.split(separator: " ")
     if words[0] == "\\learn" {
       #expect(words.count == 1 || Self.lessons.contains(String(words[1])), "\(command)")
     } else if words[0] == "\\demo" {
       #expect(Demonstration.all.contains { $0.name == words[1] }, "\(command)")
     } else if words[0] == "\\view" {
-      let topic = try? stage.console.workbench.findTopic(String(words[1]))
+      let topic = try? sandbox.console.workbench.findTopic(String(words[1]))
       #expect(topic != nil, "\(command)")
     } else {
-      #expect(!stage.run(command).hasFailed, "\(command)")
+      #expect(!sandbox.run(command).hasFailed, "\(command)")
     }
   }
 
@@ -153,17 +153,19 @@ import Workbench
   @Test(
     arguments: ["sql", "kv", "cql", "doc", "cypher", "search", "stream", "queue"],
     ["shop", "social", "sensors", "chat"])
-  func `a sample answers its question, and can be taken back`(family: String, sample: String) {
+  func `a sample's suggested query returns rows, and loading can be undone`(
+    family: String, sample: String
+  ) {
     var lesson = Lesson(path: "")
     lesson.families = [family]
-    let stage = LessonSandbox(for: lesson, with: Classroom().recipe)
-    let first = stage.run("\\sample \(sample)")
+    let sandbox = LessonSandbox(for: lesson, with: LessonFixture().configuration)
+    let first = sandbox.run("\\sample \(sample)")
     #expect(!first.hasFailed && first.lines.count > 1, "\(first.lines)")
     let question = first.lines.dropFirst().map(\.trimmed).joined(separator: " ")
-    let answer = stage.run(question)
+    let answer = sandbox.run(question)
     #expect(!answer.hasFailed && answer.lines.count > 2, "\(question): \(answer.lines)")
-    #expect(stage.run("\\sample \(sample)").hasFailed)
-    #expect(!stage.run("\\undo").hasFailed)
-    #expect(stage.run(question) != answer)
+    #expect(sandbox.run("\\sample \(sample)").hasFailed)
+    #expect(!sandbox.run("\\undo").hasFailed)
+    #expect(sandbox.run(question) != answer)
   }
 }

@@ -35,28 +35,28 @@ import Testing
     ("<details><summary>More</summary>x</details>", "7: '<details>' must hold a 'Hint …'"),
   ]
 
-  @Test func `mistakes have their line`() {
-    for (text, said) in Self.mistakes {
-      check(Self.matter + text, said)
+  @Test func `parse errors report their line`() {
+    for (text, expected) in Self.mistakes {
+      check(Self.matter + text, expected)
     }
     check("# No front matter", "1: the front matter needs the key 'lesson'")
     check(
       "---\nlesson: a\ntitel: b\n---", "3: unknown front-matter key 'titel'. Did you mean `title`?")
   }
 
-  private func check(_ text: String, _ said: String) {
+  private func check(_ text: String, _ expected: String) {
     do throws(LessonMistakes) {
       _ = try Lesson(parsing: text, path: "f")
       Issue.record("nothing was said of \(text)")
     } catch {
       let found = error.description.split(separator: "\n").map { $0.dropFirst(2) }
         .joined(separator: "\n")
-      #expect(found.contains(said), "\(found)")
+      #expect(found.contains(expected), "\(found)")
     }
   }
 
   /// Each case has the expected lines, the actual output, and whether they match.
-  static let answers: [(page: String, answer: String, isAsExpected: Bool)] = [
+  static let comparisons: [(page: String, answer: String, isAsExpected: Bool)] = [
     ("a|b", "a|b", true), ("a|b", "a", false), ("a", "a|b", false), ("", "", true),
     ("...", "a|b", true), ("a|...|d", "a|b|c|d", true), ("a|...|d", "a|d", true),
     ("a|...|d", "a|b", false), ("took [..] ms", "took 3.1 ms", true),
@@ -68,24 +68,24 @@ import Testing
     ("a < b > c", "a < b > c", true),
   ]
 
-  @Test func `answers are compared with elisions`() {
-    for (page, answer, isAsExpected) in Self.answers {
-      var captures = ExpectedAnswer.Captures()
+  @Test func `output is compared with support for elisions`() {
+    for (page, answer, isAsExpected) in Self.comparisons {
+      var captures = ExpectedOutput.Captures()
       let lines = { (text: String) in text.split(separator: "|").map(String.init) }
-      let found = ExpectedAnswer(lines(page)).matches(lines(answer), &captures)
+      let found = ExpectedOutput(lines(page)).matches(lines(answer), &captures)
       #expect(found == isAsExpected, "\(page) and \(answer)")
     }
-    var captures = ExpectedAnswer.Captures()
-    #expect(ExpectedAnswer(["a", "b"]).matchesInAnyOrder(["b", "a"], &captures))
-    #expect(!ExpectedAnswer(["a", "b"]).matchesInAnyOrder(["b", "b"], &captures))
+    var captures = ExpectedOutput.Captures()
+    #expect(ExpectedOutput(["a", "b"]).matchesInAnyOrder(["b", "a"], &captures))
+    #expect(!ExpectedOutput(["a", "b"]).matchesInAnyOrder(["b", "b"], &captures))
   }
 
-  @Test func `a file with a byte order mark and CRLF is the same lesson`() throws {
+  @Test func `a byte order mark and CRLF do not change a lesson`() throws {
     let saved = "\u{FEFF}" + PlayerTests.text.replacing("\n", with: "\r\n")
     #expect(try Lesson(parsing: saved, path: "f") == Lesson(parsing: PlayerTests.text, path: "f"))
   }
 
-  @Test func `remarks and bars in code are not syntax`() throws {
+  @Test func `HTML comments and pipes in code spans are not lesson syntax`() throws {
     let body = "<!-- review later --> Text\n<!-- predict\nWhich?\n- `a || b` * | Yes\n- c | No\n-->"
     let parts = try Lesson(parsing: Self.matter + body, path: "f").steps[0].parts
     guard case .prediction(let prediction)? = parts.last else {
@@ -95,7 +95,7 @@ import Testing
     #expect(prediction.choices.first == .init(text: "`a || b`", reply: "Yes", isRight: true))
   }
 
-  @Test func `no page crashes what reads it`() {
+  @Test func `no input crashes the lesson parser`() {
     let lines = (PlayerTests.text + JudgeTests.exercises.values.sorted().joined()).split(
       separator: "\n", omittingEmptySubsequences: false)
     for index in lines.indices {
@@ -107,9 +107,9 @@ import Testing
     let answers = ["", "a", "abc", "ab<n>c"]
     for page in parts.flatMap({ first in parts.map { [first, $0] } }) {
       for answer in answers.flatMap({ first in answers.map { [first, $0] } }) + [[], ["a"]] {
-        var captures = ExpectedAnswer.Captures()
-        _ = ExpectedAnswer(page).matches(answer, &captures)
-        _ = ExpectedAnswer(page).matchesInAnyOrder(answer, &captures)
+        var captures = ExpectedOutput.Captures()
+        _ = ExpectedOutput(page).matches(answer, &captures)
+        _ = ExpectedOutput(page).matchesInAnyOrder(answer, &captures)
       }
     }
   }

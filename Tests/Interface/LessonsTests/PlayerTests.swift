@@ -59,11 +59,11 @@ import Testing
 
     """
 
-  private let classroom = Classroom()
+  private let fixture = LessonFixture()
 
   private func tutor(_ output: TextBuffer) throws -> Tutor {
     try Tutor(
-      with: classroom.recipe, on: Page(output, width: 80, rowsMax: nil), lessons: classroom,
+      with: fixture.configuration, on: Page(output, width: 80, rowsMax: nil), lessons: fixture,
       folder: "lessons", progressPath: "progress")
   }
 
@@ -84,8 +84,8 @@ import Testing
     ("skip", "This is the last step."), ("quit", ""), ("", ""),
   ]
 
-  @Test func `a lesson is played, with mistakes, and goes on where it was left`() throws {
-    classroom.contents["lessons/counting.lesson.md"] = Self.text
+  @Test func `a lesson can be played with mistakes and resumes where it was left`() throws {
+    fixture.contents["lessons/counting.lesson.md"] = Self.text
     let output = TextBuffer()
     var learner = try tutor(output)
     try learner.begin([])
@@ -99,7 +99,7 @@ import Testing
       try learner.begin([])
     }
     #expect(learner.isOver, "all is done, and Enter leaves")
-    #expect(classroom.written["progress"]?.text == "counting 2 0 1 2 v2 p1 r1 done\n")
+    #expect(fixture.written["progress"]?.text == "counting 2 0 1 2 v2 p1 r1 done\n")
   }
 
   /// Edits to the lesson, each with the expected test report.
@@ -122,26 +122,26 @@ import Testing
     ),
   ]
 
-  @Test func `a test tells what a lesson has wrong`() {
-    for (old, new, said) in Self.changes {
-      classroom.contents["f"] = old.isEmpty ? Self.text : Self.text.replacing(old, with: new)
+  @Test func `testing a lesson reports its errors`() {
+    for (old, new, expected) in Self.changes {
+      fixture.contents["f"] = old.isEmpty ? Self.text : Self.text.replacing(old, with: new)
       let output = TextBuffer()
-      let runner = LessonRunner(with: classroom.recipe, output: output, errors: output)
+      let runner = LessonRunner(with: fixture.configuration, output: output, errors: output)
       let status = runner.test(["f"])
-      #expect(output.text.contains(said), "\(output.text)")
+      #expect(output.text.contains(expected), "\(output.text)")
       #expect(status == (old.isEmpty ? .ok : .checkFailed))
     }
   }
 
-  @Test func `answers are written anew, but for those with elisions`() {
-    classroom.contents["f"] = Self.text.replacing("(integer) 42", with: "old\nlines")
+  @Test func `updating rewrites expected output unless it has elisions`() {
+    fixture.contents["f"] = Self.text.replacing("(integer) 42", with: "old\nlines")
       .replacing("(integer) 50", with: "(string) [..]")
     let output = TextBuffer()
-    let runner = LessonRunner(with: classroom.recipe, output: output, errors: output)
+    let runner = LessonRunner(with: fixture.configuration, output: output, errors: output)
     var options = LessonRunner.Options()
     options.isUpdating = true
     #expect(runner.test(["f"], options) == .checkFailed)
-    let written = classroom.written["f"]?.text
+    let written = fixture.written["f"]?.text
     #expect(written == Self.text.replacing("(integer) 50", with: "(string) [..]"))
   }
 }

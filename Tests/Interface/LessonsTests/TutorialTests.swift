@@ -7,7 +7,7 @@ import Testing
 
 /// Plays every lesson. A long run, like `loupe test Tutorials`, tries all variants and answers.
 @Suite struct TutorialTests {
-  static let course = Course(in: "\(Classroom.root)/Tutorials", from: Classroom())
+  static let course = Course(in: "\(LessonFixture.root)/Tutorials", from: LessonFixture())
 
   @Test func `lessons build on each other`() {
     #expect(Self.course.problems == [])
@@ -22,12 +22,12 @@ import Testing
   }
 
   @Test(arguments: course.lessons.map(\.path))
-  func `a lesson is true`(path: String) {
+  func `every lesson passes its test`(path: String) {
     let (output, errors) = (TextBuffer(), TextBuffer())
     var options = LessonRunner.Options()
     options.isStrict = true
     options.isBrief = !Effort.isLong
-    let status = LessonRunner(with: Classroom().recipe, output: output, errors: errors)
+    let status = LessonRunner(with: LessonFixture().configuration, output: output, errors: errors)
       .test([path], options)
     #expect(status == .ok, "\(output.text)\(errors.text)")
   }

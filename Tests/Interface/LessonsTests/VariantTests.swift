@@ -47,13 +47,13 @@ import Testing
 
     """
 
-  private let room = Classroom()
+  private let room = LessonFixture()
   private let output = TextBuffer()
 
   private func tutor(seed: UInt64? = nil) throws -> Tutor {
     room.contents["course/a.lesson.md"] = Self.text
     let tutor = try Tutor(
-      with: room.recipe, on: Page(output, width: 80, rowsMax: nil), lessons: room,
+      with: room.configuration, on: Page(output, width: 80, rowsMax: nil), lessons: room,
       folder: "course", progressPath: "progress")
     tutor.seed = seed
     try tutor.begin(["outage"])
@@ -70,7 +70,7 @@ import Testing
     room.contents["a.lesson.md"] = text
     var options = LessonRunner.Options()
     options.isUpdating = isUpdating
-    return LessonRunner(with: room.recipe, output: output, errors: output)
+    return LessonRunner(with: room.configuration, output: output, errors: output)
       .test(["a.lesson.md"], options)
   }
 

@@ -36,7 +36,7 @@ final class DemoAssistant: LineAssistant {
     let replaced = (offset - word.utf8.count)..<offset
     if word == "key" {
       let keys = (0..<200).map { CompletionList.Candidate("key:\($0)") }
-      return CompletionList(replaced: replaced, candidates: keys, isCut: true)
+      return CompletionList(replaced: replaced, candidates: keys, isTruncated: true)
     }
     let found = Self.words.filter { $0.text.hasPrefix(word) }
     return CompletionList(replaced: replaced, candidates: found)

@@ -47,14 +47,14 @@ import Testing
   ]
 
   @Test(arguments: cases, [1, 3, 4096])
-  func `keys are told apart however the bytes arrive`(
+  func `keys are decoded however the input bytes are split`(
     test: (input: String, expected: [String]), bytesAtOnce: Int
   ) {
     check(
       events(test.input, bytesAtOnce: bytesAtOnce), test.expected, "\(test.input.debugDescription)")
   }
 
-  @Test func `with vi's keys an escape is a key, and what is no text is replaced`() {
+  @Test func `Escape is a key in vi mode, and invalid UTF-8 is replaced`() {
     check(
       events("\u{1B}b\u{1B}[A", bytesAtOnce: 99, isVi: true), ["^27", "b", "moveUp"], "vi")
     var decoder = InputDecoder()
@@ -79,7 +79,7 @@ import Testing
     check(found.sorted(), ["[15~", "[16~", "[17~"], "editrc")
   }
 
-  @Test func `no key has two meanings, and each is told in words`() {
+  @Test func `no key is bound twice, and each binding has a description`() {
     let sequences = KeyBinding.all.flatMap(\.sequences)
     let controls = KeyBinding.all.flatMap(\.controls).map { "\($0.value)" }
     check(Set(sequences + controls).sorted(), (sequences + controls).sorted(), "keys")

@@ -70,7 +70,7 @@ private let cases = [
   }
 
   @Test(arguments: cases)
-  fileprivate func `a statement is cut into rows and the cursor stands in one of them`(test: Case) {
+  fileprivate func `a statement wraps into rows, with the cursor in the right one`(test: Case) {
     let layout = Layout(view(of: test), width: test.width)
     let seen = layout.rows.enumerated().map { index, row in
       guard index == layout.cursorRow else { return row.text }
@@ -92,7 +92,7 @@ private let cases = [
 
   /// The painted screen matches the layout whether or not the terminal joins emoji sequences.
   @Test(arguments: cases.filter { $0.width > 2 }, [true, false])
-  fileprivate func `a painted statement is on the screen as it was laid out`(
+  fileprivate func `a painted statement matches its layout`(
     test: Case, joinsEmoji: Bool
   ) {
     let layout = Layout(view(of: test), width: test.width)
@@ -151,7 +151,7 @@ private let cases = [
     (20, false, 10, ["n0   n3", "n1   n4", "n2   n5", "… 14 more"]),
     (4, true, 30, ["n0  n1  n2  n3"]),
   ])
-  func `candidates stand in columns, and what is missing is counted`(
+  func `candidates are shown in columns, with a count of those omitted`(
     candidates: Int, summaries: Bool, width: Int, rows: [String]
   ) {
     let list = CompletionList(

@@ -32,7 +32,9 @@ import Testing
     ("down", "ab▏c\n\nx", "abc\n▏\nx"), ("down", "日本▏\nabcdef", "日本\nabcd▏ef"),
     ("down", "a日▏\n日本", "a日\n日▏本"),
   ])
-  func `motions go by what a person sees`(motion: String, before: String, after: String) {
+  func `cursor motions follow grapheme clusters, words and display columns`(
+    motion: String, before: String, after: String
+  ) {
     var moved = buffer(before)
     switch motion {
     case "left": moved.cursor = moved.previousBoundary
@@ -46,17 +48,17 @@ import Testing
     check(marked(moved), after, motion)
   }
 
-  @Test func `a range in bytes is replaced whatever is before it`() {
+  @Test func `a byte range is replaced correctly after multibyte characters`() {
     var changed = buffer("größe se▏ x")
     changed.replace(utf8: 8..<10, with: "select")
     check(marked(changed), "größe select▏ x", "replace")
     check(changed.cursorUTF8, 14, "cursor")
   }
 
-  @Test func `undo takes words back, newest first`() {
+  @Test func `undo reverts one word at a time, newest first`() {
     var undo = UndoLog()
     var seen: [String] = []
-    for count in 0...7 { undo.note(EditBuffer(String("ab cd e".prefix(count)))) }
+    for count in 0...7 { undo.record(EditBuffer(String("ab cd e".prefix(count)))) }
     while let state = undo.undo() { seen.append(state.text) }
     check(seen, ["ab cd ", "ab cd", "ab ", "ab", ""], "undo")
   }
@@ -70,22 +72,22 @@ import Testing
     check(Fold(pasted: "a\nb", in: EditBuffer("a\nb")), nil, "small")
     var typed = before
     typed.insert("b")
-    check(fold.following(from: before, to: &typed)?.range, 2..<102, "typed behind")
+    check(fold.adjusted(from: before, to: &typed)?.range, 2..<102, "typed behind")
     var shifted = before
     shifted.cursor = 0
     shifted.insert("zz")
-    check(fold.following(from: before, to: &shifted)?.range, 4..<104, "typed before")
+    check(fold.adjusted(from: before, to: &shifted)?.range, 4..<104, "typed before")
     var inside = before
     inside.cursor -= 1
-    check(fold.following(from: before, to: &inside)?.range, 2..<102, "moved")
+    check(fold.adjusted(from: before, to: &inside)?.range, 2..<102, "moved")
     check(inside.cursor, 2, "cursor jumps over the chip")
     var cut = before
     cut.remove(101..<102)
-    check(fold.following(from: before, to: &cut), nil, "edited")
+    check(fold.adjusted(from: before, to: &cut), nil, "edited")
     check([900, 1126, 3 << 20].map(Fold.sizeText), ["900 bytes", "1.1 KB", "3.0 MB"], "sizes")
   }
 
-  @Test func `a search finds by any part, and capitals count only when typed`() {
+  @Test func `history search matches substrings with smart case`() {
     var search = HistorySearch(
       entries: ["Alpha", "beta", "alphabet", "beta"], original: EditBuffer("x"))
     var seen: [String] = []
@@ -95,9 +97,9 @@ import Testing
     }
     step { $0.append("a") }
     step { $0.append("l") }
-    step { $0.moveOn(step: -1) }
-    step { $0.moveOn(step: -1) }
-    step { $0.moveOn(step: 1) }
+    step { $0.findNext(step: -1) }
+    step { $0.findNext(step: -1) }
+    step { $0.findNext(step: 1) }
     step { $0.append("Z") }
     step { $0.removeLast() }
     step { $0.removeLast() }
@@ -119,18 +121,18 @@ import Testing
     ("15;0", "xterm", false, .dark, .neutral), ("", "xterm-256color", false, nil, .neutral),
     ("15;default;0", "screen-256color", false, nil, .dark),
     ("x", "xterm-256color", false, nil, .neutral),
-    ("15;0", "xterm-256color", true, .dark, .colourless),
+    ("15;0", "xterm-256color", true, .dark, .colorless),
   ]
 
   @Test(arguments: palettes.indices)
-  func `the palette suits what is known of the terminal`(index: Int) {
+  func `the palette matches the terminal's detected capabilities`(index: Int) {
     let test = Self.palettes[index]
     let environment = TerminalEnvironment(
-      term: test.term, colorFGBG: test.colorFGBG, forbidsColour: test.forbidsColour)
+      term: test.term, colorFGBG: test.colorFGBG, forbidsColor: test.forbidsColour)
     check(Palette(for: environment, background: test.background), test.expected, test.colorFGBG)
   }
 
-  @Test(arguments: [Palette.colourless, .neutral, .dark, .light])
+  @Test(arguments: [Palette.colorless, .neutral, .dark, .light])
   func `no palette sets a background or uses plain blue or yellow`(palette: Palette) {
     let styles: [Style] =
       [.plain, .prompt, .continuationPrompt, .hint, .substitute, .chip, .match, .panel, .remark]
@@ -151,11 +153,12 @@ import Testing
     ("a\u{1B}]11;rgb:ff/ff/ff\u{7}b\u{1B}[?1;2cc", .light, "abc"), ("\u{1B}[?6cx", nil, "x"),
     ("typed", nil, "typed"), ("\u{1B}]11;nonsense\u{7}", nil, ""),
   ])
-  func `the terminal's answers are told from what is typed`(
+  func `terminal responses are distinguished from typed input`(
     received: String, background: Palette.Background?, typed: String
   ) {
-    let answer = BackgroundQuery.parse(Array(received.utf8))
+    let response = BackgroundQuery.parse(Array(received.utf8))
     check(
-      answer, BackgroundQuery.Answer(background: background, typed: Array(typed.utf8)), received)
+      response, BackgroundQuery.Response(background: background, typed: Array(typed.utf8)), received
+    )
   }
 }

@@ -33,7 +33,7 @@ import Testing
     close(descriptor)
   }
 
-  @Test func `statements come back whole in the next session, each once, secrets not`() {
+  @Test func `the next session loads history intact, without duplicates or secrets`() {
     withFile { path in
       let first = StatementHistory(path: path)
       for text in ["a", "b\n  c\t\"ü\"", "a", " \n", "a\n", "b\n  c\t\"ü\""] { first.add(text) }
@@ -48,7 +48,7 @@ import Testing
     }
   }
 
-  @Test func `damaged lines cost only themselves`() {
+  @Test func `a corrupt line does not affect other entries`() {
     withFile { path in
       write(
         "{\"statement\":\"a\"}\nnonsense\n{\"other\":1}\n\n[1]\n{\"statement\":7}\n\u{0}\u{1}\n"
@@ -78,7 +78,7 @@ import Testing
     }
   }
 
-  @Test func `sessions that write at the same time lose nothing`() async {
+  @Test func `concurrent sessions lose no entries`() async {
     let path = "/tmp/loupe-history-\(getpid())-\(UInt64.random(in: 0...UInt64.max))"
     defer { unlink(path) }
     await withTaskGroup(of: Void.self) { group in
@@ -92,7 +92,7 @@ import Testing
     check(StatementHistory(path: path, limit: 1000).entries.count, 400, "entries")
   }
 
-  @Test func `a file that cannot be used is named, and the session goes on`() {
+  @Test func `an unusable history file is reported, and the session continues`() {
     let history = StatementHistory(path: "/nonexistent/folder/history")
     history.add("a")
     check(history.entries, ["a"], "memory")

@@ -22,7 +22,7 @@ import Testing
     return canvas.lines.joined(separator: "\n")
   }
 
-  @Test func `the changes between frames bring a terminal to each frame`() {
+  @Test func `applying frame diffs reproduces each frame on a terminal`() {
     let texts = ["", "abc", "漢字", "a漢", "\u{1B}[2J", "e\u{301}", "──●"]
     forAll(seeds: 200) { random in
       var terminal = VirtualScreen(columns: 13, rows: 3)

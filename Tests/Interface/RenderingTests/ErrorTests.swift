@@ -70,7 +70,7 @@ private let cases: [ErrorCase] = [
 ]
 
 @Suite struct ErrorTests {
-  @Test func `an error shows its code, its place and what helps`() {
+  @Test func `an error shows its code, position and hint`() {
     for item in cases {
       let terminal = rendered(.terminal(width: item.width)) {
         $0.render(item.error, in: item.statement, to: $1)
@@ -83,7 +83,7 @@ private let cases: [ErrorCase] = [
     }
   }
 
-  @Test func `carets stand under the span, wherever it is`() {
+  @Test func `carets line up under the error span at any position`() {
     forAll(seeds: 1_000) { random in
       let characters = Gen.array(&random, countMax: 40) { random in
         Gen.oneOf(&random, ["a", "b", " ", "\n", "\t", "漢", "é", "👩‍💻"])
@@ -95,8 +95,8 @@ private let cases: [ErrorCase] = [
       let error = EngineError("x", .syntax, "wrong", at: span)
       let text = rendered(.terminal(width: 24)) { $0.render(error, in: statement, to: $1) }
       let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-      guard lines.count >= 3, let place = lines[1].firstIndex(of: "X") else { return text }
-      let column = TextWidth.columns(of: String(lines[1][..<place]))
+      guard lines.count >= 3, let index = lines[1].firstIndex(of: "X") else { return text }
+      let column = TextWidth.columns(of: String(lines[1][..<index]))
       let expected = String(repeating: " ", count: column) + "^^^"
       let hasRoom = column + 3 <= 28
       return !hasRoom || lines[2] == expected ? nil : "\(statement)\n\(text)"

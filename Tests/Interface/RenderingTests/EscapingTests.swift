@@ -15,7 +15,7 @@ struct EscapingTests {
     }
     return [
       rows(.text), rows(.line), .reply(.text(hostile)), .value(.text(hostile)),
-      .json(.string(hostile)), .records([["a": .text(hostile)]]), .written(hostile, then: nil),
+      .json(.string(hostile)), .records([["a": .text(hostile)]]), .printed(hostile, then: nil),
       .tag(hostile, notices: [hostile]),
     ]
   }
@@ -42,7 +42,7 @@ struct EscapingTests {
     #expect(output.text == "\"\(Self.hostile)\"\n\"\(Self.hostile)\"\n")
   }
 
-  @Test func `a terminal gets no sequences but the palette's`() {
+  @Test func `a terminal gets only the palette's escape sequences`() {
     let painted = ResultPalette.light.painted("ä\t", as: .accent)
     let bytes = Array((painted + "\u{1B}[41m\u{1B}]0;x\u{7}").utf8) + [0x9B]
     let shown = String(decoding: TerminalText.escaped(bytes, keepsColors: true), as: UTF8.self)
@@ -57,7 +57,7 @@ struct EscapingTests {
     ("order_item_id", nil), ("_id", nil), ("[1, 2]", nil), ("R&D", nil), ("~$5", nil),
     ("12:30 (UTC) #1!", nil),
   ])
-  func `text in Markdown stays text`(text: String, escaped: String?) {
+  func `text is escaped in Markdown`(text: String, escaped: String?) {
     #expect(MarkdownText.escaped(text) == escaped ?? text)
   }
 }

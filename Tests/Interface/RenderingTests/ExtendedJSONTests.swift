@@ -4,7 +4,7 @@ import TestKit
 import Testing
 
 @Suite struct ExtendedJSONTests {
-  @Test func `a value comes back from canonical JSON with its type`() {
+  @Test func `a value round-trips through canonical JSON with its type`() {
     forAll(seeds: 300) { random in
       let value = Self.value(&random, depth: 3)
       let text = ExtendedJSON.canonical(value).serialized()

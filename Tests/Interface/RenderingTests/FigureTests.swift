@@ -125,14 +125,14 @@ private let figures: [(Figure, String)] = [
 ]
 
 @Suite struct FigureTests {
-  @Test func `each shape has its drawing`() {
+  @Test func `each kind of figure renders as expected`() {
     for (figure, expected) in figures {
       let renderer = Renderer(Presentation(width: 68))
       check(renderer.lines(of: figure).joined(separator: "\n"), is: expected)
     }
   }
 
-  @Test func `where the locale is not UTF-8 a figure's own glyphs are ASCII`() {
+  @Test func `figures use ASCII glyphs in a non-UTF-8 locale`() {
     let renderer = Renderer(Presentation(width: 60, usesASCII: true))
     for (figure, _) in figures {
       let text = renderer.lines(of: figure).joined(separator: "\n")
@@ -141,20 +141,20 @@ private let figures: [(Figure, String)] = [
     }
   }
 
-  @Test func `colour only repeats what stands there`() {
+  @Test func `color does not change a figure's text`() {
     for (figure, _) in figures {
       let plain = Renderer(.terminal(width: 68)).lines(of: figure)
       for palette in ResultPalette.allCases {
         let painted = Renderer(.terminal(width: 68, palette: palette)).lines(of: figure)
         check(
-          painted.map(withoutColour).joined(separator: "\n"), is: plain.joined(separator: "\n"))
+          painted.map(withoutColor).joined(separator: "\n"), is: plain.joined(separator: "\n"))
         let off = Renderer(Presentation(width: 68, palette: palette)).lines(of: figure)
         expectTrue(off == plain, "off a terminal there is no colour")
       }
     }
   }
 
-  @Test func `no line is wider than the width, whatever is drawn`() {
+  @Test func `no rendered line exceeds the width`() {
     forAll(seeds: 500) { random in
       let figure = figure(&random, depth: 3)
       let width = 20 + random.below(100)
@@ -190,7 +190,7 @@ private let figures: [(Figure, String)] = [
 
   private func figure(_ random: inout SeededRandom, depth: Int) -> Figure {
     let text = { (random: inout SeededRandom) in Gen.text(&random, countMax: 20) }
-    let place = { (random: inout SeededRandom) in Double(random.below(14) - 2) / 10 }
+    let position = { (random: inout SeededRandom) in Double(random.below(14) - 2) / 10 }
     switch random.below(depth > 0 ? 13 : 9) {
     case 0: return .text(text(&random))
     case 1:
@@ -207,7 +207,7 @@ private let figures: [(Figure, String)] = [
         Gen.array(&random, countMax: 3) { random in
           let name = text(&random)
           let marks = Gen.array(&random, countMax: 4) { random in
-            Lane.Mark(from: place(&random), to: place(&random), label: text(&random))
+            Lane.Mark(from: position(&random), to: position(&random), label: text(&random))
           }
           return Lane(name, marks: marks)
         })
@@ -221,7 +221,7 @@ private let figures: [(Figure, String)] = [
       return .bars(
         Gen.array(&random, countMax: 3) { random in
           Bar(
-            text(&random), fraction: place(&random), secondFraction: place(&random),
+            text(&random), fraction: position(&random), secondFraction: position(&random),
             text: text(&random))
         })
     case 7:
@@ -229,10 +229,10 @@ private let figures: [(Figure, String)] = [
         Gen.array(&random, countMax: 3) { FigureNote(text(&$0), FigureText(text(&$0))) })
     case 4, 8:
       let arcs = Gen.array(&random, countMax: 4) { random in
-        Arc(from: place(&random), to: place(&random), label: text(&random))
+        Arc(from: position(&random), to: position(&random), label: text(&random))
       }
       let points = Gen.array(&random, countMax: 9) { random in
-        FigureRing.Point(at: place(&random), "●", label: text(&random), role: .good)
+        FigureRing.Point(at: position(&random), "●", label: text(&random), role: .good)
       }
       return .circle(FigureRing(arcs: arcs, points: points, center: [FigureText(text(&random))]))
     case 9: return .beside(Gen.array(&random, countMax: 3) { figure(&$0, depth: depth - 1) })
@@ -255,7 +255,7 @@ private let figures: [(Figure, String)] = [
   }
 
   /// Returns the text without escape sequences.
-  private func withoutColour(_ text: String) -> String {
+  private func withoutColor(_ text: String) -> String {
     var result = ""
     var isInside = false
     for scalar in text.unicodeScalars {

@@ -11,7 +11,7 @@ private final class Documents: DocumentSource {
   func nextBatch() throws(EngineError) -> [Value]? { batches.popLast() }
 }
 
-private struct Keyspace: Snapshot {
+private struct Keyspace: ViewModel {
   var keyCount = 2
 
   func figure() -> Figure {
@@ -154,14 +154,14 @@ private var otherCases: [OutcomeCase] {
 }
 
 @Suite struct OutcomeTests {
-  @Test func `each outcome looks as its users know it`() throws {
+  @Test func `each outcome is rendered as its native client shows it`() throws {
     for (outcome, presentation, expected) in documentCases + recordCases + otherCases {
       let text = try rendered(presentation) { try $0.render(outcome(), to: $1) }
       check(text, is: expected, "\(presentation.format), terminal: \(presentation.isTerminal)")
     }
   }
 
-  @Test func `answers of the pipe have the protocol's members`() throws {
+  @Test func `pipe responses have the fields that the protocol defines`() throws {
     let rows = TestRows(
       [Column("a", type: "int4", kind: .number)], [["1"], [nil]], tag: "SELECT 2", batchSize: 1)
     let reply = Reply.array([
@@ -200,7 +200,7 @@ private var otherCases: [OutcomeCase] {
       ),
     ]
     for (outcome, pushes, expected) in table {
-      check(try PipeAnswer.json(of: outcome, pushes: pushes).serialized(), is: expected)
+      check(try PipeResponse.json(of: outcome, pushes: pushes).serialized(), is: expected)
     }
     // A response body is embedded verbatim only if it is a single line of valid JSON.
     for body in [
@@ -210,18 +210,18 @@ private var otherCases: [OutcomeCase] {
     ] {
       let outcome = Outcome.response(Response(status: 200, body: Array(body.utf8)))
       var line: [UInt8] = []
-      try PipeAnswer.write(outcome, to: &line)
-      let (sent, due) = (try JSON(parsing: line), try PipeAnswer.json(of: outcome))
-      #expect(!line.contains(0x0A) && sent == due, "\(body)")
+      try PipeResponse.write(outcome, to: &line)
+      let (sent, expected) = (try JSON(parsing: line), try PipeResponse.json(of: outcome))
+      #expect(!line.contains(0x0A) && sent == expected, "\(body)")
     }
     let error = EngineError(
       "42P01", .reference, "no", at: SourceSpan(3..<4), hint: "h", detail: "d")
     check(
-      PipeAnswer.json(of: error, in: "漢; é x", at: 5).serialized(),
+      PipeResponse.json(of: error, in: "漢; é x", at: 5).serialized(),
       is: #"{"code":"42P01","message":"no","position":6,"hint":"h","detail":"d"}"#)
   }
 
-  @Test func `pushes look as replies and records do`() {
+  @Test func `pushes are rendered like replies and records`() {
     let message = Reply.push([.text("message"), .text("c"), .text("hi")])
     check(
       rendered(.terminal()) { $0.render(Push.reply(message), to: $1) },

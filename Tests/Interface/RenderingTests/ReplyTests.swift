@@ -90,7 +90,7 @@ private let cases: [ReplyCase] = [
 ]
 
 @Suite struct ReplyTests {
-  @Test func `replies look as in redis-cli`() throws {
+  @Test func `replies are rendered as in redis-cli`() throws {
     for item in cases {
       try check(item.reply, .terminal(.aligned), item.terminal)
       try check(item.reply, .terminal(.box), item.terminal)
@@ -112,7 +112,7 @@ private let cases: [ReplyCase] = [
     expectTrue(lines[20] == "11) 1) (integer) 1", "last")
   }
 
-  @Test func `of a list that is longer than the window both ends are shown`() throws {
+  @Test func `a list longer than the window shows its head and tail`() throws {
     let list = Reply.array((1...1_000).map { .text("k\($0)") })
     var presentation = Presentation.terminal(linesShownMax: 4)
     presentation.hasPrompt = true
@@ -133,7 +133,7 @@ private let cases: [ReplyCase] = [
     expectTrue(whole.split(separator: "\n").count == 1_000, "a list that fits is whole")
   }
 
-  @Test func `a status costs two writes and no conversion`() throws {
+  @Test func `repeated status replies are rendered one per line`() throws {
     let buffer = TextBuffer()
     let renderer = Renderer(.pipe())
     for _ in 0..<3 { try renderer.render(Outcome.reply(.ok), to: buffer) }

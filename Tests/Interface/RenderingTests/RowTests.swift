@@ -155,7 +155,7 @@ private let formats: [(OutputFormat, String)] = [
     }
   }
 
-  @Test func `a terminal sees counts, tags, NULL and empty texts`() throws {
+  @Test func `terminal output shows counts, tags, NULL and empty strings`() throws {
     let few = [columns[0], columns[1]]
     let cases: [(OutputFormat, [[String?]], String?, String)] = [
       (.aligned, [["1", ""]], "SELECT 1", " id | name\n----+------\n  1 | ''\n(1 row)\n"),
@@ -184,7 +184,7 @@ private let formats: [(OutputFormat, String)] = [
     }
   }
 
-  @Test func `what a terminal does not show is said`() throws {
+  @Test func `terminal output notes what it omits`() throws {
     let wide = (1...9).map { Column("column_\($0)", type: "text", kind: .text) }
     let row = (1...9).map { String?.some(String(repeating: "\($0)", count: 12)) }
     let hidden = try rendered(.terminal(.box, width: 50)) {
@@ -221,7 +221,7 @@ private let formats: [(OutputFormat, String)] = [
         """)
   }
 
-  @Test func `off a terminal nothing is cut`() throws {
+  @Test func `non-terminal output is never truncated`() throws {
     let long = String(repeating: "x", count: 300)
     for format in OutputFormat.allCases {
       let rows =

@@ -4,7 +4,7 @@ import TestKit
 import Testing
 
 @Suite struct WidthTests {
-  @Test func `a text is as wide as a terminal draws it`() {
+  @Test func `display width matches what a terminal draws`() {
     let table: [(String, Int)] = [
       ("", 0), ("abc", 3), ("é", 1), ("e\u{301}", 1), ("漢字", 4), ("한글", 4), ("\u{1112}\u{1161}", 2),
       ("Ａ", 2), ("ｱ", 1), ("👍", 2), ("👍🏽", 2), ("👩‍💻", 2), ("👨‍👩‍👧‍👦", 2), ("🇩🇪", 2), ("❤", 1),
@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func `a text is as wide as its clusters`() {
+  @Test func `a string's width is the sum of its grapheme clusters' widths`() {
     for scalar in (0..<0x2800 as Range<UInt32>).compactMap(Unicode.Scalar.init) {
       let text = "─\(scalar)\(scalar)a"
       expectTrue(
@@ -28,7 +28,7 @@ import Testing
     }
   }
 
-  @Test func `a text that is cut fits and is marked`() {
+  @Test func `truncated text fits the width and is marked`() {
     let table: [(String, Int, String)] = [
       ("abc", 3, "abc"), ("abcd", 3, "ab…"), ("漢字漢", 4, "漢…"), ("漢字", 4, "漢字"), ("漢", 1, "…"),
       ("abc", 1, "…"), ("abc", 0, ""), ("ab", -1, ""), ("👩‍💻👩‍💻", 3, "👩‍💻…"),
@@ -60,7 +60,7 @@ import Testing
     check(FrameDiff.marked(from: ["a", ""], to: ["b", ""]).joined(separator: "|"), is: "~b|")
   }
 
-  @Test func `progress has a bar where the end is known`() {
+  @Test func `progress has a bar when the total is known`() {
     let second: UInt64 = 1_000_000_000
     let table: [(Int, Int?, UInt64, Int, String)] = [
       (0, 100, 0, 80, "load ▕························▏   0 %  0 of 100"),

@@ -17,7 +17,7 @@ import Testing
 
     var nextDeadlineMilliseconds: Int64? { environment.time.nowMilliseconds + 1000 }
 
-    var recovery: any Snapshot { FlowsSnapshot(flows: []) }
+    var recovery: any ViewModel { FlowsViewModel(flows: []) }
 
     func advance() {
       tickCount += 1

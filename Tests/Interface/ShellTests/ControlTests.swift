@@ -6,11 +6,11 @@ import Testing
 
 /// The requests of `loupe control`, without a socket.
 @Suite struct ControlTests {
-  private let stage = Stage()
+  private let harness = ShellHarness()
   private let server: ControlServer
 
   init() {
-    let workbench = stage.workbench
+    let workbench = harness.workbench
     server = ControlServer(workbench) {
       Console(workbench: workbench, presentation: Presentation(), output: $0, errors: $1)
     }
@@ -19,7 +19,7 @@ import Testing
   private func response(to pieces: [UInt8]...) -> ControlResponse? {
     server.open(1)
     for piece in pieces { server.receive(piece, from: 1) }
-    while server.proceed() {}
+    while server.runPendingCommands() {}
     defer { server.close(1) }
     return server.takeResponses().first.flatMap { ControlResponse(bytes: $0.bytes) }
   }
@@ -29,10 +29,10 @@ import Testing
     #expect(response(to: Array(bytes.dropLast())) == nil)
     let whole = response(to: Array(bytes[..<5]), Array(bytes[5...]))
     #expect(whole?.status == .ok && whole?.output == Array("OK\n1\n".utf8))
-    #expect(stage.reply("get a") != "1" && stage.reply("other get a") == "1")
+    #expect(harness.reply("get a") != "1" && harness.reply("other get a") == "1")
   }
 
-  @Test func `malformed requests are refused`() {
+  @Test func `malformed requests are rejected`() {
     let lines = [
       "", "GET / HTTP/1.1", "[]", "{}", #"{"commands":"get a"}"#, #"{"commands":[1]}"#,
       #"{"commands":[],"family":"none"}"#, #"{"commands":[],"format":"none"}"#,

@@ -5,11 +5,11 @@ import Testing
 
 @Suite struct GoldenTests {
   @Test(arguments: try GoldenScript.all())
-  func `the shell answers as its scripts say`(script: GoldenScript) {
-    let stage = Stage()
-    stage.files.contents = [
+  func `shell output matches the golden scripts`(script: GoldenScript) {
+    let harness = ShellHarness()
+    harness.files.contents = [
       "shop.toy": "set a 1\nset b 2\n", "broken.toy": "set a 1\n\n  nonsense x\nset c 3\n",
     ]
-    script.check { stage.reply($0) }
+    script.check { harness.reply($0) }
   }
 }

@@ -48,71 +48,73 @@ import Testing
   }
 
   /// Returns all observable state.
-  static func look(_ stage: Stage) -> String {
-    ["keys", "get a", "get b", "get c", "get drawn", "toy/B where"].map(stage.answer).joined()
+  static func observableState(_ harness: ShellHarness) -> String {
+    ["keys", "get a", "get b", "get c", "get drawn", "toy/B where"].map(harness.run).joined()
   }
 
   /// Returns the keys through a view, which adds nothing to the journal.
-  static func keys(_ stage: Stage) -> String {
-    (try? stage.workbench.host(0).engine.snapshot(of: "toy.keys", arguments: [])).map {
+  static func keys(_ harness: ShellHarness) -> String {
+    (try? harness.workbench.host(0).engine.viewModel(of: "toy.keys", arguments: [])).map {
       "\($0)"
     } ?? ""
   }
 
-  @Test func `a copied console stands where the other does, and is not felt there`() throws {
-    let stage = Stage()
-    _ = stage.answer("\\set key a\nset a 1\nset b 2\ndel b")
+  @Test func `a copied console starts from the same state and is isolated from the original`()
+    throws
+  {
+    let harness = ShellHarness()
+    _ = harness.run("\\set key a\nset a 1\nset b 2\ndel b")
     let output = TextBuffer()
-    let copy = try stage.console.copied(output: output, errors: output)
+    let copy = try harness.console.copied(output: output, errors: output)
     _ = copy.runText("\\undo\nget b\nset :key 3\nget a\n\\clock +60s")
     #expect(output.text.hasPrefix("undone: del b\n2\nOK\n3\n2024-01-01T00:01:00"))
-    #expect(stage.answer("get a\nkeys\n\\clock") == "1\na\n2024-01-01T00:00:00.000Z (virtual)\n")
+    #expect(harness.run("get a\nkeys\n\\clock") == "1\na\n2024-01-01T00:00:00.000Z (virtual)\n")
   }
 
-  @Test func `going back shows again what was there`() {
+  @Test func `undo restores earlier states`() {
     forAll(seeds: 10, generate: Self.operations) { operations in
-      let stage = Stage(seed: 7)
+      let harness = ShellHarness(seed: 7)
       // The observable state after each step, which undo must restore.
       var seen: [String] = []
       func mark() {
-        let probe = (try? stage.workbench.host(0))?.journal.end
-        seen.append(Self.look(stage))
+        let probe = (try? harness.workbench.host(0))?.journal.end
+        seen.append(Self.observableState(harness))
         // Remove the probing statements from the journal, so that they do not count as steps.
-        if let probe { try? stage.workbench.host(0).rewind(to: probe) }
+        if let probe { try? harness.workbench.host(0).rewind(to: probe) }
       }
       mark()
       for operation in operations {
         switch operation {
         case .statement(let text):
-          _ = stage.answer(text)
+          _ = harness.run(text)
           mark()
         case .clock(let duration):
-          _ = stage.answer("\\clock +\(duration)ms")
+          _ = harness.run("\\clock +\(duration)ms")
           // Undo does not rewind the clock, so earlier states may no longer be reproducible.
           seen = []
           mark()
         case .fork:
-          let before = Self.lookWithoutTrace(stage)
-          _ = stage.answer("\\fork try")
-          let copied = Self.lookWithoutTrace(stage)
-          _ = stage.answer("set a forked")
-          _ = stage.answer("\\fork main")
-          _ = stage.answer("\\fork drop try")
+          let before = Self.observeWithoutJournaling(harness)
+          _ = harness.run("\\fork try")
+          let copied = Self.observeWithoutJournaling(harness)
+          _ = harness.run("set a forked")
+          _ = harness.run("\\fork main")
+          _ = harness.run("\\fork drop try")
           guard before == copied else { return "the copy shows \(copied), the origin \(before)" }
-          let after = Self.lookWithoutTrace(stage)
+          let after = Self.observeWithoutJournaling(harness)
           guard before == after else { return "after the fork \(after), before \(before)" }
         case .crash:
-          _ = stage.answer("sync")
+          _ = harness.run("sync")
           mark()
-          let before = Self.keys(stage)
-          _ = stage.answer("\\crash")
+          let before = Self.keys(harness)
+          _ = harness.run("\\crash")
           mark()
-          guard Self.keys(stage) == before else { return "a crash lost what was synced" }
+          guard Self.keys(harness) == before else { return "a crash lost what was synced" }
         case .rewind(let count):
           guard count < seen.count else { continue }
-          let said = stage.answer("\\rewind \(count)")
+          let said = harness.run("\\rewind \(count)")
           seen.removeLast(count)
-          let now = Self.lookWithoutTrace(stage)
+          let now = Self.observeWithoutJournaling(harness)
           guard now == seen[seen.count - 1] else {
             return "\(said) shows \(now), but there was \(seen[seen.count - 1])"
           }
@@ -122,46 +124,46 @@ import Testing
     }
   }
 
-  static func lookWithoutTrace(_ stage: Stage) -> String {
-    guard let host = try? stage.workbench.host(0) else { return "" }
+  static func observeWithoutJournaling(_ harness: ShellHarness) -> String {
+    guard let host = try? harness.workbench.host(0) else { return "" }
     let position = host.journal.end
-    let text = look(stage)
+    let text = observableState(harness)
     try? host.rewind(to: position)
     return text
   }
 
-  @Test func `images are taken, thinned and dropped, and going back still is exact`() {
-    let stage = Stage()
+  @Test func `undo stays exact as images are taken, thinned and dropped`() {
+    let harness = ShellHarness()
     let count = 3 * UndoHistory.eventCountPerImage
     var script = ""
     for index in 0..<count {
       script += index % 100 == 0 ? "draw\n" : "set k\(index % 500) v\(index)\n"
     }
-    _ = stage.answer("toy/B use place")
-    _ = stage.answer(script)
-    let host = try? stage.workbench.host(0)
+    _ = harness.run("toy/B use place")
+    _ = harness.run(script)
+    let host = try? harness.workbench.host(0)
     check(host?.journal.segments.count == 4, "an image every so many events")
-    let before = stage.answer("get drawn")
-    _ = stage.answer("draw")
-    _ = stage.answer("\\undo")
-    check(stage.answer("get drawn") == before, "undo over generators that began anew")
-    _ = stage.answer("\\rewind \(count)")
-    check(stage.answer("get k3") == "\n", "far back, over an older image")
-    check(stage.answer("toy/B where") == "place\n", "a session from the preamble")
+    let before = harness.run("get drawn")
+    _ = harness.run("draw")
+    _ = harness.run("\\undo")
+    check(harness.run("get drawn") == before, "undo over generators that began anew")
+    _ = harness.run("\\rewind \(count)")
+    check(harness.run("get k3") == "\n", "far back, over an older image")
+    check(harness.run("toy/B where") == "place\n", "a session from the preamble")
   }
 
-  @Test func `the name of a closed session is forgotten with its events`() throws {
-    let stage = Stage()
-    let host = try stage.workbench.host(0)
+  @Test func `a closed session's name is discarded with its events`() throws {
+    let harness = ShellHarness()
+    let host = try harness.workbench.host(0)
     for value in 1...2 {
-      _ = stage.answer("toy/B set k \(value)")
+      _ = harness.run("toy/B set k \(value)")
       host.close(try host.hostedSession(named: "B"))
     }
-    _ = stage.answer("set k 3")
-    _ = stage.answer("\\undo")
-    check(stage.answer("get k") == "2\n", "both sessions of one name are replayed")
+    _ = harness.run("set k 3")
+    _ = harness.run("\\undo")
+    check(harness.run("get k") == "2\n", "both sessions of one name are replayed")
     host.close(try host.hostedSession(named: "C"))
-    host.journal.giveUp("test")
+    host.journal.discard("test")
     host.close(try host.hostedSession(named: "D"))
     check(!host.journal.sessionNames.values.contains { $0 == "C" || $0 == "D" }, "no name is left")
   }
@@ -171,7 +173,7 @@ import Testing
     let (count, clock) = (UndoHistory.sizeBytesMax / 64 / 8, StatementClock())
     for image in 0..<10 {
       history.begin(
-        image: DiskImage(), seed: 0, enginePreamble: [], sessions: [], clock: clock, cause: nil)
+        image: DiskImage(), seed: 0, engineStatements: [], sessions: [], clock: clock, cause: nil)
       for name in (0..<count).lazy.map({ "\(image).\($0)" }) {
         _ = history.number(ofSession: name)
         history.release(session: name)
@@ -180,29 +182,29 @@ import Testing
     checkEqual(history.sessionNames.count, 8 * count, "names")
   }
 
-  @Test func `going back is exact where images have been given up`() throws {
-    let stage = Stage()
-    let host = try stage.workbench.host(0)
+  @Test func `undo is exact where images have been discarded`() throws {
+    let harness = ShellHarness()
+    let host = try harness.workbench.host(0)
     var drawn: [String] = []
     for _ in 0..<(2 * UndoHistory.imageCountMax) {
-      _ = stage.answer("draw")
-      drawn.append(stage.answer("get drawn"))
+      _ = harness.run("draw")
+      drawn.append(harness.run("get drawn"))
       host.takeImage()
     }
     check(host.journal.imageCount < host.journal.segments.count, "some images are gone")
     for expected in drawn.reversed() {
-      check(stage.answer("get drawn") == expected, "each draw is made again with its generator")
-      _ = stage.answer("\\undo")
+      check(harness.run("get drawn") == expected, "each draw is made again with its generator")
+      _ = harness.run("\\undo")
     }
   }
 
-  @Test func `an open transaction puts images off`() {
-    let stage = Stage()
-    _ = stage.answer("begin")
-    _ = stage.answer(String(repeating: "incr a\n", count: UndoHistory.eventCountPerImage + 10))
-    let host = try? stage.workbench.host(0)
+  @Test func `an open transaction postpones images`() {
+    let harness = ShellHarness()
+    _ = harness.run("begin")
+    _ = harness.run(String(repeating: "incr a\n", count: UndoHistory.eventCountPerImage + 10))
+    let host = try? harness.workbench.host(0)
     check(host?.journal.segments.count == 1, "no image within a transaction")
-    _ = stage.answer("commit")
+    _ = harness.run("commit")
     check(host?.journal.segments.count == 2, "and one after it")
   }
 
@@ -213,7 +215,7 @@ import Testing
     let statement = [UInt8](repeating: 0x61, count: 4000)
     for image in 0..<200 {
       journal.begin(
-        image: DiskImage(), seed: UInt64(image), enginePreamble: [], sessions: [], clock: clock,
+        image: DiskImage(), seed: UInt64(image), engineStatements: [], sessions: [], clock: clock,
         cause: image % 7 == 0 ? UndoHistory.Cause(description: "\\reset", step: step) : nil)
       for _ in 0..<100 {
         step += 1

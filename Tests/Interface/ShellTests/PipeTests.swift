@@ -10,7 +10,7 @@ import Testing
 @Suite struct PipeTests {
   struct Case: Sendable, CustomTestStringConvertible {
     var testDescription: String
-    var lines: [(request: String, answer: String)]
+    var lines: [(request: String, response: String)]
 
     init(_ rule: String, _ lines: (String, String)...) {
       testDescription = rule
@@ -162,15 +162,15 @@ import Testing
   ]
 
   @Test(arguments: cases)
-  func `a request gets the answer of the protocol`(example: Case) {
-    let stage = Stage()
+  func `each request gets the response that the protocol defines`(example: Case) {
+    let harness = ShellHarness()
     let input = MemoryInput(example.lines.map { $0.request + "\n" }.joined())
-    PipeServer(stage.workbench, input: input, output: stage.output).run()
-    let answers = stage.output.text.split(separator: "\n").map(String.init)
-    let due = example.lines.map(\.answer)
-    if answers != due {
-      let pairs = zip(due, answers).filter { $0 != $1 }.map { "- \($0)\n+ \($1)" }
-      let counts = "\(answers.count) answers to \(due.count) requests\n"
+    PipeServer(harness.workbench, input: input, output: harness.output).run()
+    let responses = harness.output.text.split(separator: "\n").map(String.init)
+    let expected = example.lines.map(\.response)
+    if responses != expected {
+      let pairs = zip(expected, responses).filter { $0 != $1 }.map { "- \($0)\n+ \($1)" }
+      let counts = "\(responses.count) answers to \(expected.count) requests\n"
       Issue.record(Comment(rawValue: counts + pairs.joined(separator: "\n")))
     }
   }
@@ -183,16 +183,16 @@ import Testing
     #"{"id":1,"family":"toy","text":"é"}"#, #"{"id":1,"text":"a"}"#, #"{"family":"toy"}"#,
     #"{"family":"toy","text":"a","params":{"a":[1]}}"#, #"{"family":"toy","text":"\ud800"}"#, "{}",
   ])
-  func `a request is the same, whichever way it is read`(line: String) {
+  func `the fast and general parsers give the same request`(line: String) {
     // An unknown field forces the request off the fast parsing path.
     let unusual = line.replacing("{", with: #"{"x":null,"#, maxReplacements: 1)
     let read = { (line: String) in
-      Result { () throws(PipeRequest.Refusal) in
+      Result { () throws(PipeRequest.InvalidRequest) in
         try PipeRequest(parsing: Array(line.utf8)[...])
       }
     }
     let (short, long) = (read(line), read(unusual))
-    if let usual = PipeRequest(usual: Array(line.utf8)) { #expect((try? long.get()) == usual) }
+    if let usual = PipeRequest(fastPath: Array(line.utf8)) { #expect((try? long.get()) == usual) }
     #expect((try? short.get()) == (try? long.get()))
   }
 
@@ -228,7 +228,7 @@ import Testing
     var monotonicNanoseconds: UInt64 { UInt64(nowMilliseconds) * 1_000_000 }
   }
 
-  @Test func `a time-out fires between requests and is told with the next answer`() {
+  @Test func `a timeout fires between requests and is reported with the next response`() {
     let clock = AdjustableClock()
     let workbench = Workbench(
       families: [toyFamily], disks: .memory, clock: WorkbenchClock(clock),
@@ -241,11 +241,11 @@ import Testing
       ])
     let output = TextBuffer()
     PipeServer(workbench, input: input, output: output).run()
-    let due = """
+    let expected = """
       {"id":1,"ok":true,"blocked":true,"outcomes":[]}
       {"id":2,"ok":true,"outcomes":[{"pushes":[]}],"completed":[{"id":1,"ok":true,"outcomes":[{"kind":"reply","reply":null}]}]}
 
       """
-    if output.text != due { Issue.record(Comment(rawValue: output.text)) }
+    if output.text != expected { Issue.record(Comment(rawValue: output.text)) }
   }
 }

@@ -6,50 +6,50 @@ import Testing
 
 /// Behavior that applies at an interactive prompt but not in scripts.
 struct PromptTests {
-  private let stage = Stage()
+  private let harness = ShellHarness()
 
   init() {
-    stage.console.presentation = Presentation(format: .box, isTerminal: true)
-    stage.console.presentation.fit(width: 80, height: 16)
-    stage.console.presentation.hasPrompt = true
+    harness.console.presentation = Presentation(format: .box, isTerminal: true)
+    harness.console.presentation.fit(width: 80, height: 16)
+    harness.console.presentation.hasPrompt = true
   }
 
-  @Test func `what was cut is shown whole by the last command`() {
-    check(stage.answer("\\last").contains("returned a table or list"), "nothing to show yet")
-    for number in 100..<140 { _ = stage.answer("\\set v\(number) x") }
-    let cut = stage.answer("\\set")
+  @Test func `the last command shows truncated output in full`() {
+    check(harness.run("\\last").contains("returned a table or list"), "nothing to show yet")
+    for number in 100..<140 { _ = harness.run("\\set v\(number) x") }
+    let cut = harness.run("\\set")
     check(cut.split(separator: "\n").count == 14, "a table fits the window: \(cut)")
     check(cut.contains("33 of 40 rows not shown · \\last shows all"), "and says so: \(cut)")
-    _ = stage.answer("set a 1")
-    let whole = stage.answer("\\last")
+    _ = harness.run("set a 1")
+    let whole = harness.run("\\last")
     check(whole.split(separator: "\n").count == 45, "all rows: \(whole)")
-    check(stage.answer("\\last as csv").hasPrefix("variable,value\nv100,x\n"), "in a format")
-    check(stage.answer("\\last as cvs").contains("csv"), "a format that is not known")
+    check(harness.run("\\last as csv").hasPrefix("variable,value\nv100,x\n"), "in a format")
+    check(harness.run("\\last as cvs").contains("csv"), "a format that is not known")
   }
 
-  @Test func `a long file is quiet unless all is asked for`() {
+  @Test func `a long script runs quietly unless echo is requested`() {
     let short = "set a 1\nget a\n"
-    stage.files.contents["short.toy"] = short
-    check(stage.answer("\\run short.toy") == "OK\n\"1\"\n", "a short file shows its answers")
-    stage.files.contents["long.toy"] =
+    harness.files.contents["short.toy"] = short
+    check(harness.run("\\run short.toy") == "OK\n\"1\"\n", "a short file shows its answers")
+    harness.files.contents["long.toy"] =
       String(repeating: short, count: 400) + "\\echo here\n\\run short.toy\nbad\n"
-    let quiet = stage.answer("\\run long.toy")
+    let quiet = harness.run("\\run long.toy")
     check(quiet.hasPrefix("here\nlong.toy: 802 statements in 0.0 s, then stopped"), "\(quiet)")
     check(quiet.contains("long.toy:803: ERROR ERR: unknown command 'bad'"), "\(quiet)")
-    check(stage.answer("\\run --echo long.toy").hasPrefix("OK\n\"1\"\nOK\n"), "all is asked for")
-    stage.console.presentation.hasPrompt = false
-    check(stage.answer("\\run long.toy").hasPrefix("OK\n\"1\"\nOK\n"), "a script is as it was")
+    check(harness.run("\\run --echo long.toy").hasPrefix("OK\n\"1\"\nOK\n"), "all is asked for")
+    harness.console.presentation.hasPrompt = false
+    check(harness.run("\\run long.toy").hasPrefix("OK\n\"1\"\nOK\n"), "a script is as it was")
   }
 
-  @Test func `a recording replaces a file only if somebody says so`() {
-    _ = stage.answer("\\record s.toy\nset a 1\n\\record off")
-    check(stage.answer("\\record s.toy").contains("'s.toy' already exists"), "nobody to ask")
-    var answer = false
-    stage.console.ask = { _ in answer }
-    check(stage.answer("\\record s.toy") == "recording was not started\n", "no")
-    check(stage.files.written["s.toy"]?.text == "toy set a 1\n", "it is as it was")
-    answer = true
-    check(stage.answer("\\record s.toy") == "recording to s.toy\n", "yes")
+  @Test func `a recording overwrites a file only after confirmation`() {
+    _ = harness.run("\\record s.toy\nset a 1\n\\record off")
+    check(harness.run("\\record s.toy").contains("'s.toy' already exists"), "nobody to ask")
+    var isConfirmed = false
+    harness.console.confirm = { _ in isConfirmed }
+    check(harness.run("\\record s.toy") == "recording was not started\n", "no")
+    check(harness.files.written["s.toy"]?.text == "toy set a 1\n", "it is as it was")
+    isConfirmed = true
+    check(harness.run("\\record s.toy") == "recording to s.toy\n", "yes")
   }
 
   private func check(

@@ -24,13 +24,13 @@ import Testing
   ]
 
   @Test(arguments: rows)
-  func `each answer is a word, its beginning or its number`(typed: [String?], words: [String]?) {
+  func `a choice can be given by name, prefix or number`(typed: [String?], words: [String]?) {
     let output = TextBuffer()
     var left = typed
     let found = Questionnaire(output: output) { _, choices in
       #expect(choices.count > 1)
       return left.isEmpty ? nil : left.removeFirst()
-    }.answers()
+    }.run()
     #expect(found == words, "\(output.take())")
     #expect(left.isEmpty)
   }

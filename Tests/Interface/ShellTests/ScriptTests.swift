@@ -45,14 +45,14 @@ import Testing
   static let lineCount = Effort.size(short: 20_000, long: 1_000_000)
 
   @Test func `a session file may have any length`() {
-    let stage = Stage()
+    let harness = ShellHarness()
     let output = CountingOutput()
     let console = Console(
-      workbench: stage.workbench, presentation: Presentation(), output: output,
-      errors: stage.errors)
+      workbench: harness.workbench, presentation: Presentation(), output: output,
+      errors: harness.errors)
     var runner = ScriptRunner(console, source: EndlessLines(count: Self.lineCount), name: "long")
     let status = runner.run()
-    let journal = (try? stage.workbench.host(0))?.journal
+    let journal = (try? harness.workbench.host(0))?.journal
     let journalSize = journal?.segments.reduce(0) { $0 + $1.bytes.count } ?? 0
     check(
       status == .ok && output.lineCount == Self.lineCount,
@@ -61,26 +61,26 @@ import Testing
   }
 
   @Test func `timing needs no other setting`() {
-    let stage = Stage()
-    #expect(stage.answer("\\timing on\nrows 1").hasSuffix(" ms\n"))
-    #expect(!stage.answer("\\timing off\nrows 1").contains(" ms"))
+    let harness = ShellHarness()
+    #expect(harness.run("\\timing on\nrows 1").hasSuffix(" ms\n"))
+    #expect(!harness.run("\\timing off\nrows 1").contains(" ms"))
   }
 
   /// Feeds multi-line statements in chunks of various sizes.
-  @Test func `a statement may be cut anywhere by the reader`() {
+  @Test func `a statement may be split anywhere between reads`() {
     var text = ""
     for number in 0..<200 {
       text += "set k\(number) \"" + String(repeating: "line\n", count: number % 40) + "\"\n# c\n\n"
     }
-    let whole = Stage()
-    _ = whole.answer(text)
+    let whole = ShellHarness()
+    _ = whole.run(text)
     for size in [1, 7, 64, 1000] {
-      let stage = Stage()
+      let harness = ShellHarness()
       var runner = ScriptRunner(
-        stage.console, source: SlowInput(Array(text.utf8), pieceSize: size), name: "cut")
-      check(runner.run() == .ok, "pieces of \(size): \(stage.errors.text)")
+        harness.console, source: SlowInput(Array(text.utf8), pieceSize: size), name: "cut")
+      check(runner.run() == .ok, "pieces of \(size): \(harness.errors.text)")
       check(
-        stage.answer("\\view keys --json").hasSuffix(whole.answer("\\view keys --json")),
+        harness.run("\\view keys --json").hasSuffix(whole.run("\\view keys --json")),
         "pieces of \(size)")
     }
   }
@@ -126,17 +126,17 @@ import Testing
 
   @Test(arguments: [3, 17, 100])
   func `a complete statement runs before more input arrives`(lineCount: Int) {
-    let stage = Stage()
+    let harness = ShellHarness()
     var outputs: [String] = []
     let input = WaitingInput("set k \"" + String(repeating: "line\n", count: lineCount) + "\"\n") {
-      outputs.append(stage.output.text)
+      outputs.append(harness.output.text)
     }
-    var runner = ScriptRunner(stage.console, source: input, name: "pipe")
+    var runner = ScriptRunner(harness.console, source: input, name: "pipe")
     check(runner.run() == .ok && outputs.first?.contains("OK") == true, "\(outputs)")
   }
 
   /// An input source that is interrupted by Ctrl-C.
-  final class CutInput: InputSource {
+  final class InterruptedInput: InputSource {
     private let input: MemoryInput
     private let interrupt: InterruptFlag
     var sizeBytes: Int? { input.sizeBytes }
@@ -155,14 +155,14 @@ import Testing
     func waitForInput(milliseconds: Int?) -> Bool { true }
   }
 
-  @Test func `an interrupt while a statement is read runs no half of it`() {
-    let stage = Stage()
-    let input = CutInput("set a 1\nset b \"one\ntwo\"", stage.workbench.interrupt)
-    var runner = ScriptRunner(stage.console, source: input, name: "cut")
+  @Test func `an interrupt during reading does not run a partial statement`() {
+    let harness = ShellHarness()
+    let input = InterruptedInput("set a 1\nset b \"one\ntwo\"", harness.workbench.interrupt)
+    var runner = ScriptRunner(harness.console, source: input, name: "cut")
     let status = runner.run()
-    stage.workbench.interrupt.clear()
-    let answer = stage.answer("get a\nget b")
-    check(status != .ok && answer.contains("1") && !answer.contains("one"), "\(answer)")
+    harness.workbench.interrupt.clear()
+    let output = harness.run("get a\nget b")
+    check(status != .ok && output.contains("1") && !output.contains("one"), "\(output)")
   }
 
   /// The same script in several encodings, each with its expected errors.
@@ -188,21 +188,21 @@ import Testing
   @Test(arguments: encodings.indices)
   func `a script may begin with a byte order mark`(index: Int) {
     let example = Self.encodings[index]
-    let plain = Stage()
-    let due = plain.answer(String(decoding: Self.encodings[0].bytes, as: UTF8.self))
+    let plain = ShellHarness()
+    let expected = plain.run(String(decoding: Self.encodings[0].bytes, as: UTF8.self))
     // Without a byte order mark, a single byte is not enough to detect the encoding.
     for size in example.name.contains("without") ? [2, 64] : [1, 2, 3, 64] {
-      let stage = Stage()
+      let harness = ShellHarness()
       var runner = ScriptRunner(
-        stage.console, source: SlowInput(example.bytes, pieceSize: size), name: "s")
+        harness.console, source: SlowInput(example.bytes, pieceSize: size), name: "s")
       let status = runner.run()
-      let errors = stage.errors.take()
+      let errors = harness.errors.take()
       check(
         example.errors.isEmpty ? errors.isEmpty : errors.contains(example.errors),
         "\(example.name) in pieces of \(size): \(errors)")
       check((status == .ok) == example.errors.isEmpty, "\(example.name): its status tells")
       let isWhole = example.errors.isEmpty && example.bytes.count > 3
-      check(!isWhole || stage.output.take() == due, "\(example.name) in pieces of \(size)")
+      check(!isWhole || harness.output.take() == expected, "\(example.name) in pieces of \(size)")
     }
   }
 
@@ -218,13 +218,13 @@ import Testing
   ]
 
   @Test(arguments: oddTexts.indices)
-  func `what can't be seen in a text is named`(index: Int) {
+  func `errors name invisible characters in the input`(index: Int) {
     let example = Self.oddTexts[index]
-    let stage = Stage()
+    let harness = ShellHarness()
     var runner = ScriptRunner(
-      stage.console, source: MemoryInput(example.text), name: "s")
+      harness.console, source: MemoryInput(example.text), name: "s")
     _ = runner.run()
-    let (output, errors) = (stage.output.take(), stage.errors.take())
+    let (output, errors) = (harness.output.take(), harness.errors.take())
     check(
       example.output.isEmpty ? output.isEmpty : output.contains(example.output),
       "\(output), not \(example.output)")
@@ -272,7 +272,7 @@ import Testing
   ]
 
   @Test(arguments: statuses)
-  func `a script ends with the status of what happened`(example: StatusCase) {
+  func `a script's exit status reflects its outcome`(example: StatusCase) {
     let disks = DiskProvider(isInMemory: true) { (family) throws(DiskError) in
       if family == "locked" { throw DiskError(.locked, .open, file: "x", reason: "in use") }
       return MemoryDisk()
@@ -292,17 +292,17 @@ import Testing
     check(found == example.errors, "errors: \(errors.text)")
   }
 
-  @Test func `a recording can be played, and a lesson shows what was answered`() {
-    let stage = Stage()
-    stage.console.keepsGoing = true
-    _ = stage.answer("\\record s.toy\nset a 1\ntoy/B get a\nbad\n\\timing off\n\\record off")
+  @Test func `a recording can be replayed, and a recorded lesson includes the output`() {
+    let harness = ShellHarness()
+    harness.console.keepsGoing = true
+    _ = harness.run("\\record s.toy\nset a 1\ntoy/B get a\nbad\n\\timing off\n\\record off")
     check(
-      stage.files.written["s.toy"]?.text == "toy set a 1\ntoy/B get a\ntoy bad\n\\timing off\n",
-      "a script: \(stage.files.written["s.toy"]?.text ?? "")")
-    _ = stage.answer(
+      harness.files.written["s.toy"]?.text == "toy set a 1\ntoy/B get a\ntoy bad\n\\timing off\n",
+      "a script: \(harness.files.written["s.toy"]?.text ?? "")")
+    _ = harness.run(
       "\\record x/first.lesson.md\nset a 1\nget a\nbad\nset b \"1\n2\"\n\\record off")
-    let lesson = stage.files.written["x/first.lesson.md"]?.text ?? ""
-    let due = """
+    let lesson = harness.files.written["x/first.lesson.md"]?.text ?? ""
+    let expected = """
       ```console
       toy> set a 1
       OK
@@ -319,7 +319,7 @@ import Testing
 
       """
     check(lesson.hasPrefix("---\nlesson: first\n"), "front matter: \(lesson)")
-    check(lesson.hasSuffix(due), "a lesson: \(lesson)")
+    check(lesson.hasSuffix(expected), "a lesson: \(lesson)")
   }
 
   func check(_ condition: Bool, _ rule: Comment, sourceLocation: SourceLocation = #_sourceLocation)

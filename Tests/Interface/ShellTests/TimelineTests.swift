@@ -49,18 +49,18 @@ import Testing
   }
 
   /// Returns every view of both engines, and the clock.
-  private static func look(_ stage: Stage, hasCluster: Bool) -> String {
+  private static func observableState(_ harness: ShellHarness, hasCluster: Bool) -> String {
     let cluster = ["raft", "nodes", "replication", "messages", "keys @n2", "keys @n3"]
     let views = ["keys", "other.keys"] + (hasCluster ? cluster : [])
-    return views.map { stage.answer("\\view \($0) --json") }.joined() + stage.answer("\\clock")
+    return views.map { harness.run("\\view \($0) --json") }.joined() + harness.run("\\clock")
   }
 
   private static func check(_ operations: [Operation], topology: String?) -> String? {
-    let stage = Stage(seed: 7)
-    stage.console.player.isDriven = true
-    if let topology { _ = stage.answer("\\topology toy \(topology)") }
-    func look() -> String { Self.look(stage, hasCluster: topology != nil) }
-    var (seen, position) = ([look()], 0)
+    let harness = ShellHarness(seed: 7)
+    harness.console.player.isDriven = true
+    if let topology { _ = harness.run("\\topology toy \(topology)") }
+    func observableState() -> String { Self.observableState(harness, hasCluster: topology != nil) }
+    var (seen, position) = ([observableState()], 0)
     for operation in operations {
       switch operation {
       case .back(let count): position = max(0, position - count)
@@ -68,16 +68,16 @@ import Testing
       case .line, .play: break
       }
       if case .play(let tickCount) = operation {
-        _ = stage.answer("\\play")
-        for _ in 0..<tickCount { stage.console.tick() }
-        _ = stage.answer("\\play off")
+        _ = harness.run("\\play")
+        for _ in 0..<tickCount { harness.console.tick() }
+        _ = harness.run("\\play off")
       } else {
-        _ = stage.answer(operation.description)
+        _ = harness.run(operation.description)
       }
-      let timeline = stage.console.timeline
+      let timeline = harness.console.timeline
       switch operation {
       case .back, .forward:
-        let found = look()
+        let found = observableState()
         guard found == seen[position] else {
           return "after \(operation): \(found)\nbut there was: \(seen[position])"
         }
@@ -85,12 +85,14 @@ import Testing
         // A statement that changes nothing keeps the redo history. Moving forward must discard that
         // statement again.
         if position < seen.count - 1, timeline.position < timeline.entries.count {
-          _ = stage.answer("\\forward")
+          _ = harness.run("\\forward")
           position += 1
-          guard look() == seen[position] else { return "\(operation) changed the future" }
+          guard observableState() == seen[position] else {
+            return "\(operation) changed the future"
+          }
           continue
         }
-        seen = seen[...position] + [look()]
+        seen = seen[...position] + [observableState()]
         position += 1
       }
       guard timeline.position == position, timeline.entries.count == seen.count - 1 else {
@@ -113,68 +115,68 @@ import Testing
     }
   }
 
-  @Test func `a long run of single steps back loses no future`() {
-    let stage = Stage()
-    for _ in 0..<300 { _ = stage.answer("incr a") }
-    #expect(stage.console.timeline.earlierCount == 100)
-    for _ in 0..<150 { _ = stage.answer("\\back") }
-    let timeline = stage.console.timeline
+  @Test func `many single steps back keep the whole redo history`() {
+    let harness = ShellHarness()
+    for _ in 0..<300 { _ = harness.run("incr a") }
+    #expect(harness.console.timeline.earlierCount == 100)
+    for _ in 0..<150 { _ = harness.run("\\back") }
+    let timeline = harness.console.timeline
     #expect((timeline.earlierCount, timeline.position, timeline.laterCount) == (50, 100, 50))
-    _ = stage.answer("\\forward 149")
-    #expect(stage.reply("get a") == "299")
+    _ = harness.run("\\forward 149")
+    #expect(harness.reply("get a") == "299")
   }
 
   @Test func `played time is one step, and is recorded as one advance`() {
-    let stage = Stage()
-    stage.console.player.isDriven = true
-    _ = stage.answer("\\record out.toy\n\\topology toy raft\n\\stop n1\n\\speed 0.2\n\\play")
-    #expect(stage.console.millisecondsToTick == 50)
-    for _ in 0..<60 { stage.console.tick() }
-    #expect(stage.console.takeIdleLines().contains { $0.hasSuffix("becomes leader in term 2") })
-    _ = stage.answer("\\play off\n\\record off")
-    #expect(stage.console.millisecondsToTick == nil)
+    let harness = ShellHarness()
+    harness.console.player.isDriven = true
+    _ = harness.run("\\record out.toy\n\\topology toy raft\n\\stop n1\n\\speed 0.2\n\\play")
+    #expect(harness.console.millisecondsToTick == 50)
+    for _ in 0..<60 { harness.console.tick() }
+    #expect(harness.console.takeIdleLines().contains { $0.hasSuffix("becomes leader in term 2") })
+    _ = harness.run("\\play off\n\\record off")
+    #expect(harness.console.millisecondsToTick == nil)
     #expect(
-      stage.console.timeline.entries == [
+      harness.console.timeline.entries == [
         .init(kind: .fault, text: "\\stop n1", label: "n1"),
         .init(kind: .clock, text: "\\advance 600ms"),
       ])
-    let script = stage.files.written["out.toy"]?.text ?? ""
+    let script = harness.files.written["out.toy"]?.text ?? ""
     #expect(script.hasSuffix("\\stop n1\n\\advance 600ms\n"))
-    let replay = Stage()
-    _ = replay.answer(script)
-    #expect(replay.answer("\\view raft") == stage.answer("\\view raft"))
-    #expect(stage.reply("\\undo") == "undone: \\advance 600ms")
-    #expect(stage.console.clusterTimeMilliseconds == 100)
+    let replay = ShellHarness()
+    _ = replay.run(script)
+    #expect(replay.run("\\view raft") == harness.run("\\view raft"))
+    #expect(harness.reply("\\undo") == "undone: \\advance 600ms")
+    #expect(harness.console.clusterTimeMilliseconds == 100)
   }
 
   @Test func `at the default speed, a message stays in flight for several ticks`() {
-    let stage = Stage()
-    stage.console.player.isDriven = true
-    _ = stage.answer("\\topology toy raft\n\\stop n1\n\\play")
+    let harness = ShellHarness()
+    harness.console.player.isDriven = true
+    _ = harness.run("\\topology toy raft\n\\stop n1\n\\play")
     var tickCount = 0
     for _ in 0..<200 {
-      stage.console.tick()
-      if stage.answer("\\view raft").contains("RequestVote granted") { tickCount += 1 }
+      harness.console.tick()
+      if harness.run("\\view raft").contains("RequestVote granted") { tickCount += 1 }
     }
     #expect(tickCount >= 4)
-    #expect(stage.answer("\\view raft").contains("★ leader"))
+    #expect(harness.run("\\view raft").contains("★ leader"))
   }
 
   @Test func `the time controls move through a playback and leave the data alone`() {
-    let stage = Stage()
-    stage.console.player.isDriven = true
-    _ = stage.answer("set a 1\n\\record out.toy")
+    let harness = ShellHarness()
+    harness.console.player.isDriven = true
+    _ = harness.run("set a 1\n\\record out.toy")
     let frames = ["one", "two", "three"].map { Playback.Frame($0, .text($0)) }
-    stage.console.load(Playback("split", frames: frames))
-    #expect(stage.reply("\\step") == "frame 2 of 3: two")
-    #expect(stage.reply("\\forward 9") == "frame 3 of 3: three")
-    #expect(stage.reply("\\back 9") == "frame 1 of 3: one")
-    _ = stage.answer("\\speed faster\n\\play")
-    #expect(stage.console.millisecondsToTick == 500)
-    for _ in 0..<2 { stage.console.tick() }
-    #expect(stage.console.timeline.position == 3 && !stage.console.player.isPlaying)
-    stage.console.unloadPlayback()
-    #expect(stage.reply("get a") == "1")
-    #expect(stage.files.written["out.toy"]?.text == "toy get a\n")
+    harness.console.load(Playback("split", frames: frames))
+    #expect(harness.reply("\\step") == "frame 2 of 3: two")
+    #expect(harness.reply("\\forward 9") == "frame 3 of 3: three")
+    #expect(harness.reply("\\back 9") == "frame 1 of 3: one")
+    _ = harness.run("\\speed faster\n\\play")
+    #expect(harness.console.millisecondsToTick == 500)
+    for _ in 0..<2 { harness.console.tick() }
+    #expect(harness.console.timeline.position == 3 && !harness.console.player.isPlaying)
+    harness.console.unloadPlayback()
+    #expect(harness.reply("get a") == "1")
+    #expect(harness.files.written["out.toy"]?.text == "toy get a\n")
   }
 }

@@ -18,12 +18,12 @@ import Testing
   ]
 
   @Test func `words and commands work wherever they are typed`() {
-    for (texts, due) in Self.typed {
-      let stage = Stage(families: [makeToyFamily("kv"), makeToyFamily("sql")])
-      let typing = InputRewriter(stage.console)
+    for (texts, expected) in Self.typed {
+      let harness = ShellHarness(families: [makeToyFamily("kv"), makeToyFamily("sql")])
+      let typing = InputRewriter(harness.console)
       var found: String?
       for text in texts { found = typing.take(text) }
-      #expect(found == due, "\(texts)")
+      #expect(found == expected, "\(texts)")
     }
   }
 }

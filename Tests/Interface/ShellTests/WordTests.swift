@@ -27,9 +27,9 @@ import Testing
     ("x", nil), ("-1s", nil), ("1y", nil), ("9999999999999d", nil), ("", nil),
   ]
 
-  @Test func `the first word routes`() {
+  @Test func `the first word of a line selects the engine`() {
     let table = RoutingTable(familyNames: ["kv", "kvs"])
-    for (line, due) in Self.routes {
+    for (line, expected) in Self.routes {
       let bytes = Array(line.utf8)
       func text(_ range: Range<Int>?) -> String {
         range.map { String(decoding: bytes[$0], as: UTF8.self) } ?? "-"
@@ -39,29 +39,29 @@ import Testing
         "\(["kv", "kvs"][$0.familyIndex]) \(text($0.session)) \(text($0.node)) "
           + "|\(text($0.bodyStart..<bytes.count))"
       }
-      check(found ?? "none", due, line)
+      check(found ?? "none", expected, line)
     }
   }
 
-  @Test func `what was meant is at most two slips away`() {
-    for (typed, names, due) in Self.nearest {
-      check(NearestName.find(typed, among: names) ?? "-", due ?? "-", typed)
+  @Test func `suggestions are within an edit distance of two`() {
+    for (typed, names, expected) in Self.nearest {
+      check(NearestName.find(typed, among: names) ?? "-", expected ?? "-", typed)
     }
   }
 
-  @Test func `durations and moments`() {
-    for (text, due) in Self.durations {
-      check("\(Duration.milliseconds(text[...]) ?? -1)", "\(due ?? -1)", text)
+  @Test func `durations and timestamps are parsed`() {
+    for (text, expected) in Self.durations {
+      check("\(Duration.milliseconds(text[...]) ?? -1)", "\(expected ?? -1)", text)
     }
-    for (milliseconds, due) in [
+    for (milliseconds, expected) in [
       (0, "1970-01-01T00:00:00.000Z"), (951_782_400_123, "2000-02-29T00:00:00.123Z"),
       (-1, "1969-12-31T23:59:59.999Z"), (4_102_444_799_999, "2099-12-31T23:59:59.999Z"),
     ] as [(Int64, String)] {
-      check(InstantText.text(ofMilliseconds: milliseconds), due, "\(milliseconds)")
+      check(InstantText.text(ofMilliseconds: milliseconds), expected, "\(milliseconds)")
     }
   }
 
-  @Test func `every command has its help, its examples run or say why`() {
+  @Test func `every command has help, and its examples run or explain why not`() {
     for command in MetaCommand.all {
       check(
         command.summary.isEmpty || command.summary.hasSuffix(".") ? "bad" : "good", "good",
@@ -100,10 +100,10 @@ import Testing
       ("", true, "", "-", "0..<0 set get take"),
     ]
 
-  @Test func `the prompt is helped in every family and in commands`() {
-    let stage = Stage()
-    stage.files.contents = ["shop.toy": "", "my shop.toy": ""]
-    let assistant = PromptAssistant(stage.console)
+  @Test func `the prompt offers assistance for every engine and for commands`() {
+    let harness = ShellHarness()
+    harness.files.contents = ["shop.toy": "", "my shop.toy": ""]
+    let assistant = PromptAssistant(harness.console)
     for (text, complete, tokens, hint, tab) in Self.assistance {
       check("\(assistant.isComplete(text))", "\(complete)", text)
       let found = assistant.tokens(in: text).map { "\($0.range) \($0.kind)" }
@@ -117,9 +117,9 @@ import Testing
   }
 
   func check(
-    _ found: String, _ due: String, _ what: String,
+    _ found: String, _ expected: String, _ what: String,
     sourceLocation: SourceLocation = #_sourceLocation
   ) {
-    #expect(found == due, "\(what)", sourceLocation: sourceLocation)
+    #expect(found == expected, "\(what)", sourceLocation: sourceLocation)
   }
 }

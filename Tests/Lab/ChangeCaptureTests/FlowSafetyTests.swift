@@ -39,7 +39,7 @@ import WideColumnFamily
 
   private func advance(_ flow: inout ChangeFlow) {
     flow.advance(databases)
-    let claim = flow.snapshot(databases).claim?.words ?? ""
+    let claim = flow.viewModel(databases).claim?.words ?? ""
     #expect(claim.hasSuffix("have received every change to t"), "\(claim)")
   }
 
@@ -68,7 +68,7 @@ import WideColumnFamily
   }
 
   @Test(arguments: captures)
-  func `different keys stay different, and one key stays one`(capture: ChangeFlow.Capture) throws {
+  func `source keys map one-to-one to target keys`(capture: ChangeFlow.Capture) throws {
     try run(
       "sql CREATE TABLE t (tenant text, id text, t int, PRIMARY KEY (tenant, id))",
       #"sql INSERT INTO t VALUES ('a,b', 'c'), ('a', 'b,c'), ('"a,b"', 'c'), ('a', 'b'), ('a', '')"#
@@ -116,7 +116,7 @@ import WideColumnFamily
     var flow = try ChangeFlow(from: "sql", "t", to: ["kv"], among: databases.families)
     try flow.begin(databases)
     advance(&flow)
-    #expect(flow.snapshot(databases).stations.map(\.changeCount) == [0, 110, 110])
+    #expect(flow.viewModel(databases).stations.map(\.changeCount) == [0, 110, 110])
     #expect(try keys().count == 110)
   }
 
@@ -127,7 +127,7 @@ import WideColumnFamily
     var flow = try ChangeFlow(from: "sql", "t", to: ["kv"], among: databases.families)
     try flow.begin(databases)
     flow.advance(databases)
-    #expect(flow.snapshot(databases).claim?.words.contains("cannot continue") == true)
+    #expect(flow.viewModel(databases).claim?.words.contains("cannot continue") == true)
   }
 
   @Test(arguments: captures)
@@ -147,7 +147,7 @@ import WideColumnFamily
     "kv SET t:1 mine", "kv SET flow:t mine", "search PUT /t/_doc/1 {}",
     "doc db.t.insertOne({_id: 1})", "stream topic create t partitions=3", "stream produce t mine",
   ])
-  func `a flow is refused where its names are taken`(line: String) throws {
+  func `a flow is rejected if its target names are in use`(line: String) throws {
     try run("sql CREATE TABLE t (id int PRIMARY KEY)")
     if line.hasPrefix("stream produce") { try run("stream topic create t partitions=1") }
     try run(line)
@@ -156,7 +156,9 @@ import WideColumnFamily
   }
 
   @Test(arguments: captures)
-  func `targets follow ALTER TABLE, also while no flow runs`(capture: ChangeFlow.Capture) throws {
+  func `targets follow ALTER TABLE, even while no flow is running`(capture: ChangeFlow.Capture)
+    throws
+  {
     try run("sql CREATE TABLE t (id int PRIMARY KEY, a int)", "sql INSERT INTO t VALUES (1, 2)")
     var flow = try start(by: capture)
     func expect(_ json: String, _ column: String, _ value: String) throws {
@@ -165,7 +167,7 @@ import WideColumnFamily
       #expect(try counts() == [1, 1, 1, 1])
     }
     try run("sql ALTER TABLE t ADD b int DEFAULT 5")
-    #expect(flow.snapshot(databases).claim?.words == "1 change is waiting in sql")
+    #expect(flow.viewModel(databases).claim?.words == "1 change is waiting in sql")
     advance(&flow)
     try expect(#"[{"a":2,"b":5}]"#, "b", "5")
     try run("sql ALTER TABLE t ALTER a TYPE int USING a * 10")
@@ -176,20 +178,22 @@ import WideColumnFamily
     try expect(#"[{"c":20}]"#, "c", "20")
     try run("sql DROP TABLE t")
     flow.advance(databases)
-    #expect(flow.snapshot(databases).claim?.words.contains("does not exist") == true)
+    #expect(flow.viewModel(databases).claim?.words.contains("does not exist") == true)
     try run("sql CREATE TABLE t (id int PRIMARY KEY, c int)", "sql INSERT INTO t VALUES (9, 3)")
     advance(&flow)
     try expect(#"[{"c":3}]"#, "c", "3")
     try run("sql ALTER TABLE t ALTER c TYPE bigint")
     flow.advance(databases)
-    #expect(flow.snapshot(databases).claim?.words.contains("DROP TABLE flow") == true)
+    #expect(flow.viewModel(databases).claim?.words.contains("DROP TABLE flow") == true)
     try run("cql DROP TABLE flow.t")
     advance(&flow)
     try expect(#"[{"c":3}]"#, "c", "3")
   }
 
   @Test(arguments: captures)
-  func `rows that were deleted while a flow was off go when it is on`(capture: ChangeFlow.Capture)
+  func `rows deleted while a flow is stopped are removed when it restarts`(
+    capture: ChangeFlow.Capture
+  )
     throws
   {
     try run("sql CREATE TABLE t (id int PRIMARY KEY)", "sql INSERT INTO t VALUES (1), (2)")

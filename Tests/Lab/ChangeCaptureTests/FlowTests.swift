@@ -101,7 +101,7 @@ import WideColumnFamily
   }
 
   @Test(arguments: captures)
-  func `a row of sql arrives in kv, search, cql and doc`(capture: ChangeFlow.Capture) throws {
+  func `a sql row arrives in kv, search, cql and doc`(capture: ChangeFlow.Capture) throws {
     let databases = try prepared()
     var flow = try flow(databases, by: capture)
     flow.advance(databases)
@@ -114,12 +114,12 @@ import WideColumnFamily
       }
       #expect(found.count == 5)
     }
-    let snapshot = flow.snapshot(databases)
+    let viewModel = flow.viewModel(databases)
     #expect(
-      snapshot.claim?.words
+      viewModel.claim?.words
         == "the stream, kv, search, cql and doc databases have received every change to users"
     )
-    #expect(snapshot.stations.dropFirst().map(\.changeCount) == [7, 7, 7, 7, 7])
+    #expect(viewModel.stations.dropFirst().map(\.changeCount) == [7, 7, 7, 7, 7])
     _ = try databases.run("TRUNCATE users", in: "sql")
     flow.advance(databases)
     #expect(try contents(databases).values.allSatisfy(\.isEmpty))
@@ -130,7 +130,7 @@ import WideColumnFamily
 
   /// Crashes before one of the flow's statements. A long run tries every statement.
   @Test(arguments: captures)
-  func `no power cut loses a change`(capture: ChangeFlow.Capture) throws {
+  func `no crash loses a change`(capture: ChangeFlow.Capture) throws {
     let step = Effort.size(short: 43, long: 1)
     var cut = 3
     var isOver = false
@@ -167,7 +167,7 @@ import WideColumnFamily
   }
 
   /// Uses more rows than one snapshot batch, and a two-column key.
-  @Test func `rows that were there are read to the end, whatever comes in between`() throws {
+  @Test func `the initial snapshot completes despite crashes and concurrent writes`() throws {
     for cut in Effort.sample(stride(from: 8, to: 900, by: 149), oneIn: 2) {
       let databases = try prepared(UInt64(cut))
       _ = try databases.run(
@@ -189,12 +189,12 @@ import WideColumnFamily
       _ = try databases.run("DELETE FROM app WHERE a = 35", in: "sql")
       flow.advance(databases)
       for row in try databases.rows("SELECT a || ',' || b, v FROM app", in: "sql") {
-        let answer = try databases.run(words: ["HGET", "app:" + (row[0] ?? ""), "v"], in: "kv")
-        #expect(answer.isBulk(row[1] ?? ""), "\(row) after a power cut before statement \(cut)")
+        let result = try databases.run(words: ["HGET", "app:" + (row[0] ?? ""), "v"], in: "kv")
+        #expect(result.isBulk(row[1] ?? ""), "\(row) after a power cut before statement \(cut)")
       }
-      let answer = try databases.run("EXISTS app:35,b0 app:35,b4", in: "kv")
-      guard case .reply(.integer(0)) = answer else {
-        Issue.record("rows that were deleted are there: \(answer)")
+      let result = try databases.run("EXISTS app:35,b0 app:35,b4", in: "kv")
+      guard case .reply(.integer(0)) = result else {
+        Issue.record("rows that were deleted are there: \(result)")
         continue
       }
     }
@@ -213,31 +213,31 @@ import WideColumnFamily
   @Test func `each batch of a snapshot starts at its key in the index`() throws {
     var (databases, flow) = try loaded()
     flow.advance(databases)
-    #expect(flow.snapshot(databases).stations.map(\.changeCount) == [0, 1200, 1200])
+    #expect(flow.viewModel(databases).stations.map(\.changeCount) == [0, 1200, 1200])
     let counts = try databases.rows(
       "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_user_tables WHERE relname = 'app'",
       in: "sql")
     #expect((1200...3600).contains(Int(counts[0][0] ?? "") ?? 0), "\(counts)")
     _ = try databases.run("SET flow:app 50", in: "kv")
-    #expect(flow.snapshot(databases).stations.map(\.waitingCount) == [0, 0, 1150])
+    #expect(flow.viewModel(databases).stations.map(\.waitingCount) == [0, 0, 1150])
     _ = try databases.run("SET flow:app mine", in: "kv")
-    #expect(flow.snapshot(databases).claim?.words.hasPrefix("delivery to kv has stopped") == true)
+    #expect(flow.viewModel(databases).claim?.words.hasPrefix("delivery to kv has stopped") == true)
   }
 
   @Test func `a snapshot that an earlier release began skips no row`() throws {
     var (databases, flow) = try loaded()
     _ = try databases.run(#"UPDATE flow_positions SET last = '{"a": 33, "b": "b1"}'"#, in: "sql")
     flow.advance(databases)
-    #expect(flow.snapshot(databases).stations.map(\.changeCount) == [0, 1200, 1200])
+    #expect(flow.viewModel(databases).stations.map(\.changeCount) == [0, 1200, 1200])
   }
 
-  @Test func `a flow goes on as it was begun, and by the other way when it has ended`() throws {
+  @Test func `a flow keeps its capture method until it is ended`() throws {
     let databases = try prepared()
     var first = try flow(databases, by: .trigger)
     first.advance(databases)
     #expect(throws: EngineError.self) { try flow(databases, by: .log) }
     var same = try flow(databases)
-    #expect(same.snapshot(databases).way == "a trigger")
+    #expect(same.viewModel(databases).way == "a trigger")
     for (index, capture) in [ChangeFlow.Capture.log, .trigger, .log].enumerated() {
       try same.end(databases)
       same = try flow(databases, by: capture)
@@ -251,7 +251,7 @@ import WideColumnFamily
     #expect(try databases.rows("SELECT * FROM pg_replication_slots", in: "sql").isEmpty)
   }
 
-  @Test func `the log is not kept for what others write`() throws {
+  @Test func `writes to other tables do not make the slot retain WAL`() throws {
     let databases = try prepared()
     var flow = try flow(databases)
     flow.advance(databases)
@@ -265,7 +265,7 @@ import WideColumnFamily
     #expect(rows == [["t"]])
   }
 
-  @Test func `documents come from the log of operations`() throws {
+  @Test func `document changes are captured from the oplog`() throws {
     let databases = try prepared()
     _ = try databases.run(
       "db.pets.insertMany([{_id: 1, name: 'Rex'}, {_id: 'b', name: 'Tom', age: 3}])", in: "doc")
@@ -285,7 +285,7 @@ import WideColumnFamily
     #expect(try databases.run("EXISTS pets:1 pets:3", in: "kv").isInteger(2))
   }
 
-  @Test func `a role that may change a table need not know of the flow`() throws {
+  @Test func `a role that may write a table needs no privileges on the flow`() throws {
     let databases = try prepared()
     var flow = try flow(databases)
     for statement in [
@@ -296,7 +296,7 @@ import WideColumnFamily
     #expect(try contents(databases)["kv"] == ["1.0 B 12.5"])
   }
 
-  @Test func `a collection that was dropped is followed when it comes back`() throws {
+  @Test func `a dropped collection is followed again once it is recreated`() throws {
     let databases = try prepared()
     _ = try databases.run("db.pets.insertOne({_id: 1})", in: "doc")
     var flow = try ChangeFlow(from: "doc", "pets", to: ["kv"], among: databases.families)
@@ -307,7 +307,7 @@ import WideColumnFamily
     #expect(try databases.run("EXISTS pets:2", in: "kv").isInteger(1))
   }
 
-  @Test func `what can't flow is refused with a way out`() throws {
+  @Test func `unsupported sources and targets are rejected`() throws {
     let databases = try prepared()
     _ = try databases.run("CREATE TABLE bare (a int)", in: "sql")
     for (family, table, targets) in [

@@ -44,7 +44,7 @@ import Testing
     #expect(Array(zip(statementCounts(), before).map(-).prefix(2)) == [8, 3])
   }
 
-  @Test func `an altered table is noticed, also after undo`() throws {
+  @Test func `an altered table is detected, even after undo`() throws {
     for name in ["a", "b"] {
       try run("sql", "ALTER TABLE t ADD COLUMN \(name) int DEFAULT 7")
       #expect(try run("kv", "HGET t:1 \(name)") == .bulk(Array("7".utf8)))

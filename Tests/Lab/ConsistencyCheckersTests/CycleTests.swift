@@ -12,7 +12,7 @@ import Testing
     return found.sorted().map(\.name)
   }
 
-  @Test func `writes in two orders are no order`() throws {
+  @Test func `conflicting write orders are a G0 cycle`() throws {
     let found = try anomalies(
       """
       {"type": "ok", "ops": [["append", "x", 1], ["append", "y", 1]], "start": 1, "end": 9},
@@ -22,17 +22,17 @@ import Testing
     #expect(found == ["G0"])
   }
 
-  @Test func `two who read before they write go round by two reads`() throws {
+  @Test func `write skew is a G2-item cycle`() throws {
     let found = try anomalies(
       """
       {"type": "ok", "ops": [["r", "x", []], ["append", "y", 1]], "start": 1, "end": 9},
       {"type": "ok", "ops": [["r", "y", []], ["append", "x", 1]], "start": 1, "end": 9}
       """)
     #expect(found == ["G2-item"])
-    #expect(IsolationLevel.broken(by: [Anomaly(.item)]) == [.repeatableRead])
+    #expect(IsolationLevel.violated(by: [Anomaly(.item)]) == [.repeatableRead])
   }
 
-  @Test func `an old state is a fault of real time only`() throws {
+  @Test func `a stale read violates only real-time order`() throws {
     let found = try anomalies(
       """
       {"type": "ok", "ops": [["append", "x", 1]], "start": 1, "end": 2, "client": 0},
@@ -42,7 +42,9 @@ import Testing
   }
 
   /// Generates serial histories, and corrupts the read results of some.
-  @Test func `what is serializable has no cycle, and a cycle is not serializable`() throws {
+  @Test func `a serializable history has no cycle, and one with a cycle is not serializable`()
+    throws
+  {
     var cycleCount = 0
     for seed in Effort.seeds(1000) {
       var random = SeededRandom(seed: seed)
@@ -64,9 +66,9 @@ import Testing
       }
       let history = try TransactionHistory(try JSON(parsing: "[\(texts.joined(separator: ", "))]"))
       let found = try #require(Anomalies.all(in: history))
-      #expect(SerialOrder.judge(history, inRealTime: true) == found.isEmpty, "seed \(seed)")
+      #expect(SerialOrder.check(history, inRealTime: true) == found.isEmpty, "seed \(seed)")
       let isSerializable = found.allSatisfy { $0.order != .dependencies }
-      #expect(SerialOrder.judge(history, inRealTime: false) == isSerializable, "seed \(seed)")
+      #expect(SerialOrder.check(history, inRealTime: false) == isSerializable, "seed \(seed)")
       if !found.isEmpty { cycleCount += 1 }
     }
     #expect(cycleCount > 100)

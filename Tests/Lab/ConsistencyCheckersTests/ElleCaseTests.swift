@@ -17,7 +17,7 @@ import Testing
   static var areThere: Bool { FileManager.default.fileExists(atPath: path) }
 
   /// Returns the anomaly kinds that make up Elle's anomaly class `name`.
-  private static func kinds(askedAs name: String) -> [Anomaly.Kind] {
+  private static func kinds(inClass name: String) -> [Anomaly.Kind] {
     switch name {
     case "G1": [.abortedRead, .intermediateRead, .informationCycle, .incompatibleOrder]
     case "G2": [.single, .nonadjacent, .item]
@@ -50,7 +50,7 @@ import Testing
   }
 
   private static func history(_ record: JSON) throws -> TransactionHistory {
-    guard case .array(let items)? = record["ops"] else { throw EngineError.noOperation }
+    guard case .array(let items)? = record["ops"] else { throw EngineError.malformedOperation }
     let isPaired = record["paired"] == true
     let texts = items.enumerated().map { number, item in
       var (type, client, text) = ("ok", "\(number)", "")
@@ -78,9 +78,9 @@ import Testing
   }
 
   @Test(.enabled(if: areThere, "the conformance cases are not here"))
-  func `anomalies are those that Elle finds`() throws {
+  func `the checker finds the same anomalies as Elle`() throws {
     let file = try JSON(parsing: String(contentsOfFile: Self.path, encoding: .utf8))
-    guard case .array(let cases)? = file["cases"] else { throw EngineError.noOperation }
+    guard case .array(let cases)? = file["cases"] else { throw EngineError.malformedOperation }
     #expect(cases.count == 41)
     for record in cases {
       let name = record["name"]?.stringValue ?? ""
@@ -94,17 +94,17 @@ import Testing
         #expect(levels.count == names.count, "\(name)")
         asked = found.filter { anomaly in
           (levels.isEmpty ? [.strictSerializable] : levels).contains { level in
-            anomaly.broken.contains { level.implies($0) }
+            anomaly.violatedLevels.contains { level.implies($0) }
           }
         }
       }
-      let due = (Self.texts(record["anomaly_types"]) ?? [])
+      let expected = (Self.texts(record["anomaly_types"]) ?? [])
         .filter { $0 != "empty-transaction-graph" }
-      #expect(asked.map(\.name).sorted() == due.sorted(), "\(name)")
+      #expect(asked.map(\.name).sorted() == expected.sorted(), "\(name)")
       // Elle reports no isolation level if it finds none of the requested anomalies.
       guard let levels = Self.texts(record["not"]), !levels.isEmpty else { continue }
       #expect(
-        IsolationLevel.broken(by: found).map(\.rawValue).sorted()
+        IsolationLevel.violated(by: found).map(\.rawValue).sorted()
           == levels.sorted(), "\(name)")
     }
   }

@@ -25,61 +25,62 @@ import Testing
     var state = model.initial
     var free = [0, 0, 0]
     var operations: [Operation] = []
-    for moment in 1...(2 + random.below(5)) {
+    for step in 1...(2 + random.below(5)) {
       let client = random.below(3)
       let action = Gen.oneOf(&random, actions[model] ?? [])
-      guard let (next, answer) = model.step(state, action) else { continue }
+      guard let (next, result) = model.step(state, action) else { continue }
       state = next
-      let call = max(free[client] + 1, moment * 10 - random.below(15))
-      let end = max(call, moment * 10) + 1 + random.below(15)
+      let call = max(free[client] + 1, step * 10 - random.below(15))
+      let end = max(call, step * 10) + 1 + random.below(15)
       // A client's operations cannot overlap. Start over if this call would come after its
       // linearization point.
-      guard call <= moment * 10 else { return history(&random, isTrue: isTrue) }
+      guard call <= step * 10 else { return history(&random, isTrue: isTrue) }
       free[client] = end
       operations.append(
         Operation(
-          client: client, key: 0, action: action, answer: answer, call: call, end: end))
+          client: client, key: 0, action: action, result: result, call: call, end: end))
     }
     if !isTrue {
-      for place in operations.indices where random.below(3) == 0 {
-        operations[place].answer = Gen.oneOf(&random, operations).answer
+      for index in operations.indices where random.below(3) == 0 {
+        operations[index].result = Gen.oneOf(&random, operations).result
       }
     }
     return ObjectHistory(model, operations.sorted { $0.call < $1.call }, keyCount: 1)
   }
 
   /// Whether some order of the operations is valid, by exhaustive search.
-  private func canRun(
+  private func hasValidOrder(
     _ left: [Operation], _ state: HistoryValue, _ model: ObjectModel, inRealTime: Bool
   ) -> Bool {
     if left.isEmpty { return true }
-    return left.indices.contains { place in
-      let operation = left[place]
+    return left.indices.contains { index in
+      let operation = left[index]
       let isFirst = left.allSatisfy {
         inRealTime
           ? ($0.end ?? .max) >= operation.call
           : $0.client != operation.client || $0.call >= operation.call
       }
-      guard isFirst, let (next, answer) = model.step(state, operation.action),
-        answer == operation.answer
+      guard isFirst, let (next, result) = model.step(state, operation.action),
+        result == operation.result
       else { return false }
       var rest = left
-      rest.remove(at: place)
-      return canRun(rest, next, model, inRealTime: inRealTime)
+      rest.remove(at: index)
+      return hasValidOrder(rest, next, model, inRealTime: inRealTime)
     }
   }
 
-  @Test func `a verdict is that of trying every order`() {
+  @Test func `verdicts match a brute-force search`() {
     var counts = [true: 0, false: 0]
     for seed in Effort.seeds(3000) {
       var random = SeededRandom(seed: seed)
       let isTrue = random.below(4) == 0
       let history = Self.history(&random, isTrue: isTrue)
       let (all, start) = (history.operations, history.model.initial)
-      let isLinearizable = canRun(all, start, history.model, inRealTime: true)
-      #expect(Linearizability.judge(history) == isLinearizable, "seed \(seed)")
+      let isLinearizable = hasValidOrder(all, start, history.model, inRealTime: true)
+      #expect(Linearizability.check(history) == isLinearizable, "seed \(seed)")
       #expect(
-        SequentialOrder.judge(history) == canRun(all, start, history.model, inRealTime: false),
+        SequentialOrder.check(history)
+          == hasValidOrder(all, start, history.model, inRealTime: false),
         "seed \(seed)")
       #expect(!isTrue || isLinearizable, "seed \(seed)")
       counts[isLinearizable, default: 0] += 1
@@ -98,9 +99,11 @@ import Testing
     // A stale read is not linearizable.
     (#"[0, "write", 0, 1, null, 1, 2], [1, "read", 0, null, null, 3, 4]"#, false),
   ])
-  func `what nobody knows is free`(operations: String, isLinearizable: Bool) throws {
+  func `indeterminate operations may take effect at any time or never`(
+    operations: String, isLinearizable: Bool
+  ) throws {
     let line = #"{"id": 7, "model": "cas-register", "ops": ["# + operations + "]}"
-    let verdict = JSON.object(try Histories.judge(Array(line.utf8)))
+    let verdict = JSON.object(try HistoryChecker.check(Array(line.utf8)))
     #expect(verdict["id"] == 7)
     #expect(verdict["linearizable"] == .bool(isLinearizable))
   }
@@ -110,7 +113,7 @@ import Testing
     #"{"model": "kv", "ops": [[0, "jump", 0, null, null, 1, 2]]}"#,
     #"{"txns": [{"type": "ok", "ops": [["w", 1, 2]]}]}"#,
   ])
-  func `what is no history is refused`(line: String) {
-    #expect(throws: EngineError.self) { try Histories.judge(Array(line.utf8)) }
+  func `malformed histories are rejected`(line: String) {
+    #expect(throws: EngineError.self) { try HistoryChecker.check(Array(line.utf8)) }
   }
 }

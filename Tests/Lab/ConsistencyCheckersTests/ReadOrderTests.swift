@@ -15,7 +15,7 @@ import Testing
     return history
   }
 
-  @Test func `a read can go back in time without being stale`() {
+  @Test func `a read can be non-monotonic without being stale`() {
     let backward = history(reads: [(2, 6, 7), (1, 8, 9)])
     #expect(backward.staleRead == nil)
     #expect(backward.backwardRead?.read == 3)

@@ -7,9 +7,11 @@ import Testing
 /// Session guarantees for clients of lagging replicas.
 @Suite struct SessionTests {
   /// - Returns: the names of the violated guarantees.
-  private func broken(_ operations: String, model: String = "cas-register") throws -> [String] {
+  private func violatedGuarantees(_ operations: String, model: String = "cas-register") throws
+    -> [String]
+  {
     let line = "{\"model\": \"\(model)\", \"ops\": [\(operations)]}"
-    let verdict = try Histories.judge(Array(line.utf8))
+    let verdict = try HistoryChecker.check(Array(line.utf8))
     return verdict.filter { $0.value == false }.map(\.name)
       .filter { $0 != "linearizable" && $0 != "sequential" }
   }
@@ -46,11 +48,12 @@ import Testing
         + #"[3, "read", "x", null, 2, 10, 11], [3, "read", "x", null, 1, 12, 13]"#, ["causal"]
     ),
   ])
-  func `a broken promise has its name`(operations: String, due: [String]) throws {
-    #expect(try broken(operations) == due)
+  func `each violated guarantee is reported by name`(operations: String, expected: [String]) throws
+  {
+    #expect(try violatedGuarantees(operations) == expected)
   }
 
-  @Test func `who keeps one order for all keeps causes in order, too`() throws {
+  @Test func `sequential consistency implies causal consistency`() throws {
     var counts = [true: 0, false: 0]
     for seed in Effort.seeds(2000) {
       var random = SeededRandom(seed: seed)
@@ -61,23 +64,23 @@ import Testing
         let written = operations.compactMap { operation -> HistoryValue? in
           if case .write(let value) = operation.action, operation.key == key { value } else { nil }
         }
-        let answer: HistoryValue =
+        let result: HistoryValue =
           isRead && !written.isEmpty && random.chance(4, in: 5)
           ? Gen.oneOf(&random, written) : .nothing
         operations.append(
           Operation(
             client: random.below(3), key: key, action: isRead ? .read : .write(.number(number)),
-            answer: answer, call: number * 2, end: number * 2 + 1))
+            result: result, call: number * 2, end: number * 2 + 1))
       }
       let history = ObjectHistory(.register, operations, keyCount: 2)
       let versions = try #require(RegisterVersions(history))
-      let isCausal = CausalOrder.isKept(in: versions)
-      #expect(SequentialOrder.judge(history) != true || isCausal, "seed \(seed)")
+      let isCausal = CausalOrder.holds(in: versions)
+      #expect(SequentialOrder.check(history) != true || isCausal, "seed \(seed)")
       let sessions = SessionGuarantees(versions)
-      if Linearizability.judge(history) == true {
+      if Linearizability.check(history) == true {
         #expect(
-          sessions.hasOwnWrites && sessions.hasMonotonicReads && sessions.hasMonotonicWrites
-            && sessions.hasWritesBehindReads, "seed \(seed)")
+          sessions.hasReadYourWrites && sessions.hasMonotonicReads && sessions.hasMonotonicWrites
+            && sessions.hasWritesFollowReads, "seed \(seed)")
       }
       counts[isCausal, default: 0] += 1
     }
@@ -114,7 +117,7 @@ import Testing
         + #"[0, "read", null, null, {"a": -10, "b": 40}, 5, 6]"#, ["total_kept", "never_negative"]
     ),
   ])
-  func `counting finds what is lost, doubled or made up`(
-    model: String, operations: String, due: [String]
-  ) throws { #expect(try broken(operations, model: model) == due) }
+  func `counting detects lost, duplicated and invented values`(
+    model: String, operations: String, expected: [String]
+  ) throws { #expect(try violatedGuarantees(operations, model: model) == expected) }
 }

@@ -7,10 +7,11 @@ import Testing
 @Suite struct TransactionTests {
   private func verdict(_ transactions: String) throws -> JSON {
     .object(
-      try Histories.judge(Array(#"{"txns": ["#.utf8) + Array(transactions.utf8) + Array("]}".utf8)))
+      try HistoryChecker.check(
+        Array(#"{"txns": ["#.utf8) + Array(transactions.utf8) + Array("]}".utf8)))
   }
 
-  @Test func `two who read before they write are in no order, and in one snapshot`() throws {
+  @Test func `write skew is allowed by snapshot isolation but is not serializable`() throws {
     let verdict = try verdict(
       """
       {"type": "ok", "ops": [["r", "a", []], ["append", "b", 1]], "start": 1, "end": 4},
@@ -22,7 +23,7 @@ import Testing
     #expect(verdict["strong_snapshot_isolation"] == true)
   }
 
-  @Test func `an update is not lost under snapshot isolation`() throws {
+  @Test func `a lost update violates snapshot isolation`() throws {
     let verdict = try verdict(
       """
       {"type": "ok", "ops": [["r", "a", []], ["append", "a", 1]], "start": 1, "end": 4},
@@ -32,7 +33,7 @@ import Testing
     #expect(verdict["snapshot_isolation"] == false)
   }
 
-  @Test func `an old state is serializable, but not in real time`() throws {
+  @Test func `a stale read is serializable but not strictly serializable`() throws {
     let verdict = try verdict(
       """
       {"type": "ok", "ops": [["append", "a", 1]], "start": 1, "end": 2},
@@ -44,7 +45,7 @@ import Testing
     #expect(verdict["strong_snapshot_isolation"] == false)
   }
 
-  @Test func `what was taken back or not finished is not to be read`() throws {
+  @Test func `aborted and intermediate reads are detected as G1a and G1b`() throws {
     let aborted = try verdict(
       """
       {"type": "fail", "ops": [["append", "a", 1]], "start": 1, "end": 2},
@@ -60,7 +61,7 @@ import Testing
   }
 
   /// Generates serial histories, and corrupts the read results of some.
-  @Test func `a verdict is that of trying every order`() throws {
+  @Test func `verdicts match a brute-force search`() throws {
     var counts = [true: 0, false: 0]
     for seed in Effort.seeds(1000) {
       var random = SeededRandom(seed: seed)
@@ -89,7 +90,7 @@ import Testing
         return "{\"type\": \"ok\", \"ops\": [\(steps.joined(separator: ", "))], "
           + "\"start\": \(transaction.end * 2), \"end\": \(transaction.end * 2 + 1)}"
       }
-      func canRun(_ left: [Int], _ lists: [[Int]]) -> Bool {
+      func hasValidOrder(_ left: [Int], _ lists: [[Int]]) -> Bool {
         left.isEmpty
           || left.contains { number in
             var lists = lists
@@ -97,10 +98,10 @@ import Testing
               if step.isRead, lists[step.key] != step.value { return false }
               if !step.isRead { lists[step.key] += step.value }
             }
-            return canRun(left.filter { $0 != number }, lists)
+            return hasValidOrder(left.filter { $0 != number }, lists)
           }
       }
-      let isSerializable = canRun(Array(transactions.indices), [[], []])
+      let isSerializable = hasValidOrder(Array(transactions.indices), [[], []])
       let verdict = try verdict(text.joined(separator: ", "))
       #expect(verdict["serializable"] == .bool(isSerializable), "seed \(seed)")
       #expect(!isSerializable || verdict["snapshot_isolation"] == true, "seed \(seed)")

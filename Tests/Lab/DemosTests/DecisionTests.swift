@@ -26,7 +26,7 @@ import WideColumnFamily
   private func check(_ line: String, recommends family: String) throws {
     let words = line.split(separator: " ").map(String.init)
     let workload = try #require(Workload.all.first { $0.name == words[0] })
-    let needs = try Decision.Needs(words.dropFirst(), for: workload)
+    let needs = try Decision.Requirements(words.dropFirst(), for: workload)
     let ranked = Candidate.Fit.allCases.flatMap { fit in
       workload.candidates.filter {
         fit == ($0.handicap(isSpread: needs.isSpread) == nil ? $0.fit : .poor)
@@ -61,7 +61,7 @@ import WideColumnFamily
   ])
   func `a comparison lists the recommended family first`(query: String, workload: String) throws {
     let use = try #require(Guide.uses.first { $0.decision.first == workload })
-    #expect(Intention.named(query)?.ways.first?.family == use.family)
+    #expect(ExampleQuery.named(query)?.variants.first?.family == use.family)
   }
 
   private static let requirements = [
@@ -80,14 +80,14 @@ import WideColumnFamily
   }
 
   @Test(arguments: Effort.sample(Decision.workloads.map(\.name), oneIn: 5))
-  func `every family does all of a workload, and the first to be named fits`(name: String) throws {
+  func `every candidate completes each workload, and at least one qualifies`(name: String) throws {
     let memo = try Decision([name, "loss=none"], families: Self.families)
     #expect(memo.sides.count >= 3)
     #expect(memo.sides.allSatisfy { $0.bytesPerRecord > 20 }, "\(memo)")
     #expect(memo.sides.contains { $0.lostCount == 0 && $0.objection == nil }, "\(memo)")
   }
 
-  @Test func `copies miss what was just written, unless they are told not to`() throws {
+  @Test func `replicas serve stale reads unless the latest data is required`() throws {
     let words = ["links", "machines=many"]
     let old = try Decision(words + ["reads=old"], families: Self.families)
     #expect(old.sides.allSatisfy { $0.oldReadCount ?? 0 > 0 }, "\(old)")
@@ -97,11 +97,11 @@ import WideColumnFamily
       try Decision(words, families: Self.families).sides.allSatisfy { $0.oldReadCount == nil })
   }
 
-  @Test func `what is asked makes words that are understood`() throws {
+  @Test func `every questionnaire choice produces a valid argument`() throws {
     // Without families, a decision only parses its arguments and measures nothing.
     let families = Effort.size(short: [], long: Self.families)
     for question in DecisionQuestion.all {
-      #expect(question.choices.contains { $0.word == question.usual })
+      #expect(question.choices.contains { $0.word == question.defaultChoice })
       guard !question.name.isEmpty else { continue }
       for choice in question.choices {
         let words = ["friends", question.word(for: choice.word)]
@@ -110,7 +110,7 @@ import WideColumnFamily
     }
   }
 
-  @Test func `a memo says the same whenever it is made`() throws {
+  @Test func `a decision memo is deterministic`() throws {
     let lines = [["links"], ["links", "loss=none"], ["readings", "loss=none", "machines=many"]]
     for words in Effort.sample(lines, oneIn: 3) {
       let memo = try Decision(words, families: Self.families)

@@ -21,7 +21,7 @@ import WideColumnFamily
   ]
 
   @Test(arguments: Demonstration.ofPatterns.map(\.name))
-  func `a demonstration shows what it says`(name: String) throws {
+  func `each demonstration produces its expected results`(name: String) throws {
     let report = try Demonstration.named(name, among: Demonstration.all).play(
       seed: 1, isQuick: true, families: Self.families)
     #expect(report.isAsExpected, "\(report)")
@@ -52,27 +52,27 @@ import WideColumnFamily
 
   @Test func `an interrupt stops a demonstration at its next statement`() throws {
     let interrupt = InterruptFlag()
-    var answeredCount = 0
+    var resultCount = 0
     #expect(throws: EngineError.interrupted()) {
-      try Simulating.run(until: interrupt) { () throws(EngineError) in
+      try SimulationControl.run(until: interrupt) { () throws(EngineError) in
         let databases = MemoryDatabases(families: Self.families, seed: 1)
         for number in 1...5 {
           _ = try databases.run("PING", in: "kv")
-          answeredCount = number
+          resultCount = number
           if number == 2 { interrupt.set() }
         }
       }
     }
-    #expect(answeredCount == 2)
+    #expect(resultCount == 2)
   }
 
-  @Test func `two writes differ as often as something comes between, an outbox never`() throws {
+  @Test func `dual writes diverge on every mishap, but an outbox never does`() throws {
     for seed in Effort.seeds(1) {
       let experiment = OutboxExperiment(
         Demonstration.Settings(seed: seed, isQuick: true, families: Self.families))
-      let twice = try experiment.writeTwice(seed: seed)
-      #expect(twice.differentCount == twice.mishapCount, "seed \(seed)")
-      let flow = try experiment.follow(seed: seed)
+      let twice = try experiment.runDualWrites(seed: seed)
+      #expect(twice.differentCount == twice.faultCount, "seed \(seed)")
+      let flow = try experiment.runChangeCapture(seed: seed)
       #expect(flow.differentCount == 0, "seed \(seed)")
     }
   }

@@ -8,8 +8,8 @@ import Testing
   private static let coordinator = 2
 
   /// Returns a cluster of two participants and a coordinator.
-  private func table(_ termination: CommitNode.TerminationProtocol) -> HandTable<CommitNode> {
-    HandTable(
+  private func table(_ termination: CommitNode.TerminationProtocol) -> ManualCluster<CommitNode> {
+    ManualCluster(
       (0..<3).map { CommitNode(id: $0, participantCount: 2, termination: termination) },
       disks: [[], [], []]
     ) { _, _ in nil }
@@ -22,10 +22,10 @@ import Testing
   /// Returns a cluster in which all participants have voted yes, but only the first has received
   /// the decision.
   private func halfDecided(_ termination: CommitNode.TerminationProtocol) -> (
-    HandTable<CommitNode>, transaction: Int
+    ManualCluster<CommitNode>, transaction: Int
   ) {
     var table = table(termination)
-    let transaction = table.ask(Self.coordinator, .write(key: 0, value: 0))
+    let transaction = table.submit(Self.coordinator, .write(key: 0, value: 0))
     table.send(from: Self.coordinator)
     for node in 0..<2 {
       table.deliver(to: node)
@@ -37,7 +37,7 @@ import Testing
     return (table, transaction)
   }
 
-  @Test func `who has said yes hears from the other one what became of it`() {
+  @Test func `a prepared participant learns the outcome from its peer`() {
     var (table, transaction) = halfDecided(.cooperative)
     table.drop(to: [1, Self.coordinator])
     check(table.nodes[1].lockHolder?.transaction == transaction, "its row is locked")
@@ -50,33 +50,33 @@ import Testing
     check(table.nodes[1].lockHolder == nil, "its row is free")
   }
 
-  @Test func `a participant that was down asks when it is back`() {
+  @Test func `a restarted participant queries the coordinator for the outcome`() {
     var (table, transaction) = halfDecided(.blocking)
     table.drop(to: [1])
     table.start(1)
     check(table.nodes[1].lockHolder?.transaction == transaction, "its row is locked again")
     table.tick(1, by: CommitNode.timeout)
-    table.settle()
+    table.stabilize()
     check(table.nodes[1].outcomes[transaction] == .committed, "it has committed")
   }
 
-  @Test func `a coordinator that forgot aborts`() {
+  @Test func `a coordinator that restarts before deciding aborts`() {
     var table = table(.blocking)
-    let transaction = table.ask(Self.coordinator, .write(key: 0, value: 0))
+    let transaction = table.submit(Self.coordinator, .write(key: 0, value: 0))
     table.send(from: Self.coordinator)
     for node in 0..<2 { table.deliver(to: node) }
     table.start(Self.coordinator)
-    table.settle()
+    table.stabilize()
     check(table.nodes.allSatisfy { $0.outcomes.isEmpty }, "nothing is decided")
     for node in 0..<2 { table.tick(node, by: CommitNode.timeout) }
-    table.settle()
+    table.stabilize()
     check(
       table.nodes.allSatisfy { $0.outcomes[transaction] == .aborted && $0.lockHolder == nil },
       "all have aborted")
   }
 
   /// Three shards take part in a transaction, and one of them coordinates it.
-  @Test func `all commit or none, whichever shard goes down behind whichever step`() {
+  @Test func `the commit is atomic whichever shard crashes after whichever step`() {
     func world() -> World<CommitNode> {
       var world = World(
         (0..<3).map { CommitNode(shard: $0) },
@@ -97,26 +97,26 @@ import Testing
         world.start(node)
         world.run(until: 4 * Ticks.second)
         let members = world.members.map(\.node)
-        let (place, outcome) = ("n\(node + 1) down behind step \(step)", members[0].outcomes[7])
-        check(CommitAgreement(world).holds, "\(place): one commits, and another one aborts")
-        check(members.allSatisfy { $0.inDoubt.isEmpty }, "\(place): locks stay")
+        let (context, outcome) = ("n\(node + 1) down behind step \(step)", members[0].outcomes[7])
+        check(CommitAgreement(world).holds, "\(context): one commits, and another one aborts")
+        check(members.allSatisfy { $0.inDoubt.isEmpty }, "\(context): locks stay")
         if outcome == .committed { committedCount += 1 }
       }
     }
     check(committedCount > 0 && committedCount < 3 * stepCount, "both ends have come up")
   }
 
-  @Test func `a row that is locked is waited for`() {
+  @Test func `a transaction waits for a locked row`() {
     var table = table(.blocking)
-    let first = table.ask(Self.coordinator, .write(key: 0, value: 0))
-    let second = table.ask(Self.coordinator, .write(key: 0, value: 0))
-    table.settle()
+    let first = table.submit(Self.coordinator, .write(key: 0, value: 0))
+    let second = table.submit(Self.coordinator, .write(key: 0, value: 0))
+    table.stabilize()
     check(
       table.takeReplies().map(\.request) == [first, second], "both are through, one by one")
   }
 
   /// **Source:** Stateright's example of the same model has 288 states for three participants.
-  @Test func `it has as many states as others count`() {
+  @Test func `the model's state count matches Stateright's`() {
     let counts = (1...4).map { CommitModel(participantCount: $0).explore() }
     check(counts.map(\.stateCount) == [12, 56, 288, 1568], "\(counts)")
     check(counts.allSatisfy(\.isAtomic), "in none of them half of it happened")

@@ -10,7 +10,7 @@ enum ConformanceScripts {
     return root + "/cases/distributed"
   }()
 
-  static var areThere: Bool { FileManager.default.fileExists(atPath: folder) }
+  static var isAvailable: Bool { FileManager.default.fileExists(atPath: folder) }
 
   /// - Throws: if the folder is missing or empty, because a test of no scripts always passes.
   static func names(in path: String) throws -> [String] {

@@ -59,12 +59,12 @@ import Testing
     ("raft w=2", "demo raft has no parameter 'w'"),
     ("quorum r=4", "r and w must not exceed n"),
   ])
-  func `a bad parameter is refused`(line: String, message: String) {
+  func `an invalid parameter is rejected`(line: String, message: String) {
     let error = #expect(throws: EngineError.self) { try configured(line) }
     #expect(error?.message == message)
   }
 
-  @Test func `an expected violation is worded for people, and keeps its JSON`() {
+  @Test func `an expected violation has readable wording and unchanged JSON`() {
     let verdict = Verdict("linearizable", holds: false, expected: false)
     #expect(verdict.cells.map(\.plain).prefix(3) == ["✓", "linearizable", "violated, as expected"])
     #expect(JSON(reflecting: verdict)["measured"]?.stringValue == "FAIL")

@@ -5,30 +5,32 @@ import Foundation
 
 /// Plays an etcd raft test script and compares the delivered messages.
 struct EtcdPlayer {
-  private var table = RaftTable(nodeCount: 1, RaftOptions())
+  private var table = ManualRaftCluster(nodeCount: 1, RaftOptions())
 
   /// - Returns: the first mismatch or unsupported command, or nil if there is none.
   mutating func play(_ blocks: [ConformanceScripts.Block]) -> String? {
-    var isTold = true
+    var isLogging = true
     for block in blocks {
       let (words, values) = ConformanceScripts.parse(block.commands[0])
-      if words[0] == "log-level" { isTold = words[1] != "none" }
+      if words[0] == "log-level" { isLogging = words[1] != "none" }
       _ = table.takeDelivered()
       guard run(words, values) else { return "what is \(block.commands[0])" }
-      if let broken = table.broken { return broken }
+      if let broken = table.violation { return broken }
       if words[0] == "raft-log" {
         let found = log(of: (Int(words[1]) ?? 1) - 1)
-        let due = block.output.map { String($0.prefix { $0 != " " }) }
-        if found != due { return "\(block.commands[0]): \(found), not \(due)" }
+        let expected = block.output.map { String($0.prefix { $0 != " " }) }
+        if found != expected { return "\(block.commands[0]): \(found), not \(expected)" }
       }
-      guard isTold else { continue }
+      guard isLogging else { continue }
       let found = table.takeDelivered().map(Self.skeleton)
-      let due = Self.skeletons(in: block.output)
-      if found != due {
-        let place = zip(found, due).enumerated().first { $0.element.0 != $0.element.1 }?.offset
-        let index = place ?? min(found.count, due.count)
+      let expected = Self.skeletons(in: block.output)
+      if found != expected {
+        let mismatchIndex = zip(found, expected).enumerated().first {
+          $0.element.0 != $0.element.1
+        }?.offset
+        let index = mismatchIndex ?? min(found.count, expected.count)
         return "\(block.commands[0]): \(index < found.count ? found[index] : "nothing")"
-          + ", not \(index < due.count ? due[index] : "nothing")"
+          + ", not \(index < expected.count ? expected[index] : "nothing")"
       }
     }
     return nil
@@ -40,12 +42,13 @@ struct EtcdPlayer {
     case "log-level", "raft-log", "raft-state", "status": return true
     case "add-nodes": return add(Int(words[1]) ?? 1, values)
     case "campaign": table.act(nodes[0]) { $0.handleElectionTimeout(&$1) }
-    case "stabilize": table.settle(nodes.isEmpty ? nil : nodes)
+    case "stabilize": table.stabilize(nodes.isEmpty ? nil : nodes)
     case "process-ready": for node in nodes { table.send(from: node) }
     case "deliver-msgs":
       table.drop(to: ConformanceScripts.list(values["drop"]).compactMap { Int($0).map { $0 - 1 } })
       for node in nodes { table.deliver(to: node) }
-    case "propose": table.ask(nodes[0], .write(key: 0, value: table.nodes[nodes[0]].log.lastIndex))
+    case "propose":
+      table.submit(nodes[0], .write(key: 0, value: table.nodes[nodes[0]].log.lastIndex))
     case "tick-heartbeat":
       table.act(nodes[0]) { $0.broadcastHeartbeat(&$1) }
     default: return false
@@ -66,7 +69,7 @@ struct EtcdPlayer {
     let snapshot = RaftSnapshot(
       index: Int(values["index"] ?? "") ?? 0, term: 1, membership: Membership(voters: voters),
       registers: Registers())
-    table = RaftTable(nodeCount: count, options, records: [.snapshot(snapshot)])
+    table = ManualRaftCluster(nodeCount: count, options, records: [.snapshot(snapshot)])
     return true
   }
 
@@ -77,13 +80,13 @@ struct EtcdPlayer {
 
   // Formats a message as etcd prints it, without entry payloads.
 
-  static func skeleton(_ letter: RaftTable.Envelope) -> String {
+  static func skeleton(_ letter: ManualRaftCluster.Envelope) -> String {
     let (name, log, rest) = parts(of: letter.message.content)
     return "\(letter.sender + 1)->\(letter.receiver + 1) \(name) Term:\(letter.message.term) "
       + "Log:\(log)\(rest)"
   }
 
-  static func name(of letter: RaftTable.Envelope) -> String {
+  static func name(of letter: ManualRaftCluster.Envelope) -> String {
     parts(of: letter.message.content).name
   }
 

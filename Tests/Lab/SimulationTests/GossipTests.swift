@@ -10,7 +10,7 @@ import Testing
     if !holds { Issue.record(Comment(rawValue: what())) }
   }
 
-  @Test func `times and counts grow with the cluster as memberlist's do`() {
+  @Test func `timeouts and counts scale with cluster size as in memberlist`() {
     var options = SwimOptions()
     (options.suspicionMultiplier, options.transmissionMultiplier) = (3, 3)
     for (count, thirds) in [(5, 1000), (10, 1000), (50, 1698), (100, 2000), (500, 2698)] {
@@ -23,14 +23,14 @@ import Testing
     }
   }
 
-  @Test func `a node that was held for dead comes back, and all know`() {
+  @Test func `a node that was declared dead rejoins, and all nodes learn of it`() {
     var world = World(
       (0..<12).map { SwimNode(id: $0, nodeCount: 12) },
       latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: 3)
     world.start()
     func states(of node: Int) -> [MemberState.State] {
       world.members.indices.filter { $0 != node }
-        .map { world.members[$0].node.standings[node].state }
+        .map { world.members[$0].node.statuses[node].state }
     }
     world.run(until: 3 * Ticks.second)
     world.stop(5)
@@ -44,7 +44,7 @@ import Testing
     }
   }
 
-  @Test func `phi says how often one is wrong`() {
+  @Test func `phi predicts the false positive rate`() {
     var random = SeededRandom(seed: 1)
     var detector = AccrualDetector(interval: Ticks.second, now: 0)
     let intervals = Latency.exponential(mean: Ticks.second)
@@ -55,14 +55,14 @@ import Testing
       if number >= 1000 {
         for phi in 1...2 where detector.phi(at: next) > Double(phi) { wrongCounts[phi - 1] += 1 }
       }
-      detector.note(at: next)
+      detector.recordHeartbeat(at: next)
       now = next
     }
     check(abs(wrongCounts[0] - 2000) < 200, "phi 1: \(wrongCounts[0]) of 20,000")
     check(abs(wrongCounts[1] - 200) < 60, "phi 2: \(wrongCounts[1]) of 20,000")
   }
 
-  @Test func `no write is lost that a node took for others`() {
+  @Test func `no write is lost when its coordinator is not a replica`() {
     for merging in [Cell.Merging.counter, .siblings] {
       var options = RingOptions()
       (options.merging, options.writeCount, options.readCount) = (merging, 3, 3)
@@ -73,7 +73,7 @@ import Testing
       // Two of the five nodes are not replicas of the key.
       for round in 1...3 {
         for node in 0..<5 {
-          _ = world.ask(
+          _ = world.submit(
             node,
             for: merging == .counter
               ? .add(key: 0, value: 1) : .write(key: 0, value: round * 10 + node))
@@ -81,21 +81,21 @@ import Testing
         }
       }
       _ = world.takeReplies()
-      _ = world.ask(0, for: .read(key: 0))
+      _ = world.submit(0, for: .read(key: 0))
       world.run(until: world.now + Ticks.second)
-      let answer = world.takeReplies().first?.answer
+      let result = world.takeReplies().first?.result
       if merging == .counter {
-        check(answer == .value(15), "\(String(describing: answer))")
-      } else if case .siblings(let values)? = answer {
+        check(result == .value(15), "\(String(describing: result))")
+      } else if case .siblings(let values)? = result {
         // Only the last write coordinated by a replica supersedes the earlier values.
         check(values.contains(34) && !values.contains { $0 < 20 }, "\(values)")
       } else {
-        check(answer == .value(34), "\(String(describing: answer))")
+        check(result == .value(34), "\(String(describing: result))")
       }
     }
   }
 
-  @Test func `a connection keeps its order, and latencies are as they should be`() {
+  @Test func `a connection preserves order, and latencies match their distribution`() {
     var random = SeededRandom(seed: 1)
     var network = Network(nodeCount: 2, latency: .exponential(mean: Ticks.millisecond))
     network.keepsOrder = true
@@ -106,15 +106,15 @@ import Testing
       last = arrival
     }
     let median = 3 * Ticks.millisecond
-    let due: [(Latency, median: Tick)] = [
+    let expected: [(Latency, median: Tick)] = [
       (.logNormal(median: median, sigma: 1), median),
       (.pareto(scale: median, shape: 1), 2 * median),
       (.mixed(0, .constant(1), .constant(median)), median),
       (.uniform(0, 2 * median), median),
     ]
-    for (latency, due) in due {
+    for (latency, expected) in expected {
       let found = (0..<4001).map { _ in latency.draw(&random) }.sorted()[2000]
-      check(abs(found - due) < due / 10, "\(latency): \(found), not \(due)")
+      check(abs(found - expected) < expected / 10, "\(latency): \(found), not \(expected)")
     }
   }
 }

@@ -8,24 +8,24 @@ import Testing
 /// Tests servers that exchange the JSON lines that Maelstrom would route between them.
 @Suite struct MaelstromTests {
   /// Routes messages between servers on a virtual clock.
-  private struct Carrier {
+  private struct MessageRouter {
     static let latency = 2 * Ticks.millisecond
 
     var now: Tick = 0
     var servers: [MaelstromServer]
     private var lines: [(time: Tick, text: String)] = []
     /// The replies sent to clients.
-    private var answers: [(time: Tick, body: JSON)] = []
+    private var replies: [(time: Tick, body: JSON)] = []
     private var messageCount = 0
     /// Partitioned nodes, which neither send nor receive messages.
-    var isCutOff: Set<Int> = []
+    var partitionedNodes: Set<Int> = []
 
     init(_ workload: MaelstromWorkload, nodeCount: Int = 3) throws {
       servers = (0..<nodeCount).map { MaelstromServer(workload, seed: UInt64($0)) }
       let names = (0..<nodeCount).map { "\"n\($0 + 1)\"" }.joined(separator: ", ")
       for node in 0..<nodeCount {
         let body = "\"type\": \"init\", \"node_id\": \"n\(node + 1)\", \"node_ids\": [\(names)]"
-        try ask(node, body)
+        try submit(node, body)
       }
       try run(for: 2 * Ticks.second)
     }
@@ -33,7 +33,7 @@ import Testing
     /// - Parameter body: the JSON fields, without braces or a message ID.
     /// - Returns: the message ID that the reply will refer to.
     @discardableResult
-    mutating func ask(_ node: Int, _ body: String) throws -> Int {
+    mutating func submit(_ node: Int, _ body: String) throws -> Int {
       messageCount += 1
       let text =
         "{\"src\": \"c1\", \"dest\": \"n\(node + 1)\", "
@@ -43,7 +43,9 @@ import Testing
     }
 
     private mutating func take(_ output: [String], from node: Int) {
-      for text in output where !isCutOff.contains(node) { lines.append((now + Self.latency, text)) }
+      for text in output where !partitionedNodes.contains(node) {
+        lines.append((now + Self.latency, text))
+      }
     }
 
     mutating func run(for duration: Tick) throws {
@@ -67,20 +69,20 @@ import Testing
       guard let name = message["dest"]?.stringValue, name.hasPrefix("n"),
         let node = Int(name.dropFirst())
       else {
-        answers.append((now, message["body"] ?? .null))
+        replies.append((now, message["body"] ?? .null))
         return
       }
-      guard !isCutOff.contains(node - 1) else { return }
+      guard !partitionedNodes.contains(node - 1) else { return }
       take(try servers[node - 1].receive(Array(text.utf8), at: now), from: node - 1)
     }
 
-    func answer(to number: Int) -> (time: Tick, body: JSON)? {
-      answers.first { $0.body["in_reply_to"] == .int(number) }
+    func reply(to number: Int) -> (time: Tick, body: JSON)? {
+      replies.first { $0.body["in_reply_to"] == .int(number) }
     }
   }
 
   /// Requests for each workload, each with its expected reply apart from the message IDs.
-  static let dialogues: [(MaelstromWorkload, [(node: Int, body: String, answer: String)])] = [
+  static let exchanges: [(MaelstromWorkload, [(node: Int, body: String, response: String)])] = [
     (
       .echo,
       [
@@ -191,56 +193,58 @@ import Testing
     ),
   ]
 
-  @Test func `clients are answered as Maelstrom wants it`() throws {
-    for (workload, dialogue) in Self.dialogues {
-      var carrier = try Carrier(workload)
-      for (node, body, due) in dialogue {
-        let number = try carrier.ask(node, body)
-        try carrier.run(for: Ticks.second)
-        guard case .object(let members)? = carrier.answer(to: number)?.body else {
+  @Test func `clients get the replies that Maelstrom expects`() throws {
+    for (workload, steps) in Self.exchanges {
+      var router = try MessageRouter(workload)
+      for (node, body, expected) in steps {
+        let number = try router.submit(node, body)
+        try router.run(for: Ticks.second)
+        guard case .object(let members)? = router.reply(to: number)?.body else {
           Issue.record("\(workload): no answer to \(body)")
           continue
         }
         let found = JSON.object(members.filter { $0.name != "in_reply_to" }).serialized()
-        if found != due { Issue.record("\(workload): \(body): \(found), not \(due)") }
+        if found != expected { Issue.record("\(workload): \(body): \(found), not \(expected)") }
       }
     }
   }
 
-  @Test func `a store stays linearizable while nodes come and go`() throws {
-    var (carrier, random) = (try Carrier(.linearizableStore, nodeCount: 5), SeededRandom(seed: 1))
+  @Test func `a store stays linearizable under partitions`() throws {
+    var (router, random) = (
+      try MessageRouter(.linearizableStore, nodeCount: 5), SeededRandom(seed: 1)
+    )
     var asked: [(number: Int, value: Int?, call: Tick)] = []
     let count = Effort.size(short: 100, long: 300)
     for value in 1...count {
-      if value % 40 == 0 { carrier.isCutOff = [random.below(5), random.below(5)] }
-      if value % 40 == 20 { carrier.isCutOff = [] }
+      if value % 40 == 0 { router.partitionedNodes = [random.below(5), random.below(5)] }
+      if value % 40 == 20 { router.partitionedNodes = [] }
       let isRead = random.chance(1, in: 2)
       let body =
         isRead
         ? #""type": "read", "key": 0"# : #""type": "write", "key": 0, "value": \#(value)"#
-      asked.append((try carrier.ask(random.below(5), body), isRead ? nil : value, carrier.now))
-      try carrier.run(for: random.below(20) * Ticks.millisecond)
+      asked.append((try router.submit(random.below(5), body), isRead ? nil : value, router.now))
+      try router.run(for: random.below(20) * Ticks.millisecond)
     }
-    carrier.isCutOff = []
-    try carrier.run(for: 3 * Ticks.second)
-    var (history, answeredCount) = (RegisterHistory(), 0)
+    router.partitionedNodes = []
+    try router.run(for: 3 * Ticks.second)
+    var (history, replyCount) = (RegisterHistory(), 0)
     for (client, question) in asked.enumerated() {
-      let answer = carrier.answer(to: question.number)
-      if answer != nil { answeredCount += 1 }
+      let reply = router.reply(to: question.number)
+      if reply != nil { replyCount += 1 }
       if let value = question.value {
-        if answer?.body["type"] == "error" { continue }
+        if reply?.body["type"] == "error" { continue }
         history.append(
-          .write(value), by: client, on: 0, call: question.call, end: answer?.time)
-      } else if let answer, let found = answer.body["value"]?.intValue {
+          .write(value), by: client, on: 0, call: question.call, end: reply?.time)
+      } else if let reply, let found = reply.body["value"]?.intValue {
         history.append(
-          .read(found: found), by: client, on: 0, call: question.call, end: answer.time)
+          .read(found: found), by: client, on: 0, call: question.call, end: reply.time)
       }
     }
-    if answeredCount < count / 2 { Issue.record("only \(answeredCount) answers came") }
+    if replyCount < count / 2 { Issue.record("only \(replyCount) answers came") }
     if history.isLinearizable != true { Issue.record("it is not linearizable") }
   }
 
-  @Test func `messages come back from their text`() {
+  @Test func `messages round-trip through their text form`() {
     let messages: [RaftMessage] = [
       .init(
         term: 3,
@@ -259,7 +263,7 @@ import Testing
       .init(term: 4, content: .heartbeat(commit: 9, round: 3)),
       .init(term: 4, content: .heartbeatResponse(round: 3)),
       .init(term: 4, content: .forward(ClientRequest(number: 8, command: .statement("[2]")))),
-      .init(term: 4, content: .answer(8, .refused("there is no leader"))),
+      .init(term: 4, content: .forwardResponse(8, .refused("there is no leader"))),
     ]
     for message in messages {
       let back = message.json.flatMap(RaftMessage.init(json:))

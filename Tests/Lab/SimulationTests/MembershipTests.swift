@@ -23,88 +23,89 @@ import Testing
   }
 
   /// Submits a command to the current leader and returns its result.
-  private func ask(_ world: inout World<RaftNode>, _ command: Command) -> Answer? {
+  private func submit(_ world: inout World<RaftNode>, _ command: Command) -> CommandResult? {
     guard let leader = world.leader else { return nil }
     _ = world.takeReplies()
-    let request = world.ask(leader, for: command)
+    let request = world.submit(leader, for: command)
     world.run(until: world.now + Ticks.second)
-    return world.takeReplies().first { $0.request == request }?.answer
+    return world.takeReplies().first { $0.request == request }?.result
   }
 
-  @Test func `a node whose disk is lost leaves, and comes back as a new one`() {
+  @Test func `a node that lost its disk is removed and rejoins as a new member`() {
     var world = world()
-    for value in 0..<50 { _ = ask(&world, .write(key: 0, value: value)) }
+    for value in 0..<50 { _ = submit(&world, .write(key: 0, value: value)) }
     guard let leader = world.leader else { return check(false, "nobody leads") }
     let broken = (leader + 1) % 3
     world.stop(broken)
-    check(ask(&world, .change(.init(removed: NodeSet([broken])))) == .done, "it is out")
+    check(submit(&world, .change(.init(removed: NodeSet([broken])))) == .done, "it is out")
     check(!world.members[leader].node.membership.members.contains(broken), "the leader knows")
     world.members[broken].disk.erase()
     world.start(broken)
-    check(ask(&world, .change(.init(voters: NodeSet([broken])))) == .done, "it is in again")
+    check(submit(&world, .change(.init(voters: NodeSet([broken])))) == .done, "it is in again")
     world.run(until: world.now + Ticks.second)
     check(world.members[broken].node.registers[0] == 49, "it has everything")
     check(world.members[broken].node.membership.isVoter(broken), "it knows that it takes part")
   }
 
-  @Test func `a leader that leaves goes on until another one takes over`() {
+  @Test func `a removed leader keeps serving until another takes over`() {
     var world = world()
     guard let old = world.leader else { return check(false, "nobody leads") }
     let change = MembershipChange(removed: NodeSet([old]), voters: NodeSet([3, 4]))
-    check(ask(&world, .change(change)) == .done, "the change")
+    check(submit(&world, .change(change)) == .done, "the change")
     world.run(until: world.now + Ticks.second)
     check(world.leader != nil && world.leader != old, "\(String(describing: world.leader)) leads")
-    check(ask(&world, .write(key: 0, value: 7)) == .done, "the others go on")
+    check(submit(&world, .write(key: 0, value: 7)) == .done, "the others go on")
     for node in 0..<5 where node != old {
       let membership = "\(world.members[node].node.membership)"
-      let due = "voters=(" + (0..<5).filter { $0 != old }.map { "\($0 + 1)" }.joined(separator: " ")
-      check(membership == due + ")", "n\(node + 1): \(membership)")
+      let expected =
+        "voters=(" + (0..<5).filter { $0 != old }.map { "\($0 + 1)" }.joined(separator: " ")
+      check(membership == expected + ")", "n\(node + 1): \(membership)")
       check(world.members[node].node.registers[0] == 7, "n\(node + 1) lacks the write")
     }
   }
 
-  @Test func `a change that comes twice is not refused when it has happened`() {
-    var table = RaftTable(nodeCount: 3, RaftOptions())
+  @Test func `a duplicate of an applied membership change is not rejected`() {
+    var table = ManualRaftCluster(nodeCount: 3, RaftOptions())
     table.act(0) { $0.startElection(isTransfer: true, &$1) }
-    table.settle()
+    table.stabilize()
     _ = table.takeReplies()
     // n2 forwards the change and the network duplicates it. The leader is about to step down when
     // the duplicate arrives.
-    table.ask(1, .change(.init(removed: NodeSet([0]))))
+    table.submit(1, .change(.init(removed: NodeSet([0]))))
     table.send(from: 1)
-    guard let letter = table.letters.last else { return check(false, "it was not handed on") }
-    table.settle()
+    guard let letter = table.inFlight.last else { return check(false, "it was not handed on") }
+    table.stabilize()
     table.act(0) { $0.receive(letter.message, from: letter.sender, &$1) }
-    table.settle()
-    let answers = table.takeReplies().map(\.answer)
-    check(answers == [.done], "\(answers)")
+    table.stabilize()
+    let results = table.takeReplies().map(\.result)
+    check(results == [.done], "\(results)")
   }
 
-  @Test func `what can't be done is refused, and nothing has changed`() {
+  @Test func `an invalid membership change is rejected and has no effect`() {
     var world = world()
-    let due: [(MembershipChange, String)] = [
+    let expected: [(MembershipChange, String)] = [
       (.init(removed: NodeSet(count: 3)), "removed all voters"), (.init(), "the change is empty"),
     ]
-    for (change, reason) in due {
-      let answer = ask(&world, .change(change))
-      check(answer == .refused(reason), "\(String(describing: answer)), not \(reason)")
+    for (change, reason) in expected {
+      let result = submit(&world, .change(change))
+      check(result == .refused(reason), "\(String(describing: result)), not \(reason)")
     }
     guard let leader = world.leader else { return check(false, "nobody leads") }
     _ = world.takeReplies()
-    let requests = [3, 4].map { world.ask(leader, for: .change(.init(learners: NodeSet([$0])))) }
+    let requests = [3, 4].map { world.submit(leader, for: .change(.init(learners: NodeSet([$0])))) }
     world.run(until: world.now + Ticks.second)
     let replies = world.takeReplies()
-    let answers = requests.map { number in replies.first { $0.request == number }?.answer }
-    check(answers.contains(.done), "\(answers)")
-    check(answers.contains(.refused("another membership change is in progress")), "\(answers)")
+    let results = requests.map { number in replies.first { $0.request == number }?.result }
+    check(results.contains(.done), "\(results)")
+    check(results.contains(.refused("another membership change is in progress")), "\(results)")
   }
 
   /// In the log strings, `c` begins a membership change, `e` ends one and `w` is a write.
-  @Test func `a log tells which changes are committed`() {
-    let due: [(log: String, index: Int)] = [
+  @Test func `the log alone determines which membership changes are committed`() {
+    let expected: [(log: String, index: Int)] = [
       ("", 0), ("www", 0), ("wcw", 0), ("wcwe", 2), ("wcwec", 4), ("wcwcw", 2), ("wcwee", 2),
     ]
-    for (text, index) in due {
+    for (text, index) in expected {
       var log = RaftLog()
       for letter in text {
         let command: Command =
@@ -115,28 +116,28 @@ import Testing
     }
   }
 
-  @Test func `one of those that have a write votes for every new leader`() {
+  @Test func `every election quorum includes a node that has each acknowledged write`() {
     // Two of five nodes have the write. The other three are a majority, but must not be enough to
     // elect a leader.
     var options = RaftOptions()
     (options.usesPreVote, options.checksQuorum) = (false, false)
     options.acknowledgement = .followers(1)
-    var table = RaftTable(nodeCount: 5, options)
+    var table = ManualRaftCluster(nodeCount: 5, options)
     table.act(0) { $0.handleElectionTimeout(&$1) }
-    table.settle()
-    table.isCut = { $0 + $1 != 1 }
-    let request = table.ask(0, .write(key: 0, value: 1))
-    table.settle()
-    check(table.replies.contains { $0.request == request && $0.answer == .done }, "two have it")
-    table.isCut = { $0 < 2 || $1 < 2 }
+    table.stabilize()
+    table.isPartitioned = { $0 + $1 != 1 }
+    let request = table.submit(0, .write(key: 0, value: 1))
+    table.stabilize()
+    check(table.replies.contains { $0.request == request && $0.result == .done }, "two have it")
+    table.isPartitioned = { $0 < 2 || $1 < 2 }
     table.act(2) { $0.handleElectionTimeout(&$1) }
-    table.settle()
+    table.stabilize()
     check(!table.nodes[2].isLeader, "three that lack the write have elected a leader")
-    table.isCut = { $0 == 0 || $1 == 0 }
+    table.isPartitioned = { $0 == 0 || $1 == 0 }
     // A second timeout reaches a term in which the other nodes have not voted yet.
     for _ in 0..<2 {
       table.act(1) { $0.handleElectionTimeout(&$1) }
-      table.settle()
+      table.stabilize()
     }
     check(table.nodes[1].isLeader, "four are enough")
   }

@@ -4,7 +4,7 @@ import Testing
 @testable import Simulation
 
 /// Runs etcd's quorum and configuration change scripts unmodified.
-@Suite(.enabled(if: ConformanceScripts.areThere, "the conformance cases are not here"))
+@Suite(.enabled(if: ConformanceScripts.isAvailable, "the conformance cases are not here"))
 struct QuorumScriptTests {
   private typealias Scripts = ConformanceScripts
 
@@ -17,7 +17,7 @@ struct QuorumScriptTests {
           + "found:\n\(found.joined(separator: "\n"))"))
   }
 
-  @Test func `majorities commit and elect as etcd's do`() throws {
+  @Test func `quorum commit indexes and votes match etcd`() throws {
     for file in try Scripts.names(in: "etcd-raft/quorum/testdata") {
       let path = "etcd-raft/quorum/testdata/\(file)"
       for block in try Scripts.blocks(of: path, separator: "----") {
@@ -88,7 +88,7 @@ struct QuorumScriptTests {
     String(repeating: " ", count: max(0, width - text.count)) + text
   }
 
-  @Test func `memberships change as etcd's do`() throws {
+  @Test func `configuration changes match etcd`() throws {
     for file in try Scripts.names(in: "etcd-raft/confchange/testdata") {
       let path = "etcd-raft/confchange/testdata/\(file)"
       var membership = Membership()
@@ -97,7 +97,7 @@ struct QuorumScriptTests {
         let steps = block.commands.dropFirst().flatMap { $0.split(separator: " ") }
           .compactMap(step)
         let (words, values) = Scripts.parse(block.commands[0])
-        do throws(Membership.Refusal) {
+        do throws(Membership.ChangeError) {
           membership =
             switch words[0] {
             case "simple": try membership.simpleChange(by: steps, next: number)

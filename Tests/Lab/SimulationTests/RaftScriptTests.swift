@@ -5,24 +5,24 @@ import Testing
 @testable import Simulation
 
 /// Runs the Raft test scripts of etcd and toydb that use only features implemented here.
-@Suite(.enabled(if: ConformanceScripts.areThere, "the conformance cases are not here"))
+@Suite(.enabled(if: ConformanceScripts.isAvailable, "the conformance cases are not here"))
 struct RaftScriptTests {
   private typealias Scripts = ConformanceScripts
 
   // Compares every delivered message with etcd's, in order.
 
-  @Test func `nodes tell each other what etcd's do`() throws {
+  @Test func `nodes exchange the same messages as in etcd`() throws {
     var passed: [String] = []
     var failed: [String] = []
     for file in try Scripts.names(in: "etcd-raft/interaction/testdata") {
       var player = EtcdPlayer()
       let blocks = try Scripts.blocks(
         of: "etcd-raft/interaction/testdata/" + file, separator: "----")
-      guard let complaint = player.play(blocks) else {
+      guard let mismatch = player.play(blocks) else {
         passed.append(file)
         continue
       }
-      failed.append("\(file): \(complaint)")
+      failed.append("\(file): \(mismatch)")
     }
     if passed.count < 5 {
       Issue.record(
@@ -32,18 +32,18 @@ struct RaftScriptTests {
 
   // Compares node state with etcd's, regardless of the messages exchanged.
 
-  @Test func `nodes come to stand as etcd's do`() throws {
+  @Test func `nodes reach the same states as in etcd`() throws {
     var passed: [String] = []
     var failed: [String] = []
     for file in try Scripts.names(in: "etcd-raft/interaction/testdata") {
-      var player = EtcdStates()
+      var player = EtcdStatePlayer()
       let blocks = try Scripts.blocks(
         of: "etcd-raft/interaction/testdata/" + file, separator: "----")
-      guard let complaint = player.play(blocks) else {
+      guard let mismatch = player.play(blocks) else {
         passed.append("\(file) (\(player.comparedCount))")
         continue
       }
-      failed.append("\(file): \(complaint)")
+      failed.append("\(file): \(mismatch)")
     }
     if passed.count < 26 {
       Issue.record(
@@ -53,23 +53,23 @@ struct RaftScriptTests {
 
   // Compares appends, leaders, commits, client responses and node status with toydb's.
 
-  @Test func `clusters come to stand as toydb's do`() throws {
-    var passed: [ToyPlayer.Depth: [String]] = [:]
+  @Test func `clusters reach the same states as in toydb`() throws {
+    var passed: [ToyDBPlayer.Depth: [String]] = [:]
     var failed: [String] = []
     for file in try Scripts.names(in: "toydb/src/raft/testscripts/node") {
       let blocks = try Scripts.blocks(
         of: "toydb/src/raft/testscripts/node/" + file, separator: "---")
-      var complaints: [String] = []
-      for depth in ToyPlayer.Depth.allCases {
-        var player = ToyPlayer(depth)
-        guard let complaint = player.play(blocks) else {
+      var mismatches: [String] = []
+      for depth in ToyDBPlayer.Depth.allCases {
+        var player = ToyDBPlayer(depth)
+        guard let mismatch = player.play(blocks) else {
           passed[depth, default: []].append("\(file) (\(player.comparedCount))")
           break
         }
-        complaints.append("\(depth): \(complaint)")
+        mismatches.append("\(depth): \(mismatch)")
       }
-      if complaints.count == ToyPlayer.Depth.allCases.count {
-        failed.append("\(file): " + complaints.joined(separator: "\n  "))
+      if mismatches.count == ToyDBPlayer.Depth.allCases.count {
+        failed.append("\(file): " + mismatches.joined(separator: "\n  "))
       }
     }
     if passed[.everything, default: []].count < 45 || failed.count > 3 {

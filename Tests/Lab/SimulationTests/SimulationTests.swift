@@ -9,25 +9,25 @@ import Testing
     if !holds { Issue.record(Comment(rawValue: what)) }
   }
 
-  @Test func `events come by time, and those of one time in their order`() {
+  @Test func `events are ordered by time, and ties by insertion order`() {
     forAll(seeds: 200) { random in
       var heap = EventHeap()
-      var due: [Event] = []
+      var expected: [Event] = []
       for sequence in 0..<random.below(200) {
         let event = Event(
           time: random.below(20), sequence: sequence, slot: 0, node: 0, kind: .timer)
         heap.insert(event)
-        due.append(event)
+        expected.append(event)
       }
       var found: [Event] = []
       while let event = heap.removeFirst() { found.append(event) }
-      return found == due.sorted(by: <) ? nil : "\(found.count) of \(due.count)"
+      return found == expected.sorted(by: <) ? nil : "\(found.count) of \(expected.count)"
     }
   }
 
-  @Test func `the same schedule gives the same trace, and a copy goes on alike`() {
+  @Test func `a schedule is deterministic, and a copied world continues identically`() {
     for subject in [.raft, .quorum, .asynchronous] as [SimulationSubject.Replication] {
-      let schedule = Schedule.drawn(.init(replication: subject), seed: 7)
+      let schedule = Schedule.random(.init(replication: subject), seed: 7)
       check(schedule.run() == schedule.run(), "\(subject) came out differently")
     }
     let voters = NodeSet(count: 3)
@@ -42,9 +42,9 @@ import Testing
     check(copy.trace.hash == world.trace.hash, "a copy went elsewhere")
   }
 
-  @Test func `a schedule comes back from its text`() throws {
+  @Test func `a schedule round-trips through text`() throws {
     for seed in Effort.seeds(50) {
-      let schedule = Schedule.drawn(.init(replication: .quorum, defect: "no-repair"), seed: seed)
+      let schedule = Schedule.random(.init(replication: .quorum, defect: "no-repair"), seed: seed)
       check(try Schedule(parsing: schedule.text) == schedule, schedule.text)
     }
   }
@@ -56,7 +56,7 @@ import Testing
     ("partition n1 n2 n3", "usage: \\partition n1 n2 | n3 …"),
   ]
 
-  @Test func `faults are read as they are typed`() throws {
+  @Test func `faults are parsed from their typed form`() throws {
     for text in [
       "partition n1 n2 | n3", "partition n1 > n2", "heal", "stop n1", "start n1", "pause n2",
       "slow n2 200ms", "skew n3 +5s", "skew n3 -1500us", "drift n1 100ppm", "lose 10%",
@@ -75,7 +75,7 @@ import Testing
     }
   }
 
-  @Test func `a crash leaves what was synced, and a beginning of the rest`() {
+  @Test func `a crash keeps synced data and a prefix of unsynced data`() {
     forAll(seeds: 300) { random in
       var disk = NodeDisk<Int>()
       disk.latency = .constant(10)
@@ -90,7 +90,7 @@ import Testing
     }
   }
 
-  @Test func `a clock that drifts is as far off as it should be, and timers with it`() {
+  @Test func `clock drift skews a node's clock and its timers by the set amount`() {
     var clock = NodeClock()
     clock.drift(partsPerMillion: 500_000, at: 0)
     check(clock.reading(at: 2 * Ticks.second) == 3 * Ticks.second, "half as fast again")

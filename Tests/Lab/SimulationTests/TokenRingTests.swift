@@ -19,10 +19,10 @@ import Testing
   }
 
   @Test func `replicas prefer distinct racks in each data center`() {
-    let places = [(0, 0), (0, 0), (1, 0), (0, 1), (1, 0), (0, 0)]
+    let locations = [(0, 0), (0, 0), (1, 0), (0, 1), (1, 0), (0, 0)]
     let ring = TokenRing(
-      places.indices.map { TokenRing.Entry(token: Int64($0), node: $0) },
-      locations: places.map { NodeLocation(dataCenter: $0, rack: $1) })
+      locations.indices.map { TokenRing.Entry(token: Int64($0), node: $0) },
+      locations: locations.map { NodeLocation(dataCenter: $0, rack: $1) })
     #expect(ring.replicas(at: 0, .perDataCenter([2, 1])) == [0, 2, 3])
     #expect(ring.replicas(at: 0, .perDataCenter([3, 0])) == [0, 1, 3])
     #expect(ring.replicas(at: 4, .perDataCenter([2, 3])) == [4, 5, 2, 3])

@@ -24,21 +24,21 @@ import Testing
 
   // MARK: - Raft
 
-  @Test func `an election and a write take two messages for each other node`() {
-    var table = RaftTable(nodeCount: 3, options())
+  @Test func `an election and a write each take two messages per peer`() {
+    var table = ManualRaftCluster(nodeCount: 3, options())
     table.act(0) { $0.handleElectionTimeout(&$1) }
     table.send(from: 0)
     for node in [1, 2] { table.deliver(to: node) }
     for node in [1, 2] { table.send(from: node) }
     table.deliver(to: 0)
     check(table.takeDelivered().count == 4 && table.nodes[0].isLeader, "the election")
-    table.settle()
+    table.stabilize()
     check(table.nodes[0].commitIndex == 1, "its first entry is committed")
     _ = table.takeDelivered()
-    let request = table.ask(0, .write(key: 0, value: 1))
-    table.settle()
+    let request = table.submit(0, .write(key: 0, value: 1))
+    table.stabilize()
     check(table.takeDelivered().count == 4, "the write")
-    check(table.replies.contains { $0.request == request && $0.answer == .done }, "its answer")
+    check(table.replies.contains { $0.request == request && $0.result == .done }, "its answer")
   }
 
   @Test func `a leader finds where logs part one entry after the other (figure 7)`() {
@@ -47,11 +47,11 @@ import Testing
       [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
       [1, 1, 1, 4, 4, 4, 4], [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ]
-    var table = RaftTable(
+    var table = ManualRaftCluster(
       options { $0.sendsConflictHints = false },
       disks: logs.map { [.hardState(term: 7, vote: nil), .entries(from: 1, entries($0))] })
     table.act(0) { $0.handleElectionTimeout(&$1) }
-    table.settle()
+    table.stabilize()
     check(table.nodes[0].isLeader && table.nodes[0].currentTerm == 8, "n1 leads term 8")
     let refusals = table.takeDelivered().filter {
       if case .appendRejected = $0.message.content { true } else { false }
@@ -63,12 +63,14 @@ import Testing
 
   /// Plays figure 8 of the Raft paper: n1 and n5 alternate as leader of five nodes, and entry 2
   /// reaches a majority.
-  private func figure8(_ defect: RaftOptions.Defect?) -> (table: RaftTable, commitIndex: Int) {
-    var table = RaftTable(
+  private func figure8(_ defect: RaftOptions.Defect?) -> (
+    table: ManualRaftCluster, commitIndex: Int
+  ) {
+    var table = ManualRaftCluster(
       nodeCount: 5,
       options { ($0.defect, $0.entryCountPerMessageMax) = (defect, 1) })
     func elect(_ node: Int, by voters: [Int]) {
-      table.isCut = { _, _ in false }
+      table.isPartitioned = { _, _ in false }
       table.drop(to: Array(0..<5))
       table.act(node) { $0.startElection(isTransfer: true, &$1) }
       table.send(from: node)
@@ -78,18 +80,18 @@ import Testing
       table.deliver(to: node)
     }
     elect(0, by: [1, 2, 3, 4])
-    table.settle()
+    table.stabilize()
     elect(0, by: [1, 2, 3, 4])
     // n1's entry 2 reaches only n2.
-    table.isCut = { $0 + $1 != 1 }
-    table.settle()
+    table.isPartitioned = { $0 + $1 != 1 }
+    table.stabilize()
     elect(4, by: [2, 3])
-    table.isCut = { _, _ in true }
-    table.settle()
+    table.isPartitioned = { _, _ in true }
+    table.stabilize()
     elect(0, by: [1, 2, 3])
     elect(0, by: [1, 2, 3])
     // n2 receives all entries. n3 receives entry 2 but not yet the later ones.
-    table.isCut = { one, other in !(one == 0 && other < 3) && !(other == 0 && one < 3) }
+    table.isPartitioned = { one, other in !(one == 0 && other < 3) && !(other == 0 && one < 3) }
     for _ in 0..<2 {
       table.send(from: 0)
       for node in [1, 2] {
@@ -101,23 +103,23 @@ import Testing
     let commitIndex = table.nodes[0].commitIndex
     elect(4, by: [1, 2, 3])
     elect(4, by: [1, 2, 3])
-    table.settle()
+    table.stabilize()
     return (table, commitIndex)
   }
 
   @Test func `an entry of an earlier term is not committed by counting (figure 8)`() {
     let (right, commitIndex) = figure8(nil)
     check(commitIndex == 1, "committed up to \(commitIndex)")
-    check(right.broken == nil, right.broken ?? "")
+    check(right.violation == nil, right.violation ?? "")
     check(right.nodes[4].isLeader, "n5 may be elected yet")
     let wrong = figure8(.countsOldTerms)
-    check(wrong.table.broken != nil, "nobody noticed that a committed entry was replaced")
+    check(wrong.table.violation != nil, "nobody noticed that a committed entry was replaced")
   }
 
-  @Test func `a vote that is forgotten makes two leaders of one term`() {
+  @Test func `forgetting a vote allows two leaders in one term`() {
     for defect in [nil, RaftOptions.Defect.forgetsVote] {
-      var table = RaftTable(nodeCount: 3, options { $0.defect = defect })
-      table.isCut = { $0 + $1 == 1 }
+      var table = ManualRaftCluster(nodeCount: 3, options { $0.defect = defect })
+      table.isPartitioned = { $0 + $1 == 1 }
       table.act(0) { $0.handleElectionTimeout(&$1) }
       table.send(from: 0)
       table.deliver(to: 2)
@@ -126,40 +128,41 @@ import Testing
       // n1 becomes leader, but no other node knows it yet.
       table.deliver(to: 0)
       table.act(1) { $0.handleElectionTimeout(&$1) }
-      table.settle([1, 2])
-      check((table.broken != nil) == (defect != nil), "\(table.broken ?? "nothing is broken")")
+      table.stabilize([1, 2])
+      check(
+        (table.violation != nil) == (defect != nil), "\(table.violation ?? "nothing is broken")")
     }
   }
 
-  @Test func `a vote that is split elects nobody, and the next term decides`() {
-    var table = RaftTable(nodeCount: 4, options())
-    table.isCut = { one, other in (one == 0 && other == 3) || (one == 1 && other == 2) }
+  @Test func `a split vote elects no leader, and the next term does`() {
+    var table = ManualRaftCluster(nodeCount: 4, options())
+    table.isPartitioned = { one, other in (one == 0 && other == 3) || (one == 1 && other == 2) }
     for node in [0, 1] { table.act(node) { $0.handleElectionTimeout(&$1) } }
-    table.settle()
+    table.stabilize()
     check(table.nodes.allSatisfy { !$0.isLeader }, "two of four are no majority")
-    table.isCut = { _, _ in false }
+    table.isPartitioned = { _, _ in false }
     table.act(1) { $0.handleElectionTimeout(&$1) }
-    table.settle()
+    table.stabilize()
     check(table.nodes[1].isLeader && table.nodes[1].currentTerm == 2, "the next term")
   }
 
-  @Test func `a leader that is cut off answers no read, and its write never happens`() {
-    var table = RaftTable(nodeCount: 5, options())
+  @Test func `a partitioned leader serves no reads, and its write never commits`() {
+    var table = ManualRaftCluster(nodeCount: 5, options())
     table.act(0) { $0.handleElectionTimeout(&$1) }
-    table.settle()
-    table.isCut = { ($0 < 2) != ($1 < 2) }
-    let read = table.ask(0, .read(key: 0))
-    let write = table.ask(0, .write(key: 0, value: 1))
-    table.settle()
+    table.stabilize()
+    table.isPartitioned = { ($0 < 2) != ($1 < 2) }
+    let read = table.submit(0, .read(key: 0))
+    let write = table.submit(0, .write(key: 0, value: 1))
+    table.stabilize()
     table.act(2) { $0.handleElectionTimeout(&$1) }
-    table.settle()
+    table.stabilize()
     check(table.nodes[2].isLeader, "the larger side elects a leader")
-    table.isCut = { _, _ in false }
+    table.isPartitioned = { _, _ in false }
     table.act(2) { $0.broadcastHeartbeat(&$1) }
-    table.settle()
+    table.stabilize()
     check(table.replies.allSatisfy { $0.request != read && $0.request != write }, "an answer came")
     check(table.nodes.allSatisfy { $0.registers[0] == nil }, "the write has happened")
-    check(table.broken == nil, table.broken ?? "")
+    check(table.violation == nil, table.violation ?? "")
   }
 
   // MARK: - Paxos
@@ -169,40 +172,40 @@ import Testing
     var options = PaxosNode.Options()
     options.forgetsPromises = forgets
     var agreement = PaxosAgreement(nodeCount: 3)
-    var table = HandTable(
+    var table = ManualCluster(
       (0..<3).map { PaxosNode(id: $0, nodeCount: 3, options: options) },
       disks: [[], [], []]
     ) { node, records in
       agreement.record(records, by: node.id)
       return nil
     }
-    table.isCut = { $0 != $1 && $0 + $1 == 2 }
+    table.isPartitioned = { $0 != $1 && $0 + $1 == 2 }
     func exchange(with proposer: Int) {
       table.send(from: proposer)
       for node in 0..<3 { table.deliver(to: node) { $0.sender == proposer } }
       for node in 0..<3 { table.send(from: node) }
     }
-    table.ask(0, .write(key: 0, value: 1))
+    table.submit(0, .write(key: 0, value: 1))
     exchange(with: 0)
-    table.ask(2, .write(key: 0, value: 2))
+    table.submit(2, .write(key: 0, value: 2))
     exchange(with: 2)
     if forgets { table.start(1) }
     table.deliver(to: 0)
     exchange(with: 0)
     table.deliver(to: 2)
     exchange(with: 2)
-    table.settle()
+    table.stabilize()
     return agreement
   }
 
-  @Test func `whoever finds an accepted value proposes that one`() {
+  @Test func `a proposer that finds an accepted value proposes it`() {
     check(competition(forgets: false).chosen == [2], "n3's value is chosen, by both")
     check(!competition(forgets: true).holds, "a forgotten promise should choose two values")
   }
 
   // MARK: - Dynamo
 
-  @Test func `a node that stands in keeps a write, and hands it over`() {
+  @Test func `a fallback node stores a hinted write and hands it off`() {
     var options = RingOptions()
     options.usesSloppyQuorum = true
     var world = World(
@@ -211,9 +214,9 @@ import Testing
     world.start()
     let order = world.members[0].node.ring.preferenceList(at: HashRing.position(ofKey: 0))
     world.stop(order[2])
-    _ = world.ask(order[0], for: .write(key: 0, value: 7))
+    _ = world.submit(order[0], for: .write(key: 0, value: 7))
     world.run(until: 90 * Ticks.millisecond)
-    check(world.takeReplies().map(\.answer) == [.done], "two of three have it")
+    check(world.takeReplies().map(\.result) == [.done], "two of three have it")
     check(world.members[order[3]].node.hints.count == 1, "the next one keeps it")
     check(world.members[order[3]].node.cell(of: 0) == nil, "not as its own")
     world.start(order[2])
@@ -223,18 +226,18 @@ import Testing
     check(world.members.allSatisfy(\.node.hints.isEmpty), "no hints are left")
   }
 
-  @Test func `writes that have not seen each other stay until one has seen both`() {
+  @Test func `concurrent writes remain siblings until a later write supersedes both`() {
     let first = Cell.written(.write(key: 0, value: 1), over: nil, by: 0, at: 0, .siblings)
     let second = Cell.written(.write(key: 0, value: 2), over: first, by: 0, at: 0, .siblings)
     let other = Cell.written(.write(key: 0, value: 3), over: first, by: 1, at: 0, .siblings)
     guard let second, let other else { return check(false, "no cells") }
     let both = second.merged(with: other)
-    check(both.answer == .siblings([2, 3]), "\(both)")
+    check(both.readResult == .siblings([2, 3]), "\(both)")
     let last = Cell.written(.write(key: 0, value: 4), over: both, by: 0, at: 0, .siblings)
-    check(last?.merged(with: both).answer == .value(4), "\(String(describing: last))")
+    check(last?.merged(with: both).readResult == .value(4), "\(String(describing: last))")
   }
 
-  @Test func `cells merge in any order to the same`() {
+  @Test func `merging cells is commutative, associative and idempotent`() {
     forAll(seeds: 300) { random in
       let merging = Cell.Merging.allCases[random.below(4)]
       func cell() -> Cell? {
@@ -257,12 +260,12 @@ import Testing
     }
   }
 
-  @Test func `keys go to nodes as in other implementations`() {
+  @Test func `jump consistent hashing matches the reference implementation`() {
     // These cases come from the reference implementation's tests.
-    let due: [(key: UInt64, nodeCount: Int, node: Int)] = [
+    let expected: [(key: UInt64, nodeCount: Int, node: Int)] = [
       (10_863_919_174_838_991, 11, 6), (2_016_238_256_797_177_309, 11, 3), (2, 100_001, 80_343),
     ]
-    for row in due {
+    for row in expected {
       check(KeyPlacement.jump(row.key, nodeCount: row.nodeCount) == row.node, "\(row)")
     }
   }

@@ -8,7 +8,7 @@ import Testing
 /// not.
 @Suite struct TrialTests {
   @Test(arguments: ["raft", "quorum", "sync", "semi"])
-  func `no schedule breaks a protocol`(name: String) throws {
+  func `no schedule violates a protocol's guarantees`(name: String) throws {
     let subject = try SimulationSubject(parsing: name[...])
     let report = try Nemesis.shake(
       subject, seeds: Effort.seeds(10), duration: Ticks.second, InterruptFlag())
@@ -16,15 +16,15 @@ import Testing
       Issue.record(Comment(rawValue: "\(report.witness ?? "")\n\(shortest.text)"))
     }
     // Require these events, since a batch without faults would prove nothing.
-    let due =
+    let expected =
       name == "quorum"
       ? ["a node restarted", "too few replicas responded"]
       : ["the leader changed", "a snapshot was taken", "at least one request went unanswered"]
         + (name == "raft" ? ["a membership change used joint consensus"] : [])
-    var missing = Set(due).subtracting(report.occurrences.keys)
+    var missing = Set(expected).subtracting(report.occurrences.keys)
     // A short batch can miss a rare event, so the search continues until each has occurred.
     for seed in 10..<250 as Range<UInt64> where !missing.isEmpty {
-      let result = Schedule.drawn(subject, seed: seed, duration: Ticks.second).run()
+      let result = Schedule.random(subject, seed: seed, duration: Ticks.second).run()
       if let broken = result.broken { Issue.record("seed \(seed): \(broken)") }
       missing.subtract(result.occurrences)
     }
@@ -43,7 +43,7 @@ import Testing
     at 501ms duplicate 49%
     """
   ])
-  func `what a schedule found stays mended`(text: String) throws {
+  func `bugs found by schedules stay fixed`(text: String) throws {
     if let broken = try Schedule(parsing: text).run().broken {
       Issue.record(Comment(rawValue: broken))
     }
@@ -57,16 +57,16 @@ import Testing
   ]
 
   @Test(arguments: defects)
-  func `checkers notice a mistake`(subject: String, firstSeed: UInt64) throws {
+  func `checkers detect each injected defect`(subject: String, firstSeed: UInt64) throws {
     let subject = try SimulationSubject(parsing: subject[...])
     let broken = (firstSeed..<firstSeed + 400).lazy
-      .map { Schedule.drawn(subject, seed: $0) }.first { $0.run().broken != nil }
+      .map { Schedule.random(subject, seed: $0) }.first { $0.run().broken != nil }
     if broken == nil { Issue.record("\(subject) was not noticed") }
   }
 
-  @Test func `a schedule that breaks something is made shorter`() {
+  @Test func `a failing schedule is minimized`() {
     let subject = SimulationSubject(replication: .quorum, defect: "no-repair")
-    let schedule = (30..<80 as Range<UInt64>).lazy.map { Schedule.drawn(subject, seed: $0) }
+    let schedule = (30..<80 as Range<UInt64>).lazy.map { Schedule.random(subject, seed: $0) }
       .first { $0.run().broken != nil }
     guard let schedule else {
       Issue.record("nothing is broken")

@@ -67,9 +67,9 @@ import Testing
       let bench = try subject.filledCluster(on: memory)
       for line in ["\\stop n3", "\\start n3", "\\advance 2s"] { _ = bench.run(line) }
       _ = try subject.numbers(in: bench)
-      let engine = try #require(bench.host.engine as? NativeEngine)
+      let engine = try #require(bench.host.engine as? NativeClusterEngine)
       (cluster, model, disk) = (engine.cluster, engine.model, memory)
-      bench.host.forgetSessions()
+      bench.host.dropSessions()
     }
     #expect(cluster == nil)
     #expect(model == nil)
@@ -99,7 +99,7 @@ import Testing
     try subject.run(subject.workload.add(3), bench)
     _ = bench.run("\\stop n1")
     try bench.undo(stepCount: 1, skipsIdle: true)
-    #expect((bench.host.engine as? NativeEngine)?.cluster.isRunning(0) == true)
+    #expect((bench.host.engine as? NativeClusterEngine)?.cluster.isRunning(0) == true)
     try bench.undo(stepCount: 1, skipsIdle: true)
     _ = bench.run("\\advance 2s")
     #expect(try subject.numbers(in: bench) == [1, 2])
@@ -115,7 +115,7 @@ import Testing
     let single = try ClusterBench(subject.family, nil, disk: disk)
     try subject.fill(single)
     try single.host.closeEngine()
-    if let members { try disk.replace(ReplicatedEngine.membersName, with: Array(members.utf8)) }
+    if let members { try disk.replace(LogShippingEngine.membersName, with: Array(members.utf8)) }
     let bench = try ClusterBench(subject.family, subject.kind, disk: MemoryDisk(try disk.image()))
     try bench.host.crash()
     #expect(try subject.numbers(in: bench) == [1, 2])

@@ -31,7 +31,7 @@ import Testing
     ("sql async", 0), ("doc w=1", 7), ("stream acks=1", 2), ("stream unclean=on", 7),
     ("queue type=classic", 0), ("kv replicas wait=2", 3), ("kv cluster wait=1", 3),
   ])
-  func `a weak setting loses one, and its schedule file replays the loss`(
+  func `a weak setting loses a write, and its schedule file replays the loss`(
     subject: String, firstSeed: UInt64
   ) throws {
     let target = try target(subject)
@@ -50,7 +50,7 @@ import Testing
     Issue.record("no schedule lost a write")
   }
 
-  @Test func `the checkers tell stale, lost and invented values from indeterminate ones`() {
+  @Test func `checkers distinguish stale, lost and invented values from indeterminate ones`() {
     var history = SetHistory()
     func read(_ values: [Int]) -> Int {
       let index = history.begin(adding: nil, at: nil, 0)

@@ -89,7 +89,7 @@ import Testing
     }
   }
 
-  @Test func `all members apply the same entries, and each verdict is true`() {
+  @Test func `all members apply the same entries, and each verdict is correct`() {
     forAll(seeds: 4) { random in
       let bench = try Bench(voterCount: 3, seed: random.next())
       var longest: [UInt8] = []

@@ -24,13 +24,13 @@ import WideColumnFamily
 
   /// Scripts that span several families. Single-family scripts are in that family's test target.
   @Test(arguments: try GoldenScript.all())
-  func `clients of a cluster are told the truth`(script: GoldenScript) throws {
+  func `cluster output matches the golden scripts`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: Self.families)
   }
 
-  @Test func `a node that was away for long gets a copy of what it missed`() throws {
+  @Test func `a node that was down for long catches up from a snapshot`() throws {
     let bench = try ClusterBench(keyValueFamily, "raft")
-    let engine = try #require(bench.host.engine as? ReplicatedEngine)
+    let engine = try #require(bench.host.engine as? LogShippingEngine)
     engine.steps = StepStore(sizeBytesMax: 4096)
     _ = bench.run("\\stop n3")
     // Write more entries than the log retains.
@@ -46,10 +46,10 @@ import WideColumnFamily
   }
 
   @Test(arguments: ["raft", "quorum"])
-  func `time that is interrupted has not passed`(topology: String) throws {
+  func `an interrupted advance leaves the clock unchanged`(topology: String) throws {
     let bench = try ClusterBench(keyValueFamily, topology)
     func time() -> Tick? {
-      (bench.host.engine as? ReplicatedEngine)?.world.now
+      (bench.host.engine as? LogShippingEngine)?.world.now
         ?? (bench.host.engine as? RingEngine)?.cluster.network.now
     }
     _ = bench.run("SET a 1")
@@ -61,16 +61,18 @@ import WideColumnFamily
     #expect(bench.run("GET a") == "1")
   }
 
-  @Test func `a schedule that plays for long can be interrupted`() throws {
+  @Test func `a long-running schedule can be interrupted`() throws {
     let text = "loupe schedule 1\nnodes 60\nclients 100\nduration 3600s\n"
     let interrupt = InterruptFlag()
     interrupt.set()
     #expect(throws: EngineError.interrupted()) {
-      try Simulating.run(until: interrupt) { () throws(EngineError) in try Nemesis.replay(text) }
+      try SimulationControl.run(until: interrupt) { () throws(EngineError) in
+        try Nemesis.replay(text)
+      }
     }
   }
 
-  @Test func `the number of nodes stands before the faults of a schedule`() {
+  @Test func `a schedule must declare its node count before its faults`() {
     #expect(throws: EngineError.self) {
       try Schedule(parsing: "loupe schedule 1\nnodes 5\nat 1s stop n5\nnodes 3\n")
     }

@@ -27,7 +27,7 @@ import WideColumnFamily
   }
 
   private func shake(_ arguments: String, on engine: (any Engine)? = nil) throws(EngineError)
-    -> any Snapshot
+    -> any ViewModel
   {
     try Shake.run(words(arguments), among: families, current: engine, budget)
   }
@@ -108,13 +108,13 @@ import WideColumnFamily
     ("cql level=any", "level= takes"), ("cql level=one r=1", "not both"), ("cql rf=6", "rf= takes"),
     ("cql nodes=1 level=two", "Cannot achieve"), ("kv merge=siblings", "cannot check"),
   ])
-  func `invalid arguments are refused`(arguments: String, message: String) {
+  func `invalid arguments are rejected`(arguments: String, message: String) {
     let error = #expect(throws: EngineError.self) { try shake(arguments) }
     #expect(error?.message.contains(message) == true)
   }
 
   @Test(arguments: ["nodes 9", "clients 50", "at 1s stop n6", "family kv"])
-  func `invalid schedule files are refused`(line: String) {
+  func `invalid schedule files are rejected`(line: String) {
     #expect(throws: EngineError.self) {
       try Shake.replay("loupe schedule 1\nfamily cql\n\(line)", among: families, budget)
     }
@@ -128,7 +128,7 @@ import WideColumnFamily
     #expect(frames.last?.figure == report.figure())
   }
 
-  @Test func `a cluster is freed although a coordinator crashed during a request`() throws {
+  @Test func `a cluster is freed even if a coordinator crashed during a request`() throws {
     let target = try RingTarget(["cql"], among: families, budget)
     weak var released: RingCluster?
     do {

@@ -23,17 +23,18 @@ import Testing
         let before = map
         let key = Gen.oneOf(&random, keys)
         let source = map.shard(of: key)
-        if map.spread == .list {
+        if map.partitioning == .list {
           map.move([key.text ?? ""], to: target)
         } else {
           map.move(from: map.point(of: key), of: source, to: target)
         }
         guard map.epoch == before.epoch + 1, map.shard(of: key) == target else {
-          return "\(key.words) has not moved"
+          return "\(key.displayText) has not moved"
         }
         for key in keys where map.shard(of: key) != before.shard(of: key) {
           if before.shard(of: key) != source || map.shard(of: key) != target {
-            return "\(key.words) went from n\(before.shard(of: key)) to n\(map.shard(of: key))"
+            return
+              "\(key.displayText) went from n\(before.shard(of: key)) to n\(map.shard(of: key))"
           }
         }
       }
@@ -44,7 +45,8 @@ import Testing
       for key in keys {
         let before = map.shard(of: key)
         if whole.shard(of: key) != (before == gone ? heir : before) {
-          return "\(key.words) is on n\(whole.shard(of: key)) when n\(gone) is put to n\(heir)"
+          return
+            "\(key.displayText) is on n\(whole.shard(of: key)) when n\(gone) is put to n\(heir)"
         }
       }
       let points = keys.map(\.point).sorted()
@@ -53,12 +55,12 @@ import Testing
       let missed = keys.first { key in
         key.point >= low && key.point <= high && !asked.contains(map.shard(of: key))
       }
-      return missed.map { "nobody asks the shard of \($0.words)" }
+      return missed.map { "nobody asks the shard of \($0.displayText)" }
     }
   }
 
   /// **Source:** the Redis documentation of CLUSTER KEYSLOT.
-  @Test func `slots are those of Redis Cluster`() {
+  @Test func `hash slots match Redis Cluster`() {
     let slots = ["somekey", "foo{hash_tag}", "bar{hash_tag}", "123456789"].map { ShardKey($0).slot }
     #expect(slots == [11058, 2515, 2515, 12739])
   }

@@ -22,7 +22,7 @@ import Testing
   /// - Parameter step: the stride between the operations that are tried.
   /// - Returns: the distinct results of `queries` in a cluster reopened from the surviving data.
   private func resultsAfterKills(
-    _ family: Family, _ topology: String, setup: [String], work: [String], question: [String],
+    _ family: Family, _ topology: String, setup: [String], work: [String], queries: [String],
     step: Int = 1
   ) throws -> Set<String> {
     let start = MemoryDisk()
@@ -36,9 +36,9 @@ import Testing
       disk.fault = .failingFrom(disk.operationCount + count)
       for line in work { _ = bench.run(line) }
       let reopened = try ClusterBench(family, topology, disk: MemoryDisk(try memory.image()))
-      let answers = question.map { reopened.run($0).prefix { $0 != "(" } }
-      results.insert(answers.joined(separator: " ").split(separator: " ").joined(separator: " "))
-      if !disk.hasStruck { break }
+      let outputs = queries.map { reopened.run($0).prefix { $0 != "(" } }
+      results.insert(outputs.joined(separator: " ").split(separator: " ").joined(separator: " "))
+      if !disk.hasTriggered { break }
     }
     return results
   }
@@ -46,7 +46,7 @@ import Testing
   @Test func `a two-phase commit is applied once or not at all`() throws {
     let results = try resultsAfterKills(
       sqlFamily, "sharded nodes=2", setup: Self.table, work: ["UPDATE t SET n = n + 1;"],
-      question: ["SELECT count(*), min(n), max(n) FROM t;"], step: Effort.size(short: 3, long: 1))
+      queries: ["SELECT count(*), min(n), max(n) FROM t;"], step: Effort.size(short: 3, long: 1))
     #expect(results == ["12 | 0 | 0", "12 | 1 | 1"])
   }
 
@@ -54,7 +54,7 @@ import Testing
   func `an interrupted move neither loses nor duplicates keys`(move: String) throws {
     let results = try resultsAfterKills(
       keyValueFamily, "sharded nodes=2", setup: Self.keys, work: [move, "\\advance 10s"],
-      question: ["DBSIZE"] + (1...12).map { "GET k\($0)" })
+      queries: ["DBSIZE"] + (1...12).map { "GET k\($0)" })
     #expect(results == ["12 1 2 3 4 5 6 7 8 9 10 11 12"])
   }
 
@@ -76,7 +76,7 @@ import Testing
     #expect(bench.run("n4: GET a") == "2")
   }
 
-  @Test func `a write that a rollback released is stored`() throws {
+  @Test func `a write that is unblocked by a rollback is durable`() throws {
     let bench = try ClusterBench(sqlFamily, "raft")
     for line in Self.table + ["BEGIN;", "UPDATE t SET n = 1;", "B: UPDATE t SET n = 2;"] {
       _ = bench.run(line)
@@ -88,7 +88,7 @@ import Testing
 
   /// Without its support values, kv uses the generic `replicas`.
   @Test(arguments: ["raft", "replicas async"])
-  func `a write is not acknowledged while the disk refuses it`(topology: String) throws {
+  func `a write is not acknowledged while the disk fails`(topology: String) throws {
     let disk = FullDisk()
     let bench = try ClusterBench(keyValueEngineFamily, topology, disk: disk)
     #expect(bench.run("SET a 1") == "OK")
@@ -101,7 +101,7 @@ import Testing
     #expect(["a", "c"].map { bench.run("GET \($0)") } == ["1", "4"])
   }
 
-  @Test func `the crash of a node touches only its unsynced data`() throws {
+  @Test func `a node crash affects only that node's unsynced data`() throws {
     let disk = FaultyDisk(MemoryDisk())
     let (node, other) = (FolderDisk("n1.", of: disk), FolderDisk("n2.", of: disk))
     for name in ["table", "log"] {

@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test(arguments: Codec.allCases)
-  func `streams round-trip, and a flipped bit is noticed`(codec: Codec) {
+  func `streams round-trip, and a flipped bit is detected`(codec: Codec) {
     forAll(seeds: 3) { random in
       var bytes: [UInt8] = []
       let size = [0, 1, 65_536, 150_000][random.below(4)]

@@ -35,7 +35,7 @@ import Testing
   ]
 
   @Test(arguments: rows.indices)
-  func `fields end where the dialect says`(index: Int) {
+  func `fields are split according to the dialect`(index: Int) {
     let row = Self.rows[index]
     #expect(Self.fields(Array(row.text.utf8), row.dialect) == row.fields)
   }

@@ -20,7 +20,7 @@ import Testing
     ("6ba7b8109dad11d180b400c04fd430c8-", 1), ("6ba7b810-9dad-11d1-80b4-00c04fd430c", 0),
     ("6ba7b810-9dad-11d1-80b4-00c04fd430c8a", 0), ("gba7b810-9dad-11d1-80b4-00c04fd430c8", 0),
   ])
-  func `a UUID has its hyphens where the rule allows them`(text: String, acceptedCount: Int) {
+  func `each hyphen rule accepts only its UUID forms`(text: String, acceptedCount: Int) {
     for (index, rule) in [UUIDText.Hyphens.anywhere, .afterFourDigits, .standard].enumerated() {
       let expected = index < acceptedCount ? "6ba7b810-9dad-11d1-80b4-00c04fd430c8" : nil
       #expect(UUIDText.bytes(of: text, hyphens: rule).map(UUIDText.text) == expected)
@@ -35,7 +35,7 @@ import Testing
     ["1:0:0:2::3:04", "1:0:0:2:0:0:3:4", "1::2:0:0:3:4", "1::2:0:0:3:4"],
     ["1:2:3:4:5:6:7::", "1:2:3:4:5:6:7:0", "1:2:3:4:5:6:7:0", "1:2:3:4:5:6:7:0"],
   ])
-  func `an IP address has three styles`(row: [String]) throws {
+  func `IP addresses are formatted in three styles`(row: [String]) throws {
     let bytes = try #require(IPAddressText.bytes(of: row[0]))
     let styles: [IPAddressText.Style] = [.full, .compressed, .mixed]
     #expect(styles.map { IPAddressText.text(bytes, style: $0) } == Array(row[1...]))

@@ -4,7 +4,7 @@ import Testing
 @testable import DataFormats
 
 @Suite struct XMLReaderTests {
-  @Test func `a tag is searched once, however many brackets its quotes hold`() throws {
+  @Test func `a tag is scanned once, however many brackets its attribute values contain`() throws {
     for count in [1000, 2000] {
       let brackets = String(repeating: ">", count: count)
       let reader = XMLReader(MemoryInput("<c a='\(brackets)' b=\"'>\"/>"))
@@ -19,7 +19,7 @@ import Testing
     ("<!-- > ' -->x<!---->y", "xy"), ("<![CDATA[a > <b> &amp; ']]>c", "a > <b> &amp; 'c"),
     (String(repeating: "&", count: 300_000), String(repeating: "&", count: 300_000)),
   ])
-  func `texts are read as XML has them`(xml: String, text: String) throws {
+  func `text is decoded according to the XML rules`(xml: String, text: String) throws {
     let reader = XMLReader(MemoryInput(xml))
     var read: [UInt8] = []
     while let event = try reader.next() { if event == .text { read += reader.text } }

@@ -11,19 +11,19 @@ import Testing
     ("Z ZZZ ZZZZ ZZZZZ", "+0200 +0200 GMT+02:00 +02:00"), ("z VV", "CEST Europe/Berlin"),
     ("h 'o''clock' ''[mm]", "12 o'clock '05"),
   ])
-  func `letters are formatted as in Java`(source: String, expected: String) throws {
+  func `pattern letters are formatted as in Java`(source: String, expected: String) throws {
     let zone = try #require(TimeZone(region: "Europe/Berlin"))
     let text = DatePattern(source)?.text(seconds: 1_719_957_909, nanosecond: 7_000_000, in: zone)
     #expect(text == expected)
   }
 
-  @Test func `a zero offset and a year before 1 have their own forms`() {
+  @Test func `a zero offset and a year before 1 have special formats`() {
     let pattern = DatePattern("X x Z ZZZZ uuuu yyyy G z")
     let text = pattern?.text(seconds: -62_198_755_200, nanosecond: 0, in: .utc)
     #expect(text == "Z +00 +0000 GMT -0001 0002 BCE Z")
   }
 
-  @Test func `an invalid pattern is refused`() {
+  @Test func `an invalid pattern is rejected`() {
     for source in ["b", "'a", "[d", "d]", "dddddddddd", String(repeating: "[", count: 99_999)] {
       #expect(DatePattern(source) == nil)
     }
@@ -52,7 +52,9 @@ import Testing
       ("h a", "1 XM", nil), ("HH", "10 ", nil), ("VV", "Nowhere", nil), ("mm", "60", nil),
       ("d\0V", "1", nil),
     ] as [(String, String, String?)])
-  func `a text is parsed by its pattern`(source: String, text: String, expected: String?) {
+  func `a string is parsed according to its pattern`(
+    source: String, text: String, expected: String?
+  ) {
     #expect(parse(text, source) == expected)
     #expect(parse(text, source, isLenient: true) == expected)
   }
@@ -61,7 +63,7 @@ import Testing
     ("ss.SSS", "01.5", "1970-01-01T00:00:01.500Z"), ("HH", "24", "1970-01-02T00:00:00.000Z"),
     ("HH a", "03 PM", "1970-01-01T15:00:00.000Z"),
   ])
-  func `some texts need lenient parsing`(source: String, text: String, expected: String) {
+  func `some strings need lenient parsing`(source: String, text: String, expected: String) {
     #expect(parse(text, source) == nil)
     #expect(parse(text, source, isLenient: true) == expected)
   }

@@ -33,7 +33,9 @@ import Testing
   ]
 
   @Test(arguments: forms)
-  func `a form needs its option`(option: ISO8601.Options, text: String, expected: String) {
+  func `each optional syntax is accepted only with its option`(
+    option: ISO8601.Options, text: String, expected: String
+  ) {
     #expect(read(text, ISO8601(option)) == expected)
     #expect(read(text, ISO8601([])) == nil)
   }
@@ -47,7 +49,7 @@ import Testing
     #expect(read(text, ISO8601(ISO8601.Options(rawValue: .max))) == nil)
   }
 
-  @Test func `a signed year has its own length`() {
+  @Test func `a signed year has a separately configured digit count`() {
     let syntax = ISO8601([], signedYearDigits: 6...6)
     #expect(read("-000001-03-04", syntax) == "-0001-03-04T00:00:00.000Z")
     #expect(read("-0001-03-04", syntax) == nil)
@@ -78,7 +80,9 @@ import Testing
   ]
 
   @Test(arguments: durations)
-  func `a duration has components`(text: String, options: ISODuration.Options, expected: String) {
+  func `a duration is parsed into components`(
+    text: String, options: ISODuration.Options, expected: String
+  ) {
     let duration = ISODuration(ArraySlice(text.utf8), options, magnitudeMax: 1e15)
     var words = duration.components.map { "\($0.value) \($0.unit)" }
     if let failure = duration.failure { words.append("\(failure)") }

@@ -8,7 +8,7 @@ import Testing
     #expect(actual == expected, "\(what)")
   }
 
-  @Test func `each day of the calendar follows the one before`() {
+  @Test func `consecutive day numbers map to consecutive calendar dates`() {
     var date = CivilDate(daysSince1970: -1_000_000)
     for day in -999_999..<1_000_000 {
       let next = CivilDate(daysSince1970: day)
@@ -25,15 +25,15 @@ import Testing
     checkEqual(CivilDate(year: 0, month: 1, day: 31).adding(months: -2).text, "-0001-11-30", "")
   }
 
-  @Test func `a zone's clock follows its rules, and local times have one moment`() throws {
+  @Test func `zone offsets follow the rules, and each local time maps to one instant`() throws {
     let zone = try #require(TimeZoneTable.zone(named: "europe/berlin"))
     checkEqual(zone.name, "Europe/Berlin", "name")
-    for (moment, due) in [
+    for (seconds, expected) in [
       (1_700_000_000, "CET 3600"), (1_720_000_000, "CEST 7200"), (-2_000_000_000, "CET 3600"),
       (4_090_000_000, "CEST 7200"),
     ] {
-      let kind = zone.rules.kind(atUnixSeconds: moment)
-      checkEqual("\(kind.abbreviation) \(kind.secondsEast)", due, "\(moment)")
+      let kind = zone.rules.localTimeType(atUnixSeconds: seconds)
+      checkEqual("\(kind.abbreviation) \(kind.secondsEast)", expected, "\(seconds)")
     }
     // 2024-03-31 02:30 is skipped by daylight saving time, and 2024-10-27 02:30 occurs twice.
     checkEqual(zone.rules.secondsEast(atLocalSeconds: 1_711_852_200), 3600, "spring")
@@ -52,17 +52,18 @@ import Testing
     // October 28, 2054. A fifth Sunday of that month would be November 1.
     ("Europe/Berlin", 2_676_801_600, 3600),
   ])
-  func `zones have recent rules and their own history`(name: String, moment: Int64, east: Int64) {
-    #expect(TimeZone(region: name)?.secondsEast(at: moment) == east)
+  func `zones have recent rules and their own history`(name: String, seconds: Int64, east: Int64) {
+    #expect(TimeZone(region: name)?.secondsEast(at: seconds) == east)
   }
 
-  @Test func `a rule for a zone is read whole, or refused`() throws {
-    for (text, moment, due) in [
+  @Test func `a time zone rule is parsed completely or rejected`() throws {
+    for (text, seconds, expected) in [
       ("EST5EDT", 1_720_000_000, "EDT -14400"), ("<+03>-3", 0, "+03 10800"),
       ("CET-1CEST,M3.5.0,M10.5.0/3", 1_720_000_000, "CEST 7200"),
     ] {
-      let kind = TimeZoneRules(try #require(PosixZoneRule(text))).kind(atUnixSeconds: moment)
-      checkEqual("\(kind.abbreviation) \(kind.secondsEast)", due, text)
+      let kind = TimeZoneRules(try #require(PosixZoneRule(text))).localTimeType(
+        atUnixSeconds: seconds)
+      checkEqual("\(kind.abbreviation) \(kind.secondsEast)", expected, text)
     }
     for text in [
       "", "EST", "EST5EDT,M13.1.0,M11.1.0", "EST5EDT,M3.6.0,M11.1.0", "EST5EDT,M3.1.7,M11.1.0",
@@ -71,13 +72,14 @@ import Testing
     ] { check(PosixZoneRule(text) == nil, text) }
   }
 
-  @Test func `moments are written as ECMAScript does, or with plain years`() {
-    for (milliseconds, due) in [
+  @Test func `instants are formatted as in ECMAScript, or with plain years`() {
+    for (milliseconds, expected) in [
       (0, "1970-01-01T00:00:00.000Z"), (-1, "1969-12-31T23:59:59.999Z"),
       (253_402_300_800_000, "+010000-01-01T00:00:00.000Z"),
       (-62_198_755_200_000, "-000001-01-01T00:00:00.000Z"),
     ] as [(Int64, String)] {
-      checkEqual(InstantText.text(ofMilliseconds: milliseconds, extendsYear: true), due, due)
+      checkEqual(
+        InstantText.text(ofMilliseconds: milliseconds, extendsYear: true), expected, expected)
     }
     checkEqual(
       InstantText.text(ofMilliseconds: 253_402_300_800_000, separator: " "),

@@ -22,7 +22,7 @@ import Testing
         + "2192992a274fc1a836ba3c23a3feebbd454d4423643ce80e2a9ac94fa54ca49f"
     ),
   ])
-  func `the hash of abc is the published one`(digest: Digest, expected: String) {
+  func `the hash of abc matches the published vector`(digest: Digest, expected: String) {
     #expect(Self.hex(digest.hash(Array("abc".utf8))) == expected)
   }
 
@@ -35,7 +35,7 @@ import Testing
     (Digest.sha384, "629d9dd929e01f9de965be48b982e7d3"),
     (Digest.sha512, "07a4303a896861cbd92e9635e5df16d9"),
   ])
-  func `the padding is right at every length`(digest: Digest, prefix: String) {
+  func `the padding is correct at every length`(digest: Digest, prefix: String) {
     let message = (0..<260).map { UInt8(truncatingIfNeeded: $0) }
     let hashes = message.indices.flatMap { digest.hash(Array(message[..<$0])) }
     #expect(Self.hex(digest.hash(hashes)).hasPrefix(prefix))
@@ -58,7 +58,7 @@ import Testing
         + "6b56d037e05f2598bd0fd2215d6a1e5295e64f73f63f0aec8b915a985d786598"
     ),
   ])
-  func `the HMAC is the published one`(digest: Digest, expected: String) {
+  func `the HMAC matches the published vector`(digest: Digest, expected: String) {
     let key = [UInt8](repeating: 0xAA, count: digest == .md5 || digest == .sha1 ? 80 : 131)
     let message = Array("Test Using Larger Than Block-Size Key - Hash Key First".utf8)
     #expect(Self.hex(digest.hmac(message, key: key)) == expected)

@@ -7,7 +7,7 @@ import Testing
     ("sqc8b49rny", 13.361389, 38.115556),
     ("s", 0, 0), ("000000000000", -180, -90),
   ])
-  func `a point has its geohash, and so has the cell's center`(text: String, x: Double, y: Double)
+  func `a point and its cell's center have the same geohash`(text: String, x: Double, y: Double)
     throws
   {
     for point in [GeoPoint(x: x, y: y), try #require(GeoHash.center(of: text))] {

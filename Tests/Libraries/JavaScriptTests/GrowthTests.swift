@@ -7,7 +7,7 @@ import Testing
     var text = SharedString.copy(of: String(repeating: "x", count: SharedString.sizeBytesMin))
     var copiedBytes = 0
     for _ in 0..<5000 {
-      if let longer = text.extendedInPlace(by: "line é\n", atEnd: atEnd) {
+      if let longer = text.extendedWithoutCopying(by: "line é\n", atEnd: atEnd) {
         text = longer
       } else {
         copiedBytes += text.sizeBytes
@@ -18,7 +18,7 @@ import Testing
     #expect(copiedBytes < 6 * text.sizeBytes)
   }
 
-  @Test func `elements change at the front as those of an array do`() {
+  @Test func `splicing near the front of an element list matches an array`() {
     var model = (0..<200).map(Double.init)
     var list = ElementList(model.map { .number($0) })
     for step in 0..<600 {

@@ -9,7 +9,7 @@ import Testing
   @Test(arguments: try GoldenScript.all()) func `scripts`(script: GoldenScript) throws {
     var realm = makeRealm()
     script.check(beforeBlock: { realm = makeRealm() }) { command in
-      answer(to: command, in: realm)
+      output(for: command, in: realm)
     }
   }
 
@@ -24,22 +24,23 @@ import Testing
       ("x =\n", nil), ("x => {\n", nil), ("use shop\nshow dbs", "use shop\n"),
       ("for (const a of b)\n", nil), ("a / 2 / 1\nb", "a / 2 / 1\n"),
     ]
-    for (text, due) in rows {
+    for (text, expected) in rows {
       let bytes = Array(text.utf8)
       let extent = bytes.withUnsafeBufferPointer { ScriptExtent.extent(of: $0, isAtEnd: false) }
       switch extent {
       case .statement(let count), .statementUnlessContinued(let count):
-        check(String(decoding: bytes[..<count], as: UTF8.self) == due, "\(text) ends at \(count)")
-      default: check(due == nil, "\(text) does not end")
+        check(
+          String(decoding: bytes[..<count], as: UTF8.self) == expected, "\(text) ends at \(count)")
+      default: check(expected == nil, "\(text) does not end")
       }
     }
   }
 
-  @Test func `parentheses that never close are read once`() {
+  @Test func `unclosed parentheses are parsed only once`() {
     let text = Array(String(repeating: "f((async(", count: 5).utf8)
     text.withUnsafeBufferPointer { text in
       var parser = ScriptParser(text, stack: makeRealm().stack)
-      #expect(throws: ScriptParser.Fault.self) { _ = try parser.parseScript() }
+      #expect(throws: ScriptParser.ParseError.self) { _ = try parser.parseScript() }
       // Counts every parenthesis except the first, which opens a call's arguments.
       #expect(parser.arrowGroups.count == 14)
     }
@@ -56,7 +57,7 @@ import Testing
     realm.makeGlobal = { [unowned realm] name in
       name == "print"
         ? .object(
-          realm.function("print", 1) { call throws(ScriptFault) in
+          realm.function("print", 1) { call throws(ScriptError) in
             try call.realm.write(line: try call.realm.line(of: call.arguments))
             return .undefined
           }) : nil
@@ -64,7 +65,7 @@ import Testing
     return realm
   }
 
-  private func answer(to command: String, in realm: Realm) -> String {
+  private func output(for command: String, in realm: Realm) -> String {
     do throws(EngineError) {
       let value = try realm.run(Array(command.utf8))
       var text = realm.takeOutput()

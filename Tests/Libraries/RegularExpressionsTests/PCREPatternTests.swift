@@ -11,7 +11,7 @@ import Testing
   private func check(_ rows: [Row], _ dialect: PCREPattern.Dialect, matchesWhole: Bool = false) {
     for (source, flags, subject, expected) in rows {
       var bytes = Array(subject.utf8)
-      do throws(RegularExpressionFault) {
+      do throws(RegularExpressionError) {
         let pattern = try PCREPattern(source, dialect, flags: flags, matchesWhole: matchesWhole)
         for range in try pattern.matches(in: subject, budget: nil).compactMap({ $0[0] }).reversed()
         {
@@ -98,21 +98,21 @@ import Testing
     check([("a@&", "", "a@&", "<a@&>")], .lucene(operators: ""))
   }
 
-  @Test func `a limit or an interrupt is an error`() throws {
+  @Test func `hitting a limit or an interrupt is an error`() throws {
     let exponential = try PCREPattern("(a+)+$", .pcre)
-    #expect(throws: RegularExpressionFault.tooManySteps) {
+    #expect(throws: RegularExpressionError.tooManySteps) {
       try exponential.hasMatch(in: String(repeating: "a", count: 40) + "!", budget: nil)
     }
     let deep = try PCREPattern(String(repeating: "()", count: 2000) + "(a|b)*$", .pcre)
     let long = String(repeating: "a", count: 100_000)
-    #expect(throws: RegularExpressionFault.tooMuchMemory) {
+    #expect(throws: RegularExpressionError.tooMuchMemory) {
       try deep.hasMatch(in: long, budget: nil)
     }
     let budget = StatementBudget(interrupt: InterruptFlag())
     budget.interrupt.set()
     // The second pattern is too large for a callout before each item.
     for source in [#"a*+\d"#, #"a*+\d|"# + String(repeating: "b", count: 20_000)] {
-      #expect(throws: RegularExpressionFault.stopped(.interrupted(.request))) {
+      #expect(throws: RegularExpressionError.stopped(.interrupted(.request))) {
         try PCREPattern(source, .pcre).hasMatch(in: long, budget: budget)
       }
     }
@@ -126,7 +126,7 @@ import Testing
     #expect(try pattern.matches(in: long, budget: nil).count == 200_000)
   }
 
-  @Test func `any pattern is refused or gives ranges inside the subject`() {
+  @Test func `any pattern is rejected or gives ranges inside the subject`() {
     let pieces =
       #"a é . [ [^ ] ( (?: (?<= (?<n> (?i) ) | * +? {2} { \ \1 \k<n> \p{L} \Q \u - & ~ < $"#
       .split(separator: " ")

@@ -13,7 +13,7 @@ import Testing
     "|", "*", "+", "?", "*?", "{2}", "{1,3}", "{0,2}?", "\\1", "[[:alpha:]]", "\\", "[", "{",
   ]
 
-  @Test func `a regular expression matches where its automaton says, or is refused`() {
+  @Test func `a regular expression is rejected or matches where its automaton does`() {
     forAll(seeds: 2_000) { random in
       let parts = (0..<random.below(9)).map { _ in Self.pieces[random.below(Self.pieces.count)] }
       guard let expression = try? RegularExpression(Array(parts.joined().utf8)) else { return nil }
@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func `no regular expression takes more steps than are allowed`() throws {
+  @Test func `no regular expression exceeds the step limit`() throws {
     let text = scalars([UInt8](repeating: UInt8(ascii: "a"), count: 2_000))
     for pattern in ["(a*)*b", "(a|aa)+$b", "(a?){200}a{200}b", "((a+)+)+b", "(.*)(.*)(.*)c"] {
       let expression = try RegularExpression(Array(pattern.utf8))
@@ -44,11 +44,11 @@ import Testing
       "()" + (1...40).map { "(\\\($0)\\\($0))" }.joined(),
       "(?:(?=(?:(?=(?:(?=a)b){200})b){200})b){200}",
     ] {
-      #expect(throws: RegularExpressionFault.self, "\(pattern)") {
+      #expect(throws: RegularExpressionError.self, "\(pattern)") {
         try RegularExpression(Array(pattern.utf8))
       }
     }
-    #expect(throws: RegularExpressionFault.self) {
+    #expect(throws: RegularExpressionError.self) {
       try RegularExpression([UInt8](repeating: UInt8(ascii: "("), count: 100_000))
     }
   }

@@ -3,7 +3,7 @@ import TestKit
 import Testing
 
 @Suite struct ChecksumTests {
-  @Test func `a checksum in lanes is that of the bytes one by one`() {
+  @Test func `a multi-lane checksum equals the bytewise checksum`() {
     forAll(seeds: 200) { random in
       let bytes = (0..<random.below(4_000)).map { _ in UInt8(truncatingIfNeeded: random.next()) }
       var crc: UInt32 = 0

@@ -33,7 +33,7 @@ private struct SmallStore {
 
   /// Opens and reads a copy in which `file` has the given bytes. Returns a failure message unless
   /// the data is correct or the corruption is reported.
-  func complaint(file: String, bytes: [UInt8]?) -> String? {
+  func failure(file: String, bytes: [UInt8]?) -> String? {
     var damaged = image
     damaged.files[file] = bytes.map { BlockedBytes($0) }
     do throws(StorageError) {
@@ -55,43 +55,43 @@ private struct SmallStore {
 
 @Suite struct DamageTests {
   @Test(arguments: [false, true])
-  func `a store with any byte changed gives the right data or names the damage`(
+  func `a store with any byte changed returns correct data or reports corruption`(
     compresses: Bool
   ) throws {
     let store = try SmallStore(compresses: compresses)
-    var complaints: [String] = []
+    var failures: [String] = []
     for (file, content) in store.image.files.sorted(by: { $0.key < $1.key }) {
       let bytes = content.bytes
-      for place in Effort.sample(bytes.indices, oneIn: 8) {
-        for flip in [UInt8(0xFF), 1 << UInt8(place % 8)] {
+      for offset in Effort.sample(bytes.indices, oneIn: 8) {
+        for flip in [UInt8(0xFF), 1 << UInt8(offset % 8)] {
           var changed = bytes
-          changed[place] ^= flip
-          if let complaint = store.complaint(file: file, bytes: changed) {
-            complaints.append("\(file) byte \(place) ^ \(flip): \(complaint)")
+          changed[offset] ^= flip
+          if let failure = store.failure(file: file, bytes: changed) {
+            failures.append("\(file) byte \(offset) ^ \(flip): \(failure)")
           }
         }
       }
     }
-    #expect(complaints == [])
+    #expect(failures == [])
   }
 
-  @Test func `a store with a file cut short or missing gives the right data or names the damage`()
+  @Test func `a truncated or missing file gives correct data or a corruption error`()
     throws
   {
     let store = try SmallStore(compresses: false)
-    var complaints: [String] = []
+    var failures: [String] = []
     for (file, content) in store.image.files.sorted(by: { $0.key < $1.key }) {
       let isLog = file.contains("-log-") || file.contains("-manifest-")
-      if let complaint = store.complaint(file: file, bytes: nil), !isLog {
-        complaints.append("\(file) missing: \(complaint)")
+      if let failure = store.failure(file: file, bytes: nil), !isLog {
+        failures.append("\(file) missing: \(failure)")
       }
       // Skip logs: a truncated log looks like a torn tail, whose writes are treated as never made.
       for size in 0..<content.count where !isLog {
-        if let complaint = store.complaint(file: file, bytes: Array(content.bytes[..<size])) {
-          complaints.append("\(file) cut to \(size): \(complaint)")
+        if let failure = store.failure(file: file, bytes: Array(content.bytes[..<size])) {
+          failures.append("\(file) cut to \(size): \(failure)")
         }
       }
     }
-    #expect(complaints == [])
+    #expect(failures == [])
   }
 }

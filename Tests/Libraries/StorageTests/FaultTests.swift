@@ -39,7 +39,7 @@ struct MixedWorkload {
 
 /// Runs a workload on a faulty disk, tracking acknowledged writes and writes that may also have
 /// survived.
-final class FaultyLife {
+final class FaultyRun {
   let memory = MemoryDisk()
   let disk: FaultyDisk
   let workload: MixedWorkload
@@ -63,10 +63,12 @@ final class FaultyLife {
       guard let current = tree else { return nil }
       if case .reopen = step {
         tree = open()
-      } else if let fault = run(step, number: index, on: current) {
-        return "step \(index): \(fault)"
+      } else if let violation = run(step, number: index, on: current) {
+        return "step \(index): \(violation)"
       }
-      if let tree, let fault = check(tree) { return "after step \(index), \(step): \(fault)" }
+      if let tree, let violation = check(tree) {
+        return "after step \(index), \(step): \(violation)"
+      }
     }
     return nil
   }
@@ -78,7 +80,7 @@ final class FaultyLife {
     disk.fault = nil
     do throws(StorageError) {
       let tree = try LSMTree.open(on: memory, options: workload.options)
-      if let fault = try tree.checkTables() { return fault }
+      if let violation = try tree.checkTables() { return violation }
       guard history.contains(where: { $0.model.all(at: 0) == pairs(tree) }) else {
         return "after a crash the tree is at \(tree.lastSequence) with \(pairs(tree).count) keys; "
           + "there may be \(history.map { "\($0.sequence): \($0.model.all(at: 0).count)" })"
@@ -147,7 +149,7 @@ final class FaultyLife {
   }
 
   private func check(_ tree: LSMTree) -> String? {
-    if let fault = tree.checkInvariants() { return fault }
+    if let violation = tree.checkInvariants() { return violation }
     // Reads also go through the faulty disk. They may fail, but must not return a wrong value.
     do throws(StorageError) {
       for key in stride(from: 0, to: 30, by: 7) {
@@ -175,21 +177,22 @@ func allPairs(of tree: LSMTree) throws(StorageError) -> [Pair] {
 
 @Suite struct FaultTests {
   @Test(arguments: ["failing", "failing from", "tearing"])
-  func `whatever disk operation fails, no acknowledged write is lost and nothing is wrong`(
+  func `no failed disk operation loses an acknowledged write or corrupts data`(
     kind: String
   ) {
     forAll(seeds: 1) { random in
       let workload = MixedWorkload(seed: random.next())
-      let clean = FaultyLife(workload, fault: nil)
+      let clean = FaultyRun(workload, fault: nil)
       if let fault = clean.run() { return fault }
-      for place in Effort.sample(0..<clean.disk.operationCount, oneIn: 6) {
+      for operation in Effort.sample(0..<clean.disk.operationCount, oneIn: 6) {
         let fault: FaultyDisk.Fault =
           kind == "failing"
-          ? .failing(at: place) : kind == "tearing" ? .tearing(at: place) : .failingFrom(place)
-        let life = FaultyLife(workload, fault: fault)
-        let complaint = life.run() ?? life.crash(tearing: &random)
-        if let complaint {
-          return "\(fault), \(clean.disk.operations[place]): \(complaint)\n\(workload.options)"
+          ? .failing(at: operation)
+          : kind == "tearing" ? .tearing(at: operation) : .failingFrom(operation)
+        let faultyRun = FaultyRun(workload, fault: fault)
+        let failure = faultyRun.run() ?? faultyRun.crash(tearing: &random)
+        if let failure {
+          return "\(fault), \(clean.disk.operations[operation]): \(failure)\n\(workload.options)"
         }
       }
       return nil

@@ -4,9 +4,9 @@ import TestKit
 import Testing
 
 @Suite struct LSMTreeTests {
-  @Test func `a tree is its model through flushes, compactions, crashes and reopenings`() {
+  @Test func `a tree matches its model through flushes, compactions, crashes and reopening`() {
     forAll(
       seeds: 12, generate: { TreeOperation.list(&$0, count: 300) },
-      holds: { try TreeLife.run($0) })
+      holds: { try TreeModelRunner.run($0) })
   }
 }

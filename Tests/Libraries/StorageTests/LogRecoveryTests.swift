@@ -27,7 +27,7 @@ import Testing
     return (found, recovery)
   }
 
-  @Test func `what survives a crash is a prefix that holds all that was synced`() {
+  @Test func `a crash leaves a prefix of the log that includes all synced records`() {
     forAll(seeds: 100) { random in
       let disk = MemoryDisk()
       let records = (0..<random.below(30)).map { _ in [1] + Gen.bytes(&random, countMax: 60) }
@@ -41,7 +41,7 @@ import Testing
     }
   }
 
-  @Test func `a byte that went bad in durable records is refused with its place`() throws {
+  @Test func `a corrupt byte in a durable record is reported with its position`() throws {
     let records = (0..<6).map { [UInt8](repeating: UInt8($0), count: 10 + $0) }
     let disk = MemoryDisk()
     let log = try Self.log(on: disk, records: Array(records.prefix(5)), durableCount: 5)
@@ -68,18 +68,18 @@ import Testing
     }
   }
 
-  @Test func `a file of a later format is not taken for damaged`() throws {
+  @Test func `a file in a newer format is not reported as corrupt`() throws {
     let disk = MemoryDisk()
     let log = try Self.log(on: disk, records: [[1]], durableCount: 1)
     var image = try disk.image()
     let records = Array(try #require(image.files[log.fileName]).bytes[24...])
     image.files[log.fileName] = BlockedBytes(LogFormat.segmentHeader(base: 0, version: 2) + records)
-    #expect(throws: StorageError.later(file: log.fileName, format: 2)) {
+    #expect(throws: StorageError.newerFormat(file: log.fileName, format: 2)) {
       try Self.records(on: MemoryDisk(image))
     }
   }
 
-  @Test func `records that were rolled back never come back`() throws {
+  @Test func `rolled-back records never reappear`() throws {
     let disk = MemoryDisk()
     let log = try Self.log(on: disk, records: [[1], [2, 2]], durableCount: 1)
     try log.rollBackToDurable()
@@ -88,7 +88,7 @@ import Testing
     #expect(try Self.records(on: disk).0 == [[1], [3]])
   }
 
-  @Test func `segments follow one another, and a missing one is named`() throws {
+  @Test func `segments are contiguous, and a missing one is reported by name`() throws {
     let disk = MemoryDisk()
     let log = try Self.log(on: disk, records: [[1], [2]], durableCount: 2)
     try log.startSegment()
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test
-  func `a log that lost its end after it was closed is refused, and opens without it if told so`()
+  func `a log truncated after a clean close opens only if the loss is accepted`()
     throws
   {
     let disk = MemoryDisk()
@@ -113,7 +113,7 @@ import Testing
     let image = try disk.image()
     let name = log.fileName
     let bytes = try #require(image.files[name]?.bytes)
-    let note = LogFormat.reachName(prefix: "log", lsn: log.durableLSN)
+    let note = LogFormat.closeMarkerName(prefix: "log", lsn: log.durableLSN)
     #expect(image.files[note] != nil)
     for size in 0...bytes.count {
       var short = image
@@ -133,7 +133,7 @@ import Testing
   }
 
   @Test
-  func `closing again notes how far the log has come, and a checkpoint makes up for what is gone`()
+  func `each close records the end LSN, and a checkpoint covers a missing segment`()
     throws
   {
     let disk = MemoryDisk()
@@ -153,7 +153,7 @@ import Testing
 
   @Test(arguments: ["random", "small numbers", "records"])
   func
-    `a large record that was torn is told from damage in no more time than reading takes`(
+    `a large torn record is distinguished from corruption in linear time`(
       content: String
     ) throws
   {
@@ -179,15 +179,15 @@ import Testing
     try log.sync()
     image = try disk.image()
     let whole = try #require(image.files[log.fileName]?.bytes)
-    for place in [41, 42, 45, 49, 20_000] {
+    for offset in [41, 42, 45, 49, 20_000] {
       var changed = whole
-      changed[place] ^= 0x11
+      changed[offset] ^= 0x11
       image.files[log.fileName] = BlockedBytes(changed)
       #expect(throws: StorageError.self) { try Self.records(on: MemoryDisk(image)) }
     }
   }
 
-  @Test func `the checksum of any stretch is that of its bytes`() {
+  @Test func `the checksum of any range equals the checksum of its bytes`() {
     forAll(seeds: 30) { random in
       let bytes = (0..<(1 + random.below(20_000))).map { _ in UInt8(random.below(256)) }
       return bytes.withUnsafeBytes { all in
@@ -205,7 +205,7 @@ import Testing
     }
   }
 
-  @Test func `a full disk takes a write that the spare segment has room for`() throws {
+  @Test func `a full disk accepts a write that fits in the spare segment`() throws {
     let disk = SmallDisk(sizeBytesMax: 4_000)
     let (log, _) = try WriteAheadLog.open(on: disk, prefix: "log", from: 0) { _, _ in }
     log.append([UInt8](repeating: 1, count: 3_000))

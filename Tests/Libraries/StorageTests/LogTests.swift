@@ -32,7 +32,7 @@ private func record(_ number: Int) -> [UInt8] {
 }
 
 @Suite struct LogTests {
-  @Test func `a log read back holds what was synced, whatever part of the rest was torn`() {
+  @Test func `a reopened log has all synced records, however the rest was torn`() {
     forAll(seeds: 50) { random in
       let disk = MemoryDisk()
       let log = try openLog(disk)
@@ -77,35 +77,35 @@ private func record(_ number: Int) -> [UInt8] {
   }
 
   @Test(arguments: [true, false])
-  func `a changed byte is damage if a later record knew the place to be durable, else a torn tail`(
+  func `a changed byte is corruption if proven durable, and otherwise a torn tail`(
     marked: Bool
   ) throws {
     let (image, file) = try log(marked: marked)
     let bytes = image.files[file]?.bytes ?? []
     // The segment has a header, records of 12 + 5, 12 + 6 and 12 + 7 bytes, and then the mark.
     let ends = [24, 41, 59, 78]
-    var complaints: [String] = []
-    for place in bytes.indices {
+    var failures: [String] = []
+    for offset in bytes.indices {
       var changed = bytes
-      changed[place] ^= 0x40
+      changed[offset] ^= 0x40
       var damaged = image
       damaged.files[file] = BlockedBytes(changed)
       let opened = Opened(MemoryDisk(damaged))
-      let isInLast = place >= ends[2] && place < ends[3]
+      let isInLast = offset >= ends[2] && offset < ends[3]
       let isWell =
-        if place >= ends[3] {
+        if offset >= ends[3] {
           opened.payloads.count == 3 && opened.cut != nil
         } else if isInLast && !marked {
           opened.payloads.count == 2 && opened.cut?.offset == ends[2]
         } else {
           opened.isDamaged
         }
-      if !isWell { complaints.append("byte \(place): \(opened)") }
+      if !isWell { failures.append("byte \(offset): \(opened)") }
     }
-    #expect(complaints == [])
+    #expect(failures == [])
   }
 
-  @Test func `what is rolled back is not read again`() throws {
+  @Test func `rolled-back records are not read again`() throws {
     let disk = MemoryDisk()
     let log = try openLog(disk)
     log.append(record(1))
@@ -122,7 +122,8 @@ private func record(_ number: Int) -> [UInt8] {
     #expect(Opened(disk).payloads == [record(1), record(4)])
   }
 
-  @Test func `segments follow each other, old ones go, and one that is missing is told`() throws {
+  @Test func `segments are contiguous, old ones are removed, and a missing one is reported`() throws
+  {
     let disk = MemoryDisk()
     let log = try openLog(disk)
     var bases: [UInt64] = []

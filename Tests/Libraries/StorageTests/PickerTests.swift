@@ -131,7 +131,7 @@ struct PickerCase: CustomTestStringConvertible, Sendable {
 
 @Suite struct PickerTests {
   @Test(arguments: PickerCase.all)
-  func `what is merged next follows from the tables`(situation: PickerCase) {
+  func `each picker chooses the expected compaction inputs`(situation: PickerCase) {
     let plan = CompactionPicker.pick(situation.levels, situation.strategy, situation.rule)
     #expect(plan?.inputs.map(\.number) == situation.inputs)
     guard let plan else { return }

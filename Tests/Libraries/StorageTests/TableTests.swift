@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct TableTests {
   @Test(arguments: [4, 8, 10, 14, 20])
-  func `a bloom filter lets about as many strangers pass as theory says`(bitsPerKey: Int) {
+  func `a Bloom filter's false positive rate matches theory`(bitsPerKey: Int) {
     var random = SeededRandom(seed: UInt64(bitsPerKey))
     let hash = { (random: inout SeededRandom) in
       StableHash.hash(OrderedBytes.of(random.next()), seed: 5)
@@ -22,7 +22,7 @@ import Testing
     #expect(abs(measured - expected) < expected * 0.15 + 0.0002, "\(measured), not \(expected)")
   }
 
-  @Test func `what LZ4 has compressed comes back, and changed bytes never crash`() {
+  @Test func `LZ4 round-trips, and corrupted input never crashes`() {
     forAll(seeds: 500) { random in
       let words = (0..<1 + random.below(6)).map { _ in Gen.bytes(&random, countMax: 12) }
       let text = (0..<random.below(400)).flatMap { _ in Gen.oneOf(&random, words) }
@@ -46,7 +46,7 @@ import Testing
     #expect(part.withUnsafeBytes(TableFormat.decompress) == expected)
   }
 
-  @Test func `a memtable is a sorted list`() {
+  @Test func `a memtable matches a sorted list`() {
     forAll(seeds: 25) { random in
       let memtable = Memtable(sizeBytesMax: 1 << 20)
       var model: [(key: [UInt8], sequence: UInt64)] = []
@@ -73,7 +73,7 @@ import Testing
     }
   }
 
-  @Test func `range deletes hide what each of them hides, however they are cut`() {
+  @Test func `fragmented range tombstones cover the same keys as the originals`() {
     forAll(seeds: 125) { random in
       var pieces = RangeTombstones()
       var model: [RangeTombstone] = []

@@ -3,7 +3,7 @@ import Storage
 
 /// The expected contents of a tree: a simple ordered map that supports both merge rules.
 struct TreeModel: Equatable {
-  struct Cover: Equatable {
+  struct DeletedRange: Equatable {
     var start: [UInt8]
     var end: [UInt8]
     var timestamp: Int64
@@ -13,7 +13,7 @@ struct TreeModel: Equatable {
   /// The winning entry for each key: the newest value and its expiry, or the greatest cell,
   /// depending on the merge rule.
   private(set) var entries: [[UInt8]: Entry] = [:]
-  private(set) var covers: [Cover] = []
+  private(set) var deletedRanges: [DeletedRange] = []
 
   struct Entry: Equatable {
     var value: [UInt8]
@@ -32,7 +32,7 @@ struct TreeModel: Equatable {
   mutating func deleteRange(from start: [UInt8], to end: [UInt8], timestamp: Int64) {
     guard start.lexicographicallyPrecedes(end) else { return }
     if rule == .cell {
-      covers.append(Cover(start: start, end: end, timestamp: timestamp))
+      deletedRanges.append(DeletedRange(start: start, end: end, timestamp: timestamp))
     } else {
       for key in entries.keys where isInside(key, start, end) { entries[key] = nil }
     }
@@ -43,7 +43,7 @@ struct TreeModel: Equatable {
     if let end = entry.end, end <= now { return nil }
     guard rule == .cell, let header = StoredCell.Header(entry.value) else { return entry.value }
     if header.isDead(atMilliseconds: now) { return nil }
-    let isCovered = covers.contains {
+    let isCovered = deletedRanges.contains {
       isInside(key, $0.start, $0.end) && header.timestamp <= $0.timestamp
     }
     return isCovered ? nil : entry.value

@@ -91,7 +91,7 @@ struct Fill: CustomStringConvertible {
 struct TreeConfiguration {
   var options: LSMTreeOptions
   /// Whether cell timestamps may decrease. If so, tombstones are never old enough to be purged.
-  var hasWildTimestamps: Bool
+  var hasUnorderedTimestamps: Bool
 
   init(seed: UInt64) {
     var random = SeededRandom(seed: seed)
@@ -108,7 +108,7 @@ struct TreeConfiguration {
     options.bloomBitsPerKey = Gen.oneOf(&random, [0, 2, 10])
     options.filterKey = Gen.oneOf(&random, [.wholeKey, .prefix(sizeBytes: 1)])
     options.compressesBlocks = random.chance(1, in: 3)
-    hasWildTimestamps = random.chance(1, in: 2)
+    hasUnorderedTimestamps = random.chance(1, in: 2)
   }
 
   private static func strategy(_ random: inout SeededRandom) -> CompactionStrategy {

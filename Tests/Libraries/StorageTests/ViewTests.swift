@@ -43,33 +43,33 @@ private struct ViewSubject {
     let words = command.split(separator: " ").map(String.init)
     let argument = words.count > 1 ? Array(words[1].utf8) : []
     switch words[0] {
-    case "lsm": return tree.snapshot(subject: "cql:sensors").figure()
+    case "lsm": return tree.viewModel(subject: "cql:sensors").figure()
     case "get":
       _ = try tree.get(argument)
       return tree.lastReadPath.figure()
     case "compact":
       try tree.startFullCompaction()
       try tree.step(maxEntries: 60)
-      return tree.snapshot(subject: "cql:sensors").figure()
+      return tree.viewModel(subject: "cql:sensors").figure()
     case "sstable":
-      return try tree.tableSnapshot(UInt64(words[1]) ?? 0, block: words.count > 2 ? 0 : nil)?
+      return try tree.tableViewModel(UInt64(words[1]) ?? 0, block: words.count > 2 ? 0 : nil)?
         .figure()
-    case "bloom": return tree.bloomSnapshot(argument).figure()
-    case "wal": return try tree.logSnapshot(subject: "cql:sensors", countMax: 4)?.figure()
+    case "bloom": return tree.bloomViewModel(argument).figure()
+    case "wal": return try tree.logViewModel(subject: "cql:sensors", countMax: 4)?.figure()
     default: return nil
     }
   }
 }
 
 @Suite struct ViewTests {
-  @Test(arguments: [MergeSnapshot.Kind.flush, .compaction])
-  func `a playback ends with the output installed`(kind: MergeSnapshot.Kind) throws {
+  @Test(arguments: [MergeViewModel.Kind.flush, .compaction])
+  func `a compaction playback ends with the output installed`(kind: MergeViewModel.Kind) throws {
     let tree = try ViewSubject().tree
     try tree.compact()
     let text: KeyText = { String(decoding: $0, as: UTF8.self) }
-    let snapshot = tree.mergeSnapshot(
-      kind, subject: "t", place: nil, keyText: text, boundText: text, valueText: { text($1) })
-    let frames = try #require(snapshot.playback).frames
+    let viewModel = tree.mergeViewModel(
+      kind, subject: "t", target: nil, keyText: text, boundText: text, valueText: { text($1) })
+    let frames = try #require(viewModel.playback).frames
     #expect(frames.count == (kind == .flush ? 13 : 14))
     #expect(frames.last?.caption.contains("manifest") == true)
     let pictures = frames.map { Renderer(Presentation()).lines(of: $0.figure).joined() }
@@ -78,7 +78,7 @@ private struct ViewSubject {
   }
 
   @Test(arguments: try GoldenScript.all())
-  func `views show the structures as they are`(script: GoldenScript) throws {
+  func `storage views match the golden scripts`(script: GoldenScript) throws {
     let subject = try ViewSubject()
     let renderer = Renderer(Presentation())
     try script.check { command in

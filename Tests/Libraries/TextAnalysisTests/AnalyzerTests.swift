@@ -13,7 +13,7 @@ import TextAnalysis
     ("cafe\u{301}s", "cafe\u{301}s"), ("1.a a.1 1:2", "1|a|a|1|1|2"), ("", ""), ("…!?", ""),
   ]
 
-  @Test func `a text is cut into words`() {
+  @Test func `text is tokenized into words`() {
     for row in Self.wordRows {
       let bytes = Array(row.text.utf8)
       var words: [String] = []
@@ -22,7 +22,7 @@ import TextAnalysis
     }
   }
 
-  @Test func `bytes that are no text end words and nothing else`() {
+  @Test func `invalid UTF-8 acts only as a word boundary`() {
     forAll(
       seeds: 200,
       generate: { random in (0..<40).map { _ in UInt8(random.below(256)) } },
@@ -37,7 +37,7 @@ import TextAnalysis
       })
   }
 
-  @Test func `terms are stems without stop words`() {
+  @Test func `terms are stemmed, and stop words are removed`() {
     let rows: [(Language?, String, String)] = [
       (.english, "The running dogs weren't happily RUNNING", "run@1|dog@2|happili@4|run@5"),
       (.german, "Die Häuser der Bücher", "haus@1|buch@3"), (nil, "The Running", "the@0|running@1"),
@@ -49,7 +49,7 @@ import TextAnalysis
     }
   }
 
-  @Test func `accents can be taken away`() {
+  @Test func `accents can be folded`() {
     let word = "Crème Straße Łódź Ἀθῆναι Ấn naïve"
     let folded = String(decoding: Folding.withoutDiacritics(Array(word.utf8)), as: UTF8.self)
     #expect(folded == "Creme Strasse Lodz Αθηναι An naive")

@@ -5,27 +5,27 @@ import Testing
 /// Tests the features that the host provides to every engine, using a minimal one.
 @Suite struct FamilyHarnessTests {
   private static let workload = Workload(
-    family: "tally", setup: ["add a 1"], questions: ["list"],
-    chance: { "add c \($0.below(9))" },
+    family: "tally", setup: ["add a 1"], queries: ["list"],
+    nondeterministic: { "add c \($0.below(9))" },
     statement: { random in
       let name = Gen.oneOf(&random, ["a", "b", "c"])
       return random.chance(1, in: 4) ? "drop \(name)" : "add \(name) \(random.below(100))"
     })
 
   @Test(arguments: try GoldenScript.all())
-  func `a family answers as its scripts say`(script: GoldenScript) throws {
+  func `a family's output matches its golden scripts`(script: GoldenScript) throws {
     let harness = try FamilyHarness(tallyFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
-  @Test func `a family holds what its manual, its journal and its log promise`() throws {
+  @Test func `a family passes the manual, replay and fault checks`() throws {
     try FamilyHarness(tallyFamily).checkManual()
     FamilyHarness.checkReplays(tallyFamily, Self.workload, seeds: 50)
     let count = try FamilyHarness.checkFaults(tallyFamily, Self.workload)
     #expect(count > 100)
   }
 
-  @Test func `a manual is enough for a prompt`() {
+  @Test func `a manual alone provides completion, hints and highlighting`() {
     let prompt = ManualPrompt(tallyFamily.manual())
     #expect(prompt.completions(in: "a", at: 1).candidates.map(\.text) == ["add"])
     #expect(prompt.hint(after: "add") == " name number")
@@ -34,7 +34,7 @@ import Testing
     #expect(prompt.tokens(in: "dropped a").isEmpty)
   }
 
-  @Test func `messages that nobody takes are given up, and counted`() {
+  @Test func `unconsumed pushes are dropped and counted`() {
     var queue = EventQueue()
     for number in 0..<(EventQueue.pushCountMax + 1) {
       queue.append(.reply(.integer(Int64(number))), to: "A")
@@ -47,7 +47,7 @@ import Testing
     #expect(count + events.count - 1 == EventQueue.pushCountMax + 1)
   }
 
-  @Test func `a session's interrupt stops its own statement only`() {
+  @Test func `a session's interrupt stops only its own statement`() {
     let flag = InterruptFlag()
     let (a, b) = (InterruptFlag.Holder(of: flag), InterruptFlag.Holder(of: flag))
     a.begin()

@@ -21,7 +21,7 @@ private final class TallyEngine: Engine {
   var events = EventQueue()
   private(set) var numbers: [String: Int64] = [:]
   private(set) var changeCount: Int? = 0
-  let recovery: any Snapshot
+  let recovery: any ViewModel
   private let log: WriteAheadLog
 
   init(_ environment: Environment) throws(EngineError) {
@@ -66,15 +66,15 @@ private final class TallyEngine: Engine {
 
   let topics = [Topic("tally.wal", "the log, and what a power cut would lose")]
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     do throws(StorageError) {
-      return try log.snapshot(subject: "tally", policy: "sync=always", countMax: 8) {
+      return try log.viewModel(subject: "tally", policy: "sync=always", countMax: 8) {
         String(decoding: $0, as: UTF8.self)
       }
     } catch { throw error.engineError }
   }
 
-  var exposure: Exposure { log.exposure }
+  var unsyncedWrites: UnsyncedWrites { log.unsyncedWrites }
 
   func close() throws(EngineError) {
     do throws(StorageError) { try log.close() } catch { throw error.engineError }
@@ -96,5 +96,5 @@ private final class TallySession: Session {
     try engine.run(TallyEngine.words(statement.withUnsafeBufferPointer { Array($0) }))
   }
 
-  var prompting: (any Prompting)? { ManualPrompt(tallyManual) }
+  var promptSupport: (any PromptSupport)? { ManualPrompt(tallyManual) }
 }

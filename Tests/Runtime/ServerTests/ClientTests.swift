@@ -10,7 +10,7 @@ import Testing
 
 /// How the workbench interacts with connected clients: faults, copies, undo and restarts.
 struct ClientTests {
-  @Test func aFaultHappensOnce() {
+  @Test func anInjectedFaultFiresOnce() {
     let harness = Harness([keyValueFamily])
     harness.workbench.clientFaults = [
       ClientFault(
@@ -20,17 +20,17 @@ struct ClientTests {
     #expect(harness.send("GET a\r\nGET a\r\nGET a\r\n", from: 1) == "$-1\r\n-BUSY now\r\n$-1\r\n")
   }
 
-  @Test func aConnectionThatBreaksGetsNoAnswer() {
+  @Test func aDroppedConnectionGetsNoResponse() {
     let harness = Harness([keyValueFamily])
     harness.workbench.clientFaults = [
       ClientFault(familyIndex: 0, event: ClientFault.any, number: 1, action: .drop)
     ]
     harness.open(1, "kv")
     #expect(harness.send("SET a 1\r\n", from: 1) == "")
-    #expect(harness.ended == [1])
+    #expect(harness.closedClients == [1])
   }
 
-  @Test func aCopyIsItsClientsOwn() throws {
+  @Test func aCopyIsPrivateToItsClient() throws {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\n", from: 1)
@@ -77,21 +77,21 @@ struct ClientTests {
     copy.leave()
   }
 
-  @Test func goingBackKeepsTheConnection() throws {
+  @Test func undoKeepsTheConnection() throws {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\nSET a 2\r\n", from: 1)
     _ = try harness.workbench.undo(in: 0)
     #expect(harness.send("GET a\r\n", from: 1) == "$1\r\n1\r\n")
-    #expect(harness.ended.isEmpty)
+    #expect(harness.closedClients.isEmpty)
   }
 
-  @Test func aRestartEndsIt() throws {
+  @Test func aRestartClosesTheConnection() throws {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     _ = harness.send("SET a 1\r\n", from: 1)
     try harness.workbench.host(0).restart()
     _ = harness.send("GET a\r\n", from: 1)
-    #expect(harness.ended == [1])
+    #expect(harness.closedClients == [1])
   }
 }

@@ -65,7 +65,7 @@ struct ConnectionSettingsTests {
     ("cassandra://h?ssl=true&validate=false", "required"),
     ("kafka://h?ssl.ca.location=f&ssl.endpoint.identification.algorithm=none", "signed"),
   ])
-  func `TLS is what the address asks for`(line: String, level: String) throws {
+  func `TLS settings follow the address`(line: String, level: String) throws {
     #expect("\(try Self.settings(line).encryption.level)" == level)
   }
 
@@ -80,9 +80,10 @@ struct ConnectionSettingsTests {
     ("HOME=/home PGHOST=x PGPORT=1 PGSERVICE=shop postgresql://", "db:6000/shop"),
     ("HOME=/home postgresql://h/a?service=shop", "h:6000/a"),
   ])
-  func `the target is what the address asks for`(line: String, target: String) throws {
+  func `the connection target follows the address`(line: String, target: String) throws {
     let address = try Self.settings(line).address
-    #expect(address.places.map(\.description).joined(separator: ",") + "/" + address.path == target)
+    #expect(
+      address.endpoints.map(\.description).joined(separator: ",") + "/" + address.path == target)
   }
 
   @Test(arguments: [
@@ -110,7 +111,7 @@ struct ConnectionSettingsTests {
     ("kafka://h?security.protocol=SASL_SSL", "user name"), ("bolt://h?policy=p", "'policy'"),
     ("cassandra://h?consistency=ALL", "'consistency'"), ("http://h?index=i", "'index'"),
   ])
-  func `what is not applied is refused by name`(line: String, reason: String) {
+  func `an unsupported option is rejected by name`(line: String, reason: String) {
     let error = #expect(throws: EngineError.self) { try Self.settings(line) }
     #expect(error?.message.contains(reason) == true)
   }
@@ -133,16 +134,16 @@ struct ConnectionSettingsTests {
     ("kafka://h?ssl.certificate.location=c&ssl.key.location=k&ssl.key.password=p", "- c k p"),
     ("amqps://h?cacertfile=r&certfile=c&keyfile=k", "r c k -"),
   ])
-  func `TLS files have each driver's names`(line: String, expected: String) throws {
+  func `TLS file options accept each driver's names`(line: String, expected: String) throws {
     let files = try Self.settings(line).encryption.files
     let found = [files.rootsPath, files.certificatePath, files.keyPath, files.keyPassword]
     #expect(found.map { $0 ?? "-" }.joined(separator: " ") == expected)
   }
 
-  @Test func `MongoDB's concerns go to the commands that take them`() throws {
+  @Test func `MongoDB's concerns are added to the commands that accept them`() throws {
     let settings = try Self.settings("mongodb://h?w=2&journal=true&readConcernLevel=majority")
     func added(_ command: BSONDocument) -> [String] {
-      let fields = settings.mongoDB.completing(command)
+      let fields = settings.mongoDB.addingConcerns(command)
       return ["writeConcern", "readConcern"].filter { fields[$0] != nil }
     }
     #expect(added(["insert": "c"]) == ["writeConcern"] && added(["find": "c"]) == ["readConcern"])
@@ -150,7 +151,7 @@ struct ConnectionSettingsTests {
     #expect(added(["insert": "c", "autocommit": false]).isEmpty)
     #expect(added(["commitTransaction": 1, "autocommit": false]) == ["writeConcern"])
     let own: BSONDocument = ["insert": "c", "writeConcern": ["w": 1]]
-    #expect(settings.mongoDB.completing(own) == own)
+    #expect(settings.mongoDB.addingConcerns(own) == own)
   }
 
 }

@@ -8,7 +8,7 @@ import Testing
 /// A web page must not be able to use the ports that do not speak HTTP.
 struct OtherPortTests {
   @Test(arguments: allFamilies.map(\.name).filter { $0 != "search" })
-  func `the other ports hang up on HTTP, and change nothing`(name: String) throws {
+  func `non-HTTP ports disconnect on an HTTP request and change nothing`(name: String) throws {
     let harness = Harness(allFamilies)
     let host = try harness.workbench.host(harness.workbench.familyIndex(named: name))
     let changeCount = host.engine.changeCount
@@ -16,7 +16,7 @@ struct OtherPortTests {
       let id = harness.connect(name)
       _ = harness.send(
         "\(method) /a HTTP/1.1\r\nHost: localhost\r\n\r\nSET key value\r\n", from: id)
-      #expect(harness.ended.contains(id), "\(method)")
+      #expect(harness.closedClients.contains(id), "\(method)")
     }
     #expect(host.engine.changeCount == changeCount)
   }

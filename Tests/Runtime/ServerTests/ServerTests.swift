@@ -13,7 +13,7 @@ import Testing
 /// Tests `\connect`, which attaches the prompt to an external server.
 struct ServerTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Servers"))
-  func `a server answers as its scripts say`(script: GoldenScript) {
+  func `server responses match the golden scripts`(script: GoldenScript) {
     ConnectedPrompt.check(script, among: allFamilies, protocols: wireProtocols)
   }
 
@@ -28,13 +28,13 @@ struct ServerTests {
     ("kafka://h?sasl.password=a;b", "kafka://h"),
     ("SELECT 1/2, 'a:b@c'", nil),
   ])
-  func `secrets are taken out of addresses`(text: String, cleaned: String?) {
+  func `secrets are redacted from addresses`(text: String, cleaned: String?) {
     #expect(AddressSecret.removed(from: text) == cleaned ?? text)
     #expect(
       InputRewriter(ConnectedPrompt(allFamilies).console).isSensitive(text) == (cleaned != nil))
   }
 
-  @Test func `a statement that was begun does not go to another server`() {
+  @Test func `a partly typed statement is not sent to a newly connected server`() {
     let prompt = ConnectedPrompt(allFamilies)
     _ = prompt.reply("sql")
     let typing = InputRewriter(prompt.console)
@@ -44,15 +44,15 @@ struct ServerTests {
     #expect(typing.take("SELECT 1;") == "SELECT 1;")
   }
 
-  @Test func `an address has all its parts`() throws {
-    let address = try ServerAddress("Redis://a%20b:p%2F@[::1]:7,h/x@y?TLS=true", usualPort: 9)
+  @Test func `every component of an address is parsed`() throws {
+    let address = try ServerAddress("Redis://a%20b:p%2F@[::1]:7,h/x@y?TLS=true", defaultPort: 9)
     #expect(address.scheme == "redis" && address.user == "a b" && address.password == "p/")
-    #expect(address.places.map(\.description) == ["[::1]:7", "h:9"] && address.path == "x@y")
+    #expect(address.endpoints.map(\.description) == ["[::1]:7", "h:9"] && address.path == "x@y")
     #expect(address.options == ["tls": "true"])
   }
 
   /// Uses the example exchange from RFC 7677.
-  @Test func `SCRAM proves a password, and refuses a server that does not know it`() throws {
+  @Test func `SCRAM proves the password and rejects a server that does not know it`() throws {
     var scram = SCRAM(.sha256, user: "user", password: "pencil", nonce: "rOprNGfwEbeRWgbNEkqO")
     let nonce = "rOprNGfwEbeRWgbNEkqO%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0"
     let proof = try scram.proof(for: Array("r=\(nonce),s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096".utf8))

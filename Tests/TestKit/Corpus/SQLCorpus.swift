@@ -6,7 +6,7 @@ public enum SQLCorpus {
   /// One statement and its source location.
   public struct Record: Sendable {
     /// The file and line, such as `cte/pg_with_01.slt:12`.
-    public var place: String
+    public var location: String
     /// The record's header line, such as `statement error (42601)`.
     public var header: String
     public var sql: String
@@ -22,7 +22,7 @@ public enum SQLCorpus {
     var scripts: [[String]] = []
     var file: Substring = ""
     for record in records {
-      let name = record.place.prefix { $0 != ":" }
+      let name = record.location.prefix { $0 != ":" }
       if name != file { scripts.append([]) }
       file = name
       scripts[scripts.count - 1].append(record.sql)
@@ -66,7 +66,7 @@ public enum SQLCorpus {
       while index < lines.count, lines[index] != "----", !lines[index].isEmpty { index += 1 }
       let sql = lines[first..<index].joined(separator: "\n")
       records.append(
-        Record(place: "\(name):\(first)", header: String(line), sql: sql, message: message))
+        Record(location: "\(name):\(first)", header: String(line), sql: sql, message: message))
       message = ""
       while index < lines.count, !lines[index].isEmpty { index += 1 }
     }

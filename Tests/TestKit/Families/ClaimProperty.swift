@@ -10,7 +10,7 @@ public final class ClaimProperty {
     public var ruleCount = 0
     public var observationCount = 0
     /// How often the view made no claim.
-    public var silentCount = 0
+    public var noClaimCount = 0
   }
 
   public private(set) var counts: [String: Count] = [:]
@@ -31,30 +31,30 @@ public final class ClaimProperty {
 
   /// Runs the steps on a host, then tests every view's claim in the resulting state.
   /// - Returns: the first claim that its experiment refutes, or nil if there is none.
-  public func complaint(about steps: [ReplayProperty.Step]) throws -> String? {
+  public func refutation(after steps: [ReplayProperty.Step]) throws -> String? {
     let host = try property.host(after: steps).host
     // Seed from the steps, so that rerunning a shrunk case passes the same arguments to each view.
     var random = SeededRandom(seed: UInt64(steps.count))
-    for conversation in host.hostedSessions {
-      guard let why = conversation.session.why() else { continue }
-      if let complaint = try complaint(about: why, "\\why of \(conversation.name)", "why", host) {
-        return complaint
+    for session in host.hostedSessions {
+      guard let why = session.session.why() else { continue }
+      if let refutation = try refutation(of: why, "\\why of \(session.name)", "why", host) {
+        return refutation
       }
     }
     for topic in host.engine.topics where includesTopic(topic.name) {
       let isBare = topic.pane != nil && random.chance(1, in: 3)
       let arguments = isBare ? [] : arguments(of: topic, host.engine, &random)
-      let snapshot: any Snapshot
+      let viewModel: any ViewModel
       do throws(EngineError) {
-        snapshot = try host.engine.snapshot(of: topic.name, arguments: arguments)
+        viewModel = try host.engine.viewModel(of: topic.name, arguments: arguments)
       } catch {
         // A view may require arguments that cannot be generated, so only internal errors count.
         if error.code == "XX000" { throw error }
         continue
       }
       let name = ([topic.name] + arguments).joined(separator: " ")
-      if let complaint = try complaint(about: snapshot, name, topic.name, host) {
-        return complaint
+      if let refutation = try refutation(of: viewModel, name, topic.name, host) {
+        return refutation
       }
     }
     return nil
@@ -74,11 +74,11 @@ public final class ClaimProperty {
     return arguments
   }
 
-  private func complaint(
-    about snapshot: any Snapshot, _ name: String, _ topic: String, _ host: EngineHost
+  private func refutation(
+    of viewModel: any ViewModel, _ name: String, _ topic: String, _ host: EngineHost
   ) throws -> String? {
-    guard let claim = snapshot.claim else {
-      counts[topic, default: Count()].silentCount += 1
+    guard let claim = viewModel.claim else {
+      counts[topic, default: Count()].noClaimCount += 1
       return nil
     }
     guard case .experiment(let experiment) = claim.basis else {
@@ -91,12 +91,12 @@ public final class ClaimProperty {
     }
     let proof = try host.run(experiment, for: claim.words, brief: Renderer.brief)
     counts[topic, default: Count()].shownCount += 1
-    guard !proof.isShown else { return nil }
+    guard !proof.isConfirmed else { return nil }
     let lines = proof.lines.map { line in
       "  \(line.session)> \(line.step)\n    due: \(line.due ?? "-")  found: \(line.found)"
     }
     let view = Renderer(Presentation(format: .aligned, isTerminal: true)).lines(
-      of: snapshot.figure())
+      of: viewModel.figure())
     return "\(name): \(claim.words)\n\(lines.joined(separator: "\n"))\n"
       + view.joined(separator: "\n")
   }

@@ -36,16 +36,16 @@ public final class FamilyHarness {
   private var renderer = Renderer.unlimited()
   private var last: HostedSession?
   /// Recomputes the most recently shown view.
-  private var look: (() throws(EngineError) -> (any Snapshot)?)?
+  private var lastView: (() throws(EngineError) -> (any ViewModel)?)?
   /// Whether the last line failed with a disk error.
-  private var wasRefused = false
+  private var hadDiskError = false
 
   public init(_ family: Family, disk: any Disk = MemoryDisk()) throws {
     self.family = family
-    let recipe = EngineHost.Recipe(
+    let configuration = EngineHost.Configuration(
       family: family, clock: WorkbenchClock(virtual: clock),
       budget: StatementBudget(interrupt: InterruptFlag()), seed: 1)
-    host = try EngineHost(recipe, disk: disk)
+    host = try EngineHost(configuration, disk: disk)
   }
 
   /// Resets the host to an empty state.
@@ -57,7 +57,7 @@ public final class FamilyHarness {
   /// Runs a line and returns its output.
   public func run(_ line: String) -> String {
     let output = TextBuffer()
-    wasRefused = false
+    hadDiskError = false
     do throws(EngineError) {
       if line.hasPrefix("\\") {
         try runCommand(line.dropFirst().split(separator: " ").map(String.init), to: output)
@@ -65,7 +65,7 @@ public final class FamilyHarness {
         try renderer.render(try execute(line), to: output)
       }
     } catch {
-      wasRefused = error.category == .device
+      hadDiskError = error.category == .device
       renderer.render(error, in: line, to: output)
     }
     for event in host.takeEvents() { render(event, to: output) }
@@ -84,10 +84,10 @@ public final class FamilyHarness {
     {
       (name, text) = (String(line[..<colon]), String(line[colon...].dropFirst(2)))
     }
-    let conversation = try host.hostedSession(named: name)
-    last = conversation
+    let hostedSession = try host.hostedSession(named: name)
+    last = hostedSession
     let bytes = Array(text.utf8)
-    return try host.execute(bytes.span, in: conversation)
+    return try host.execute(bytes.span, in: hostedSession)
   }
 
   private func runCommand(_ words: [String], to output: any TextOutput) throws(EngineError) {
@@ -120,10 +120,11 @@ public final class FamilyHarness {
     case "recovery": try show(to: output) { [unowned self] () in host.engine.recovery }
     case "view":
       try show(to: output) { [unowned self] () throws(EngineError) in
-        try host.engine.snapshot(of: rest.first ?? "", arguments: Array(rest.dropFirst()))
+        try host.engine.viewModel(of: rest.first ?? "", arguments: Array(rest.dropFirst()))
       }
     case "prove":
-      guard let claim = try look?()?.claim, case .experiment(let experiment) = claim.basis else {
+      guard let claim = try lastView?()?.claim, case .experiment(let experiment) = claim.basis
+      else {
         return output.write("nothing to try\n")
       }
       let proof = try host.run(experiment, for: claim.words, brief: Renderer.brief)
@@ -133,26 +134,26 @@ public final class FamilyHarness {
   }
 
   private func show(
-    to output: any TextOutput, _ look: @escaping () throws(EngineError) -> (any Snapshot)?
+    to output: any TextOutput, _ look: @escaping () throws(EngineError) -> (any ViewModel)?
   ) throws(EngineError) {
-    self.look = look
-    if let snapshot = try look() { renderer.render(snapshot.figure(), to: output) }
+    self.lastView = look
+    if let viewModel = try look() { renderer.render(viewModel.figure(), to: output) }
   }
 
   private func render(_ event: HostEvent, to output: any TextOutput) {
     let own = TextBuffer()
     let session: HostedSession
     switch event {
-    case .finished(let conversation, let result):
-      session = conversation
+    case .finished(let hostedSession, let result):
+      session = hostedSession
       do throws(EngineError) { try renderer.render(try result.get(), to: own) } catch {
         renderer.render(error, in: "", to: own)
       }
-    case .pushed(let conversation, let push):
-      session = conversation
+    case .pushed(let hostedSession, let push):
+      session = hostedSession
       renderer.render(push, to: own)
-    case .dropped(let conversation, let count):
-      session = conversation
+    case .dropped(let hostedSession, let count):
+      session = hostedSession
       own.write("(\(count) messages dropped)\n")
     }
     for line in own.text.split(separator: "\n") { output.write("\(session.name)> \(line)\n") }
@@ -167,10 +168,10 @@ extension FamilyHarness {
     for page in family.manual().pages {
       try reset()
       for example in page.examples {
-        let answer = run(example.statement)
-        if answer == example.answer { continue }
+        let output = run(example.statement)
+        if output == example.output { continue }
         Issue.record(
-          "\(page.name): \(example.statement)\npage:   \(example.answer)\nanswer: \(answer)",
+          "\(page.name): \(example.statement)\npage:   \(example.output)\nanswer: \(output)",
           sourceLocation: sourceLocation)
       }
     }
@@ -184,7 +185,7 @@ extension FamilyHarness {
     let property = ReplayProperty(family, workload)
     forAll(
       seeds: seeds, sourceLocation: sourceLocation,
-      generate: { property.steps(&$0, countMax: 60) }, holds: property.complaint(about:))
+      generate: { property.steps(&$0, countMax: 60) }, holds: property.mismatch(after:))
   }
 
   /// Checks that no acknowledged write is lost or partially applied, after a failure of any disk
@@ -202,18 +203,18 @@ extension FamilyHarness {
       let harness = try FamilyHarness(family, disk: disk)
       return .init(
         run: { line in
-          let answer = harness.run(line)
-          return harness.wasRefused ? refused + answer : answer
-        }, contents: { (workload.preamble + workload.questions).map(harness.run) })
+          let output = harness.run(line)
+          return harness.hadDiskError ? refused + output : output
+        }, contents: { (workload.sessionSetup + workload.queries).map(harness.run) })
     }
     loop.postponesWork = postponesWork
     let reports = [
       try loop.failEveryOperation(oneIn: stride),
       try loop.crashEverywhere(tearCount: 3, oneIn: stride),
     ]
-    for complaint in reports.compactMap(\.complaint) {
+    for failure in reports.compactMap(\.failure) {
       Issue.record(
-        Comment(rawValue: "\(family.name): \(complaint)"), sourceLocation: sourceLocation)
+        Comment(rawValue: "\(family.name): \(failure)"), sourceLocation: sourceLocation)
     }
     return reports.reduce(0) { $0 + $1.trialCount }
   }

@@ -12,7 +12,7 @@ public struct KillLoop {
   /// The outcome of a run.
   public struct Report {
     /// The first failure, or nil if there was none.
-    public var complaint: String?
+    public var failure: String?
     public var killCount = 0
     public var acknowledgedCount = 0
   }
@@ -36,7 +36,7 @@ public struct KillLoop {
     var random = SeededRandom(seed: seed)
     var report = Report()
     let first = try PipeClient(program, family: workload.family, folder: folder)
-    _ = try first.ask(workload.setup)
+    _ = try first.execute(workload.setup)
     first.end()
     let copy = folder.appendingPathExtension("copy")
     defer { try? FileManager.default.removeItem(at: copy) }
@@ -48,15 +48,15 @@ public struct KillLoop {
       if FileManager.default.fileExists(atPath: folder.path) {
         try FileManager.default.copyItem(at: folder, to: copy)
       }
-      let life = try live(&random)
+      let processRun = try runUntilKilled(&random)
       report.killCount += 1
-      report.acknowledgedCount += life.answeredCount
+      report.acknowledgedCount += processRun.acknowledgedCount
       let reference = try PipeClient(program, family: workload.family, folder: copy)
       defer { reference.end() }
-      _ = try reference.ask(workload.preamble)
-      let complaint = try complaint(after: life, reference)
-      guard let complaint else { continue }
-      report.complaint = "seed \(seed), kill \(report.killCount): \(complaint)"
+      _ = try reference.execute(workload.sessionSetup)
+      let failure = try failure(after: processRun, reference)
+      guard let failure else { continue }
+      report.failure = "seed \(seed), kill \(report.killCount): \(failure)"
       return report
     }
     try FileManager.default.removeItem(at: folder)
@@ -64,16 +64,16 @@ public struct KillLoop {
   }
 
   /// The statements sent to one process before it was killed.
-  private struct Life {
+  private struct ProcessRun {
     var sent: [String] = []
-    var answeredCount = 0
+    var acknowledgedCount = 0
   }
 
-  private func live(_ random: inout SeededRandom) throws -> Life {
-    var life = Life()
+  private func runUntilKilled(_ random: inout SeededRandom) throws -> ProcessRun {
+    var processRun = ProcessRun()
     let victim = try PipeClient(program, family: workload.family, folder: folder)
     defer { victim.end() }
-    _ = try victim.ask(workload.preamble)
+    _ = try victim.execute(workload.sessionSetup)
     // The number of unacknowledged statements allowed: one for interactive use, or many for
     // pipelining.
     let windowMax = Gen.oneOf(&random, [1, 1, 10, 50])
@@ -81,52 +81,52 @@ public struct KillLoop {
     // machine or disk.
     let wantedCount = Gen.oneOf(&random, [0, 3, 30, 100])
     let delay = Double(random.below(1000)) / 100_000
-    var isDoomed = false
-    while life.sent.count < Self.statementCountMax {
-      if !isDoomed, life.answeredCount >= wantedCount {
+    var isKillScheduled = false
+    while processRun.sent.count < Self.statementCountMax {
+      if !isKillScheduled, processRun.acknowledgedCount >= wantedCount {
         victim.kill(after: delay)
-        isDoomed = true
+        isKillScheduled = true
       }
       do {
-        while life.sent.count - life.answeredCount < windowMax {
-          life.sent.append(statement(&random))
-          try victim.send(life.sent[life.sent.count - 1])
+        while processRun.sent.count - processRun.acknowledgedCount < windowMax {
+          processRun.sent.append(statement(&random))
+          try victim.send(processRun.sent[processRun.sent.count - 1])
         }
       } catch {
         // The process has exited, but its earlier responses must still be read.
       }
-      let answers = victim.receive()
-      if answers.isEmpty { return life }
-      life.answeredCount += answers.count
+      let responses = victim.receive()
+      if responses.isEmpty { return processRun }
+      processRun.acknowledgedCount += responses.count
     }
-    while case let answers = victim.receive(), !answers.isEmpty {
-      life.answeredCount += answers.count
+    while case let responses = victim.receive(), !responses.isEmpty {
+      processRun.acknowledgedCount += responses.count
     }
-    return life
+    return processRun
   }
 
   /// Generates a statement that is applied atomically.
   private func statement(_ random: inout SeededRandom) -> String {
     while true {
       let statement = workload.statement(&random)
-      if !workload.isDoneInParts(statement) { return statement }
+      if !workload.isNonAtomic(statement) { return statement }
     }
   }
 
   /// Returns the index and result of the first query whose result differs from `found`, or nil if
   /// there is none.
   private func firstDifference(
-    _ client: PipeClient, _ questions: [String], _ found: [String]
-  ) throws -> (place: Int, due: String)? {
-    for (place, question) in questions.enumerated() {
-      let answer = try client.ask([question])
-      if answer != [found[place]] { return (place, answer.joined()) }
+    _ client: PipeClient, _ queries: [String], _ found: [String]
+  ) throws -> (index: Int, expected: String)? {
+    for (index, query) in queries.enumerated() {
+      let result = try client.execute([query])
+      if result != [found[index]] { return (index, result.joined()) }
     }
     return nil
   }
 
   /// Returns excerpts of two strings, starting shortly before their first difference.
-  private static func different(_ one: String, _ other: String) -> (String, String) {
+  private static func excerpts(_ one: String, _ other: String) -> (String, String) {
     let sameCount = zip(one, other).prefix { $0 == $1 }.count
     func part(_ text: String) -> String {
       String(text.dropFirst(max(0, sameCount - 150)).prefix(400))
@@ -136,28 +136,31 @@ public struct KillLoop {
 
   /// Reopens the folder and compares it with the reference, which runs the acknowledged statements
   /// and then as many unacknowledged ones as are needed to match.
-  private func complaint(after life: Life, _ reference: PipeClient) throws -> String? {
+  private func failure(after processRun: ProcessRun, _ reference: PipeClient) throws -> String? {
     let opened = try PipeClient(program, family: workload.family, folder: folder)
     let found: [String]
-    do { found = try opened.ask(workload.preamble + workload.questions) } catch {
+    do { found = try opened.execute(workload.sessionSetup + workload.queries) } catch {
       return "the folder can't be opened: \(folder.path)"
     }
     opened.end()
-    _ = try reference.ask(Array(life.sent[..<life.answeredCount]))
-    let questions = workload.preamble + workload.questions
+    _ = try reference.execute(Array(processRun.sent[..<processRun.acknowledgedCount]))
+    let queries = workload.sessionSetup + workload.queries
     // Tracks the closest match among the possible prefixes, for the failure message.
-    var nearest = (place: -1, due: "", doneCount: 0)
-    for doneCount in 0...life.sent.count - life.answeredCount {
-      if doneCount > 0 { _ = try reference.ask([life.sent[life.answeredCount + doneCount - 1]]) }
-      guard let difference = try firstDifference(reference, questions, found) else { return nil }
-      if difference.place > nearest.place {
-        nearest = (difference.place, difference.due, doneCount)
+    var nearest = (index: -1, expected: "", doneCount: 0)
+    for doneCount in 0...processRun.sent.count - processRun.acknowledgedCount {
+      if doneCount > 0 {
+        _ = try reference.execute([processRun.sent[processRun.acknowledgedCount + doneCount - 1]])
+      }
+      guard let difference = try firstDifference(reference, queries, found) else { return nil }
+      if difference.index > nearest.index {
+        nearest = (difference.index, difference.expected, doneCount)
       }
     }
-    let (due, other) = Self.different(nearest.due, found[nearest.place])
-    return "\(life.answeredCount) of \(life.sent.count) statements were answered; in "
+    let (expected, other) = Self.excerpts(nearest.expected, found[nearest.index])
+    return
+      "\(processRun.acknowledgedCount) of \(processRun.sent.count) statements were answered; in "
       + "\(folder.path)\nwith \(nearest.doneCount) more it is nearest, but for "
-      + "\(questions[nearest.place])\n  due:   \(due)\n  found: \(other)\nnot answered:\n"
-      + life.sent[life.answeredCount...].prefix(5).joined(separator: "\n")
+      + "\(queries[nearest.index])\n  due:   \(expected)\n  found: \(other)\nnot answered:\n"
+      + processRun.sent[processRun.acknowledgedCount...].prefix(5).joined(separator: "\n")
   }
 }

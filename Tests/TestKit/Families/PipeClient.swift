@@ -55,22 +55,22 @@ final class PipeClient {
   }
 
   /// Sends statements and waits for all their responses.
-  func ask(_ texts: [String]) throws -> [String] {
-    var answers: [String] = []
+  func execute(_ texts: [String]) throws -> [String] {
+    var responses: [String] = []
     for text in texts {
       try send(text)
-      let before = answers.count
-      while answers.count == before {
+      let before = responses.count
+      while responses.count == before {
         let more = receive()
-        guard !more.isEmpty else { throw Gone(text: text) }
-        answers += more
+        guard !more.isEmpty else { throw ProcessExited(text: text) }
+        responses += more
       }
     }
-    return answers
+    return responses
   }
 
   /// The process exited before it responded.
-  struct Gone: Error { var text: String }
+  struct ProcessExited: Error { var text: String }
 
   /// Sends SIGKILL after a delay. Unlike a power failure, this preserves the OS page cache.
   func kill(after seconds: Double) {

@@ -52,33 +52,38 @@ public struct ReplayProperty {
       default:
         .statement(
           session: Gen.oneOf(&random, ["B", "C", "D"] + sessions),
-          random.chance(1, in: 3) ? workload.chance(&random) : workload.statement(&random))
+          random.chance(1, in: 3) ? workload.nondeterministic(&random) : workload.statement(&random)
+        )
       }
     }
   }
 
   /// Returns a new host on which `steps` have been run.
-  func host(after steps: [Step]) throws -> (host: EngineHost, recipe: EngineHost.Recipe) {
+  func host(after steps: [Step]) throws -> (
+    host: EngineHost, configuration: EngineHost.Configuration
+  ) {
     let clock = VirtualClock()
-    let recipe = EngineHost.Recipe(
+    let configuration = EngineHost.Configuration(
       family: family, clock: WorkbenchClock(virtual: clock),
       budget: StatementBudget(interrupt: InterruptFlag()), seed: 7)
-    let host = try EngineHost(recipe, disk: MemoryDisk())
-    for statement in workload.setup { _ = answer(statement, host, HostedSession.mainName) }
+    let host = try EngineHost(configuration, disk: MemoryDisk())
+    for statement in workload.setup { _ = output(statement, host, HostedSession.mainName) }
     host.takeImage()
     for step in steps { try run(step, host, clock) }
-    return (host, recipe)
+    return (host, configuration)
   }
 
   /// Runs the steps, rebuilds the state from the journal, and compares the two.
   /// - Returns: the first difference, or nil if there is none.
-  public func complaint(about steps: [Step]) throws -> String? {
-    let (host, recipe) = try host(after: steps)
-    let copy = try host.copied(as: recipe)
+  public func mismatch(after steps: [Step]) throws -> String? {
+    let (host, configuration) = try host(after: steps)
+    let copy = try host.copied(as: configuration)
     for session in host.hostedSessions.map(\.name) {
-      for question in workload.preamble + workload.questions {
-        let (due, got) = (answer(question, host, session), answer(question, copy, session))
-        if due != got { return "\(session)> \(question)\nthere was: \(due)\nreplayed:  \(got)" }
+      for query in workload.sessionSetup + workload.queries {
+        let (expected, got) = (output(query, host, session), output(query, copy, session))
+        if expected != got {
+          return "\(session)> \(query)\nthere was: \(expected)\nreplayed:  \(got)"
+        }
       }
     }
     return nil
@@ -86,7 +91,7 @@ public struct ReplayProperty {
 
   private func run(_ step: Step, _ host: EngineHost, _ clock: VirtualClock) throws {
     switch step {
-    case .statement(let session, let text): _ = answer(text, host, session)
+    case .statement(let session, let text): _ = output(text, host, session)
     case .clock(let duration):
       clock.advance(byMilliseconds: duration)
       try host.advance()
@@ -99,13 +104,13 @@ public struct ReplayProperty {
   }
 
   /// Runs a statement and returns its output. A session's pending wait is canceled first.
-  private func answer(_ text: String, _ host: EngineHost, _ session: String) -> String {
+  private func output(_ text: String, _ host: EngineHost, _ session: String) -> String {
     let output = TextBuffer()
     do throws(EngineError) {
-      let conversation = try host.hostedSession(named: session)
-      if conversation.isWaiting { host.cancelWait(of: conversation) }
+      let hostedSession = try host.hostedSession(named: session)
+      if hostedSession.isWaiting { host.cancelWait(of: hostedSession) }
       let bytes = Array(text.utf8)
-      try renderer.render(try host.execute(bytes.span, in: conversation), to: output)
+      try renderer.render(try host.execute(bytes.span, in: hostedSession), to: output)
     } catch { output.write(error.description) }
     return output.text
   }

@@ -16,7 +16,7 @@ public protocol UndoableModel {
 
   /// Compares the engine with the model, and checks the invariants of its structures.
   /// - Returns: the first violation, or nil if there is none.
-  func complaint(about harness: FamilyHarness) throws -> String?
+  func violation(in harness: FamilyHarness) throws -> String?
 }
 
 extension FamilyHarness {
@@ -31,12 +31,12 @@ extension FamilyHarness {
       var model = first
       func failure(after lines: [String]) throws -> String? {
         for line in lines {
-          let answer = harness.run(line)
-          if answer.hasPrefix("ERROR") || answer.hasPrefix("(error)") {
-            return "\(line.prefix(200)) failed: \(answer.prefix(200))"
+          let output = harness.run(line)
+          if output.hasPrefix("ERROR") || output.hasPrefix("(error)") {
+            return "\(line.prefix(200)) failed: \(output.prefix(200))"
           }
         }
-        return try model.complaint(about: harness).map {
+        return try model.violation(in: harness).map {
           "after \(lines.map { $0.prefix(200) }): \($0)"
         }
       }

@@ -8,32 +8,32 @@ public struct Workload: Sendable {
   /// Statements that run once, on an empty database.
   public var setup: [String]
   /// Statements that run in each new session.
-  public var preamble: [String]
+  public var sessionSetup: [String]
   /// Generates a statement whose outcome depends only on earlier statements.
   public var statement: @Sendable (inout SeededRandom) -> String
   /// Generates a statement whose outcome also depends on time or on the engine's randomness.
-  public var chance: @Sendable (inout SeededRandom) -> String
+  public var nondeterministic: @Sendable (inout SeededRandom) -> String
   /// Whether a statement commits several times, so that a kill may leave it partially applied.
-  public var isDoneInParts: @Sendable (String) -> Bool
+  public var isNonAtomic: @Sendable (String) -> Bool
   /// Read-only queries that run in order in one session.
-  public var questions: [String]
+  public var queries: [String]
   /// Candidate arguments for each view, by position. They replace the engine's own suggestions.
   public var arguments: [String: [[String]]]
 
   public init(
-    family: String, setup: [String] = [], preamble: [String] = [], questions: [String],
+    family: String, setup: [String] = [], sessionSetup: [String] = [], queries: [String],
     arguments: [String: [[String]]] = [:],
-    isDoneInParts: @escaping @Sendable (String) -> Bool = { _ in false },
-    chance: @escaping @Sendable (inout SeededRandom) -> String,
+    isNonAtomic: @escaping @Sendable (String) -> Bool = { _ in false },
+    nondeterministic: @escaping @Sendable (inout SeededRandom) -> String,
     statement: @escaping @Sendable (inout SeededRandom) -> String
   ) {
     self.family = family
     self.setup = setup
-    self.preamble = preamble
+    self.sessionSetup = sessionSetup
     self.statement = statement
-    self.chance = chance
-    self.isDoneInParts = isDoneInParts
-    self.questions = questions
+    self.nondeterministic = nondeterministic
+    self.isNonAtomic = isNonAtomic
+    self.queries = queries
     self.arguments = arguments
   }
 }

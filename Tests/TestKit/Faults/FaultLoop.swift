@@ -24,13 +24,13 @@ public struct FaultLoop<Contents: Equatable> {
   /// The outcome of a fault sweep.
   public struct Report {
     /// The first failure, or nil if there was none.
-    public var complaint: String?
+    public var failure: String?
     /// The number of disk operations in a run without faults.
     public var operationCount = 0
     /// The number of triggered faults, crash points or corrupted images tested.
     public var trialCount = 0
     /// The number of corrupted images that were rejected.
-    public var refusedCount = 0
+    public var rejectedCount = 0
   }
 
   /// Whether a failed read may postpone background work whose result is visible, such as log
@@ -75,10 +75,10 @@ public struct FaultLoop<Contents: Equatable> {
         .map { (number, $0) }
     }
     for (number, fault) in Effort.sample(faults, oneIn: stride) {
-      let (complaint, hasStruck) = try complaint(under: fault, at: number, states)
-      if hasStruck { report.trialCount += 1 }
-      if let complaint {
-        report.complaint = "\(fault), \(complaint)"
+      let (failure, hasTriggered) = try failure(under: fault, at: number, states)
+      if hasTriggered { report.trialCount += 1 }
+      if let failure {
+        report.failure = "\(fault), \(failure)"
         return report
       }
     }
@@ -87,13 +87,13 @@ public struct FaultLoop<Contents: Equatable> {
 
   /// Runs the workload under one fault until a line fails, then crashes and checks the recovered
   /// state.
-  private func complaint(under fault: FaultyDisk.Fault, at number: Int, _ states: [Contents])
+  private func failure(under fault: FaultyDisk.Fault, at number: Int, _ states: [Contents])
     throws -> (String?, hasStruck: Bool)
   {
     let memory = MemoryDisk()
     let faulty = FaultyDisk(memory, fault: fault)
     var (acknowledged, states) = (0, states)
-    var operation: String { faulty.hasStruck ? faulty.operations[number] : "no operation" }
+    var operation: String { faulty.hasTriggered ? faulty.operations[number] : "no operation" }
     if let trial = try? open(faulty) {
       for line in workload {
         if isRefusal(trial.run(line)) { break }
@@ -107,13 +107,13 @@ public struct FaultLoop<Contents: Equatable> {
       }
     }
     try memory.crash()
-    let found = complaint(after: acknowledged, states, memory)
-    return (found.map { "\(operation): \($0)" }, faulty.hasStruck)
+    let found = failure(after: acknowledged, states, memory)
+    return (found.map { "\(operation): \($0)" }, faulty.hasTriggered)
   }
 
   /// Checks that the recovered state has the acknowledged lines, and at most the one line in flight
   /// besides.
-  private func complaint(after acknowledged: Int, _ states: [Contents], _ memory: MemoryDisk)
+  private func failure(after acknowledged: Int, _ states: [Contents], _ memory: MemoryDisk)
     -> String?
   {
     do {
@@ -129,7 +129,7 @@ public struct FaultLoop<Contents: Equatable> {
   /// Fails each disk operation once and continues the workload. The final state must survive a
   /// crash.
   /// - Parameter check: returns any invariant that the contents violate.
-  public func goOnAfterEveryFault(oneIn stride: Int = 1, _ check: (Contents) -> String?) throws
+  public func continueAfterEveryFault(oneIn stride: Int = 1, _ check: (Contents) -> String?) throws
     -> Report
   {
     let counting = FaultyDisk(MemoryDisk())
@@ -141,16 +141,16 @@ public struct FaultLoop<Contents: Equatable> {
       guard let trial = try? open(faulty) else { continue }
       for line in workload {
         _ = trial.run(line)
-        guard let complaint = check(trial.contents()) else { continue }
-        report.complaint = "\(counting.operations[number]), then \(line): \(complaint)"
+        guard let failure = check(trial.contents()) else { continue }
+        report.failure = "\(counting.operations[number]), then \(line): \(failure)"
         return report
       }
-      if faulty.hasStruck { report.trialCount += 1 }
+      if faulty.hasTriggered { report.trialCount += 1 }
       let before = trial.contents()
       try memory.crash()
       let after = try open(memory).contents()
       if after != before {
-        report.complaint = "\(counting.operations[number]): \(before) became \(after)"
+        report.failure = "\(counting.operations[number]): \(before) became \(after)"
         return report
       }
     }
@@ -169,8 +169,8 @@ public struct FaultLoop<Contents: Equatable> {
       var random = SeededRandom(seed: UInt64(tear))
       memory.crash(tearing: &random)
       report.trialCount += 1
-      if let complaint = complaint(after: count, states, memory) {
-        report.complaint = "crash after \(count), tearing \(tear): \(complaint)"
+      if let failure = failure(after: count, states, memory) {
+        report.failure = "crash after \(count), tearing \(tear): \(failure)"
         return report
       }
     }
@@ -192,14 +192,14 @@ public struct FaultLoop<Contents: Equatable> {
         do {
           let found = try open(MemoryDisk(damaged)).contents()
           guard states.contains(found) else {
-            report.complaint = "\(name) with byte \(offset) flipped was believed"
+            report.failure = "\(name) with byte \(offset) flipped was believed"
             return report
           }
         } catch {
-          report.refusedCount += 1
+          report.rejectedCount += 1
           let words = "\(error)"
           guard image.files.keys.contains(where: words.contains) || words.contains("log") else {
-            report.complaint = "\(name) with byte \(offset) flipped: no file is named in \(words)"
+            report.failure = "\(name) with byte \(offset) flipped: no file is named in \(words)"
             return report
           }
         }

@@ -29,7 +29,7 @@ public final class FaultyDisk: Disk {
   /// The operations so far, in order, such as `write log-1`.
   public private(set) var operations: [String] = []
   /// Whether the fault has triggered.
-  public private(set) var hasStruck = false
+  public private(set) var hasTriggered = false
   private let disk: any Disk
 
   public init(_ disk: any Disk, fault: Fault? = nil) {
@@ -83,22 +83,22 @@ public final class FaultyDisk: Disk {
     let number = operations.count
     operations.append(name.isEmpty ? operation.rawValue : "\(operation.rawValue) \(name)")
     switch fault {
-    case .failing(let place) where place == number: throw refusal(operation, name)
-    case .failingFrom(let place) where place <= number: throw refusal(operation, name)
-    case .tearing(let place) where place == number:
+    case .failing(let trigger) where trigger == number: throw refusal(operation, name)
+    case .failingFrom(let trigger) where trigger <= number: throw refusal(operation, name)
+    case .tearing(let trigger) where trigger == number:
       guard operation == .write else { throw refusal(operation, name) }
-      hasStruck = true
+      hasTriggered = true
       return .torn
-    case .losing(let place) where place == number:
+    case .losing(let trigger) where trigger == number:
       guard [.write, .truncate, .sync, .syncNames].contains(operation) else { return .done }
-      hasStruck = true
+      hasTriggered = true
       return .lost
     default: return .done
     }
   }
 
   func refusal(_ operation: DiskError.Operation, _ name: String) -> DiskError {
-    hasStruck = true
+    hasTriggered = true
     return DiskError(
       .refused, operation, file: name, reason: "operation \(operations.count - 1) fails on purpose")
   }

@@ -14,7 +14,7 @@ extension GoldenScript {
         "'\($0)' would run as a command; end the commands above it with ---"
       }
       let setsWidth = block.commands.contains { $0.hasPrefix("\\width ") }
-      for line in block.answer where !setsWidth && Self.reportsTruncation(line) {
+      for line in block.output where !setsWidth && Self.reportsTruncation(line) {
         flaws.append(
           "a result is truncated (\(line)); use Renderer.unlimited(), "
             + "or set \\width in a block that tests truncation")

@@ -10,9 +10,9 @@ extension GoldenScript {
       let preface = lines[..<start]
       let end = lines[start...].firstIndex(of: GoldenScript.separator) ?? lines.endIndex
       let commandLines = lines[start..<end]
-      let (answer, rest) = GoldenScript.takeAnswer(lines[end...].dropFirst())
+      let (output, rest) = GoldenScript.takeOutput(lines[end...].dropFirst())
       blocks.append(
-        Block(preface: Array(preface), commandLines: Array(commandLines), answer: answer))
+        Block(preface: Array(preface), commandLines: Array(commandLines), output: output))
       lines = rest
     }
     epilogue = Array(lines)
@@ -22,9 +22,9 @@ extension GoldenScript {
   public var lines: [String] {
     var lines: [String] = []
     for block in blocks {
-      let isLong = block.answer.contains { $0.isEmpty || $0 == GoldenScript.separator }
+      let isLong = block.output.contains { $0.isEmpty || $0 == GoldenScript.separator }
       let marks = [String](repeating: GoldenScript.separator, count: isLong ? 2 : 1)
-      lines += block.preface + block.commandLines + marks + block.answer
+      lines += block.preface + block.commandLines + marks + block.output
       if isLong { lines += marks }
     }
     return lines + epilogue
@@ -35,9 +35,9 @@ extension GoldenScript {
   private static func isPreface(_ line: String) -> Bool { line.isEmpty || line.hasPrefix("#") }
 
   /// Splits a block's expected output from the lines that follow its opening separator.
-  private static func takeAnswer(
+  private static func takeOutput(
     _ lines: ArraySlice<String>
-  ) -> (answer: [String], rest: ArraySlice<String>) {
+  ) -> (output: [String], rest: ArraySlice<String>) {
     guard lines.first == separator else {
       let end = lines.firstIndex(of: "") ?? lines.endIndex
       return (Array(lines[..<end]), lines[end...])

@@ -39,7 +39,7 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
     public var preface: [String]
     /// The command lines, verbatim. A continued command spans several of them.
     public var commandLines: [String]
-    public var answer: [String]
+    public var output: [String]
 
     /// The commands, with continued lines joined.
     var commands: [String] {
@@ -114,7 +114,7 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
     var actual = self
     for index in blocks.indices {
       try beforeBlock()
-      actual.blocks[index].answer = try answer(to: blocks[index], run)
+      actual.blocks[index].output = try output(of: blocks[index], run)
     }
     for flaw in actual.flaws {
       Issue.record("\(testDescription): \(flaw)", sourceLocation: sourceLocation)
@@ -130,13 +130,13 @@ public struct GoldenScript: CustomTestStringConvertible, Sendable {
       sourceLocation: sourceLocation)
   }
 
-  private func answer(to block: Block, _ run: (String) throws -> String) rethrows -> [String] {
-    var answer: [String] = []
+  private func output(of block: Block, _ run: (String) throws -> String) rethrows -> [String] {
+    var output: [String] = []
     for command in block.commands {
       let text = try run(command)
-      if !text.isEmpty { answer += GoldenScript.lines(of: text) }
+      if !text.isEmpty { output += GoldenScript.lines(of: text) }
     }
-    return answer.map { String($0.reversed().drop { $0 == " " }.reversed()) }
+    return output.map { String($0.reversed().drop { $0 == " " }.reversed()) }
   }
 
   private func rewrite(sourceLocation: SourceLocation) {

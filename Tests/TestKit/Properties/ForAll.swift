@@ -16,8 +16,8 @@ public func forAll(
 ) {
   for seed in Effort.seeds(seeds, from: first) {
     var random = SeededRandom(seed: seed)
-    guard let complaint = complaint({ try check(&random) }) else { continue }
-    Issue.record("seed \(seed): \(complaint)", sourceLocation: sourceLocation)
+    guard let failure = failure({ try check(&random) }) else { continue }
+    Issue.record("seed \(seed): \(failure)", sourceLocation: sourceLocation)
     return
   }
 }
@@ -40,9 +40,9 @@ public func forAll<Operation>(
   for seed in Effort.seeds(seeds, from: first) {
     var random = SeededRandom(seed: seed)
     let operations = generate(&random)
-    guard let found = complaint({ try check(operations) }) else { continue }
-    let shortest = shrinking(operations) { part in complaint { try check(part) } != nil }
-    let reason = complaint { try check(shortest) } ?? found
+    guard let found = failure({ try check(operations) }) else { continue }
+    let shortest = shrinking(operations) { part in failure { try check(part) } != nil }
+    let reason = failure { try check(shortest) } ?? found
     let listing = shortest.map { "  \($0)" }.joined(separator: "\n")
     Issue.record(
       Comment(
@@ -55,6 +55,6 @@ public func forAll<Operation>(
   }
 }
 
-private func complaint(_ check: () throws -> String?) -> String? {
+private func failure(_ check: () throws -> String?) -> String? {
   do { return try check() } catch { return "threw \(error)" }
 }

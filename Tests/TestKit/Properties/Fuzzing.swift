@@ -21,9 +21,9 @@ public enum Fuzzing {
     _ run: @escaping (inout SeededRandom, _ count: inout Int) throws -> String?
   ) {
     CrashReport.install()
-    let complaint = onLargeStack { loop(what, Effort.seeds(seeds), run) }
-    if let complaint {
-      Issue.record(Comment(rawValue: complaint), sourceLocation: sourceLocation)
+    let failure = onLargeStack { loop(what, Effort.seeds(seeds), run) }
+    if let failure {
+      Issue.record(Comment(rawValue: failure), sourceLocation: sourceLocation)
     }
   }
 
@@ -83,14 +83,14 @@ private enum CrashReport {
     writeBytes(UnsafeRawPointer(words.utf8Start), words.utf8CodeUnitCount)
     withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 32) { digits in
       var rest = seed.load(ordering: .relaxed)
-      var place = 31
-      digits[place] = UInt8(ascii: "\n")
+      var index = 31
+      digits[index] = UInt8(ascii: "\n")
       repeat {
-        place -= 1
-        digits[place] = UInt8(ascii: "0") + UInt8(rest % 10)
+        index -= 1
+        digits[index] = UInt8(ascii: "0") + UInt8(rest % 10)
         rest /= 10
       } while rest > 0
-      writeBytes(UnsafeRawPointer(digits.baseAddress)?.advanced(by: place), 32 - place)
+      writeBytes(UnsafeRawPointer(digits.baseAddress)?.advanced(by: index), 32 - index)
     }
   }
 

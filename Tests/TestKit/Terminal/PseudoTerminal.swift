@@ -82,7 +82,7 @@ public final class PseudoTerminal {
   }
 
   /// Reads output until the program has been quiet for `quietMilliseconds`.
-  public func settle(quietMilliseconds: Int = 150) {
+  public func waitUntilQuiet(quietMilliseconds: Int = 150) {
     while receive(upToMilliseconds: quietMilliseconds) {}
   }
 
@@ -123,10 +123,10 @@ public final class PseudoTerminal {
     }
     output += bytes[..<count]
     screen.feed(Array(bytes[..<count]))
-    if !screen.answers.isEmpty {
-      let answers = screen.answers
-      screen.answers = []
-      _ = write(master, answers, answers.count)
+    if !screen.responses.isEmpty {
+      let responses = screen.responses
+      screen.responses = []
+      _ = write(master, responses, responses.count)
     }
     return true
   }

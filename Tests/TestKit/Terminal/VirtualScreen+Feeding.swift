@@ -105,7 +105,7 @@ extension VirtualScreen {
     case UInt8(ascii: "]"):
       let rest = bytes[(start + 2)...]
       guard let end = rest.firstIndex(where: { $0 == 0x07 || $0 == 0x5C }) else { return nil }
-      answer(question: String(decoding: bytes[(start + 2)..<end], as: UTF8.self))
+      respond(toQuery: String(decoding: bytes[(start + 2)..<end], as: UTF8.self))
       return end + 1
     default:
       unknownSequences.append("escape \(bytes[start + 1])")
@@ -113,9 +113,9 @@ extension VirtualScreen {
     }
   }
 
-  private mutating func answer(question: String) {
-    guard question.hasPrefix("11;?"), let colour = backgroundAnswer else { return }
-    answers += Array("\u{1B}]11;\(colour)\u{1B}\\".utf8)
+  private mutating func respond(toQuery: String) {
+    guard toQuery.hasPrefix("11;?"), let colour = backgroundResponse else { return }
+    responses += Array("\u{1B}]11;\(colour)\u{1B}\\".utf8)
   }
 
   private mutating func perform(_ final: Character, _ parameters: String) {
@@ -137,7 +137,7 @@ extension VirtualScreen {
     case "m": style = parameters == "0" ? "" : parameters
     case "h": modes.insert(parameters)
     case "l": modes.remove(parameters)
-    case "c": answers += Array("\u{1B}[?62;22c".utf8)
+    case "c": responses += Array("\u{1B}[?62;22c".utf8)
     default: unknownSequences.append("[\(parameters)\(final)")
     }
   }

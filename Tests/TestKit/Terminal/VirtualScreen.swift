@@ -15,10 +15,10 @@ public struct VirtualScreen: Sendable {
   public internal(set) var modes: Set<String> = ["?7", "?25"]
   public internal(set) var unknownSequences: [String] = []
   /// Pending responses to terminal queries, which the caller sends to the program.
-  public var answers: [UInt8] = []
+  public var responses: [UInt8] = []
   /// The response to a background color query, such as `rgb:ffff/ffff/ffff`, or nil for no
   /// response.
-  public var backgroundAnswer: String?
+  public var backgroundResponse: String?
   /// Whether emoji joined by U+200D are drawn as one two-cell character instead of separately.
   public var joinsEmoji = true
 
@@ -144,7 +144,7 @@ public struct VirtualScreen: Sendable {
         cursorRow = lines.count + cursor.offset / newColumns
         cursorColumn = cursor.offset % newColumns
       }
-      lay(cells)
+      appendWrapped(cells)
     }
     while lines.count <= cursorRow { lines.append(Self.blankLine(newColumns)) }
     while lines.count > newRows {
@@ -155,7 +155,7 @@ public struct VirtualScreen: Sendable {
     wrapsNext = false
   }
 
-  private mutating func lay(_ cells: [Cell]) {
+  private mutating func appendWrapped(_ cells: [Cell]) {
     var rest = cells[...]
     repeat {
       var part = Array(rest.prefix(columns))

@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test(arguments: try DocsPage.all())
-  func `links lead to a file and a heading`(page: DocsPage) throws {
+  func `links resolve to an existing file and heading`(page: DocsPage) throws {
     for (file, anchor) in page.links {
       #expect(FileManager.default.fileExists(atPath: file.path), "\(file.path)")
       guard let anchor else { continue }
@@ -56,8 +56,8 @@ import Testing
       let (status, output) = try home.run(shell: example.command)
       let lines = output.split(separator: "\n", omittingEmptySubsequences: false)
         .dropLast(output.isEmpty || output.hasSuffix("\n") ? 1 : 0).map(\.trimmedRight)
-      var captures = ExpectedAnswer.Captures()
-      if status != 0 || !ExpectedAnswer(example.expected).matches(lines, &captures) {
+      var captures = ExpectedOutput.Captures()
+      if status != 0 || !ExpectedOutput(example.expected).matches(lines, &captures) {
         found.append("line \(example.line): status \(status), output:\n\(output)")
       }
     }

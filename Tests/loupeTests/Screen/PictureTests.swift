@@ -6,7 +6,7 @@ import Testing
   private static let folder = URL(filePath: #filePath).deletingLastPathComponent()
     .appending(path: "../../../docs/pictures").standardized
 
-  @Test func `the manual's pictures are what the program draws`() throws {
+  @Test func `the manual's screenshots match the program's output`() throws {
     let home = try ScratchHome()
     let script = Self.folder.appending(path: "../../Scripts/pictures").standardized.path
     let result = try home.run(shell: "'\(script)' loupe .")
@@ -50,7 +50,9 @@ import Testing
     (["-c", "\\panes sessions A A"], "different session names"),
     (["-c", "PING", "--svg", "no/folder/a.svg"], "no/folder"),
   ])
-  func `what cannot be honored is refused`(arguments: [String], message: String) throws {
+  func `invalid screenshot and pane options are rejected`(arguments: [String], message: String)
+    throws
+  {
     let result = try ScratchHome().run(arguments)
     #expect(result.status != 0 && result.output.contains(message), "\(result)")
   }

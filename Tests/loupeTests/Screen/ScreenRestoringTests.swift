@@ -16,7 +16,7 @@ import Testing
 
   /// - Parameter number: a signal, or 0 for Ctrl-D.
   @Test(arguments: [0, SIGTERM, SIGHUP, SIGQUIT, SIGSEGV], [false, true])
-  func `after the end of the process`(number: Int32, isRunning: Bool) throws {
+  func `the terminal is restored when the process exits`(number: Int32, isRunning: Bool) throws {
     let home = try ScratchHome()
     let terminal = try home.start("ulimit -c 0; before=$(stty -g); \(Self.program); \(Self.check)")
     try terminal.type("", until: "Ctrl-D quit")
@@ -27,7 +27,7 @@ import Testing
       // Signal the process directly, so that the shell does not get the SIGINT.
       if isRunning { kill(try process(in: home), SIGINT) }
       if isRunning { try terminal.type("", until: "canceling statement") }
-      terminal.settle()
+      terminal.waitUntilQuiet()
       terminal.send("\u{4}")
     } else {
       kill(try process(in: home), number)
@@ -39,14 +39,15 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `after Ctrl-Z, and the screen returns with fg`(isRunning: Bool) throws {
+  func `the terminal is restored on Ctrl-Z, and the screen returns with fg`(isRunning: Bool) throws
+  {
     let home = try ScratchHome()
     let terminal = try home.start(
       "set -m; before=$(stty -g); \(Self.program); \(Self.check); read line; fg")
     try terminal.type("", until: "Ctrl-D quit")
     try terminal.type("SET kept 1\r", until: "OK")
     if isRunning { try terminal.type(Self.endless, until: "Ctrl-C stops it") }
-    terminal.settle(quietMilliseconds: 100)
+    terminal.waitUntilQuiet(quietMilliseconds: 100)
     terminal.send("\u{1A}")
     try expectRestored(terminal)
     terminal.send("\r")

@@ -24,10 +24,10 @@ import Testing
   }
 
   @Test(arguments: [(80, 24), (140, 40)], ["", "NO_COLOR=1", "LANG=C"])
-  func `a pane follows statements in place`(size: (Int, Int), variables: String) throws {
+  func `a pane updates in place after each statement`(size: (Int, Int), variables: String) throws {
     let terminal = try start("--panes", in: variables, columns: size.0, rows: size.1)
     try terminal.type("\\pane wal\rSET first 1\rSET second 2\r", until: "step 2 of 2")
-    terminal.settle()
+    terminal.waitUntilQuiet()
     let rows = terminal.screen.text
     let typed = try #require(rows.firstIndex { $0.contains("> SET second 2") })
     let logged = try #require(
@@ -45,7 +45,7 @@ import Testing
     #expect(terminal.output.allSatisfy { $0 < 0x80 } == (variables == "LANG=C"))
   }
 
-  @Test func `resizing lays the screen out again and keeps the draft`() throws {
+  @Test func `resizing redraws the screen and keeps the draft`() throws {
     let terminal = try start("--panes")
     try terminal.type("SET a 1\rGET unfinis", until: "GET unfinis")
     for (columns, rows) in [(80, 24), (30, 8), (200, 50), (41, 16), (140, 40)] {
@@ -72,7 +72,7 @@ import Testing
     try terminal.type("?", until: "maximize or restore")
     try terminal.type(" qft\r", until: "> GET draft")
     try terminal.type("\\record off\r", until: "r.txt")
-    terminal.settle()
+    terminal.waitUntilQuiet()
     #expect(home.text(of: "r.txt")?.contains("\\stop n2") == true)
   }
 
@@ -83,9 +83,9 @@ import Testing
     try terminal.type(Self.focus + " ", until: "playing")
     #expect(terminal.wait { $0.row(0).contains("playing") && !$0.row(0).contains("t=0.100") })
     try terminal.type(" ", until: "paused")
-    terminal.settle(quietMilliseconds: 500)
+    terminal.waitUntilQuiet(quietMilliseconds: 500)
     let count = terminal.output.count
-    terminal.settle(quietMilliseconds: 500)
+    terminal.waitUntilQuiet(quietMilliseconds: 500)
     #expect(terminal.output.count == count && terminal.screen.row(0) != before)
   }
 
@@ -103,7 +103,7 @@ import Testing
   @Test func `a demo plays with the time keys`() throws {
     let terminal = try start("--panes")
     terminal.send("\u{1B}")
-    terminal.settle(quietMilliseconds: 1000)
+    terminal.waitUntilQuiet(quietMilliseconds: 1000)
     try terminal.type("PING\r", until: "PONG")
     try terminal.type("\\demo clocks\r", until: "Esc close")
     try terminal.type(Self.right, until: "step 2 of")

@@ -8,7 +8,7 @@ public enum Base64 {
   /// Encodes `bytes` as ASCII characters, with padding.
   /// - Parameter lineLength: the maximum number of characters per line. Lines are separated by a
   ///   line feed.
-  public static func letters(of bytes: [UInt8], lineLength: Int = .max) -> [UInt8] {
+  public static func characters(of bytes: [UInt8], lineLength: Int = .max) -> [UInt8] {
     var result: [UInt8] = []
     result.reserveCapacity((bytes.count + 2) / 3 * 4)
     var lineCount = 0
@@ -32,7 +32,7 @@ public enum Base64 {
 
   /// Encodes `bytes` as a single-line Base64 string.
   public static func text(of bytes: [UInt8]) -> String {
-    String(decoding: letters(of: bytes), as: UTF8.self)
+    String(decoding: characters(of: bytes), as: UTF8.self)
   }
 
   /// The 6-bit value of a Base64 character, or nil for any other byte.

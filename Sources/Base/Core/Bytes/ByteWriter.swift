@@ -3,23 +3,23 @@
 /// Every `Array.append` checks uniqueness and capacity. It is cheaper to assemble a record's small
 /// fields here and append the record once.
 public struct ByteWriter {
-  @usableFromInline let room: UnsafeMutableRawBufferPointer
+  @usableFromInline let buffer: UnsafeMutableRawBufferPointer
   @usableFromInline var count = 0
 
   /// Creates a writer over `buffer`. Writing past the end of the buffer traps.
   @inlinable
-  public init(_ room: UnsafeMutableRawBufferPointer) { self.room = room }
+  public init(_ buffer: UnsafeMutableRawBufferPointer) { self.buffer = buffer }
 
   /// Calls `work` with a writer over a temporary buffer. A small buffer is allocated on the stack.
   @inlinable @inline(__always)
-  public static func with<Result>(room sizeBytes: Int, _ work: (inout ByteWriter) -> Result)
+  public static func with<Result>(capacity sizeBytes: Int, _ work: (inout ByteWriter) -> Result)
     -> Result
   {
     // A constant size avoids the runtime check for available stack space.
     withUnsafeTemporaryAllocation(byteCount: 512, alignment: 1) { small in
       let isSmall = sizeBytes <= small.count
       var writer = ByteWriter(isSmall ? small : .allocate(byteCount: sizeBytes, alignment: 1))
-      defer { if !isSmall { writer.room.deallocate() } }
+      defer { if !isSmall { writer.buffer.deallocate() } }
       return work(&writer)
     }
   }
@@ -27,22 +27,23 @@ public struct ByteWriter {
   /// The bytes written so far.
   @inlinable
   public var written: UnsafeBufferPointer<UInt8> {
-    UnsafeBufferPointer(start: room.baseAddress?.assumingMemoryBound(to: UInt8.self), count: count)
+    UnsafeBufferPointer(
+      start: buffer.baseAddress?.assumingMemoryBound(to: UInt8.self), count: count)
   }
 
   /// Writes one byte.
   @inlinable @inline(__always)
   public mutating func put(_ byte: UInt8) {
-    precondition(count < room.count, "a writer was given too little room")
-    room[count] = byte
+    precondition(count < buffer.count, "a writer was given too little room")
+    buffer[count] = byte
     count &+= 1
   }
 
   /// Writes raw bytes, with no length prefix.
   @inlinable @inline(__always)
   public mutating func put(_ bytes: UnsafeRawBufferPointer) {
-    precondition(bytes.count <= room.count &- count, "a writer was given too little room")
-    guard let source = bytes.baseAddress, let target = room.baseAddress else { return }
+    precondition(bytes.count <= buffer.count &- count, "a writer was given too little room")
+    guard let source = bytes.baseAddress, let target = buffer.baseAddress else { return }
     (target + count).copyMemory(from: source, byteCount: bytes.count)
     count &+= bytes.count
   }
@@ -88,7 +89,7 @@ public struct ByteWriter {
     } while rest > 0
     var last = count &- 1
     while first < last {
-      (room[first], room[last]) = (room[last], room[first])
+      (buffer[first], buffer[last]) = (buffer[last], buffer[first])
       (first, last) = (first &+ 1, last &- 1)
     }
   }
@@ -98,7 +99,7 @@ extension [UInt8] {
   /// Appends everything that `write` produces in a single operation.
   @inlinable @inline(__always)
   public mutating func append(atMost sizeBytes: Int, _ write: (inout ByteWriter) -> Void) {
-    ByteWriter.with(room: sizeBytes) { writer in
+    ByteWriter.with(capacity: sizeBytes) { writer in
       write(&writer)
       append(contentsOf: writer.written)
     }

@@ -42,12 +42,13 @@ public enum CRC32C {
   /// - Parameter initial: the checksum of the preceding bytes, for incremental use.
   public static func checksum(_ bytes: UnsafeRawBufferPointer, after initial: UInt32 = 0) -> UInt32
   {
-    isInHardware ? inHardware(bytes, after: initial) : inSoftware(bytes, after: initial)
+    isHardwareAccelerated
+      ? hardwareChecksum(bytes, after: initial) : softwareChecksum(bytes, after: initial)
   }
 
-  private static let isInHardware = checksum_is_in_hardware() != 0
+  private static let isHardwareAccelerated = checksum_is_in_hardware() != 0
 
-  private static func inHardware(
+  private static func hardwareChecksum(
     _ bytes: UnsafeRawBufferPointer, after initial: UInt32
   ) -> UInt32 {
     guard let base = bytes.baseAddress else { return initial }
@@ -69,7 +70,7 @@ public enum CRC32C {
     return ~checksum_bytes(crc, base + offset, bytes.count - offset)
   }
 
-  static func inSoftware(
+  static func softwareChecksum(
     _ bytes: UnsafeRawBufferPointer, after initial: UInt32
   ) -> UInt32 {
     tables.withUnsafeBufferPointer { tables in

@@ -17,7 +17,7 @@ extension InputSource {
   public var failure: EngineError? { nil }
 
   /// Reads to the end of the input and returns the bytes, appended to `beginning`.
-  public func readAll(behind beginning: [UInt8] = []) throws(EngineError) -> [UInt8] {
+  public func readAll(after beginning: [UInt8] = []) throws(EngineError) -> [UInt8] {
     var bytes = beginning
     // Reserve one extra byte so that the caller can append a final newline.
     if let sizeBytes { bytes.reserveCapacity(beginning.count + sizeBytes + 1) }
@@ -34,20 +34,20 @@ extension InputSource {
 
 /// An in-memory input source, used for `-c` arguments and tests.
 public final class MemoryInput: InputSource {
-  private var rest: ArraySlice<UInt8>
+  private var remaining: ArraySlice<UInt8>
   public let sizeBytes: Int?
 
   public init(_ bytes: [UInt8]) {
-    rest = bytes[...]
+    remaining = bytes[...]
     sizeBytes = bytes.count
   }
 
   public convenience init(_ text: String) { self.init(Array(text.utf8)) }
 
   public func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
-    let taken = rest.prefix(buffer.count)
+    let taken = remaining.prefix(buffer.count)
     buffer.copyBytes(from: taken)
-    rest = rest.dropFirst(taken.count)
+    remaining = remaining.dropFirst(taken.count)
     return taken.count
   }
 

@@ -4,27 +4,29 @@ extension RecordReader {
   /// Decodes a byte array by passing a reader over it to a closure.
   @inlinable
   public static func read<Value>(
-    _ bytes: [UInt8], _ body: (inout RecordReader) throws(RecordFault) -> Value
-  ) throws(RecordFault) -> Value {
-    let result = bytes.withUnsafeBytes { bytes -> Result<Value, RecordFault> in
+    _ bytes: [UInt8], _ body: (inout RecordReader) throws(RecordError) -> Value
+  ) throws(RecordError) -> Value {
+    let result = bytes.withUnsafeBytes { bytes -> Result<Value, RecordError> in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) { return .success(try body(&reader)) } catch { return .failure(error) }
+      do throws(RecordError) { return .success(try body(&reader)) } catch { return .failure(error) }
     }
     return try result.get()
   }
 
   /// Reads exactly `count` bytes.
   @inlinable
-  public mutating func take(_ count: Int) throws(RecordFault) -> UnsafeRawBufferPointer {
-    guard count >= 0, count <= bytes.count - place else { throw fault("unexpected end of data") }
-    defer { place += count }
-    return UnsafeRawBufferPointer(rebasing: bytes[place..<place + count])
+  public mutating func take(_ count: Int) throws(RecordError) -> UnsafeRawBufferPointer {
+    guard count >= 0, count <= bytes.count - position else {
+      throw makeError("unexpected end of data")
+    }
+    defer { position += count }
+    return UnsafeRawBufferPointer(rebasing: bytes[position..<position + count])
   }
 
   /// Reads a fixed-width big-endian integer.
   @inlinable
   public mutating func bigEndian<Number: FixedWidthInteger>(_ type: Number.Type = Number.self)
-    throws(RecordFault) -> Number
+    throws(RecordError) -> Number
   {
     Number(bigEndian: try take(Number.bitWidth / 8).loadUnaligned(as: Number.self))
   }
@@ -32,7 +34,7 @@ extension RecordReader {
   /// Reads a byte string with a big-endian length prefix.
   /// - Parameter type: the integer type of the length prefix.
   @inlinable
-  public mutating func sized<Size: FixedWidthInteger>(by type: Size.Type) throws(RecordFault)
+  public mutating func sized<Size: FixedWidthInteger>(by type: Size.Type) throws(RecordError)
     -> [UInt8]
   {
     Array(try take(Int(truncatingIfNeeded: try bigEndian(type))))
@@ -40,7 +42,7 @@ extension RecordReader {
 
   /// Reads a UTF-8 string with a big-endian length prefix.
   @inlinable
-  public mutating func text<Size: FixedWidthInteger>(sizedBy type: Size.Type) throws(RecordFault)
+  public mutating func text<Size: FixedWidthInteger>(sizedBy type: Size.Type) throws(RecordError)
     -> String
   {
     String(decoding: try sized(by: type), as: UTF8.self)

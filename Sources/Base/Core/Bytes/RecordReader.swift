@@ -1,5 +1,5 @@
 /// A decoding error: the record is truncated or malformed.
-public struct RecordFault: Error, Equatable, Sendable {
+public struct RecordError: Error, Equatable, Sendable {
   /// The byte offset at which decoding failed.
   public var offset: Int
   public var reason: String
@@ -16,44 +16,48 @@ public struct RecordFault: Error, Equatable, Sendable {
 /// input contains.
 public struct RecordReader {
   public let bytes: UnsafeRawBufferPointer
-  @usableFromInline var place = 0
+  @usableFromInline var position = 0
 
   @inlinable
   public init(_ bytes: UnsafeRawBufferPointer) { self.bytes = bytes }
 
   /// The number of bytes consumed.
-  @inlinable public var offset: Int { place }
+  @inlinable public var offset: Int { position }
 
-  @inlinable public var isAtEnd: Bool { place == bytes.count }
+  @inlinable public var isAtEnd: Bool { position == bytes.count }
 
-  public func fault(_ reason: String) -> RecordFault { RecordFault(offset: offset, reason: reason) }
+  public func makeError(_ reason: String) -> RecordError {
+    RecordError(offset: offset, reason: reason)
+  }
 
   /// Checks that the whole record has been consumed.
   /// - Throws: if any bytes remain.
-  public func finish() throws(RecordFault) {
-    guard isAtEnd else { throw fault("unexpected bytes after the record") }
+  public func finish() throws(RecordError) {
+    guard isAtEnd else { throw makeError("unexpected bytes after the record") }
   }
 
   /// Reads one byte.
   @inlinable
-  public mutating func byte() throws(RecordFault) -> UInt8 {
-    guard offset < bytes.count else { throw fault("unexpected end of data") }
-    defer { place += 1 }
+  public mutating func byte() throws(RecordError) -> UInt8 {
+    guard offset < bytes.count else { throw makeError("unexpected end of data") }
+    defer { position += 1 }
     return bytes[offset]
   }
 
   /// Reads an unsigned varint.
   @inlinable
-  public mutating func varint() throws(RecordFault) -> UInt64 {
-    guard let value = Varint.read(bytes, at: &place) else { throw fault("expected a number") }
+  public mutating func varint() throws(RecordError) -> UInt64 {
+    guard let value = Varint.read(bytes, at: &position) else {
+      throw makeError("expected a number")
+    }
     return value
   }
 
   /// Reads a signed, ZigZag-encoded varint.
   @inlinable
-  public mutating func signed() throws(RecordFault) -> Int64 {
-    guard let value = Varint.readSigned(bytes, at: &place) else {
-      throw fault("expected a number")
+  public mutating func signed() throws(RecordError) -> Int64 {
+    guard let value = Varint.readSigned(bytes, at: &position) else {
+      throw makeError("expected a number")
     }
     return value
   }
@@ -61,66 +65,66 @@ public struct RecordReader {
   /// Reads a varint and checks that it fits in `type`.
   @inlinable
   public mutating func number<Number: FixedWidthInteger>(_ type: Number.Type = Number.self)
-    throws(RecordFault) -> Number
+    throws(RecordError) -> Number
   {
     let value = Number.isSigned ? Number(exactly: try signed()) : Number(exactly: try varint())
-    guard let value else { throw fault("a number is out of range") }
+    guard let value else { throw makeError("a number is out of range") }
     return value
   }
 
   /// Reads an element count. Each element takes at least one byte, so the count must not exceed the
   /// remaining bytes.
   @inlinable
-  public mutating func count() throws(RecordFault) -> Int {
+  public mutating func count() throws(RecordError) -> Int {
     let value = try varint()
-    guard value <= UInt64(bytes.count - offset) else { throw fault("a count is too large") }
+    guard value <= UInt64(bytes.count - offset) else { throw makeError("a count is too large") }
     return Int(value)
   }
 
   /// Reads a Boolean encoded as 1 or 0.
   @inlinable
-  public mutating func flag() throws(RecordFault) -> Bool {
+  public mutating func flag() throws(RecordError) -> Bool {
     switch try byte() {
     case 0: return false
     case 1: return true
-    default: throw fault("invalid Boolean value")
+    default: throw makeError("invalid Boolean value")
     }
   }
 
   /// Reads a little-endian 64-bit integer.
   @inlinable
-  public mutating func fixed64() throws(RecordFault) -> UInt64 {
-    guard bytes.count - offset >= 8 else { throw fault("unexpected end of data") }
-    defer { place += 8 }
+  public mutating func fixed64() throws(RecordError) -> UInt64 {
+    guard bytes.count - offset >= 8 else { throw makeError("unexpected end of data") }
+    defer { position += 8 }
     return UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
   }
 
   /// Reads a length-prefixed byte string.
   @inlinable
-  public mutating func sized() throws(RecordFault) -> UnsafeRawBufferPointer {
+  public mutating func sized() throws(RecordError) -> UnsafeRawBufferPointer {
     let size = try count()
-    defer { place += size }
+    defer { position += size }
     return UnsafeRawBufferPointer(rebasing: bytes[offset..<offset + size])
   }
 
   @inlinable
-  public mutating func array() throws(RecordFault) -> [UInt8] { Array(try sized()) }
+  public mutating func array() throws(RecordError) -> [UInt8] { Array(try sized()) }
 
   /// Reads all remaining bytes.
-  public mutating func rest() -> [UInt8] {
-    defer { place = bytes.count }
+  public mutating func remainingBytes() -> [UInt8] {
+    defer { position = bytes.count }
     return Array(bytes[offset...])
   }
 
   /// Reads a length-prefixed UTF-8 string.
-  public mutating func text() throws(RecordFault) -> String {
+  public mutating func text() throws(RecordError) -> String {
     String(decoding: try sized(), as: UTF8.self)
   }
 
   /// Reads a count followed by that many items.
   @inlinable
-  public mutating func list<Item>(_ item: (inout RecordReader) throws(RecordFault) -> Item)
-    throws(RecordFault) -> [Item]
+  public mutating func list<Item>(_ item: (inout RecordReader) throws(RecordError) -> Item)
+    throws(RecordError) -> [Item]
   {
     let count = try count()
     var items: [Item] = []
@@ -131,8 +135,8 @@ public struct RecordReader {
 
   /// Reads a presence flag, followed by the item if the flag is set.
   @inlinable
-  public mutating func optional<Item>(_ item: (inout RecordReader) throws(RecordFault) -> Item)
-    throws(RecordFault) -> Item?
+  public mutating func optional<Item>(_ item: (inout RecordReader) throws(RecordError) -> Item)
+    throws(RecordError) -> Item?
   {
     try flag() ? try item(&self) : nil
   }

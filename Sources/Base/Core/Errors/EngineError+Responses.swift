@@ -9,7 +9,7 @@ extension EngineError {
     }
 
     /// The counts as they appear in an error's hint.
-    public var words: String { "only \(received) of \(required) required nodes responded" }
+    public var text: String { "only \(received) of \(required) required nodes responded" }
   }
 
   /// The response counts if too few nodes responded, and nil for other errors. Parsed from `hint`.
@@ -17,6 +17,6 @@ extension EngineError {
     let numbers = (hint ?? "").split(separator: " ").prefix(4).compactMap { Int($0) }
     guard numbers.count == 2 else { return nil }
     let responses = Responses(received: numbers[0], required: numbers[1])
-    return hint?.hasPrefix(responses.words) == true ? responses : nil
+    return hint?.hasPrefix(responses.text) == true ? responses : nil
   }
 }

@@ -4,13 +4,13 @@ extension EngineError {
     case channel, connection
 
     /// The scope as it appears in an error's `context`.
-    var words: String { "the \(rawValue) was closed" }
+    var text: String { "the \(rawValue) was closed" }
   }
 
   /// Whether the error also closed the channel or the connection; nil for most errors. Stored in
   /// `context`.
   public var scope: Scope? {
-    get { context.flatMap { context in Scope.allCases.first { $0.words == context } } }
-    set { context = newValue?.words }
+    get { context.flatMap { context in Scope.allCases.first { $0.text == context } } }
+    set { context = newValue?.text }
   }
 }

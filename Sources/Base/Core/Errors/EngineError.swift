@@ -11,47 +11,47 @@ public struct EngineError: Error, Equatable, Sendable {
   /// exception class (`InvalidRequestException`).
   public var code: String {
     get { box.parts.code }
-    set { change { $0.code = newValue } }
+    set { update { $0.code = newValue } }
   }
   public var category: Category {
     get { box.parts.category }
-    set { change { $0.category = newValue } }
+    set { update { $0.category = newValue } }
   }
   /// The error message, worded as in the real system that the family emulates.
   public var message: String {
     get { box.parts.message }
-    set { change { $0.message = newValue } }
+    set { update { $0.message = newValue } }
   }
   /// The error's position in the statement, in UTF-8 offsets. The renderer marks it with a caret.
   public var span: SourceSpan? {
     get { box.parts.span }
-    set { change { $0.span = newValue } }
+    set { update { $0.span = newValue } }
   }
   /// A suggested fix, such as ``Did you mean `orders`?``
   public var hint: String? {
     get { box.parts.hint }
-    set { change { $0.hint = newValue } }
+    set { update { $0.hint = newValue } }
   }
   /// Further detail about the cause, if the real system reports any (PostgreSQL's DETAIL).
   public var detail: String? {
     get { box.parts.detail }
-    set { change { $0.detail = newValue } }
+    set { update { $0.detail = newValue } }
   }
   /// The function call stack at the error, innermost first (PostgreSQL's CONTEXT).
   public var context: String? {
     get { box.parts.context }
-    set { change { $0.context = newValue } }
+    set { update { $0.context = newValue } }
   }
   /// The notices that the engine emitted before the statement failed.
   public var notices: [String] {
     get { box.parts.notices }
-    set { change { $0.notices = newValue } }
+    set { update { $0.notices = newValue } }
   }
   /// Machine-readable details for drivers, such as the name of the violated constraint. The
   /// family's protocol defines the keys.
   public var driverFields: [String: String] {
     get { box.parts.driverFields }
-    set { change { $0.driverFields = newValue } }
+    set { update { $0.driverFields = newValue } }
   }
 
   private struct Parts: Equatable, Sendable {
@@ -89,7 +89,7 @@ public struct EngineError: Error, Equatable, Sendable {
     a.box === b.box || a.box.parts == b.box.parts
   }
 
-  private mutating func change(_ change: (inout Parts) -> Void) {
+  private mutating func update(_ change: (inout Parts) -> Void) {
     var parts = box.parts
     change(&parts)
     box = Box(parts)

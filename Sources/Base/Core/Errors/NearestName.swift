@@ -3,7 +3,7 @@ public enum NearestName {
   /// The maximum edit distance of a suggestion.
   public static let distanceMax = 2
 
-  private static let deletingVerbs: Set<String> = [
+  private static let destructiveVerbs: Set<String> = [
     "del", "delete", "drop", "flush", "flushall", "flushdb", "truncate", "unlink", "remove",
     "getdel", "hdel", "xdel", "ltrim", "xtrim", "lrem", "srem", "zrem", "zremrangebylex",
     "zremrangebyrank", "zremrangebyscore", "lpop", "rpop", "spop", "lmpop", "zmpop", "zpopmin",
@@ -12,13 +12,13 @@ public enum NearestName {
   ]
 
   /// Whether a command or statement deletes or discards something.
-  public static func deletes(_ command: String) -> Bool {
-    deletingVerbs.contains(command.prefix { $0 != " " }.lowercased())
+  public static func isDestructive(_ command: String) -> Bool {
+    destructiveVerbs.contains(command.prefix { $0 != " " }.lowercased())
   }
 
   /// Filters out destructive commands, because users tend to run whatever a hint suggests.
-  public static func harmless(_ commands: [String]) -> [String] {
-    commands.filter { !deletes($0) }
+  public static func nonDestructive(_ commands: [String]) -> [String] {
+    commands.filter { !isDestructive($0) }
   }
 
   /// Finds the closest name, ignoring case. The first one wins a tie.

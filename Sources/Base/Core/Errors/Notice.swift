@@ -5,7 +5,7 @@
 ///     HINT:  BEGIN starts one.
 public struct Notice: Equatable, Sendable {
   private static let levels = ["DEBUG", "LOG", "INFO", "NOTICE", "WARNING"]
-  private static let (detailMark, hintMark) = ("DETAIL:  ", "HINT:  ")
+  private static let (detailPrefix, hintPrefix) = ("DETAIL:  ", "HINT:  ")
 
   /// The severity level, such as `NOTICE` or `WARNING`.
   public var severity = "NOTICE"
@@ -21,16 +21,16 @@ public struct Notice: Equatable, Sendable {
   }
 
   /// The text without its detail and its hint.
-  public var message: String { part(behind: "") ?? "" }
-  public var detail: String? { part(behind: Self.detailMark) }
-  public var hint: String? { part(behind: Self.hintMark) }
+  public var message: String { section(after: "") ?? "" }
+  public var detail: String? { section(after: Self.detailPrefix) }
+  public var hint: String? { section(after: Self.hintPrefix) }
 
   /// Extracts the section that starts with the prefix `wanted` and ends at the next prefix.
-  private func part(behind wanted: String) -> String? {
+  private func section(after wanted: String) -> String? {
     var current = ""
     var found: [Substring] = []
     for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
-      let mark = [Self.detailMark, Self.hintMark].first { line.hasPrefix($0) }
+      let mark = [Self.detailPrefix, Self.hintPrefix].first { line.hasPrefix($0) }
       if let mark { current = mark }
       if current == wanted { found.append(line.dropFirst(mark?.count ?? 0)) }
     }

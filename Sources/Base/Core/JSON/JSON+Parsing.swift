@@ -84,7 +84,7 @@ private struct JSONParser {
   private mutating func parseString() throws(JSON.SyntaxError) -> String {
     if let plain = scanner.takePlainString() { return plain }
     let bytes: [UInt8]
-    do throws(JSONScanner.Fault) { bytes = try scanner.takeString(.lenient) } catch {
+    do throws(JSONScanner.ScanError) { bytes = try scanner.takeString(.lenient) } catch {
       throw self.error(error.message)
     }
     guard let string = String(validating: bytes, as: UTF8.self) else {
@@ -94,7 +94,7 @@ private struct JSONParser {
   }
 
   private mutating func parseNumber() throws(JSON.SyntaxError) -> String {
-    do throws(JSONScanner.Fault) {
+    do throws(JSONScanner.ScanError) {
       return String(decoding: scanner.text[try scanner.takeNumber()], as: UTF8.self)
     } catch { throw self.error(error.message) }
   }
@@ -104,7 +104,7 @@ private struct JSONParser {
   }
 }
 
-extension JSONScanner.Fault {
+extension JSONScanner.ScanError {
   fileprivate var message: String {
     switch self {
     case .unclosedString, .unfinishedEscape: "a string is not closed"

@@ -16,16 +16,16 @@ extension JSON {
     case .array(let elements):
       output.append(UInt8(ascii: "["))
       for (index, element) in elements.enumerated() {
-        if index > 0 { Self.write(mark: UInt8(ascii: ","), spaced: spaced, to: &output) }
+        if index > 0 { Self.write(separator: UInt8(ascii: ","), spaced: spaced, to: &output) }
         element.write(to: &output, spaced: spaced)
       }
       output.append(UInt8(ascii: "]"))
     case .object(let members):
       output.append(UInt8(ascii: "{"))
       for (index, member) in members.enumerated() {
-        if index > 0 { Self.write(mark: UInt8(ascii: ","), spaced: spaced, to: &output) }
+        if index > 0 { Self.write(separator: UInt8(ascii: ","), spaced: spaced, to: &output) }
         Self.write(member.name, to: &output)
-        Self.write(mark: UInt8(ascii: ":"), spaced: spaced, to: &output)
+        Self.write(separator: UInt8(ascii: ":"), spaced: spaced, to: &output)
         member.value.write(to: &output, spaced: spaced)
       }
       output.append(UInt8(ascii: "}"))
@@ -59,21 +59,21 @@ extension JSON {
       byte < 0x20 || byte == 0x22 || byte == 0x5C || byte == 0x7F
     }
     let ones: UInt64 = 0x0101_0101_0101_0101
-    var place = start
-    while place &+ 8 <= bytes.count {
-      let word = UnsafeRawBufferPointer(bytes).loadUnaligned(fromByteOffset: place, as: UInt64.self)
+    var index = start
+    while index &+ 8 <= bytes.count {
+      let word = UnsafeRawBufferPointer(bytes).loadUnaligned(fromByteOffset: index, as: UInt64.self)
       func borrows(_ byte: UInt64) -> UInt64 { (word ^ (ones &* byte)) &- ones }
       let all = borrows(0x22) | borrows(0x5C) | borrows(0x7F) | (word &- ones &* 0x20)
       if all & ~word & (ones &* 0x80) != 0 { break }
-      place &+= 8
+      index &+= 8
     }
-    while place < bytes.count, !isEscaped(bytes[place]) { place &+= 1 }
-    return place
+    while index < bytes.count, !isEscaped(bytes[index]) { index &+= 1 }
+    return index
   }
 
   @inline(__always)
-  private static func write(mark: UInt8, spaced: Bool, to output: inout [UInt8]) {
-    output.append(mark)
+  private static func write(separator: UInt8, spaced: Bool, to output: inout [UInt8]) {
+    output.append(separator)
     if spaced { output.append(UInt8(ascii: " ")) }
   }
 

@@ -1,7 +1,7 @@
 /// A JSON tokenizer (RFC 8259) for parsers that build their own value types.
 public struct JSONScanner: Sendable {
   /// An error in a string or number token.
-  public enum Fault: Error, Equatable, Sendable {
+  public enum ScanError: Error, Equatable, Sendable {
     case unclosedString
     case unfinishedEscape
     /// An unescaped control character (below 0x20).
@@ -26,7 +26,7 @@ public struct JSONScanner: Sendable {
     case lenient
     case strict
     /// The string is only validated and skipped; the result is empty.
-    case checked
+    case validateOnly
   }
 
   public let text: [UInt8]
@@ -65,14 +65,16 @@ public struct JSONScanner: Sendable {
   // MARK: - Strings
 
   /// Consumes and decodes a string. The next byte must be its opening quote.
-  public mutating func takeString(_ mode: StringMode) throws(Fault) -> [UInt8] {
+  public mutating func takeString(_ mode: StringMode) throws(ScanError) -> [UInt8] {
     offset += 1
     var result: [UInt8] = []
     while true {
       let start = offset
       offset = plainEnd(from: start)
-      if mode != .checked {
-        if result.capacity == 0, at(UInt8(ascii: "\\")) { result.reserveCapacity(end() - start) }
+      if mode != .validateOnly {
+        if result.capacity == 0, at(UInt8(ascii: "\\")) {
+          result.reserveCapacity(stringEnd() - start)
+        }
         text.withUnsafeBufferPointer { [offset] in
           result.append(contentsOf: UnsafeBufferPointer(rebasing: $0[start..<offset]))
         }
@@ -106,33 +108,34 @@ public struct JSONScanner: Sendable {
   private func plainEnd(from start: Int) -> Int {
     text.withUnsafeBytes { bytes in
       let ones: UInt64 = 0x0101_0101_0101_0101
-      var place = start
-      while place &+ 8 <= bytes.count {
-        let word = UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: place, as: UInt64.self))
+      var index = start
+      while index &+ 8 <= bytes.count {
+        let word = UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: index, as: UInt64.self))
         let (quote, backslash) = (word ^ (ones &* 0x22), word ^ (ones &* 0x5C))
         let borrows = (quote &- ones) | (backslash &- ones) | (word &- ones &* 0x20)
         let found = borrows & ~word & (ones &* 0x80)
-        if found != 0 { return place &+ found.trailingZeroBitCount / 8 }
-        place &+= 8
+        if found != 0 { return index &+ found.trailingZeroBitCount / 8 }
+        index &+= 8
       }
-      while place < bytes.count, bytes[place] >= 0x20, bytes[place] != 0x22, bytes[place] != 0x5C {
-        place &+= 1
+      while index < bytes.count, bytes[index] >= 0x20, bytes[index] != 0x22, bytes[index] != 0x5C {
+        index &+= 1
       }
-      return place
+      return index
     }
   }
 
   /// Finds the end of the current string, so that its buffer can be allocated once instead of
   /// growing.
-  private func end() -> Int {
-    var place = offset
-    while place + 1 < text.count, text[place] == UInt8(ascii: "\\") {
-      place = plainEnd(from: place + 2)
+  private func stringEnd() -> Int {
+    var index = offset
+    while index + 1 < text.count, text[index] == UInt8(ascii: "\\") {
+      index = plainEnd(from: index + 2)
     }
-    return place
+    return index
   }
 
-  private mutating func takeEscape(_ mode: StringMode, into result: inout [UInt8]) throws(Fault) {
+  private mutating func takeEscape(_ mode: StringMode, into result: inout [UInt8]) throws(ScanError)
+  {
     let letter = text[offset]
     offset += 1
     switch letter {
@@ -143,20 +146,20 @@ public struct JSONScanner: Sendable {
     case UInt8(ascii: "b"): result.append(0x08)
     case UInt8(ascii: "f"): result.append(0x0C)
     case UInt8(ascii: "u"):
-      let unit = try takeUnit()
-      if mode == .checked { return }
+      let unit = try takeCodeUnit()
+      if mode == .validateOnly { return }
       if unit == 0, mode == .strict { throw .zero }
-      let scalar = Unicode.Scalar(try takePair(unit, mode)) ?? "\u{FFFD}"
+      let scalar = Unicode.Scalar(try takeSurrogatePair(unit, mode)) ?? "\u{FFFD}"
       result.append(contentsOf: UTF8.encode(scalar) ?? .init())
     default: throw .unknownEscape
     }
   }
 
   /// Reads the four hex digits of a UTF-16 code unit.
-  private mutating func takeUnit() throws(Fault) -> UInt32 {
+  private mutating func takeCodeUnit() throws(ScanError) -> UInt32 {
     var unit: UInt32 = 0
-    for place in offset..<offset + 4 {
-      guard place < text.count, let digit = Hexadecimal.value(of: text[place]) else {
+    for index in offset..<offset + 4 {
+      guard index < text.count, let digit = Hexadecimal.value(of: text[index]) else {
         throw .codePoint
       }
       unit = unit << 4 | UInt32(digit)
@@ -167,12 +170,14 @@ public struct JSONScanner: Sendable {
 
   /// Completes a code point from its first UTF-16 code unit, reading the low surrogate if needed.
   /// - Returns: an unpaired surrogate unchanged, if the mode allows it.
-  private mutating func takePair(_ first: UInt32, _ mode: StringMode) throws(Fault) -> UInt32 {
+  private mutating func takeSurrogatePair(_ first: UInt32, _ mode: StringMode) throws(ScanError)
+    -> UInt32
+  {
     guard (0xD800..<0xE000).contains(first) else { return first }
     let isHigh = first < 0xDC00
     let mark = offset
     if isHigh, skip(word: "\\u") {
-      let second = try takeUnit()
+      let second = try takeCodeUnit()
       if (0xDC00..<0xE000).contains(second) {
         return 0x10000 + (first - 0xD800) << 10 + (second - 0xDC00)
       }
@@ -186,7 +191,7 @@ public struct JSONScanner: Sendable {
   // MARK: - Numbers
 
   /// Consumes a number and returns its byte range.
-  public mutating func takeNumber() throws(Fault) -> Range<Int> {
+  public mutating func takeNumber() throws(ScanError) -> Range<Int> {
     let start = offset
     if at(UInt8(ascii: "-")) { offset += 1 }
     let first = offset

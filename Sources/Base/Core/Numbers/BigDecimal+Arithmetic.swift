@@ -98,11 +98,11 @@ extension BigDecimal {
       b.withUnsafeBufferPointer { b in
         [Int32](unsafeUninitializedCapacity: count) { buffer, size in
           var sum: Int64 = 0
-          for place in stride(from: count - 2, through: 0, by: -1) {
-            for index in max(0, place - b.count + 1)...min(place, a.count - 1) {
-              sum += Int64(a[index]) * Int64(b[place - index])
+          for column in stride(from: count - 2, through: 0, by: -1) {
+            for index in max(0, column - b.count + 1)...min(column, a.count - 1) {
+              sum += Int64(a[index]) * Int64(b[column - index])
             }
-            buffer[place + 1] = Int32(truncatingIfNeeded: sum % 10_000)
+            buffer[column + 1] = Int32(truncatingIfNeeded: sum % 10_000)
             sum /= 10_000
           }
           buffer[0] = Int32(truncatingIfNeeded: sum)
@@ -126,7 +126,7 @@ extension BigDecimal {
     result.strip()
     // It is an exact tie only if the division left no remainder.
     let isHalf = rounding == .halfEven && compare(result * b, a) == 0
-    return result.cut(toScale: scale, rounding == .halfEven && !isHalf ? .halfUp : rounding)
+    return result.rounded(toScale: scale, rounding == .halfEven && !isHalf ? .halfUp : rounding)
   }
 
   /// Chooses the scale of a quotient: at least 16 significant digits, and no less than the scale of

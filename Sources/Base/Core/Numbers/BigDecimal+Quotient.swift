@@ -15,16 +15,18 @@ extension BigDecimal {
       of: Int64.self, capacity: pairCount + 2 * divisorSize
     ) { memory in
       let divisor = UnsafeMutableBufferPointer(rebasing: memory[..<divisorSize])
-      let rest = UnsafeMutableBufferPointer(rebasing: memory[divisorSize...])
+      let remainder = UnsafeMutableBufferPointer(rebasing: memory[divisorSize...])
       let factor = pairBase / (pair(b, at: 0) + 1)
       scale(b, by: factor, into: divisor)
-      scale(a, by: factor, into: rest)
+      scale(a, by: factor, into: remainder)
       return [Int32](unsafeUninitializedCapacity: count) { buffer, size in
-        for place in 0..<pairCount {
-          let digit = nextDigit(of: rest, at: place, by: divisor)
+        for position in 0..<pairCount {
+          let digit = nextDigit(of: remainder, at: position, by: divisor)
           // The first pair is below 10000, so only its low half produces a digit.
-          if place > 0 { buffer[2 * place - 1] = Int32(truncatingIfNeeded: digit / 10_000) }
-          if 2 * place < count { buffer[2 * place] = Int32(truncatingIfNeeded: digit % 10_000) }
+          if position > 0 { buffer[2 * position - 1] = Int32(truncatingIfNeeded: digit / 10_000) }
+          if 2 * position < count {
+            buffer[2 * position] = Int32(truncatingIfNeeded: digit % 10_000)
+          }
         }
         size = count
       }
@@ -35,12 +37,12 @@ extension BigDecimal {
   private static func shortQuotient(_ a: [Int32], _ b: [Int32], count: Int) -> [Int32] {
     let divisor = b.reduce(UInt64(0)) { $0 * 10_000 + UInt64(truncatingIfNeeded: $1) }
     return [Int32](unsafeUninitializedCapacity: count) { buffer, size in
-      var rest: UInt64 = 0
+      var remainder: UInt64 = 0
       for next in 0..<(b.count - 1 + count) {
-        rest = rest * 10_000 + (next < a.count ? UInt64(truncatingIfNeeded: a[next]) : 0)
+        remainder = remainder * 10_000 + (next < a.count ? UInt64(truncatingIfNeeded: a[next]) : 0)
         if next < b.count - 1 { continue }
-        let digit = rest / divisor
-        rest -= digit * divisor
+        let digit = remainder / divisor
+        remainder -= digit * divisor
         buffer[next - b.count + 1] = Int32(truncatingIfNeeded: digit)
       }
       size = count
@@ -71,13 +73,13 @@ extension BigDecimal {
   /// remainder.
   @inline(__always)
   private static func nextDigit(
-    of rest: UnsafeMutableBufferPointer<Int64>, at place: Int,
+    of remainder: UnsafeMutableBufferPointer<Int64>, at position: Int,
     by divisor: UnsafeMutableBufferPointer<Int64>
   ) -> Int64 {
-    let head = rest[place] * pairBase + rest[place + 1]
+    let head = remainder[position] * pairBase + remainder[position + 1]
     var guess = min(head / divisor[1], pairBase - 1)
     while guess > 0,
-      guess * divisor[2] > (head - guess * divisor[1]) * pairBase + rest[place + 2]
+      guess * divisor[2] > (head - guess * divisor[1]) * pairBase + remainder[position + 2]
     {
       guess -= 1
     }
@@ -87,27 +89,27 @@ extension BigDecimal {
       carry &+= divisor[index] &* guess
       // A negative difference borrows one, which is folded into the carry.
       let quotient = carry / pairBase
-      let difference = rest[place &+ index] &- (carry &- quotient &* pairBase)
+      let difference = remainder[position &+ index] &- (carry &- quotient &* pairBase)
       let borrow = difference >> 63
-      rest[place &+ index] = difference &+ (borrow & pairBase)
+      remainder[position &+ index] = difference &+ (borrow & pairBase)
       carry = quotient &- borrow
     }
-    rest[place] -= carry
-    if rest[place] >= 0 { return guess }
-    addBack(divisor, to: rest, at: place)
+    remainder[position] -= carry
+    if remainder[position] >= 0 { return guess }
+    addBack(divisor, to: remainder, at: position)
     return guess - 1
   }
 
   private static func addBack(
-    _ divisor: UnsafeMutableBufferPointer<Int64>, to rest: UnsafeMutableBufferPointer<Int64>,
-    at place: Int
+    _ divisor: UnsafeMutableBufferPointer<Int64>, to remainder: UnsafeMutableBufferPointer<Int64>,
+    at position: Int
   ) {
     var carry: Int64 = 0
     for index in stride(from: divisor.count - 1, to: 0, by: -1) {
-      let sum = rest[place + index] + divisor[index] + carry
+      let sum = remainder[position + index] + divisor[index] + carry
       carry = sum >= pairBase ? 1 : 0
-      rest[place + index] = sum >= pairBase ? sum - pairBase : sum
+      remainder[position + index] = sum >= pairBase ? sum - pairBase : sum
     }
-    rest[place] += carry
+    remainder[position] += carry
   }
 }

@@ -10,14 +10,14 @@ extension BigDecimal {
 
   /// Rounds to nearest, with ties away from zero. A negative scale rounds to the left of the
   /// decimal point.
-  public func rounded(toScale scale: Int) -> BigDecimal { cut(toScale: scale, .halfUp) }
+  public func rounded(toScale scale: Int) -> BigDecimal { rounded(toScale: scale, .halfUp) }
 
-  public func truncated(toScale scale: Int) -> BigDecimal { cut(toScale: scale, .towardsZero) }
+  public func truncated(toScale scale: Int) -> BigDecimal { rounded(toScale: scale, .towardsZero) }
 
   /// Rounds with the given rounding mode.
   /// - Parameter scale: the number of fractional digits to keep. A negative scale zeroes that many
   ///   digits before the decimal point.
-  public func cut(toScale scale: Int, _ rounding: Rounding) -> BigDecimal {
+  public func rounded(toScale scale: Int, _ rounding: Rounding) -> BigDecimal {
     var result = self
     result.displayScale = max(0, scale)
     // The number of decimal digits to keep, counted from the start of the first base-10000 digit.
@@ -28,9 +28,9 @@ extension BigDecimal {
     let whole = kept / 4
     if whole >= digits.count { return result }
     // The value of one unit in the last retained decimal position, within its base-10000 digit.
-    let unit = Int32(truncatingIfNeeded: Self.units[4 - kept % 4])
+    let unit = Int32(truncatingIfNeeded: Self.powersOfTen[4 - kept % 4])
     let extra = digits[whole] % unit
-    let isAdding = addsUnit(rounding, extra: extra, unit: unit, at: whole)
+    let isAdding = roundsUp(rounding, extra: extra, unit: unit, at: whole)
     result.digits.removeSubrange((whole + 1)...)
     result.digits[whole] -= extra
     if isAdding { result.add(unit, at: whole) }
@@ -42,7 +42,7 @@ extension BigDecimal {
   /// - Parameters:
   ///   - extra: the discarded part of the digit at `index`. All later digits are discarded too.
   ///   - unit: the value of one unit in the last retained decimal position.
-  private func addsUnit(_ rounding: Rounding, extra: Int32, unit: Int32, at index: Int) -> Bool {
+  private func roundsUp(_ rounding: Rounding, extra: Int32, unit: Int32, at index: Int) -> Bool {
     if rounding == .towardsZero || extra * 2 < unit { return false }
     if rounding == .halfUp || extra * 2 > unit || index + 1 < digits.count { return true }
     let last = unit == Self.base ? (index > 0 ? digits[index - 1] : 0) : digits[index] / unit
@@ -70,7 +70,7 @@ extension BigDecimal {
     result.displayScale -= exponent
     if isZero { return result }
     result.weight += exponent >> 2
-    let factor = Int32(truncatingIfNeeded: Self.units[exponent & 3])
+    let factor = Int32(truncatingIfNeeded: Self.powersOfTen[exponent & 3])
     if factor == 1 { return result }
     var carry: Int32 = 0
     for index in digits.indices.reversed() {

@@ -23,7 +23,9 @@ extension BigDecimal {
           (digit, filled) = (0, 0)
         }
       }
-      if filled > 0 { buffer[index] = digit * Int32(truncatingIfNeeded: Self.units[4 - filled]) }
+      if filled > 0 {
+        buffer[index] = digit * Int32(truncatingIfNeeded: Self.powersOfTen[4 - filled])
+      }
       size = count
     }
     self.init(isNegative: isNegative, weight: weight, displayScale: scale, digits: digits)
@@ -85,13 +87,13 @@ extension BigDecimal {
   }
 
   /// The nearest `Double` to this value.
-  public var double: Double { Double(shortText) ?? .nan }
+  public var double: Double { Double(exponentNotation) ?? .nan }
 
   /// The nearest `Float` to this value.
-  public var float: Float { Float(shortText) ?? .nan }
+  public var float: Float { Float(exponentNotation) ?? .nan }
 
   /// The value in exponent notation, which avoids writing out long runs of zeros.
-  private var shortText: String {
+  private var exponentNotation: String {
     if isZero { return "0" }
     let decimals = significantDecimals
     return (isNegative ? "-" : "") + String(decoding: decimals, as: UTF8.self) + "e"

@@ -50,7 +50,7 @@ extension BigDecimal {
   public init(magnitude: UInt64, isNegative: Bool, scale: Int) {
     // Pad the fraction to a whole number of base-10000 digits.
     let fraction = (scale + 3) / 4
-    let unit = Self.units[4 - (fraction * 4 - scale)]
+    let unit = Self.powersOfTen[4 - (fraction * 4 - scale)]
     let (whole, part) = magnitude.quotientAndRemainder(dividingBy: unit)
     let count = 1 + Self.digitCount(of: whole)
     let digits = [Int32](unsafeUninitializedCapacity: count) { buffer, size in
@@ -97,7 +97,7 @@ extension BigDecimal {
   }
 
   /// The powers of ten from 10⁰ to 10⁴, indexed by exponent.
-  static let units: [UInt64] = [1, 10, 100, 1000, 10_000]
+  static let powersOfTen: [UInt64] = [1, 10, 100, 1000, 10_000]
 
   public var isZero: Bool { digits.isEmpty }
 

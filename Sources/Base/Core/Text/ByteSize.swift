@@ -11,12 +11,12 @@ public enum ByteSize {
     let unit = text.utf8.dropFirst(digits.count).map(ASCII.lowercased)
     guard let number = Int(Substring(digits)) else { return nil }
     guard let letter = unit.first, unit != [UInt8(ascii: "b")] else { return number }
-    guard let place = letters.utf8.firstIndex(of: letter),
+    guard let unitIndex = letters.utf8.firstIndex(of: letter),
       unit.count == 1 || unit.count == 2 && unit[1] == UInt8(ascii: "b")
     else { return nil }
     let base = unit.count == 1 ? shortBase : 1024
     var size = number
-    for _ in 0...letters.utf8.distance(from: letters.utf8.startIndex, to: place) {
+    for _ in 0...letters.utf8.distance(from: letters.utf8.startIndex, to: unitIndex) {
       let (product, overflow) = size.multipliedReportingOverflow(by: base)
       if overflow { return nil }
       size = product

@@ -13,7 +13,7 @@ public enum QuotedBytes {
   public static func append(_ bytes: [UInt8], to output: inout [UInt8]) {
     output.append(UInt8(ascii: "\""))
     for byte in bytes {
-      if let letter = letter(of: byte) {
+      if let letter = escapeCharacter(of: byte) {
         output.append(UInt8(ascii: "\\"))
         output.append(letter)
       } else if byte >= 0x20 && byte < 0x7F {
@@ -27,7 +27,7 @@ public enum QuotedBytes {
   }
 
   /// The character that follows the backslash in the escape for `byte`, if it has a short escape.
-  private static func letter(of byte: UInt8) -> UInt8? {
+  private static func escapeCharacter(of byte: UInt8) -> UInt8? {
     switch byte {
     case UInt8(ascii: "\\"), UInt8(ascii: "\""): byte
     case 0x0A: UInt8(ascii: "n")

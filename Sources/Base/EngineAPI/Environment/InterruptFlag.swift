@@ -14,12 +14,12 @@ public final class InterruptFlag: Sendable {
     /// The time limit for the whole run has expired.
     case timeLimit = 4
     /// The process has been asked to terminate.
-    case end = 8
+    case termination = 8
   }
 
   /// The causes after which no new statement may start.
-  private static let final = UInt64(Cause.timeLimit.rawValue | Cause.end.rawValue)
-  private static let every: UInt64 = 0xFF
+  private static let finalCauses = UInt64(Cause.timeLimit.rawValue | Cause.termination.rawValue)
+  private static let causeMask: UInt64 = 0xFF
 
   /// The low byte holds the cause bits; the upper bits hold the number of the running ``Holder``.
   private let state = Atomic<UInt64>(0)
@@ -30,7 +30,7 @@ public final class InterruptFlag: Sendable {
   public init() {}
 
   public var isSet: Bool {
-    state.load(ordering: .relaxed) & Self.every != 0 && !isDeferred.load(ordering: .relaxed)
+    state.load(ordering: .relaxed) & Self.causeMask != 0 && !isDeferred.load(ordering: .relaxed)
   }
 
   /// Whether the running statement should let other clients run; see ``StatementScheduler``.
@@ -47,7 +47,7 @@ public final class InterruptFlag: Sendable {
   }
 
   /// Whether a final cause is set, so that no new statement may start.
-  public var isFinal: Bool { state.load(ordering: .relaxed) & Self.final != 0 }
+  public var isFinal: Bool { state.load(ordering: .relaxed) & Self.finalCauses != 0 }
 
   /// The first cause that is set, in declaration order; nil if the flag is clear.
   public var cause: Cause? {
@@ -61,7 +61,7 @@ public final class InterruptFlag: Sendable {
   }
 
   /// Clears all causes except the final ones.
-  public func clear() { state.bitwiseAnd(~Self.every | Self.final, ordering: .relaxed) }
+  public func clear() { state.bitwiseAnd(~Self.causeMask | Self.finalCauses, ordering: .relaxed) }
 
   /// Clears one cause and leaves the others set.
   public func clear(_ cause: Cause) {
@@ -85,7 +85,8 @@ public final class InterruptFlag: Sendable {
       var isDone = false
       while !isDone, state >> 8 != number {
         (isDone, state) = flag.state.weakCompareExchange(
-          expected: state, desired: state & InterruptFlag.every | number << 8, ordering: .relaxed)
+          expected: state, desired: state & InterruptFlag.causeMask | number << 8,
+          ordering: .relaxed)
       }
     }
 
@@ -96,7 +97,7 @@ public final class InterruptFlag: Sendable {
       var isDone = false
       while !isDone, state >> 8 == number {
         (isDone, state) = flag.state.weakCompareExchange(
-          expected: state, desired: state & InterruptFlag.final, ordering: .relaxed)
+          expected: state, desired: state & InterruptFlag.finalCauses, ordering: .relaxed)
       }
     }
 

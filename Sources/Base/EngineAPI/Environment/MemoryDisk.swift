@@ -55,7 +55,7 @@ public final class MemoryDisk: Disk {
   public func crash() throws(DiskError) {
     generation += 1
     current = durable
-    for name in current.keys.sorted() { current[name]?.loseUnsynced() }
+    for name in current.keys.sorted() { current[name]?.discardUnsynced() }
   }
 
   public func imageAfterCrash() throws(DiskError) -> DiskImage {
@@ -141,12 +141,12 @@ private final class MemoryFileContent {
   /// The file's contents as of the last sync.
   var syncedBytes: BlockedBytes {
     var synced = bytes
-    for undo in unsynced.reversed() { Self.take(back: undo, in: &synced) }
+    for undo in unsynced.reversed() { Self.revert(using: undo, in: &synced) }
     synced.resize(to: syncedSizeBytes)
     return synced
   }
 
-  func loseUnsynced() {
+  func discardUnsynced() {
     bytes = syncedBytes
     sync()
   }
@@ -169,7 +169,7 @@ private final class MemoryFileContent {
   private func tearOverwrites(_ random: inout SeededRandom) {
     let keepsPrefix = random.chance(1, in: 2)
     let kept = random.below(unsynced.count + 1)
-    for undo in unsynced.reversed() { Self.take(back: undo, in: &bytes) }
+    for undo in unsynced.reversed() { Self.revert(using: undo, in: &bytes) }
     for (index, write) in unsynced.enumerated() {
       let survives = keepsPrefix ? index <= kept : random.chance(1, in: 2)
       guard survives else { continue }
@@ -185,7 +185,7 @@ private final class MemoryFileContent {
     }
   }
 
-  private static func take(back undo: Undo, in bytes: inout BlockedBytes) {
+  private static func revert(using undo: Undo, in bytes: inout BlockedBytes) {
     if undo.offset > bytes.count { bytes.resize(to: undo.offset) }
     undo.before.withUnsafeBytes { bytes.write($0, at: undo.offset) }
     bytes.resize(to: undo.sizeBefore)

@@ -7,7 +7,7 @@ public protocol StatementScheduler: AnyObject {
 /// An engine that can serve some requests while one of its statements is paused.
 ///
 /// A statement that has run for several milliseconds may be paused inside any
-/// ``StatementBudget/poll(taking:)``. Its stack is kept, and the same thread serves other clients.
+/// ``StatementBudget/poll(allocating:)``. Its stack is kept, and the same thread serves other clients.
 /// An ordinary engine is not called at all until that statement ends. An engine that adopts this
 /// protocol is asked about each piece of work instead. Its wire module keeps running, and may read
 /// the properties of sessions that are not paused.
@@ -19,7 +19,7 @@ public protocol InterleavingEngine: Engine {
   /// Decides whether `work` may run now. Called again every few milliseconds while the result is
   /// ``Admission/wait``.
   /// - Parameter paused: the engine's other paused statements, oldest first; never empty.
-  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission
+  func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission
   /// Saves and clears the engine's state for the session's running statement.
   /// - Returns: a function that restores the state, which is called before the statement continues.
   func setAsideStatement(of session: any Session) -> () -> Void
@@ -91,7 +91,7 @@ public enum PendingWork {
   case close(any Session)
   /// A call to ``Engine/flushBuffers()``. Until it is admitted, responses that acknowledge changes
   /// are held back.
-  case settle
+  case flushBuffers
   case text([UInt8], any Session)
   case words([[UInt8]], any Session)
   case request(any Request, any Session)
@@ -122,5 +122,5 @@ public enum Admission {
   case wait
   /// For a statement only: the client gets this result, and the statement is neither executed nor
   /// journaled.
-  case answer(Result<Outcome, EngineError>)
+  case respond(Result<Outcome, EngineError>)
 }

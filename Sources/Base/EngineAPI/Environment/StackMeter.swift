@@ -10,7 +10,7 @@ public struct StackMeter: Sendable {
   /// Starts measuring at the caller's stack frame.
   /// - Parameter sizeBytes: the stack space available below that frame.
   public init(sizeBytes: Int) {
-    base = Self.place()
+    base = Self.stackAddress()
     self.sizeBytes = UInt(sizeBytes)
   }
 
@@ -18,12 +18,12 @@ public struct StackMeter: Sendable {
   /// its full allowance. The server's stacks start multiples of 256 MiB apart, so a meter kept by a
   /// cursor is valid on all of them.
   public var isExhausted: Bool {
-    let depth = (base &- Self.place()) % (256 << 20)
+    let depth = (base &- Self.stackAddress()) % (256 << 20)
     return depth > sizeBytes && depth < 128 << 20
   }
 
   @inline(never)
-  private static func place() -> UInt {
+  private static func stackAddress() -> UInt {
     var mark: UInt8 = 0
     return withUnsafeMutablePointer(to: &mark) { UInt(bitPattern: $0) }
   }

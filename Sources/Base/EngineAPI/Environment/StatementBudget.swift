@@ -33,7 +33,7 @@ public final class StatementBudget {
   private let secondCore: (any SecondCore)?
   private let intervalBytes: Int
   /// The bytes reported as allocated since the gauge was last read.
-  private var takenBytes = 0
+  private var allocatedBytes = 0
 
   /// Creates a budget.
   /// - Parameter intervalBytes: the bytes allocated between gauge readings. Tests pass 0 to read
@@ -53,13 +53,13 @@ public final class StatementBudget {
   /// - Returns: nil if it may, or else the reason to stop.
   public func poll(taking sizeBytes: Int = batchSizeBytes) -> Stop? {
     if interrupt.isPauseRequested { scheduler?.pause() }
-    takenBytes &+= sizeBytes
-    if takenBytes >= intervalBytes, let stop = readMemory(sizeBytes) { return stop }
+    allocatedBytes &+= sizeBytes
+    if allocatedBytes >= intervalBytes, let stop = readMemory(sizeBytes) { return stop }
     return interrupt.isSet ? interrupt.cause.map { .interrupted($0) } : nil
   }
 
   private func readMemory(_ wantedBytes: Int) -> Stop? {
-    takenBytes = 0
+    allocatedBytes = 0
     guard let memory else { return nil }
     let free = memory.freeBytes(wanted: wantedBytes)
     guard free < wantedBytes else { return nil }

@@ -39,7 +39,7 @@ public struct TableShape: Equatable, Sendable {
 }
 
 /// A setting that the import inferred, and how to override it.
-public struct Assumption: Equatable, Sendable {
+public struct InferredSetting: Equatable, Sendable {
   public var text: String
   /// The command options that override the setting; empty if it cannot be overridden.
   public var otherwise: String
@@ -64,14 +64,14 @@ public protocol BulkLoader: AnyObject {
   /// text format of that type.
   var columns: [TableShape.Column] { get }
   /// The settings that the family inferred.
-  var assumptions: [Assumption] { get }
-  var opening: [RawStatement] { get }
+  var inferredSettings: [InferredSetting] { get }
+  var setupStatements: [RawStatement] { get }
   /// Returns the statements that insert a batch of rows.
   /// - Throws: `conflict` if a row would overwrite existing data.
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement]
-  var closing: [RawStatement] { get }
+  var finishStatements: [RawStatement] { get }
   /// The statements that undo the import after an error or Ctrl-C.
-  var abandoning: [RawStatement] { get }
+  var rollbackStatements: [RawStatement] { get }
 }
 
 /// A statement, either as text or already split into words.

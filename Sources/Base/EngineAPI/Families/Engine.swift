@@ -13,23 +13,23 @@ public protocol Engine: AnyObject {
   /// before the shell waits for input, and before it takes a disk image.
   /// - Throws: if a change that a statement reported as successful could not be written. Results
   ///   that acknowledge such changes must not be sent to clients.
-  func settle() throws(EngineError)
+  func flushBuffers() throws(EngineError)
   /// Undelivered events. The engine appends to the queue, and its host drains it.
   var events: EventQueue { get set }
   /// The topics that `\view` can show.
   var topics: [Topic] { get }
   /// Returns a view of a topic's current state.
   /// - Throws: `reference` for a topic or an argument that does not exist.
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel
   /// A bounded list of completions for a topic's next argument.
   /// - Parameter words: the arguments typed so far.
   func arguments(of topic: String, after words: [String]) -> [String]
   /// Runs a maintenance task on request: `\checkpoint`, `\flush` or `\compact`.
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome
   /// The writes that a power failure would lose right now.
-  var exposure: Exposure { get }
+  var unsyncedWrites: UnsyncedWrites { get }
   /// A bounded, per-record report of the recovery at startup, shown by `\crash`.
-  var recovery: any Snapshot { get }
+  var recovery: any ViewModel { get }
   /// Makes all data durable and releases the disk.
   func close() throws(EngineError)
   /// Resets the random number generators as if the engine had been opened with `seed`, and drops
@@ -39,7 +39,7 @@ public protocol Engine: AnyObject {
   func reseed(_ seed: UInt64)
   /// Statements that recreate this engine's non-persistent settings in a newly opened engine; nil
   /// while it has state that neither they nor the disk can restore.
-  var preamble: [String]? { get }
+  var restoreStatements: [String]? { get }
   /// The number of data changes so far; nil if the engine does not count them. `\undo` skips
   /// statements that changed nothing.
   var changeCount: Int? { get }
@@ -50,11 +50,12 @@ extension Engine {
 
   public var nextDeadlineMilliseconds: Int64? { nil }
 
-  public func settle() throws(EngineError) {}
+  public func flushBuffers() throws(EngineError) {}
 
   public var topics: [Topic] { [] }
 
-  public func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  public func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel
+  {
     throw EngineError("reference", .reference, "there is no view '\(topic)'")
   }
 
@@ -63,7 +64,7 @@ extension Engine {
       "unsupported", .unsupported, "this family does not support that maintenance operation")
   }
 
-  public var exposure: Exposure { .none }
+  public var unsyncedWrites: UnsyncedWrites { .none }
 
   public func close() throws(EngineError) {}
 
@@ -71,7 +72,7 @@ extension Engine {
 
   public func arguments(of topic: String, after words: [String]) -> [String] { [] }
 
-  public var preamble: [String]? { [] }
+  public var restoreStatements: [String]? { [] }
 
   public var changeCount: Int? { nil }
 }
@@ -87,7 +88,7 @@ public enum MaintenanceTask: Equatable, Sendable {
 }
 
 /// The amount of acknowledged data that is not yet on stable storage.
-public struct Exposure: Equatable, Sendable {
+public struct UnsyncedWrites: Equatable, Sendable {
   public var recordCount: Int
   public var sizeBytes: Int
 
@@ -96,5 +97,5 @@ public struct Exposure: Equatable, Sendable {
     self.sizeBytes = sizeBytes
   }
 
-  public static let none = Exposure()
+  public static let none = UnsyncedWrites()
 }

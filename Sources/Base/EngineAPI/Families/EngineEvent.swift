@@ -81,7 +81,7 @@ public struct EventQueue {
   private mutating func dropOldest() {
     var left = pushCount / 2
     var dropped: [(session: String, count: Int)] = []
-    var places: [String: Int] = [:]
+    var indexBySession: [String: Int] = [:]
     var kept: [EngineEvent] = []
     for event in events {
       let (session, count): (String, Int)
@@ -93,10 +93,10 @@ public struct EventQueue {
         continue
       }
       if case .pushed = event { left -= 1 }
-      if let place = places[session] {
-        dropped[place].count += count
+      if let index = indexBySession[session] {
+        dropped[index].count += count
       } else {
-        places[session] = dropped.count
+        indexBySession[session] = dropped.count
         dropped.append((session, count))
       }
     }

@@ -9,9 +9,9 @@ public protocol ImportExportSupport: AnyObject {
   /// - Throws: if the name belongs to an incompatible object. The error suggests a fix.
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)?
   /// Whether the family requires a key for each row; see ``TableShape/keyIndex``.
-  var wantsKeys: Bool { get }
+  var requiresKeys: Bool { get }
   /// Resolves the name or query given to `\export`; nil if the family cannot export rows.
-  func exported(_ text: String) throws(EngineError) -> ExportedRows?
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows?
   /// The files that a statement reads, named as in the statement. Engines do not open files, so the
   /// contents are appended to the statement (``AttachedFiles``).
   func filesRead(by statement: Span<UInt8>) -> [String]
@@ -23,7 +23,7 @@ public protocol ImportExportSupport: AnyObject {
   func exportStatement(_ text: String, file: String) throws(EngineError) -> String?
   /// Translates a command of the family's native shell into a workbench command, such as `\run
   /// 'FILE'` for cqlsh's SOURCE; nil for statements that the engine executes itself.
-  func workbenchLine(for statement: Span<UInt8>) -> String?
+  func workbenchCommand(for statement: Span<UInt8>) -> String?
 }
 
 extension ImportExportSupport {
@@ -31,9 +31,9 @@ extension ImportExportSupport {
 
   public func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? { nil }
 
-  public var wantsKeys: Bool { false }
+  public var requiresKeys: Bool { false }
 
-  public func exported(_ text: String) throws(EngineError) -> ExportedRows? { nil }
+  public func exportSource(_ text: String) throws(EngineError) -> ExportedRows? { nil }
 
   public func filesRead(by statement: Span<UInt8>) -> [String] { [] }
 
@@ -43,7 +43,7 @@ extension ImportExportSupport {
 
   public func exportStatement(_ text: String, file: String) throws(EngineError) -> String? { nil }
 
-  public func workbenchLine(for statement: Span<UInt8>) -> String? { nil }
+  public func workbenchCommand(for statement: Span<UInt8>) -> String? { nil }
 }
 
 /// A transfer between a file and a statement. The shell performs it, because engines do not open

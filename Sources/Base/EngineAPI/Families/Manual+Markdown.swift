@@ -53,10 +53,10 @@ private struct PageReader {
       return examples.append(ManualPage.Example(statement, ""))
     }
     guard let last = examples.indices.last else { return }
-    if let more = text(after: "... ", in: line), examples[last].answer.isEmpty {
+    if let more = text(after: "... ", in: line), examples[last].output.isEmpty {
       append(more, to: &examples[last].statement, separator: "\n")
     } else {
-      append(line, to: &examples[last].answer, separator: "\n")
+      append(line, to: &examples[last].output, separator: "\n")
     }
   }
 

@@ -24,11 +24,11 @@ public struct ManualPage: Equatable, Sendable {
   public struct Example: Equatable, Sendable {
     public var statement: String
     /// The rendered output, with lines separated by line feeds.
-    public var answer: String
+    public var output: String
 
-    public init(_ statement: String, _ answer: String) {
+    public init(_ statement: String, _ output: String) {
       self.statement = statement
-      self.answer = answer
+      self.output = output
     }
   }
 

@@ -1,7 +1,7 @@
 /// Completion, syntax hints and highlighting that are derived from a family's manual.
 ///
 ///     var promptSupport: (any PromptSupport)? { ManualPrompt(manual) }
-public final class ManualPrompt: Prompting {
+public final class ManualPrompt: PromptSupport {
   private let pages: [ManualPage]
 
   public init(_ manual: Manual) { pages = manual.pages }

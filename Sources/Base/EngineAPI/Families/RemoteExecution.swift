@@ -6,7 +6,7 @@ public protocol RemoteServer: AnyObject {
   /// Sends a request and waits for the response.
   /// - Returns: ``Outcome/blocked(waitsFor:)`` if the response will arrive later as an event.
   /// - Throws: the server's error, or a `device` error if the connection is lost.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome
 }
 
 /// A session that can act as a client of a real server. It parses the input, sends it to the server
@@ -20,7 +20,7 @@ public protocol RemoteExecution: AnyObject {
   /// The statement that lists a part of a server's catalog, as `\dt` does; nil if there is none.
   func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String?
   /// Converts a message pushed by the server to the family's display format.
-  func shown(_ push: Push) -> Push
+  func formatPush(_ push: Push) -> Push
 }
 
 extension RemoteExecution {
@@ -30,13 +30,13 @@ extension RemoteExecution {
 
   public func listingStatement(_ name: String, pattern: String?, isLong: Bool) -> String? { nil }
 
-  public func shown(_ push: Push) -> Push { push }
+  public func formatPush(_ push: Push) -> Push { push }
 }
 
 extension RemoteServer {
   /// Sends a request and returns the response as raw protocol bytes.
-  public func askForBytes(_ words: [[UInt8]]) throws(EngineError) -> [UInt8] {
-    guard case .reply(.bulk(let bytes)) = try ask(words) else { throw .unreadableAnswer() }
+  public func requestBytes(_ words: [[UInt8]]) throws(EngineError) -> [UInt8] {
+    guard case .reply(.bulk(let bytes)) = try sendRequest(words) else { throw .malformedResponse() }
     return bytes
   }
 }
@@ -44,14 +44,14 @@ extension RemoteServer {
 extension EngineError {
   /// The error for using a feature of the built-in engines while connected to a real server.
   /// - Parameter hint: if nil, the hint explains how to switch back to the built-in engines.
-  public static func onlyHere(_ what: String, hint: String? = nil) -> EngineError {
+  public static func builtInOnly(_ what: String, hint: String? = nil) -> EngineError {
     EngineError(
       "unsupported", .unsupported, "\(what) works only with Loupe's built-in engines",
       hint: hint ?? "`\\connect here` switches to them, and `\\connect there` switches back.")
   }
 
   /// The error for a server response that violates the protocol.
-  public static func unreadableAnswer(_ reason: String? = nil) -> EngineError {
+  public static func malformedResponse(_ reason: String? = nil) -> EngineError {
     EngineError(
       "connection", .device,
       "cannot parse the server's response" + (reason.map { ": \($0)" } ?? ""))

@@ -4,13 +4,13 @@
 /// The engine only reports the requirement, and the cluster that runs the engine enforces it.
 public protocol Replicable: AnyObject {
   /// The last statement's replication requirement; nil to use the cluster's default.
-  var replicationDemand: ReplicationDemand? { get }
+  var replicationRequirement: ReplicationRequirement? { get }
   /// The nodes that hold replicas. The cluster sets this before each statement.
-  var replicaPlaces: ReplicaPlaces { get set }
+  var replicaNodes: ReplicaNodes { get set }
 }
 
 /// The nodes that hold replicas of the data, numbered from 1.
-public struct ReplicaPlaces: Equatable, Sendable {
+public struct ReplicaNodes: Equatable, Sendable {
   /// The node that runs the statement.
   public var leader: Int
   public var all: [Int]
@@ -26,13 +26,13 @@ public struct ReplicaPlaces: Equatable, Sendable {
   }
 
   /// The value for a standalone engine.
-  public static let single = ReplicaPlaces(leader: 1, all: [1], inSync: [1])
+  public static let single = ReplicaNodes(leader: 1, all: [1], inSync: [1])
 }
 
 /// A statement's write acknowledgment and read consistency requirements.
-public struct ReplicationDemand: Equatable, Sendable {
+public struct ReplicationRequirement: Equatable, Sendable {
   /// The replicas that must have a write before it is acknowledged.
-  public enum Copies: Equatable, Sendable {
+  public enum RequiredReplicas: Equatable, Sendable {
     /// This many nodes, including the one that accepted the write; 0 does not wait.
     case nodes(Int)
     case majority
@@ -41,7 +41,7 @@ public struct ReplicationDemand: Equatable, Sendable {
   }
 
   /// The consistency level of a read.
-  public enum Reading: Equatable, Sendable {
+  public enum ReadLevel: Equatable, Sendable {
     /// Reads the node's local data, even if it is not yet replicated.
     case local
     /// Reads only majority-committed data, which survives any failover.
@@ -50,14 +50,19 @@ public struct ReplicationDemand: Equatable, Sendable {
     case linearizable
   }
 
-  public var copies: Copies?
-  public var reading: Reading?
+  public var requiredReplicas: RequiredReplicas?
+  public var readLevel: ReadLevel?
   /// How long to wait for the replicas; nil to use the cluster's default timeout.
   public var timeoutMilliseconds: Int?
   /// Whether the statement was not executed because it should be routed to a follower.
   public var wantsFollower = false
 
-  public init(copies: Copies? = nil, reading: Reading? = nil, timeoutMilliseconds: Int? = nil) {
-    (self.copies, self.reading, self.timeoutMilliseconds) = (copies, reading, timeoutMilliseconds)
+  public init(
+    requiredReplicas: RequiredReplicas? = nil, readLevel: ReadLevel? = nil,
+    timeoutMilliseconds: Int? = nil
+  ) {
+    (self.requiredReplicas, self.readLevel, self.timeoutMilliseconds) = (
+      requiredReplicas, readLevel, timeoutMilliseconds
+    )
   }
 }

@@ -47,7 +47,7 @@ public protocol Session: AnyObject {
   /// Statements that recreate this session's state (database, protocol, subscriptions) in a new
   /// session; nil while it has state that neither they nor ``savedState`` can restore, such as an
   /// open transaction.
-  var preamble: [String]? { get }
+  var restoreStatements: [String]? { get }
   /// Session state that no statement can recreate (`currval`, holdable cursors), in a
   /// family-specific encoding; empty if there is none.
   var savedState: [UInt8] { get }
@@ -58,18 +58,18 @@ public protocol Session: AnyObject {
 
   /// The last statement's execution path, for `\why`; nil before the first statement, or if the
   /// family does not record it.
-  func why() -> (any Snapshot)?
+  func why() -> (any ViewModel)?
   /// Explains why the last statement failed; nil if the family has nothing to add to the error.
-  func whyRefused() -> (any Snapshot)?
+  func whyRefused() -> (any ViewModel)?
 
   // MARK: - Optional features
 
   /// Completion, hints and highlighting; nil if the session does not support them.
-  var prompting: (any Prompting)? { get }
+  var promptSupport: (any PromptSupport)? { get }
   /// Import and export support; nil if the session has none.
   var importExport: (any ImportExportSupport)? { get }
   /// Prepared statement support for drivers; nil if the session has none.
-  var preparing: (any Preparing)? { get }
+  var statementPreparer: (any StatementPreparer)? { get }
 }
 
 extension Session {
@@ -90,21 +90,21 @@ extension Session {
 
   public func close() {}
 
-  public var preamble: [String]? { [] }
+  public var restoreStatements: [String]? { [] }
 
   public var savedState: [UInt8] { [] }
 
   public func restore(_ savedState: [UInt8]) throws(EngineError) {}
 
-  public func why() -> (any Snapshot)? { nil }
+  public func why() -> (any ViewModel)? { nil }
 
-  public func whyRefused() -> (any Snapshot)? { nil }
+  public func whyRefused() -> (any ViewModel)? { nil }
 
-  public var prompting: (any Prompting)? { nil }
+  public var promptSupport: (any PromptSupport)? { nil }
 
   public var importExport: (any ImportExportSupport)? { nil }
 
-  public var preparing: (any Preparing)? { nil }
+  public var statementPreparer: (any StatementPreparer)? { nil }
 
   public func execute(words: [[UInt8]]) throws(EngineError) -> Outcome {
     throw EngineError("usage", .usage, "this family takes statements as text, not as words")
@@ -116,16 +116,16 @@ extension Session {
   }
 }
 
-extension Session where Self: Prompting {
-  public var prompting: (any Prompting)? { self }
+extension Session where Self: PromptSupport {
+  public var promptSupport: (any PromptSupport)? { self }
 }
 
 extension Session where Self: ImportExportSupport {
   public var importExport: (any ImportExportSupport)? { self }
 }
 
-extension Session where Self: Preparing {
-  public var preparing: (any Preparing)? { self }
+extension Session where Self: StatementPreparer {
+  public var statementPreparer: (any StatementPreparer)? { self }
 }
 
 /// A statement's bound parameter values, as JSON.

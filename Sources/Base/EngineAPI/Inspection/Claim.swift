@@ -92,7 +92,7 @@ public struct Experiment: Equatable, Sendable {
     }
 
     /// A step that checks one value of a view.
-    public static func look(
+    public static func inspect(
       _ value: String, of topic: String, _ arguments: [String] = [],
       due: some CustomStringConvertible
     ) -> Step {

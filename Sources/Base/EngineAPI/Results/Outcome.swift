@@ -11,7 +11,7 @@ public enum Outcome {
   /// A single value: any result in a document database's shell that is not a cursor.
   indirect case value(Value)
   /// The complete lines that a script printed while running, followed by its result, if any.
-  indirect case written(String, then: Outcome?)
+  indirect case printed(String, then: Outcome?)
   /// A view's underlying state, requested as JSON.
   indirect case json(JSON)
   /// A RESP reply.
@@ -26,7 +26,7 @@ public enum Outcome {
   /// as ``EngineEvent/finished(_:)``.
   case blocked(waitsFor: String?)
   /// A view of the engine's internal state.
-  indirect case view(name: String, any Snapshot)
+  indirect case view(name: String, any ViewModel)
 }
 
 extension Outcome {
@@ -35,7 +35,7 @@ extension Outcome {
     switch self {
     case .tag(_, let notices): notices
     case .rows(let source): source.notices
-    case .written(_, let next): next?.notices ?? []
+    case .printed(_, let next): next?.notices ?? []
     default: []
     }
   }

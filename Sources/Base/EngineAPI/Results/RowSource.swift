@@ -19,17 +19,17 @@ public struct Column: Equatable, Sendable {
   /// How to display `json` cells as literals; nil to display them as JSON.
   public var shape: LiteralShape?
   /// The type IDs reported to drivers; nil if the family's protocol has none.
-  public var numbers: ColumnNumbers?
+  public var typeIDs: ColumnTypeIDs?
 
   public init(
     _ name: String, type: String, kind: Kind, shape: LiteralShape? = nil,
-    numbers: ColumnNumbers? = nil
+    typeIDs: ColumnTypeIDs? = nil
   ) {
     self.name = name
     self.type = type
     self.kind = kind
     self.shape = shape
-    self.numbers = numbers
+    self.typeIDs = typeIDs
   }
 }
 

@@ -77,19 +77,19 @@ package struct BSONDocument: Sendable, Hashable {
 
   /// Returns a copy with the field replaced at its current position, or appended if it is missing.
   package func setting(_ name: String, _ value: BSONValue) -> BSONDocument {
-    guard let place = place(of: name) else {
+    guard let range = byteRange(of: name) else {
       var document = self
       document.append(name, value)
       return document
     }
-    var writer = BSONWriter(copying: bytes[..<place.lowerBound], capacity: bytes.count + 32)
+    var writer = BSONWriter(copying: bytes[..<range.lowerBound], capacity: bytes.count + 32)
     writer.append(name, value)
-    return writer.finish(bytes[place.upperBound...])
+    return writer.finish(bytes[range.upperBound...])
   }
 
   /// Sets a field, overwriting it in place if the new value has the same encoded size.
   package mutating func set(_ name: String, _ value: BSONValue) {
-    let place = withView { view -> Range<Int>? in
+    let range = withView { view -> Range<Int>? in
       guard let found = view.field(name), found.type == value.type else { return nil }
       let start = found.start - view.start
       return start..<start + found.sizeBytes
@@ -99,24 +99,24 @@ package struct BSONDocument: Sendable, Hashable {
         $0.storeBytes(of: number.littleEndian, toByteOffset: start, as: Number.self)
       }
     }
-    guard let place else { return self = setting(name, value) }
+    guard let range else { return self = setting(name, value) }
     switch value {
-    case .int32(let number): write(number, at: place.lowerBound)
-    case .int64(let number), .date(let number): write(number, at: place.lowerBound)
-    case .double(let number): write(number.bitPattern, at: place.lowerBound)
+    case .int32(let number): write(number, at: range.lowerBound)
+    case .int64(let number), .date(let number): write(number, at: range.lowerBound)
+    case .double(let number): write(number.bitPattern, at: range.lowerBound)
     default: self = setting(name, value)
     }
   }
 
   /// Returns a copy without the field named `name`.
   package func removing(_ name: String) -> BSONDocument {
-    guard let place = place(of: name) else { return self }
-    var writer = BSONWriter(copying: bytes[..<place.lowerBound], capacity: bytes.count)
-    return writer.finish(bytes[place.upperBound...])
+    guard let range = byteRange(of: name) else { return self }
+    var writer = BSONWriter(copying: bytes[..<range.lowerBound], capacity: bytes.count)
+    return writer.finish(bytes[range.upperBound...])
   }
 
   /// Returns the byte range of a field, including its type byte and name.
-  private func place(of name: String) -> Range<Int>? {
+  private func byteRange(of name: String) -> Range<Int>? {
     withView { view in
       view.field(name).map { found in
         let start = found.start - view.start
@@ -136,11 +136,11 @@ package struct BSONDocument: Sendable, Hashable {
 
   /// Calls `body` with a view of the encoded bytes.
   @inline(__always)
-  package func withView<Result, Fault: Error>(_ body: (BSONView) throws(Fault) -> Result)
-    throws(Fault)
+  package func withView<Result, Failure: Error>(_ body: (BSONView) throws(Failure) -> Result)
+    throws(Failure)
     -> Result
   {
-    try bytes.withUnsafeBufferPointer { (buffer) throws(Fault) in
+    try bytes.withUnsafeBufferPointer { (buffer) throws(Failure) in
       guard let base = buffer.baseAddress else { preconditionFailure("a document has five bytes") }
       return try body(BSONView(.document, UnsafeRawPointer(base)))
     }

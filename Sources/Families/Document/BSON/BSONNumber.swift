@@ -75,7 +75,7 @@ package enum BSONNumber {
     let (first, second) = (a.double, b.double)
     // Rounding to double is monotonic, so unequal doubles determine the order.
     if first != second { return first < second ? -1 : 1 }
-    guard let exact = a.big, let other = b.exact else {
+    guard let exact = a.bigDecimal, let other = b.exact else {
       let isFinite = (a.isFinite, b.exact != nil)
       if isFinite == (false, false) { return 0 }
       // One is infinite, and the other is finite but overflows a double.
@@ -90,7 +90,7 @@ package enum BSONNumber {
     case .int32(let number): BigDecimal(Int64(number))
     case .int64(let number): BigDecimal(number)
     case .double(let number): BigDecimal(exactly: number)
-    case .decimal(let number): number.big
+    case .decimal(let number): number.bigDecimal
     }
   }
 }

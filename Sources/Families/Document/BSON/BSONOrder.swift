@@ -21,7 +21,7 @@ package enum BSONOrder {
     }
     let (first, second) = (a.type.order, b.type.order)
     guard first == second else { return first < second ? -1 : 1 }
-    return compareSameOrder(a, b)
+    return compareSameRank(a, b)
   }
 
   @inline(__always)
@@ -47,7 +47,7 @@ package enum BSONOrder {
     return order(a.count, b.count)
   }
 
-  private static func compareSameOrder(_ a: BSONView, _ b: BSONView) -> Int {
+  private static func compareSameRank(_ a: BSONView, _ b: BSONView) -> Int {
     switch a.type {
     case .int32, .int64, .double, .decimal128: return BSONNumber.compare(a.number, b.number)
     case .string, .symbol, .javascript: return compare(a.utf8, b.utf8)

@@ -176,24 +176,24 @@ package struct BSONElement {
 
 /// Iterates over the elements of an encoded document or array.
 package struct BSONElements {
-  private var place: UnsafeRawPointer
+  private var position: UnsafeRawPointer
 
   /// - Parameter document: a pointer to the first byte of an encoded document or array.
   @inline(__always)
-  package init(_ document: UnsafeRawPointer) { place = document + 4 }
+  package init(_ document: UnsafeRawPointer) { position = document + 4 }
 
   /// - Parameter position: a pointer to the start of an element, or to the document's terminator.
   @inline(__always)
-  package init(at place: UnsafeRawPointer) { self.place = place }
+  package init(at position: UnsafeRawPointer) { self.position = position }
 
   @inline(__always)
   package mutating func next() -> BSONElement? {
-    let type = place.load(as: UInt8.self)
+    let type = position.load(as: UInt8.self)
     guard type != 0 else { return nil }
-    let name = place + 1
+    let name = position + 1
     let count = BSONView.nameCount(at: name)
     let view = BSONView(BSONType(type), name + count + 1)
-    place = view.start + view.sizeBytes
+    position = view.start + view.sizeBytes
     return BSONElement(nameStart: name, nameCount: count, view: view)
   }
 }

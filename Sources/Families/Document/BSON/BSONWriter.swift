@@ -46,7 +46,7 @@ package struct BSONWriter {
   }
 
   @inline(__always)
-  private mutating func head(_ type: BSONType, _ name: String) {
+  private mutating func appendHeader(_ type: BSONType, _ name: String) {
     bytes.append(type.rawValue)
     append(terminated: name)
   }
@@ -70,7 +70,7 @@ package struct BSONWriter {
 
   /// Opens an embedded document or array as the field `name`.
   package mutating func begin(_ name: String, _ type: BSONType) {
-    head(type, name)
+    appendHeader(type, name)
     starts.append(bytes.count)
     begin()
   }
@@ -109,12 +109,12 @@ package struct BSONWriter {
 
   /// Closes all open levels and passes the encoded document to `body`. The writer can then be
   /// cleared and reused.
-  package mutating func finish<Result, Fault: Error>(
-    _ body: (UnsafeRawPointer) throws(Fault) -> Result
-  ) throws(Fault) -> Result {
+  package mutating func finish<Result, Failure: Error>(
+    _ body: (UnsafeRawPointer) throws(Failure) -> Result
+  ) throws(Failure) -> Result {
     while !starts.isEmpty { end() }
     close(0)
-    return try bytes.withUnsafeBufferPointer { (buffer) throws(Fault) in
+    return try bytes.withUnsafeBufferPointer { (buffer) throws(Failure) in
       guard let base = buffer.baseAddress else { preconditionFailure("a document has five bytes") }
       return try body(UnsafeRawPointer(base))
     }
@@ -122,7 +122,7 @@ package struct BSONWriter {
 
   /// Truncates the output, removing the last fields and any terminator.
   /// - Parameter count: the size of the output before those fields were written.
-  package mutating func shorten(to count: Int) { bytes.removeLast(bytes.count - count) }
+  package mutating func truncate(to count: Int) { bytes.removeLast(bytes.count - count) }
 
   /// Copies an encoded field verbatim.
   @inline(__always)
@@ -131,7 +131,7 @@ package struct BSONWriter {
   /// Copies an encoded value as the field `name`.
   @inline(__always)
   package mutating func append(_ name: String, _ view: BSONView) {
-    head(view.type, name)
+    appendHeader(view.type, name)
     bytes.append(contentsOf: view.bytes)
   }
 
@@ -144,7 +144,7 @@ package struct BSONWriter {
   }
 
   package mutating func append(_ name: String, _ value: BSONValue) {
-    head(value.type, name)
+    appendHeader(value.type, name)
     append(value)
   }
 
@@ -177,7 +177,7 @@ package struct BSONWriter {
   }
 
   /// Appends a field if `value` is not nil.
-  package mutating func append(_ name: String, ifThere value: BSONValue?) {
+  package mutating func append(_ name: String, ifPresent value: BSONValue?) {
     if let value { append(name, value) }
   }
 

@@ -6,22 +6,24 @@ import EngineAPI
 extension Decimal128 {
   /// Computes an operation with an infinite or NaN operand. Returns nil if both operands are
   /// finite.
-  private static func special(
+  private static func nonFiniteResult(
     _ a: Decimal128, _ b: Decimal128, _ body: (Double, Double) -> Double
   ) -> Decimal128? {
     if a.isFinite, b.isFinite { return nil }
-    func stand(_ value: Decimal128) -> Double {
+    func surrogate(_ value: Decimal128) -> Double {
       value.isNaN
         ? .nan
         : value.isInfinite
           ? (value.isNegative ? -.infinity : .infinity)
           : value.isZero ? 0 : value.isNegative ? -1 : 1
     }
-    return Decimal128(body(stand(a), stand(b)))
+    return Decimal128(body(surrogate(a), surrogate(b)))
   }
 
   package static func + (a: Decimal128, b: Decimal128) -> Decimal128 {
-    guard let first = a.big, let second = b.big else { return special(a, b, +) ?? .notANumber }
+    guard let first = a.bigDecimal, let second = b.bigDecimal else {
+      return nonFiniteResult(a, b, +) ?? .notANumber
+    }
     if a.isZero, b.isZero { return Decimal128(first + second).signed(a.isNegative && b.isNegative) }
     return Decimal128(first + second)
   }
@@ -29,14 +31,16 @@ extension Decimal128 {
   package static func - (a: Decimal128, b: Decimal128) -> Decimal128 { a + b.negated }
 
   package static func * (a: Decimal128, b: Decimal128) -> Decimal128 {
-    guard let first = a.big, let second = b.big else { return special(a, b, *) ?? .notANumber }
+    guard let first = a.bigDecimal, let second = b.bigDecimal else {
+      return nonFiniteResult(a, b, *) ?? .notANumber
+    }
     return Decimal128(first * second).signed(a.isNegative != b.isNegative)
   }
 
   package static func / (a: Decimal128, b: Decimal128) -> Decimal128 {
-    guard let first = a.big, let second = b.big, !b.isZero else {
+    guard let first = a.bigDecimal, let second = b.bigDecimal, !b.isZero else {
       if a.isFinite, b.isInfinite { return underflow.signed(a.isNegative != b.isNegative) }
-      if let special = special(a, b, /) { return special }
+      if let special = nonFiniteResult(a, b, /) { return special }
       if a.isZero { return .notANumber }
       return a.isNegative != b.isNegative ? infinity.negated : infinity
     }
@@ -54,7 +58,7 @@ extension Decimal128 {
 
   /// Returns the remainder of truncating division, which has the sign of `a`.
   package static func remainder(_ a: Decimal128, _ b: Decimal128) -> Decimal128 {
-    guard let first = a.big, let second = b.big, !b.isZero else {
+    guard let first = a.bigDecimal, let second = b.bigDecimal, !b.isZero else {
       return a.isFinite && b.isInfinite ? a : .notANumber
     }
     return Decimal128(BigDecimal.remainder(first, second)).signed(a.isNegative)
@@ -62,15 +66,15 @@ extension Decimal128 {
 
   /// Rounds to `scale` fractional digits. A negative scale rounds to the left of the decimal point.
   package func cut(toScale scale: Int, _ rounding: BigDecimal.Rounding) -> Decimal128 {
-    guard var result = big?.cut(toScale: scale, rounding) else { return self }
+    guard var result = bigDecimal?.rounded(toScale: scale, rounding) else { return self }
     result.displayScale = scale
     return Decimal128(result).signed(isNegative)
   }
 
   /// Rounds this number to an integer using `body`.
-  package func whole(_ body: (BigDecimal) -> BigDecimal) -> Decimal128 {
-    guard let big else { return self }
-    return Decimal128(body(big)).cut(toScale: 0, .halfEven).signed(isNegative)
+  package func roundedToInteger(_ body: (BigDecimal) -> BigDecimal) -> Decimal128 {
+    guard let bigDecimal else { return self }
+    return Decimal128(body(bigDecimal)).cut(toScale: 0, .halfEven).signed(isNegative)
   }
 
   /// The zero that represents a result that underflows.
@@ -93,11 +97,11 @@ extension Decimal128 {
   }
 
   package var squareRoot: Decimal128 {
-    guard let big else { return isNegative ? .notANumber : self }
+    guard let bigDecimal else { return isNegative ? .notANumber : self }
     if isNegative { return isZero ? self : .notANumber }
     // Factor out an even power of ten, so that the cost does not depend on the exponent.
-    let half = big.isZero ? 0 : big.leadingDecimalPosition >> 1
-    let scaled = big.shifted(by: -2 * half)
+    let half = bigDecimal.isZero ? 0 : bigDecimal.leadingDecimalPosition >> 1
+    let scaled = bigDecimal.shifted(by: -2 * half)
     let scale = Self.digitCountMax - (scaled.leadingDecimalPosition + 1) / 2
     var root = scaled.squareRoot(scale: scale).shifted(by: half)
     root.displayScale = root.isZero ? -(exponent >> 1) : max(-(exponent >> 1), root.exactScale)

@@ -68,7 +68,7 @@ package struct Decimal128: Hashable, Sendable {
   package var magnitude: Decimal128 { Decimal128(high: high & ~(1 << 63), low: low) }
 
   /// The exact value, or nil for infinity and NaN.
-  package var big: BigDecimal? {
+  package var bigDecimal: BigDecimal? {
     guard isFinite else { return nil }
     var number = BigDecimal(unsigned: coefficient).shifted(by: exponent)
     if isNegative { number = number.negated }
@@ -80,12 +80,12 @@ package struct Decimal128: Hashable, Sendable {
     var (value, scale) = (number, number.displayScale)
     let fitting = Self.digitCountMax - value.leadingDecimalPosition
     if !value.isZero, scale > fitting {
-      value = value.cut(toScale: fitting, .halfEven)
+      value = value.rounded(toScale: fitting, .halfEven)
       // Rounding up may have added a digit.
       scale = Self.digitCountMax - value.leadingDecimalPosition
     }
     if scale > -Self.exponentMin {
-      value = value.cut(toScale: -Self.exponentMin, .halfEven)
+      value = value.rounded(toScale: -Self.exponentMin, .halfEven)
       scale = -Self.exponentMin
     }
     if scale < -Self.exponentMax {
@@ -126,14 +126,14 @@ package struct Decimal128: Hashable, Sendable {
 
   /// The nearest double.
   package var double: Double {
-    guard let big else { return isNaN ? .nan : isNegative ? -.infinity : .infinity }
-    return isZero && isNegative ? -0.0 : big.double
+    guard let bigDecimal else { return isNaN ? .nan : isNegative ? -.infinity : .infinity }
+    return isZero && isNegative ? -0.0 : bigDecimal.double
   }
 
   /// The value as an integer, or nil if it is not integral or does not fit in 64 bits.
   package var integer: Int64? {
-    guard let big, big.isInteger else { return nil }
-    return big.int64
+    guard let bigDecimal, bigDecimal.isInteger else { return nil }
+    return bigDecimal.int64
   }
 }
 

@@ -30,27 +30,27 @@ package final class FieldName {
   )
     -> BSONView?
   {
-    var place = document + 4
+    var position = document + 4
     while true {
-      let type = place.load(as: UInt8.self)
+      let type = position.load(as: UInt8.self)
       if type == 0 { return nil }
-      place += 1
+      position += 1
       var index = 0
-      while index < count, place.load(fromByteOffset: index, as: UInt8.self) == name[index] {
+      while index < count, position.load(fromByteOffset: index, as: UInt8.self) == name[index] {
         index &+= 1
       }
-      var byte = place.load(fromByteOffset: index, as: UInt8.self)
-      if index == count, byte == 0 { return BSONView(BSONType(type), place + index + 1) }
+      var byte = position.load(fromByteOffset: index, as: UInt8.self)
+      if index == count, byte == 0 { return BSONView(BSONType(type), position + index + 1) }
       // Check two bytes per iteration. The compiler would turn a plain loop into a `strlen` call,
       // which is slower for short names.
       while byte != 0 {
         index &+= 1
-        if place.load(fromByteOffset: index, as: UInt8.self) == 0 { break }
+        if position.load(fromByteOffset: index, as: UInt8.self) == 0 { break }
         index &+= 1
-        byte = place.load(fromByteOffset: index, as: UInt8.self)
+        byte = position.load(fromByteOffset: index, as: UInt8.self)
       }
-      let view = BSONView(BSONType(type), place + index + 1)
-      place = view.start + view.sizeBytes
+      let view = BSONView(BSONType(type), position + index + 1)
+      position = view.start + view.sizeBytes
     }
   }
 

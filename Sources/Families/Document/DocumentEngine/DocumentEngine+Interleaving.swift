@@ -90,16 +90,16 @@ extension DocumentEngine: ResumingEngine {
     }
   }
 
-  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+  func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
     if case .request(let request as DocumentRequest, let session as DocumentSession) = work,
       let reply = constantReply(to: request, session.shell.connection.client)
     {
-      return .answer(.success(.reply(.bulk(reply.bytes))))
+      return .respond(.success(.reply(.bulk(reply.bytes))))
     }
     let onlyReads = pausedCommands.allSatisfy(\.isReading)
     let isAdmitted =
       switch work {
-      case .open, .settle, .cancelWait: true
+      case .open, .flushBuffers, .cancelWait: true
       case _ where isMonitoring(work): true
       case .resume(let session):
         onlyReads || !pausedCommands.contains { $0.session === session && $0.isReading }
@@ -148,7 +148,7 @@ extension DocumentEngine: ResumingEngine {
       return Self.isMonitoring(request.command, named: request.name)
     case .text(let text, _):
       let reader = StatementReader()
-      guard text.withUnsafeBufferPointer({ reader.holds($0) }), reader.isSingleCall else {
+      guard text.withUnsafeBufferPointer({ reader.hasScanned($0) }), reader.isSingleCall else {
         return false
       }
       let head = String(decoding: reader.text.prefix(reader.headCount).dropLast(), as: UTF8.self)
@@ -232,7 +232,7 @@ extension DocumentEngine: ResumingEngine {
 
   private func access(of text: [UInt8], _ session: DocumentSession) -> CommandAccess? {
     let reader = StatementReader()
-    let isCall = text.withUnsafeBufferPointer { reader.holds($0) }
+    let isCall = text.withUnsafeBufferPointer { reader.hasScanned($0) }
     return isCall ? access(of: reader, in: session.shell) : nil
   }
 

@@ -18,7 +18,7 @@ final class DocumentEngine {
   /// Set while memory holds a change that the disk rejected. The state must then be reloaded.
   var walFailure: StorageError?
   var operations = OperationLog()
-  var recoveryReport = RecoverySnapshot()
+  var recoveryReport = RecoveryViewModel()
   var identifiers: IdentifierSource
   private(set) var random: SeededRandom
   /// Runs user-supplied JavaScript. Set by the shell.
@@ -66,7 +66,7 @@ final class DocumentEngine {
     random = environment.random(for: "doc.random")
     openedMilliseconds = environment.time.nowMilliseconds
     nextExpiryMilliseconds = Self.nextMinute(environment.time.nowMilliseconds)
-    do throws(StorageError) { try read() } catch { throw error.engineError }
+    do throws(StorageError) { try loadFromDisk() } catch { throw error.engineError }
   }
 
   static func nextMinute(_ now: Int64) -> Int64 {
@@ -132,7 +132,7 @@ final class DocumentEngine {
       // Always flush the buffer, because a later error would discard its contents.
       if isDurable { try syncWAL() } else { try wal?.write() }
     } catch {
-      takeBack(after: error)
+      rollBack(after: error)
       throw error.engineError
     }
     operations.append(bytes, timestamp, count: count)

@@ -35,7 +35,7 @@ struct DocumentSample: SampleWriter {
         insert(customers, into: "customers"), insert(products, into: "products"),
         insert(orders, into: "orders"),
       ], contents: shop.contents,
-      question: "db.orders.find({\"items.product\": \"Tent\"}, {customer: 1, day: 1})")
+      exampleQuery: "db.orders.find({\"items.product\": \"Tent\"}, {customer: 1, day: 1})")
   }
 
   func script(for social: Social) -> SampleScript {
@@ -50,7 +50,7 @@ struct DocumentSample: SampleWriter {
     }
     return SampleScript(
       statements: [insert(people, into: "people"), insert(posts, into: "posts")],
-      contents: social.contents, question: "db.people.find({follows: \"Ada\"}, {city: 1})")
+      contents: social.contents, exampleQuery: "db.people.find({follows: \"Ada\"}, {city: 1})")
   }
 
   func script(for sensors: Sensors) -> SampleScript {
@@ -61,7 +61,7 @@ struct DocumentSample: SampleWriter {
     }
     return SampleScript(
       statements: [insert(readings, into: "readings")], contents: sensors.contents,
-      question:
+      exampleQuery:
         "db.readings.aggregate([{$group: {_id: \"$room\", warmest: {$max: \"$temperature\"}}}])")
   }
 
@@ -76,7 +76,7 @@ struct DocumentSample: SampleWriter {
     return SampleScript(
       statements: [insert(rooms, into: "rooms"), insert(messages, into: "messages")],
       contents: chat.contents,
-      question:
+      exampleQuery:
         "db.messages.find({room: \"general\"}, {author: 1, text: 1}).sort({at: -1}).limit(3)")
   }
 }

@@ -19,115 +19,117 @@ struct ClientMessage {
   private static let emptyRequest = DocumentRequest([:])
 
   /// A malformed message, which closes the connection.
-  struct Fault: Error {
+  struct FramingError: Error {
     /// The `requestID` of the message, used as `responseTo` in the error reply.
     var id: Int32 = 0
     var reason: String
   }
 
   /// The message's opcode, which determines the format of the reply.
-  enum Form: Int32 {
+  enum OpCode: Int32 {
     case query = 2004
     case message = 2013
   }
 
   private enum Flag {
     static let hasChecksum: UInt32 = 1
-    static let needsNoAnswer: UInt32 = 2
+    static let moreToCome: UInt32 = 2
     /// The required flag bits: a server must reject a message that sets one it does not recognize.
     static let required: UInt32 = 0xFFFF
   }
 
   var id: Int32
-  var form: Form
+  var opCode: OpCode
   /// Invalid BSON fails the request, but does not end the connection.
   var request: Result<DocumentRequest, EngineError> = .success(Self.emptyRequest)
-  var wantsAnswer = true
+  var expectsReply = true
 
   /// Parses the first message in `input`.
   /// - Returns: nil if the message is incomplete.
-  static func read(_ input: Span<UInt8>) throws(Fault) -> (message: ClientMessage, sizeBytes: Int)?
-  {
+  static func read(_ input: Span<UInt8>) throws(FramingError) -> (
+    message: ClientMessage, sizeBytes: Int
+  )? {
     guard input.count >= headSizeBytes else { return nil }
     let (size, id, operation) = input.withUnsafeBufferPointer { buffer in
       let head = UnsafeRawBufferPointer(buffer)
       return (Int(head.int32(at: 0)), head.int32(at: 4), head.int32(at: 12))
     }
     guard size >= headSizeBytes, size <= sizeBytesMax else {
-      throw Fault(
+      throw FramingError(
         id: id,
         reason: "message length \(size) is not between \(headSizeBytes) and \(sizeBytesMax) bytes"
       )
     }
-    guard let form = Form(rawValue: operation) else {
-      throw Fault(
+    guard let form = OpCode(rawValue: operation) else {
+      throw FramingError(
         id: id, reason: "operation \(operation) is not supported: use OP_MSG")
     }
     guard input.count >= size else { return nil }
     let bytes = input.extracting(0..<size).withUnsafeBufferPointer { Array($0) }
-    var message = ClientMessage(id: id, form: form)
-    do throws(Fault) {
+    var message = ClientMessage(id: id, opCode: form)
+    do throws(FramingError) {
       switch form {
       case .message: try message.readMessage(bytes)
       case .query: try message.readQuery(bytes[headSizeBytes...])
       }
-    } catch { throw Fault(id: id, reason: error.reason) }
+    } catch { throw FramingError(id: id, reason: error.reason) }
     return (message, size)
   }
 
-  private mutating func readMessage(_ message: [UInt8]) throws(Fault) {
+  private mutating func readMessage(_ message: [UInt8]) throws(FramingError) {
     let start = Self.headSizeBytes + 4
     guard let word = message[...].int32(at: Self.headSizeBytes) else {
-      throw Fault(reason: "a message without flags")
+      throw FramingError(reason: "a message without flags")
     }
     let flags = UInt32(truncatingIfNeeded: word)
-    guard flags & Flag.required & ~(Flag.hasChecksum | Flag.needsNoAnswer) == 0 else {
-      throw Fault(reason: "a message has unknown flags: \(flags & Flag.required)")
+    guard flags & Flag.required & ~(Flag.hasChecksum | Flag.moreToCome) == 0 else {
+      throw FramingError(reason: "a message has unknown flags: \(flags & Flag.required)")
     }
-    wantsAnswer = flags & Flag.needsNoAnswer == 0
+    expectsReply = flags & Flag.moreToCome == 0
     var sections = message[start...]
     if flags & Flag.hasChecksum != 0 {
       let sum = message[...].int32(at: max(start, message.count - 4))
       sections = sections.dropLast(4)
       guard sum == Int(Int32(bitPattern: CRC32C.checksum(Array(message.dropLast(4))))) else {
-        throw Fault(reason: "message checksum mismatch")
+        throw FramingError(reason: "message checksum mismatch")
       }
     }
     try readSections(sections)
   }
 
-  private mutating func readSections(_ bytes: ArraySlice<UInt8>) throws(Fault) {
-    var place = bytes.startIndex
+  private mutating func readSections(_ bytes: ArraySlice<UInt8>) throws(FramingError) {
+    var offset = bytes.startIndex
     var body: ArraySlice<UInt8>?
     var sequences: [DocumentRequest.DocumentSequence] = []
-    while place < bytes.endIndex {
-      let kind = bytes[place]
-      guard kind < 2, let size = bytes.int32(at: place + 1), size >= 5,
-        size <= bytes.endIndex - place - 1
-      else { throw Fault(reason: "a message has an invalid section") }
-      let section = bytes[(place + 1)..<(place + 1 + size)]
-      place = section.endIndex
+    while offset < bytes.endIndex {
+      let kind = bytes[offset]
+      guard kind < 2, let size = bytes.int32(at: offset + 1), size >= 5,
+        size <= bytes.endIndex - offset - 1
+      else { throw FramingError(reason: "a message has an invalid section") }
+      let section = bytes[(offset + 1)..<(offset + 1 + size)]
+      offset = section.endIndex
       if kind == 0 {
-        guard body == nil else { throw Fault(reason: "a message has two commands") }
+        guard body == nil else { throw FramingError(reason: "a message has two commands") }
         body = section
       } else {
         guard let end = section.dropFirst(4).firstIndex(of: 0) else {
-          throw Fault(reason: "a list of documents has no name")
+          throw FramingError(reason: "a list of documents has no name")
         }
         let documents = try Self.split(section[(end + 1)...])
         sequences.append(.init(name: section[(section.startIndex + 4)..<end], documents: documents))
       }
     }
-    guard let body else { throw Fault(reason: "a message has no command") }
+    guard let body else { throw FramingError(reason: "a message has no command") }
     decode(body, sequences)
   }
 
   /// Splits a document sequence at its length prefixes.
-  private static func split(_ bytes: ArraySlice<UInt8>) throws(Fault) -> [ArraySlice<UInt8>] {
+  private static func split(_ bytes: ArraySlice<UInt8>) throws(FramingError) -> [ArraySlice<UInt8>]
+  {
     var (documents, start) = ([ArraySlice<UInt8>](), bytes.startIndex)
     while start < bytes.endIndex {
       guard let size = bytes.int32(at: start), size >= 5, size <= bytes.endIndex - start else {
-        throw Fault(reason: "a document in the message is truncated")
+        throw FramingError(reason: "a document in the message is truncated")
       }
       documents.append(bytes[start..<start + size])
       start += size
@@ -145,14 +147,14 @@ struct ClientMessage {
 
   /// Parses `OP_QUERY`, which legacy drivers use, and current drivers use for the initial
   /// handshake.
-  private mutating func readQuery(_ content: ArraySlice<UInt8>) throws(Fault) {
+  private mutating func readQuery(_ content: ArraySlice<UInt8>) throws(FramingError) {
     guard let nameEnd = content.dropFirst(4).firstIndex(of: 0),
       content.endIndex - nameEnd > 9 + 4,
       let size = content.int32(at: nameEnd + 9), size >= 5,
       size <= content.endIndex - nameEnd - 9
-    else { throw Fault(reason: "the query is truncated") }
+    else { throw FramingError(reason: "the query is truncated") }
     guard content[(content.startIndex + 4)..<nameEnd].reversed().starts(with: "dmc$.".utf8) else {
-      throw Fault(reason: "queries by OP_QUERY are not supported: use OP_MSG")
+      throw FramingError(reason: "queries by OP_QUERY are not supported: use OP_MSG")
     }
     decode(content[(nameEnd + 9)..<(nameEnd + 9 + size)])
   }

@@ -39,29 +39,30 @@ final class MongoDBClient: ProtocolClient {
   /// - Returns: the first member that responds if the connection is direct or there is no primary.
   private static func findPrimary(_ dialer: Dialer) throws(EngineError) -> Member {
     var hello = BSONDocument()
-    func begin(_ wire: Wire) throws(EngineError) { hello = try greet(wire, dialer) }
+    func begin(_ wire: Wire) throws(EngineError) { hello = try handshake(wire, dialer) }
     // Members keep naming a failed primary until they have elected another one.
     var isDialingPrimary = false
     return try dialer.retrying(while: { error, _ in isDialingPrimary && error.category == .device })
     {
       () throws(EngineError) in
       isDialingPrimary = false
-      let first = Member(wire: try dialer.dial(beginning: begin), hello: hello)
+      let first = Member(wire: try dialer.dial(login: begin), hello: hello)
       guard !dialer.settings.mongoDB.isDirect else { return first }
-      func place(_ value: BSONValue?) -> ServerAddress.Place? {
-        value?.text.flatMap { .init($0[...], usualPort: first.wire.place.port) }
+      func endpoint(_ value: BSONValue?) -> ServerAddress.ServerEndpoint? {
+        value?.text.flatMap { .init($0[...], defaultPort: first.wire.endpoint.port) }
       }
-      dialer.discover((hello["hosts"]?.array ?? []).compactMap(place))
+      dialer.discover((hello["hosts"]?.array ?? []).compactMap(endpoint))
       guard !first.isWritable else { return first }
-      dialer.demote(first.wire.place)
-      guard let primary = place(hello["primary"]) else { return first }
+      dialer.demote(first.wire.endpoint)
+      guard let primary = endpoint(hello["primary"]) else { return first }
       isDialingPrimary = true
-      return Member(wire: try dialer.dial(primary, beginning: begin), hello: hello)
+      return Member(wire: try dialer.dial(primary, login: begin), hello: hello)
     }
   }
 
   /// Performs the `hello` handshake, and authenticates if the address has a user name.
-  private static func greet(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> BSONDocument {
+  private static func handshake(_ wire: Wire, _ dialer: Dialer) throws(EngineError) -> BSONDocument
+  {
     let address = dialer.address
     let settings = dialer.settings.mongoDB
     let source = settings.authSource ?? (address.path.isEmpty ? "admin" : address.path)
@@ -75,7 +76,7 @@ final class MongoDBClient: ProtocolClient {
     }
     let hello = try wire.run(command)
     if let name = settings.replicaSet, hello["setName"]?.text != name {
-      throw .connection("\(wire.place) is not a member of the replica set that replicaSet names")
+      throw .connection("\(wire.endpoint) is not a member of the replica set that replicaSet names")
     }
     if dialer.settings.mechanism == MongoDBSettings.certificateMechanism {
       var login: BSONDocument = [
@@ -108,7 +109,7 @@ final class MongoDBClient: ProtocolClient {
     var scram = SCRAM(digest, user: user, password: password, nonce: dialer.network.nonce())
     let challenge = try wire.run([
       "saslStart": 1, "mechanism": .string(mechanism),
-      "payload": .binary(scram.opening, subtype: 0),
+      "payload": .binary(scram.firstMessage, subtype: 0),
       "options": ["skipEmptyExchange": true], "$db": .string(source),
     ])
     func resume(_ payload: [UInt8]) throws(EngineError) -> BSONDocument {
@@ -124,17 +125,18 @@ final class MongoDBClient: ProtocolClient {
   }
 
   /// - Parameter words: a command as BSON. Without words, the result is the server's `hello`.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     guard let bytes = words.last else { return .reply(.bulk(member.hello.bytes)) }
-    let command = settings.completing(try BSONDocument(checking: bytes))
+    let command = settings.addingConcerns(try BSONDocument(checking: bytes))
     var retryCount = 0
     while true {
       let reply = try send(command)
       let code = reply["ok"]?.isTrue == true ? 0 : reply["code"]?.integer ?? 0
       hasLostPrimary = MongoDBSettings.suggestsFailover(code)
       // Retrying cannot make a directly connected secondary writable, or initiate a replica set.
-      let isHopeless = !member.isWritable && (settings.isDirect || member.hello["setName"] == nil)
-      if !isHopeless,
+      let isPermanentFailure =
+        !member.isWritable && (settings.isDirect || member.hello["setName"] == nil)
+      if !isPermanentFailure,
         settings.isRetriable(command, code: code, message: reply["errmsg"]?.text ?? ""),
         try dialer.pause(afterRetries: retryCount)
       {
@@ -175,7 +177,7 @@ final class MongoDBClient: ProtocolClient {
     guard message[...].int32(at: 12) == Int(messageCode),
       let size = message[...].int32(at: 21), size >= 5, size <= message.count - 21,
       let reply = try? BSONDocument(checking: Array(message[21..<21 + size]))
-    else { throw .unreadableAnswer("\(wire.place) is not a MongoDB server") }
+    else { throw .malformedResponse("\(wire.endpoint) is not a MongoDB server") }
     return reply
   }
 }

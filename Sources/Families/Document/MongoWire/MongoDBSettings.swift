@@ -36,7 +36,7 @@ struct MongoDBSettings: Sendable {
     own.authSource = try options.text("authsource")
     own.replicaSet = try options.text("replicaset")
     own.isDirect = try options.flag("directconnection") ?? false
-    guard !own.isDirect || settings.address.places.count == 1 else {
+    guard !own.isDirect || settings.address.endpoints.count == 1 else {
       throw .address("the option 'directconnection' needs an address with one host")
     }
     let mechanism = try options.keyword(
@@ -90,7 +90,7 @@ struct MongoDBSettings: Sendable {
 
   /// Adds the address's read and write concerns to a BSON command that has none of its own. In a
   /// transaction, the first command takes the read concern and the last one the write concern.
-  func completing(_ command: BSONDocument) -> BSONDocument {
+  func addingConcerns(_ command: BSONDocument) -> BSONDocument {
     guard !writeConcern.isEmpty || readConcernLevel != nil else { return command }
     let name = command.firstName?.lowercased() ?? ""
     let isInTransaction = command["autocommit"] != nil

@@ -14,7 +14,7 @@ struct MongoLogin {
     var scram: SCRAMServer
     let user: BSONDocument
     let skipsEmptyStep: Bool
-    var isProven = false
+    var isVerified = false
   }
 
   static let commands: Set<String> = ["saslStart", "saslContinue", "logout", "connectionStatus"]
@@ -63,7 +63,7 @@ struct MongoLogin {
   {
     let name = command["mechanism"]?.text ?? ""
     guard let digest = Credentials.mechanisms.first(where: { $0.name == name })?.digest else {
-      return ServerMessage.refusal(
+      return ServerMessage.errorReply(
         "Received authentication for mechanism \(name) which is not enabled", code: 334,
         name: "MechanismUnavailable")
     }
@@ -85,12 +85,14 @@ struct MongoLogin {
 
   private mutating func proceed(_ command: BSONDocument) -> BSONDocument {
     guard var current = exchange.take() else {
-      return ServerMessage.refusal("No SASL session state found", code: 17, name: "ProtocolError")
+      return ServerMessage.errorReply(
+        "No SASL session state found", code: 17, name: "ProtocolError")
     }
-    let signature = current.isProven ? [] : current.scram.signature(for: Self.payload(of: command))
+    let signature =
+      current.isVerified ? [] : current.scram.signature(for: Self.payload(of: command))
     guard let signature else { return Self.failure }
-    let isDone = current.isProven || current.skipsEmptyStep
-    current.isProven = true
+    let isDone = current.isVerified || current.skipsEmptyStep
+    current.isVerified = true
     if isDone { user = current.user } else { exchange = current }
     return Self.step(signature, isDone: isDone)
   }
@@ -107,6 +109,6 @@ struct MongoLogin {
   }
 
   private static var failure: BSONDocument {
-    ServerMessage.refusal("Authentication failed.", code: 18, name: "AuthenticationFailed")
+    ServerMessage.errorReply("Authentication failed.", code: 18, name: "AuthenticationFailed")
   }
 }

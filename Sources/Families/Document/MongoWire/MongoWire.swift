@@ -6,7 +6,7 @@ import Server
 /// MongoDB's wire protocol, for the doc family.
 public let mongoWire: WireProtocol = {
   let service = Service(
-    family: "doc", protocolName: "MongoDB", port: 27017, makeHandler: { MessageHandler($0) },
+    family: "doc", protocolName: "MongoDB", port: 27017, makeHandler: { MongoHandler($0) },
     primaryURL: { "mongodb://\($0)/?directConnection=true" },
     variables: { host, port in
       // Frameworks append the database name, so the address ends after the port.
@@ -25,7 +25,7 @@ public let mongoWire: WireProtocol = {
   wire.optionSeparators = "&;"
   wire.harmlessOptions = MongoDBSettings.harmlessOptions
   wire.isStateless = true
-  wire.standInSetup = { $0.isEmpty ? nil : "use \($0)" }
+  wire.localSessionSetup = { $0.isEmpty ? nil : "use \($0)" }
   wire.importsFiles = true
   wire.catalog = CatalogQuery.all
   return wire

@@ -22,12 +22,12 @@ struct ServerGreeting {
   /// - Parameters:
   ///   - command: the command name, which selects `isWritablePrimary` or `ismaster` in the reply.
   ///   - supportsHello: whether the driver sent `helloOk`.
-  func answer(to command: String, knowsHello: Bool) -> BSONDocument {
+  func reply(to command: String, supportsHello: Bool) -> BSONDocument {
     let time = BSONValue.timestamp(
       BSONTimestamp(seconds: UInt32(truncatingIfNeeded: nowMilliseconds / 1000), increment: 1))
-    let moment: BSONValue = ["ts": time, "t": .int64(1)]
+    let opTime: BSONValue = ["ts": time, "t": .int64(1)]
     let date = BSONValue.date(nowMilliseconds)
-    var fields: [(String, BSONValue)] = knowsHello ? [("helloOk", true)] : []
+    var fields: [(String, BSONValue)] = supportsHello ? [("helloOk", true)] : []
     fields += [
       ("topologyVersion", Self.version), ("hosts", [.string(address)]), ("setName", "rs0"),
       ("setVersion", 1), (command == "hello" ? "isWritablePrimary" : "ismaster", true),
@@ -35,7 +35,7 @@ struct ServerGreeting {
       (
         "lastWrite",
         [
-          "opTime": moment, "lastWriteDate": date, "majorityOpTime": moment,
+          "opTime": opTime, "lastWriteDate": date, "majorityOpTime": opTime,
           "majorityWriteDate": date,
         ]
       ), ("maxBsonObjectSize", .int32(16 << 20)),

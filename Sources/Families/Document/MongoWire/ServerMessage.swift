@@ -10,7 +10,7 @@ enum ServerMessage {
 
   /// Appends a reply document, framed as `OP_MSG` or `OP_REPLY` to match the request.
   static func write(
-    _ document: [UInt8], to id: Int32, _ form: ClientMessage.Form, number: Int32,
+    _ document: [UInt8], to id: Int32, _ form: ClientMessage.OpCode, number: Int32,
     output: inout [UInt8]
   ) {
     let isMessage = form == .message
@@ -37,20 +37,20 @@ enum ServerMessage {
   private static let codes: [String: Int32] = ["Interrupted": 11601, "MaxTimeMSExpired": 50]
 
   /// The `{ok: 0, …}` reply for an error that the engine did not turn into a reply itself.
-  static func refusal(_ error: EngineError) -> BSONDocument {
+  static func errorReply(_ error: EngineError) -> BSONDocument {
     let name = error.code == EngineError.interrupted().code ? "Interrupted" : error.code
     let code = codes[name]
-    return refusal(error.message, code: code ?? 1, name: code == nil ? "InternalError" : name)
+    return errorReply(error.message, code: code ?? 1, name: code == nil ? "InternalError" : name)
   }
 
-  static func refusal(_ message: String, code: Int32, name: String) -> BSONDocument {
+  static func errorReply(_ message: String, code: Int32, name: String) -> BSONDocument {
     [
       "ok": 0.0, "errmsg": .string(message), "code": .int32(code), "codeName": .string(name),
     ]
   }
 
   /// The HTTP response for a browser that connects to this port.
-  static let page = Array(
+  static let httpResponse = Array(
     ("HTTP/1.0 200 OK\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n"
       + "It looks like you are trying to access MongoDB over HTTP on the native driver port.\r\n")
       .utf8)

@@ -47,22 +47,24 @@ final class BoltClient: ProtocolClient {
   /// query.
   private func routeIfNeeded() throws(EngineError) {
     guard dialer.settings.isRouted, !isAtLeader, !isInTransaction else { return }
-    let request = [dialer.settings.routingContext(at: wire.place), .array([]), database]
+    let request = [dialer.settings.routingContext(at: wire.endpoint), .array([]), database]
     var reader = PackStreamReader(
       try Self.exchange(.route, request.map { PackStreamWriter.encoded($0) }, over: wire)[0])
     guard case .array(let servers)? = (try? reader.metadata())?["rt"]?["servers"] else {
-      throw .unreadableAnswer("it has no routing table")
+      throw .malformedResponse("it has no routing table")
     }
-    func places(_ role: String) -> [ServerAddress.Place] {
-      servers.flatMap { server -> [ServerAddress.Place] in
+    func endpoints(_ role: String) -> [ServerAddress.ServerEndpoint] {
+      servers.flatMap { server -> [ServerAddress.ServerEndpoint] in
         guard server["role"]?.string == role, case .array(let addresses)? = server["addresses"]
         else { return [] }
-        return addresses.compactMap { .init(($0.string ?? "")[...], usualPort: wire.place.port) }
+        return addresses.compactMap {
+          .init(($0.string ?? "")[...], defaultPort: wire.endpoint.port)
+        }
       }
     }
-    dialer.discover(places("ROUTE"))
-    guard let leader = places("WRITE").first else { return }
-    if leader != wire.place {
+    dialer.discover(endpoints("ROUTE"))
+    guard let leader = endpoints("WRITE").first else { return }
+    if leader != wire.endpoint {
       let next: Wire
       do throws(EngineError) {
         next = try dialer.dial(leader) { (wire) throws(EngineError) in
@@ -92,7 +94,7 @@ final class BoltClient: ProtocolClient {
       let version = BoltVersion(
         choosingFrom: BoltVersion.magic + (try wire.take(4)) + proposals.map { _ in 0 })
     else {
-      throw .unreadableAnswer("\(wire.place) does not support any Bolt version from 4.4 to 5.4")
+      throw .malformedResponse("\(wire.endpoint) does not support any Bolt version from 4.4 to 5.4")
     }
     var login: [Value.Field] = [.init("scheme", "none")]
     if let password = dialer.address.password {
@@ -105,7 +107,7 @@ final class BoltClient: ProtocolClient {
       .init("user_agent", "loupe/1"), .init("bolt_agent", ["product": "loupe/1"]),
     ]
     if dialer.settings.isRouted {
-      hello.append(.init("routing", dialer.settings.routingContext(at: wire.place)))
+      hello.append(.init("routing", dialer.settings.routingContext(at: wire.endpoint)))
     }
     let fields = PackStreamWriter.encoded(.document(version.hasLogon ? hello : hello + login))
     var greeting = PackStreamReader(try exchange(.hello, [fields], over: wire)[0])
@@ -116,7 +118,7 @@ final class BoltClient: ProtocolClient {
   }
 
   /// - Parameter words: `begin`, `commit`, `rollback`, `use NAME` or `run QUERY PARAMETERS`.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let name = (words.first ?? []).text
     // Check the transaction state here, because an out-of-state message would close the connection.
     if name != "run", isInTransaction != ["commit", "rollback"].contains(name) {
@@ -176,11 +178,11 @@ final class BoltClient: ProtocolClient {
 
   private func perform(_ name: String, _ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if name != "use" { try routeIfNeeded() }
-    let place = PackStreamWriter.encoded(database)
+    let databaseOptions = PackStreamWriter.encoded(database)
     switch name {
     case "run" where words.count == 2:
       let query = PackStreamWriter.encoded(.text(words[0].text))
-      let options = isInTransaction ? PackStreamWriter.encoded([:]) : place
+      let options = isInTransaction ? PackStreamWriter.encoded([:]) : databaseOptions
       let head = try Self.exchange(.run, [query, words[1], options], over: wire)
       let rest = try Self.exchange(.pull, [PackStreamWriter.encoded(["n": -1])], over: wire)
       showNotifications(in: rest.last ?? [])
@@ -188,7 +190,7 @@ final class BoltClient: ProtocolClient {
     case "use":
       (dialer.address.path, isAtLeader) = ((words.first ?? []).text, false)
       return .tag("OK", notices: [])
-    case "begin": _ = try Self.exchange(.begin, [place], over: wire)
+    case "begin": _ = try Self.exchange(.begin, [databaseOptions], over: wire)
     default: _ = try Self.exchange(name == "commit" ? .commit : .rollBack, [], over: wire)
     }
     isInTransaction = name == "begin"
@@ -201,7 +203,7 @@ final class BoltClient: ProtocolClient {
     throws(EngineError) -> [[UInt8]]
   {
     try send(request, fields, over: wire)
-    var answers: [[UInt8]] = []
+    var responses: [[UInt8]] = []
     while true {
       var message: [UInt8] = []
       while case let size = try wire.number(UInt16.self), size > 0 {
@@ -209,16 +211,16 @@ final class BoltClient: ProtocolClient {
       }
       // An empty message is a NOOP keep-alive.
       if message.isEmpty { continue }
-      answers.append(Array(message.dropFirst(2)))
+      responses.append(Array(message.dropFirst(2)))
       switch message.dropFirst().first.flatMap(BoltResponse.init) {
       case .record: break
-      case .success: return answers
+      case .success: return responses
       case .failure:
         var reader = PackStreamReader(Array(message.dropFirst(2)))
         let failure = try? reader.metadata()
         let code = failure?["code"]?.string?.split(separator: ".").last ?? "UnknownError"
         throw EngineError(String(code), .usage, failure?["message"]?.string ?? "refused")
-      case .ignored, nil: throw .unreadableAnswer()
+      case .ignored, nil: throw .malformedResponse()
       }
     }
   }

@@ -32,7 +32,7 @@ enum BoltFailure {
   ]
 
   /// Engine error codes whose Neo4j status code has a different name.
-  private static let others = [
+  private static let renamedCodes = [
     "ConstraintVerificationFailed": "Neo.ClientError.Schema.ConstraintValidationFailed",
     "IndexBelongsToConstraint": "Neo.ClientError.Schema.ForbiddenOnConstraintIndex",
     "InvalidRequest": "Neo.ClientError.Request.Invalid",
@@ -55,7 +55,7 @@ enum BoltFailure {
     if error.code == "ProcedureError", error.message.hasPrefix("There is no procedure") {
       return "Neo.ClientError.Procedure.ProcedureNotFound"
     }
-    if let other = others[error.code] { return other }
+    if let other = renamedCodes[error.code] { return other }
     switch (error.code, error.category) {
     case ("SchemaRuleNotFound", _):
       return "Neo.ClientError.Schema."

@@ -42,11 +42,11 @@ extension BoltHandler {
         throw EngineError("unsupported", .unsupported, "a routing policy is not supported")
       }
       let request = CypherRequest("CALL dbms.routing.getRoutingTable({})")
-      try openSession(["db": .text(name ?? "")]).run(request: request) { [unowned self] answer in
+      try openSession(["db": .text(name ?? "")]).run(request: request) { [unowned self] result in
         do throws(EngineError) {
-          var reader = PackStreamReader(BoltResult(try answer.get())?.firstRow ?? [])
+          var reader = PackStreamReader(BoltResult(try result.get())?.firstRow ?? [])
           guard case .array(let row) = try reader.metadata(), row.count == 2 else {
-            throw .unreadableAnswer("it has no routing table")
+            throw .malformedResponse("it has no routing table")
           }
           var table: [Value.Field] = [.init("ttl", row[0]), .init("servers", row[1])]
           if let name { table.append(.init("db", .text(name))) }

@@ -8,7 +8,7 @@ extension BoltHandler {
   /// The names that are accepted for the single database.
   private static let databaseNames: Set<String> = ["", "neo4j", "system"]
 
-  static func refusal(ofDatabase text: String) -> EngineError? {
+  static func validationError(ofDatabase text: String) -> EngineError? {
     let name = DatabaseName(text)
     guard name.copy == nil, !databaseNames.contains(name.name) else { return nil }
     return EngineError(
@@ -20,7 +20,7 @@ extension BoltHandler {
   func openSession(_ options: Value) throws(EngineError) -> ClientSession {
     let text = options["db"]?.string ?? ""
     database = text
-    if let refusal = Self.refusal(ofDatabase: text) { throw refusal }
+    if let refusal = Self.validationError(ofDatabase: text) { throw refusal }
     let copy = DatabaseName(text).copy
     if let session, copy == connection.client.copyName { return session }
     try connection.client.useCopy(named: copy)
@@ -49,9 +49,9 @@ extension BoltHandler {
       // Outside a transaction, a new query discards the unread results of earlier ones.
       if transaction == nil { results = [:] }
       request.options = if let transaction { transaction } else { try queryOptions(options) }
-      session.run(request: request) { [unowned self] answer in
+      session.run(request: request) { [unowned self] response in
         connection.client.wakeMilliseconds = nil
-        switch answer {
+        switch response {
         case .success(let outcome): begin(outcome)
         case .failure(let error): fail(error)
         }
@@ -80,12 +80,12 @@ extension BoltHandler {
   }
 
   /// - Parameter number: the query ID (`qid`) of the result; nil or -1 for the last one.
-  func hand(out count: Int64, of number: Int64?, isRead: Bool) {
+  func streamRecords(upTo count: Int64, of number: Int64?, sendsRecords: Bool) {
     let number = number.flatMap { $0 < 0 ? nil : $0 } ?? lastResult
     guard var result = results.removeValue(forKey: number) else {
       return fail(EngineError("InvalidRequest", .usage, "there is no open result"))
     }
-    result.take(count, isRead: isRead, to: &connection.output)
+    result.consume(count, sendsRecords: sendsRecords, to: &connection.output)
     guard result.isAtEnd else {
       results[number] = result
       return succeed(PackStreamWriter.encoded(["has_more": true]))
@@ -110,8 +110,8 @@ extension BoltHandler {
       let session = try openSession(options)
       results = [:]
       let parsed = try queryOptions(options)
-      let finish: (ClientSession.Answer) -> Void = { [unowned self] answer in
-        if case .failure(let error) = answer { return fail(error) }
+      let finish: (ClientSession.StatementResult) -> Void = { [unowned self] response in
+        if case .failure(let error) = response { return fail(error) }
         transaction = parsed
         succeed()
       }
@@ -133,8 +133,8 @@ extension BoltHandler {
     }
     (transaction, results) = (nil, [:])
     let statement = Array((isCommitted ? "COMMIT" : "ROLLBACK").utf8)
-    session.run(statement.span) { [unowned self] answer in
-      if case .failure(let error) = answer { return fail(error) }
+    session.run(statement.span) { [unowned self] response in
+      if case .failure(let error) = response { return fail(error) }
       succeed(isCommitted ? PackStreamWriter.map(adding: [("bookmark", bookmark)]) : [0xA0])
     }
   }

@@ -16,7 +16,7 @@ final class BoltHandler: ProtocolHandler {
   private var version: BoltVersion?
   /// The default options for all requests, set by HELLO.
   private(set) var defaults = CypherRequest.Options()
-  private var isGreeted = false
+  private var hasReceivedHello = false
   /// Whether the connection is in the FAILED state, in which requests are ignored until RESET.
   private var hasFailed = false
   /// The options of the open transaction; nil if there is none.
@@ -47,7 +47,7 @@ final class BoltHandler: ProtocolHandler {
   private func greet(_ input: Span<UInt8>) -> Int {
     let bytes = (0..<min(input.count, BoltVersion.sizeBytes)).map { input[$0] }
     guard bytes.count >= 4 else { return 0 }
-    guard BoltVersion.isGreeting(bytes) else {
+    guard BoltVersion.isHandshake(bytes) else {
       connection.output += Array(
         ("HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n"
           + "This is the Bolt port. Connect with a Neo4j driver, as in bolt://localhost.\r\n")
@@ -68,14 +68,14 @@ final class BoltHandler: ProtocolHandler {
     -> (message: [UInt8], sizeBytes: Int)?
   {
     var chunks: [Range<Int>] = []
-    var (place, total) = (0, 0)
+    var (offset, total) = (0, 0)
     while true {
-      guard place + 2 <= input.count else { return nil }
-      let size = Int(input[place]) << 8 | Int(input[place + 1])
-      place += 2
+      guard offset + 2 <= input.count else { return nil }
+      let size = Int(input[offset]) << 8 | Int(input[offset + 1])
+      offset += 2
       if size == 0 { break }
-      chunks.append(place..<place + size)
-      place += size
+      chunks.append(offset..<offset + size)
+      offset += size
       total += size
       guard total <= messageSizeMax else {
         throw Self.invalid("a message has more than \(messageSizeMax) bytes")
@@ -86,7 +86,7 @@ final class BoltHandler: ProtocolHandler {
     for chunk in chunks {
       input.extracting(chunk).withUnsafeBufferPointer { message.append(contentsOf: $0) }
     }
-    return (message, place)
+    return (message, offset)
   }
 
   private static func invalid(_ reason: String) -> EngineError {
@@ -100,7 +100,7 @@ final class BoltHandler: ProtocolHandler {
       throw Self.invalid("unknown message type \(tag)")
     }
     if hasFailed, request != .reset, request != .goodbye { return write(.ignored) }
-    guard isGreeted || request == .hello || request == .goodbye else {
+    guard hasReceivedHello || request == .hello || request == .goodbye else {
       throw Self.invalid("the first message must be HELLO")
     }
     switch request {
@@ -112,7 +112,7 @@ final class BoltHandler: ProtocolHandler {
     case .commit, .rollBack: end(isCommitted: request == .commit)
     case .pull, .discard:
       let (count, id) = try BoltFields.stream(try reader.metadata())
-      hand(out: count, of: id, isRead: request == .pull)
+      streamRecords(upTo: count, of: id, sendsRecords: request == .pull)
     case .route:
       // Every router has the same table, so the bookmarks do not matter.
       let (context, _) = (try reader.metadata(), try reader.metadata())
@@ -125,10 +125,10 @@ final class BoltHandler: ProtocolHandler {
   }
 
   private func greet(_ options: Value) throws(EngineError) {
-    isGreeted = true
+    hasReceivedHello = true
     let agent = options["user_agent"]?.string
     connection.client.program = agent ?? ""
-    var answer: [Value.Field] = [
+    var fields: [Value.Field] = [
       .init("server", .text("Neo4j/\(cypherServerVersion)")),
       .init("connection_id", .text("bolt-\(connection.client.number)")),
       .init("hints", .document([])),
@@ -138,11 +138,11 @@ final class BoltHandler: ProtocolHandler {
     var usesUTC = false
     if isLegacy, case .array(let patches)? = options["patch_bolt"], patches.contains("utc") {
       usesUTC = true
-      answer.append(.init("patch_bolt", ["utc"]))
+      fields.append(.init("patch_bolt", ["utc"]))
     }
     defaults = CypherRequest.Options(isLegacy: isLegacy, usesUTC: usesUTC)
     try defaults.read(options)
-    succeed(PackStreamWriter.encoded(.document(answer)))
+    succeed(PackStreamWriter.encoded(.document(fields)))
   }
 
   /// Handles ROUTE. A single server lists itself, at the address that the client used.
@@ -154,7 +154,7 @@ final class BoltHandler: ProtocolHandler {
       return fail(error)
     }
     let name = request.database ?? "neo4j"
-    if let error = Self.refusal(ofDatabase: name) { return fail(error) }
+    if let error = Self.validationError(ofDatabase: name) { return fail(error) }
     if isInCluster() { return routeInCluster(database: request.database, policy: request.policy) }
     // A single server satisfies every policy.
     let address = request.address ?? connection.serverAddress

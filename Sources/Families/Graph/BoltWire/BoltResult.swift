@@ -3,7 +3,7 @@ import EngineAPI
 /// A buffered query result that the client consumes with PULL or DISCARD.
 struct BoltResult {
   private let rows: [UInt8]
-  private var place = 0
+  private var offset = 0
   /// The summary metadata sent after the last row, as an encoded map.
   let summary: [UInt8]
   /// The column names, as an encoded list.
@@ -18,7 +18,7 @@ struct BoltResult {
     (self.columns, self.rows, self.summary) = (columns, rows, summary)
   }
 
-  var isAtEnd: Bool { place == rows.count }
+  var isAtEnd: Bool { offset == rows.count }
 
   /// The encoded rows, starting at the first one's list of values.
   var firstRow: [UInt8] { Array(rows.dropFirst(4)) }
@@ -27,12 +27,14 @@ struct BoltResult {
   /// - Parameters:
   ///   - count: the number of rows, or a negative value for all.
   ///   - sendsRecords: true for PULL; false for DISCARD, which skips the rows.
-  mutating func take(_ count: Int64, isRead: Bool, to output: inout [UInt8]) {
+  mutating func consume(_ count: Int64, sendsRecords: Bool, to output: inout [UInt8]) {
     var left = count
     while !isAtEnd, left != 0 {
-      let start = place + 4
-      place = start + rows[place..<start].reduce(0) { $0 << 8 | Int($1) }
-      if isRead { output.append(boltMessage: BoltResponse.record.rawValue, [rows[start..<place]]) }
+      let start = offset + 4
+      offset = start + rows[offset..<start].reduce(0) { $0 << 8 | Int($1) }
+      if sendsRecords {
+        output.append(boltMessage: BoltResponse.record.rawValue, [rows[start..<offset]])
+      }
       left -= 1
     }
   }

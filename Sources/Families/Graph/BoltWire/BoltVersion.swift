@@ -8,19 +8,19 @@ struct BoltVersion: Equatable {
   static let sizeBytes = 20
   static let magic: [UInt8] = [0x60, 0x60, 0xB0, 0x17]
   /// The supported minor versions, by major version.
-  private static let spoken: [Int: ClosedRange<Int>] = [4: 4...4, 5: 0...4]
+  private static let supported: [Int: ClosedRange<Int>] = [4: 4...4, 5: 0...4]
 
   var major: Int
   var minor: Int
 
-  static func isGreeting(_ input: [UInt8]) -> Bool { input.starts(with: magic) }
+  static func isHandshake(_ input: [UInt8]) -> Bool { input.starts(with: magic) }
 
   /// Chooses the highest supported version in the first acceptable proposal. Proposals are in the
   /// client's order of preference.
   init?(choosingFrom input: [UInt8]) {
     for start in stride(from: 4, to: Self.sizeBytes, by: 4) {
       let (range, minor, major) = (Int(input[start + 1]), Int(input[start + 2]), input[start + 3])
-      guard let spoken = Self.spoken[Int(major)] else { continue }
+      guard let spoken = Self.supported[Int(major)] else { continue }
       let best = min(minor, spoken.upperBound)
       guard best >= max(spoken.lowerBound, minor - range) else { continue }
       (self.major, self.minor) = (Int(major), best)

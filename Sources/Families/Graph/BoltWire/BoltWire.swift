@@ -53,8 +53,8 @@ extension ConnectionSettings {
 
   /// The `routing` field of HELLO and ROUTE. A single server returns this `address` as the leader,
   /// so it must be the host that responded, among those that the user listed.
-  func routingContext(at place: ServerAddress.Place) -> Value {
-    let named = address.places.contains(place) ? place : address.places[0]
+  func routingContext(at endpoint: ServerAddress.ServerEndpoint) -> Value {
+    let named = address.endpoints.contains(endpoint) ? endpoint : address.endpoints[0]
     var fields: [Value.Field] = [.init("address", .text("\(named)"))]
     if let policy = protocolSettings as? String { fields.append(.init("policy", .text(policy))) }
     return .document(fields)

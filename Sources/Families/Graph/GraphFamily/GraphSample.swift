@@ -7,12 +7,12 @@ struct GraphSample: SampleWriter {
   /// Starts with a uniqueness constraint, which prevents loading a sample twice.
   private func script(
     _ name: String, unique label: String, _ key: String, _ statements: [String], _ contents: String,
-    _ question: String
+    _ exampleQuery: String
   ) -> SampleScript {
     let constraint =
       "CREATE CONSTRAINT sample_\(name) FOR (n:\(label)) REQUIRE n.\(key) IS UNIQUE;"
     return SampleScript(
-      statements: [constraint] + statements, contents: contents, question: question)
+      statements: [constraint] + statements, contents: contents, exampleQuery: exampleQuery)
   }
 
   /// Builds one UNWIND statement that applies `rest` to each of the rows.

@@ -23,28 +23,28 @@ extension KeyValueEngine {
   private func syncPeriodically(_ now: Int64) {
     do throws(StorageError) {
       store.log?.lastSyncMilliseconds = now
-      try heal()
+      try repairLog()
       try store.sync(at: now)
     } catch {
-      assert(!store.health.isWell, "what a disk refused leaves something to do")
+      assert(!store.health.isHealthy, "what a disk refused leaves something to do")
     }
   }
 
-  func settle() throws(EngineError) {
+  func flushBuffers() throws(EngineError) {
     do throws(StorageError) {
-      try heal()
+      try repairLog()
       try store.write()
     } catch {
       throw .notLogged(error)
     }
   }
 
-  var exposure: Exposure { store.log?.exposure ?? .none }
+  var unsyncedWrites: UnsyncedWrites { store.log?.unsyncedWrites ?? .none }
 
   func close() throws(EngineError) {
     do throws(StorageError) {
       store.nextRewriteMilliseconds = 0
-      try heal()
+      try repairLog()
       try store.sync(at: environment.time.nowMilliseconds)
       try store.log?.close()
     } catch {
@@ -66,10 +66,10 @@ extension KeyValueEngine {
       (store.log?.segmentSizeBytes ?? 0) <= Self.rereadSizeBytesMax
     {
       // If reloading fails, keep the current keyspace.
-      do throws(StorageError) { try read() } catch {}
+      do throws(StorageError) { try reload() } catch {}
     }
     // Views show the load of each hash table, so it must be the same in a copy of this engine.
-    keyspace.settle(now: environment.time.nowMilliseconds)
+    keyspace.normalize(now: environment.time.nowMilliseconds)
     keyspace.reseed(
       Environment(
         time: environment.time, disk: environment.disk, interrupt: environment.interrupt,
@@ -82,7 +82,7 @@ extension KeyValueEngine {
   private static let rereadMemoryBytesMax = 4 << 20
   private static let rereadKeyCountMax = 10_000
 
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     ConfigCommand.statements(for: keyspace.settings.pointee) + scripts.statements
   }
 
@@ -95,7 +95,7 @@ extension KeyValueEngine {
       return .tag("CHECKPOINT", notices: [])
     case .flush:
       do throws(StorageError) {
-        try heal()
+        try repairLog()
         try store.sync(at: environment.time.nowMilliseconds)
       } catch {
         throw .notLogged(error)

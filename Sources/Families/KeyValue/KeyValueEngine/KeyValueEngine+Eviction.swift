@@ -10,21 +10,21 @@ extension KeyValueEngine {
     try evict()
     guard keyspace.heap.usedBytes > keyspace.settings.pointee.maxMemoryBytes else { return }
     if keyspace.interrupt.isSet {
-      session.breakQueue()
+      session.flagTransaction()
       throw .interrupted()
     }
     // Queuing any command takes memory.
     let isQueued = session.queuedCommands != nil && !command.flags.contains(.notQueued)
     guard isQueued || command.flags.contains(.denyOutOfMemory) else { return }
     keyspace.statistics.pointee.commands[index].rejected += 1
-    session.breakQueue()
+    session.flagTransaction()
     throw outOfMemory
   }
 
   /// The OOM error, with a hint on how to make the command succeed.
   private var outOfMemory: EngineError {
     var error = EngineError.outOfMemory
-    error.hint = MemoryBound(keyspace).wayOut
+    error.hint = MemoryLimit(keyspace).hint
     return error
   }
 
@@ -45,7 +45,7 @@ extension KeyValueEngine {
     let key = entry.key.copied
     keyspace.databases[databaseIndex].pointee.remove(entry)
     keyspace.statistics.pointee.evictedKeys += 1
-    keyspace.departures.append(Departure(key: key, reason: "evicted", time: now))
+    keyspace.recentRemovals.append(KeyRemoval(key: key, reason: "evicted", time: now))
     withWord(key) { key in
       keyspace.changed(key, databaseIndex: databaseIndex, "evicted", .evicted)
     }

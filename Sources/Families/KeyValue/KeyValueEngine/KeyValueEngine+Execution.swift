@@ -18,13 +18,14 @@ extension KeyValueEngine {
       reply = try respond(
         to: words, commandIndex: CommandTable.shared.index(of: words[0]), for: session)
     } catch {
-      if session.isSilent() { return .written("", then: nil) }
+      if session.shouldSuppressReply() { return .printed("", then: nil) }
       throw error
     }
     if session.wait != nil { return .blocked(waitsFor: nil) }
     // Subscription confirmations are messages, not replies, so CLIENT REPLY does not suppress them.
-    let isSilent = session.isSilent() && !words[0].text.lowercased().hasSuffix("subscribe")
-    return isSilent ? .written("", then: nil) : .reply(session.inProtocol(reply))
+    let isSilent =
+      session.shouldSuppressReply() && !words[0].text.lowercased().hasSuffix("subscribe")
+    return isSilent ? .printed("", then: nil) : .reply(session.adaptedToProtocol(reply))
   }
 
   /// Runs a command, and then serves the clients that waited for its keys.
@@ -41,7 +42,7 @@ extension KeyValueEngine {
       keyspace.statistics.pointee.noteError(error.code)
       throw error
     }
-    if keyspace.waits.hasReadyKeys, !isInStep { try serveWaits() }
+    if keyspace.waits.hasReadyKeys, !isInExecutionUnit { try serveWaits() }
     return reply
   }
 
@@ -57,14 +58,14 @@ extension KeyValueEngine {
       {
         return reply
       }
-      session.breakQueue()
+      session.flagTransaction()
       throw .unknownCommand(words, nearest: table.nearest(to: words[0].text))
     }
     let command = table.commands[index]
     try check(command, index, words, for: session)
     if session.queuedCommands != nil, !command.flags.contains(.notQueued) {
       guard !command.flags.contains(.notInTransaction) else {
-        session.breakQueue()
+        session.flagTransaction()
         throw .reply("ERR Command not allowed inside a transaction")
       }
       session.queuedCommands?.append(words.map(\.copied))
@@ -78,7 +79,7 @@ extension KeyValueEngine {
   ) throws(EngineError) {
     guard command.accepts(wordCount: words.count) else {
       keyspace.statistics.pointee.commands[index].rejected += 1
-      session.breakQueue()
+      session.flagTransaction()
       let error = EngineError.wrongArgumentCount(command.name)
       guard command.name == "exec" else { throw error }
       // A malformed EXEC still ends the transaction.
@@ -94,22 +95,22 @@ extension KeyValueEngine {
     if session.needsAdmission, let delegate {
       try admit(command, words, for: session, by: delegate)
     }
-    if command.flags.contains(.write), store.needsCare(keyspace.settings.pointee.logSync) {
+    if command.flags.contains(.write), store.needsPreparation(keyspace.settings.pointee.logSync) {
       do throws(EngineError) { try prepareLog() } catch {
-        session.breakQueue()
+        session.flagTransaction()
         throw error
       }
     }
-    if command.flags.contains(.step) { prepareLogForScript() }
-    guard keyspace.settings.pointee.maxMemoryBytes > 0, !isInStep else { return }
+    if command.flags.contains(.executionUnit) { prepareLogForScript() }
+    guard keyspace.settings.pointee.maxMemoryBytes > 0, !isInExecutionUnit else { return }
     try makeRoom(for: command, index, session)
   }
 
   /// A script might only read, so a log failure is saved and reported at its first write.
   private func prepareLogForScript() {
-    logRefusal = nil
-    guard store.needsCare(keyspace.settings.pointee.logSync) else { return }
-    do throws(EngineError) { try prepareLog() } catch { logRefusal = error }
+    logWriteError = nil
+    guard store.needsPreparation(keyspace.settings.pointee.logSync) else { return }
+    do throws(EngineError) { try prepareLog() } catch { logWriteError = error }
   }
 
   /// Runs a command that has been checked, then logs what it changed.
@@ -118,16 +119,16 @@ extension KeyValueEngine {
   ) throws(EngineError) -> Reply {
     var keyspace = keyspace
     let time = environment.time
-    let now = stepMilliseconds ?? time.nowMilliseconds
-    if now < keyspace.expiredUntil, !isInStep {
-      beginLogAnew()
+    let now = executionUnitMilliseconds ?? time.nowMilliseconds
+    if now < keyspace.expiredUntil, !isInExecutionUnit {
+      checkpointAfterClockRewind()
       keyspace = self.keyspace
     }
     let call = Call(keyspace: keyspace, client: session, words: words, now: now)
     let changesBefore = keyspace.changeCount
     let databaseBefore = session.databaseIndex
-    if monitorCount > 0, command.flags.contains(.step) {
-      tellMonitors(command, words, of: session, at: call.now)
+    if monitorCount > 0, command.flags.contains(.executionUnit) {
+      feedMonitors(command, words, of: session, at: call.now)
     }
     if keyspace.watches.tracking.isOn {
       if !session.isScripted { keyspace.watches.tracking.changingSessionID = session.id }
@@ -145,9 +146,9 @@ extension KeyValueEngine {
     let duration = time.monotonicNanoseconds &- start
     // Rolling a script back replaces the keyspace.
     if keyspace !== self.keyspace { keyspace = self.keyspace }
-    note(index, duration: duration, call, in: keyspace)
-    if monitorCount > 0, !command.flags.contains(.step) {
-      tellMonitors(command, words, of: session, at: call.now)
+    recordStatistics(index, duration: duration, call, in: keyspace)
+    if monitorCount > 0, !command.flags.contains(.executionUnit) {
+      feedMonitors(command, words, of: session, at: call.now)
     }
     let changeCount = keyspace.changeCount - changesBefore
     session.lastTrace.note(
@@ -157,7 +158,7 @@ extension KeyValueEngine {
       keyspace.statistics.pointee.peakMemoryBytes = max(
         keyspace.statistics.pointee.peakMemoryBytes, keyspace.heap.usedBytes)
       // The commands run by EXEC or a script have already been logged as one record.
-      if command.flags.isDisjoint(with: [.notQueued, .step]) {
+      if command.flags.isDisjoint(with: [.notQueued, .executionUnit]) {
         session.lastTrace.logged = try log(words, databaseIndex: databaseBefore, at: now)
       }
     }
@@ -168,14 +169,15 @@ extension KeyValueEngine {
 
   /// Handles a clock that moved back to before the expiry time of a deleted key. Replay would
   /// resurrect the key, so later records must follow a snapshot that does not contain it.
-  private func beginLogAnew() {
+  private func checkpointAfterClockRewind() {
     keyspace.expiredUntil = .min
     // If the checkpoint fails, the next write reports the error.
     do throws(EngineError) { try checkpoint() } catch {}
   }
 
   @inline(__always)
-  private func note(_ index: Int, duration: UInt64, _ call: Call, in keyspace: Keyspace) {
+  private func recordStatistics(_ index: Int, duration: UInt64, _ call: Call, in keyspace: Keyspace)
+  {
     let statistics = keyspace.statistics
     statistics.pointee.commandsProcessed += 1
     statistics.pointee.commands[index].calls += 1
@@ -241,7 +243,7 @@ extension KeyValueEngine {
     let settings = keyspace.settings
     if settings.pointee.logSync.isAlways {
       do throws(StorageError) { try store.sync(at: environment.time.nowMilliseconds) } catch {
-        takeBack(after: error)
+        rollBack(after: error)
         throw .notLogged(error)
       }
     }

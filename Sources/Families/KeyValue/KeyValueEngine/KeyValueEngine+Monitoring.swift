@@ -3,7 +3,7 @@ import EngineAPI
 /// MONITOR, which streams the executed commands to the monitoring clients.
 extension KeyValueEngine {
   /// Sends an executed command to all monitoring clients.
-  func tellMonitors(_ command: Command, _ words: Words, of session: KeyValueSession, at now: Int64)
+  func feedMonitors(_ command: Command, _ words: Words, of session: KeyValueSession, at now: Int64)
   {
     guard !command.flags.contains(.admin) else { return }
     let origin = session.isScripted ? "lua" : ClientCommand.address(of: session)

@@ -8,13 +8,15 @@ extension KeyValueEngine {
   func execute(
     pipeline input: Word, for session: KeyValueSession, into results: inout PipelineResults
   ) throws(EngineError) {
-    guard pause == nil, session.wait == nil, session.silence == .none else { return }
+    guard pause == nil, session.wait == nil, session.replyMode == .none else { return }
     let requests = pipelineReader.read(input)
     guard !requests.isEmpty else { return }
     try advance()
     pipelineReader.prefetch(requests, in: keyspace.databases[session.databaseIndex].pointee.table)
     defer {
-      if session.protocolVersion != 2 { results.replies = results.replies.map(session.inProtocol) }
+      if session.protocolVersion != 2 {
+        results.replies = results.replies.map(session.adaptedToProtocol)
+      }
     }
     var nanoseconds: UInt64 = 0
     for request in requests {

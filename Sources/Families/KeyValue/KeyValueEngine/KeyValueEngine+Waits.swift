@@ -15,7 +15,7 @@ extension KeyValueEngine {
   }
 
   /// Retries a blocked command. If it still cannot be served, it keeps its position in the queue.
-  private func retry(_ wait: Wait, on key: KeyPlace) throws(EngineError) {
+  private func retry(_ wait: Wait, on key: DatabaseKey) throws(EngineError) {
     let session = wait.session
     let words = session.splitter.copy(wait.words)
     guard let index = CommandTable.shared.index(of: words[0]) else { return }
@@ -31,7 +31,7 @@ extension KeyValueEngine {
         session.isStillBlocked = false
         return
       }
-      result = .success(.reply(session.inProtocol(reply)))
+      result = .success(.reply(session.adaptedToProtocol(reply)))
     } catch {
       result = .failure(error)
     }
@@ -48,7 +48,7 @@ extension KeyValueEngine {
       }
       let session = wait.session
       keyspace.waits.remove(session)
-      finish(session, .success(.reply(session.inProtocol(wait.timeoutReply))))
+      finish(session, .success(.reply(session.adaptedToProtocol(wait.timeoutReply))))
     }
   }
 }

@@ -18,14 +18,14 @@ final class KeyValueEngine: Engine {
   var events = EventQueue()
   let pipelineReader = PipelineReader()
   /// The results of recovery at startup.
-  var recoveryReport = RecoverySnapshot()
+  var recoveryReport = RecoveryViewModel()
   /// The running EXEC's commands that made changes. They are logged as one record.
   var transactionRecord: [[[UInt8]]]?
   /// The frozen clock of the running EXEC or script. Its log record has a single timestamp, so a
   /// key that expired midway would make replay diverge.
-  var stepMilliseconds: Int64?
+  var executionUnitMilliseconds: Int64?
   /// Whether EXEC or a script is running. Other clients' commands can run only while it is paused.
-  var isInStep: Bool { stepMilliseconds != nil }
+  var isInExecutionUnit: Bool { executionUnitMilliseconds != nil }
   /// Set while the engine is a shard.
   var clusterMode: ClusterMode?
   /// Set on a primary or a replica.
@@ -35,21 +35,21 @@ final class KeyValueEngine: Engine {
   var isRingNode: Bool { dumpSource != nil }
   /// The script cache used by EVALSHA.
   var scripts = ScriptCache()
-  private var madeScriptRuntime: ScriptRuntime?
+  private var cachedScriptRuntime: ScriptRuntime?
   /// The Lua runtime, created when the first script runs.
   var scriptRuntime: ScriptRuntime {
-    if let madeScriptRuntime { return madeScriptRuntime }
+    if let cachedScriptRuntime { return cachedScriptRuntime }
     let runtime = ScriptRuntime(self)
-    madeScriptRuntime = runtime
+    cachedScriptRuntime = runtime
     return runtime
   }
-  var hasRunScripts: Bool { madeScriptRuntime != nil }
+  var hasRunScripts: Bool { cachedScriptRuntime != nil }
   /// Set by CLIENT PAUSE.
   var pause: Pause?
   /// The number of sessions in MONITOR mode.
   var monitorCount = 0
   /// While a script runs, the error that prevents writing to the log, if any.
-  var logRefusal: EngineError?
+  var logWriteError: EngineError?
 
   init(environment: Environment) throws(EngineError) {
     self.environment = environment
@@ -73,7 +73,7 @@ final class KeyValueEngine: Engine {
     events.append(FinishedWait(session: session.name, result: result))
   }
 
-  var recovery: any Snapshot { recoveryReport }
+  var recovery: any ViewModel { recoveryReport }
 
   func closeSession(_ session: KeyValueSession) {
     keyspace.waits.remove(session)

@@ -26,7 +26,7 @@ struct KeyValueSample: SampleWriter {
     }
     return SampleScript(
       probe: "EXISTS shop:sold", statements: lines, contents: shop.contents,
-      question: "ZRANGE shop:sold 0 2 REV WITHSCORES")
+      exampleQuery: "ZRANGE shop:sold 0 2 REV WITHSCORES")
   }
 
   func script(for social: Social) -> SampleScript {
@@ -44,7 +44,7 @@ struct KeyValueSample: SampleWriter {
     }
     return SampleScript(
       probe: "EXISTS social:posts", statements: lines, contents: social.contents,
-      question: "SMEMBERS social:followers:Ada")
+      exampleQuery: "SMEMBERS social:followers:Ada")
   }
 
   func script(for sensors: Sensors) -> SampleScript {
@@ -54,7 +54,7 @@ struct KeyValueSample: SampleWriter {
     }
     return SampleScript(
       probe: "EXISTS sensors:attic", statements: lines, contents: sensors.contents,
-      question: "XREVRANGE sensors:attic + - COUNT 2")
+      exampleQuery: "XREVRANGE sensors:attic + - COUNT 2")
   }
 
   func script(for chat: Chat) -> SampleScript {
@@ -66,6 +66,6 @@ struct KeyValueSample: SampleWriter {
     }
     return SampleScript(
       probe: "EXISTS chat:general", statements: members + messages, contents: chat.contents,
-      question: "XREVRANGE chat:general + - COUNT 3")
+      exampleQuery: "XREVRANGE chat:general + - COUNT 3")
   }
 }

@@ -10,23 +10,23 @@ extension RESPClient {
     }
     var lines = RowBatch(columnCount: 1)
     // Use separate connections, to leave the session's connection state unchanged.
-    let own = try RESPClient(dialer, at: wire.place)
-    try own.appendFunctions(to: &lines)
-    let info = try own.wire.run(["INFO", "cluster"]).bytes.text
+    let client = try RESPClient(dialer, at: wire.endpoint)
+    try client.appendFunctions(to: &lines)
+    let info = try client.wire.run(["INFO", "cluster"]).bytes.text
     guard info.split(whereSeparator: \.isNewline).contains("cluster_enabled:1") else {
-      let keyspace = try own.wire.run(["INFO", "keyspace"]).bytes.text
+      let keyspace = try client.wire.run(["INFO", "keyspace"]).bytes.text
       for line in keyspace.split(whereSeparator: \.isNewline) where line.hasPrefix("db") {
         let number = String(line.dropFirst(2).prefix { $0 != ":" })
-        _ = try own.wire.run(["SELECT", number])
+        _ = try client.wire.run(["SELECT", number])
         lines.append("SELECT \(number)")
-        try own.appendKeys(to: &lines)
+        try client.appendKeys(to: &lines)
       }
       lines.append("SELECT 0")
       return lines
     }
-    for place in try own.masters() {
-      try own.go(to: place)
-      try own.appendKeys(to: &lines)
+    for endpoint in try client.masters() {
+      try client.switchConnection(to: endpoint)
+      try client.appendKeys(to: &lines)
     }
     return lines
   }
@@ -46,7 +46,7 @@ extension RESPClient {
     for library in libraries {
       let fields = library.elements.map(\.bytes).drop { $0.text != "library_code" }
       guard let code = fields.dropFirst().first else {
-        throw .unreadableAnswer("a function library has no code")
+        throw .malformedResponse("a function library has no code")
       }
       lines.append("FUNCTION LOAD REPLACE \(QuotedBytes.text(of: code))")
     }

@@ -25,8 +25,8 @@ final class RESPClient: ProtocolClient {
   let dialer: Dialer
   private(set) var wire: Wire
   /// Cached connections to other cluster nodes.
-  private var others: [ServerAddress.Place: Wire] = [:]
-  private let home: ServerAddress.Place
+  private var others: [ServerAddress.ServerEndpoint: Wire] = [:]
+  private let home: ServerAddress.ServerEndpoint
   private(set) var product = "Redis"
   private(set) var isInTransaction = false
   private(set) var isWaiting = false
@@ -41,16 +41,16 @@ final class RESPClient: ProtocolClient {
   convenience init(_ dialer: Dialer) throws(EngineError) { try self.init(dialer, at: nil) }
 
   /// - Parameter endpoint: nil for the first reachable host of the address.
-  init(_ dialer: Dialer, at place: ServerAddress.Place?) throws(EngineError) {
+  init(_ dialer: Dialer, at endpoint: ServerAddress.ServerEndpoint?) throws(EngineError) {
     self.dialer = dialer
     var info = ""
     func begin(_ wire: Wire) throws(EngineError) { info = try Self.logIn(wire, dialer) }
-    if let place {
-      wire = try dialer.dial(place, beginning: begin)
+    if let endpoint {
+      wire = try dialer.dial(endpoint, login: begin)
     } else {
-      wire = try dialer.dial(beginning: begin)
+      wire = try dialer.dial(login: begin)
     }
-    home = wire.place
+    home = wire.endpoint
     if let line = info.split(whereSeparator: \.isNewline).first(where: {
       $0.hasPrefix("redis_version:")
     }) {
@@ -82,8 +82,8 @@ final class RESPClient: ProtocolClient {
 
   var promptMark: String {
     let node =
-      wire.place == home
-      ? "" : "@\(wire.place.host == home.host ? "\(wire.place.port)" : "\(wire.place)")"
+      wire.endpoint == home
+      ? "" : "@\(wire.endpoint.host == home.host ? "\(wire.endpoint.port)" : "\(wire.endpoint)")"
     let database = ["", "0"].contains(dialer.address.path) ? "" : "[\(dialer.address.path)]"
     return node + database + (isInTransaction ? "(TX)" : "")
   }
@@ -101,7 +101,7 @@ final class RESPClient: ProtocolClient {
     }
   }
 
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let name = (words.first ?? []).text.lowercased()
     // An error inside MULTI has already doomed the transaction.
     let mayRetry = !isInTransaction && !Self.neverRetried.contains(name)
@@ -116,7 +116,7 @@ final class RESPClient: ProtocolClient {
   /// Sends a command, and follows its redirections.
   private func send(_ name: String, _ words: [[UInt8]]) throws(EngineError) -> Outcome {
     var isAsking = false
-    let stay = wire
+    let original = wire
     for _ in 0..<Self.redirectionCountMax {
       if isAsking { _ = try wire.run(["ASKING"]) }
       try wire.send(command: words)
@@ -126,24 +126,24 @@ final class RESPClient: ProtocolClient {
         isWaiting = true
         return .blocked(waitsFor: nil)
       }
-      let reply = try answer(to: name)
+      let reply = try readReply(to: name)
       // Do not follow a redirect in a transaction, which would lose the queued commands and watched
       // keys.
       guard case .error(let text) = reply, !isInTransaction, !isWatching, name != "exec",
-        let (place, isPassing) = redirection(text)
+        let (endpoint, isPassing) = redirection(text)
       else {
-        if isAsking { try go(to: stay.place) }
-        note(name, words, reply)
+        if isAsking { try switchConnection(to: original.endpoint) }
+        trackState(name, words, reply)
         return try reply.outcome.get()
       }
-      try go(to: place)
+      try switchConnection(to: endpoint)
       isAsking = isPassing
     }
     throw EngineError("MOVED", .conflict, "too many cluster redirects")
   }
 
   /// Reads the reply to a command, queuing any pub/sub or MONITOR messages that precede it.
-  private func answer(to name: String) throws(EngineError) -> Reply {
+  private func readReply(to name: String) throws(EngineError) -> Reply {
     while true {
       let reply = try wire.reply()
       let kind = reply.elements.first?.bytes.text
@@ -166,12 +166,12 @@ final class RESPClient: ProtocolClient {
   }
 
   /// Tracks a command's effect on the connection state.
-  private func note(_ name: String, _ words: [[UInt8]], _ reply: Reply) {
+  private func trackState(_ name: String, _ words: [[UInt8]], _ reply: Reply) {
     if isInTransaction, ["exec", "discard", "reset"].contains(name) {
       let commands = queued
       (isInTransaction, isWatching, queued) = (false, false, [])
       for (command, result) in zip(commands, reply.elements) {
-        note((command.first ?? []).text.lowercased(), command, result)
+        trackState((command.first ?? []).text.lowercased(), command, result)
       }
     }
     if case .error = reply { return }
@@ -234,26 +234,28 @@ final class RESPClient: ProtocolClient {
 
   /// Parses a redirect such as `MOVED 3999 127.0.0.1:6381`. An ASK redirect applies to one command
   /// only.
-  private func redirection(_ text: String) -> (ServerAddress.Place, isPassing: Bool)? {
+  private func redirection(_ text: String) -> (ServerAddress.ServerEndpoint, isPassing: Bool)? {
     let words = text.split(separator: " ")
     guard words.count == 3, words[0] == "MOVED" || words[0] == "ASK" else { return nil }
-    return place(words[2]).map { ($0, words[0] == "ASK") }
+    return parseEndpoint(words[2]).map { ($0, words[0] == "ASK") }
   }
 
   /// Parses `host:port`. An empty host means the host of the current connection.
-  private func place(_ text: Substring) -> ServerAddress.Place? {
-    guard var place = ServerAddress.Place(text, usualPort: home.port) else { return nil }
-    if place.host.isEmpty { place.host = wire.place.host }
-    return place
+  private func parseEndpoint(_ text: Substring) -> ServerAddress.ServerEndpoint? {
+    guard var endpoint = ServerAddress.ServerEndpoint(text, defaultPort: home.port) else {
+      return nil
+    }
+    if endpoint.host.isEmpty { endpoint.host = wire.endpoint.host }
+    return endpoint
   }
 
-  func go(to place: ServerAddress.Place) throws(EngineError) {
-    guard place != wire.place else { return }
-    var next = others.removeValue(forKey: place)
+  func switchConnection(to endpoint: ServerAddress.ServerEndpoint) throws(EngineError) {
+    guard endpoint != wire.endpoint else { return }
+    var next = others.removeValue(forKey: endpoint)
     // A cached idle connection may have been closed by the server.
     if (try? next?.hasInput()) != false {
       do throws(EngineError) {
-        next = try dialer.dial(place) { (wire) throws(EngineError) in
+        next = try dialer.dial(endpoint) { (wire) throws(EngineError) in
           _ = try Self.logIn(wire, dialer)
         }
       } catch {
@@ -261,16 +263,16 @@ final class RESPClient: ProtocolClient {
           "MOVED", error.category, "the key's node is unreachable: \(error.message)")
       }
     }
-    others[wire.place] = wire
+    others[wire.endpoint] = wire
     wire = next ?? wire
   }
 
   /// The primaries that own slots.
   /// - Throws: if the server is not in cluster mode.
-  func masters() throws(EngineError) -> [ServerAddress.Place] {
+  func masters() throws(EngineError) -> [ServerAddress.ServerEndpoint] {
     try wire.run(["CLUSTER", "NODES"]).bytes.text.split(separator: "\n").compactMap { line in
       let words = line.split(separator: " ")
-      return words.count > 8 ? place(words[1].prefix { $0 != "@" }) : nil
+      return words.count > 8 ? parseEndpoint(words[1].prefix { $0 != "@" }) : nil
     }
   }
 }

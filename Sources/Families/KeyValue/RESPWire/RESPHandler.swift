@@ -16,7 +16,9 @@ final class RESPHandler: ProtocolHandler {
   private var isQuitting = false
   private var pipeline = PipelineResults()
   /// Created once, to avoid allocating a closure per request.
-  private lazy var takeAnswer: (ClientSession.Answer) -> Void = { [unowned self] in take($0) }
+  private lazy var responseHandler: (ClientSession.StatementResult) -> Void = { [unowned self] in
+    handleResponse($0)
+  }
 
   init(_ connection: Connection) { self.connection = connection }
 
@@ -46,7 +48,7 @@ final class RESPHandler: ProtocolHandler {
     session.run(pipeline: input, into: &pipeline)
     guard let count = pipeline.statements.last?.end else { return nil }
     RESPWriter.write(pipeline.replies, to: &connection.output)
-    if let error = pipeline.error { take(.failure(error)) }
+    if let error = pipeline.error { handleResponse(.failure(error)) }
     pipeline.removeAll()
     return count
   }
@@ -78,7 +80,7 @@ final class RESPHandler: ProtocolHandler {
     guard let copy = login.copy, login.user == "default" else { return false }
     try connection.client.useCopy(named: copy)
     words[auth + 1] = Array(login.user.utf8)
-    try openSession().run(words: words, then: takeAnswer)
+    try openSession().run(words: words, then: responseHandler)
     return true
   }
 
@@ -92,11 +94,11 @@ final class RESPHandler: ProtocolHandler {
   private func run(_ statement: Span<UInt8>, in session: ClientSession) {
     if Self.isFromBrowser(statement) { return connection.end() }
     isQuitting = Self.isQuit(statement)
-    session.run(statement, then: takeAnswer)
+    session.run(statement, then: responseHandler)
   }
 
-  private func take(_ answer: ClientSession.Answer) {
-    switch answer {
+  private func handleResponse(_ response: ClientSession.StatementResult) {
+    switch response {
     case .success(let outcome): write(outcome)
     case .failure(let error):
       let isCoded = error.message.prefix { $0.isUppercase }.count > 1
@@ -109,7 +111,7 @@ final class RESPHandler: ProtocolHandler {
   private func write(_ outcome: Outcome) {
     switch outcome {
     case .reply(let reply): RESPWriter.write(reply, to: &connection.output)
-    case .written: break
+    case .printed: break
     case .tag(let text, _): RESPWriter.write(.status(text), to: &connection.output)
     default:
       RESPWriter.write(

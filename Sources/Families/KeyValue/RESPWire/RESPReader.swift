@@ -6,7 +6,7 @@ extension Wire {
   private static let replyDepthMax = 64
 
   func reply(depth: Int = 0) throws(EngineError) -> Reply {
-    guard depth < Self.replyDepthMax else { throw .unreadableAnswer("it is nested too deeply") }
+    guard depth < Self.replyDepthMax else { throw .malformedResponse("it is nested too deeply") }
     let line = try line()
     let text = String(line.unicodeScalars.dropFirst())
     switch (line.unicodeScalars.first, Int(text)) {
@@ -32,7 +32,7 @@ extension Wire {
       // Skip the attributes that precede a reply.
       _ = try replies(count, 2, depth)
       return try reply(depth: depth + 1)
-    default: throw .unreadableAnswer("\(place) is no Redis server")
+    default: throw .malformedResponse("\(endpoint) is no Redis server")
     }
   }
 

@@ -30,12 +30,12 @@ struct RESPRequest {
       let start = offset
       guard start < input.count else { return nil }
       guard input[start] == UInt8(ascii: "$") else {
-        throw Self.fault("expected '$', got '\(Character(Unicode.Scalar(input[start])))'")
+        throw Self.protocolError("expected '$', got '\(Character(Unicode.Scalar(input[start])))'")
       }
       guard let size = try number(in: input, "bulk count", "bulk", Self.wordSizeMax) else {
         return nil
       }
-      guard size >= 0 else { throw Self.fault("invalid bulk length") }
+      guard size >= 0 else { throw Self.protocolError("invalid bulk length") }
       guard offset + size + 2 <= input.count else {
         offset = start
         return nil
@@ -65,29 +65,29 @@ struct RESPRequest {
   private mutating func number(
     in input: Span<UInt8>, _ line: StaticString, _ name: StaticString, _ largest: Int
   ) throws(EngineError) -> Int? {
-    var (place, number, isNumber) = (offset + 1, 0, true)
-    let isNegative = place < input.count && input[place] == UInt8(ascii: "-")
-    if isNegative { place += 1 }
-    let start = place
-    while place < input.count, input[place] != 0x0A {
-      let digit = input[place] &- UInt8(ascii: "0")
+    var (cursor, number, isNumber) = (offset + 1, 0, true)
+    let isNegative = cursor < input.count && input[cursor] == UInt8(ascii: "-")
+    if isNegative { cursor += 1 }
+    let start = cursor
+    while cursor < input.count, input[cursor] != 0x0A {
+      let digit = input[cursor] &- UInt8(ascii: "0")
       if digit < 10, number <= largest {
         number = number * 10 + Int(digit)
-      } else if input[place] != 0x0D || place == start {
+      } else if input[cursor] != 0x0D || cursor == start {
         isNumber = false
       }
-      place += 1
-      if place - offset > Self.lineSizeMax { throw Self.fault("too big \(line) string") }
+      cursor += 1
+      if cursor - offset > Self.lineSizeMax { throw Self.protocolError("too big \(line) string") }
     }
-    guard place < input.count else { return nil }
-    guard isNumber, place > start, number <= largest else {
-      throw Self.fault("invalid \(name) length")
+    guard cursor < input.count else { return nil }
+    guard isNumber, cursor > start, number <= largest else {
+      throw Self.protocolError("invalid \(name) length")
     }
-    offset = place + 1
+    offset = cursor + 1
     return isNegative ? -number : number
   }
 
-  private static func fault(_ text: String) -> EngineError {
+  private static func protocolError(_ text: String) -> EngineError {
     EngineError("ERR", .syntax, "ERR Protocol error: \(text)")
   }
 }

@@ -17,7 +17,7 @@ final class AMQPChannel {
 
   let number: Int
   let session: ClientSession
-  private unowned let dialogue: AMQPHandler
+  private unowned let handler: AMQPHandler
   /// The message currently being received from the publisher.
   var publication: Publication?
   /// Whether the broker has closed the channel and awaits `close-ok`. Other methods are ignored
@@ -27,8 +27,8 @@ final class AMQPChannel {
   private var publicationCount = 0
   private var sentCount = 0
 
-  init(_ number: Int, _ session: ClientSession, _ dialogue: AMQPHandler) {
-    (self.number, self.session, self.dialogue) = (number, session, dialogue)
+  init(_ number: Int, _ session: ClientSession, _ handler: AMQPHandler) {
+    (self.number, self.session, self.handler) = (number, session, handler)
   }
 
   // MARK: - Client methods
@@ -40,14 +40,14 @@ final class AMQPChannel {
       case .ack, .nack, .reject: false
       default: !request.has(.noWait)
       }
-    session.run(request) { [unowned self] answer in
-      switch answer {
+    session.run(request) { [unowned self] response in
+      switch response {
       case .success(let outcome):
         if method == .confirmSelect { isConfirming = true }
         if hasReply { reply(to: method, outcome) }
       case .failure(let error):
         let layout = method.layout
-        dialogue.refuse(error, layout.classID, layout.methodID, on: self)
+        handler.refuse(error, layout.classID, layout.methodID, on: self)
       }
     }
   }
@@ -56,13 +56,13 @@ final class AMQPChannel {
   func publish(_ request: QueueRequest) {
     publicationCount += 1
     let (tag, isMandatory) = (publicationCount, request.has(.mandatory))
-    session.run(request) { [unowned self] answer in
-      switch answer {
+    session.run(request) { [unowned self] response in
+      switch response {
       case .success(.records(let records)) where isConfirming:
         // A `basic.return` must be sent before the message's confirm.
         if isMandatory { session.takePushes() }
-        let isTaken = records.first?[field: "confirm"] == .text("ack")
-        dialogue.sendBasic(isTaken ? 80 : 120, on: number) { writer in
+        let isAcked = records.first?[field: "confirm"] == .text("ack")
+        handler.sendBasic(isAcked ? 80 : 120, on: number) { writer in
           writer.number(tag, 8)
           writer.number(0, 1)
         }
@@ -70,9 +70,9 @@ final class AMQPChannel {
         // `\undo` has rolled back `confirm.select`, so the client would wait forever for its
         // confirm.
         let text = "PRECONDITION_FAILED - the channel is no longer in confirm mode"
-        dialogue.close(self, code: 406, text: text, 60, 40)
+        handler.close(self, code: 406, text: text, 60, 40)
       case .success: break
-      case .failure(let error): dialogue.refuse(error, 60, 40, on: self)
+      case .failure(let error): handler.refuse(error, 60, 40, on: self)
       }
     }
   }
@@ -96,40 +96,40 @@ final class AMQPChannel {
       }
       writer.delivery(of: record)
       writer.number(record.number("message_count"), 4)
-      dialogue.send(writer, on: number)
-      return dialogue.sendContent(of: record, on: number)
+      handler.send(writer, on: number)
+      return handler.sendContent(of: record, on: number)
     default: break
     }
-    dialogue.send(writer, on: number)
+    handler.send(writer, on: number)
   }
 
   // MARK: - Server-initiated methods
 
-  func take(_ record: Record) {
+  func handlePush(_ record: Record) {
     if case .text(let tag)? = record[field: "deliver"] {
-      dialogue.sendBasic(60, on: number) { writer in
+      handler.sendBasic(60, on: number) { writer in
         writer.short(tag)
         writer.delivery(of: record)
       }
-      dialogue.sendContent(of: record, on: number)
+      handler.sendContent(of: record, on: number)
       sentCount += 1
       if sentCount % Self.sentCountMax == 0 {
         session.run(QueueRequest(.channelOpen)) { _ in }
       }
     } else if record[field: "return"] != nil {
-      dialogue.sendBasic(50, on: number) { writer in
+      handler.sendBasic(50, on: number) { writer in
         writer.number(record.number("return"), 2)
         for name in ["text", "exchange", "routing_key"] { writer.short(record.text(name)) }
       }
-      dialogue.sendContent(of: record, on: number)
+      handler.sendContent(of: record, on: number)
     } else if case .text(let tag)? = record[field: "cancel"] {
-      guard dialogue.login?.supports("consumer_cancel_notify") == true else { return }
+      guard handler.login?.supports("consumer_cancel_notify") == true else { return }
       var writer = AMQPWriter(60, 30)
       writer.short(tag)
       writer.number(1, 1)
-      dialogue.send(writer, on: number)
+      handler.send(writer, on: number)
     } else if record[field: "close"] != nil {
-      dialogue.close(self, code: record.number("close"), text: record.text("text"), 0, 0)
+      handler.close(self, code: record.number("close"), text: record.text("text"), 0, 0)
     }
   }
 }
@@ -154,7 +154,7 @@ extension Record {
 }
 
 extension ClientSession {
-  func run(_ request: QueueRequest, then take: @escaping (Answer) -> Void) {
+  func run(_ request: QueueRequest, then take: @escaping (StatementResult) -> Void) {
     run(request: request, recordedAs: .text(Array(request.line.utf8)), then: take)
   }
 }

@@ -11,7 +11,7 @@ import RemoteClient
 final class AMQPClient: ProtocolClient {
   private static let channel = 1
   /// A separate channel for existence checks, because a failed check closes its channel.
-  private static let askingChannel = 2
+  private static let probeChannel = 2
 
   private let dialer: Dialer
   private let frames: AMQPFrames
@@ -30,7 +30,7 @@ final class AMQPClient: ProtocolClient {
     var isTransactional = false
     var hasUncommittedWork = false
     /// The delivery tags of unacknowledged messages, in order.
-    var held: [UInt64] = []
+    var unackedTags: [UInt64] = []
     /// For each consumer tag, whether the consumer uses automatic acknowledgment.
     var consumers: [String: Bool] = [:]
   }
@@ -38,7 +38,7 @@ final class AMQPClient: ProtocolClient {
   init(_ dialer: Dialer) throws(EngineError) {
     var opened: AMQPFrames?
     _ = try dialer.dial { (wire) throws(EngineError) in opened = try AMQPFrames(wire, dialer) }
-    guard let opened else { throw .unreadableAnswer() }
+    guard let opened else { throw .malformedResponse() }
     (self.dialer, frames) = (dialer, opened)
   }
 
@@ -62,7 +62,7 @@ final class AMQPClient: ProtocolClient {
   }
 
   /// - Parameter words: stored words, or `queue.exists` or `exchange.exists` and a name.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if !openChannels.contains(Self.channel) {
       for request in modes.setup { _ = try perform(request) }
     }
@@ -83,23 +83,23 @@ final class AMQPClient: ProtocolClient {
     case .get: return try fetch(request)
     case .ack, .nack, .reject: return try settle(request)
     case .channelOpen: try awaitBroker()
-    case .connectionOpen, .connectionClose: throw .onlyHere("'\(request.method.rawValue)'")
+    case .connectionOpen, .connectionClose: throw .builtInOnly("'\(request.method.rawValue)'")
     default:
       let fields = try call(request)
-      note(request, Record(fields))
+      trackState(request, Record(fields))
       if [.confirmSelect, .txSelect, .qos].contains(request.method) { modes.remember(words) }
       if !fields.isEmpty { return .records([Record(fields)]) }
     }
     return .tag("\(request.method.rawValue)-ok", notices: [])
   }
 
-  private func note(_ request: QueueRequest, _ answer: Record) {
+  private func trackState(_ request: QueueRequest, _ reply: Record) {
     switch request.method {
     case .confirmSelect: state.isConfirming = true
     case .txSelect: state.isTransactional = true
-    case .recover: state.held = []
-    case .consume: state.consumers[answer.text("consumer_tag")] = request.has(.noAck)
-    case .cancel: state.consumers[answer.text("consumer_tag")] = nil
+    case .recover: state.unackedTags = []
+    case .consume: state.consumers[reply.text("consumer_tag")] = request.has(.noAck)
+    case .cancel: state.consumers[reply.text("consumer_tag")] = nil
     case .txCommit, .txRollback: state.hasUncommittedWork = false
     case .queueDeclare where request.has(.exclusive): hasExclusiveQueue = true
     case .channelClose:
@@ -121,7 +121,7 @@ final class AMQPClient: ProtocolClient {
       isQueue ? .queueDeclare : .exchangeDeclare, [.queue: name, .exchange: name, .type: "direct"],
       flags: [.passive])
     do throws(EngineError) {
-      _ = try call(request, on: Self.askingChannel)
+      _ = try call(request, on: Self.probeChannel)
       return true
     } catch {
       guard error.scope == .channel else { throw error }
@@ -135,7 +135,7 @@ final class AMQPClient: ProtocolClient {
     try frames.send(properties: request.properties, body: request.body, on: Self.channel)
     state.hasUncommittedWork = state.isTransactional
     if state.isConfirming {
-      guard try answer().methodID == 80 else {
+      guard try readReply().methodID == 80 else {
         throw EngineError("nack", .usage, "the broker rejected the message (basic.nack)")
       }
       return .records([["confirm": "ack"]])
@@ -152,7 +152,7 @@ final class AMQPClient: ProtocolClient {
 
   private func fetch(_ request: QueueRequest) throws(EngineError) -> Outcome {
     try send(try request.encoded())
-    var method = try answer()
+    var method = try readReply()
     guard method.methodID == 71 else { return .records([["empty": true]]) }
     let fields = try delivery(&method, "message_count:4", isSettled: request.has(.noAck))
     return .records([Record(fields)])
@@ -160,20 +160,21 @@ final class AMQPClient: ProtocolClient {
 
   /// Acknowledges or rejects a delivery. Without a tag, it uses the oldest unacknowledged message.
   private func settle(_ request: QueueRequest) throws(EngineError) -> Outcome {
-    guard let tag = request.deliveryTag ?? state.held.first else {
+    guard let tag = request.deliveryTag ?? state.unackedTags.first else {
       throw EngineError("usage", .usage, "this channel has no unacknowledged message")
     }
     var request = request
     request.deliveryTag = tag
     let (isMultiple, isRequeued) = (request.has(.multiple), request.has(.requeue))
-    let settled = Set(state.held.filter { $0 == tag || isMultiple && ($0 < tag || tag == 0) })
+    let settled = Set(
+      state.unackedTags.filter { $0 == tag || isMultiple && ($0 < tag || tag == 0) })
     try send(try request.encoded())
     try awaitBroker()
-    state.held.removeAll(where: settled.contains)
+    state.unackedTags.removeAll(where: settled.contains)
     state.hasUncommittedWork = state.isTransactional
     guard !state.isTransactional else { return .tag("waits for tx.commit", notices: []) }
-    let fate = request.method == .ack ? "acknowledged" : isRequeued ? "requeued" : "rejected"
-    return .tag("\(counted(settled.count, "message")) \(fate)", notices: [])
+    let outcome = request.method == .ack ? "acknowledged" : isRequeued ? "requeued" : "rejected"
+    return .tag("\(counted(settled.count, "message")) \(outcome)", notices: [])
   }
 
   // MARK: - AMQP methods
@@ -185,7 +186,7 @@ final class AMQPClient: ProtocolClient {
       var open = AMQPWriter(20, 10)
       open.short("")
       try frames.send(open, on: channel)
-      _ = try answer()
+      _ = try readReply()
     }
     try frames.send(method, on: channel)
   }
@@ -196,7 +197,7 @@ final class AMQPClient: ProtocolClient {
     var flow = AMQPWriter(20, 20)
     flow.number(1, 1)
     try send(flow)
-    _ = try answer()
+    _ = try readReply()
   }
 
   /// Sends a request, and reads the fields of the broker's reply.
@@ -209,7 +210,7 @@ final class AMQPClient: ProtocolClient {
       method.number(0, 5)
     }
     try send(method, on: channel)
-    var reply = try answer()
+    var reply = try readReply()
     return switch request.method {
     case .queueDeclare: try reply.fields("queue messages:4 consumers:4")
     case .queuePurge, .queueDelete: try reply.fields("messages:4")
@@ -218,7 +219,7 @@ final class AMQPClient: ProtocolClient {
     }
   }
 
-  private func answer() throws(EngineError) -> AMQPFrames.Method {
+  private func readReply() throws(EngineError) -> AMQPFrames.Method {
     while true {
       if let method = try read() { return method }
     }
@@ -233,7 +234,7 @@ final class AMQPClient: ProtocolClient {
     switch (method.classID, method.methodID) {
     case (10, 50):
       try? frames.send(AMQPWriter(10, 51), on: 0)
-      throw try method.refusal(.connection)
+      throw try method.closeError(.connection)
     case (10, 60):
       // The broker has stopped reading, so an unlimited wait would look like a hang.
       let reason = Record(try method.fields("reason")).text("reason")
@@ -247,7 +248,7 @@ final class AMQPClient: ProtocolClient {
     case (20, 40):
       try frames.send(AMQPWriter(20, 41), on: method.channel)
       forget(method.channel)
-      throw try method.refusal(.channel)
+      throw try method.closeError(.channel)
     case (60, 60):
       fields = try method.fields("deliver")
       let isSettled = state.consumers[Record(fields).text("deliver")] ?? false
@@ -274,12 +275,15 @@ final class AMQPClient: ProtocolClient {
   private func delivery(_ method: inout AMQPFrames.Method, _ more: String, isSettled: Bool)
     throws(EngineError) -> [Value.Field]
   {
-    let told = try method.fields("delivery_tag:8 redelivered? exchange routing_key \(more)")
+    let methodFields = try method.fields("delivery_tag:8 redelivered? exchange routing_key \(more)")
     let (body, properties) = try frames.readMessage()
     if !isSettled {
-      state.held.append(UInt64(truncatingIfNeeded: Record(told).number("delivery_tag")))
+      state.unackedTags.append(
+        UInt64(truncatingIfNeeded: Record(methodFields).number("delivery_tag")))
     }
-    return [told[0], .init("body", body), told[2], told[3], told[1]] + told.dropFirst(4)
+    return [
+      methodFields[0], .init("body", body), methodFields[2], methodFields[3], methodFields[1],
+    ] + methodFields.dropFirst(4)
       + [.init("properties", properties)]
   }
 
@@ -295,6 +299,6 @@ final class AMQPClient: ProtocolClient {
     goodbye.number(0, 5)
     try? frames.send(goodbye, on: 0)
     wire.waitLimitMilliseconds = 1000
-    _ = try? answer()
+    _ = try? readReply()
   }
 }

@@ -27,9 +27,9 @@ final class AMQPConnection {
     return session
   }
 
-  func openChannel(_ number: Int, of dialogue: AMQPHandler) throws(EngineError) {
+  func openChannel(_ number: Int, of handler: AMQPHandler) throws(EngineError) {
     let session = try Self.openSession(named: ".\(number)", of: client)
-    let channel = AMQPChannel(number, session, dialogue)
+    let channel = AMQPChannel(number, session, handler)
     channels[number] = channel
     channelsBySession[ObjectIdentifier(session)] = channel
   }

@@ -15,15 +15,15 @@ struct AMQPFrames {
     var reader: AMQPReader
 
     mutating func fields(_ line: String) throws(EngineError) -> [Value.Field] {
-      do throws(AMQPReader.Fault) { return try reader.fields(line) } catch {
-        throw .unreadableAnswer()
+      do throws(AMQPReader.FrameError) { return try reader.fields(line) } catch {
+        throw .malformedResponse()
       }
     }
 
     /// The error carried by a `connection.close` or `channel.close`.
-    mutating func refusal(_ scope: EngineError.Scope) throws(EngineError) -> EngineError {
-      let said = Record(try fields("code:2 text"))
-      var error = EngineError("\(said.number("code"))", .usage, said.text("text"))
+    mutating func closeError(_ scope: EngineError.Scope) throws(EngineError) -> EngineError {
+      let closeFields = Record(try fields("code:2 text"))
+      var error = EngineError("\(closeFields.number("code"))", .usage, closeFields.text("text"))
       error.scope = scope
       return error
     }
@@ -39,11 +39,13 @@ struct AMQPFrames {
   init(_ wire: Wire, _ dialer: Dialer) throws(EngineError) {
     self.wire = wire
     let address = dialer.address
-    try wire.send(AMQPHandler.greeting)
+    try wire.send(AMQPHandler.protocolHeader)
     var start = try expect(10)
     _ = try start.fields("major:1 minor:1")
-    if let told = try? start.reader.table(), let name = told[field: "product"]?.string {
-      product = "\(name) \(told[field: "version"]?.string ?? "")"
+    if let serverProperties = try? start.reader.table(),
+      let name = serverProperties[field: "product"]?.string
+    {
+      product = "\(name) \(serverProperties[field: "version"]?.string ?? "")"
     }
     var login = AMQPWriter(10, 11)
     let abilities = [
@@ -79,10 +81,10 @@ struct AMQPFrames {
   private func expect(_ methodID: Int) throws(EngineError) -> Method {
     var method = try read()
     if (method.classID, method.methodID) == (10, 50) {
-      let refusal = try method.refusal(.connection)
+      let refusal = try method.closeError(.connection)
       throw EngineError(refusal.code, .usage, refusal.message)
     }
-    guard (method.classID, method.methodID) == (10, methodID) else { throw .unreadableAnswer() }
+    guard (method.classID, method.methodID) == (10, methodID) else { throw .malformedResponse() }
     return method
   }
 
@@ -103,7 +105,7 @@ struct AMQPFrames {
     while true {
       let (type, channel) = (try wire.take(1)[0], try wire.number(UInt16.self))
       guard type == kind.rawValue || type == Kind.heartbeat.rawValue else {
-        throw .unreadableAnswer("\(wire.place) is not an AMQP 0-9-1 broker")
+        throw .malformedResponse("\(wire.endpoint) is not an AMQP 0-9-1 broker")
       }
       let payload = try wire.take(try wire.number(UInt32.self))
       _ = try wire.take(1)
@@ -124,7 +126,7 @@ struct AMQPFrames {
     var (_, header) = try frame(.header)
     guard (try? header.number(4)) != nil, let size = try? header.number(8),
       let properties = try? MessageProperties(&header)
-    else { throw .unreadableAnswer("a message has no header") }
+    else { throw .malformedResponse("a message has no header") }
     var body: [UInt8] = []
     while body.count < size { body += try frame(.body).1.bytes }
     return (Value(textOrBytes: body), properties.recordValue)

@@ -33,8 +33,8 @@ extension AMQPHandler {
   }
 
   /// Handles a method on channel 0.
-  func takeConnection(_ classID: Int, _ methodID: Int, _ reader: inout AMQPReader)
-    throws(AMQPReader.Fault)
+  func handleConnectionMethod(_ classID: Int, _ methodID: Int, _ reader: inout AMQPReader)
+    throws(AMQPReader.FrameError)
   {
     switch (classID, methodID) {
     case (10, 11) where login == nil: authenticate(try AMQPLogin(&reader))
@@ -77,12 +77,12 @@ extension AMQPHandler {
     send(writer, on: 0)
   }
 
-  private func tune(_ reader: inout AMQPReader) throws(AMQPReader.Fault) {
+  private func tune(_ reader: inout AMQPReader) throws(AMQPReader.FrameError) {
     let (channelCount, size) = (try reader.number(2), try reader.number(4))
     if channelCount > 0 { channelLimit = min(channelCount, channelLimit) }
     if size > 0 { frameSize = max(4096, min(size, frameSize)) }
     heartbeat = AMQPHeartbeat(timeoutSeconds: try reader.number(2))
-    planHeartbeat()
+    scheduleHeartbeat()
   }
 
   private func open(_ host: String) {
@@ -116,10 +116,10 @@ extension AMQPHandler {
     // RabbitMQ closes the socket without a `connection.close`.
     if heartbeat?.fire(stopwatchMilliseconds: elapsed) == false { return connection.end() }
     AMQPWriter.append(to: &connection.output) { $0.frame(.heartbeat, on: 0) { _ in } }
-    planHeartbeat()
+    scheduleHeartbeat()
   }
 
-  private func planHeartbeat() {
+  private func scheduleHeartbeat() {
     let client = connection.client
     client.wakeMilliseconds = heartbeat.map { client.nowMilliseconds + $0.intervalMilliseconds }
   }

@@ -13,12 +13,12 @@ final class AMQPHandler: ProtocolHandler {
   static let frameSizeMax = 128 << 10
   private static let bodySizeMax = 128 << 20
   static let frameEnd: UInt8 = 0xCE
-  static let greeting = Array("AMQP".utf8) + [0, 0, 9, 1]
+  static let protocolHeader = Array("AMQP".utf8) + [0, 0, 9, 1]
 
   enum FrameType: UInt8 { case method = 1, header, body, heartbeat = 8 }
 
   unowned let connection: Connection
-  private var isGreeted = false
+  private var hasReceivedHeader = false
   /// Nil until the client's password has been accepted.
   var login: AMQPLogin?
   /// Nil until the client has opened a virtual host.
@@ -34,29 +34,29 @@ final class AMQPHandler: ProtocolHandler {
   // MARK: - Incoming frames
 
   func receive(_ input: Span<UInt8>) -> Int {
-    guard isGreeted else { return greet(input) }
+    guard hasReceivedHeader else { return handleProtocolHeader(input) }
     heartbeat?.hasTraffic = true
-    do throws(AMQPReader.Fault) { return try takeFrame(input) } catch {
+    do throws(AMQPReader.FrameError) { return try handleFrame(input) } catch {
       fail(error.code, error.text)
       return input.count
     }
   }
 
-  private func greet(_ input: Span<UInt8>) -> Int {
-    guard input.count >= Self.greeting.count else { return 0 }
-    let isKnown = Self.greeting.indices.allSatisfy { input[$0] == Self.greeting[$0] }
+  private func handleProtocolHeader(_ input: Span<UInt8>) -> Int {
+    guard input.count >= Self.protocolHeader.count else { return 0 }
+    let isKnown = Self.protocolHeader.indices.allSatisfy { input[$0] == Self.protocolHeader[$0] }
     guard isKnown else {
-      connection.output += Self.greeting
+      connection.output += Self.protocolHeader
       connection.end()
       return input.count
     }
-    isGreeted = true
+    hasReceivedHeader = true
     sendStart()
-    return Self.greeting.count
+    return Self.protocolHeader.count
   }
 
   /// - Returns: the size of the frame; 0 if it is incomplete.
-  private func takeFrame(_ input: Span<UInt8>) throws(AMQPReader.Fault) -> Int {
+  private func handleFrame(_ input: Span<UInt8>) throws(AMQPReader.FrameError) -> Int {
     guard input.count >= 7 else { return 0 }
     var size = 0
     for index in 3..<7 { size = size << 8 | Int(input[index]) }
@@ -73,9 +73,9 @@ final class AMQPHandler: ProtocolHandler {
     case .heartbeat: break
     case .method:
       var reader = takeReader(for: payload)
-      try takeMethod(&reader, on: number)
+      try handleMethod(&reader, on: number)
       spareReader = reader
-    case .header, .body: try takeContent(type, payload, on: number)
+    case .header, .body: try handleContent(type, payload, on: number)
     }
     return size + 8
   }
@@ -86,9 +86,11 @@ final class AMQPHandler: ProtocolHandler {
     return reader
   }
 
-  private func takeMethod(_ reader: inout AMQPReader, on number: Int) throws(AMQPReader.Fault) {
+  private func handleMethod(_ reader: inout AMQPReader, on number: Int) throws(AMQPReader
+    .FrameError)
+  {
     let (classID, methodID) = (try reader.number(2), try reader.number(2))
-    guard number != 0 else { return try takeConnection(classID, methodID, &reader) }
+    guard number != 0 else { return try handleConnectionMethod(classID, methodID, &reader) }
     guard let opened else {
       return fail(503, "COMMAND_INVALID - expected 'connection.open'", classID, methodID)
     }
@@ -102,7 +104,7 @@ final class AMQPHandler: ProtocolHandler {
       opened.closeChannel(number)
       send(AMQPWriter(20, 41), on: number)
     case (_, _, let channel?):
-      if !channel.isClosing { try takeRequest(classID, methodID, &reader, on: channel) }
+      if !channel.isClosing { try handleRequest(classID, methodID, &reader, on: channel) }
     }
   }
 
@@ -121,9 +123,9 @@ final class AMQPHandler: ProtocolHandler {
     } catch { fail(541, error.message) }
   }
 
-  private func takeRequest(
+  private func handleRequest(
     _ classID: Int, _ methodID: Int, _ reader: inout AMQPReader, on channel: AMQPChannel
-  ) throws(AMQPReader.Fault) {
+  ) throws(AMQPReader.FrameError) {
     guard channel.publication == nil else { return refuseFrame(on: channel) }
     switch (classID, methodID) {
     case (20, 20):
@@ -148,8 +150,8 @@ final class AMQPHandler: ProtocolHandler {
   }
 
   /// Handles the header or a body frame of a published message.
-  private func takeContent(_ type: FrameType, _ payload: Span<UInt8>, on number: Int)
-    throws(AMQPReader.Fault)
+  private func handleContent(_ type: FrameType, _ payload: Span<UInt8>, on number: Int)
+    throws(AMQPReader.FrameError)
   {
     guard let channel = opened?.channels[number] else {
       return fail(504, "CHANNEL_ERROR - expected 'channel.open'")
@@ -231,7 +233,7 @@ final class AMQPHandler: ProtocolHandler {
     if session === opened.session, record[field: "close"] != nil {
       return fail(record.number("close"), record.text("text"))
     }
-    opened.channel(of: session)?.take(record)
+    opened.channel(of: session)?.handlePush(record)
   }
 
   func send(_ method: AMQPWriter, on channel: Int) {

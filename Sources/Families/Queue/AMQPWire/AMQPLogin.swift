@@ -10,7 +10,7 @@ struct AMQPLogin {
   var credentials: (user: String, password: String)?
   private var capabilities: FieldTable = []
 
-  init(_ reader: inout AMQPReader) throws(AMQPReader.Fault) {
+  init(_ reader: inout AMQPReader) throws(AMQPReader.FrameError) {
     let properties = try reader.table()
     program = properties[field: "product"]?.string ?? ""
     if case .table(let table)? = properties[field: "capabilities"] { capabilities = table }

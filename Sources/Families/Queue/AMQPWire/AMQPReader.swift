@@ -9,7 +9,7 @@ struct AMQPReader {
   private static let depthMax = 64
 
   /// The reply code and text with which the server closes the connection.
-  struct Fault: Error {
+  struct FrameError: Error {
     var code = 502
     var text = "SYNTAX_ERROR - the frame is truncated"
   }
@@ -26,40 +26,40 @@ struct AMQPReader {
     payload.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
   }
 
-  private mutating func skip(_ count: Int) throws(Fault) -> Range<Int> {
-    guard count >= 0, count <= bytes.count - offset else { throw Fault() }
+  private mutating func skip(_ count: Int) throws(FrameError) -> Range<Int> {
+    guard count >= 0, count <= bytes.count - offset else { throw FrameError() }
     defer { offset += count }
     return offset..<offset + count
   }
 
-  mutating func take(_ count: Int) throws(Fault) -> ArraySlice<UInt8> {
+  mutating func take(_ count: Int) throws(FrameError) -> ArraySlice<UInt8> {
     let range = try skip(count)
     return bytes[range]
   }
 
   /// Reads a big-endian unsigned integer.
-  mutating func number(_ sizeBytes: Int) throws(Fault) -> Int {
+  mutating func number(_ sizeBytes: Int) throws(FrameError) -> Int {
     var value: UInt64 = 0
     for index in try skip(sizeBytes) { value = value << 8 | UInt64(bytes[index]) }
     return Int(truncatingIfNeeded: value)
   }
 
   /// Reads a byte of packed bit fields. The first field is the lowest bit.
-  mutating func bits() throws(Fault) -> UInt8 { UInt8(try number(1)) }
+  mutating func bits() throws(FrameError) -> UInt8 { UInt8(try number(1)) }
 
-  mutating func shortText() throws(Fault) -> String {
+  mutating func shortText() throws(FrameError) -> String {
     let range = try skip(try number(1))
     return bytes.withUnsafeBufferPointer {
       ShortString.text(in: UnsafeBufferPointer(rebasing: $0[range]))
     }
   }
 
-  mutating func longBytes() throws(Fault) -> [UInt8] { Array(try take(try number(4))) }
+  mutating func longBytes() throws(FrameError) -> [UInt8] { Array(try take(try number(4))) }
 
-  mutating func table(depth: Int = 0) throws(Fault) -> FieldTable {
-    guard depth < Self.depthMax else { throw Fault() }
+  mutating func table(depth: Int = 0) throws(FrameError) -> FieldTable {
+    guard depth < Self.depthMax else { throw FrameError() }
     let end = try number(4) + offset
-    guard end <= bytes.count else { throw Fault() }
+    guard end <= bytes.count else { throw FrameError() }
     var fields: FieldTable = []
     while offset < end {
       let name = try shortText()
@@ -68,7 +68,7 @@ struct AMQPReader {
     return fields
   }
 
-  private mutating func value(depth: Int) throws(Fault) -> FieldValue {
+  private mutating func value(depth: Int) throws(FrameError) -> FieldValue {
     let letter = Unicode.Scalar(try bits())
     if let type = FieldValue.IntegerType(rawValue: letter) {
       let (size, isSigned, _) = type.format
@@ -87,20 +87,20 @@ struct AMQPReader {
     case "x": return .bytes(try longBytes())
     case "F": return .table(try table(depth: depth))
     case "A":
-      guard depth < Self.depthMax else { throw Fault() }
+      guard depth < Self.depthMax else { throw FrameError() }
       let end = try number(4) + offset
-      guard end <= bytes.count else { throw Fault() }
+      guard end <= bytes.count else { throw FrameError() }
       var elements: [FieldValue] = []
       while offset < end { elements.append(try value(depth: depth + 1)) }
       return .array(elements)
     case "V": return .void
-    default: throw Fault()
+    default: throw FrameError()
     }
   }
 
   /// Reads the fields listed in `line`: `name` is a short string, `name:4` a 4-byte integer, and
   /// `name?` a bit.
-  mutating func fields(_ line: String) throws(Fault) -> [Value.Field] {
+  mutating func fields(_ line: String) throws(FrameError) -> [Value.Field] {
     var fields: [Value.Field] = []
     for field in line.split(separator: " ") {
       let name = String(field.prefix { $0 != ":" && $0 != "?" })

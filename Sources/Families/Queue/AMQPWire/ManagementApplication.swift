@@ -25,7 +25,7 @@ final class ManagementApplication: HTTPApplication {
     guard let (name, password) = request.credentials else {
       return send(Self.framed(.credentialsMissing))
     }
-    func finish(_ result: ClientSession.Answer) {
+    func finish(_ result: ClientSession.StatementResult) {
       switch result {
       case .success(let outcome): send(Self.framed(ManagementResponse(outcome)))
       case .failure(let error):

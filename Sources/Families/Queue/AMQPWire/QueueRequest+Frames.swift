@@ -10,7 +10,7 @@ extension QueueRequest {
 
   /// Decodes the fields that follow a method's class ID and method ID.
   /// - Returns: nil for an unknown method.
-  init?(_ classID: Int, _ methodID: Int, _ reader: inout AMQPReader) throws(AMQPReader.Fault) {
+  init?(_ classID: Int, _ methodID: Int, _ reader: inout AMQPReader) throws(AMQPReader.FrameError) {
     let isRecoverAsync = (classID, methodID) == (60, 100)
     guard let method = isRecoverAsync ? .recover : Self.methods[classID << 16 | methodID] else {
       return nil
@@ -26,7 +26,7 @@ extension QueueRequest {
           method == .publish
             || String(validating: ShortString.bytes(of: text), as: UTF8.self) != nil
         else {
-          throw AMQPReader.Fault(code: 501, text: "FRAME_ERROR - Malformed UTF-8 in shortstr")
+          throw AMQPReader.FrameError(code: 501, text: "FRAME_ERROR - Malformed UTF-8 in shortstr")
         }
         self[name] = text
       case .flags(let all):
@@ -65,7 +65,7 @@ extension QueueRequest {
 
 /// The property list of a content header. Its flags show which properties follow.
 extension MessageProperties {
-  init(_ reader: inout AMQPReader) throws(AMQPReader.Fault) {
+  init(_ reader: inout AMQPReader) throws(AMQPReader.FrameError) {
     self.init()
     let flags = try reader.number(2)
     guard flags != 0 else { return }

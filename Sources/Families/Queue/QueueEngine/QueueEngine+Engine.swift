@@ -10,7 +10,7 @@ extension QueueEngine {
       var failure: EngineError?
       do throws(EngineError) { try broker.advance(to: now) } catch {
         failure = error
-        try broker.finishErrands()
+        try broker.drainDeadLetters()
       }
       try broker.onDisk { () throws(StorageError) in
         try broker.wal.commit(at: now)
@@ -35,17 +35,17 @@ extension QueueEngine {
   /// The year 10000. A policy can set a later expiry, which no clock reaches.
   private static let horizonMilliseconds: Int64 = 253_402_300_800_000
 
-  func settle() throws(EngineError) {
+  func flushBuffers() throws(EngineError) {
     if hasLostConfirms {
       hasLostConfirms = false
       throw EngineError("disk", .device, "a disk write failed, and the broker restarted")
     }
-    try broker.onDisk { () throws(StorageError) in try broker.wal.settle() }
+    try broker.onDisk { () throws(StorageError) in try broker.wal.flushBuffers() }
   }
 
-  var exposure: Exposure { broker.wal.log?.exposure ?? .none }
+  var unsyncedWrites: UnsyncedWrites { broker.wal.log?.unsyncedWrites ?? .none }
 
-  var recovery: any Snapshot { recoveryReport }
+  var recovery: any ViewModel { recoveryReport }
 
   var changeCount: Int? { broker.changeCount }
 
@@ -57,7 +57,7 @@ extension QueueEngine {
     broker.random = SeededRandom(seed: StableHash.hash("queue.names", seed: seed))
   }
 
-  var preamble: [String]? { TransientState.statements(for: broker) }
+  var restoreStatements: [String]? { TransientState.statements(for: broker) }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     switch task {

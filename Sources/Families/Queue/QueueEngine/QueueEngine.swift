@@ -8,7 +8,7 @@ import Storage
 final class QueueEngine: Engine {
   let environment: Environment
   private(set) var broker: Broker
-  private(set) var recoveryReport: RecoverySnapshot
+  private(set) var recoveryReport: RecoveryViewModel
   /// The error of the last checkpoint, or nil if it succeeded.
   private(set) var checkpointFailure: StorageError?
 
@@ -51,7 +51,7 @@ final class QueueEngine: Engine {
     (broker.trace, broker.needsMajority) = (Trace(), false)
     do throws(EngineError) {
       let outcome = try command()
-      try broker.runErrands()
+      try broker.publishDeadLetters()
       try commit()
       broker.trace.finish(words, broker.wal)
       (session.lastTrace, session.lastRefusal) = (broker.trace, nil)
@@ -94,16 +94,16 @@ final class QueueEngine: Engine {
     (session.lastTrace, session.lastRefusal) = (nil, nil)
     // If the session cannot log in, it has no channel to close.
     if let channel = try? broker.channel(of: session.name) {
-      session.lastRefusal = RefusalSnapshot(error, channel)
+      session.lastRefusal = RefusalViewModel(error, channel)
       // A connection without a user is closed entirely, so that it stays unauthenticated.
-      let isNobodys = channel.connection.user.name.isEmpty
-      switch isNobodys ? .connection : error.scope {
+      let isUnauthenticated = channel.connection.user.name.isEmpty
+      switch isUnauthenticated ? .connection : error.scope {
       case .channel: try broker.close(channel)
       case .connection: try broker.close(channel.connection)
       case nil: break
       }
     }
-    try broker.finishErrands()
+    try broker.drainDeadLetters()
     try commit()
   }
 
@@ -131,7 +131,7 @@ final class QueueEngine: Engine {
       cluster.output.hasFailed = true
       return
     }
-    if broker.wal.owesSync { hasLostConfirms = true }
+    if broker.wal.hasPendingSync { hasLostConfirms = true }
     do throws(StorageError) { try broker.wal.log?.rollBackAfterError() } catch {
       // Ignore the error: the recovery below reads the actual state of the disk.
     }
@@ -156,7 +156,7 @@ final class QueueEngine: Engine {
   func close(_ session: QueueSession) {
     do throws(EngineError) {
       try broker.endSession(session.name)
-      try broker.finishErrands()
+      try broker.drainDeadLetters()
       try commit()
     } catch { restart() }
   }

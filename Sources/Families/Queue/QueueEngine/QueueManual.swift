@@ -7,7 +7,7 @@ import EngineAPI
 enum QueueManual {
   static let manual = Manual(pages: commandPages + toolPages)
 
-  private static let written = Manual(markdown: EmbeddedText.files).pages
+  private static let markdownPages = Manual(markdown: EmbeddedText.files).pages
 
   /// A command's argument syntax, generated from its definition.
   static func syntax(of command: Command) -> String {
@@ -34,23 +34,23 @@ enum QueueManual {
     return EngineError(
       "usage", .usage, "there is no command '\(name.prefix(60))'",
       hint: short.map { "Did you mean `\($0)`?" }
-        ?? NearestName.hint(name, among: NearestName.harmless(names))
+        ?? NearestName.hint(name, among: NearestName.nonDestructive(names))
         ?? "queue.declare, basic.publish, basic.get: \\help queue lists all")
   }
 
   private static let commandPages: [ManualPage] =
-    written.filter { $0.group != ControlTool.name }.map {
+    markdownPages.filter { $0.group != ControlTool.name }.map {
       var page = $0
       page.syntax = CommandTable.command(page.name).map(syntax) ?? ""
       return page
     }
 
   private static let toolPages: [ManualPage] =
-    ControlTool.tasks.map { task in
+    ControlTool.subcommands.map { task in
       let name = "\(ControlTool.name) \(task.name)"
       return ManualPage(
         name, group: ControlTool.name, syntax: task.syntax, summary: task.summary,
-        examples: written.first { $0.name == name }?.examples ?? [])
+        examples: markdownPages.first { $0.name == name }?.examples ?? [])
     } + queuesToolPages + [
       ManualPage(
         AdminTool.name, group: "rabbitmqadmin",
@@ -59,7 +59,7 @@ enum QueueManual {
       )
     ]
 
-  private static let queuesToolPages: [ManualPage] = ControlTool.queuesToolTasks.map { task in
+  private static let queuesToolPages: [ManualPage] = ControlTool.queuesToolSubcommands.map { task in
     ManualPage(
       "\(ControlTool.queuesToolName) \(task.name)", group: ControlTool.queuesToolName,
       syntax: task.syntax, summary: task.summary)

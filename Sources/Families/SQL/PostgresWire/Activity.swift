@@ -8,13 +8,13 @@ import Server
 protocol Activity: AnyObject {
   func proceed() -> ActivityProgress
   /// Receives the client's COPY messages while ``proceed()`` returns `needsInput`.
-  var intake: CopyLoader? { get }
+  var copyLoader: CopyLoader? { get }
   /// Handles a cancel request that arrives while no statement is running.
   func interrupt()
 }
 
 extension Activity {
-  var intake: CopyLoader? { nil }
+  var copyLoader: CopyLoader? { nil }
 
   func interrupt() {}
 }
@@ -22,32 +22,32 @@ extension Activity {
 enum ActivityProgress {
   case done
   /// Waiting for a statement's result, or for the client to read pending output.
-  case waits
+  case waiting
   /// Waiting for more messages from the client.
-  case listens
+  case needsInput
 }
 
 /// Runs the statements of a Query message in order, stopping at the first error.
 final class SimpleQuery: Activity {
-  private unowned let dialogue: PostgreSQLHandler
+  private unowned let handler: PostgreSQLHandler
   private let text: [UInt8]
   private let ranges: [Range<Int>]
   private var next = 0
   private var execution: Execution?
   private var hasFailed = false
 
-  init(_ text: [UInt8], _ ranges: [Range<Int>], of dialogue: PostgreSQLHandler) {
+  init(_ text: [UInt8], _ ranges: [Range<Int>], of handler: PostgreSQLHandler) {
     self.text = text
     self.ranges = ranges
-    self.dialogue = dialogue
-    if ranges.isEmpty { MessageWriter.write("I", to: &dialogue.connection.output) }
+    self.handler = handler
+    if ranges.isEmpty { MessageWriter.write("I", to: &handler.connection.output) }
     if ranges.count > 1 {
-      dialogue.isGrouping = true
-      _ = dialogue.ask(.group)
+      handler.isInImplicitBlock = true
+      _ = handler.submit(.group)
     }
   }
 
-  var intake: CopyLoader? { execution?.intake }
+  var copyLoader: CopyLoader? { execution?.copyLoader }
 
   func interrupt() { execution?.interrupt() }
 
@@ -59,15 +59,15 @@ final class SimpleQuery: Activity {
         continue
       }
       switch execution.proceed() {
-      case .waits: return .waits
-      case .listens: return .listens
+      case .waiting: return .waiting
+      case .needsInput: return .needsInput
       case .failed(let error): fail(error, in: ranges[next])
       case .ended, .suspended:
         self.execution = nil
         next += 1
       }
     }
-    dialogue.activity = Settlement(of: dialogue, hasFailed: hasFailed)
+    handler.activity = SyncActivity(of: handler, hasFailed: hasFailed)
     return .done
   }
 
@@ -76,8 +76,8 @@ final class SimpleQuery: Activity {
     do throws(EngineError) {
       let outline =
         Self.mentionsCopy(statement)
-        ? try dialogue.preparing?.outline(of: statement.span, parameterTypes: []) : nil
-      execution = Execution(statement, outline?.transfer, describesRows: true, of: dialogue)
+        ? try handler.preparer?.outline(of: statement.span, parameterTypes: []) : nil
+      execution = Execution(statement, outline?.transfer, describesRows: true, of: handler)
     } catch {
       fail(error, in: range)
     }
@@ -87,12 +87,12 @@ final class SimpleQuery: Activity {
   private func fail(_ error: EngineError, in range: Range<Int>) {
     hasFailed = true
     execution = nil
-    var placed = error
+    var adjusted = error
     if let span = error.span {
-      placed.span = SourceSpan(span.start + range.lowerBound..<span.end + range.lowerBound)
+      adjusted.span = SourceSpan(span.start + range.lowerBound..<span.end + range.lowerBound)
     }
-    dialogue.write(placed, in: text)
-    dialogue.failTransaction()
+    handler.write(adjusted, in: text)
+    handler.failTransaction()
   }
 
   /// A cheap test for the word COPY. Only COPY must be described before it runs.
@@ -109,27 +109,27 @@ final class SimpleQuery: Activity {
 }
 
 /// Handles Sync or the end of a Query: ends the implicit transaction and sends ReadyForQuery.
-final class Settlement: Activity {
-  private unowned let dialogue: PostgreSQLHandler
-  private var end: PendingAnswer?
+final class SyncActivity: Activity {
+  private unowned let handler: PostgreSQLHandler
+  private var end: PendingStatementResult?
 
-  init(of dialogue: PostgreSQLHandler, hasFailed: Bool = false) {
-    self.dialogue = dialogue
-    guard dialogue.isGrouping else { return }
-    end = dialogue.ask(.end(commits: !hasFailed && !dialogue.hasFailedGroup))
+  init(of handler: PostgreSQLHandler, hasFailed: Bool = false) {
+    self.handler = handler
+    guard handler.isInImplicitBlock else { return }
+    end = handler.submit(.end(commits: !hasFailed && !handler.hasImplicitBlockFailed))
   }
 
   func proceed() -> ActivityProgress {
     if let end {
-      guard let result = end.result else { return .waits }
+      guard let result = end.result else { return .waiting }
       switch result {
-      case .failure(let error): dialogue.write(error)
+      case .failure(let error): handler.write(error)
       case .success(let outcome):
-        dialogue.write(notices: outcome.notices)
+        handler.write(notices: outcome.notices)
       }
     }
-    (dialogue.isGrouping, dialogue.hasFailedGroup) = (false, false)
-    dialogue.writeReady()
+    (handler.isInImplicitBlock, handler.hasImplicitBlockFailed) = (false, false)
+    handler.writeReady()
     return .done
   }
 }

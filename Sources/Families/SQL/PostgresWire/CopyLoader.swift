@@ -11,7 +11,7 @@ final class CopyLoader {
 
   init(_ transfer: DataTransfer) { self.transfer = transfer }
 
-  func take(_ kind: MessageKind, _ body: [UInt8]) {
+  func receive(_ kind: MessageKind, _ body: [UInt8]) {
     switch kind {
     case .copyData: bytes += body
     case .copyDone: result = .success(bytes)
@@ -30,13 +30,16 @@ final class CopyLoader {
   }
 
   /// The COPY statement followed by its data lines.
-  func statement(_ data: [UInt8], _ session: (any Preparing)?) throws(EngineError) -> [UInt8] {
+  func statement(_ data: [UInt8], _ session: (any StatementPreparer)?) throws(EngineError)
+    -> [UInt8]
+  {
     let lines = transfer.isBinary ? try lines(ofBinary: data, session) : data
     return transfer.statement + Array("\n;\n".utf8) + lines
   }
 
   /// Converts rows in binary COPY format to lines in text format.
-  private func lines(ofBinary data: [UInt8], _ session: (any Preparing)?) throws(EngineError)
+  private func lines(ofBinary data: [UInt8], _ session: (any StatementPreparer)?)
+    throws(EngineError)
     -> [UInt8]
   {
     var reader = MessageReader(data)

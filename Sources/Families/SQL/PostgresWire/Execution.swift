@@ -9,22 +9,22 @@ import Workbench
 /// More rows are fetched from the engine only after the client has read the previous ones.
 final class Execution {
   enum Progress {
-    case waits, listens, ended
+    case waiting, needsInput, ended
     /// The Execute message's row limit was reached.
     case suspended
     case failed(EngineError)
   }
 
   private enum Stage {
-    case listens(CopyLoader)
-    case asked(PendingAnswer)
-    case sends(any RowSource)
+    case receiving(CopyLoader)
+    case running(PendingStatementResult)
+    case sending(any RowSource)
     case ended
   }
 
-  private unowned let dialogue: PostgreSQLHandler
+  private unowned let handler: PostgreSQLHandler
   private let transfer: DataTransfer?
-  private let forms: ResultForms
+  private let formats: ResultFormats
   private let describesRows: Bool
   private var stage: Stage
   private var batch = RowBatch(columnCount: 0)
@@ -33,7 +33,7 @@ final class Execution {
   /// The rows sent for the current Execute, and its row limit (0 for no limit).
   private var (rowCount, rowCountMax) = (0, 0)
   /// The binary COPY header, held until the first row is sent.
-  private var head: [UInt8] = []
+  private var copyHeader: [UInt8] = []
   private var isInterrupted = false
   private var lastTag = "SELECT 0"
   /// The statement is the FETCH for an Execute, so it reports as the cursor's query.
@@ -41,23 +41,23 @@ final class Execution {
 
   init(
     _ statement: [UInt8], _ transfer: DataTransfer?, parameters: Parameters = .none,
-    forms: ResultForms = ResultForms(), describesRows: Bool, of dialogue: PostgreSQLHandler
+    formats: ResultFormats = ResultFormats(), describesRows: Bool, of handler: PostgreSQLHandler
   ) {
-    self.dialogue = dialogue
+    self.handler = handler
     self.transfer = transfer
     self.describesRows = describesRows
-    self.forms = transfer?.isBinary == true ? ResultForms(areBinary: [true]) : forms
+    self.formats = transfer?.isBinary == true ? ResultFormats(areBinary: [true]) : formats
     if let transfer, transfer.isIntoServer {
       MessageWriter.write(
         "G", columnCount: transfer.types.count, isBinary: transfer.isBinary,
-        to: &dialogue.connection.output)
-      stage = .listens(CopyLoader(transfer))
+        to: &handler.connection.output)
+      stage = .receiving(CopyLoader(transfer))
     } else {
-      stage = .asked(dialogue.ask(transfer?.statement ?? statement, parameters, self.forms))
+      stage = .running(handler.submit(transfer?.statement ?? statement, parameters, self.formats))
     }
   }
 
-  var intake: CopyLoader? { if case .listens(let intake) = stage { intake } else { nil } }
+  var copyLoader: CopyLoader? { if case .receiving(let intake) = stage { intake } else { nil } }
 
   /// Stops sending rows.
   func interrupt() { isInterrupted = true }
@@ -75,22 +75,22 @@ final class Execution {
   func proceed() -> Progress {
     while true {
       switch stage {
-      case .listens(let intake):
-        guard let result = intake.result else { return .listens }
+      case .receiving(let intake):
+        guard let result = intake.result else { return .needsInput }
         do throws(EngineError) {
-          stage = .asked(dialogue.ask(try intake.statement(try result.get(), dialogue.preparing)))
+          stage = .running(handler.submit(try intake.statement(try result.get(), handler.preparer)))
         } catch {
-          dialogue.failTransaction()
+          handler.failTransaction()
           return fail(error)
         }
-      case .asked(let pending):
-        guard let result = pending.result else { return .waits }
+      case .running(let pending):
+        guard let result = pending.result else { return .waiting }
         switch result {
         case .failure(let error): return fail(error)
         case .success(let outcome):
           if let error = begin(outcome) { return fail(error) }
         }
-      case .sends(let source):
+      case .sending(let source):
         do throws(EngineError) {
           if let progress = try send(source) { return progress }
         } catch { return fail(error) }
@@ -108,13 +108,13 @@ final class Execution {
   /// Starts sending a statement's outcome.
   /// - Returns: an error if the protocol cannot represent the outcome.
   private func begin(_ outcome: Outcome) -> EngineError? {
-    dialogue.write(notices: outcome.notices)
+    handler.write(notices: outcome.notices)
     switch outcome {
     case .tag(let tag, _):
       stage = .ended
       complete(tag)
     case .rows(let source):
-      stage = .sends(source)
+      stage = .sending(source)
       describe(source.columns)
     default:
       return EngineError("0A000", .unsupported, "this statement is supported only at the prompt")
@@ -126,20 +126,20 @@ final class Execution {
     if let transfer {
       MessageWriter.write(
         "H", columnCount: transfer.types.count, isBinary: transfer.isBinary,
-        to: &dialogue.connection.output)
-      if transfer.isBinary { head = CopyLoader.signature + Array(repeating: 0, count: 8) }
+        to: &handler.connection.output)
+      if transfer.isBinary { copyHeader = CopyLoader.signature + Array(repeating: 0, count: 8) }
     } else if describesRows {
       // FETCH from a binary cursor chooses its own format.
-      dialogue.write(columns, dialogue.preparing?.resultForms ?? forms)
+      handler.write(columns, handler.preparer?.resultFormats ?? formats)
     }
   }
 
   /// Sends rows until the output buffer is full or the row limit is reached.
   /// - Returns: nil if the caller should continue.
   private func send(_ source: any RowSource) throws(EngineError) -> Progress? {
-    let connection = dialogue.connection
+    let connection = handler.connection
     while row < batch.rowCount, rowCountMax == 0 || rowCount < rowCountMax {
-      guard connection.hasRoom() else { return .waits }
+      guard connection.hasRoom() else { return .waiting }
       send(&connection.output)
       (row, rowCount, sentCount) = (row + 1, rowCount + 1, sentCount + 1)
     }
@@ -149,7 +149,7 @@ final class Execution {
       return .suspended
     }
     if isInterrupted { throw EngineError("57014", .interrupted, MessageWriter.cancelled) }
-    if let next = try dialogue.session?.next(of: source) {
+    if let next = try handler.session?.next(of: source) {
       (batch, row) = (next, 0)
       return nil
     }
@@ -173,8 +173,8 @@ final class Execution {
     guard let transfer else { return MessageWriter.write(row, of: batch, to: &output) }
     MessageWriter.write("d", to: &output) { body in
       if transfer.isBinary {
-        body += head
-        head = []
+        body += copyHeader
+        copyHeader = []
         MessageWriter.append(row, of: batch, to: &body)
       } else {
         body.append(contentsOf: batch.cell(row: row, column: 0) ?? [])
@@ -185,16 +185,16 @@ final class Execution {
 
   private func endTransfer(_ output: inout [UInt8]) {
     if transfer?.isBinary == true {
-      MessageWriter.write("d", to: &output) { $0 += head + [0xFF, 0xFF] }
+      MessageWriter.write("d", to: &output) { $0 += copyHeader + [0xFF, 0xFF] }
     }
     MessageWriter.write("c", to: &output)
   }
 
   private func complete(_ tag: String) {
     if tag.isEmpty {
-      MessageWriter.write("I", to: &dialogue.connection.output)
+      MessageWriter.write("I", to: &handler.connection.output)
     } else {
-      MessageWriter.write("C", tag, to: &dialogue.connection.output)
+      MessageWriter.write("C", tag, to: &handler.connection.output)
     }
   }
 }

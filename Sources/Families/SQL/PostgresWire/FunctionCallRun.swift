@@ -10,15 +10,15 @@ import Workbench
 ///
 /// **Source:** PostgreSQL 15, manual, "Frontend/Backend Protocol", "Function Call".
 final class FunctionCallRun: Activity {
-  private unowned let dialogue: PostgreSQLHandler
-  private let pending: PendingAnswer
+  private unowned let handler: PostgreSQLHandler
+  private let pending: PendingStatementResult
 
   private static let regprocedure: UInt32 = 2202
 
-  init(_ reader: inout MessageReader, of dialogue: PostgreSQLHandler) throws(EngineError) {
-    self.dialogue = dialogue
+  init(_ reader: inout MessageReader, of handler: PostgreSQLHandler) throws(EngineError) {
+    self.handler = handler
     let function = Array(try reader.take(4))
-    let formats = try dialogue.formats(&reader)
+    let formats = try handler.formats(&reader)
     let values = try reader.list { (reader) throws(EngineError) -> [UInt8]? in
       let size = Int(try reader.integer(Int32.self))
       return size == -1 ? nil : Array(try reader.take(size))
@@ -28,10 +28,10 @@ final class FunctionCallRun: Activity {
     guard (0...1).contains(format) else {
       throw EngineError("22023", .usage, "unsupported format code: \(format)")
     }
-    let signature = try dialogue.preparing?.text(
+    let signature = try handler.preparer?.text(
       of: function.span, type: Self.regprocedure, isBinary: true)
     let text = try Self.statement(calling: signature ?? "")
-    let types = try dialogue.preparing?.outline(of: text.span, parameterTypes: []).parameterTypes
+    let types = try handler.preparer?.outline(of: text.span, parameterTypes: []).parameterTypes
     guard let types, types.count == values.count,
       [1, types.count].contains(formats.areBinary.count)
     else {
@@ -40,9 +40,9 @@ final class FunctionCallRun: Activity {
         "function call message contains \(values.count) arguments but function requires "
           + "\(types?.count ?? 0)")
     }
-    pending = dialogue.ask(
-      text, try dialogue.parameters(values, types, formats),
-      ResultForms(areBinary: [format == 1]))
+    pending = handler.submit(
+      text, try handler.parameters(values, types, formats),
+      ResultFormats(areBinary: [format == 1]))
   }
 
   /// - Parameter signature: as `regprocedure` prints it, which is the bare OID if it is unknown.
@@ -63,27 +63,27 @@ final class FunctionCallRun: Activity {
   }
 
   func proceed() -> ActivityProgress {
-    guard let result = pending.result else { return .waits }
+    guard let result = pending.result else { return .waiting }
     do throws(EngineError) {
       try respond(try result.get())
-      dialogue.activity = Settlement(of: dialogue)
+      handler.activity = SyncActivity(of: handler)
     } catch {
-      dialogue.write(error)
-      dialogue.activity = Settlement(of: dialogue, hasFailed: true)
+      handler.write(error)
+      handler.activity = SyncActivity(of: handler, hasFailed: true)
     }
     return .done
   }
 
   private func respond(_ outcome: Outcome) throws(EngineError) {
-    dialogue.write(notices: outcome.notices)
+    handler.write(notices: outcome.notices)
     var value: [UInt8]?
     if case .rows(let source) = outcome {
-      while let batch = try dialogue.session?.next(of: source) {
+      while let batch = try handler.session?.next(of: source) {
         guard value == nil, batch.rowCount > 0 else { continue }
         value = batch.cell(row: 0, column: 0).map { Array($0) }
       }
     }
-    MessageWriter.write("V", to: &dialogue.connection.output) { body in
+    MessageWriter.write("V", to: &handler.connection.output) { body in
       body.append(bigEndian: Int32(truncatingIfNeeded: value?.count ?? -1))
       body += value ?? []
     }

@@ -13,12 +13,12 @@ struct MessageReader {
 
   var isAtEnd: Bool { offset == bytes.count }
 
-  private static var broken: EngineError {
+  private static var truncatedError: EngineError {
     EngineError("08P01", .usage, "insufficient data left in message")
   }
 
   mutating func take(_ count: Int) throws(EngineError) -> ArraySlice<UInt8> {
-    guard count >= 0, count <= bytes.count - offset else { throw Self.broken }
+    guard count >= 0, count <= bytes.count - offset else { throw Self.truncatedError }
     defer { offset += count }
     return bytes[offset..<(offset + count)]
   }

@@ -15,7 +15,7 @@ extension MessageWriter {
     var fields = error.fields
     fields[.code] = state(of: error)
     fields[.message] =
-      error.category == .interrupted && !isState(error.code) ? cancelled : error.message
+      error.category == .interrupted && !isSQLState(error.code) ? cancelled : error.message
     (fields[.detail], fields[.hint], fields[.context]) = (error.detail, error.hint, error.context)
     if let start = error.span?.start, !text.isEmpty, start <= text.count {
       fields[.position] = "\(characterCount(text[..<start]) + 1)"
@@ -68,14 +68,14 @@ extension MessageWriter {
     return starts.count == 1 ? "\(characterCount(text[..<starts[0]]) + offset)" : nil
   }
 
-  private static func isState(_ code: String) -> Bool {
+  private static func isSQLState(_ code: String) -> Bool {
     code.utf8.count == 5
       && code.utf8.allSatisfy { (48...57).contains($0) || (65...90).contains($0) }
   }
 
   /// The error's SQLSTATE, or a generic one for its category if it has none.
   private static func state(of error: EngineError) -> String {
-    if isState(error.code) { return error.code }
+    if isSQLState(error.code) { return error.code }
     return switch error.category {
     case .syntax: "42601"
     case .reference: "42704"

@@ -16,8 +16,8 @@ enum MessageWriter {
   }
 
   private static func put(_ number: Int32, at start: Int, in output: inout [UInt8]) {
-    for place in 0..<4 {
-      output[start + place] = UInt8(truncatingIfNeeded: number >> Int32(24 - place * 8))
+    for index in 0..<4 {
+      output[start + index] = UInt8(truncatingIfNeeded: number >> Int32(24 - index * 8))
     }
   }
 
@@ -38,19 +38,20 @@ enum MessageWriter {
   // MARK: - Rows
 
   static func write(
-    _ columns: [Column], _ forms: ResultForms, encoding: ClientEncoding?, to output: inout [UInt8]
+    _ columns: [Column], _ formats: ResultFormats, encoding: ClientEncoding?,
+    to output: inout [UInt8]
   ) {
     write("T", to: &output) { body in
       body.append(bigEndian: Int16(truncatingIfNeeded: columns.count))
       for (index, column) in columns.enumerated() {
         append(column.name, encoding: encoding, to: &body)
-        let numbers = column.numbers ?? ColumnNumbers(type: 25, sizeBytes: -1)
+        let numbers = column.typeIDs ?? ColumnTypeIDs(type: 25, sizeBytes: -1)
         body.append(bigEndian: numbers.table)
-        body.append(bigEndian: Int16(truncatingIfNeeded: numbers.place))
+        body.append(bigEndian: Int16(truncatingIfNeeded: numbers.attributeNumber))
         body.append(bigEndian: numbers.type)
         body.append(bigEndian: Int16(truncatingIfNeeded: numbers.sizeBytes))
         body.append(bigEndian: numbers.modifier)
-        body.append(bigEndian: Int16(forms.isBinary(at: index) ? 1 : 0))
+        body.append(bigEndian: Int16(formats.isBinary(at: index) ? 1 : 0))
       }
     }
   }

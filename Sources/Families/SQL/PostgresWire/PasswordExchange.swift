@@ -30,7 +30,7 @@ struct PasswordExchange {
   }
 
   /// - Parameter body: the body of a password message (type `p`).
-  mutating func take(_ body: [UInt8], output: inout [UInt8]) throws(EngineError) -> Progress {
+  mutating func receive(_ body: [UInt8], output: inout [UInt8]) throws(EngineError) -> Progress {
     var reader = MessageReader(body)
     guard let server = scram else {
       let hash = Digest.md5.hash(Array(verifier.utf8.dropFirst(3)) + nonce.prefix(4))

@@ -5,12 +5,12 @@ import SQLEngine
 ///
 /// The rows come either from the portal's own execution or from a cursor; see ``PortalHost``.
 final class Portal {
-  static let textForms = ResultForms(areBinary: [false])
+  static let textFormats = ResultFormats(areBinary: [false])
 
   let text: [UInt8]
   let outline: StatementOutline
   let parameters: Parameters
-  let forms: ResultForms
+  let formats: ResultFormats
   /// The engine has a cursor of the same name, and each Execute is a FETCH.
   var isCursor = false
   /// Set by the first Execute, unless the portal is a cursor.
@@ -18,18 +18,18 @@ final class Portal {
   /// Whether the transaction or savepoint in which it was bound is still in effect.
   var isInEffect: (() -> Bool)?
 
-  init(text: [UInt8], outline: StatementOutline, parameters: Parameters, forms: ResultForms) {
+  init(text: [UInt8], outline: StatementOutline, parameters: Parameters, formats: ResultFormats) {
     self.text = text
     self.outline = outline
     self.parameters = parameters
-    self.forms = forms
+    self.formats = formats
   }
 
   /// The portal of a cursor that DECLARE or a function has opened.
   convenience init(cursorWith columns: [Column]) {
     self.init(
       text: [], outline: StatementOutline(columns: columns), parameters: .none,
-      forms: Self.textForms)
+      formats: Self.textFormats)
     isCursor = true
   }
 
@@ -40,25 +40,26 @@ final class Portal {
 
 /// A Bind that opens a cursor, which may have to wait for locks.
 final class PortalOpening: Activity {
-  private unowned let dialogue: PostgreSQLHandler
+  private unowned let handler: PostgreSQLHandler
   private let portal: Portal
   private let name: String
-  private let answer: PendingAnswer
+  private let pending: PendingStatementResult
 
   init(
-    _ portal: Portal, named name: String, _ answer: PendingAnswer, of dialogue: PostgreSQLHandler
+    _ portal: Portal, named name: String, _ pending: PendingStatementResult,
+    of handler: PostgreSQLHandler
   ) {
-    (self.portal, self.name, self.answer, self.dialogue) = (portal, name, answer, dialogue)
+    (self.portal, self.name, self.pending, self.handler) = (portal, name, pending, handler)
   }
 
   func proceed() -> ActivityProgress {
-    switch answer.result {
-    case nil: return .waits
-    case .failure(let error): dialogue.fail(error)
+    switch pending.result {
+    case nil: return .waiting
+    case .failure(let error): handler.fail(error)
     case .success(let outcome):
-      dialogue.write(notices: outcome.notices)
+      handler.write(notices: outcome.notices)
       portal.isCursor = true
-      dialogue.finishBind(portal, named: name)
+      handler.finishBind(portal, named: name)
     }
     return .done
   }
@@ -66,40 +67,41 @@ final class PortalOpening: Activity {
 
 /// Runs a portal for an Execute message.
 final class PortalRun: Activity {
-  private unowned let dialogue: PostgreSQLHandler
+  private unowned let handler: PostgreSQLHandler
   private let portal: Portal
   private let execution: Execution
 
-  init(_ portal: Portal, named name: String, rowCountMax: Int, of dialogue: PostgreSQLHandler) {
+  init(_ portal: Portal, named name: String, rowCountMax: Int, of handler: PostgreSQLHandler) {
     self.portal = portal
-    self.dialogue = dialogue
+    self.handler = handler
     if portal.isCursor {
       execution = Execution(
-        PortalText.fetch(name, rowCountMax: rowCountMax), nil, forms: portal.forms,
-        describesRows: false, of: dialogue)
+        PortalText.fetch(name, rowCountMax: rowCountMax), nil, formats: portal.formats,
+        describesRows: false, of: handler)
       execution.isCursorPortal = true
     } else {
       execution =
         portal.execution
         ?? Execution(
-          portal.text, portal.outline.transfer, parameters: portal.parameters, forms: portal.forms,
-          describesRows: false, of: dialogue)
+          portal.text, portal.outline.transfer, parameters: portal.parameters,
+          formats: portal.formats,
+          describesRows: false, of: handler)
       portal.execution = execution
     }
     execution.resume(rowCountMax: rowCountMax)
   }
 
-  var intake: CopyLoader? { execution.intake }
+  var copyLoader: CopyLoader? { execution.copyLoader }
 
   func interrupt() { execution.interrupt() }
 
   func proceed() -> ActivityProgress {
     switch execution.proceed() {
-    case .waits: return .waits
-    case .listens: return .listens
+    case .waiting: return .waiting
+    case .needsInput: return .needsInput
     case .ended, .suspended: return .done
     case .failed(let error):
-      dialogue.fail(error, in: portal.isCursor ? [] : portal.text)
+      handler.fail(error, in: portal.isCursor ? [] : portal.text)
       return .done
     }
   }

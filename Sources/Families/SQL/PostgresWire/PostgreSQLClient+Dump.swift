@@ -4,7 +4,7 @@ import RemoteClient
 /// `\dump` for a real server: catalog queries generate the statements, all in one snapshot.
 extension PostgreSQLClient {
   /// A SQL condition that excludes system schemas (alias `n`) and objects owned by extensions.
-  private static func isOwn(_ object: String) -> String {
+  private static func userObjectFilter(_ object: String) -> String {
     """
     n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
     AND NOT EXISTS (SELECT FROM pg_depend e WHERE e.objid = \(object).oid AND e.deptype = 'e')
@@ -12,9 +12,9 @@ extension PostgreSQLClient {
   }
 
   private static let relations =
-    "FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE \(isOwn("c"))"
+    "FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace WHERE \(userObjectFilter("c"))"
   private static let types =
-    "FROM pg_type t JOIN pg_namespace n ON n.oid = t.typnamespace WHERE \(isOwn("t"))"
+    "FROM pg_type t JOIN pg_namespace n ON n.oid = t.typnamespace WHERE \(userObjectFilter("t"))"
   private static let columns = """
     FROM pg_attribute a LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
     WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
@@ -50,7 +50,7 @@ extension PostgreSQLClient {
   private static let beforeRows = [
     """
     SELECT format('CREATE SCHEMA IF NOT EXISTS %I', n.nspname) FROM pg_namespace n
-    WHERE \(isOwn("n")) AND n.nspname <> 'public' ORDER BY n.oid
+    WHERE \(userObjectFilter("n")) AND n.nspname <> 'public' ORDER BY n.oid
     """,
     """
     SELECT format('CREATE EXTENSION IF NOT EXISTS %I WITH SCHEMA %s', extname,
@@ -79,7 +79,7 @@ extension PostgreSQLClient {
         ORDER BY a.attnum) \(columns))) \(relations) AND c.relkind = 'c'
       UNION ALL SELECT p.oid, pg_get_functiondef(p.oid) FROM pg_proc p
         JOIN pg_namespace n ON n.oid = p.pronamespace
-        WHERE \(isOwn("p")) AND p.prokind IN ('f', 'p')
+        WHERE \(userObjectFilter("p")) AND p.prokind IN ('f', 'p')
       UNION ALL SELECT c.oid, \(tableStatement) \(relations) AND c.relkind IN ('r', 'p')
     ) objects ORDER BY oid
     """,

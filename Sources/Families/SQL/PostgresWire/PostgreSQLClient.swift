@@ -9,8 +9,8 @@ import RemoteClient
 /// **Source:** PostgreSQL 15, manual, "Message Flow".
 final class PostgreSQLClient: ProtocolClient {
   /// How long a statement runs before the client checks whether it is waiting for a lock.
-  private static let suspicionMilliseconds = 100
-  private static let cancelPatienceMilliseconds = 5000
+  private static let lockCheckIntervalMilliseconds = 100
+  private static let cancelTimeoutMilliseconds = 5000
 
   let dialer: Dialer
   private(set) var wire: Wire
@@ -18,14 +18,14 @@ final class PostgreSQLClient: ProtocolClient {
   /// The transaction status from the last ReadyForQuery: `I`, `T` or `E`.
   private var state = UInt8(ascii: "I")
   /// The response received so far for the running statement.
-  private var answer: PostgreSQLAnswer?
+  private var response: PostgreSQLResponse?
   private var tracker = PostgreSQLSessionTracker()
   /// Off while the driver runs statements of its own.
   private var isTracking = true
   private var events: [DriverEvent] = []
   private(set) var isListening = false
   /// The backend process IDs of this shell's other sessions.
-  private var neighbours: [Int] = []
+  private var siblingProcesses: [Int] = []
 
   /// Connects, and waits for a server that is still starting.
   convenience init(_ dialer: Dialer) throws(EngineError) {
@@ -76,7 +76,7 @@ final class PostgreSQLClient: ProtocolClient {
     let isSet = ["on", "t"].contains(try firstCells(query).first ?? "")
     guard isSet != (kind == "read-only" || kind == "standby") else { return }
     close()
-    throw .connection("\(wire.place) does not satisfy target_session_attrs=\(kind)")
+    throw .connection("\(wire.endpoint) does not satisfy target_session_attrs=\(kind)")
   }
 
   /// Whether a request is psql's `\connect`.
@@ -90,7 +90,7 @@ final class PostgreSQLClient: ProtocolClient {
 
   var serverProcess: Int? { process }
 
-  func note(otherProcesses: [Int]) { neighbours = otherProcesses }
+  func note(otherProcesses: [Int]) { siblingProcesses = otherProcesses }
 
   var product: String { "PostgreSQL " + login.version.prefix { $0 != " " } }
 
@@ -98,15 +98,15 @@ final class PostgreSQLClient: ProtocolClient {
 
   var isInTransaction: Bool { state != UInt8(ascii: "I") }
 
-  var isWaiting: Bool { answer != nil }
+  var isWaiting: Bool { response != nil }
 
   /// - Parameter words: the statement, optionally followed by its COPY data.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let text = words.first ?? []
-    if Self.isConnect(words) { return try move(to: text.text) }
+    if Self.isConnect(words) { return try reconnect(to: text.text) }
     try send(text, data: words.count > 1 ? words[1] : nil)
     do throws(EngineError) {
-      if let holder = try awaitHolder() { return .blocked(waitsFor: "\(holder)") }
+      if let holder = try awaitLockHolder() { return .blocked(waitsFor: "\(holder)") }
       return try finish()
     } catch {
       guard error == .interrupted() else { throw error }
@@ -135,7 +135,7 @@ final class PostgreSQLClient: ProtocolClient {
     var message: [UInt8] = []
     MessageWriter.write("Q", to: &message) { $0 += text + [0] }
     try wire.send(message)
-    answer = PostgreSQLAnswer(to: text, data: data)
+    response = PostgreSQLResponse(to: text, data: data)
   }
 
   /// Reads messages until ReadyForQuery and returns the statement's outcome.
@@ -158,23 +158,23 @@ final class PostgreSQLClient: ProtocolClient {
       events.append(.pushed(.record(fields)))
     case "Z":
       state = try reader.integer(UInt8.self)
-      defer { answer = nil }
-      if answer?.tag == "LISTEN" { isListening = true }
-      if let answer, isTracking {
-        let tag = answer.error == nil ? answer.tag : nil
-        tracker.note(answer.statement, tag: tag, isInTransaction: isInTransaction)
+      defer { response = nil }
+      if response?.tag == "LISTEN" { isListening = true }
+      if let response, isTracking {
+        let tag = response.error == nil ? response.tag : nil
+        tracker.record(response.statement, tag: tag, isInTransaction: isInTransaction)
       }
-      return answer?.result
+      return response?.result
     // This notice belongs to no user statement, so display it directly.
-    case "N" where answer == nil || !isTracking: dialer.notify(try ServerNotice(&reader).notice)
-    case "G": try wire.send(answer?.copyMessages() ?? [])
+    case "N" where response == nil || !isTracking: dialer.notify(try ServerNotice(&reader).notice)
+    case "G": try wire.send(response?.copyMessages() ?? [])
     case "E":
       let remark = try ServerNotice(&reader)
       guard !remark.isFatal else { throw .connection(remark.message) }
-      answer?.take(error: remark)
+      response?.receive(error: remark)
     default:
-      do throws(EngineError) { try answer?.take(letter, &reader) } catch {
-        throw .unreadableAnswer(error.message)
+      do throws(EngineError) { try response?.receive(letter, &reader) } catch {
+        throw .malformedResponse(error.message)
       }
     }
     return nil
@@ -184,33 +184,33 @@ final class PostgreSQLClient: ProtocolClient {
 
   /// Waits until the server responds or is blocked by another session of this shell.
   /// - Returns: the blocking process ID, or nil once the response starts to arrive.
-  private func awaitHolder() throws(EngineError) -> Int? {
-    guard !neighbours.isEmpty else { return nil }
+  private func awaitLockHolder() throws(EngineError) -> Int? {
+    guard !siblingProcesses.isEmpty else { return nil }
     var observer: PostgreSQLClient?
     defer { observer?.close() }
-    while try !wire.hasInput(withinMilliseconds: Self.suspicionMilliseconds) {
+    while try !wire.hasInput(withinMilliseconds: Self.lockCheckIntervalMilliseconds) {
       if dialer.budget.interrupt.isSet { throw .interrupted() }
       if observer == nil {
-        _ = try? dialer.dial(wire.place) { (wire) throws(EngineError) in
+        _ = try? dialer.dial(wire.endpoint) { (wire) throws(EngineError) in
           observer = try PostgreSQLClient(dialer, over: wire)
         }
       }
-      let question = "SELECT unnest(pg_blocking_pids(\(process)))"
-      guard case .rows(let rows)? = try? observer?.run(question) else { return nil }
+      let query = "SELECT unnest(pg_blocking_pids(\(process)))"
+      guard case .rows(let rows)? = try? observer?.run(query) else { return nil }
       let holders = try rows.texts().compactMap { Int($0.first ?? "") }
-      if let holder = holders.first(where: neighbours.contains) { return holder }
+      if let holder = holders.first(where: siblingProcesses.contains) { return holder }
     }
     return nil
   }
 
   /// Sends a CancelRequest on a separate connection, then reads the statement's outcome.
   private func cancel() throws(EngineError) -> Outcome {
-    _ = try dialer.dial(wire.place) { (wire) throws(EngineError) in
+    _ = try dialer.dial(wire.endpoint) { (wire) throws(EngineError) in
       try wire.send(
         BigEndian.bytes(Int32(16)) + BigEndian.bytes(StartupRequest.cancelCode) + login.key)
     }
-    (wire.hearsInterrupt, wire.waitLimitMilliseconds) = (false, Self.cancelPatienceMilliseconds)
-    defer { (wire.hearsInterrupt, wire.waitLimitMilliseconds) = (true, nil) }
+    (wire.isInterruptible, wire.waitLimitMilliseconds) = (false, Self.cancelTimeoutMilliseconds)
+    defer { (wire.isInterruptible, wire.waitLimitMilliseconds) = (true, nil) }
     return try finish()
   }
 
@@ -230,7 +230,7 @@ final class PostgreSQLClient: ProtocolClient {
   }
 
   /// Implements psql's `\connect "DATABASE" "ROLE"`. Keeps the old connection on failure.
-  private func move(to command: String) throws(EngineError) -> Outcome {
+  private func reconnect(to command: String) throws(EngineError) -> Outcome {
     let names = command.split(separator: "\"").enumerated().filter { $0.offset % 2 == 1 }
       .map { $0.element == "-" ? nil : String($0.element) }
     let before = dialer.address
@@ -260,7 +260,7 @@ extension Wire {
   func postgreSQLMessage() throws(EngineError) -> (Unicode.Scalar, MessageReader) {
     let head = try peek(5)
     let size = Int(BigEndian.integer(Array(head[1...]), as: Int32.self) ?? 0)
-    guard size >= 4 else { throw .unreadableAnswer("a message has an invalid length") }
+    guard size >= 4 else { throw .malformedResponse("a message has an invalid length") }
     var reader = MessageReader(try take(1 + size))
     _ = try reader.take(5)
     return (Unicode.Scalar(head[0]), reader)

@@ -33,7 +33,7 @@ extension PostgreSQLHandler {
     -> Record?
   {
     // In a cluster, this is the session at one of its nodes.
-    let session = opened.session.preparing as? any Session
+    let session = opened.session.statementPreparer as? any Session
     let words = ["password", "of", user].map { Array($0.utf8) }
     guard case .records(let records)? = try session?.peek(words: words) else {
       throw EngineError("28000", .unsupported, "this engine cannot check logins")
@@ -53,14 +53,14 @@ extension PostgreSQLHandler {
     }
     guard input.count > size else { return 0 }
     let body = input.extracting(5..<(size + 1)).withUnsafeBufferPointer { Array($0) }
-    do throws(EngineError) { try takePassword(body) } catch { return end(error, input) }
+    do throws(EngineError) { try handlePassword(body) } catch { return end(error, input) }
     return size + 1
   }
 
-  private func takePassword(_ body: [UInt8]) throws(EngineError) {
+  private func handlePassword(_ body: [UInt8]) throws(EngineError) {
     guard var pending = login else { return }
     var reply: [UInt8] = []
-    var progress = try pending.exchange.take(body, output: &reply)
+    var progress = try pending.exchange.receive(body, output: &reply)
     if progress == .accepted, try !isCurrent(pending) { progress = .rejected }
     guard progress != .rejected else {
       throw EngineError(

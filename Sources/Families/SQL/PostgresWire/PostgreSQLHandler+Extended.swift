@@ -13,35 +13,35 @@ extension PostgreSQLHandler {
     try reader.finish()
     if name.isEmpty { statements[name] = nil }
     do throws(EngineError) {
-      guard let preparing else { return }
-      let outline = try preparing.outline(of: text.span, parameterTypes: types)
-      let driven = DriverText(
+      guard let preparer else { return }
+      let outline = try preparer.outline(of: text.span, parameterTypes: types)
+      let driven = WireStatement(
         text: text, types: outline.parameterTypes, columns: outline.columns,
-        isEmpty: try preparing.statements(in: text.span).isEmpty, session: sessionIdentity)
-      if !name.isEmpty, !driven.isEmpty { try keep(driven, under: name) }
+        isEmpty: try preparer.statements(in: text.span).isEmpty, session: sessionIdentity)
+      if !name.isEmpty, !driven.isEmpty { try register(driven, under: name) }
       statements[name] = driven
     } catch { return fail(error, in: text) }
     MessageWriter.write("1", to: &connection.output)
   }
 
   /// Registers a named statement with the engine, so that EXECUTE and DEALLOCATE can find it.
-  private func keep(_ statement: DriverText, under name: String) throws(EngineError) {
+  private func register(_ statement: WireStatement, under name: String) throws(EngineError) {
     let request = DriverRequest.prepare(name: name, text: statement.text, types: statement.types)
-    if case .failure(let error)? = ask(request).result { throw error }
+    if case .failure(let error)? = submit(request).result { throw error }
   }
 
   /// Looks up a statement created by Parse or PREPARE.
   /// - Throws: 26000.
-  func statement(_ name: String) throws(EngineError) -> DriverText {
+  func statement(_ name: String) throws(EngineError) -> WireStatement {
     let known = statements[name]
     if name.isEmpty {
       guard let known else { throw .missingPreparedStatement(name) }
       return known
     }
-    if let prepared = preparing?.preparedStatement(named: name) {
+    if let prepared = preparer?.preparedStatement(named: name) {
       // DEALLOCATE and PREPARE may have given the name to another statement.
       if let known, known.text == prepared.text { return known }
-      return DriverText(text: prepared.text, types: prepared.parameterTypes)
+      return WireStatement(text: prepared.text, types: prepared.parameterTypes)
     }
     guard var known, known.isEmpty || known.session != sessionIdentity else {
       statements[name] = nil
@@ -49,7 +49,7 @@ extension PostgreSQLHandler {
     }
     // Time travel replaced the engine session, so register the statement again.
     if !known.isEmpty {
-      try keep(known, under: name)
+      try register(known, under: name)
       known.session = sessionIdentity
       statements[name] = known
     }
@@ -61,9 +61,9 @@ extension PostgreSQLHandler {
 
   /// Describes a prepared statement under the current schema.
   /// - Throws: 0A000 if its result type has changed since Parse.
-  func outline(of statement: DriverText) throws(EngineError) -> StatementOutline {
-    guard let preparing else { return .nothing }
-    let outline = try preparing.outline(of: statement.text.span, parameterTypes: statement.types)
+  func outline(of statement: WireStatement) throws(EngineError) -> StatementOutline {
+    guard let preparer else { return .empty }
+    let outline = try preparer.outline(of: statement.text.span, parameterTypes: statement.types)
     if let before = statement.columns, outline.columns != before,
       outline.columns?.map(ResultColumn.init) != before.map(ResultColumn.init),
       portalHost?.hasFixedResult(statement.text.span, parameterTypes: statement.types) ?? true
@@ -91,7 +91,7 @@ extension PostgreSQLHandler {
     guard isStatement else {
       let portal = try portal(name)
       if portal.outline.columns != nil, transactionState == .failed { throw .failedTransaction() }
-      return describe(portal.outline.columns, portal.forms)
+      return describe(portal.outline.columns, portal.formats)
     }
     let statement = try statement(name)
     let outline = try outline(of: statement)
@@ -99,12 +99,12 @@ extension PostgreSQLHandler {
       body.append(bigEndian: Int16(truncatingIfNeeded: statement.types.count))
       for type in statement.types { body.append(bigEndian: type) }
     }
-    describe(outline.columns, ResultForms())
+    describe(outline.columns, ResultFormats())
   }
 
-  private func describe(_ columns: [Column]?, _ forms: ResultForms) {
+  private func describe(_ columns: [Column]?, _ formats: ResultFormats) {
     if let columns {
-      write(columns, forms)
+      write(columns, formats)
     } else {
       MessageWriter.write("n", to: &connection.output)
     }
@@ -116,11 +116,11 @@ extension PostgreSQLHandler {
     try reader.finish()
     if isStatement {
       statements[name] = nil
-      if !name.isEmpty { _ = ask(.deallocate(name: name)) }
+      if !name.isEmpty { _ = submit(.deallocate(name: name)) }
     } else {
       portals[name] = nil
-      if !name.isEmpty, preparing?.columns(ofCursor: name) != nil {
-        _ = ask(.closeCursor(name: name))
+      if !name.isEmpty, preparer?.columns(ofCursor: name) != nil {
+        _ = submit(.closeCursor(name: name))
       }
     }
     MessageWriter.write("3", to: &connection.output)
@@ -128,7 +128,7 @@ extension PostgreSQLHandler {
 }
 
 /// A prepared statement as received in a Parse message.
-struct DriverText {
+struct WireStatement {
   var text: [UInt8]
   var types: [UInt32]
   /// The result columns at Parse time; nil if the statement returns no rows.

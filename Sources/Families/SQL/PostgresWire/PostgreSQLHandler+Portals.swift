@@ -5,7 +5,7 @@ import Server
 /// Portals: Bind and Execute.
 extension PostgreSQLHandler {
   /// Nil when connected to a shard router, which leaves all portals to the handler.
-  var portalHost: (any PortalHost)? { preparing as? any PortalHost }
+  var portalHost: (any PortalHost)? { preparer as? any PortalHost }
 
   /// A portal from Bind, or a cursor from DECLARE.
   /// - Throws: 34000.
@@ -18,7 +18,7 @@ extension PostgreSQLHandler {
 
   private func findPortal(_ name: String) -> Portal? {
     if name.isEmpty { return portals[name] }
-    let columns = preparing?.columns(ofCursor: name)
+    let columns = preparer?.columns(ofCursor: name)
     if let portal = portals[name] {
       // In a failed transaction, using the portal reports the aborted transaction instead.
       if transactionState == .failed { return portal }
@@ -52,13 +52,14 @@ extension PostgreSQLHandler {
     }
     let portal = Portal(
       text: statement.text, outline: outline,
-      parameters: try parameters(values, statement.types, forms), forms: results)
+      parameters: try parameters(values, statement.types, forms), formats: results)
     if !name.isEmpty, let host = portalHost {
       portal.isInEffect = host.watchTransaction()
       if let declaration = try host.declaration(
         ofPortal: name, statement.text.span, parameterTypes: statement.types)
       {
-        activity = PortalOpening(portal, named: name, ask(declaration, portal.parameters), of: self)
+        activity = PortalOpening(
+          portal, named: name, submit(declaration, portal.parameters), of: self)
         return
       }
     }
@@ -71,7 +72,7 @@ extension PostgreSQLHandler {
   }
 
   private static func requireCounts(
-    of valueCount: Int, _ forms: ResultForms, for statement: DriverText, named name: String
+    of valueCount: Int, _ forms: ResultFormats, for statement: WireStatement, named name: String
   ) throws(EngineError) {
     guard [1, valueCount].contains(forms.areBinary.count) else {
       throw EngineError(
@@ -87,7 +88,7 @@ extension PostgreSQLHandler {
   }
 
   /// Reads format codes. An empty list means text for all values.
-  func formats(_ reader: inout MessageReader) throws(EngineError) -> ResultForms {
+  func formats(_ reader: inout MessageReader) throws(EngineError) -> ResultFormats {
     let areBinary = try reader.list { (reader) throws(EngineError) in
       let format = try reader.integer(Int16.self)
       guard (0...1).contains(format) else {
@@ -95,21 +96,21 @@ extension PostgreSQLHandler {
       }
       return format == 1
     }
-    return areBinary.isEmpty ? Portal.textForms : ResultForms(areBinary: areBinary)
+    return areBinary.isEmpty ? Portal.textFormats : ResultFormats(areBinary: areBinary)
   }
 
   /// Converts Bind values to engine parameters. The key `$1::23` is parameter 1 with type OID 23.
-  func parameters(_ values: [[UInt8]?], _ types: [UInt32], _ forms: ResultForms)
+  func parameters(_ values: [[UInt8]?], _ types: [UInt32], _ formats: ResultFormats)
     throws(EngineError) -> Parameters
   {
-    guard !values.isEmpty, let preparing else { return .none }
+    guard !values.isEmpty, let preparer else { return .none }
     var members: [JSON.Member] = []
     for (index, (value, type)) in zip(values, types).enumerated() {
       var json = JSON.null
       do throws(EngineError) {
         if let value {
           json = .string(
-            try preparing.text(of: value.span, type: type, isBinary: forms.isBinary(at: index)))
+            try preparer.text(of: value.span, type: type, isBinary: formats.isBinary(at: index)))
         }
       } catch var error {
         if error.message == "incorrect binary data format" {
@@ -133,9 +134,9 @@ extension PostgreSQLHandler {
     if portal.execution?.hasEnded == true, portal.outline.columns == nil {
       throw EngineError("55000", .usage, "portal \"\(name)\" cannot be run")
     }
-    if !isGrouping, state == .none, portal.execution == nil, !Self.isSync(next: rest) {
-      isGrouping = true
-      _ = ask(.group)
+    if !isInImplicitBlock, state == .none, portal.execution == nil, !Self.isSync(next: rest) {
+      isInImplicitBlock = true
+      _ = submit(.group)
     }
     activity = PortalRun(portal, named: name, rowCountMax: rowCountMax, of: self)
   }

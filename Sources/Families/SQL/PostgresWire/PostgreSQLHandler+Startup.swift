@@ -24,7 +24,7 @@ extension PostgreSQLHandler {
   private func start(_ body: [UInt8]) throws(EngineError) {
     var reader = MessageReader(body)
     let code = try reader.integer(UInt32.self)
-    if StartupRequest.isForEncryption(code) {
+    if StartupRequest.isEncryptionRequest(code) {
       connection.output.append(UInt8(ascii: "N"))
       return
     }
@@ -46,15 +46,15 @@ extension PostgreSQLHandler {
 
   private func open(_ request: StartupRequest) throws(EngineError) {
     let client = connection.client
-    var place = try DatabaseName(request.database, for: client)
+    var database = try DatabaseName(request.database, for: client)
     // Drivers name the database after the user by default, and `ann@example.com` is not a copy.
-    if request.database == request.user { (place.name, place.copy) = (request.database, nil) }
-    if let copy = place.copy { try client.useCopy(named: copy) }
+    if request.database == request.user { (database.name, database.copy) = (request.database, nil) }
+    if let copy = database.copy { try client.useCopy(named: copy) }
     let opened = try client.session()
-    guard opened.session.preparing != nil else {
+    guard opened.session.statementPreparer != nil else {
       throw EngineError("0A000", .unsupported, "this family does not support prepared statements")
     }
-    try authenticate(request, in: place.name, opened)
+    try authenticate(request, in: database.name, opened)
   }
 
   /// Starts the session of an authenticated client.
@@ -65,15 +65,15 @@ extension PostgreSQLHandler {
     let connect = DriverRequest.connect(
       database: database, user: request.user,
       settings: request.settings + [(DriverRequest.addressKey, connection.client.address)])
-    let answer = ask(connect)
-    guard let result = answer.result else {
-      activity = Admission(answer, of: self)
+    let pending = submit(connect)
+    guard let result = pending.result else {
+      activity = Admission(pending, of: self)
       return
     }
-    try welcome(after: result)
+    try finishStartup(after: result)
   }
 
-  fileprivate func welcome(after result: ClientSession.Answer) throws(EngineError) {
+  fileprivate func finishStartup(after result: ClientSession.StatementResult) throws(EngineError) {
     let client = connection.client
     guard let opened = session else { return }
     if case .failure(let error) = result {
@@ -84,9 +84,10 @@ extension PostgreSQLHandler {
     MessageWriter.write("R", to: &connection.output) { $0.append(bigEndian: Int32(0)) }
     if case .success(let outcome) = result { write(notices: outcome.notices) }
     reportSettings()
-    let process = Int32(truncatingIfNeeded: preparing?.processNumber ?? 0)
-    key = connection.cancellations.add(opened.interrupt, process: process, client: client.number)
-    MessageWriter.write("K", to: &connection.output) { $0 += key }
+    let process = Int32(truncatingIfNeeded: preparer?.processNumber ?? 0)
+    cancelKey = connection.cancellations.add(
+      opened.interrupt, process: process, client: client.number)
+    MessageWriter.write("K", to: &connection.output) { $0 += cancelKey }
     writeReady()
   }
 }
@@ -94,15 +95,15 @@ extension PostgreSQLHandler {
 /// A login that waits, because the client's node in a cluster is paused.
 private final class Admission: Activity {
   private unowned let handler: PostgreSQLHandler
-  private let answer: PendingAnswer
+  private let pending: PendingStatementResult
 
-  init(_ answer: PendingAnswer, of handler: PostgreSQLHandler) {
-    (self.answer, self.handler) = (answer, handler)
+  init(_ pending: PendingStatementResult, of handler: PostgreSQLHandler) {
+    (self.pending, self.handler) = (pending, handler)
   }
 
   func proceed() -> ActivityProgress {
-    guard let result = answer.result else { return .waits }
-    do throws(EngineError) { try handler.welcome(after: result) } catch {
+    guard let result = pending.result else { return .waiting }
+    do throws(EngineError) { try handler.finishStartup(after: result) } catch {
       MessageWriter.write(error, severity: "FATAL", to: &handler.connection.output)
       handler.connection.end()
     }
@@ -122,7 +123,7 @@ struct StartupRequest {
   static let sslCode: UInt32 = 80_877_103
 
   /// Whether the code is SSLRequest or GSSENCRequest.
-  static func isForEncryption(_ code: UInt32) -> Bool { code == sslCode || code == 80_877_104 }
+  static func isEncryptionRequest(_ code: UInt32) -> Bool { code == sslCode || code == 80_877_104 }
 
   /// - Throws: 28000 if the user name is missing, 08P01 if the message is malformed.
   init(_ reader: inout MessageReader) throws(EngineError) {

@@ -7,7 +7,7 @@ import Workbench
 extension PostgreSQLHandler {
   /// The client encoding; nil for UTF-8.
   var encoding: ClientEncoding? {
-    preparing?.setting("client_encoding").flatMap { try? ClientEncoding.named($0) }
+    preparer?.setting("client_encoding").flatMap { try? ClientEncoding.named($0) }
   }
 
   /// Reads a string and converts it to UTF-8.
@@ -21,8 +21,8 @@ extension PostgreSQLHandler {
     String(decoding: try text(&reader), as: UTF8.self)
   }
 
-  func write(_ columns: [Column], _ forms: ResultForms) {
-    MessageWriter.write(columns, forms, encoding: encoding, to: &connection.output)
+  func write(_ columns: [Column], _ formats: ResultFormats) {
+    MessageWriter.write(columns, formats, encoding: encoding, to: &connection.output)
   }
 
   /// - Parameter text: the statement text, used to compute the error position.
@@ -31,7 +31,7 @@ extension PostgreSQLHandler {
     if Termination.allCases.contains(where: { $0.error.code == error.code }) {
       session?.takePushes()
     }
-    guard !connection.isEnding else { return }
+    guard !connection.isClosing else { return }
     write(notices: error.notices)
     MessageWriter.write(error, in: text, encoding: encoding, to: &connection.output)
   }
@@ -48,7 +48,7 @@ extension PostgreSQLHandler {
 
   /// Applies `client_min_messages`.
   private func isWanted(_ notice: Notice) -> Bool {
-    let threshold = preparing?.setting("client_min_messages")?.lowercased()
+    let threshold = preparer?.setting("client_min_messages")?.lowercased()
     return switch notice.severity {
     case "NOTICE": threshold != "warning" && threshold != "error"
     case "WARNING": threshold != "error"

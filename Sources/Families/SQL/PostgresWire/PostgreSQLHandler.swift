@@ -19,24 +19,24 @@ final class PostgreSQLHandler: ProtocolHandler {
   var login: PendingLogin?
   var activity: (any Activity)?
   /// After an extended-query error, messages are discarded until the next Sync.
-  var isSkipping = false
+  var isSkippingUntilSync = false
   /// Whether statements are running in an implicit transaction block.
-  var isGrouping = false
+  var isInImplicitBlock = false
   /// Whether an error has occurred in the implicit transaction block.
-  var hasFailedGroup = false
+  var hasImplicitBlockFailed = false
   /// Statements created by Parse, by name. The unnamed statement has the key "".
-  var statements: [String: DriverText] = [:]
+  var statements: [String: WireStatement] = [:]
   var portals: [String: Portal] = [:]
   /// The BackendKeyData that a CancelRequest must present.
-  var key: [UInt8] = []
+  var cancelKey: [UInt8] = []
   private var reported: [String: String] = [:]
   /// The session's explicit settings when ParameterStatus was last sent.
-  private var givenSettings: [String: String]?
+  private var lastExplicitSettings: [String: String]?
   /// Notifications queued until the client is idle.
   private var notifications: [Record] = []
 
   /// The executor of the last statement. ``preparer`` cannot be read while a cluster is busy.
-  private var lastExecutor: (any Preparing)?
+  private var lastExecutor: (any StatementPreparer)?
 
   private let cancellations: Cancellations
 
@@ -45,16 +45,16 @@ final class PostgreSQLHandler: ProtocolHandler {
     cancellations = connection.cancellations
   }
 
-  deinit { cancellations.remove(key: key) }
+  deinit { cancellations.remove(key: cancelKey) }
 
   /// The session's prepared statement interface. Not cached, because the engine can be replaced.
-  var preparing: (any Preparing)? { session?.session.preparing }
+  var preparer: (any StatementPreparer)? { session?.session.statementPreparer }
 
-  var transactionState: TransactionState { preparing?.transactionState ?? .none }
+  var transactionState: TransactionState { preparer?.transactionState ?? .none }
 
   /// PostgreSQL notices a disconnect only when it sends. Stopping a query makes no difference.
   var disconnectRule: DisconnectRule {
-    !isGrouping && lastExecutor?.isOnlyReading == true ? .cancel : .finish
+    !isInImplicitBlock && lastExecutor?.isOnlyReading == true ? .cancel : .finish
   }
 
   // MARK: - Messages
@@ -74,19 +74,19 @@ final class PostgreSQLHandler: ProtocolHandler {
     guard input.count > size else { return 0 }
     let body = input.extracting(5..<(size + 1)).withUnsafeBufferPointer { Array($0) }
     do throws(EngineError) {
-      try take(kind, body, before: input.extracting((size + 1)..<input.count))
+      try handle(kind, body, before: input.extracting((size + 1)..<input.count))
     } catch { fail(error) }
     return size + 1
   }
 
-  private func take(_ kind: MessageKind, _ body: [UInt8], before rest: Span<UInt8>)
+  private func handle(_ kind: MessageKind, _ body: [UInt8], before rest: Span<UInt8>)
     throws(EngineError)
   {
-    if let intake = activity?.intake, kind != .terminate { return intake.take(kind, body) }
+    if let intake = activity?.copyLoader, kind != .terminate { return intake.receive(kind, body) }
     var reader = MessageReader(body)
-    if isSkipping {
+    if isSkippingUntilSync {
       switch kind {
-      case .sync: isSkipping = false
+      case .sync: isSkippingUntilSync = false
       case .terminate: break
       default: return
       }
@@ -98,7 +98,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     case .describe: try describe(&reader)
     case .execute: try execute(&reader, before: rest)
     case .close: try close(&reader)
-    case .sync: activity = Settlement(of: self)
+    case .sync: activity = SyncActivity(of: self)
     // Nothing to do: output is always flushed once the pending input has been processed.
     case .flush: break
     case .terminate: connection.end()
@@ -106,7 +106,7 @@ final class PostgreSQLHandler: ProtocolHandler {
       do throws(EngineError) { activity = try FunctionCallRun(&reader, of: self) } catch {
         write(error)
         failTransaction()
-        activity = Settlement(of: self, hasFailed: true)
+        activity = SyncActivity(of: self, hasFailed: true)
       }
     // Ignore leftover messages, such as those of a failed COPY.
     case .copyData, .copyDone, .copyFail, .password: break
@@ -119,12 +119,12 @@ final class PostgreSQLHandler: ProtocolHandler {
     do throws(EngineError) {
       text = try self.text(&reader)
       try reader.finish()
-      let ranges = try preparing?.statements(in: text.span) ?? []
+      let ranges = try preparer?.statements(in: text.span) ?? []
       activity = SimpleQuery(text, ranges, of: self)
     } catch {
       write(error, in: text)
       failTransaction()
-      activity = Settlement(of: self)
+      activity = SyncActivity(of: self)
     }
   }
 
@@ -132,8 +132,8 @@ final class PostgreSQLHandler: ProtocolHandler {
     while let current = activity {
       switch current.proceed() {
       case .done: if activity === current { activity = nil }
-      case .waits: return false
-      case .listens: return true
+      case .waiting: return false
+      case .needsInput: return true
       }
     }
     return true
@@ -142,19 +142,21 @@ final class PostgreSQLHandler: ProtocolHandler {
   // MARK: - Statements
 
   /// Submits a statement to the session. Its result may arrive later.
-  func ask(_ text: [UInt8], _ parameters: Parameters = .none, _ forms: ResultForms = ResultForms())
-    -> PendingAnswer
+  func submit(
+    _ text: [UInt8], _ parameters: Parameters = .none, _ formats: ResultFormats = ResultFormats()
+  )
+    -> PendingStatementResult
   {
-    let preparing = preparing
-    preparing?.resultForms = forms
+    let preparing = preparer
+    preparing?.resultFormats = formats
     lastExecutor = preparing
-    let pending = PendingAnswer()
+    let pending = PendingStatementResult()
     session?.run(text.span, parameters: parameters) { pending.result = $0 }
     return pending
   }
 
-  func ask(_ request: DriverRequest) -> PendingAnswer {
-    let pending = PendingAnswer()
+  func submit(_ request: DriverRequest) -> PendingStatementResult {
+    let pending = PendingStatementResult()
     session?.run(request: request) { pending.result = $0 }
     return pending
   }
@@ -164,14 +166,14 @@ final class PostgreSQLHandler: ProtocolHandler {
   /// Reports an error in an extended-query message, and skips messages until Sync.
   func fail(_ error: EngineError, in text: [UInt8] = []) {
     write(error, in: text)
-    isSkipping = true
-    hasFailedGroup = isGrouping
+    isSkippingUntilSync = true
+    hasImplicitBlockFailed = isInImplicitBlock
     failTransaction()
   }
 
   /// Aborts the open transaction after an error that did not come from a statement.
   func failTransaction() {
-    if transactionState == .open { _ = ask(.fail) }
+    if transactionState == .open { _ = submit(.fail) }
   }
 
   /// Closes the connection because of an error.
@@ -187,7 +189,7 @@ final class PostgreSQLHandler: ProtocolHandler {
       return
     }
     // A commit that waits for standbys cannot be rolled back, so it succeeds with a warning.
-    if preparing?.setting("synchronous_standby_names")?.isEmpty == false,
+    if preparer?.setting("synchronous_standby_names")?.isEmpty == false,
       case .tag(let tag, _)? = try? session.runUnlisted(words: DriverRequest.cancelCommitWaitWords),
       !tag.isEmpty
     {
@@ -201,11 +203,11 @@ final class PostgreSQLHandler: ProtocolHandler {
   /// Sends changed settings and pending notifications, then ReadyForQuery.
   func writeReady() {
     connection.client.workbench.notifyClients()
-    guard !connection.isEnding else { return }
+    guard !connection.isClosing else { return }
     let state = transactionState
     if state == .none { portals.removeAll() }
     reportSettings()
-    tellNotifications()
+    sendNotifications()
     MessageWriter.write("Z", to: &connection.output) { body in
       switch state {
       case .none: body.append(UInt8(ascii: "I"))
@@ -223,10 +225,10 @@ final class PostgreSQLHandler: ProtocolHandler {
   ].map { (name: $0, key: $0.lowercased()) }
 
   func reportSettings() {
-    guard let preparing, preparing.givenSettings != givenSettings else { return }
-    givenSettings = preparing.givenSettings
+    guard let preparer, preparer.explicitSettings != lastExplicitSettings else { return }
+    lastExplicitSettings = preparer.explicitSettings
     for (name, key) in Self.reportedSettings {
-      guard let value = preparing.setting(key), reported[name] != value else { continue }
+      guard let value = preparer.setting(key), reported[name] != value else { continue }
       reported[name] = value
       MessageWriter.write("S", to: &connection.output) { [encoding] body in
         for text in [name, value] { MessageWriter.append(text, encoding: encoding, to: &body) }
@@ -241,18 +243,18 @@ final class PostgreSQLHandler: ProtocolHandler {
     }
     guard case .record(let record) = push else { return }
     notifications.append(record)
-    if activity == nil, !isSkipping, !isGrouping { tellNotifications() }
+    if activity == nil, !isSkippingUntilSync, !isInImplicitBlock { sendNotifications() }
   }
 
   private func terminate(_ reason: Termination) {
-    guard !connection.isEnding else { return }
+    guard !connection.isClosing else { return }
     MessageWriter.write(reason.error, severity: "FATAL", to: &connection.output)
     activity = nil
     connection.end()
   }
 
   /// Sends queued notifications. They are delivered only between transactions.
-  private func tellNotifications() {
+  private func sendNotifications() {
     guard !notifications.isEmpty, transactionState == .none else { return }
     for record in notifications {
       var texts: [String: String] = [:]
@@ -272,8 +274,8 @@ final class PostgreSQLHandler: ProtocolHandler {
 }
 
 /// Holds a statement's result once it is available.
-final class PendingAnswer {
-  var result: ClientSession.Answer?
+final class PendingStatementResult {
+  var result: ClientSession.StatementResult?
 }
 
 /// Frontend message types, by type byte.

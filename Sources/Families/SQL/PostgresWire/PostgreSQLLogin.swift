@@ -46,15 +46,15 @@ struct PostgreSQLLogin {
       case "S": if try reader.text() == "server_version" { version = try reader.text() }
       case "K": key = Array(try reader.take(8))
       case "N": dialer.notify(try ServerNotice(&reader).notice)
-      case "E": throw refusal(try ServerNotice(&reader))
+      case "E": throw loginError(try ServerNotice(&reader))
       case "Z" where isAuthenticated: return
-      case "Z": throw .unreadableAnswer("the server has skipped authentication")
+      case "Z": throw .malformedResponse("the server has skipped authentication")
       default: break
       }
     }
   }
 
-  private func refusal(_ notice: ServerNotice) -> EngineError {
+  private func loginError(_ notice: ServerNotice) -> EngineError {
     var error = notice.error(in: [])
     // As in libpq, the next host of the address is tried.
     if error.code == Self.notReadyCode { error.category = .device }
@@ -74,7 +74,7 @@ struct PostgreSQLLogin {
       try dialer.encrypt(wire)
     case "N" where encryption.level == .offered: break
     case "N": throw .connection("server does not support SSL, but SSL was required")
-    default: throw .unreadableAnswer("\(wire.place) is not a PostgreSQL server")
+    default: throw .malformedResponse("\(wire.endpoint) is not a PostgreSQL server")
     }
   }
 
@@ -82,7 +82,7 @@ struct PostgreSQLLogin {
   /// takes precedence after `\connect` has switched to another role.
   private mutating func password() throws(EngineError) -> String {
     let given = dialer.address.password ?? ""
-    let keys = [wire.place.host, "\(wire.place.port)", database, user]
+    let keys = [wire.endpoint.host, "\(wire.endpoint.port)", database, user]
     guard given.isEmpty || dialer.address.user != dialer.settings.address.user,
       let path = settings.passwordFilePath,
       let stored = LibpqFiles.password(for: keys, at: path, dialer)
@@ -97,20 +97,20 @@ struct PostgreSQLLogin {
     let request = try reader.integer(Int32.self)
     method = Self.methods[request] ?? method
     if request == 0 || Self.methods[request] != nil { try checkRequirements(for: request) }
-    var answer: [UInt8] = []
+    var response: [UInt8] = []
     switch request {
     case 0:
       // A server that started SCRAM must complete it before AuthenticationOk.
       try scram?.check([])
       return true
-    case 3: MessageWriter.append(try password(), to: &answer)
+    case 3: MessageWriter.append(try password(), to: &response)
     case 5:
       let inner = Digest.md5.hash(Array((try password() + user).utf8))
       let outer = try Digest.md5.hash(Hexadecimal.digits(of: inner) + reader.take(4))
-      MessageWriter.append("md5" + Hexadecimal.text(of: outer), to: &answer)
+      MessageWriter.append("md5" + Hexadecimal.text(of: outer), to: &response)
     case 10:
-      answer = try beginSCRAM(offering: reader.rest().split(separator: 0).map { Array($0).text })
-    case 11: answer = try scram?.proof(for: reader.rest()) ?? []
+      response = try beginSCRAM(offering: reader.rest().split(separator: 0).map { Array($0).text })
+    case 11: response = try scram?.proof(for: reader.rest()) ?? []
     case 12:
       try scram?.check(reader.rest())
       scram = nil
@@ -119,7 +119,7 @@ struct PostgreSQLLogin {
       throw EngineError("28000", .unsupported, "authentication method \(request) is not supported")
     }
     var message: [UInt8] = []
-    MessageWriter.write("p", to: &message) { $0 += answer }
+    MessageWriter.write("p", to: &message) { $0 += response }
     try wire.send(message)
     return false
   }
@@ -154,9 +154,9 @@ struct PostgreSQLLogin {
       .sha256, user: "", password: SASLprep.prepare(try password()), nonce: dialer.network.nonce(),
       binding: binding)
     scram = begun
-    var answer: [UInt8] = []
-    MessageWriter.append(isChannelBound ? "SCRAM-SHA-256-PLUS" : "SCRAM-SHA-256", to: &answer)
-    answer.append(begun.opening, sizedBy: Int32.self)
-    return answer
+    var response: [UInt8] = []
+    MessageWriter.append(isChannelBound ? "SCRAM-SHA-256-PLUS" : "SCRAM-SHA-256", to: &response)
+    response.append(begun.firstMessage, sizedBy: Int32.self)
+    return response
   }
 }

@@ -18,7 +18,7 @@ struct PostgreSQLSessionTracker {
   /// - Parameters:
   ///   - tag: the command tag; nil if the statement failed.
   ///   - isInTransaction: whether a transaction is open after the statement.
-  mutating func note(_ text: [UInt8], tag: String?, isInTransaction: Bool) {
+  mutating func record(_ text: [UInt8], tag: String?, isInTransaction: Bool) {
     let words = Self.leadingWords(of: text)
     let isSetting = words.first == "set" || words.first == "reset"
     let isScript = text.drop { $0 != UInt8(ascii: ";") }.contains(where: ASCII.isWord)

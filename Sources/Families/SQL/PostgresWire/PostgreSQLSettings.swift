@@ -50,7 +50,7 @@ struct PostgreSQLSettings: Sendable {
   static let read: ConnectionSettings.Reader = { (settings, options) throws(EngineError) in
     try readService(settings.address, &options)
     for (variable, name) in variables { options.fill(name, from: variable) }
-    try readPlaces(&settings.address, &options)
+    try readHosts(&settings.address, &options)
     if settings.address.path.isEmpty, !options.has(["database"]) {
       options.fill("dbname", from: "PGDATABASE")
     }
@@ -126,7 +126,7 @@ struct PostgreSQLSettings: Sendable {
     return parameters
   }
 
-  private static func readPlaces(_ address: inout ServerAddress, _ options: inout AddressOptions)
+  private static func readHosts(_ address: inout ServerAddress, _ options: inout AddressOptions)
     throws(EngineError)
   {
     func list(_ text: String) -> [String] {
@@ -135,18 +135,18 @@ struct PostgreSQLSettings: Sendable {
     if !address.hasHost { options.fill("host", from: "PGHOST") }
     if !address.hasPort { options.fill("port", from: "PGPORT") }
     let source = address.hasHost || options.has(["host"]) ? "host" : "hostaddr"
-    let hosts = try options.text(source).map(list) ?? address.places.map(\.host)
+    let hosts = try options.text(source).map(list) ?? address.endpoints.map(\.host)
     let numbers = try options.text("hostaddr").map(list) ?? hosts.map { _ in "" }
     guard numbers.count == hosts.count else {
       throw .address(
         "could not match \(hosts.count) host names to \(numbers.count) hostaddr values")
     }
-    let written = address.hasPort ? address.places.map { "\($0.port)" } : [""]
+    let written = address.hasPort ? address.endpoints.map { "\($0.port)" } : [""]
     let ports = try options.text("port").map(list) ?? written
     guard ports.count == 1 || ports.count == hosts.count else {
       throw .address("could not match \(ports.count) port numbers to \(hosts.count) hosts")
     }
-    address.places = []
+    address.endpoints = []
     for (index, host) in hosts.enumerated() {
       guard ServerAddress.isHost(host) else {
         throw .address(
@@ -155,15 +155,15 @@ struct PostgreSQLSettings: Sendable {
       }
       let port = ports[ports.count == 1 ? 0 : index]
       let text = "[\(host.isEmpty ? "localhost" : host)]" + (port.isEmpty ? "" : ":\(port)")
-      guard var place = ServerAddress.Place(text[...], usualPort: defaultPort) else {
+      guard var endpoint = ServerAddress.ServerEndpoint(text[...], defaultPort: defaultPort) else {
         throw .address("\(options.label("port")) is not a number from 1 to 65535")
       }
-      place.networkAddress = numbers[index].isEmpty ? nil : numbers[index]
-      address.places.append(place)
+      endpoint.networkAddress = numbers[index].isEmpty ? nil : numbers[index]
+      address.endpoints.append(endpoint)
     }
     if try options.keyword("load_balance_hosts", among: ["disable", "random"]) == "random" {
       var random = SeededRandom(seed: StableHash.hash(options.network.nonce(), seed: 0))
-      address.places.shuffle(using: &random)
+      address.endpoints.shuffle(using: &random)
     }
   }
 }

@@ -10,7 +10,7 @@ extension StartupRequest {
     else { return nil }
     if bytes.count == 8 {
       if code == sslCode, cancellations.offersTLS { return [UInt8(ascii: "S")] }
-      return isForEncryption(code) ? [UInt8(ascii: "N")] : nil
+      return isEncryptionRequest(code) ? [UInt8(ascii: "N")] : nil
     }
     guard code == cancelCode else { return nil }
     cancellations.cancel(key: Array(bytes[8...]))

@@ -2,12 +2,12 @@ import Samples
 
 /// Writes sample data as tables with primary and foreign keys.
 struct SQLSample: SampleWriter {
-  private func script(_ statements: [String], _ contents: String, _ question: String)
+  private func script(_ statements: [String], _ contents: String, _ query: String)
     -> SampleScript
   {
     SampleScript(
-      statements: ["BEGIN;"] + statements + ["COMMIT;"], abandoning: "ROLLBACK;",
-      contents: contents, question: question)
+      statements: ["BEGIN;"] + statements + ["COMMIT;"], rollback: "ROLLBACK;",
+      contents: contents, exampleQuery: query)
   }
 
   /// Builds a single INSERT for all rows of a table.

@@ -21,7 +21,7 @@ final class HTTPClient: ProtocolClient {
   private(set) var wire: Wire
   private(set) var product = "an HTTP server"
   /// Whether the connection cannot be reused, so that the next request must reconnect.
-  private var isOver = false
+  private var needsReconnect = false
   /// The delay from the last response's `Retry-After` header.
   private var retryAfterSeconds = 0
 
@@ -44,8 +44,8 @@ final class HTTPClient: ProtocolClient {
   }
 
   /// - Parameter words: the method, target, content type and body.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
-    guard words.count == 4 else { throw .onlyHere("this request") }
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+    guard words.count == 4 else { throw .builtInOnly("this request") }
     let target = words[1].text
     let parts = target.split { "/?&".contains($0) }
     let retriable = Self.retriableStatuses(words[0].text, target)
@@ -59,8 +59,8 @@ final class HTTPClient: ProtocolClient {
       else { break }
       retryCount += 1
       // Another node may be able to serve the request.
-      dialer.demote(wire.place)
-      isOver = isOver || dialer.address.places.count > 1
+      dialer.demote(wire.endpoint)
+      needsReconnect = needsReconnect || dialer.address.endpoints.count > 1
     }
     // `_source` returns a stored document, whose fields must not be mistaken for failure reports.
     guard !parts.contains("_source") else { return .response(response) }
@@ -85,11 +85,11 @@ final class HTTPClient: ProtocolClient {
   private func response(to method: String, _ target: String, type: String, body: [UInt8])
     throws(EngineError) -> Response
   {
-    if isOver { wire = try dialer.dial { _ in } }
+    if needsReconnect { wire = try dialer.dial { _ in } }
     let address = dialer.address
     let prefix = address.path.split(separator: "/").map { "/\($0)" }.joined()
     var head = [
-      "\(method) \(prefix)\(target) HTTP/1.1", "Host: \(wire.place)", "User-Agent: loupe",
+      "\(method) \(prefix)\(target) HTTP/1.1", "Host: \(wire.endpoint)", "User-Agent: loupe",
       "Accept-Encoding: gzip, deflate", "Content-Length: \(body.count)",
     ]
     if !body.isEmpty { head.append("Content-Type: \(type)") }
@@ -108,7 +108,7 @@ final class HTTPClient: ProtocolClient {
   private func readResponse(hasBody: Bool) throws(EngineError) -> Response {
     let words = try wire.line().split(separator: " ")
     guard words.count > 1, words[0].hasPrefix("HTTP/1."), let status = Int(words[1]) else {
-      throw .unreadableAnswer("\(wire.place) is not an HTTP server; try https://")
+      throw .malformedResponse("\(wire.endpoint) is not an HTTP server; try https://")
     }
     var headers: [String: String] = [:]
     while case let line = try wire.line(), !line.isEmpty {
@@ -118,7 +118,7 @@ final class HTTPClient: ProtocolClient {
       if name.lowercased() == "warning" { Self.warnings(in: value).forEach(dialer.warn) }
     }
     retryAfterSeconds = headers["retry-after"].flatMap { UInt32($0) }.map { Int($0) } ?? 0
-    isOver = headers["connection"] == "close" || words[0] == "HTTP/1.0"
+    needsReconnect = headers["connection"] == "close" || words[0] == "HTTP/1.0"
     var response = Response(status: status, contentType: headers["content-type"] ?? "", body: [])
     guard hasBody, status != 204, status != 304 else { return response }
     if headers["transfer-encoding"] == "chunked" {
@@ -126,12 +126,12 @@ final class HTTPClient: ProtocolClient {
     } else if let size = headers["content-length"].flatMap({ Int($0) }) {
       response.body = try wire.take(size)
     } else {
-      (response.body, isOver) = (try wire.rest(), true)
+      (response.body, needsReconnect) = (try wire.readToEnd(), true)
     }
     do throws(ContentCoding.Failure) {
       response.body = try ContentCoding.decode(
         response.body, as: headers["content-encoding"], sizeBytesMax: Self.bodySizeBytesMax)
-    } catch { throw .unreadableAnswer(error.reason) }
+    } catch { throw .malformedResponse(error.reason) }
     return response
   }
 
@@ -155,7 +155,7 @@ final class HTTPClient: ProtocolClient {
     var body: [UInt8] = []
     while true {
       guard let size = Int(try wire.line().prefix { $0 != ";" }, radix: 16) else {
-        throw .unreadableAnswer("a chunk has no size")
+        throw .malformedResponse("a chunk has no size")
       }
       if size == 0 { break }
       body += try wire.take(size)

@@ -46,8 +46,8 @@ struct RESTApplication: HTTPApplication {
     return parsed?.isCanceledByDisconnect == true ? .cancel : .finish
   }
 
-  private static func response(for answer: ClientSession.Answer) -> Response {
-    switch answer {
+  private static func response(for reply: ClientSession.StatementResult) -> Response {
+    switch reply {
     case .success(.response(let response)): response
     case .success: error(500, "exception", "the request produced no response")
     case .failure(let failure) where failure.category == .device:

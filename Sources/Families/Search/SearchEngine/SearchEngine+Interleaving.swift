@@ -28,7 +28,7 @@ extension SearchEngine: InterleavingEngine {
   func attach(_ queue: StatementQueue) { statementQueue = queue }
 
   func isIndependent(_ work: PendingWork, of queued: PendingWork) -> Bool {
-    guard let request = request(of: work), request.onlyReads else { return false }
+    guard let request = request(of: work), request.isReadOnly else { return false }
     guard request.path.contains(where: RESTRequest.searchEndpoints.contains) else { return true }
     guard let written = self.request(of: queued).flatMap(writtenIndex) else { return false }
     return readIndices(of: request)?.contains(written) == false
@@ -45,7 +45,7 @@ extension SearchEngine: InterleavingEngine {
   func setAsideStatement(of session: any Session) -> () -> Void {
     let saved = (runningRequest, requestSearch)
     // Lenient parsing of stored definitions is thread-local, so other sessions would inherit it.
-    let isReading = runningRequest?.request.onlyReads == true && !Options.isLenient
+    let isReading = runningRequest?.request.isReadOnly == true && !Options.isLenient
     pausedRequests.append(
       PausedRequest(
         session: session, request: runningRequest?.request,
@@ -57,9 +57,9 @@ extension SearchEngine: InterleavingEngine {
     }
   }
 
-  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+  func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
     switch work {
-    case .open, .close, .settle, .cancelWait: return .run
+    case .open, .close, .flushBuffers, .cancelWait: return .run
     case .resume(let session):
       let isReading = pausedRequests.contains { $0.session === session && $0.reading != nil }
       return isReading && pausedRequests.contains { $0.reading == nil } ? .wait : .run
@@ -73,14 +73,14 @@ extension SearchEngine: InterleavingEngine {
       let (handler, arguments) = Router.shared.find(request)
     {
       var response: Response
-      do throws(SearchFault) { response = try Call(self, request, arguments).run(handler) } catch {
+      do throws(SearchError) { response = try Call(self, request, arguments).run(handler) } catch {
         response = Response(status: error.status, error.body)
       }
-      return .answer(.success(.response(filtered(response, for: request))))
+      return .respond(.success(.response(filtered(response, for: request))))
     }
     let readers = pausedRequests.compactMap(\.reading)
     guard readers.count == pausedRequests.count, !isLifecycleDue(paused) else { return .wait }
-    if request.onlyReads { return .run }
+    if request.isReadOnly { return .run }
     guard let name = writtenIndex(of: request) else { return .wait }
     // A replay refreshes for the paused request after this write, which would make it visible.
     let isUnused = readers.allSatisfy {
@@ -131,7 +131,7 @@ extension RESTRequest {
   package var isCanceledByDisconnect: Bool { path.contains(where: Self.searchEndpoints.contains) }
 
   /// Whether the request changes nothing and opens no scroll, whose ID depends on request order.
-  fileprivate var onlyReads: Bool {
+  fileprivate var isReadOnly: Bool {
     guard parameters["scroll"] == nil, parameters["refresh"] == nil, let first = path.first else {
       return false
     }

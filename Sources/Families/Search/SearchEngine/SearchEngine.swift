@@ -16,7 +16,7 @@ final class SearchEngine {
   /// The results of requests run with `wait_for_completion=false`, keyed by task number.
   var tasks: [Int: JSON] = [:]
   var nextTask = 1
-  var keptSearches = KeptSearches()
+  var asyncSearches = AsyncSearchStore()
   /// The lifecycle policy failure of each index, keyed by index name.
   var lifecycleFailures: [String: JSON] = [:]
   /// The time of the last lifecycle poll.
@@ -50,17 +50,18 @@ final class SearchEngine {
 
   /// Routes a request to its handler and commits its changes.
   /// - Throws: only errors that have no HTTP response, such as Ctrl-C or a disk failure.
-  func answer(_ request: RESTRequest) throws(EngineError) -> Response {
+  func respond(_ request: RESTRequest) throws(EngineError) -> Response {
     // The host skips `advance()` while a statement is paused, but a replay does not. No lifecycle
     // policy is due at that point.
     if !pausedRequests.isEmpty { try advance() }
     let refreshed =
-      request.namesDocuments ? [] : catalog.refreshDue(now: now, isAsked: true, environment.budget)
+      request.namesDocuments
+      ? [] : catalog.refreshDue(now: now, isOnDemand: true, environment.budget)
     runningRequest = RunningRequest(request: request, refreshedNames: refreshed)
     defer { runningRequest = nil }
-    let own = catalog.access == nil ? nil : Router.clustered.find(request)
-    guard let (handler, arguments) = own ?? Router.shared.find(request) else {
-      if let fault = Router.missing(request) {
+    let clusterRoute = catalog.access == nil ? nil : Router.clustered.find(request)
+    guard let (handler, arguments) = clusterRoute ?? Router.shared.find(request) else {
+      if let fault = Router.unsupportedError(request) {
         return Response(status: fault.status, fault.body)
       }
       let path = "/" + request.path.joined(separator: "/")
@@ -76,7 +77,7 @@ final class SearchEngine {
       lastIndexUUID = index.uuid
     }
     var response: Response
-    do throws(SearchFault) { response = try call.run(handler) } catch {
+    do throws(SearchError) { response = try call.run(handler) } catch {
       if let engineError = error.engineError {
         try commit(call.changes)
         throw engineError
@@ -122,7 +123,7 @@ final class SearchEngine {
   }
 
   private func reopen() throws(EngineError) {
-    try log.settle()
+    try log.flushBuffers()
     do throws(StorageError) {
       (catalog, log) = try Catalog.open(on: environment.disk, now: now, environment.budget)
     } catch { throw error.engineError }
@@ -137,18 +138,18 @@ extension SearchEngine: Engine {
   func advance() throws(EngineError) {
     // Skipped polls count as polls that ran.
     if let due = lifecycleDueMilliseconds, due > now { lifecycleRunMilliseconds = now }
-    catalog.refreshDue(now: now, isAsked: false, environment.budget)
+    catalog.refreshDue(now: now, isOnDemand: false, environment.budget)
     cursors.removeExpired(now: now)
     guard let due = lifecycleDueMilliseconds, due <= now else { return }
     lifecycleRunMilliseconds = now
-    let (runner, before) = (LifecycleRunner(engine: self), stateNumber)
+    let (runner, before) = (LifecycleRunner(engine: self), stateVersion)
     idleLifecycles = nil
     try runner.run()
-    if stateNumber == before { idleLifecycles = (before, runner.nextAgeMilliseconds) }
+    if stateVersion == before { idleLifecycles = (before, runner.nextAgeMilliseconds) }
   }
 
   /// Increases whenever an input of the lifecycle policies changes, other than the time.
-  private var stateNumber: Int { (changeCount ?? 0) << 24 &+ catalog.activity.segmentChangeCount }
+  private var stateVersion: Int { (changeCount ?? 0) << 24 &+ catalog.activity.segmentChangeCount }
 
   /// The time of the next lifecycle poll, or nil if there are no policies. It is a multiple of the
   /// poll interval, so that a reopened engine keeps the same schedule.
@@ -159,21 +160,21 @@ extension SearchEngine: Engine {
     let text = catalog.clusterSetting("indices.lifecycle.poll_interval")?.text ?? "10m"
     let interval = Int64(clampedTo: min(max(1000, Duration.milliseconds(text) ?? 600_000), 1e18))
     var last = lifecycleRunMilliseconds
-    if let idle = idleLifecycles, idle.stateNumber == stateNumber {
+    if let idle = idleLifecycles, idle.stateNumber == stateVersion {
       last = max(last, idle.untilMilliseconds - 1)
     }
     return (last / interval + 1) * interval
   }
 
   var nextDeadlineMilliseconds: Int64? {
-    [catalog.unaskedRefreshMilliseconds, lifecycleDueMilliseconds].compactMap { $0 }.min()
+    [catalog.backgroundRefreshMilliseconds, lifecycleDueMilliseconds].compactMap { $0 }.min()
   }
 
-  var recovery: any Snapshot { log.recovery }
+  var recovery: any ViewModel { log.recovery }
 
-  var exposure: Exposure { log.exposure }
+  var unsyncedWrites: UnsyncedWrites { log.unsyncedWrites }
 
-  func settle() throws(EngineError) { try log.settle() }
+  func flushBuffers() throws(EngineError) { try log.flushBuffers() }
 
   func close() throws(EngineError) {
     // Refresh first, so that the saved segments include changes that are not yet searchable.
@@ -212,7 +213,7 @@ extension SearchEngine: Engine {
 struct Cursor {
   var request: SearchRequest
   var indices: [ResolvedIndex]
-  var views: [[SegmentReader]]
+  var readers: [[SegmentReader]]
   /// The number of hits already returned.
   var offset = 0
   var lastHit: Hit?

@@ -15,7 +15,7 @@ struct SearchSample: SampleWriter {
       statements: [
         "PUT /\(index) {\"mappings\": {\"properties\": {\(fields)}}}",
         "POST /\(index)/_bulk?refresh=true\n" + lines,
-      ], contents: contents, question: question)
+      ], contents: contents, exampleQuery: question)
   }
 
   func script(for shop: Shop) -> SampleScript {

@@ -16,7 +16,7 @@ final class KafkaClient: ProtocolClient {
   private let dialer: Dialer
   /// The connection to the bootstrap broker.
   let wire: Wire
-  private var others: [ServerAddress.Place: Wire] = [:]
+  private var others: [ServerAddress.ServerEndpoint: Wire] = [:]
   let product = "Kafka"
 
   init(_ dialer: Dialer) throws(EngineError) {
@@ -43,7 +43,7 @@ final class KafkaClient: ProtocolClient {
     }
     let digest: Digest = mechanism.hasSuffix("512") ? .sha512 : .sha256
     var scram = SCRAM(digest, user: user, password: password, nonce: dialer.network.nonce())
-    let challenge = try authenticate(scram.opening, over: wire, dialer)
+    let challenge = try authenticate(scram.firstMessage, over: wire, dialer)
     let signature = try authenticate(try scram.proof(for: challenge), over: wire, dialer)
     try scram.check(signature)
   }
@@ -56,7 +56,7 @@ final class KafkaClient: ProtocolClient {
     fields.append(token, sizedBy: Int32.self)
     let bytes = try exchange(authentication, fields, over: wire, dialer)
     guard let response = MessageFields(saslAuthenticateResponse: bytes) else {
-      throw .unreadableAnswer("SaslAuthenticate response is truncated")
+      throw .malformedResponse("SaslAuthenticate response is truncated")
     }
     guard response.integer("error") == 0 else {
       throw EngineError("SaslAuthenticationException", .usage, response.text("message"))
@@ -66,31 +66,33 @@ final class KafkaClient: ProtocolClient {
 
   /// - Parameter words: the broker (empty for any), the API key and version, and the fields.
   ///   Alternatively `pause` and the retry count, which backs off and returns whether to retry.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     if words.count == 2, words[0].text == "pause" {
       return .value(.boolean(try dialer.pause(afterRetries: Int(words[1].text) ?? 0)))
     }
-    guard words.count == 3 else { throw .onlyHere("this request") }
+    guard words.count == 3 else { throw .builtInOnly("this request") }
     return .reply(
       .bulk(try Self.exchange(words[1], words[2], over: try wire(to: words[0].text), dialer)))
   }
 
   private func wire(to broker: String) throws(EngineError) -> Wire {
-    guard !broker.isEmpty, let place = ServerAddress.Place(broker[...], usualPort: wire.place.port),
-      place != wire.place
+    guard !broker.isEmpty,
+      let endpoint = ServerAddress.ServerEndpoint(broker[...], defaultPort: wire.endpoint.port),
+      endpoint != wire.endpoint
     else { return wire }
     // Brokers close idle connections, so check a cached one before reusing it.
-    if let known = others[place], (try? known.hasInput()) == false { return known }
+    if let known = others[endpoint], (try? known.hasInput()) == false { return known }
     let made: Wire
     do throws(EngineError) {
-      made = try dialer.dial(place) { (wire) throws(EngineError) in try Self.logIn(wire, dialer) }
+      made = try dialer.dial(endpoint) { (wire) throws(EngineError) in try Self.logIn(wire, dialer)
+      }
     } catch {
       guard error.category == .device else { throw error }
       // The request was not sent, so it can go to the broker that takes over.
       throw EngineError("BrokerNotAvailableException", .device, error.message, hint: error.hint)
     }
-    others[place] = made
-    dialer.discover([place])
+    others[endpoint] = made
+    dialer.discover([endpoint])
     return made
   }
 
@@ -109,7 +111,7 @@ final class KafkaClient: ProtocolClient {
       BigEndian.bytes(Int32(truncatingIfNeeded: request.count + fields.count)) + request + fields)
     let size = try wire.number(Int32.self)
     guard try wire.take(number.count) == number else {
-      throw .unreadableAnswer("\(wire.place) is no Kafka broker")
+      throw .malformedResponse("\(wire.endpoint) is no Kafka broker")
     }
     return try wire.take(size - number.count)
   }

@@ -16,16 +16,16 @@ final class KafkaHandler: ProtocolHandler {
 
   private unowned let connection: Connection
   private var session: ClientSession?
-  private var held: HeldAnswer?
+  private var delayed: DelayedResponse?
   /// The correlation ID of the request in progress, which its response echoes.
   private var correlationID: Int32 = 0
   /// After version 0 of SaslHandshake, the client sends its token in a frame without a header.
   private var expectsRawToken = false
 
   /// A fetch response that is delayed in case more records arrive.
-  private struct HeldAnswer {
+  private struct DelayedResponse {
     var request: KafkaRequest
-    var answer: [UInt8]
+    var response: [UInt8]
     var untilMilliseconds: Int64
     var changeCount: Int?
   }
@@ -35,14 +35,14 @@ final class KafkaHandler: ProtocolHandler {
   private var client: Client { connection.client }
 
   func receive(_ input: Span<UInt8>) -> Int {
-    guard held == nil, input.count >= 4 else { return 0 }
+    guard delayed == nil, input.count >= 4 else { return 0 }
     let size = (0..<4).reduce(0) { $0 << 8 | Int(input[$1]) }
-    guard size <= Self.sizeBytesMax else { return end(input) }
+    guard size <= Self.sizeBytesMax else { return closeOnInvalidFrame(input) }
     guard input.count >= 4 + size else { return 0 }
     let frame = input.extracting(4..<4 + size).withUnsafeBufferPointer { Array($0) }
     if expectsRawToken {
       expectsRawToken = false
-      guard (try? logIn(token: frame)) != nil else { return end(input) }
+      guard (try? logIn(token: frame)) != nil else { return closeOnInvalidFrame(input) }
       connection.output.append(bigEndian: Int32(0))
       return 4 + size
     }
@@ -50,30 +50,34 @@ final class KafkaHandler: ProtocolHandler {
       let (request, number) = try? KafkaRequest.decode(
         frame, clientHost: String(client.address.prefix { $0 != ":" }),
         serverAddress: connection.serverAddress)
-    else { return end(input) }
+    else { return closeOnInvalidFrame(input) }
     correlationID = number
     if client.program.isEmpty { client.program = request.clientID }
-    if request.hasKnownVersion { take(request) } else { finish(request, request.versionRefusal) }
+    if request.hasKnownVersion {
+      handle(request)
+    } else {
+      finish(request, request.unsupportedVersionResponse)
+    }
     return 4 + size
   }
 
   /// A frame that is not a request has no response format, so it closes the connection.
-  private func end(_ input: Span<UInt8>) -> Int {
+  private func closeOnInvalidFrame(_ input: Span<UInt8>) -> Int {
     connection.end()
     return input.count
   }
 
-  private func take(_ request: KafkaRequest) {
+  private func handle(_ request: KafkaRequest) {
     do throws(EngineError) {
       if request.name == "SaslAuthenticate" { try logIn(token: request.fields.bytes("token")) }
       let session = try openSession()
       // `\fault` and `\clients` identify topics by name, not by ID.
-      let request = request.namingTopics(in: session.session.prompting as? any TopicDirectory)
+      let request = request.namingTopics(in: session.session.promptSupport as? any TopicDirectory)
       expectsRawToken = request.precedesRawToken
-      session.run(request: request) { [unowned self] answer in
-        switch answer {
+      session.run(request: request) { [unowned self] result in
+        switch result {
         case .success(let outcome): finish(request, outcome)
-        case .failure(let error): finish(request, request.refusal(error))
+        case .failure(let error): finish(request, request.errorResponse(error))
         }
       }
     } catch { connection.end() }
@@ -100,14 +104,14 @@ final class KafkaHandler: ProtocolHandler {
 
   private func finish(_ request: KafkaRequest, _ outcome: Outcome) {
     switch outcome {
-    case .reply(.bulk(let answer)): write(answer)
+    case .reply(.bulk(let response)): write(response)
     case .reply(.array(let parts)):
-      guard case .integer(let wait)? = parts.first, case .bulk(let answer)? = parts.last else {
+      guard case .integer(let wait)? = parts.first, case .bulk(let response)? = parts.last else {
         return
       }
       let until = client.nowMilliseconds + wait
-      held = HeldAnswer(
-        request: request, answer: answer, untilMilliseconds: until,
+      delayed = DelayedResponse(
+        request: request, response: response, untilMilliseconds: until,
         changeCount: session?.changeCount)
       client.wakeMilliseconds = until
     // With acks=0, this makes a producer refresh its metadata.
@@ -117,32 +121,32 @@ final class KafkaHandler: ProtocolHandler {
     }
   }
 
-  private func write(_ answer: [UInt8]) {
-    connection.output.append(bigEndian: Int32(clamping: answer.count + 4))
+  private func write(_ response: [UInt8]) {
+    connection.output.append(bigEndian: Int32(clamping: response.count + 4))
     connection.output.append(bigEndian: correlationID)
-    connection.output += answer
+    connection.output += response
   }
 
   /// Reruns a delayed request without counting it as a new one.
-  private func askAgain(_ request: KafkaRequest) {
+  private func retry(_ request: KafkaRequest) {
     do throws(EngineError) {
       guard let outcome = try session?.session.peek(request: request) else {
-        return take(request)
+        return handle(request)
       }
       finish(request, outcome)
     } catch { connection.end() }
   }
 
   func pollPending() {
-    guard let held else { return }
-    let isOver = client.nowMilliseconds >= held.untilMilliseconds
-    guard isOver || held.changeCount != session?.changeCount else { return }
-    (self.held, client.wakeMilliseconds) = (nil, nil)
-    if isOver { return write(held.answer) }
-    askAgain(held.request)
+    guard let delayed else { return }
+    let isOver = client.nowMilliseconds >= delayed.untilMilliseconds
+    guard isOver || delayed.changeCount != session?.changeCount else { return }
+    (self.delayed, client.wakeMilliseconds) = (nil, nil)
+    if isOver { return write(delayed.response) }
+    retry(delayed.request)
     // Keep the original deadline if the response is delayed again.
-    guard self.held != nil else { return }
-    self.held?.untilMilliseconds = held.untilMilliseconds
-    client.wakeMilliseconds = held.untilMilliseconds
+    guard self.delayed != nil else { return }
+    self.delayed?.untilMilliseconds = delayed.untilMilliseconds
+    client.wakeMilliseconds = delayed.untilMilliseconds
   }
 }

@@ -16,7 +16,7 @@ final class StreamEngine: Engine {
   /// Polls that are waiting for records, in FIFO order.
   var waits: [PollWait] = []
   /// Whether a group's rebalance has advanced since the waiting polls were last checked.
-  var hasRegrouped = false
+  var hasRebalanced = false
   private(set) lazy var queries = QueryRunner(self)
 
   init(_ environment: Environment) throws(EngineError) {
@@ -24,7 +24,7 @@ final class StreamEngine: Engine {
     broker = try Broker(environment)
     random = environment.random(for: "stream")
     // Process the records that queries had not consumed when the previous process exited.
-    if !broker.definitions.isEmpty { queries.goOn() }
+    if !broker.definitions.isEmpty { queries.runUntilIdle() }
   }
 
   var now: Int64 { environment.time.nowMilliseconds }
@@ -37,7 +37,7 @@ final class StreamEngine: Engine {
     return session
   }
 
-  func forget(_ session: StreamSession) {
+  func removeSession(_ session: StreamSession) {
     waits.removeAll { $0.session === session }
     sessions.removeAll { $0 === session }
   }
@@ -66,20 +66,20 @@ final class StreamEngine: Engine {
 
   /// Makes the next ``finishStatement()`` run the queries.
   func wakeQueries() {
-    if let log = broker.offsetsLog { broker.grown.insert(log.place) }
+    if let log = broker.offsetsLog { broker.appendedPartitions.insert(log.id) }
   }
 
   /// Runs after a statement or a clock advance: resumes the queries and serves the waiting polls.
-  func settleStatement() {
-    if !broker.grown.isEmpty, !broker.definitions.isEmpty, coordinatesGroups,
+  func finishStatement() {
+    if !broker.appendedPartitions.isEmpty, !broker.definitions.isEmpty, coordinatesGroups,
       broker.gateway?.needsQueryReload != true
     {
-      queries.goOn()
+      queries.runUntilIdle()
     }
-    broker.tidyRolledPartitions()
-    if !waits.isEmpty, !broker.grown.isEmpty || hasRegrouped { serveWaits() }
-    hasRegrouped = false
-    broker.grown.removeAll(keepingCapacity: true)
+    broker.cleanUpRolledPartitions()
+    if !waits.isEmpty, !broker.appendedPartitions.isEmpty || hasRebalanced { serveWaits() }
+    hasRebalanced = false
+    broker.appendedPartitions.removeAll(keepingCapacity: true)
   }
 }
 
@@ -92,9 +92,9 @@ extension StreamEngine {
     if coordinatesGroups { try removeDeadMembers() }
     if coordinatesTransactions { try broker.abortExpiredTransactions() }
     for session in sessions { try session.sendDue() }
-    endDueWaits()
+    expireWaits()
     try broker.advanceRetention()
-    settleStatement()
+    finishStatement()
   }
 
   var nextDeadlineMilliseconds: Int64? {
@@ -110,30 +110,30 @@ extension StreamEngine {
     return deadline
   }
 
-  func settle() throws(EngineError) {
+  func flushBuffers() throws(EngineError) {
     do throws(StorageError) {
-      try broker.heal()
+      try broker.rollBackFailedWrite()
       try broker.log.write()
     } catch { throw .storage(error) }
   }
 
-  var exposure: Exposure {
-    var exposure = broker.log.exposure
+  var unsyncedWrites: UnsyncedWrites {
+    var unsynced = broker.log.unsyncedWrites
     if broker.directSizeBytes > 0 {
       let partitions = broker.topicsByNumber.values.flatMap(\.partitions)
-      exposure.sizeBytes += partitions.reduce(0) { $0 + $1.unsyncedSizeBytes }
-      exposure.recordCount += partitions.count { $0.unsyncedSizeBytes > 0 }
+      unsynced.sizeBytes += partitions.reduce(0) { $0 + $1.unsyncedSizeBytes }
+      unsynced.recordCount += partitions.count { $0.unsyncedSizeBytes > 0 }
     }
-    return exposure
+    return unsynced
   }
 
-  var recovery: any Snapshot { broker.recovery }
+  var recovery: any ViewModel { broker.recovery }
 
   /// Closes the engine. A short WAL is replayed at the next start; a long one, or any write that
   /// bypassed it, triggers a checkpoint.
   func close() throws(EngineError) {
     do throws(StorageError) {
-      try broker.heal()
+      try broker.rollBackFailedWrite()
       if broker.directSizeBytes > 0 || broker.log.segmentSizeBytes > Self.keptLogSizeBytes {
         try broker.checkpoint()
       }
@@ -166,7 +166,7 @@ extension StreamEngine {
 
   /// Statements that restore group membership, which is held only in memory and lost when the
   /// process exits.
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     let state = savedGroups
     let hasMembers = broker.groups.sorted.contains { !$0.members.isEmpty || $0.state != .empty }
     let name = hasMembers ? StateCommand.name : StateCommand.viewsName

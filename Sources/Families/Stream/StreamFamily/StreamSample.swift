@@ -8,7 +8,7 @@ struct StreamSample: SampleWriter {
     SampleScript(
       statements: ["topic create \(topic) partitions=3"]
         + records.map { "produce \(topic) key=\($0.key) \($0.value)" },
-      contents: contents, question: "consume \(topic) from=beginning max=3")
+      contents: contents, exampleQuery: "consume \(topic) from=beginning max=3")
   }
 
   func script(for shop: Shop) -> SampleScript {

@@ -18,7 +18,7 @@ final class CQLClient: ProtocolClient {
     self.dialer = dialer
     wire = try Self.connect(dialer)
     // The result has a single cell, so the version is at the end of the response.
-    let release = try askForBytes([Self.query("SELECT release_version FROM system.local")])
+    let release = try requestBytes([Self.query("SELECT release_version FROM system.local")])
     product += " " + Array(release.reversed().prefix { $0 > 0x20 }.reversed()).text
   }
 
@@ -49,13 +49,13 @@ final class CQLClient: ProtocolClient {
   var promptMark: String { dialer.address.path.isEmpty ? "" : ":\(dialer.address.path)" }
 
   /// - Parameter words: the last element is the body of a QUERY.
-  func ask(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
+  func sendRequest(_ words: [[UInt8]]) throws(EngineError) -> Outcome {
     let query = words.last ?? []
     var isRetry = false
     let body = try dialer.retrying(while: { Self.isRetriable($0, after: $1, query) }) {
       () throws(EngineError) in
-      if isRetry, dialer.address.places.count > 1 {
-        dialer.demote(wire.place)
+      if isRetry, dialer.address.endpoints.count > 1 {
+        dialer.demote(wire.endpoint)
         wire = try Self.connect(dialer)
       }
       isRetry = true
@@ -97,12 +97,14 @@ final class CQLClient: ProtocolClient {
     message.append(body, sizedBy: Int32.self)
     try wire.send(message)
     let head = try wire.take(5)
-    guard head[0] & 0x80 != 0 else { throw .unreadableAnswer("\(wire.place) is no Cassandra node") }
+    guard head[0] & 0x80 != 0 else {
+      throw .malformedResponse("\(wire.endpoint) is no Cassandra node")
+    }
     let bytes = try wire.take(try wire.number(Int32.self))
-    let answered = CQLEnvelope.Opcode(rawValue: head[4])
+    let responseOpcode = CQLEnvelope.Opcode(rawValue: head[4])
     let result: Result<[UInt8], EngineError>
-    do throws(RecordFault) {
-      result = try RecordReader.read(bytes) { (reader) throws(RecordFault) in
+    do throws(RecordError) {
+      result = try RecordReader.read(bytes) { (reader) throws(RecordError) in
         if head[1] & CQLEnvelope.Flags.traced != 0 { _ = try reader.take(16) }
         if head[1] & CQLEnvelope.Flags.warned != 0 {
           for _ in 0..<(try reader.bigEndian(UInt16.self)) {
@@ -115,11 +117,11 @@ final class CQLClient: ProtocolClient {
             _ = try reader.take(max(0, Int(try reader.bigEndian(Int32.self))))
           }
         }
-        guard answered == .error else { return .success(reader.rest()) }
+        guard responseOpcode == .error else { return .success(reader.remainingBytes()) }
         let code = try reader.bigEndian(UInt32.self)
         return .failure(CQLFailure.error(code, try reader.text(sizedBy: UInt16.self)))
       }
-    } catch { throw .unreadableAnswer(error.reason) }
-    return (answered, try result.get())
+    } catch { throw .malformedResponse(error.reason) }
+    return (responseOpcode, try result.get())
   }
 }

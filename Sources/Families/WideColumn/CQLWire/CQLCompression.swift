@@ -19,7 +19,7 @@ enum CQLCompression: String, CaseIterable {
   }
 
   /// Decompresses the body of a message.
-  func decompress(_ body: [UInt8], stream: UInt16) throws(CQLFault) -> [UInt8] {
+  func decompress(_ body: [UInt8], stream: UInt16) throws(CQLError) -> [UInt8] {
     let limit = CQLEnvelope.bodySizeMax
     return try Self.decompress(body, stream: stream) { (bytes) throws(DecompressionError) in
       if self == .snappy { return try Snappy.decompress(bytes, sizeBytesMax: limit) }
@@ -31,7 +31,7 @@ enum CQLCompression: String, CaseIterable {
   }
 
   /// Decompresses the payload of a frame.
-  static func decompress(payload: [UInt8], sizeBytes: Int) throws(CQLFault) -> [UInt8] {
+  static func decompress(payload: [UInt8], sizeBytes: Int) throws(CQLError) -> [UInt8] {
     try decompress(payload, stream: 0) { (bytes) throws(DecompressionError) in
       try LZ4Block.decompress(bytes, sizeBytes: sizeBytes, sizeBytesMax: CQLFrame.payloadSizeMax)
     }
@@ -40,10 +40,10 @@ enum CQLCompression: String, CaseIterable {
   private static func decompress(
     _ bytes: [UInt8], stream: UInt16,
     _ run: (UnsafeRawBufferPointer) throws(DecompressionError) -> [UInt8]
-  ) throws(CQLFault) -> [UInt8] {
+  ) throws(CQLError) -> [UInt8] {
     try bytes.withUnsafeBytes { bytes in Result { () throws(DecompressionError) in try run(bytes) }
     }
-    .mapError { CQLFault("The compressed message \($0)", stream: stream, endsConnection: true) }
+    .mapError { CQLError("The compressed message \($0)", stream: stream, endsConnection: true) }
     .get()
   }
 }

@@ -54,18 +54,18 @@ struct CQLEnvelope {
 
   /// Parses the first message in the input.
   /// - Returns: nil if the message is incomplete.
-  static func read(_ input: Span<UInt8>) throws(CQLFault) -> (CQLEnvelope, sizeBytes: Int)? {
+  static func read(_ input: Span<UInt8>) throws(CQLError) -> (CQLEnvelope, sizeBytes: Int)? {
     guard input.count >= 4 else { return nil }
     let version = input[0]
     let stream = UInt16(input[2]) << 8 | UInt16(input[3])
     guard version & 0x80 == 0 else {
-      throw CQLFault(
+      throw CQLError(
         "Wrong protocol direction, expected REQUEST, got RESPONSE", stream: stream,
         endsConnection: true)
     }
     guard versions.contains(version) else {
       // Drivers match this text and downgrade to an older protocol version.
-      throw CQLFault(
+      throw CQLError(
         "Invalid or unsupported protocol version (\(version));"
           + " supported versions are (\(versionNames.joined(separator: ", ")))",
         stream: stream, endsConnection: true, version: version > 5 ? 4 : 3)
@@ -73,7 +73,7 @@ struct CQLEnvelope {
     guard input.count >= headerSizeBytes else { return nil }
     let size = (5..<headerSizeBytes).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard size <= bodySizeMax else {
-      throw CQLFault(
+      throw CQLError(
         "Request is too big: length \(size) exceeds maximum allowed length \(bodySizeMax).",
         stream: stream, endsConnection: true)
     }

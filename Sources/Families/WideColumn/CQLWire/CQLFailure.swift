@@ -62,11 +62,11 @@ enum CQLFailure {
     body.append(bigEndian: code.rawValue)
     let message = error.message + (error.hint.map { "\n\($0)" } ?? "")
     body.append(message.utf8.prefix(Int(UInt16.max)), sizedBy: UInt16.self)
-    let answered = error.responses ?? .init(received: 0, required: 1)
-    func appendAnswered() {
+    let responses = error.responses ?? .init(received: 0, required: 1)
+    func appendResponseCounts() {
       body.append(bigEndian: request.consistency.code)
-      body.append(bigEndian: UInt32(answered.received))
-      body.append(bigEndian: UInt32(answered.required))
+      body.append(bigEndian: UInt32(responses.received))
+      body.append(bigEndian: UInt32(responses.required))
     }
     switch code {
     case .unavailable:
@@ -75,14 +75,14 @@ enum CQLFailure {
       let counts = (error.hint ?? "").split(separator: " ").prefix(3).compactMap { UInt32($0) }
       for count in counts.count == 2 ? counts.reversed() : [1, 0] { body.append(bigEndian: count) }
     case .writeTimeout:
-      appendAnswered()
+      appendResponseCounts()
       body.append(request.writeType.utf8, sizedBy: UInt16.self)
       if request.writeType == "CAS", request.version >= 5 { body.append(bigEndian: UInt16(0)) }
     case .readTimeout:
-      appendAnswered()
-      body.append(answered.received > 0 ? 1 : 0)
+      appendResponseCounts()
+      body.append(responses.received > 0 ? 1 : 0)
     case .readFailure, .writeFailure:
-      appendAnswered()
+      appendResponseCounts()
       // The failure count, or from version 5 on the reason map. Neither is tracked, so it is empty.
       body.append(bigEndian: UInt32(0))
       if code == .readFailure {

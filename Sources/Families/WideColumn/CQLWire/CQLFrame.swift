@@ -15,7 +15,7 @@ enum CQLFrame {
 
   /// Parses the first frame and returns its payload.
   /// - Returns: nil if the frame is incomplete.
-  static func read(_ input: Span<UInt8>, usesLZ4: Bool = false) throws(CQLFault)
+  static func read(_ input: Span<UInt8>, usesLZ4: Bool = false) throws(CQLError)
     -> (payload: [UInt8], sizeBytes: Int)?
   {
     let headerSize = usesLZ4 ? 5 : 3
@@ -23,13 +23,13 @@ enum CQLFrame {
     guard input.count >= start else { return nil }
     let header = number(input, 0..<headerSize)
     guard number(input, headerSize..<start) == checksum(ofHeader: header, headerSize) else {
-      throw CQLFault("Invalid frame: the header's CRC24 is wrong", endsConnection: true)
+      throw CQLError("Invalid frame: the header's CRC24 is wrong", endsConnection: true)
     }
     let end = start + header & payloadSizeMax
     guard input.count >= end + checksumSizeBytes else { return nil }
     var payload = input.extracting(start..<end).withUnsafeBufferPointer { Array($0) }
     guard number(input, end..<end + checksumSizeBytes) == checksum(of: payload[...]) else {
-      throw CQLFault("Invalid frame: the payload's CRC32 is wrong", endsConnection: true)
+      throw CQLError("Invalid frame: the payload's CRC32 is wrong", endsConnection: true)
     }
     if usesLZ4, case let size = header >> 17 & payloadSizeMax, size > 0 {
       payload = try CQLCompression.decompress(payload: payload, sizeBytes: size)

@@ -7,7 +7,7 @@ import Workbench
 extension CQLHandler {
   // Requests.
 
-  func query(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
+  func query(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordError) {
     let parsed = statements.statement(try reader.sized(by: Int32.self))
     var request = makeRequest(.statement, parsed.statement, exchange)
     try request.readOptions(&reader)
@@ -15,7 +15,7 @@ extension CQLHandler {
     run(request, in: keyspace(request.namedKeyspace, parsed), exchange)
   }
 
-  func prepare(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
+  func prepare(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordError) {
     let text = try reader.sized(by: Int32.self)
     var named: String?
     if version >= 5, try reader.bigEndian(UInt32.self) & 1 != 0 {
@@ -24,11 +24,11 @@ extension CQLHandler {
     let parsed = statements.statement(text)
     guard isOneCopy(parsed.copies, exchange) else { return }
     let keyspace = keyspace(named, parsed)
-    ask(makeRequest(.preparation, parsed.statement, exchange), in: keyspace, exchange) {
+    submit(makeRequest(.preparation, parsed.statement, exchange), in: keyspace, exchange) {
       [unowned self] outcome in
       guard case .reply(.array(let parts)) = outcome, parts.count == 2,
         case .bulk(let columnsID) = parts[0], case .bulk(let outline) = parts[1]
-      else { return fail(Self.unanswerable, of: nil, exchange) }
+      else { return fail(Self.promptOnlyError, of: nil, exchange) }
       let prepared = CQLPrepared(text: text, keyspace: keyspace, columnsID: columnsID)
       connection.notes[prepared.id] = prepared.note
       var body: [UInt8] = []
@@ -38,7 +38,7 @@ extension CQLHandler {
     }
   }
 
-  func execute(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
+  func execute(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordError) {
     let id = try reader.sized(by: UInt16.self)
     let known = version >= 5 ? try reader.sized(by: UInt16.self) : nil
     guard let prepared = prepared(id, exchange) else { return }
@@ -48,7 +48,7 @@ extension CQLHandler {
     run(request, in: prepared.keyspace, exchange)
   }
 
-  func batch(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
+  func batch(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordError) {
     var request = makeRequest(.batch, nil, exchange)
     var copies: [String] = []
     for _ in 0..<(try request.readBatchHeader(&reader)) {
@@ -78,11 +78,11 @@ extension CQLHandler {
     return prepared
   }
 
-  func register(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
+  func register(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordError) {
     for _ in 0..<(try reader.bigEndian(UInt16.self)) {
       let name = try reader.text(sizedBy: UInt16.self)
       guard ["SCHEMA_CHANGE", "TOPOLOGY_CHANGE", "STATUS_CHANGE"].contains(name) else {
-        throw reader.fault("Invalid value '\(name)' for Type")
+        throw reader.makeError("Invalid value '\(name)' for Type")
       }
       eventTypes.insert(name)
     }
@@ -90,7 +90,7 @@ extension CQLHandler {
     guard eventTypes.contains("SCHEMA_CHANGE") || connection.client.node != nil else {
       return write(.ready, [], to: exchange.stream)
     }
-    ask(makeRequest(.registration, nil, exchange), in: keyspace, exchange) {
+    submit(makeRequest(.registration, nil, exchange), in: keyspace, exchange) {
       [unowned self] _ in write(.ready, [], to: exchange.stream)
     }
   }
@@ -141,7 +141,7 @@ extension CQLHandler {
 
   /// Passes a request to the engine.
   /// - Parameter finish: receives the outcome unless it is an error.
-  private func ask(
+  private func submit(
     _ unresolved: CQLRequest, in keyspace: DatabaseName, _ exchange: Exchange,
     _ finish: @escaping (Outcome) -> Void
   ) {
@@ -150,8 +150,8 @@ extension CQLHandler {
     disconnectRule = request.isSelect ? .cancel : .finish
     do throws(EngineError) {
       try openSession(keyspace.copy).run(request: request, recordedAs: request.recordedForm) {
-        [unowned self, request] answer in
-        switch answer {
+        [unowned self, request] result in
+        switch result {
         case .success(let outcome): finish(outcome)
         case .failure(let error): fail(error, of: request, exchange)
         }
@@ -164,7 +164,7 @@ extension CQLHandler {
   }
 
   private func run(_ request: CQLRequest, in keyspace: DatabaseName, _ exchange: Exchange) {
-    ask(request, in: keyspace, exchange) { [unowned self] outcome in
+    submit(request, in: keyspace, exchange) { [unowned self] outcome in
       switch outcome {
       case .reply(.array(let parts)):
         let texts: [[UInt8]] = parts.map { if case .bulk(let bytes) = $0 { bytes } else { [] } }
@@ -172,12 +172,12 @@ extension CQLHandler {
           .rows, texts.first ?? [], exchange,
           warnings: texts.dropFirst().map { String(decoding: $0, as: UTF8.self) })
       case .tag(let text, let warnings): finish(text, warnings, keyspace, exchange)
-      default: fail(Self.unanswerable, of: request, exchange)
+      default: fail(Self.promptOnlyError, of: request, exchange)
       }
     }
   }
 
-  private static let unanswerable = EngineError(
+  private static let promptOnlyError = EngineError(
     "ServerError", .unsupported, "this statement is available only at the prompt")
 
   // Results.
@@ -252,7 +252,7 @@ extension CQLHandler {
 extension CQLRequest {
   fileprivate var recordedForm: ClientSession.RecordedForm {
     switch kind {
-    case .preparation, .registration: .nothing
+    case .preparation, .registration: .omitted
     case .batch: .words
     case .statement, .prompt: hasValues ? .words : .text(text)
     }

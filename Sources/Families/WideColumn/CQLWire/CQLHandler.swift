@@ -35,7 +35,7 @@ final class CQLHandler: ProtocolHandler {
   private var isFramed: Bool { isReady && version >= 5 }
 
   func receive(_ input: Span<UInt8>) -> Int {
-    do throws(CQLFault) {
+    do throws(CQLError) {
       guard !isFramed else {
         guard let (payload, sizeBytes) = try CQLFrame.read(input, usesLZ4: compression != nil)
         else { return 0 }
@@ -43,10 +43,10 @@ final class CQLHandler: ProtocolHandler {
         return sizeBytes
       }
       guard let (envelope, sizeBytes) = try CQLEnvelope.read(input) else { return 0 }
-      try take(envelope)
+      try handle(envelope)
       return sizeBytes
     } catch {
-      refuse(error)
+      reject(error)
       return error.endsConnection ? input.count : CQLEnvelope.sizeBytes(of: input)
     }
   }
@@ -55,14 +55,14 @@ final class CQLHandler: ProtocolHandler {
     var start = 0
     defer { pending.removeFirst(start) }
     while connection.hasRoom() {
-      do throws(CQLFault) {
+      do throws(CQLError) {
         guard let (envelope, sizeBytes) = try Self.envelope(in: pending, from: start) else {
           return true
         }
         start += sizeBytes
-        try take(envelope)
+        try handle(envelope)
       } catch {
-        refuse(error)
+        reject(error)
         if error.endsConnection { return false }
       }
     }
@@ -73,11 +73,11 @@ final class CQLHandler: ProtocolHandler {
   /// builds.
   private static func envelope(
     in bytes: [UInt8], from start: Int
-  ) throws(CQLFault) -> (CQLEnvelope, sizeBytes: Int)? {
+  ) throws(CQLError) -> (CQLEnvelope, sizeBytes: Int)? {
     try CQLEnvelope.read(bytes.span.extracting(start..<bytes.count))
   }
 
-  private func refuse(_ fault: CQLFault) {
+  private func reject(_ fault: CQLError) {
     version = fault.version ?? version
     let error = EngineError("ProtocolException", .usage, fault.reason)
     write(.error, CQLFailure.body(error, of: nil), to: fault.stream)
@@ -86,13 +86,13 @@ final class CQLHandler: ProtocolHandler {
 
   // Messages.
 
-  private func take(_ envelope: CQLEnvelope) throws(CQLFault) {
+  private func handle(_ envelope: CQLEnvelope) throws(CQLError) {
     let stream = envelope.stream
     guard let opcode = CQLEnvelope.Opcode(rawValue: envelope.opcode) else {
-      throw CQLFault("Unknown opcode \(envelope.opcode)", stream: stream)
+      throw CQLError("Unknown opcode \(envelope.opcode)", stream: stream)
     }
     guard !isReady || version == envelope.version else {
-      throw CQLFault(
+      throw CQLError(
         "Invalid message version. Got \(envelope.version)/v\(envelope.version) but previous"
           + " messages on this connection had version \(version)/v\(version)", stream: stream)
     }
@@ -100,27 +100,27 @@ final class CQLHandler: ProtocolHandler {
     var envelope = envelope
     if envelope.flags & CQLEnvelope.Flags.compressed != 0, version < 5 {
       guard let compression else {
-        throw CQLFault("Compression was not negotiated for this connection", stream: stream)
+        throw CQLError("Compression was not negotiated for this connection", stream: stream)
       }
       envelope.body = try compression.decompress(envelope.body, stream: stream)
     }
     guard isReady || opcode == .startup || opcode == .options else {
-      throw CQLFault(
+      throw CQLError(
         "Unexpected message \(opcode.name), expecting STARTUP or OPTIONS", stream: stream)
     }
-    do throws(RecordFault) {
-      try RecordReader.read(envelope.body) { (reader) throws(RecordFault) in
+    do throws(RecordError) {
+      try RecordReader.read(envelope.body) { (reader) throws(RecordError) in
         if envelope.flags & CQLEnvelope.Flags.payload != 0 { try reader.skipPayload() }
-        try answer(opcode, envelope, &reader)
+        try respond(opcode, envelope, &reader)
       }
     } catch {
-      throw CQLFault("Invalid \(opcode.name) message: \(error.reason)", stream: stream)
+      throw CQLError("Invalid \(opcode.name) message: \(error.reason)", stream: stream)
     }
   }
 
-  private func answer(
+  private func respond(
     _ opcode: CQLEnvelope.Opcode, _ envelope: CQLEnvelope, _ reader: inout RecordReader
-  ) throws(RecordFault) {
+  ) throws(RecordError) {
     var exchange = Exchange(stream: envelope.stream)
     if envelope.flags & CQLEnvelope.Flags.traced != 0 { exchange.traceID = makeTraceID() }
     switch opcode {
@@ -133,7 +133,7 @@ final class CQLHandler: ProtocolHandler {
     case .register: try register(&reader, exchange)
     // Authentication is not required, so any credentials are accepted.
     case .authResponse: write(.authSuccess, [0xFF, 0xFF, 0xFF, 0xFF], to: exchange.stream)
-    default: throw reader.fault("Wrong protocol direction, expected REQUEST, got RESPONSE")
+    default: throw reader.makeError("Wrong protocol direction, expected REQUEST, got RESPONSE")
     }
   }
 
@@ -152,19 +152,19 @@ final class CQLHandler: ProtocolHandler {
     return body
   }()
 
-  private func start(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordFault) {
-    guard !isReady else { throw reader.fault("the connection is already initialized") }
+  private func start(_ reader: inout RecordReader, _ exchange: Exchange) throws(RecordError) {
+    guard !isReady else { throw reader.makeError("the connection is already initialized") }
     var options: [String: String] = [:]
     for _ in 0..<(try reader.bigEndian(UInt16.self)) {
       let name = try reader.text(sizedBy: UInt16.self)
       options[name] = try reader.text(sizedBy: UInt16.self)
     }
     guard options["CQL_VERSION"] != nil else {
-      throw reader.fault("Missing value CQL_VERSION in STARTUP message")
+      throw reader.makeError("Missing value CQL_VERSION in STARTUP message")
     }
     if let name = options["COMPRESSION"] {
       compression = CQLCompression(named: name, version: version)
-      if compression == nil { throw reader.fault("Unknown compression algorithm: \(name)") }
+      if compression == nil { throw reader.makeError("Unknown compression algorithm: \(name)") }
     }
     connection.client.program = [options["DRIVER_NAME"], options["DRIVER_VERSION"]]
       .compactMap { $0 }.joined(separator: " ")
@@ -216,7 +216,7 @@ extension CQLEnvelope {
 
 extension RecordReader {
   /// Skips the custom payload, which drivers send for server plug-ins.
-  fileprivate mutating func skipPayload() throws(RecordFault) {
+  fileprivate mutating func skipPayload() throws(RecordError) {
     for _ in 0..<(try bigEndian(UInt16.self)) {
       _ = try sized(by: UInt16.self)
       // A negative size has no bytes after it.

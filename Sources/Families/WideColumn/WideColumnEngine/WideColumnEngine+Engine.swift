@@ -7,7 +7,7 @@ extension WideColumnEngine {
     guard let due = store.log.nextSyncMilliseconds, due <= environment.time.nowMilliseconds
     else { return }
     do throws(EngineError) {
-      try storing { () throws(StorageError) in try store.log.sync() }
+      try withStorageErrors { () throws(StorageError) in try store.log.sync() }
     } catch {
       // Reads continue. Each write retries the buffered log data and reports this error.
       if !store.log.log.hasFailedWrite { throw error }
@@ -16,23 +16,23 @@ extension WideColumnEngine {
 
   var nextDeadlineMilliseconds: Int64? { store.log.nextSyncMilliseconds }
 
-  func settle() throws(EngineError) {
-    try storing { () throws(StorageError) in try store.log.write() }
+  func flushBuffers() throws(EngineError) {
+    try withStorageErrors { () throws(StorageError) in try store.log.write() }
   }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     switch task {
     case .checkpoint, .flush:
-      try storing { () throws(StorageError) in try store.flush() }
+      try withStorageErrors { () throws(StorageError) in try store.flush() }
       return .tag(task == .flush ? "FLUSH" : "CHECKPOINT", notices: [])
     case .compact(oneStep: true):
-      let hasMore = try storing { () throws(StorageError) in
+      let hasMore = try withStorageErrors { () throws(StorageError) in
         try store.compactStep(maxEntries: Self.compactionStepEntryCount)
       }
       return .tag(
         "COMPACT", notices: [hasMore ? "more compactions are pending" : "no compaction is pending"])
     case .compact:
-      try storing { () throws(StorageError) in try store.compact() }
+      try withStorageErrors { () throws(StorageError) in try store.compact() }
       return .tag("COMPACT", notices: [])
     }
   }
@@ -40,12 +40,12 @@ extension WideColumnEngine {
   /// The number of entries that one `\compact step` merges.
   static let compactionStepEntryCount = 1000
 
-  var exposure: Exposure { store.log.log.exposure }
+  var unsyncedWrites: UnsyncedWrites { store.log.log.unsyncedWrites }
 
-  var recovery: any Snapshot { store.recovery }
+  var recovery: any ViewModel { store.recovery }
 
   func close() throws(EngineError) {
-    try storing { () throws(StorageError) in
+    try withStorageErrors { () throws(StorageError) in
       try store.close()
       try schemaStore.close()
     }

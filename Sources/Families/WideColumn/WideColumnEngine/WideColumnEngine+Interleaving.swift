@@ -22,7 +22,7 @@ extension WideColumnEngine: InterleavingEngine {
 
   func runTimers() throws(EngineError) { try advance() }
 
-  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+  func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
     let reads = paused.compactMap { ($0.session as? WideColumnSession)?.deterministicRead }
     let onlyReads = reads.count == paused.count
     // A row that changed after its index entry was read might no longer match.
@@ -37,7 +37,7 @@ extension WideColumnEngine: InterleavingEngine {
     let isAdmitted =
       switch work {
       case .open, .close, .cancelWait: true
-      case .settle, .read: onlyReads
+      case .flushBuffers, .read: onlyReads
       case .resume(let session):
         onlyReads || (session as? WideColumnSession)?.deterministicRead == nil
       case .text(let text, _): admits(CQLStatement(text).tree)
@@ -57,7 +57,7 @@ extension WideColumnSession {
   /// The running statement, if it is a `SELECT` that generates no UUIDs. Those would change the
   /// UUIDs of other statements, which a replay runs before it.
   fileprivate var deterministicRead: ReadTrace? {
-    guard case .read(let trace)? = last else { return nil }
+    guard case .read(let trace)? = lastTrace else { return nil }
     let words = CQLLexer.tokens(of: lastReadText).map {
       String(decoding: lastReadText[$0.start..<$0.end].filter { $0 != 0x22 }, as: UTF8.self)
         .lowercased()

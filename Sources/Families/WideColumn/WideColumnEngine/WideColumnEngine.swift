@@ -17,7 +17,7 @@ final class WideColumnEngine: Engine {
   /// Table IDs, keyed by `[keyspace, index name]`.
   private var tableIDsByIndex: [[String]: UInt32] = [:]
   /// The IDs of the tables that have materialized views.
-  private var basesOfViews: Set<UInt32> = []
+  private var baseTableIDs: Set<UInt32> = []
   var clock = WriteClock()
   var sources: ValueSources
   private(set) var sessions: [WideColumnSession] = []
@@ -30,7 +30,7 @@ final class WideColumnEngine: Engine {
   /// The most recently read or written table, which views show by default.
   var lastTableID: UInt32 = 0
   /// The address at which the current driver reached this engine.
-  var place = ServerPlace()
+  var serverAddress = InetEndpoint()
   /// Traces of the requests for which drivers enabled tracing.
   var traces = EventLog<QueryTrace>(countMax: QueryTrace.countMax)
   var plans = PlanCache()
@@ -41,7 +41,7 @@ final class WideColumnEngine: Engine {
   /// The names that NetworkTopologyStrategy accepts.
   var dataCenters = [ReplicationReader.dataCenter]
   /// The cached schema version; nil until it is first needed.
-  private var knownSchemaVersion: [UInt8]?
+  private var cachedSchemaVersion: [UInt8]?
 
   init(environment: Environment) throws(EngineError) {
     self.environment = environment
@@ -83,7 +83,7 @@ final class WideColumnEngine: Engine {
   /// Persists a modified catalog and then makes it current.
   func adopt(_ changed: Catalog) throws(EngineError) {
     try changingSchema { () throws(StorageError) in
-      try schemaStore.write(changed, insteadOf: catalog, lastTimestamp: clock.last)
+      try schemaStore.write(changed, replacing: catalog, lastTimestamp: clock.last)
     }
     catalog = changed
     indexTables()
@@ -97,8 +97,8 @@ final class WideColumnEngine: Engine {
       try schemaStore.put(table, in: catalog, lastTimestamp: clock.last)
     }
     if let old = catalog.table(table.keyspace, table.name) {
-      forget(old)
-      if basesOfViews.remove(old.id) != nil { basesOfViews.insert(table.id) }
+      unindex(old)
+      if baseTableIDs.remove(old.id) != nil { baseTableIDs.insert(table.id) }
     }
     catalog.put(table)
     index(table)
@@ -111,7 +111,7 @@ final class WideColumnEngine: Engine {
       try schemaStore.remove(table, from: catalog, lastTimestamp: clock.last)
     }
     catalog.remove(table)
-    forget(table)
+    unindex(table)
     if table.isView { indexTables() }
     didChangeSchema()
   }
@@ -119,7 +119,7 @@ final class WideColumnEngine: Engine {
   /// Writes the commit log before a schema change, so that the change never reaches the disk ahead
   /// of earlier writes.
   private func changingSchema(_ change: () throws(StorageError) -> Void) throws(EngineError) {
-    try storing { () throws(StorageError) in
+    try withStorageErrors { () throws(StorageError) in
       try store.log.write()
       try change()
     }
@@ -128,27 +128,27 @@ final class WideColumnEngine: Engine {
   private func didChangeSchema() {
     store.note(lastTimestamp: clock.last)
     writeCount += 1
-    knownSchemaVersion = nil
+    cachedSchemaVersion = nil
     plans.removeAll()
   }
 
   /// A UUID that changes with the schema. Drivers compare it to check for schema agreement.
   var schemaVersion: [UInt8] {
-    let version = knownSchemaVersion ?? newSchemaVersion()
-    knownSchemaVersion = version
+    let version = cachedSchemaVersion ?? newSchemaVersion()
+    cachedSchemaVersion = version
     return version
   }
 
   private func indexTables() {
     tablesByID = [:]
     tableIDsByIndex = [:]
-    basesOfViews = []
+    baseTableIDs = []
     for keyspace in catalog.keyspaces.values {
       for table in keyspace.tables.values { index(table) }
     }
   }
 
-  private func forget(_ table: TableSchema) {
+  private func unindex(_ table: TableSchema) {
     tablesByID[table.id] = nil
     for index in table.indexes { tableIDsByIndex[[table.keyspace, index.name]] = nil }
   }
@@ -157,7 +157,7 @@ final class WideColumnEngine: Engine {
     tablesByID[table.id] = table
     for index in table.indexes { tableIDsByIndex[[table.keyspace, index.name]] = table.id }
     if let base = table.view.flatMap({ catalog.table(table.keyspace, $0.baseName) }) {
-      basesOfViews.insert(base.id)
+      baseTableIDs.insert(base.id)
     }
   }
 
@@ -168,12 +168,12 @@ final class WideColumnEngine: Engine {
 
   /// The materialized views of a table, sorted by name.
   func views(of base: TableSchema) -> [TableSchema] {
-    guard basesOfViews.contains(base.id) else { return [] }
+    guard baseTableIDs.contains(base.id) else { return [] }
     return catalog.keyspaces[base.keyspace]?.views(of: base.name) ?? []
   }
 
   /// Runs a storage operation and converts its error to an `EngineError`.
-  func storing<Result>(
+  func withStorageErrors<Result>(
     _ work: () throws(StorageError) -> Result
   ) throws(EngineError) -> Result {
     do throws(StorageError) { return try work() } catch { throw error.engineError }
@@ -238,7 +238,7 @@ final class WideColumnEngine: Engine {
     lastTableID = mutation.parts.first?.table ?? lastTableID
     try addDerived(to: &mutation, context)
     try write(mutation)
-    note(mutation)
+    recordWriteTrace(mutation)
     writeCount += 1
   }
 
@@ -264,7 +264,7 @@ final class WideColumnEngine: Engine {
   /// Stores a mutation without deriving index or view updates.
   func write(_ mutation: Mutation) throws(EngineError) {
     try checkSize(of: mutation)
-    try storing { () throws(StorageError) in
+    try withStorageErrors { () throws(StorageError) in
       try store.apply(mutation, lastTimestamp: clock.last)
     }
   }

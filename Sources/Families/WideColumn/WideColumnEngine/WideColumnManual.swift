@@ -6,7 +6,7 @@ enum WideColumnManual {
     pages: Manual(markdown: EmbeddedText.files).pages + NodetoolVerb.manualPages)
 
   /// The page with the longest name that is a prefix of `text`.
-  static func page(beginning text: String) -> ManualPage? {
+  static func page(forPrefixOf text: String) -> ManualPage? {
     let upper = text.uppercased()
     return manual.pages.filter { upper.hasPrefix($0.name.uppercased() + " ") }
       .max { $0.name.count < $1.name.count }

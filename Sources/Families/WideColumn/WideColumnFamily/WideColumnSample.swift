@@ -48,7 +48,7 @@ struct WideColumnSample: SampleWriter {
     }
     return SampleScript(
       statements: lines, contents: shop.contents,
-      question: "SELECT day, total, items FROM orders_by_customer WHERE customer = 1 LIMIT 3;")
+      exampleQuery: "SELECT day, total, items FROM orders_by_customer WHERE customer = 1 LIMIT 3;")
   }
 
   func script(for social: Social) -> SampleScript {
@@ -77,7 +77,7 @@ struct WideColumnSample: SampleWriter {
     }
     return SampleScript(
       statements: lines, contents: social.contents,
-      question: "SELECT follower, since FROM followers WHERE person = 'Ada';")
+      exampleQuery: "SELECT follower, since FROM followers WHERE person = 'Ada';")
   }
 
   func script(for sensors: Sensors) -> SampleScript {
@@ -99,7 +99,7 @@ struct WideColumnSample: SampleWriter {
     }
     return SampleScript(
       statements: lines, contents: sensors.contents,
-      question: "SELECT at, temperature FROM readings WHERE room = 'attic' AND day = "
+      exampleQuery: "SELECT at, temperature FROM readings WHERE room = 'attic' AND day = "
         + "\(quoted(Sensors.day.text)) LIMIT 3;")
   }
 
@@ -129,6 +129,6 @@ struct WideColumnSample: SampleWriter {
     }
     return SampleScript(
       statements: lines, contents: chat.contents,
-      question: "SELECT at, author, text FROM messages_by_room WHERE room = 'general' LIMIT 3;")
+      exampleQuery: "SELECT at, author, text FROM messages_by_room WHERE room = 'general' LIMIT 3;")
   }
 }

@@ -9,7 +9,7 @@ import EngineAPI
 final class DelimitedReader {
   /// The maximum cell size. A longer quoted cell is assumed to have an unbalanced quote.
   static let cellSizeBytesMax = 64 << 20
-  private static let pieceSizeBytes = 64 << 10
+  private static let chunkSizeBytes = 64 << 10
   private static let quote = UInt8(ascii: "\"")
 
   private let source: any InputSource
@@ -18,7 +18,7 @@ final class DelimitedReader {
   private var buffer: [UInt8]
   private var scratch: [UInt8] = []
   private var isAtEnd = false
-  private var place = 0
+  private var position = 0
   private var end = 0
   private var line = 1
   private var isFirst = true
@@ -31,7 +31,7 @@ final class DelimitedReader {
     self.dialect = dialect
     csv = CSVDialect(
       delimiter: dialect.separator ?? 10, quote: dialect.hasBackslashes ? nil : Self.quote)
-    buffer = [UInt8](repeating: 0, count: Self.pieceSizeBytes)
+    buffer = [UInt8](repeating: 0, count: Self.chunkSizeBytes)
   }
 
   /// Reads the next row, which may be a blank line.
@@ -60,20 +60,20 @@ final class DelimitedReader {
 
   /// - Returns: whether the cell was the last of its row.
   private func readCell(_ record: inout Record) throws(EngineError) -> Bool {
-    while let byte = peek(), byte == 0x20 { place += 1 }
+    while let byte = peek(), byte == 0x20 { position += 1 }
     let field = try nextField()
     record.append(field.isCopied ? scratch[field.range] : buffer[field.range])
-    place = field.end
+    position = field.end
     if field.isQuoted {
       endQuoted(&record)
     } else {
-      record.dropBlanksAtEnd()
-      if record.openCell.isEmpty {
+      record.trimTrailingSpaces()
+      if record.currentCell.isEmpty {
         record.endCell(.missing)
-      } else if Self.isMissing(record.openCell) {
+      } else if Self.isMissing(record.currentCell) {
         record.endMissing()
       } else {
-        if dialect.hasBackslashes { record.changeCell(Self.readBackslashes) }
+        if dialect.hasBackslashes { record.changeCell(Self.unescapeBackslashes) }
         unquotedCount += 1
         record.endCell(.plain)
       }
@@ -83,7 +83,7 @@ final class DelimitedReader {
       endLine()
       return true
     }
-    place += 1
+    position += 1
     // A separator at the end of the file is followed by an empty cell.
     if peek() == nil { record.endCell(.missing) }
     return peek() == nil
@@ -100,7 +100,7 @@ final class DelimitedReader {
     while true {
       if !scratch.isEmpty { scratch.removeAll(keepingCapacity: true) }
       let field = buffer.withUnsafeBufferPointer {
-        csv.field(in: UnsafeBufferPointer(rebasing: $0[..<end]), from: place, scratch: &scratch)
+        csv.field(in: UnsafeBufferPointer(rebasing: $0[..<end]), from: position, scratch: &scratch)
       }
       if field.isQuoted, field.range.count > Self.cellSizeBytesMax {
         throw .file(
@@ -120,10 +120,10 @@ final class DelimitedReader {
 
   private func endQuoted(_ record: inout Record) {
     quotedCount += 1
-    if buffer[place - 1] != Self.quote { record.dropBlanksAtEnd() }
+    if buffer[position - 1] != Self.quote { record.trimTrailingSpaces() }
     var (form, hasCarriageReturn) = (Record.Form.text, false)
     let separator = dialect.separator ?? 10
-    record.openCell.withUnsafeBufferPointer { cell in
+    record.currentCell.withUnsafeBufferPointer { cell in
       if cell.first == 0x20 || cell.last == 0x20 { form = .quoted }
       for byte in cell where byte == separator || byte == Self.quote || byte == 10 || byte == 13 {
         form = .quoted
@@ -132,27 +132,27 @@ final class DelimitedReader {
       }
       if dialect.quotesEverything { form = cell.isEmpty ? .missing : .plain }
     }
-    if hasCarriageReturn, dialect.lineEnd != .lineFeed { record.changeCell(Self.unifyLineEnds) }
+    if hasCarriageReturn, dialect.lineEnd != .lineFeed { record.changeCell(Self.normalizeLineEnds) }
     record.endCell(form)
   }
 
   private func endLine() {
     line += 1
-    place += 1
-    if buffer[place - 1] == 13, peek() == 10 { place += 1 }
+    position += 1
+    if buffer[position - 1] == 13, peek() == 10 { position += 1 }
   }
 
   /// Returns the next byte without consuming it, and refills the buffer if necessary.
   private func peek() -> UInt8? {
-    if place == end { fill() }
-    return place < end ? buffer[place] : nil
+    if position == end { fill() }
+    return position < end ? buffer[position] : nil
   }
 
   /// Reads until the unconsumed bytes have doubled, so that rescanning a field takes linear time.
   private func fill() {
-    let kept = end - place
-    buffer.replaceSubrange(..<kept, with: Array(buffer[place..<end]))
-    (place, end) = (0, kept)
+    let kept = end - position
+    buffer.replaceSubrange(..<kept, with: Array(buffer[position..<end]))
+    (position, end) = (0, kept)
     if buffer.count <= 2 * kept { buffer += repeatElement(0, count: buffer.count) }
     while !isAtEnd, end <= 2 * kept, end < buffer.count {
       let count = buffer.withUnsafeMutableBytes {
@@ -162,7 +162,7 @@ final class DelimitedReader {
     }
   }
 
-  private static func unifyLineEnds(_ cell: inout [UInt8]) {
+  private static func normalizeLineEnds(_ cell: inout [UInt8]) {
     var result: [UInt8] = []
     for (offset, byte) in cell.enumerated() {
       if byte == 13 {
@@ -175,7 +175,7 @@ final class DelimitedReader {
   }
 
   /// **Source:** PostgreSQL 15, manual, "COPY", text format.
-  static func readBackslashes(_ cell: inout [UInt8]) {
+  static func unescapeBackslashes(_ cell: inout [UInt8]) {
     guard cell.contains(UInt8(ascii: "\\")) else { return }
     var result: [UInt8] = []
     var isEscaped = false

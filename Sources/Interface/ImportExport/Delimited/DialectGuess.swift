@@ -21,13 +21,13 @@ struct DialectGuess {
     var sizeBytes = Self.sampleSizeBytes
     while true {
       try budget.checkLimits(taking: 4 * sizeBytes)
-      let (sample, isCut) = try SourceFile.head(of: try open(), sizeBytes: sizeBytes)
-      findSeparator(sample, isCut, options)
+      let (sample, isTruncated) = try SourceFile.head(of: try open(), sizeBytes: sizeBytes)
+      findSeparator(sample, isTruncated, options)
       if dialect.separator == 9 {
         dialect.hasBackslashes = try Self.hasBackslashes(try open(), budget)
       }
-      readRecords(sample, isCut)
-      if !isCut || records.count >= Self.recordCountMin { return }
+      readRecords(sample, isTruncated)
+      if !isTruncated || records.count >= Self.recordCountMin { return }
       guard sizeBytes < Self.sampleSizeBytesMax else {
         guard records.isEmpty else { return }
         throw .file(line: 1, "the row is longer than 64 MiB, or has a quote that is never closed")
@@ -37,7 +37,9 @@ struct DialectGuess {
   }
 
   /// - Parameter isTruncated: whether the file continues after the sample.
-  private mutating func findSeparator(_ sample: [UInt8], _ isCut: Bool, _ options: ImportOptions) {
+  private mutating func findSeparator(
+    _ sample: [UInt8], _ isTruncated: Bool, _ options: ImportOptions
+  ) {
     dialect = Dialect()
     dialect.lineEnd = Self.lineEnd(of: sample)
     dialect.separator = readSeparatorLine(sample)
@@ -45,16 +47,16 @@ struct DialectGuess {
     case .byte(let byte): dialect.separator = byte
     case .some(.none): dialect.separator = nil
     case nil where dialect.hasSeparatorLine: break
-    case nil: dialect.separator = Self.separator(sample, isCut, dialect)
+    case nil: dialect.separator = Self.separator(sample, isTruncated, dialect)
     }
   }
 
-  private mutating func readRecords(_ sample: [UInt8], _ isCut: Bool) {
-    let (records, unquotedCount, quotedCount) = Self.read(sample, isCut, dialect)
+  private mutating func readRecords(_ sample: [UInt8], _ isTruncated: Bool) {
+    let (records, unquotedCount, quotedCount) = Self.read(sample, isTruncated, dialect)
     self.records = records
     if unquotedCount == 0, quotedCount > 0 {
       dialect.quotesEverything = true
-      self.records = Self.read(sample, isCut, dialect).records
+      self.records = Self.read(sample, isTruncated, dialect).records
     }
   }
 
@@ -73,7 +75,7 @@ struct DialectGuess {
     return first + 1 < sample.count && sample[first + 1] == 10 ? .both : .carriageReturn
   }
 
-  private static func read(_ sample: [UInt8], _ isCut: Bool, _ dialect: Dialect)
+  private static func read(_ sample: [UInt8], _ isTruncated: Bool, _ dialect: Dialect)
     -> (records: [Record], unquotedCount: Int, quotedCount: Int)
   {
     let reader = DelimitedReader(MemoryInput(sample), dialect)
@@ -84,16 +86,18 @@ struct DialectGuess {
     while !isAtEnd, records.count < recordCountMax, let isRow = try? reader.next(&record) {
       if isRow { records.append(record) } else { isAtEnd = true }
     }
-    if isCut, isAtEnd { _ = records.popLast() }
+    if isTruncated, isAtEnd { _ = records.popLast() }
     return (records, reader.unquotedCount, reader.quotedCount)
   }
 
-  private static func separator(_ sample: [UInt8], _ isCut: Bool, _ dialect: Dialect) -> UInt8? {
+  private static func separator(_ sample: [UInt8], _ isTruncated: Bool, _ dialect: Dialect)
+    -> UInt8?
+  {
     var best: (separator: UInt8, share: Double)?
     for candidate in Dialect.candidates where sample.contains(candidate) {
       var dialect = dialect
       dialect.separator = candidate
-      let counts = read(sample, isCut, dialect).records.filter { !$0.isBlank }.map(\.count)
+      let counts = read(sample, isTruncated, dialect).records.filter { !$0.isBlank }.map(\.count)
       let usual = mostCommon(counts)
       guard usual > 1 else { continue }
       let share = Double(counts.count { $0 == usual }) / Double(counts.count)

@@ -5,12 +5,12 @@ import EngineAPI
 /// It also accepts what Kibana's Console adds to JSON: comments (`//`, `/* */` and `#`), which it
 /// removes, and strings between `"""`, which it rewrites.
 final class JSONElements {
-  private static let pieceSizeBytes = 64 << 10
+  private static let chunkSizeBytes = 64 << 10
   private static let quote = UInt8(ascii: "\"")
 
   private let source: any InputSource
   private var buffer: [UInt8]
-  private var place = 0
+  private var position = 0
   private var end = 0
   private var lineFeedCount = 0
   /// The 1-based line on which the last value starts.
@@ -24,19 +24,19 @@ final class JSONElements {
 
   init(_ source: any InputSource) {
     self.source = source
-    buffer = [UInt8](repeating: 0, count: Self.pieceSizeBytes)
+    buffer = [UInt8](repeating: 0, count: Self.chunkSizeBytes)
   }
 
   /// Returns the text of the next value; nil at the end of the input.
   func next() throws(EngineError) -> [UInt8]? {
     guard !isDone else { return nil }
-    try skipBlanks()
+    try skipWhitespace()
     if !isStarted {
       isStarted = true
       if peek() == UInt8(ascii: "[") {
         isInArray = true
-        place += 1
-        try skipBlanks()
+        position += 1
+        try skipWhitespace()
         if peek() == UInt8(ascii: "]") { return try finish() }
       }
     } else if isInArray {
@@ -44,8 +44,8 @@ final class JSONElements {
       guard peek() == UInt8(ascii: ",") else {
         throw error(peek() == nil ? "the array is not closed" : "expected ',' or ']'")
       }
-      place += 1
-      try skipBlanks()
+      position += 1
+      try skipWhitespace()
       if endsWithObject, peek() == UInt8(ascii: "]") { return try finish() }
     }
     guard peek() != nil else {
@@ -60,13 +60,13 @@ final class JSONElements {
 
   /// Whether only whitespace remains.
   func isAtEnd() throws(EngineError) -> Bool {
-    try skipBlanks()
+    try skipWhitespace()
     return peek() == nil
   }
 
   private func finish() throws(EngineError) -> [UInt8]? {
-    place += 1
-    try skipBlanks()
+    position += 1
+    try skipWhitespace()
     if endsWithObject, peek() == UInt8(ascii: "[") {
       (isStarted, endsWithObject) = (false, false)
       return try next()
@@ -115,14 +115,14 @@ final class JSONElements {
   private func copyString(to value: inout [UInt8]) throws(EngineError) {
     let start = value.count
     value.append(Self.quote)
-    place += 1
+    position += 1
     while let byte = take() {
       value.append(byte)
       if byte == Self.quote { break }
       if byte == UInt8(ascii: "\\"), let escaped = take() { value.append(escaped) }
     }
     guard value.count == start + 2, peek() == Self.quote else { return }
-    place += 1
+    position += 1
     value.removeLast(2)
     let text = try take(upTo: "\"\"\"")
     // Text in another encoding is passed on as it is, so that the caller notices it.
@@ -130,7 +130,7 @@ final class JSONElements {
     JSON.write(string, to: &value)
   }
 
-  private func skipBlanks() throws(EngineError) {
+  private func skipWhitespace() throws(EngineError) {
     while let byte = peek() {
       switch byte {
       case 0x20, 9, 10, 13: _ = take()
@@ -150,7 +150,7 @@ final class JSONElements {
       default: throw error("unexpected '/'", line: line)
       }
     }
-    while let byte = peek(), byte != 10, byte != 13 { place += 1 }
+    while let byte = peek(), byte != 10, byte != 13 { position += 1 }
   }
 
   /// Consumes the bytes up to and including a closing mark, and returns those before it.
@@ -167,16 +167,16 @@ final class JSONElements {
   private func take() -> UInt8? {
     guard let byte = peek() else { return nil }
     if byte == 10 { lineFeedCount += 1 }
-    place += 1
+    position += 1
     return byte
   }
 
   private func peek() -> UInt8? {
-    if place == end {
+    if position == end {
       end = buffer.withUnsafeMutableBytes { source.read(into: $0) }
-      place = 0
+      position = 0
       guard end > 0 else { return nil }
     }
-    return buffer[place]
+    return buffer[position]
   }
 }

@@ -42,20 +42,26 @@ final class JSONReader {
   private func add(_ value: JSON, to record: inout Record) {
     guard case .object(let members) = value else {
       let index = index(of: Self.valueName)
-      record.fill(to: index)
+      record.pad(to: index)
       record.add(value)
-      return record.fill(to: names.count)
+      return record.pad(to: names.count)
     }
     // Members usually appear in column order, so try that before the hash lookup.
-    var places = [Int](repeating: -1, count: names.count)
+    var memberIndexes = [Int](repeating: -1, count: names.count)
     for (offset, member) in members.enumerated() {
       let isExpected = offset < names.count && names[offset] == member.name
       let index = isExpected ? offset : index(of: member.name)
-      if index >= places.count { places += repeatElement(-1, count: index + 1 - places.count) }
-      places[index] = offset
+      if index >= memberIndexes.count {
+        memberIndexes += repeatElement(-1, count: index + 1 - memberIndexes.count)
+      }
+      memberIndexes[index] = offset
     }
-    for place in places {
-      if place < 0 { record.endCell(.missing) } else { record.add(members[place].value) }
+    for memberIndex in memberIndexes {
+      if memberIndex < 0 {
+        record.endCell(.missing)
+      } else {
+        record.add(members[memberIndex].value)
+      }
     }
   }
 

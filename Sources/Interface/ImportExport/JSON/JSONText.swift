@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Recognizes cells that contain JSON.
 enum JSONText {
-  static func readings(_ cell: ArraySlice<UInt8>) -> TypeCandidates {
+  static func candidates(_ cell: ArraySlice<UInt8>) -> TypeCandidates {
     (try? JSON(parsing: Array(cell))) == nil ? [] : .json
   }
 

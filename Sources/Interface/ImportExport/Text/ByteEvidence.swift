@@ -8,13 +8,13 @@ struct ByteEvidence {
   private(set) var invalidCount = 0
   private(set) var firstInvalidLine = 0
   /// The number of bytes that are implausible in windows-1252.
-  private var strangeCount = 0
+  private var implausibleCount = 0
   /// The number of non-ASCII and ASCII letters in the words that have a non-ASCII letter.
   private var highLetterCount = 0
   private var lowLetterCount = 0
 
   private var line = 1
-  private var leftCount = 0
+  private var pendingContinuationCount = 0
   private var word = (high: 0, low: 0)
   /// The number of Latin-1 letters and non-letters in the current run of bytes from 0xA1 up.
   private var run = (letters: 0, others: 0)
@@ -34,37 +34,37 @@ struct ByteEvidence {
 
   /// Whether the text is in a non-Latin script. Western European words have few non-ASCII letters.
   var isOtherScript: Bool {
-    strangeCount > 0 || highLetterCount >= 6 && highLetterCount > lowLetterCount
+    implausibleCount > 0 || highLetterCount >= 6 && highLetterCount > lowLetterCount
   }
 
   private mutating func add(_ byte: UInt8) {
     defer { if byte == 10 { line += 1 } }
     let isPart = byte & 0xC0 == 0x80
-    if leftCount > 0, isPart {
-      leftCount -= 1
-      if leftCount == 0 { validCount += 1 }
+    if pendingContinuationCount > 0, isPart {
+      pendingContinuationCount -= 1
+      if pendingContinuationCount == 0 { validCount += 1 }
     } else {
-      if leftCount > 0 { addInvalid() }
-      leftCount =
+      if pendingContinuationCount > 0 { addInvalid() }
+      pendingContinuationCount =
         switch byte {
         case 0xC2...0xDF: 1
         case 0xE0...0xEF: 2
         case 0xF0...0xF4: 3
         default: 0
         }
-      if byte >= 0x80, leftCount == 0 { addInvalid() }
+      if byte >= 0x80, pendingContinuationCount == 0 { addInvalid() }
     }
     addLetter(byte)
   }
 
   private mutating func addInvalid() {
-    leftCount = 0
+    pendingContinuationCount = 0
     invalidCount += 1
     if invalidCount == 1 { firstInvalidLine = line }
   }
 
   private mutating func addLetter(_ byte: UInt8) {
-    if [0x81, 0x83, 0x8D, 0x8F, 0x90, 0x9D].contains(byte) { strangeCount += 1 }
+    if [0x81, 0x83, 0x8D, 0x8F, 0x90, 0x9D].contains(byte) { implausibleCount += 1 }
     // A Chinese or Korean character is a pair of bytes from 0xA1 up.
     if byte >= 0xC0 {
       run.letters += 1
@@ -73,7 +73,7 @@ struct ByteEvidence {
     } else {
       run = (0, 0)
     }
-    if run.letters > 0, run.others > 0, run.letters + run.others >= 4 { strangeCount += 1 }
+    if run.letters > 0, run.others > 0, run.letters + run.others >= 4 { implausibleCount += 1 }
     // Ignore ÄÖÜäöüß, which test data often contains in a row.
     if [0xC4, 0xD6, 0xDC, 0xDF, 0xE4, 0xF6, 0xFC].contains(byte) { return }
     if byte >= 0xC0 {

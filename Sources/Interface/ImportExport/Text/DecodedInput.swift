@@ -25,11 +25,11 @@ public final class DecodedInput: InputSource {
 
   /// The size of the longest byte order mark.
   private static let markSizeMax = 4
-  private static let pieceSizeBytes = 64 << 10
+  private static let chunkSizeBytes = 64 << 10
 
   private let source: any InputSource
   /// The encoding that the caller specified; nil to detect it from the first bytes.
-  private let given: TextEncoding?
+  private let specifiedEncoding: TextEncoding?
   private var encoding = Encoding.unknown
   private var refusal: EngineError?
   /// Bytes that have been read but not decoded yet.
@@ -40,7 +40,7 @@ public final class DecodedInput: InputSource {
   /// - Parameter encoding: the source's encoding, if known. A leading byte order mark is stripped.
   public init(_ source: any InputSource, as encoding: TextEncoding? = nil) {
     self.source = source
-    given = encoding
+    specifiedEncoding = encoding
   }
 
   public var sizeBytes: Int? { source.sizeBytes }
@@ -52,8 +52,8 @@ public final class DecodedInput: InputSource {
   }
 
   public func read(into buffer: UnsafeMutableRawBufferPointer) -> Int {
-    if case .unknown = encoding, let given {
-      begin(given)
+    if case .unknown = encoding, let specifiedEncoding {
+      begin(specifiedEncoding)
     } else if case .unknown = encoding {
       // Fast path: most input has no byte order mark, so read directly into the caller's buffer.
       let count = source.read(into: buffer)
@@ -62,7 +62,7 @@ public final class DecodedInput: InputSource {
         let first = buffer[..<count]
         let hasOldLines = sizeBytes != nil && first.contains(0x0D) && !first.contains(0x0A)
         encoding = hasOldLines ? .carriageReturns : .bytes
-        if hasOldLines { Self.endLines(in: buffer, count) }
+        if hasOldLines { Self.convertCarriageReturns(in: buffer, count) }
         return count
       }
       raw = Array(buffer[..<count])
@@ -88,13 +88,14 @@ public final class DecodedInput: InputSource {
     case .refused: return 0
     case .carriageReturns:
       let count = source.read(into: buffer)
-      Self.endLines(in: buffer, count)
+      Self.convertCarriageReturns(in: buffer, count)
       return count
     case .bytes, .unknown: return source.read(into: buffer)
     }
   }
 
-  private static func endLines(in buffer: UnsafeMutableRawBufferPointer, _ count: Int) {
+  private static func convertCarriageReturns(in buffer: UnsafeMutableRawBufferPointer, _ count: Int)
+  {
     for offset in 0..<count where buffer[offset] == 0x0D { buffer[offset] = 0x0A }
   }
 
@@ -108,7 +109,7 @@ public final class DecodedInput: InputSource {
   /// Appends another chunk from the source to `raw`.
   /// - Returns: false at the end of the input.
   private func readMore() -> Bool {
-    let piece = [UInt8](unsafeUninitializedCapacity: Self.pieceSizeBytes) { buffer, count in
+    let piece = [UInt8](unsafeUninitializedCapacity: Self.chunkSizeBytes) { buffer, count in
       count = source.read(into: UnsafeMutableRawBufferPointer(buffer))
     }
     raw.append(contentsOf: piece)

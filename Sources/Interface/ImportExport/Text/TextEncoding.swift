@@ -25,7 +25,7 @@ public enum TextEncoding: String, CaseIterable, Sendable {
   /// Detects the encoding from a byte order mark, or from the alternating zero bytes of mostly
   /// ASCII text in UTF-16.
   /// - Returns: nil if the bytes are inconclusive, as for UTF-8 without a mark.
-  static func told(by head: ArraySlice<UInt8>) -> TextEncoding? {
+  static func detected(from head: ArraySlice<UInt8>) -> TextEncoding? {
     if head.starts(with: [0xEF, 0xBB, 0xBF]) { return .utf8 }
     if head.starts(with: [0xFF, 0xFE]) { return .utf16LittleEndian }
     if head.starts(with: [0xFE, 0xFF]) { return .utf16BigEndian }

@@ -87,7 +87,7 @@ extension DateScanner {
       guard first.count <= 2, peek() == mark || peek() == 0x20 else { return nil }
       advance()
       guard let year = readNumber(4), year.count == 4 || year.count == 2 else { return nil }
-      return valid(CivilDate(year: full(year), month: month, day: first.value))
+      return valid(CivilDate(year: fullYear(year), month: month, day: first.value))
     }
     guard !isBlank, let second = readNumber(2), peek() == mark else { return nil }
     advance()
@@ -110,16 +110,16 @@ extension DateScanner {
     let isPadded = first.count == 2 && second.count == 2
     if third.count == 2, mark != UInt8(ascii: "/"), !isPadded { return nil }
     if order == .dayFirst {
-      return valid(CivilDate(year: full(third), month: second.value, day: first.value))
+      return valid(CivilDate(year: fullYear(third), month: second.value, day: first.value))
     }
     guard mark != UInt8(ascii: ".") else { return nil }
-    return valid(CivilDate(year: full(third), month: first.value, day: second.value))
+    return valid(CivilDate(year: fullYear(third), month: first.value, day: second.value))
   }
 
   private func valid(_ day: CivilDate) -> CivilDate? { day.year > 0 && day.isValid ? day : nil }
 
   /// **Source:** POSIX, `strptime`, `%y`: the years 69 to 99 are in the 20th century.
-  private func full(_ year: (value: Int, count: Int)) -> Int {
+  private func fullYear(_ year: (value: Int, count: Int)) -> Int {
     year.count == 4 ? year.value : year.value + (year.value < 69 ? 2000 : 1900)
   }
 

@@ -74,14 +74,14 @@ struct CellClassifier {
   private static let sizeBytesMax = 64
   private var scratch: [UInt8] = []
 
-  mutating func readings(of record: Record, _ index: Int) -> TypeCandidates {
+  mutating func candidates(of record: Record, _ index: Int) -> TypeCandidates {
     switch record.form(index) {
     case .missing: return []
-    case .plain, .quoted: return readings(of: record[index])
+    case .plain, .quoted: return candidates(of: record[index])
     case .text:
-      return Self.isExact(record[index]) ? readings(of: record[index]).intersection(.exact) : []
+      return Self.isExact(record[index]) ? candidates(of: record[index]).intersection(.exact) : []
     case .value:
-      return readings(of: record[index]).subtracting([.comma, .wholeComma, .dmy, .mdy])
+      return candidates(of: record[index]).subtracting([.comma, .wholeComma, .dmy, .mdy])
     case .json: return .json
     }
   }
@@ -94,10 +94,10 @@ struct CellClassifier {
       && cell[cell.startIndex + 7] == hyphen
   }
 
-  mutating func readings(of cell: ArraySlice<UInt8>) -> TypeCandidates {
+  mutating func candidates(of cell: ArraySlice<UInt8>) -> TypeCandidates {
     guard let first = cell.first else { return [] }
     if first == UInt8(ascii: "{") || first == UInt8(ascii: "[") || first == UInt8(ascii: "\"") {
-      return JSONText.readings(cell)
+      return JSONText.candidates(cell)
     }
     guard cell.count <= Self.sizeBytesMax else { return [] }
     if cell.count <= 18, first != UInt8(ascii: "0"), cell.allSatisfy({ $0 &- 48 < 10 }) {
@@ -107,10 +107,10 @@ struct CellClassifier {
     let isLetter = (first | 0x20) &- 97 < 26
     if isLetter {
       let word = Self.word(cell)
-      return word.isEmpty && DateText.startsWithMonth(cell) ? dateReadings(of: cell) : word
+      return word.isEmpty && DateText.startsWithMonth(cell) ? dateCandidates(of: cell) : word
     }
-    let numbers = numberReadings(of: cell)
-    return numbers.isEmpty ? dateReadings(of: cell) : numbers
+    let numbers = numberCandidates(of: cell)
+    return numbers.isEmpty ? dateCandidates(of: cell) : numbers
   }
 
   /// Whether a cell is a simple decimal such as `12.50`, whose point cannot be a thousands
@@ -136,7 +136,7 @@ struct CellClassifier {
     }
   }
 
-  private mutating func numberReadings(of cell: ArraySlice<UInt8>) -> TypeCandidates {
+  private mutating func numberCandidates(of cell: ArraySlice<UInt8>) -> TypeCandidates {
     var result: TypeCandidates = []
     scratch.removeAll(keepingCapacity: true)
     if let number = NumberText(cell, hasComma: false, into: &scratch) {
@@ -164,7 +164,7 @@ struct CellClassifier {
     return value.isFinite && (value != 0 || number[..<letter].allSatisfy { $0 < 49 })
   }
 
-  private mutating func dateReadings(of cell: ArraySlice<UInt8>) -> TypeCandidates {
+  private mutating func dateCandidates(of cell: ArraySlice<UInt8>) -> TypeCandidates {
     guard cell.count >= 4 else { return [] }
     var result: TypeCandidates = []
     let startsWithYear = cell.prefix(4).allSatisfy { $0 &- 48 < 10 }

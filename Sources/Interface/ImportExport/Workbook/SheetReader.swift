@@ -13,7 +13,7 @@ final class SheetReader {
   private let xml: XMLReader
   private var lastRow = 0
   /// A row that was read ahead and is returned after the blank row that precedes it.
-  private var held: Record?
+  private var pendingRow: Record?
   /// The first cell with an error, such as `#DIV/0!`.
   private(set) var firstError: (line: Int, text: String)?
   /// The first row with a formula that was never computed, as libraries write them.
@@ -29,9 +29,9 @@ final class SheetReader {
 
   /// Reads the next row. A run of rows that the file omits is returned as one blank row.
   func next(_ record: inout Record) throws(EngineError) -> Bool {
-    if let held {
-      record = held
-      self.held = nil
+    if let pendingRow {
+      record = pendingRow
+      self.pendingRow = nil
       return true
     }
     while let event = try xml.next() {
@@ -43,7 +43,7 @@ final class SheetReader {
       record.begin(line: row)
       try readRow(&record)
       if row > lastRow + 1 {
-        held = record
+        pendingRow = record
         record.begin(line: lastRow + 1)
         record.endCell(.missing)
       }
@@ -61,15 +61,15 @@ final class SheetReader {
       guard column >= record.count, column < Self.columnCountMax else {
         throw .file(line: record.line, "the cells are out of order")
       }
-      record.fill(to: column)
+      record.pad(to: column)
       try readCell(&record)
     }
   }
 
   /// The zero-based column of a cell reference such as `AB12`.
-  private static func column(_ place: [UInt8]) -> Int? {
+  private static func column(_ reference: [UInt8]) -> Int? {
     var column = 0
-    for byte in place.prefix(4) where byte >= 65 && byte <= 90 {
+    for byte in reference.prefix(4) where byte >= 65 && byte <= 90 {
       column = column * 26 + Int(byte - 64)
     }
     return column > 0 ? column - 1 : nil
@@ -138,9 +138,9 @@ final class SheetReader {
       }
     case .date, .duration:
       if let serial = Double(text),
-        let moment = SerialDate.text(serial, format, startsIn1904: workbook.startsIn1904)
+        let dateText = SerialDate.text(serial, format, startsIn1904: workbook.startsIn1904)
       {
-        return record.add(moment.utf8, .value)
+        return record.add(dateText.utf8, .value)
       }
     }
     record.add(Self.shortened(text).utf8, .value)

@@ -133,7 +133,7 @@ struct SharedStrings {
       switch event {
       case .open:
         if xml.isNamed("rPh") { try xml.skipElement() } else { isText = xml.isNamed("t") }
-      case .text: if isText { output += plain(xml.text) }
+      case .text: if isText { output += unescaped(xml.text) }
       case .close:
         isText = false
         if xml.isNamed(name) { return }
@@ -152,17 +152,17 @@ struct SharedStrings {
     return UInt32(String(decoding: digits, as: UTF8.self), radix: 16).flatMap(Unicode.Scalar.init)
   }
 
-  private static func plain(_ text: [UInt8]) -> [UInt8] {
+  private static func unescaped(_ text: [UInt8]) -> [UInt8] {
     guard text.contains(UInt8(ascii: "_")) else { return text }
     var result: [UInt8] = []
-    var place = 0
-    while place < text.count {
-      if text[place] == UInt8(ascii: "_"), let scalar = escape(at: text[place...]) {
+    var position = 0
+    while position < text.count {
+      if text[position] == UInt8(ascii: "_"), let scalar = escape(at: text[position...]) {
         result += Array(String(scalar).utf8)
-        place += 7
+        position += 7
       } else {
-        result.append(text[place])
-        place += 1
+        result.append(text[position])
+        position += 1
       }
     }
     return result

@@ -11,7 +11,7 @@ struct ZipArchive {
     var name: String
     var method: Int
     var checksum: UInt32
-    var packedSizeBytes: Int
+    var compressedSizeBytes: Int
     var headerOffset: Int
     var isEncrypted: Bool
   }
@@ -30,12 +30,14 @@ struct ZipArchive {
     let last = max(0, end - Self.commentSizeBytesMax)
     while end >= last, number(end, 4) != 0x0605_4B50 { end -= 1 }
     guard end >= last, end >= 0 else { throw Self.damaged() }
-    var place = number(end + 16, 4)
+    var position = number(end + 16, 4)
     for _ in 0..<number(end + 10, 2) {
-      guard number(place, 4) == 0x0201_4B50, place + 46 + number(place + 28, 2) <= bytes.count
+      guard number(position, 4) == 0x0201_4B50,
+        position + 46 + number(position + 28, 2) <= bytes.count
       else { throw Self.damaged() }
-      entries.append(entry(at: place))
-      place += 46 + number(place + 28, 2) + number(place + 30, 2) + number(place + 32, 2)
+      entries.append(entry(at: position))
+      position +=
+        46 + number(position + 28, 2) + number(position + 30, 2) + number(position + 32, 2)
     }
   }
 
@@ -43,22 +45,22 @@ struct ZipArchive {
     .file("it is damaged: its ZIP directory is missing")
   }
 
-  private func entry(at place: Int) -> Entry {
-    let nameEnd = place + 46 + number(place + 28, 2)
+  private func entry(at position: Int) -> Entry {
+    let nameEnd = position + 46 + number(position + 28, 2)
     var entry = Entry(
-      name: String(decoding: bytes[(place + 46)..<nameEnd], as: UTF8.self),
-      method: number(place + 10, 2), checksum: UInt32(number(place + 16, 4)),
-      packedSizeBytes: number(place + 20, 4), headerOffset: number(place + 42, 4),
-      isEncrypted: number(place + 8, 2) & 1 == 1)
+      name: String(decoding: bytes[(position + 46)..<nameEnd], as: UTF8.self),
+      method: number(position + 10, 2), checksum: UInt32(number(position + 16, 4)),
+      compressedSizeBytes: number(position + 20, 4), headerOffset: number(position + 42, 4),
+      isEncrypted: number(position + 8, 2) & 1 == 1)
     // Sizes over 32 bits are stored in a fixed order in the ZIP64 extra field, whose ID is 1.
     var field = nameEnd
-    let fieldsEnd = min(bytes.count, nameEnd + number(place + 30, 2))
+    let fieldsEnd = min(bytes.count, nameEnd + number(position + 30, 2))
     while field + 4 <= fieldsEnd {
       if number(field, 2) == 1 {
         var value = field + 4
-        if number(place + 24, 4) == 0xFFFF_FFFF { value += 8 }
-        if entry.packedSizeBytes == 0xFFFF_FFFF {
-          entry.packedSizeBytes = number(value, 8)
+        if number(position + 24, 4) == 0xFFFF_FFFF { value += 8 }
+        if entry.compressedSizeBytes == 0xFFFF_FFFF {
+          entry.compressedSizeBytes = number(value, 8)
           value += 8
         }
         if entry.headerOffset == 0xFFFF_FFFF { entry.headerOffset = number(value, 8) }
@@ -69,10 +71,10 @@ struct ZipArchive {
   }
 
   /// Reads a little-endian integer of `size` bytes; -1 if it is out of bounds.
-  private func number(_ place: Int, _ size: Int) -> Int {
-    guard place >= 0, place <= bytes.count - size else { return -1 }
+  private func number(_ position: Int, _ size: Int) -> Int {
+    guard position >= 0, position <= bytes.count - size else { return -1 }
     var value: UInt64 = 0
-    for offset in (0..<size).reversed() { value = value << 8 | UInt64(bytes[place + offset]) }
+    for offset in (0..<size).reversed() { value = value << 8 | UInt64(bytes[position + offset]) }
     return Int(truncatingIfNeeded: value)
   }
 
@@ -88,10 +90,10 @@ struct ZipArchive {
     let header = entry.headerOffset
     guard number(header, 4) == 0x0403_4B50 else { throw Self.damaged() }
     let start = header + 30 + number(header + 26, 2) + number(header + 28, 2)
-    guard entry.packedSizeBytes >= 0, start <= bytes.count,
-      entry.packedSizeBytes <= bytes.count - start
+    guard entry.compressedSizeBytes >= 0, start <= bytes.count,
+      entry.compressedSizeBytes <= bytes.count - start
     else { throw Self.damaged() }
-    let packed = bytes[start..<(start + entry.packedSizeBytes)]
+    let packed = bytes[start..<(start + entry.compressedSizeBytes)]
     switch entry.method {
     case 0: return MemoryInput(Array(packed))
     case 8:

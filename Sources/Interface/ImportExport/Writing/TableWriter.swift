@@ -13,15 +13,15 @@ public protocol TableWriter: AnyObject {
 
 /// The category of a column's values, derived from its type name.
 enum CellKind {
-  case text, number, boolean, moment, other
+  case text, number, boolean, temporal, other
 
   init(_ column: Column) {
     switch column.kind {
     case .number: self = .number
     case .boolean: self = .boolean
     case .text, .quoted:
-      let isMoment = ["date", "time"].contains { column.type.hasPrefix($0) }
-      self = isMoment ? .moment : .text
+      let isTemporal = ["date", "time"].contains { column.type.hasPrefix($0) }
+      self = isTemporal ? .temporal : .text
     default: self = .other
     }
   }
@@ -75,7 +75,7 @@ public final class DelimitedWriter: TableWriter {
     for (index, column) in columns.enumerated() {
       if index > 0 { buffer.append(separator) }
       let name = checked(ArraySlice(column.name.utf8))
-      if let batch, kinds[index] == .text, !needsQuotes(name), isMistakable(batch, index) {
+      if let batch, kinds[index] == .text, !needsQuotes(name), hasAmbiguousText(batch, index) {
         dialect.append(name, forcesQuotes: true, to: &buffer)
       } else {
         append(name, .text)
@@ -85,9 +85,11 @@ public final class DelimitedWriter: TableWriter {
   }
 
   /// Whether a column has a string that looks like another type and needs quotes anyway.
-  private func isMistakable(_ batch: RowBatch, _ column: Int) -> Bool {
+  private func hasAmbiguousText(_ batch: RowBatch, _ column: Int) -> Bool {
     for row in 0..<batch.rowCount {
-      if let cell = batch.cell(row: row, column: column), needsQuotes(cell), looksOtherwise(cell) {
+      if let cell = batch.cell(row: row, column: column), needsQuotes(cell),
+        looksLikeOtherType(cell)
+      {
         return true
       }
     }
@@ -152,7 +154,7 @@ public final class DelimitedWriter: TableWriter {
   private func append(_ cell: ArraySlice<UInt8>, _ kind: CellKind) {
     if kind == .boolean, let first = cell.first, cell.count == 1 {
       buffer.append(contentsOf: (first == UInt8(ascii: "t") ? "true" : "false").utf8)
-    } else if needsQuotes(cell) || kind == .text && looksOtherwise(cell) {
+    } else if needsQuotes(cell) || kind == .text && looksLikeOtherType(cell) {
       dialect.append(cell, forcesQuotes: true, to: &buffer)
     } else {
       buffer.append(contentsOf: cell)
@@ -163,8 +165,8 @@ public final class DelimitedWriter: TableWriter {
     cell.isEmpty || cell.first == 0x20 || cell.last == 0x20 || dialect.needsQuotes(cell)
   }
 
-  private func looksOtherwise(_ cell: ArraySlice<UInt8>) -> Bool {
-    !classifier.readings(of: cell).isEmpty || cell.elementsEqual("NULL".utf8)
+  private func looksLikeOtherType(_ cell: ArraySlice<UInt8>) -> Bool {
+    !classifier.candidates(of: cell).isEmpty || cell.elementsEqual("NULL".utf8)
       || cell.elementsEqual("\\N".utf8)
       // In tab-separated files, databases escape a backslash as `\\` and use no quotes.
       || separator == 9 && cell.contains(UInt8(ascii: "\\"))

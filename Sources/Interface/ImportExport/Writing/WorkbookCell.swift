@@ -17,7 +17,7 @@ struct WorkbookCell {
   enum Style: Int { case date = 1, timestamp, time, valueAsText }
 
   /// Why a cell cannot be written at all.
-  enum Fault: Error { case tooLong, invalidUTF8 }
+  enum CellError: Error { case tooLong, invalidUTF8 }
 
   /// How many numbers, dates and times were written as text.
   private(set) var valueAsTextCount = 0
@@ -28,7 +28,7 @@ struct WorkbookCell {
   /// - Parameter isExact: the column holds integers or decimals, not floating-point numbers.
   mutating func append(
     _ cell: ArraySlice<UInt8>, _ kind: CellKind, isExact: Bool, to xml: inout [UInt8]
-  ) throws(Fault) {
+  ) throws(CellError) {
     switch kind {
     case .boolean:
       xml += " t=\"b\"><v>\(cell.first == UInt8(ascii: "t") ? 1 : 0)</v></c>".utf8
@@ -38,7 +38,7 @@ struct WorkbookCell {
         xml += Array("><v>".utf8) + digits + Array("</v></c>".utf8)
         return
       }
-    case .moment:
+    case .temporal:
       if let (serial, style) = Self.serial(of: cell) {
         xml += " s=\"\(style.rawValue)\"><v>\(serial)</v></c>".utf8
         return
@@ -50,7 +50,9 @@ struct WorkbookCell {
     try append(text: cell, to: &xml)
   }
 
-  private mutating func append(text cell: ArraySlice<UInt8>, to xml: inout [UInt8]) throws(Fault) {
+  private mutating func append(text cell: ArraySlice<UInt8>, to xml: inout [UInt8])
+    throws(CellError)
+  {
     guard let text = String(validating: cell, as: UTF8.self) else { throw .invalidUTF8 }
     guard cell.count <= Self.textLengthMax || text.utf16.count <= Self.textLengthMax else {
       throw .tooLong

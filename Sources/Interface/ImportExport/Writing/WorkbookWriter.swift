@@ -12,7 +12,7 @@ public final class WorkbookWriter: TableWriter {
   private struct Entry {
     var name: String
     var checksum: UInt32
-    var packedSizeBytes: Int
+    var compressedSizeBytes: Int
     var sizeBytes: Int
     var offset: Int
   }
@@ -131,7 +131,7 @@ public final class WorkbookWriter: TableWriter {
       for (index, kind) in kinds.enumerated() {
         guard let cell = batch.cell(row: row, column: index) else { continue }
         text += Array("<c r=\"\(Self.letters(of: index))\(rowNumber)\"".utf8)
-        do throws(WorkbookCell.Fault) {
+        do throws(WorkbookCell.CellError) {
           try cells.append(cell, kind, isExact: isExact[index], to: &text)
         } catch {
           let reason =
@@ -175,7 +175,7 @@ public final class WorkbookWriter: TableWriter {
     let packedSize = offset - partOffset - 30 - name.utf8.count
     entries.append(
       Entry(
-        name: name, checksum: checksum.value, packedSizeBytes: packedSize, sizeBytes: sizeBytes,
+        name: name, checksum: checksum.value, compressedSizeBytes: packedSize, sizeBytes: sizeBytes,
         offset: partOffset))
     write([(0x0807_4B50, 4), (Int(checksum.value), 4), (packedSize, 4), (sizeBytes, 4)])
   }
@@ -184,7 +184,7 @@ public final class WorkbookWriter: TableWriter {
     let start = offset
     for entry in entries {
       write([(0x0201_4B50, 4), (20, 2), (20, 2), (0x0808, 2), (8, 2), (0, 2), (0x21, 2)])
-      write([(Int(entry.checksum), 4), (entry.packedSizeBytes, 4), (entry.sizeBytes, 4)])
+      write([(Int(entry.checksum), 4), (entry.compressedSizeBytes, 4), (entry.sizeBytes, 4)])
       write([(entry.name.utf8.count, 2), (0, 2), (0, 2), (0, 2), (0, 2), (0, 4)])
       write([(entry.offset, 4)])
       write(Array(entry.name.utf8))

@@ -71,7 +71,7 @@ struct LearnerProgress {
   }
 
   /// Records an entry, and saves the file if the entry has changed.
-  mutating func note(_ entry: Entry, for lesson: Lesson, in course: Course?) throws(EngineError) {
+  mutating func record(_ entry: Entry, for lesson: Lesson, in course: Course?) throws(EngineError) {
     var entry = entry
     entry.isCompleted = entry.isDone(lesson)
     guard self[lesson, in: course] != entry else { return }

@@ -12,7 +12,7 @@ public final class Tutor {
     case lessons([Int])
   }
 
-  private let recipe: SandboxConfiguration
+  private let configuration: SandboxConfiguration
   private let page: Page
   private var course: Course
   private var courseFiles: any FileStore
@@ -37,14 +37,14 @@ public final class Tutor {
   ///   - progressPath: the file for the learner's progress; nil to save none.
   /// - Throws: if that file exists and cannot be read.
   public init(
-    with recipe: SandboxConfiguration, on page: Page, lessons: any FileStore, folder: String,
+    with configuration: SandboxConfiguration, on page: Page, lessons: any FileStore, folder: String,
     progressPath: String?
   ) throws(EngineError) {
-    self.recipe = recipe
+    self.configuration = configuration
     self.page = page
     course = Course(in: folder, from: lessons)
     courseFiles = lessons
-    progress = try LearnerProgress(path: progressPath, files: recipe.files)
+    progress = try LearnerProgress(path: progressPath, files: configuration.files)
   }
 
   /// Starts a lesson, or lists a course.
@@ -54,10 +54,10 @@ public final class Tutor {
     if text.isEmpty {
       showCourse()
     } else if text.hasSuffix(".md") || text.contains("/") && !isBuiltIn(text) {
-      guard !text.hasSuffix("/"), recipe.files.paths(startingWith: "\(text)/").isEmpty else {
+      guard !text.hasSuffix("/"), configuration.files.paths(startingWith: "\(text)/").isEmpty else {
         throw .usage("the folder '\(text)' has no lessons", hint: "Their names end in .lesson.md.")
       }
-      try play(Lesson.open(text, from: recipe.files).lesson, in: nil)
+      try play(Lesson.open(text, from: configuration.files).lesson, in: nil)
     } else {
       try open(text)
     }
@@ -73,7 +73,7 @@ public final class Tutor {
     }
     let text = path.hasSuffix(".json") ? overview.jsonReport : overview.markdownReport
     guard path != "-" else { return output.write(text) }
-    let file = try recipe.files.replace(path)
+    let file = try configuration.files.replace(path)
     file.write(text)
     try file.finish()
   }
@@ -89,25 +89,25 @@ public final class Tutor {
   private func selectCourse(_ arguments: [String]) -> [String] {
     guard let folder = arguments.first, !folder.isEmpty,
       !course.lessons.contains(where: { $0.name == folder }),
-      !Course.lessonPaths(in: folder, from: recipe.files).isEmpty
+      !Course.lessonPaths(in: folder, from: configuration.files).isEmpty
     else { return arguments }
-    let name = (recipe.files.realPath(folder) ?? folder).split(separator: "/").last ?? ""
-    course = Course(in: folder, from: recipe.files, progressPrefix: "\(name)/")
-    courseFiles = recipe.files
+    let name = (configuration.files.realPath(folder) ?? folder).split(separator: "/").last ?? ""
+    course = Course(in: folder, from: configuration.files, progressPrefix: "\(name)/")
+    courseFiles = configuration.files
     return Array(arguments.dropFirst())
   }
 
   /// Plays the lesson that a text names, or lists the lessons if there are several.
   private func open(_ text: String) throws(EngineError) {
-    let found = try course.search(text, glossary: recipe.glossary)
+    let found = try course.search(text, glossary: configuration.glossary)
     guard found.count > 1 else { return try play(course.lessons[found[0]], in: course) }
     show(found, under: ["Lessons about \(text):", ""])
   }
 
   /// Continues where the learner left off, or from the start if the lesson is done.
   private func play(_ lesson: Lesson, in course: Course?) throws(EngineError) {
-    var recipe = recipe
-    if course != nil { recipe.files = courseFiles }
+    var configuration = configuration
+    if course != nil { configuration.files = courseFiles }
     var entry = progress[lesson, in: course]
     let seeded = seed.map(lesson.variantNumber)
     if entry.isDone(lesson) {
@@ -118,14 +118,14 @@ public final class Tutor {
       entry.step = lesson.steps.indices.first { !entry.doneSteps.contains($0) } ?? 0
     }
     if let seeded, seeded != entry.variant { (entry.variant, entry.step) = (seeded, 0) }
-    player = try LessonPlayer(lesson, with: recipe, on: page, progress: entry)
+    player = try LessonPlayer(lesson, with: configuration, on: page, progress: entry)
     playedCourse = course
     try save()
   }
 
   private func save() throws(EngineError) {
     guard let player else { return }
-    try progress.note(player.progress, for: player.lesson, in: playedCourse)
+    try progress.record(player.progress, for: player.lesson, in: playedCourse)
   }
 
   /// Handles a typed line. Errors are shown on the page.
@@ -137,7 +137,7 @@ public final class Tutor {
         try player.receive(text)
         try save()
         if player.isOver { end(player) }
-        if player.stage.console.isQuitting { isOver = true }
+        if player.sandbox.console.isQuitting { isOver = true }
       } else {
         try choose(text.trimmed)
       }
@@ -164,7 +164,7 @@ public final class Tutor {
 
   private func choose(_ text: String) throws(EngineError) {
     switch text.lowercased() {
-    case "" where page.hasMore: page.goOn(isTyped: false)
+    case "" where page.hasMore: page.resume(isTyped: false)
     case "":
       guard let next = nextLesson else { return isOver = true }
       try play(course.lessons[next], in: course)
@@ -220,7 +220,7 @@ public final class Tutor {
   private func show(_ indexes: [Int], under markdown: [String]) {
     listing = .lessons(indexes)
     page.begin()
-    var presentation = recipe.presentation
+    var presentation = configuration.presentation
     presentation.width = page.width
     let isTerminal = page.rowsMax != nil
     let lines = overview.lessonLines(
@@ -232,9 +232,9 @@ public final class Tutor {
   // MARK: - The prompt
 
   /// The console that statements run on; nil while no lesson is playing.
-  public var console: Console? { player?.stage.console }
+  public var console: Console? { player?.sandbox.console }
 
-  public var prompt: String { player?.stage.console.prompt ?? "lesson> " }
+  public var prompt: String { player?.sandbox.console.prompt ?? "lesson> " }
 
   /// The lines that stay visible above the prompt.
   public var footer: [String] {
@@ -242,11 +242,11 @@ public final class Tutor {
       listing == .parts
       ? "type a part's number, a topic, all or quit"
       : "type a lesson's number, a topic, parts or quit"
-    let lines = player?.footer ?? [whatEnterDoes, choices]
+    let lines = player?.footer ?? [enterActionText, choices]
     return page.endsWithBlank ? lines : [""] + lines
   }
 
-  private var whatEnterDoes: String {
+  private var enterActionText: String {
     if page.hasMore { return "Enter shows more" }
     return nextLesson.map { "Enter begins \(course.lessons[$0].name)" }
       ?? "You have completed the course. Enter quits"

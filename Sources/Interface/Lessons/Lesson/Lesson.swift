@@ -48,7 +48,7 @@ struct Step: Equatable, Sendable {
   enum Part: Equatable, Sendable {
     /// Lines of Markdown.
     case prose([String])
-    case dialogue(ConsoleBlock)
+    case transcript(ConsoleBlock)
     /// Statements that run without being shown.
     case setup(ConsoleBlock)
     /// A view that is drawn after every later statement.

@@ -15,8 +15,8 @@ extension Lesson {
       case .exercise(let exercise): prose.append(exercise.text)
       case .prediction(let prediction): predictions.append(prediction)
       case .view: hasView = true
-      case .dialogue(let dialogue):
-        hasView = hasView || dialogue.exchanges.contains(where: \.showsView)
+      case .transcript(let block):
+        hasView = hasView || block.exchanges.contains(where: \.showsView)
       case .setup: break
       }
     }

@@ -3,12 +3,14 @@ import Shell
 
 /// Implements `loupe test` and `loupe run` for lesson files.
 public struct LessonRunner {
-  let recipe: SandboxConfiguration
+  let configuration: SandboxConfiguration
   let output: any TextOutput
   let errors: any TextOutput
 
-  public init(with recipe: SandboxConfiguration, output: any TextOutput, errors: any TextOutput) {
-    self.recipe = recipe
+  public init(
+    with configuration: SandboxConfiguration, output: any TextOutput, errors: any TextOutput
+  ) {
+    self.configuration = configuration
     self.output = output
     self.errors = errors
   }
@@ -58,7 +60,7 @@ public struct LessonRunner {
     var testReport = TestReport()
     var hasFailed = false
     let files = paths.flatMap { path in
-      let lessons = Course.lessonPaths(in: path, from: recipe.files)
+      let lessons = Course.lessonPaths(in: path, from: configuration.files)
       return lessons.isEmpty ? [path] : lessons
     }
     for path in files {
@@ -68,12 +70,12 @@ public struct LessonRunner {
         report(error, of: path)
         hasFailed = true
       }
-      if recipe.budget.interrupt.isSet { return .interrupted }
+      if configuration.budget.interrupt.isSet { return .interrupted }
     }
     output.write(counts.summary)
     if let reportPath = options.reportPath {
       do throws(EngineError) {
-        let file = try recipe.files.create(reportPath)
+        let file = try configuration.files.create(reportPath)
         file.write(testReport.text)
         try file.finish()
       } catch {
@@ -88,10 +90,10 @@ public struct LessonRunner {
   private func test(_ path: String, _ options: Options, _ counts: inout Counts) throws(EngineError)
     -> [LessonTest]
   {
-    var lesson = try Lesson.open(path, from: recipe.files).lesson
+    var lesson = try Lesson.open(path, from: configuration.files).lesson
     if options.isUpdating {
       for number in 1...lesson.variantCount { try update(path, variant: number) }
-      lesson = try Lesson.open(path, from: recipe.files).lesson
+      lesson = try Lesson.open(path, from: configuration.files).lesson
     }
     var tests: [LessonTest] = []
     for number in 1...(options.isBrief ? 1 : lesson.variantCount) {
@@ -99,7 +101,7 @@ public struct LessonRunner {
       let label = lesson.variantCount > 1 ? "variant \(number): " : ""
       if lesson.variantCount > 1 { variant.name += " (variant \(number))" }
       var test = LessonTest(variant, isBrief: options.isBrief)
-      try test.run(with: recipe)
+      try test.run(with: configuration)
       if options.isStrict { test.checkForm() }
       for (line, lines) in test.feedback where options.isVerbose {
         output.write("\(path):\(line): \(label)rejected\n" + lines.map { "  \($0)\n" }.joined())
@@ -121,9 +123,9 @@ public struct LessonRunner {
   /// Replaces the expected output of one variant. The lesson must be tested again afterward,
   /// because variants may disagree about a transcript that they share.
   private func update(_ path: String, variant: Int) throws(EngineError) {
-    let (lesson, text) = try Lesson.open(path, from: recipe.files)
+    let (lesson, text) = try Lesson.open(path, from: configuration.files)
     var test = LessonTest(lesson.variant(variant))
-    try test.run(with: recipe)
+    try test.run(with: configuration)
     try write(test.mismatches.compactMap(\.rewrite), over: text, to: path)
   }
 
@@ -136,7 +138,7 @@ public struct LessonRunner {
     for rewrite in rewrites.sorted(by: { $0.range.lowerBound > $1.range.lowerBound }) {
       lines.replaceSubrange(rewrite.range, with: rewrite.lines.map { $0 + ending })
     }
-    let file = try recipe.files.replace(path)
+    let file = try configuration.files.replace(path)
     file.write(lines.joined(separator: "\n"))
     try file.finish()
     if isQuiet { return }
@@ -145,10 +147,10 @@ public struct LessonRunner {
 
   /// Replays a recorded lesson from an empty database, and updates its expected output.
   /// - Returns: a message for the author.
-  public func settleDraft(_ path: String) throws(EngineError) -> String {
-    let (lesson, text) = try Lesson.open(path, from: recipe.files)
+  public func finalizeDraft(_ path: String) throws(EngineError) -> String {
+    let (lesson, text) = try Lesson.open(path, from: configuration.files)
     var test = LessonTest(lesson)
-    try test.run(with: recipe)
+    try test.run(with: configuration)
     try write(test.mismatches.compactMap(\.rewrite), over: text, to: path, isQuiet: true)
     guard let open = test.mismatches.first(where: { $0.rewrite == nil }) else {
       return "\(path) was written, and passes loupe test"

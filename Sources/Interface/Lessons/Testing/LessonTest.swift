@@ -53,16 +53,16 @@ struct LessonTest {
   private(set) var feedback: [(line: Int, lines: [String])] = []
   private(set) var statementCount = 0
   private var stepNumber = 0
-  private var captures = ExpectedAnswer.Captures()
+  private var captures = ExpectedOutput.Captures()
   /// Whether an exercise is judged only twice: after its first wrong answer, and its solution.
   private let isBrief: Bool
 
   init(_ lesson: Lesson, isBrief: Bool = false) { (self.lesson, self.isBrief) = (lesson, isBrief) }
 
-  mutating func run(with recipe: SandboxConfiguration) throws(EngineError) {
-    let stage = LessonSandbox(for: lesson, with: recipe)
-    for name in lesson.families where recipe.families.index(named: name) == nil {
-      note("unknown family '\(name)' in the front matter", at: 1)
+  mutating func run(with configuration: SandboxConfiguration) throws(EngineError) {
+    let stage = LessonSandbox(for: lesson, with: configuration)
+    for name in lesson.families where configuration.families.index(named: name) == nil {
+      recordMismatch("unknown family '\(name)' in the front matter", at: 1)
     }
     for (number, step) in lesson.steps.enumerated() {
       stepNumber = number
@@ -78,36 +78,38 @@ struct LessonTest {
   private mutating func run(_ part: Step.Part, on stage: LessonSandbox) throws(EngineError) {
     switch part {
     case .prose, .prediction: break
-    case .dialogue(let dialogue): _ = compare(dialogue, on: stage)
-    case .setup(let dialogue):
-      statementCount += dialogue.exchanges.count
-      if let (input, answer) = stage.run(dialogue) { noteSurprise(input, answer) }
+    case .transcript(let block): _ = compare(block, on: stage)
+    case .setup(let block):
+      statementCount += block.exchanges.count
+      if let (input, answer) = stage.run(block) { recordUnexpectedResult(input, answer) }
     case .view(let view, let line):
       let answer = try stage.copied().run("\\view \(view)")
-      if answer.hasFailed { note(answer.lines.joined(separator: " "), at: line) }
+      if answer.hasFailed { recordMismatch(answer.lines.joined(separator: " "), at: line) }
     case .exercise(let exercise): try test(exercise, on: stage)
     }
   }
 
-  private mutating func note(_ message: String, at line: Int, diff: [String] = []) {
+  private mutating func recordMismatch(_ message: String, at line: Int, diff: [String] = []) {
     mismatches.append(Mismatch(step: stepNumber, line: line, message: message, diff: diff))
   }
 
-  private mutating func noteSurprise(_ input: Input, _ answer: LessonSandbox.Answer) {
-    note(Self.surprise(at: input), at: input.line, diff: answer.lines)
+  private mutating func recordUnexpectedResult(
+    _ input: Input, _ answer: LessonSandbox.StatementOutput
+  ) {
+    recordMismatch(Self.unexpectedResultMessage(at: input), at: input.line, diff: answer.lines)
   }
 
-  private static func surprise(at input: Input) -> String {
+  private static func unexpectedResultMessage(at input: Input) -> String {
     (input.mustFail ? "marked with '! ', but succeeds" : "fails, but is not marked with '! '")
       + ": \(input.lines[0])"
   }
 
   // MARK: - Transcripts
 
-  private mutating func compare(_ dialogue: ConsoleBlock, on stage: LessonSandbox)
+  private mutating func compare(_ block: ConsoleBlock, on stage: LessonSandbox)
     -> [TypedStatement]
   {
-    dialogue.exchanges.flatMap { exchange in
+    block.exchanges.flatMap { exchange in
       statementCount += 1
       let (answer, statements) = stage.type(exchange.input)
       compare(exchange, answer)
@@ -115,22 +117,23 @@ struct LessonTest {
     }
   }
 
-  private mutating func compare(_ exchange: Exchange, _ answer: LessonSandbox.Answer) {
+  private mutating func compare(_ exchange: Exchange, _ answer: LessonSandbox.StatementOutput) {
     let input = exchange.input
-    let expected = ExpectedAnswer(exchange.expected)
+    let expected = ExpectedOutput(exchange.expected)
     let given = answer.lines.map(PromptLine.escaped)
     let isAsExpected =
       input.hasAnyOrder
       ? expected.matchesInAnyOrder(given, &captures) : expected.matches(given, &captures)
     let isAsMarked = input.isAsMarked(hasFailed: answer.hasFailed)
     guard !isAsExpected || !isAsMarked else { return }
-    let advice = expected.hasElisions ? " (it has wildcards, so edit it by hand)" : ""
-    let canRewrite = isAsMarked && !expected.hasElisions
+    let advice = expected.hasWildcards ? " (it has wildcards, so edit it by hand)" : ""
+    let canRewrite = isAsMarked && !expected.hasWildcards
     mismatches.append(
       Mismatch(
         step: stepNumber, line: input.line,
         message: isAsMarked
-          ? "the output differs\(advice): \(input.lines[0])" : Self.surprise(at: input),
+          ? "the output differs\(advice): \(input.lines[0])"
+          : Self.unexpectedResultMessage(at: input),
         diff: UnifiedDiff.lines(
           from: exchange.expected, to: given, path: lesson.path,
           line: exchange.expectedRange.lowerBound + 1),
@@ -163,7 +166,8 @@ struct LessonTest {
     guard try judge.verdict(on: [], leaving: stage) == .passed else {
       return proofs.unsolvedAtStart += 1
     }
-    note("this exercise is solved before the learner does anything", at: judge.exercise.line)
+    recordMismatch(
+      "this exercise is solved before the learner does anything", at: judge.exercise.line)
   }
 
   /// Hidden data that fails to load would make a query exercise test nothing.
@@ -177,14 +181,14 @@ struct LessonTest {
   private mutating func type(_ input: Input, on stage: LessonSandbox) -> [TypedStatement] {
     statementCount += 1
     let (answer, statements) = stage.type(input)
-    if !input.isAsMarked(hasFailed: answer.hasFailed) { noteSurprise(input, answer) }
+    if !input.isAsMarked(hasFailed: answer.hasFailed) { recordUnexpectedResult(input, answer) }
     return statements
   }
 
   private mutating func expectPass(_ verdict: Verdict, _ subject: String, at line: Int) {
     proofs.rightAnswers += 1
     guard verdict != .passed else { return proofs.accepted += 1 }
-    note("\(subject) does not pass", at: line, diff: verdict.lines)
+    recordMismatch("\(subject) does not pass", at: line, diff: verdict.lines)
   }
 
   private mutating func test(wrong answer: Exercise.Answer, _ judge: Judge) throws(EngineError) {
@@ -196,7 +200,7 @@ struct LessonTest {
       if isBrief, index < answer.inputs.count - 1 { continue }
       verdict = try judge.verdict(on: attempt, leaving: copy)
       guard verdict != .passed else {
-        return note("this wrong answer passes after \(input.lines[0])", at: answer.line)
+        return recordMismatch("this wrong answer passes after \(input.lines[0])", at: answer.line)
       }
     }
     proofs.rejected += 1

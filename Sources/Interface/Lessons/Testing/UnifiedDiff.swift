@@ -5,9 +5,9 @@ enum UnifiedDiff {
     from expected: [String], to given: [String], path: String, line: Int
   ) -> [String] {
     let changes = given.difference(from: expected) { old, new in
-      var captures = ExpectedAnswer.Captures()
-      return ExpectedAnswer([new]).matches([old], &captures)
-        || ExpectedAnswer([old]).matches([new], &captures)
+      var captures = ExpectedOutput.Captures()
+      return ExpectedOutput([new]).matches([old], &captures)
+        || ExpectedOutput([old]).matches([new], &captures)
     }
     var removed: Set<Int> = []
     var inserted: Set<Int> = []
@@ -19,7 +19,7 @@ enum UnifiedDiff {
     }
     var result = [
       "--- \(path)", "+++ \(path)",
-      "@@ -\(place(line, expected.count)) +\(place(line, given.count)) @@",
+      "@@ -\(hunkRange(line, expected.count)) +\(hunkRange(line, given.count)) @@",
     ]
     var (old, new) = (0, 0)
     while old < expected.count || new < given.count {
@@ -39,7 +39,7 @@ enum UnifiedDiff {
   }
 
   /// Formats a hunk range. By convention, an empty range names the preceding line.
-  private static func place(_ line: Int, _ count: Int) -> String {
+  private static func hunkRange(_ line: Int, _ count: Int) -> String {
     "\(count == 0 ? line - 1 : line),\(count)"
   }
 }

@@ -61,8 +61,8 @@ extension LineEditor {
     case .moveToTextEnd: change { $0.cursor = $0.scalars.count }
     case .moveUp: moveVertically(by: -1)
     case .moveDown: moveVertically(by: 1)
-    case .olderWithPrefix: walkByPrefix(step: -1)
-    case .newerWithPrefix: walkByPrefix(step: 1)
+    case .olderWithPrefix: moveInHistoryByPrefix(step: -1)
+    case .newerWithPrefix: moveInHistoryByPrefix(step: 1)
     default: performChange(command)
     }
   }
@@ -77,7 +77,7 @@ extension LineEditor {
     case .killWordForward: kill { $0.cursor..<$0.nextWord }
     case .killToLineStart: kill { $0.lineStart..<$0.cursor }
     case .killToLineEnd: kill { $0.cursor..<max($0.lineEnd, $0.cursor) }
-    case .yank: change { $0.insert(EditBuffer.string(killed[...])) }
+    case .yank: change { $0.insert(EditBuffer.string(killBuffer[...])) }
     default: preconditionFailure("every command is performed by one of the three")
     }
   }
@@ -97,7 +97,7 @@ extension LineEditor {
     let removed = changed.remove(taken)
     let continues = editing.previousCommand.map(Self.kills.contains) ?? false
     if !removed.isEmpty {
-      killed = !continues ? removed : isBackward ? removed + killed : killed + removed
+      killBuffer = !continues ? removed : isBackward ? removed + killBuffer : killBuffer + removed
     }
     setBuffer(changed)
   }
@@ -117,7 +117,7 @@ extension LineEditor {
   }
 
   private func end(with entry: LineEntry, mark: String = "") -> Int32 {
-    paintFinally(mark: mark)
+    paintFinal(mark: mark)
     editing.outcome = entry
     return CC_NEWLINE
   }
@@ -136,7 +136,7 @@ extension LineEditor {
 
   /// Accepts the ghost text if it is a suggestion from the history.
   private func acceptGhost() -> Bool {
-    guard let accepted = ghost(behind: buffer)?.accepted else { return false }
+    guard let accepted = ghost(after: buffer)?.accepted else { return false }
     change { $0.insert(accepted) }
     return true
   }
@@ -147,17 +147,17 @@ extension LineEditor {
     if editing.fold == nil, moved.moveVertically(by: step, column: goal) {
       editing.goalColumn = goal
       setBuffer(moved)
-    } else if let text = editing.walk.move(by: step, from: moved.text) {
+    } else if let text = editing.historyCursor.move(by: step, from: moved.text) {
       showEntry(text)
     }
   }
 
-  private func walkByPrefix(step: Int) {
+  private func moveInHistoryByPrefix(step: Int) {
     let now = buffer
     let continues =
       editing.previousCommand == .olderWithPrefix || editing.previousCommand == .newerWithPrefix
     let typed = EditBuffer.string(now.scalars[..<now.cursor])
-    let text = editing.walk.moveByPrefix(
+    let text = editing.historyCursor.moveByPrefix(
       step: step, from: now.text, typed: typed, continues: continues)
     if let text { showEntry(text) }
   }
@@ -169,8 +169,8 @@ extension LineEditor {
 
   /// Suspends the process for Ctrl-Z, and restores the editor when the process is continued.
   private func suspend() {
-    if openSurface == nil { paintFinally() }
-    setPasteMarks(false)
+    if openSurface == nil { paintFinal() }
+    setBracketedPaste(false)
     cedit_prepare_terminal(editLine, 0)
     TerminalSignals.stopProcessGroup()
     seenContinuationCount = TerminalSignals.continuationCount

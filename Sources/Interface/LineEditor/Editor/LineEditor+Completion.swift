@@ -17,14 +17,14 @@ extension LineEditor {
     guard editing.fold == nil else { return }
     let list = editing.assistant.completions(in: changed.text, at: changed.cursorUTF8)
     guard let first = list.candidates.first else { return }
-    if list.candidates.count == 1, !list.isCut {
+    if list.candidates.count == 1, !list.isTruncated {
       changed.replace(utf8: list.replaced, with: first.text)
       if changed.isAtEnd, let last = first.text.last, last.isLetter || last.isNumber {
         changed.insert(" ")
       }
     } else {
       let common = Self.commonPrefix(of: list.candidates.map(\.text))
-      if !list.isCut, common.utf8.count > list.replaced.count {
+      if !list.isTruncated, common.utf8.count > list.replaced.count {
         changed.replace(utf8: list.replaced, with: common)
       }
       editing.completions = list

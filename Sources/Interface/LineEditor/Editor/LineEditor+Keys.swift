@@ -60,7 +60,7 @@ extension LineEditor {
   }
 
   private func add(_ name: String, _ help: String, _ function: @escaping cedit_function) {
-    cedit_add_function(editLine, Self.kept(name), Self.kept(help), function)
+    cedit_add_function(editLine, Self.leakedCopy(name), Self.leakedCopy(help), function)
   }
 
   private func bind(_ key: Unicode.Scalar, to name: String) {
@@ -74,7 +74,7 @@ extension LineEditor {
   }
 
   /// Copies a string to memory that is never freed, because libedit keeps the pointer.
-  private static func kept(_ text: String) -> UnsafePointer<wchar_t> {
+  private static func leakedCopy(_ text: String) -> UnsafePointer<wchar_t> {
     let characters = text.wideCharacters
     let copy = UnsafeMutablePointer<wchar_t>.allocate(capacity: characters.count)
     copy.initialize(from: characters, count: characters.count)

@@ -3,7 +3,7 @@ import Rendering
 /// Draws the editor.
 extension LineEditor {
   /// The size above which a statement is shown without syntax highlighting.
-  static let colouredSizeBytesMax = 64 << 10
+  static let highlightedSizeBytesMax = 64 << 10
   /// The maximum height of the completion panel.
   static let panelRowCountMax = 10
 
@@ -20,7 +20,7 @@ extension LineEditor {
     } else if editing.isLiteralNext {
       view.panel = [[Layout.Span("the next key is inserted literally", .remark)]]
     } else {
-      view.hint = ghost(behind: buffer)?.shown ?? ""
+      view.hint = ghost(after: buffer)?.shown ?? ""
     }
     let layout = Layout(view, width: size.columns)
     guard let surface = openSurface else { return write(painter.paint(layout, size: size)) }
@@ -33,7 +33,7 @@ extension LineEditor {
 
   /// Draws the statement for the last time, and moves the cursor to the row below it.
   /// - Parameter mark: text to show after the statement, such as `^C`.
-  func paintFinally(mark: String = "") {
+  func paintFinal(mark: String = "") {
     var view = view(of: buffer)
     view.cursor = view.text.utf8.count
     view.hint = mark
@@ -53,7 +53,7 @@ extension LineEditor {
       let size = EditBuffer.utf8Count(buffer.scalars[fold.range])
       view.chip = (start..<(start + size), fold.label)
     }
-    if view.text.utf8.count <= Self.colouredSizeBytesMax {
+    if view.text.utf8.count <= Self.highlightedSizeBytesMax {
       view.tokens = editing.assistant.tokens(in: view.text)
     }
     return view
@@ -67,10 +67,10 @@ extension LineEditor {
   }
 
   /// The ghost text for a buffer: a syntax hint, or else the rest of a matching history entry.
-  func ghost(behind buffer: EditBuffer) -> Ghost? {
+  func ghost(after buffer: EditBuffer) -> Ghost? {
     guard buffer.isAtEnd, !buffer.isBlank, editing.fold == nil else { return nil }
     let text = buffer.text
-    guard text.utf8.count <= Self.colouredSizeBytesMax else { return nil }
+    guard text.utf8.count <= Self.highlightedSizeBytesMax else { return nil }
     if let hint = editing.assistant.hint(after: text), !hint.isEmpty {
       return Ghost(shown: hint, accepted: nil)
     }
@@ -94,7 +94,7 @@ extension LineEditor {
     ]
     let keys = "Ctrl-R older   Ctrl-S newer   Enter run   Right edit   Ctrl-G cancel"
     let column = CharacterWidth.cells(of: title + search.query)
-    let help = Layout.Span(CompletionPanel.cut(keys, to: width), .remark)
+    let help = Layout.Span(CompletionPanel.truncated(keys, to: width), .remark)
     return ([[help], spans], column)
   }
 }

@@ -14,22 +14,22 @@ extension LineEditor {
   /// The `EL_GETCFN` callback.
   /// - Returns: 1 with a character, 0 at the end of the input.
   func supply(_ character: UnsafeMutablePointer<wchar_t>?) -> Int32 {
-    noteCommand()
+    recordCommand()
     guard editing.outcome == nil, let scalar = nextScalar() else { return 0 }
     character?.pointee = wchar_t(bitPattern: scalar.value)
     return 1
   }
 
   /// Updates the fold and the undo log after a command has changed the buffer.
-  private func noteCommand() {
+  private func recordCommand() {
     var now = buffer
     guard now != editing.lastSeen else { return }
     if let fold = editing.fold {
       let cursor = now.cursor
-      editing.fold = fold.following(from: editing.lastSeen, to: &now)
+      editing.fold = fold.adjusted(from: editing.lastSeen, to: &now)
       if now.cursor != cursor { setBuffer(now) }
     }
-    editing.undo.note(now)
+    editing.undo.record(now)
     editing.lastSeen = now
   }
 
@@ -37,8 +37,8 @@ extension LineEditor {
     // Resend the private key if libedit consumed it as part of a key sequence, but only once,
     // because a libedit command that reads characters would consume it forever.
     if editing.pending != nil {
-      if !editing.isSuppliedAgain {
-        editing.isSuppliedAgain = true
+      if !editing.hasResentPrivateKey {
+        editing.hasResentPrivateKey = true
         return Self.privateKey
       }
       editing.pending = nil
@@ -58,10 +58,10 @@ extension LineEditor {
     }
   }
 
-  private enum Arrival { case input, timeout, end }
+  private enum WaitResult { case input, timeout, end }
 
   /// Repaints, and then waits for input while running idle work.
-  private func awaitInput() -> Arrival {
+  private func awaitInput() -> WaitResult {
     if !decoder.isPartial, TerminalDevice.wait(for: input, milliseconds: 0) != .input { paint() }
     while true {
       let isInSequence = decoder.isPartial && !decoder.isInPaste
@@ -74,12 +74,12 @@ extension LineEditor {
         decoder.feed(bytes)
         return .input
       case .signal:
-        followSignals()
+        handleSignals()
         guard isInterrupted() else {
           showIdleLines()
           continue
         }
-        paintFinally(mark: "^C")
+        paintFinal(mark: "^C")
         editing.outcome = .interrupted
         return .end
       case .timeout:
@@ -107,13 +107,13 @@ extension LineEditor {
   }
 
   /// Stores an action to perform when libedit calls back, and returns the private key.
-  func postpone(_ pending: Editing.Pending) -> Unicode.Scalar {
+  func postpone(_ pending: EditState.Pending) -> Unicode.Scalar {
     editing.pending = pending
-    editing.isSuppliedAgain = false
+    editing.hasResentPrivateKey = false
     return Self.privateKey
   }
 
-  private func followSignals() {
+  private func handleSignals() {
     TerminalSignals.acknowledge()
     let continuations = TerminalSignals.continuationCount
     if continuations != seenContinuationCount {
@@ -134,8 +134,8 @@ extension LineEditor {
   func resume() {
     cedit_prepare_terminal(editLine, 0)
     cedit_prepare_terminal(editLine, 1)
-    setPasteMarks(true)
-    painter.forget()
+    setBracketedPaste(true)
+    painter.invalidate()
     paint()
   }
 

@@ -10,8 +10,8 @@ extension LineEditor {
     case .command: return endSearch(search.shown, then: event)
     case .scalar(let scalar):
       switch scalar {
-      case "\u{12}": search.moveOn(step: -1)
-      case "\u{13}": search.moveOn(step: 1)
+      case "\u{12}": search.findNext(step: -1)
+      case "\u{13}": search.findNext(step: 1)
       case "\u{8}", "\u{7F}": search.removeLast()
       case "\u{3}", "\u{7}": return endSearch(search.original)
       case "\u{1B}": return endSearch(search.shown)

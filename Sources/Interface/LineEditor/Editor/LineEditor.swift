@@ -30,9 +30,9 @@ public final class LineEditor: LineSource {
   let history: StatementHistory
   var decoder: InputDecoder
   var painter: Painter
-  var editing: Editing
+  var editing: EditState
   /// The most recently killed text, which yank inserts.
-  var killed: [Unicode.Scalar] = []
+  var killBuffer: [Unicode.Scalar] = []
   /// Takes over the display while it is open.
   public weak var surface: (any EditorSurface)?
   /// Whether a surface key produced the last entry, which then does not belong in the history.
@@ -88,7 +88,7 @@ public final class LineEditor: LineSource {
     nullFile = file
     self.isInterrupted = isInterrupted
     decoder = InputDecoder()
-    editing = Editing(
+    editing = EditState(
       prompt: "", continuationPrompt: "", assistant: NoAssistant(), idle: nil, entries: [])
     painter = Painter(palette: palette ?? .neutral)
     TerminalSignals.install()
@@ -111,10 +111,10 @@ public final class LineEditor: LineSource {
         .readStatement(
           prompt: prompt, continuationPrompt: continuationPrompt, assistant: assistant, idle: idle)
     }
-    editing = Editing(
+    editing = EditState(
       prompt: prompt, continuationPrompt: continuationPrompt, assistant: assistant, idle: idle,
       entries: history.entries)
-    painter.forget()
+    painter.invalidate()
     editing.pending = keptDraft.map { .replacement($0) }
     (keptDraft, isEntryFromKey) = (nil, false)
     seenResizeCount = TerminalSignals.resizeCount
@@ -122,10 +122,10 @@ public final class LineEditor: LineSource {
     cedit_set_client_data(editLine, Unmanaged.passUnretained(self).toOpaque())
     cedit_prepare_terminal(editLine, 1)
     bindControlKeys()
-    setPasteMarks(true)
+    setBracketedPaste(true)
     var count: Int32 = 0
     _ = el_wgets(editLine, &count)
-    setPasteMarks(false)
+    setBracketedPaste(false)
     defer { editing.pending = nil }
     return editing.outcome ?? .endOfInput
   }
@@ -143,7 +143,7 @@ public final class LineEditor: LineSource {
   func write(_ bytes: [UInt8]) { TerminalDevice.write(bytes, to: output) }
 
   /// Turns bracketed paste mode on or off.
-  func setPasteMarks(_ isOn: Bool) { write(Array("\u{1B}[?2004\(isOn ? "h" : "l")".utf8)) }
+  func setBracketedPaste(_ isOn: Bool) { write(Array("\u{1B}[?2004\(isOn ? "h" : "l")".utf8)) }
 
   /// Selects a UTF-8 locale, which libedit needs to classify non-ASCII characters.
   ///
@@ -156,14 +156,14 @@ public final class LineEditor: LineSource {
   }
 
   private func choosePalette(_ environment: TerminalEnvironment) {
-    guard !environment.forbidsColour, environment.hasManyColours else {
+    guard !environment.forbidsColor, environment.supports256Colors else {
       painter.palette = Palette(for: environment)
       return
     }
-    let answer = BackgroundQuery.ask(input: input, output: output)
-    decoder.feed(answer.typed)
-    painter.palette = Palette(for: environment, background: answer.background)
-    background = answer.background ?? environment.background
+    let response = BackgroundQuery.run(input: input, output: output)
+    decoder.feed(response.typed)
+    painter.palette = Palette(for: environment, background: response.background)
+    background = response.background ?? environment.background
   }
 
   private func connectHistory() {

@@ -31,7 +31,7 @@ struct InputDecoder {
   private var ready: [Event] = []
   private var isPasting = false
   /// The offset up to which the input has been searched for the end of the paste.
-  private var searched = 0
+  private var pasteSearchOffset = 0
 
   /// Whether an escape sequence or a paste is incomplete.
   var isPartial: Bool { start < bytes.count || isPasting }
@@ -47,7 +47,7 @@ struct InputDecoder {
       start = 0
     }
     bytes.removeFirst(start)
-    searched = max(0, searched - start)
+    pasteSearchOffset = max(0, pasteSearchOffset - start)
     start = 0
     bytes.append(contentsOf: received)
   }
@@ -75,7 +75,7 @@ struct InputDecoder {
   private mutating func takePaste() -> Event? {
     let end = Array("\u{1B}[201~".utf8)
     guard bytes.count - start >= end.count else { return nil }
-    var index = max(start, searched)
+    var index = max(start, pasteSearchOffset)
     while index + end.count <= bytes.count {
       if bytes[index] == 0x1B, bytes[index..<(index + end.count)].elementsEqual(end) {
         let text = Self.cleaned(bytes[start..<index])
@@ -85,7 +85,7 @@ struct InputDecoder {
       }
       index += 1
     }
-    searched = index
+    pasteSearchOffset = index
     return nil
   }
 

@@ -36,7 +36,7 @@ struct Fold: Equatable, Sendable {
   ///   - old: the buffer before the command.
   ///   - new: the buffer after the command. A cursor inside the hidden text is moved to its edge.
   /// - Returns: nil when the hidden text itself was changed, so that it must be shown.
-  func following(from old: EditBuffer, to new: inout EditBuffer) -> Fold? {
+  func adjusted(from old: EditBuffer, to new: inout EditBuffer) -> Fold? {
     var fold = self
     let growth = new.scalars.count - old.scalars.count
     if !fold.matches(new, at: range.lowerBound) {

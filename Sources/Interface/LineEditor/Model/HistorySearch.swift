@@ -51,7 +51,7 @@ struct HistorySearch {
   }
 
   /// Moves to the next older (-1) or newer (+1) entry that contains the query.
-  mutating func moveOn(step: Int) {
+  mutating func findNext(step: Int) {
     guard let match else { return }
     find(from: match.entryIndex + step, step: step)
   }

@@ -14,7 +14,7 @@ import Core
 /// 4. Only the file's owner can read it.
 public final class StatementHistory {
   /// The default maximum number of statements.
-  public static let limitDefault = 10_000
+  public static let defaultLimit = 10_000
   /// The size above which a statement is kept only for this session.
   public static let statementSizeBytesMax = 64 << 10
 
@@ -29,7 +29,7 @@ public final class StatementHistory {
   /// - Parameters:
   ///   - path: the history file; nil to keep the history only in memory.
   ///   - limit: the maximum number of statements, `>= 1`.
-  public init(path: String? = nil, limit: Int = StatementHistory.limitDefault) {
+  public init(path: String? = nil, limit: Int = StatementHistory.defaultLimit) {
     precondition(limit >= 1, "a history holds a statement")
     self.limit = limit
     file = path.map(HistoryFile.init(path:))
@@ -55,16 +55,16 @@ public final class StatementHistory {
     switch file.load() {
     case .failure(let failure): problem = failure.reason
     case .success(let lines):
-      entries = Self.newestOfEach(lines.statements, limit: limit)
+      entries = Self.deduplicated(lines.statements, limit: limit)
       if lines.lineCount > limit, lines.lineCount > entries.count + limit / 10 {
-        problem = file.compact { Self.newestOfEach($0, limit: self.limit) }
+        problem = file.compact { Self.deduplicated($0, limit: self.limit) }
       }
     }
   }
 
   /// Removes duplicates, keeping the last occurrence of each, and returns the newest `limit`
   /// statements.
-  static func newestOfEach(_ statements: [String], limit: Int) -> [String] {
+  static func deduplicated(_ statements: [String], limit: Int) -> [String] {
     var seen: Set<[UInt8]> = []
     var newestFirst: [String] = []
     for statement in statements.reversed() where newestFirst.count < limit {

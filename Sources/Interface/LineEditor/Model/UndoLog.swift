@@ -11,7 +11,7 @@ struct UndoLog {
   private var size = 0
 
   /// Records the buffer's state after a command.
-  mutating func note(_ buffer: EditBuffer) {
+  mutating func record(_ buffer: EditBuffer) {
     defer { current = buffer }
     guard buffer.scalars != current.scalars, !continuesWord(buffer) else { return }
     states.append(current)

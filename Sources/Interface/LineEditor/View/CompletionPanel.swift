@@ -13,8 +13,8 @@ enum CompletionPanel {
       ? describedRows(list.candidates, width: width)
       : columns(list.candidates, width: width, rowCountMax: rowCountMax)
     let left = list.candidates.count - shown.count
-    guard left > 0 || list.isCut else { return shown.rows }
-    let remark = left > 0 && !list.isCut ? "… \(left) more" : "… more"
+    guard left > 0 || list.isTruncated else { return shown.rows }
+    let remark = left > 0 && !list.isTruncated ? "… \(left) more" : "… more"
     return shown.rows + [[Layout.Span(remark, .remark)]]
   }
 
@@ -25,7 +25,7 @@ enum CompletionPanel {
     let nameCells = candidates.map { CharacterWidth.cells(of: $0.text) }.max() ?? 0
     let rows = candidates.map { candidate in
       let name = padded(candidate.text, to: nameCells + 2)
-      let summary = cut(candidate.summary, to: max(0, width - nameCells - 2))
+      let summary = truncated(candidate.summary, to: max(0, width - nameCells - 2))
       return [Layout.Span(name, .panel), Layout.Span(summary, .remark)]
     }
     return (rows, candidates.count)
@@ -52,7 +52,7 @@ enum CompletionPanel {
   }
 
   /// Truncates a text to `cells` cells, ending it with `…` if it was shortened.
-  static func cut(_ text: String, to cells: Int) -> String {
+  static func truncated(_ text: String, to cells: Int) -> String {
     guard CharacterWidth.cells(of: text) > cells else { return text }
     var kept = ""
     var used = 0

@@ -52,12 +52,12 @@ struct Layout: Equatable {
     var text: String
     var style: Style
     /// The columns of a character whose width varies between terminals; nil for other text.
-    var disputedColumns: Range<Int>?
+    var ambiguousColumns: Range<Int>?
 
-    init(_ text: String, _ style: Style, disputedColumns: Range<Int>? = nil) {
+    init(_ text: String, _ style: Style, ambiguousColumns: Range<Int>? = nil) {
       self.text = text
       self.style = style
-      self.disputedColumns = disputedColumns
+      self.ambiguousColumns = ambiguousColumns
     }
   }
 
@@ -115,7 +115,7 @@ private struct LayoutBuilder {
       offset += size
     }
     if view.cursor >= offset { markCursorAtEnd() }
-    put(CompletionPanel.cut(view.hint, to: width - row.cells), .hint)
+    put(CompletionPanel.truncated(view.hint, to: width - row.cells), .hint)
     flushRow(isWrapped: false)
   }
 
@@ -180,9 +180,9 @@ private struct LayoutBuilder {
     row.cells += cells
     if isAmbiguous {
       let columns = (row.cells - cells)..<row.cells
-      row.spans.append(Layout.Span(text, style, disputedColumns: columns))
+      row.spans.append(Layout.Span(text, style, ambiguousColumns: columns))
     } else if let last = row.spans.indices.last, row.spans[last].style == style,
-      row.spans[last].disputedColumns == nil
+      row.spans[last].ambiguousColumns == nil
     {
       row.spans[last].text += text
     } else {

@@ -29,7 +29,7 @@ struct Painter {
     let top = windowTop(layout, height: size.rows)
     let bottom = min(layout.rows.count, top + size.rows)
     var rows = Array(layout.rows[top..<bottom])
-    markCuts(&rows, layout, top: top, bottom: bottom)
+    markHiddenRows(&rows, layout, top: top, bottom: bottom)
     var output = Output(palette: palette)
     output.text("\u{1B}[?2026h\u{1B}[?25l")
     goToStart(&output)
@@ -79,7 +79,7 @@ struct Painter {
   }
 
   /// Discards the painted state, after other output has changed the screen.
-  mutating func forget() { painted = nil }
+  mutating func invalidate() { painted = nil }
 
   /// Recomputes the cursor row after the terminal has reflowed its rows to a new width.
   mutating func resize(toWidth width: Int) {
@@ -108,20 +108,20 @@ struct Painter {
     let margin = height >= 4 ? 1 : 0
     let lowest = layout.cursorRow + margin - height + 1
     let highest = layout.cursorRow - margin
-    let wished = max(lowest, min(painted?.top ?? lowest, highest))
-    return max(0, min(wished, rowCount - height))
+    let preferred = max(lowest, min(painted?.top ?? lowest, highest))
+    return max(0, min(preferred, rowCount - height))
   }
 
   /// Replaces the window's edge rows with the number of rows hidden beyond them.
-  private func markCuts(_ rows: inout [Layout.Row], _ layout: Layout, top: Int, bottom: Int) {
+  private func markHiddenRows(_ rows: inout [Layout.Row], _ layout: Layout, top: Int, bottom: Int) {
     guard rows.count >= 4 else { return }
-    if top > 0 { rows[0] = Self.cutMark(top + 1, "above") }
+    if top > 0 { rows[0] = Self.hiddenRowsIndicator(top + 1, "above") }
     let below = layout.rows.count - bottom
-    if below > 0 { rows[rows.count - 1] = Self.cutMark(below + 1, "below") }
+    if below > 0 { rows[rows.count - 1] = Self.hiddenRowsIndicator(below + 1, "below") }
   }
 
-  private static func cutMark(_ count: Int, _ place: String) -> Layout.Row {
-    let text = "… \(counted(count, "more row")) \(place)"
+  private static func hiddenRowsIndicator(_ count: Int, _ direction: String) -> Layout.Row {
+    let text = "… \(counted(count, "more row")) \(direction)"
     return Layout.Row(spans: [Layout.Span(text, .remark)], cells: CharacterWidth.cells(of: text))
   }
 }
@@ -163,19 +163,19 @@ private struct Output {
     _ row: Layout.Row, into next: Layout.Row, isLast: Bool, width: Int
   ) -> Bool {
     row.isWrapped && next.cells > 0 && !(isLast && next.cells >= width)
-      && row.spans.allSatisfy { $0.disputedColumns == nil }
+      && row.spans.allSatisfy { $0.ambiguousColumns == nil }
   }
 
   private mutating func span(_ span: Layout.Span) {
     // For a character of ambiguous width, blank its cells, draw it with wrapping off, and then
     // reposition the cursor.
-    if let columns = span.disputedColumns {
+    if let columns = span.ambiguousColumns {
       text(String(repeating: " ", count: columns.count))
       text("\u{1B}[\(columns.lowerBound + 1)G\u{1B}[?7l")
     }
     let code = palette.code(for: span.style)
     text(code.isEmpty ? span.text : "\u{1B}[\(code)m\(span.text)\u{1B}[0m")
-    if let columns = span.disputedColumns {
+    if let columns = span.ambiguousColumns {
       text("\u{1B}[?7h\u{1B}[\(columns.upperBound + 1)G")
     }
   }

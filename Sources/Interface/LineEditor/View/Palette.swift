@@ -14,7 +14,7 @@ public struct Palette: Equatable, Sendable {
   private let codes: [Style: String]
 
   /// The palette for `NO_COLOR`. Hints and remarks stay faint, because intensity is not a color.
-  public static let colourless = Palette(codes: [
+  public static let colorless = Palette(codes: [
     .hint: "2", .continuationPrompt: "2", .remark: "2", .match: "7", .chip: "7", .substitute: "7",
   ])
 
@@ -52,12 +52,12 @@ public struct Palette: Equatable, Sendable {
   ///   - background: the background that the terminal reported; nil if it was not queried or did
   ///     not respond.
   public init(for environment: TerminalEnvironment, background: Background? = nil) {
-    guard !environment.forbidsColour else {
-      self = .colourless
+    guard !environment.forbidsColor else {
+      self = .colorless
       return
     }
     let known = background ?? environment.background
-    switch environment.hasManyColours ? known : .unknown {
+    switch environment.supports256Colors ? known : .unknown {
     case .dark: self = .dark
     case .light: self = .light
     case .unknown: self = .neutral

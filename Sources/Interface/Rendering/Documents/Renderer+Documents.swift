@@ -6,7 +6,7 @@ extension Renderer {
   func render(_ source: any DocumentSource, to output: any TextOutput) throws(EngineError) {
     let isShell = presentation.showsShellValues
     var sink = LineSink(isShell ? output : dataOutput(output), interrupt: interrupt)
-    defer { sink.finish() }
+    defer { sink.flush() }
     let isArray = isShell || presentation.format == .json
     if !isArray, try renderLines(source, to: &sink) { return }
     let shell = ShellValue(palette: palette)
@@ -22,7 +22,7 @@ extension Renderer {
           if !isArray { sink.endLine() }
         }
       }
-      sink.finish()
+      sink.flush()
       if presentation.hasPrompt, source.continuation != nil { break }
     }
     defer {
@@ -47,7 +47,7 @@ extension Renderer {
       }
       guard let count else { return false }
       if count == 0 { break }
-      sink.finish()
+      sink.flush()
       if presentation.hasPrompt, let next = source.continuation {
         sink.line(next)
         break
@@ -83,7 +83,7 @@ extension Renderer {
   /// Writes an HTTP-style response: the status and indented body in human-readable formats, and
   /// otherwise only the body.
   func render(_ response: Response, to output: any TextOutput) {
-    guard presentation.format.isForPeople else {
+    guard presentation.format.isHumanReadable else {
       return response.isJSON
         ? write(line: response.json, to: output) : write(plain: response.body, to: output)
     }
@@ -114,12 +114,12 @@ extension Renderer {
 
 extension Presentation {
   /// Whether documents are written in `mongosh` syntax instead of JSON.
-  var showsShellValues: Bool { isTerminal && format.isForPeople }
+  var showsShellValues: Bool { isTerminal && format.isHumanReadable }
 }
 
 extension OutputFormat {
   /// Whether the format is meant for people instead of programs.
-  var isForPeople: Bool { [.aligned, .box, .vertical, .graph].contains(self) }
+  var isHumanReadable: Bool { [.aligned, .box, .vertical, .graph].contains(self) }
 }
 
 /// The reason phrases of the HTTP status codes that the search engine returns.

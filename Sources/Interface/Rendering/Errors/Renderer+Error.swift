@@ -39,12 +39,12 @@ extension Renderer {
 
   /// The line of the statement in which the span starts, with a line of carets below it.
   private func excerpt(of statement: String, at span: SourceSpan) -> [String] {
-    guard let place = SourcePlace(of: span, in: statement) else { return [] }
-    let label = place.lineCount > 1 ? "LINE \(place.lineNumber): " : "  "
+    guard let location = SourceExcerpt(of: span, in: statement) else { return [] }
+    let label = location.lineCount > 1 ? "LINE \(location.lineNumber): " : "  "
     let room =
       presentation.isTerminal
       ? max(20, presentation.width - label.utf8.count) : Self.excerptColumnsMax
-    let clip = place.clipped(toColumns: room, ellipsis: presentation.ellipsis)
+    let clip = location.clipped(toColumns: room, ellipsis: presentation.ellipsis)
     let carets = String(repeating: "^", count: clip.spanColumns)
     let indentation = String(repeating: " ", count: label.utf8.count + clip.spanStart)
     return [label + clip.line, indentation + palette.painted(carets, as: .accent)]

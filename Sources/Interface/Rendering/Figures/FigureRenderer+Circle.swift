@@ -18,7 +18,7 @@ extension FigureRenderer {
     for (index, text) in ring.center.enumerated() {
       circle.writeInside(StyledLine(text), rowOffset: index - (ring.center.count - 1) / 2)
     }
-    let placed = ring.points.map { circle.place($0) }
+    let placed = ring.points.map { circle.plot($0) }
     for (index, point) in ring.points.enumerated() {
       circle.label(labels[index], beside: placed[index], point.role)
     }
@@ -35,14 +35,14 @@ private struct CircleDrawing {
   /// The circle's rows, with one above and one below for labels.
   private var tracks: [Track]
   /// The columns in each row that are occupied by a symbol or label.
-  private var taken: [Set<Int>]
+  private var occupied: [Set<Int>]
   /// The columns that the circle spans in each row.
   private var outlines: [Int: ClosedRange<Int>] = [:]
 
   init(rows: Int, margin: Int) {
     (self.rows, self.margin) = (rows, margin)
     tracks = Array(repeating: Track(count: 2 * rows + 1 + 2 * margin, empty: " "), count: rows + 2)
-    taken = Array(repeating: [], count: rows + 2)
+    occupied = Array(repeating: [], count: rows + 2)
   }
 
   private var middle: Cell { (rows / 2 + 1, margin + rows) }
@@ -78,16 +78,16 @@ private struct CircleDrawing {
   }
 
   /// Draws a point's symbol on the circle, or just after it if another symbol occupies that cell.
-  mutating func place(_ point: FigureRing.Point) -> Cell {
+  mutating func plot(_ point: FigureRing.Point) -> Cell {
     let cells = (0..<12).map { step -> Cell in
       let (x, y) = dot(at: point.position + Double(step) / Double(12 * rows))
       return (y / 4, x / 2)
     }
-    guard let cell = cells.first(where: { !taken[$0.row].contains($0.column) }) else {
+    guard let cell = cells.first(where: { !occupied[$0.row].contains($0.column) }) else {
       return cells[0]
     }
     tracks[cell.row].put(String(point.symbol), at: cell.column, point.role)
-    taken[cell.row].insert(cell.column)
+    occupied[cell.row].insert(cell.column)
     return cell
   }
 
@@ -104,9 +104,9 @@ private struct CircleDrawing {
       start = (cell.row == 1 ? 0 : rows + 1, cell.column - count / 2)
     }
     let room = start.column..<start.column + count
-    guard taken[start.row].isDisjoint(with: room) else { return }
+    guard occupied[start.row].isDisjoint(with: room) else { return }
     tracks[start.row].put(label: text, in: room, role, "…")
-    taken[start.row].formUnion(room.lowerBound - 1...room.upperBound)
+    occupied[start.row].formUnion(room.lowerBound - 1...room.upperBound)
   }
 
   mutating func writeInside(_ text: StyledLine, rowOffset: Int) {

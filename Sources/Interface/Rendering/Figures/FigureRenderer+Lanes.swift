@@ -115,9 +115,9 @@ struct Track {
   }
 
   /// The index of the cell at a relative position between 0 and 1.
-  static func cell(_ place: Double, of count: Int) -> Int {
-    guard place > 0 else { return 0 }
-    return place >= 1 ? max(0, count - 1) : min(count - 1, Int(place * Double(count)))
+  static func cell(_ position: Double, of count: Int) -> Int {
+    guard position > 0 else { return 0 }
+    return position >= 1 ? max(0, count - 1) : min(count - 1, Int(position * Double(count)))
   }
 
   mutating func put(_ glyph: String, at index: Int, _ role: Figure.Role) {

@@ -10,35 +10,36 @@ extension FigureRenderer {
     let names = tree.levels.map { VisibleText.line($0) }
     let nameColumns = names.reduce(0) { max($0, TextWidth.columns(of: $1)) } + 1
     for labelColumnsMax in [width, 14, 11, 9, 7, 5] {
-      let place = LayerPlace(tree.root, labelColumnsMax: labelColumnsMax, glyphs.ellipsis)
-      guard place.columns <= width - nameColumns else { continue }
-      return lines(of: place, names, nameColumns)
+      let layout = SubtreeLayout(tree.root, labelColumnsMax: labelColumnsMax, glyphs.ellipsis)
+      guard layout.columns <= width - nameColumns else { continue }
+      return lines(of: layout, names, nameColumns)
     }
-    return lines(of: upright(tree.root))
+    return lines(of: outline(tree.root))
   }
 
-  private func upright(_ node: LayeredTree.Node) -> FigureTree {
+  private func outline(_ node: LayeredTree.Node) -> FigureTree {
     let caption = node.caption.isEmpty ? "" : "  \(node.caption)"
     return FigureTree(
       node.label + caption, role: node.isMarked ? .accent : .plain,
-      children: node.children.map { upright($0) })
+      children: node.children.map { outline($0) })
   }
 
-  private func lines(of root: LayerPlace, _ names: [String], _ nameColumns: Int) -> [StyledLine] {
-    var level = [LayerPlace.Spot(place: root, start: nameColumns)]
+  private func lines(of root: SubtreeLayout, _ names: [String], _ nameColumns: Int) -> [StyledLine]
+  {
+    var level = [SubtreeLayout.PositionedNode(layout: root, start: nameColumns)]
     var lines: [StyledLine] = []
     for name in names {
       var line = StyledLine(name, .dim)
       var captions = StyledLine()
       var marks = StyledLine()
       for spot in level {
-        let node = spot.place.node
+        let node = spot.layout.node
         let role: Figure.Role = node.isMarked ? .accent : node.isOmission ? .dim : .plain
         line.pad(toColumns: spot.labelStart)
-        line.append(spot.place.label, role)
-        if !spot.place.caption.isEmpty {
+        line.append(spot.layout.label, role)
+        if !spot.layout.caption.isEmpty {
           captions.pad(toColumns: spot.captionStart)
-          captions.append(spot.place.caption, node.isMarked ? .accent : .dim)
+          captions.append(spot.layout.caption, node.isMarked ? .accent : .dim)
         }
         if node.isMarked, node.children.isEmpty {
           marks.pad(toColumns: spot.centre)
@@ -57,7 +58,7 @@ extension FigureRenderer {
   }
 
   /// The connector line between one level and the next.
-  private func branches(under level: [LayerPlace.Spot]) -> StyledLine {
+  private func branches(under level: [SubtreeLayout.PositionedNode]) -> StyledLine {
     var track = Track(count: width, empty: " ")
     for spot in level {
       let centres = spot.children.map(\.centre)
@@ -80,18 +81,18 @@ extension FigureRenderer {
 }
 
 /// The measured width of a node and its subtree.
-private struct LayerPlace {
+private struct SubtreeLayout {
   private static let gapColumns = 2
 
   let node: LayeredTree.Node
   let label: String
   let caption: String
-  let children: [LayerPlace]
+  let children: [SubtreeLayout]
   let columns: Int
 
   init(_ node: LayeredTree.Node, labelColumnsMax: Int, _ ellipsis: String) {
     let children = node.children.map {
-      LayerPlace($0, labelColumnsMax: labelColumnsMax, ellipsis)
+      SubtreeLayout($0, labelColumnsMax: labelColumnsMax, ellipsis)
     }
     // A label may be as wide as the node's children combined.
     let room = max(labelColumnsMax, Self.columns(of: children))
@@ -106,38 +107,38 @@ private struct LayerPlace {
       TextWidth.columns(of: label), TextWidth.columns(of: caption), Self.columns(of: children))
   }
 
-  private static func columns(of places: [LayerPlace]) -> Int {
-    places.reduce(-gapColumns) { $0 + $1.columns + gapColumns }
+  private static func columns(of layouts: [SubtreeLayout]) -> Int {
+    layouts.reduce(-gapColumns) { $0 + $1.columns + gapColumns }
   }
 
   /// A node with its horizontal position.
-  struct Spot {
-    let place: LayerPlace
+  struct PositionedNode {
+    let layout: SubtreeLayout
     /// The first column of the node's subtree.
     let start: Int
 
     var centre: Int {
       let children = children
       guard let first = children.first, let last = children.last else {
-        return start + place.columns / 2
+        return start + layout.columns / 2
       }
       return (first.centre + last.centre) / 2
     }
 
-    var labelStart: Int { begin(of: place.label) }
-    var captionStart: Int { begin(of: place.caption) }
+    var labelStart: Int { startColumn(of: layout.label) }
+    var captionStart: Int { startColumn(of: layout.caption) }
 
-    private func begin(of text: String) -> Int {
+    private func startColumn(of text: String) -> Int {
       let columns = TextWidth.columns(of: text)
-      return max(start, min(centre - columns / 2, start + place.columns - columns))
+      return max(start, min(centre - columns / 2, start + layout.columns - columns))
     }
 
-    var children: [Spot] {
-      guard !place.children.isEmpty else { return [] }
-      var next = start + (place.columns - LayerPlace.columns(of: place.children)) / 2
-      return place.children.map { child in
-        defer { next += child.columns + LayerPlace.gapColumns }
-        return Spot(place: child, start: next)
+    var children: [PositionedNode] {
+      guard !layout.children.isEmpty else { return [] }
+      var next = start + (layout.columns - SubtreeLayout.columns(of: layout.children)) / 2
+      return layout.children.map { child in
+        defer { next += child.columns + SubtreeLayout.gapColumns }
+        return PositionedNode(layout: child, start: next)
       }
     }
   }

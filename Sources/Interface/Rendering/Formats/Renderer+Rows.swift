@@ -5,7 +5,7 @@ extension Renderer {
   func render(_ cells: any RowSource, to output: any TextOutput) throws(EngineError) {
     let isJSON = presentation.format == .json || presentation.format == .jsonl
     let isForProgram = presentation.format == .tsv || presentation.format == .csv
-    let source = isJSON ? cells : UnquotedRows.around(cells, hasLiterals: !isForProgram)
+    let source = isJSON ? cells : UnquotedRows.wrapping(cells, hasLiterals: !isForProgram)
     switch presentation.format {
     case .aligned, .box: try renderTable(source, to: output)
     case .vertical: try renderVertical(source, to: output)
@@ -27,7 +27,7 @@ extension Renderer {
   /// Writes cells of one column as lines, byte for byte except on a terminal.
   func render(lines source: any RowSource, to output: any TextOutput) throws(EngineError) {
     var sink = LineSink(dataOutput(output), interrupt: interrupt)
-    defer { sink.finish() }
+    defer { sink.flush() }
     while !sink.isClosed, let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount where !sink.isClosed {
         if let cell = batch.cell(row: row, column: 0) { sink.append(cell) }
@@ -54,7 +54,7 @@ extension Renderer {
   }
 
   /// Prefixes of the command tags that are omitted because they add nothing to the rows.
-  private static let tagsOfReading = ["SELECT ", "FETCH ", "EXPLAIN", "SHOW"]
+  private static let readOnlyTagPrefixes = ["SELECT ", "FETCH ", "EXPLAIN", "SHOW"]
 
   /// Writes the row count (`(3 rows)`), notes on omitted output, and the command tag if it is
   /// informative.
@@ -65,7 +65,7 @@ extension Renderer {
       let separator = presentation.usesASCII ? ", " : " · "
       lines.append(palette.painted(notes.joined(separator: separator), as: .dim))
     }
-    if let tag, !Self.tagsOfReading.contains(where: tag.hasPrefix) {
+    if let tag, !Self.readOnlyTagPrefixes.contains(where: tag.hasPrefix) {
       lines += tag.split(separator: "\n").map { VisibleText.line(String($0)) }
     }
     output.write(lines.joined(separator: "\n") + "\n")

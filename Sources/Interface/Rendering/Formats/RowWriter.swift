@@ -23,14 +23,14 @@ extension RowWriter {
   ) throws(EngineError) -> Int {
     var sink = sink
     sink.reserve()
-    defer { sink.finish() }
+    defer { sink.flush() }
     var batch = try source.nextBatch()
     begin(source.columns, sample: batch, to: &sink)
     var rowCount = 0
     while let current = batch {
       for row in 0..<current.rowCount where !sink.isClosed { write(current, row: row, to: &sink) }
       rowCount += current.rowCount
-      sink.finish()
+      sink.flush()
       if sink.isClosed { return rowCount }
       batch = try source.nextBatch()
     }

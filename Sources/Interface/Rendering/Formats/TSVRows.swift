@@ -31,11 +31,11 @@ struct TSVRows: RowWriter {
   }
 
   private func write(_ cell: UnsafeBufferPointer<UInt8>, to sink: inout LineSink) {
-    guard cell.contains(where: { Self.letter(of: $0) != nil }) else {
+    guard cell.contains(where: { Self.escapeLetter(of: $0) != nil }) else {
       return sink.append { $0.append(contentsOf: cell) }
     }
     for byte in cell {
-      if let letter = Self.letter(of: byte) {
+      if let letter = Self.escapeLetter(of: byte) {
         sink.append(UInt8(ascii: "\\"))
         sink.append(letter)
       } else {
@@ -44,7 +44,7 @@ struct TSVRows: RowWriter {
     }
   }
 
-  private static func letter(of byte: UInt8) -> UInt8? {
+  private static func escapeLetter(of byte: UInt8) -> UInt8? {
     switch byte {
     case 0x09: UInt8(ascii: "t")
     case 0x0A: UInt8(ascii: "n")

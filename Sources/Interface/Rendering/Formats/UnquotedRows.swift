@@ -16,7 +16,7 @@ public final class UnquotedRows: RowSource {
   /// Wraps `source`, or returns it unchanged if no column needs converting.
   /// - Parameter hasLiterals: false keeps JSON, which is easier for programs to parse than
   ///   language-specific literals.
-  public static func around(_ source: any RowSource, hasLiterals: Bool = true) -> any RowSource {
+  public static func wrapping(_ source: any RowSource, hasLiterals: Bool = true) -> any RowSource {
     source.columns.contains { $0.kind == .quoted || hasLiterals && $0.shape != nil }
       ? UnquotedRows(source, hasLiterals: hasLiterals) : source
   }

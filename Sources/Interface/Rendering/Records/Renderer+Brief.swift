@@ -9,7 +9,7 @@ extension Renderer {
       try renderer.render(outcome, to: output)
       return output.text.split(separator: "\n").joined(separator: "; ")
     }
-    let source = UnquotedRows.around(rows)
+    let source = UnquotedRows.wrapping(rows)
     var lines: [String] = []
     while let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount {

@@ -15,7 +15,7 @@ extension Renderer {
         sink.append { record.write(to: &$0, spaced: true) }
         sink.endLine()
       }
-      sink.finish()
+      sink.flush()
     case .aligned, .box, .vertical, .graph, .csv, .markdown, .html, .insert:
       if records.isEmpty {
         if presentation.isTerminal {
@@ -91,11 +91,11 @@ extension Renderer {
   }
 
   /// Writes a view as a figure, or its data as JSON.
-  func render(view name: String, _ snapshot: any Snapshot, to output: any TextOutput) {
+  func render(view name: String, _ viewModel: any ViewModel, to output: any TextOutput) {
     switch presentation.format {
     case .json, .jsonl:
-      write(line: ["view": .string(name), "data": JSON(reflecting: snapshot)], to: output)
-    default: render(snapshot.figure(), to: output)
+      write(line: ["view": .string(name), "data": JSON(reflecting: viewModel)], to: output)
+    default: render(viewModel.figure(), to: output)
     }
   }
 }

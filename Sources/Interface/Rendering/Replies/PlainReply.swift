@@ -82,8 +82,8 @@ struct PlainReply {
     case .double(let text), .big(let text):
       // Values that are not JSON numbers (`inf`, `nan`) remain strings.
       return (try? JSON(parsing: text)) == .number(text) ? .number(text) : .string(text)
-    case .verbatim(_, let bytes): return PipeAnswer.json(ofBytes: bytes)
-    default: return PipeAnswer.json(of: reply)
+    case .verbatim(_, let bytes): return PipeResponse.json(ofBytes: bytes)
+    default: return PipeResponse.json(of: reply)
     }
   }
 

@@ -76,7 +76,7 @@ struct TerminalReply {
     output.removeLast()
     output.append(contentsOf: " => ".utf8)
     let value = elements[2 * index + 1]
-    if Self.takesLines(value) {
+    if Self.isMultiline(value) {
       output.append(0x0A)
       output.append(contentsOf: repeatElement(0x20, count: indentation + digitCount + 2))
     }
@@ -84,11 +84,11 @@ struct TerminalReply {
   }
 
   /// Whether a map value starts on a new line, because it has multiple elements at some depth.
-  private static func takesLines(_ reply: Reply) -> Bool {
+  private static func isMultiline(_ reply: Reply) -> Bool {
     switch reply {
     case .array(let elements), .set(let elements), .push(let elements):
-      elements.count > 1 || elements.contains(where: takesLines)
-    case .map(let elements): elements.count > 2 || (elements.last.map(takesLines) ?? false)
+      elements.count > 1 || elements.contains(where: isMultiline)
+    case .map(let elements): elements.count > 2 || (elements.last.map(isMultiline) ?? false)
     default: false
     }
   }

@@ -42,7 +42,7 @@ public final class Pane {
   }
 
   /// Clears the change marks.
-  public func forgetChanges() {
+  public func clearChangeMarks() {
     if previous != nil { (previous, drawing) = (nil, nil) }
   }
 

@@ -18,9 +18,9 @@ extension Renderer {
       } else {
         printed = try printAll(source, to: &sink)
       }
-      sink.finish()
+      sink.flush()
     } catch {
-      sink.finish()
+      sink.flush()
       throw error
     }
     if presentation.isTerminal {
@@ -40,7 +40,7 @@ extension Renderer {
     var rowCount = sample.count
     printer.header(to: &sink)
     for row in sample where !sink.isClosed { printer.row(row, to: &sink) }
-    sink.finish()
+    sink.flush()
     while !sink.isClosed, let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount where !sink.isClosed {
         printer.row(cells(batch, row), to: &sink)
@@ -48,7 +48,7 @@ extension Renderer {
       rowCount += batch.rowCount
     }
     printer.end(to: &sink)
-    return (rowCount, withAdvice(printer.notes, source))
+    return (rowCount, addingHint(printer.notes, source))
   }
 
   /// Prints the first and last rows. The rows in between are counted and discarded.
@@ -73,7 +73,7 @@ extension Renderer {
       let hidden = ProgressLine.grouped(hiddenCount)
       notes.insert("\(hidden) of \(ProgressLine.grouped(ends.rowCount)) rows not shown", at: 0)
     }
-    return (ends.rowCount, withAdvice(notes, source))
+    return (ends.rowCount, addingHint(notes, source))
   }
 
   /// The footer is the row count line, such as `(3 rows)`.
@@ -81,7 +81,7 @@ extension Renderer {
 
   /// Appends a hint on how to see omitted output: with another format or, at a prompt, with
   /// `\last`.
-  private func withAdvice(_ notes: [String], _ source: any RowSource) -> [String] {
+  private func addingHint(_ notes: [String], _ source: any RowSource) -> [String] {
     let isKept =
       presentation.hasPrompt && (source as? any RepeatableRows)?.canRepeat ?? true
     let isCut = notes.contains { !$0.hasSuffix("not shown") }

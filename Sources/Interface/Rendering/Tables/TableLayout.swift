@@ -7,7 +7,7 @@ struct TableLayout: Equatable {
   private(set) var widths: [Int]
   let columnCount: Int
   /// Whether any column is narrower than its content.
-  private(set) var cutsText = false
+  private(set) var truncatesText = false
 
   /// The minimum width of a narrowed column, unless its natural width is smaller.
   static let shortenedColumnsMin = 8
@@ -40,7 +40,7 @@ struct TableLayout: Equatable {
     widths = Array(natural.prefix(shown))
     let room = limit - edge - separator * (shown - 1) - mark
     widths = Self.shortened(widths, floors: Array(floors.prefix(shown)), to: room)
-    cutsText = zip(widths, natural).contains { $0 < $1 }
+    truncatesText = zip(widths, natural).contains { $0 < $1 }
   }
 
   /// Narrows the widest columns until all fit, but not below their floors. A single column ignores

@@ -10,7 +10,7 @@ struct TablePrinter {
   /// The column widths, including the marker column for hidden columns, if any.
   private let widths: [Int]
   /// Whether any value has been truncated.
-  private(set) var hasCut: Bool
+  private(set) var hasTruncated: Bool
 
   init(
     _ columns: [Column], rows: [[TableCell]], _ presentation: Presentation, _ palette: ResultPalette
@@ -28,7 +28,7 @@ struct TablePrinter {
       limit: presentation.isTerminal ? presentation.width : nil, edge: style.edgeColumns,
       separator: TableStyle.separatorColumns)
     widths = layout.widths + (layout.hiddenCount > 0 ? [1] : [])
-    hasCut = layout.cutsText
+    hasTruncated = layout.truncatesText
   }
 
   /// Footer notes about hidden columns and truncated values.
@@ -37,7 +37,7 @@ struct TablePrinter {
     if layout.hiddenCount > 0 {
       notes.append("\(layout.hiddenCount) of \(layout.columnCount) columns hidden")
     }
-    if hasCut { notes.append("long values truncated") }
+    if hasTruncated { notes.append("long values truncated") }
     return notes
   }
 
@@ -108,7 +108,7 @@ struct TablePrinter {
     var text = lineIndex < cell.lines.count ? cell.lines[lineIndex] : ""
     if presentation.isTerminal && cell.columns > width {
       let fitted = TextWidth.fitting(text, columns: width, ellipsis: presentation.ellipsis)
-      if fitted != text { hasCut = true }
+      if fitted != text { hasTruncated = true }
       text = fitted
     }
     let missing = max(0, width - TextWidth.columns(of: text))

@@ -3,7 +3,7 @@ import EngineAPI
 /// An output buffer that batches many small appends into a few large writes.
 struct LineSink {
   /// The buffer size that triggers a flush.
-  static let pieceSizeBytes = 16 << 10
+  static let flushThresholdBytes = 16 << 10
 
   private(set) var bytes: [UInt8] = []
   private let output: any TextOutput
@@ -36,7 +36,7 @@ struct LineSink {
   /// Ends the line, and flushes the buffer if it is full.
   mutating func endLine() {
     bytes.append(0x0A)
-    if bytes.count >= Self.pieceSizeBytes { finish() }
+    if bytes.count >= Self.flushThresholdBytes { flush() }
   }
 
   mutating func line(_ text: String) {
@@ -45,7 +45,7 @@ struct LineSink {
   }
 
   /// Flushes the buffer.
-  mutating func finish() {
+  mutating func flush() {
     if bytes.isEmpty { return }
     output.write(bytes)
     bytes.removeAll(keepingCapacity: true)

@@ -23,7 +23,7 @@ extension ComparedSide {
   }
 
   /// Renders a result in the piped output format, with its lines joined by `; `.
-  func answer(of result: RecordedResult) -> String {
+  func plainText(of result: RecordedResult) -> String {
     let (buffer, renderer) = (TextBuffer(), Renderer(Presentation()))
     if let failure = result.failure { renderer.render(failure, in: "", to: buffer) }
     if let outcome = result.makeOutcome?() { try? renderer.render(outcome, to: buffer) }
@@ -48,7 +48,7 @@ extension ComparedSide {
         (session, result) = (receiver, RecordedResult { .records([record]) })
       case .dropped(let receiver, let count):
         (session, result) = (
-          receiver, RecordedResult { .said("\(counted(count, "message")) dropped") }
+          receiver, RecordedResult { .message("\(counted(count, "message")) dropped") }
         )
       }
       return lines(of: result, as: .aligned, usesASCII: usesASCII).map { "\(session.label)> \($0)" }
@@ -59,8 +59,8 @@ extension ComparedSide {
   var state: Figure {
     guard let engine = workbench.currentEngine,
       let topic = engine.topics.first(where: { $0.pane == 1 }),
-      let snapshot = try? engine.snapshot(of: topic.name, arguments: [])
+      let viewModel = try? engine.viewModel(of: topic.name, arguments: [])
     else { return .text("") }
-    return snapshot.figure()
+    return viewModel.figure()
   }
 }

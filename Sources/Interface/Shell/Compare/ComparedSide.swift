@@ -96,7 +96,7 @@ final class ComparedSide {
   }
 
   /// Synchronizes the history with the undo history after time travel.
-  func followTravel() {
+  func syncAfterTimeTravel() {
     if history.follow(workbench.newestUndoStep) { check.reset() }
   }
 
@@ -152,7 +152,7 @@ final class ComparedSide {
   /// Records a command that has run.
   func record(_ kind: RecordedOperation.Kind, _ line: String, step: Int) {
     history.append(operation(kind, line, step: step))
-    complete(RecordedResult { .said("") }, in: nil, step: step)
+    complete(RecordedResult { .message("") }, in: nil, step: step)
   }
 
   private func operation(_ kind: RecordedOperation.Kind, _ text: String, step: Int)

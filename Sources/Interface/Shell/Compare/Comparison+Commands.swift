@@ -17,7 +17,7 @@ extension Comparison {
 
   /// Runs a command on the sides.
   /// - Returns: false if the console should run it instead.
-  func run(_ call: MetaCall, at place: Place?) throws(EngineError) -> Bool {
+  func run(_ call: MetaCall, at location: ScriptLocation?) throws(EngineError) -> Bool {
     let name = call.command.name
     if name == "session", call.arguments.count == 1, RoutingTable.isName(call.rest) {
       switchTo(family: address.family, session: call.rest)
@@ -31,8 +31,8 @@ extension Comparison {
       throw .usage(
         "\\\(name) is not available during a comparison", hint: "\\compare off ends the comparison."
       )
-    case .sides: try run(try lineForSides(call), as: nil, at: place)
-    case .step(let kind): try run(line, as: kind, at: place)
+    case .sides: try run(try lineForSides(call), as: nil, at: location)
+    case .step(let kind): try run(line, as: kind, at: location)
     }
     if name == "close", call.arguments.first ?? address.session == address.session {
       switchTo(family: address.family, session: Workbench.mainSession)
@@ -87,7 +87,7 @@ extension Comparison {
     return "\\back \(possible)"
   }
 
-  private func run(_ line: String, as kind: RecordedOperation.Kind?, at place: Place?)
+  private func run(_ line: String, as kind: RecordedOperation.Kind?, at location: ScriptLocation?)
     throws(EngineError)
   {
     prepareSides()
@@ -98,7 +98,7 @@ extension Comparison {
           parsing: line, workbench: side.workbench, console: side.console, files: console.files)
         let outcome = try call.run()
         return side.written.bytes.isEmpty
-          ? outcome ?? .written("", then: nil) : .written(side.written.take(), then: outcome)
+          ? outcome ?? .printed("", then: nil) : .printed(side.written.take(), then: outcome)
       }
     }
     if let failure = results[0].failure, results.allSatisfy({ $0.failure == failure }) {
@@ -109,24 +109,26 @@ extension Comparison {
       if kind != nil, result.failure != nil, side.workbench.newestUndoStep == undoSteps[index] {
         side.addEmptyUndoStep(named: line)
       }
-      side.followTravel()
+      side.syncAfterTimeTravel()
       guard let kind, let number else { continue }
       side.record(result.failure == nil ? kind : .event, line, step: number)
     }
-    let snapshots = results.map { result -> (any Snapshot)? in
-      if case .view(_, let snapshot)? = result.makeOutcome?() { snapshot } else { nil }
+    let viewModels = results.map { result -> (any ViewModel)? in
+      if case .view(_, let viewModel)? = result.makeOutcome?() { viewModel } else { nil }
     }
-    if kind == nil, collected == nil, snapshots.allSatisfy({ $0 != nil }) {
-      let views = Figure.columns(snapshots.compactMap { $0?.figure() })
-      return show(step(line, number: nil, results: results), body: views, at: place)
+    if kind == nil, collected == nil, viewModels.allSatisfy({ $0 != nil }) {
+      let views = Figure.columns(viewModels.compactMap { $0?.figure() })
+      return show(step(line, number: nil, results: results), body: views, at: location)
     }
-    let shown = zip(results, snapshots).map { result, snapshot -> RecordedResult? in
+    let shown = zip(results, viewModels).map { result, viewModel -> RecordedResult? in
       guard kind != nil, result.failure == nil else { return result }
       // A fault is summarized by its view's conclusion, and in a file by its own line.
       if collected != nil { return nil }
-      return snapshot.map { snapshot in RecordedResult { .said(snapshot.claim?.words ?? "done") } }
+      return viewModel.map { viewModel in
+        RecordedResult { .message(viewModel.claim?.words ?? "done") }
+      }
         ?? result
     }
-    show(step(line, number: number, results: shown), at: place)
+    show(step(line, number: number, results: shown), at: location)
   }
 }

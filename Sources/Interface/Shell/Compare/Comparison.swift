@@ -13,7 +13,7 @@ import Workbench
 /// 2. Every side has the same seed, and a virtual clock.
 final class Comparison {
   typealias Side = ComparedSide
-  typealias Step = ComparisonSnapshot.Step
+  typealias Step = ComparisonViewModel.Step
 
   private static let frameCountMax = 200
 
@@ -26,7 +26,7 @@ final class Comparison {
   /// The session that the prefix of the current line names.
   var route: (family: Int, session: String)?
   /// While a file is compared, its steps are collected here instead of being shown.
-  var collected: ComparisonSnapshot?
+  var collected: ComparisonViewModel?
   private var cachedPanel: (revisions: [Int], figure: Figure)?
 
   init(_ settings: [String], at console: Console) throws(EngineError) {
@@ -77,7 +77,7 @@ final class Comparison {
   func prepareSides() {
     for side in sides {
       side.select(family: address.family, session: address.session)
-      side.followTravel()
+      side.syncAfterTimeTravel()
     }
   }
 
@@ -85,7 +85,7 @@ final class Comparison {
   var prompt: String {
     endLine()
     let sessions = sides.compactMap(\.workbench.currentSessionIfOpen)
-    let mark = sessions.compactMap { $0.session.prompting?.promptMark }.first { !$0.isEmpty }
+    let mark = sessions.compactMap { $0.session.promptSupport?.promptMark }.first { !$0.isEmpty }
     let text =
       console.workbench.familyNames[address.family] + "~compare"
       + HostedSession.suffix(of: address.session) + (mark ?? "")
@@ -107,7 +107,7 @@ final class Comparison {
   // Statements.
 
   /// Runs a statement on every side. An error there is a result, and does not stop a script.
-  func run(_ statement: String, at place: Place?) -> ExitStatus? {
+  func run(_ statement: String, at location: ScriptLocation?) -> ExitStatus? {
     prepareSides()
     let number = nextStepNumber
     let results = sides.map { $0.run(statement, step: number) }
@@ -115,9 +115,9 @@ final class Comparison {
     var step = step(line, number: number, results: results)
     step.client = String(HostedSession.suffix(of: address.session).dropFirst())
     step.isDifferent = step.isDifferent || results.contains { !results[0].value.matches($0.value) }
-    show(step, at: place)
+    show(step, at: location)
     guard console.workbench.interrupt.isSet else { return nil }
-    return console.report(.interrupted(), in: "", at: place)
+    return console.report(.interrupted(), in: "", at: location)
   }
 
   var nextStepNumber: Int { (sides.map(\.history.stepCount).max() ?? 0) + 1 }
@@ -147,44 +147,45 @@ final class Comparison {
       number: number, line: line, results: zip(own, events).map { $0 + $1 },
       failures: results.map { $0?.failure != nil },
       isDifferent: events.contains { $0 != events[0] },
-      answers: zip(sides, results).map { side, result in
+      plainResults: zip(sides, results).map { side, result in
         guard let result, result.failure != nil || !line.hasPrefix("\\") else { return "" }
-        return side.answer(of: result)
+        return side.plainText(of: result)
       })
   }
 
   // Display.
 
-  var snapshot: ComparisonSnapshot {
-    ComparisonSnapshot(settings: sides.map(\.setting), verdicts: sides.map(\.verdict))
+  var viewModel: ComparisonViewModel {
+    ComparisonViewModel(settings: sides.map(\.setting), verdicts: sides.map(\.verdict))
   }
 
   /// The verdicts and witnesses. They are computed again only after a history has changed.
   var verdictPanel: Figure {
-    for side in sides { side.followTravel() }
+    for side in sides { side.syncAfterTimeTravel() }
     let revisions = sides.map(\.history.revision)
     if let cachedPanel, cachedPanel.revisions == revisions { return cachedPanel.figure }
-    let figure = snapshot.figure()
+    let figure = viewModel.figure()
     cachedPanel = (revisions, figure)
     return figure
   }
 
   /// - Parameter body: replaces the step's results.
-  func show(_ step: Step, body: Figure? = nil, at place: Place?) {
+  func show(_ step: Step, body: Figure? = nil, at location: ScriptLocation?) {
     let known = sides.map(\.shownAnomaly)
-    var snapshot = snapshot
-    snapshot.steps = [step]
-    for (side, verdict) in zip(sides, snapshot.verdicts) {
+    var viewModel = viewModel
+    viewModel.steps = [step]
+    for (side, verdict) in zip(sides, viewModel.verdicts) {
       side.shownAnomaly = verdict.violation?.name
     }
-    if collected != nil { return collect(snapshot) }
+    if collected != nil { return collect(viewModel) }
     if [.json, .jsonl].contains(console.presentation.format) {
-      try? console.renderer.render(.view(name: "compare", snapshot), to: console.target)
+      try? console.renderer.render(.view(name: "compare", viewModel), to: console.target)
       return
     }
     // A script does not echo its statements.
-    var parts = (place == nil || console.echo != nil ? [] : [step.heading]) + [body ?? step.columns]
-    for (index, verdict) in snapshot.verdicts.enumerated() where known[index] == nil {
+    var parts =
+      (location == nil || console.echo != nil ? [] : [step.heading]) + [body ?? step.columns]
+    for (index, verdict) in viewModel.verdicts.enumerated() where known[index] == nil {
       guard let violation = verdict.violation else { continue }
       let hint = console.screen?.isOpen == true ? "" : " (\\compare shows the witness)"
       let name = FigureText("✗ \(violation.name) under \(sides[index].setting)", .bad)
@@ -193,12 +194,12 @@ final class Comparison {
     console.renderer.render(.stack(parts), to: console.target)
   }
 
-  private func collect(_ snapshot: ComparisonSnapshot) {
-    collected?.steps += snapshot.steps
+  private func collect(_ viewModel: ComparisonViewModel) {
+    collected?.steps += viewModel.steps
     guard console.screen != nil, collected?.frames.count ?? 0 < Self.frameCountMax,
-      let line = snapshot.steps.first?.line
+      let line = viewModel.steps.first?.line
     else { return }
-    let figure = snapshot.figure(with: sides.map(\.state))
+    let figure = viewModel.figure(with: sides.map(\.state))
     collected?.frames.append(Playback.Frame(line, figure, isFault: line.hasPrefix("\\")))
   }
 }

@@ -14,7 +14,7 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   private static let faultCountMax = 3
 
   /// The number of statements that succeeded, out of `count`.
-  var answeredCount = 0
+  var succeededCount = 0
   var count = 0
   /// The number of explicit transactions that committed and that aborted.
   var committedCount = 0
@@ -34,7 +34,7 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   ) {
     let statements = operations.filter { $0.kind == .statement && $0.step > 0 }
     count = statements.count
-    answeredCount = statements.count { $0.completion.map { $0.failure == nil } ?? false }
+    succeededCount = statements.count { $0.completion.map { $0.failure == nil } ?? false }
     hasTransactions = statements.contains { $0.completion?.isInTransaction == true }
     committedCount = transactions.count { $0.isExplicit && $0.status == .committed }
     abortedCount = transactions.count { $0.isExplicit && $0.status == .aborted }
@@ -49,7 +49,7 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
 
   var customMirror: Mirror {
     let members: KeyValuePairs<String, Any> = [
-      "answeredCount": answeredCount, "count": count, "wrongStep": wrongStep as Any,
+      "answeredCount": succeededCount, "count": count, "wrongStep": wrongStep as Any,
       "anomaly": violation?.name as Any, "explanation": violation?.explanation as Any,
       "notChecked": notChecked, "committedCount": committedCount, "abortedCount": abortedCount,
     ]
@@ -59,7 +59,7 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
   /// A line for each property that applies.
   var notes: [FigureNote] {
     let isAboutIsolation = violation?.isAboutIsolation
-    let answer: FigureText =
+    let verdict: FigureText =
       if let violation {
         FigureText("✗ no: \(violation.name)", .bad)
       } else if notChecked.isEmpty {
@@ -69,16 +69,16 @@ struct ComparisonVerdict: Equatable, Sendable, CustomReflectable {
       }
     var notes: [FigureNote] = []
     if isAboutIsolation.map({ !$0 }) ?? (isCluster || !hasTransactions) {
-      notes.append(FigureNote("linearizable", answer))
+      notes.append(FigureNote("linearizable", verdict))
     }
-    if isAboutIsolation ?? hasTransactions { notes.append(FigureNote("serializable", answer)) }
+    if isAboutIsolation ?? hasTransactions { notes.append(FigureNote("serializable", verdict)) }
     if hasTransactions {
       let aborted = FigureText("\(abortedCount) aborted", abortedCount > 0 ? .warning : .plain)
       notes.append(FigureNote("transactions", "\(committedCount) committed, \(aborted)"))
     }
     let succeeded = FigureText(
-      "\(answeredCount) of \(counted(count, "statement"))",
-      answeredCount < count ? .warning : .plain)
+      "\(succeededCount) of \(counted(count, "statement"))",
+      succeededCount < count ? .warning : .plain)
     // In a narrow column, only labels of equal length stay aligned.
     return notes + [FigureNote("succeeded   ", succeeded)]
   }

@@ -37,7 +37,7 @@ struct CommandCompletion {
     let isCut = candidates.count > PromptAssistant.candidateCountMax
     return CompletionList(
       replaced: start..<offset,
-      candidates: Array(candidates.prefix(PromptAssistant.candidateCountMax)), isCut: isCut)
+      candidates: Array(candidates.prefix(PromptAssistant.candidateCountMax)), isTruncated: isCut)
   }
 
   /// The start of the last word, which may contain quoted spaces.
@@ -119,7 +119,7 @@ struct CommandCompletion {
 
   /// The names that the current session offers after the statement prefix `beginning`.
   private func names(_ word: String, after beginning: String) -> [CompletionList.Candidate] {
-    guard let prompting = (try? workbench.currentSession())?.session.prompting else {
+    guard let prompting = (try? workbench.currentSession())?.session.promptSupport else {
       return []
     }
     let text = beginning + word
@@ -144,11 +144,11 @@ struct CommandCompletion {
 
   /// The completions for the arguments of the last topic typed.
   private func topicArguments(after words: [String]) -> [String] {
-    for (place, word) in words.enumerated().reversed() {
+    for (index, word) in words.enumerated().reversed() {
       guard let found = try? workbench.findTopic(word),
         let host = try? workbench.host(found.familyIndex)
       else { continue }
-      let known = Array(words[(place + 1)...])
+      let known = Array(words[(index + 1)...])
       guard workbench.isNodeView(found.topic.name, of: found.familyIndex) else {
         return host.engine.arguments(of: found.topic.name, after: known)
       }

@@ -49,7 +49,7 @@ public final class PromptAssistant {
   public func tokens(in text: String) -> [Token] {
     if isCommand(text) { return commandTokens(in: text) }
     guard let body = body(of: text) else { return [] }
-    var tokens = (body.session.prompting?.tokens(in: body.text) ?? []).map { token in
+    var tokens = (body.session.promptSupport?.tokens(in: body.text) ?? []).map { token in
       Token(
         token.range.lowerBound + body.offset..<token.range.upperBound + body.offset, token.kind)
     }
@@ -63,7 +63,7 @@ public final class PromptAssistant {
   public func hint(after text: String) -> String? {
     if isCommand(text) { return commandHint(after: text) }
     guard let body = body(of: text) else { return nil }
-    return body.session.prompting?.hint(after: body.text)
+    return body.session.promptSupport?.hint(after: body.text)
   }
 
   /// - Parameter offset: the cursor position, in UTF-8 bytes of `text`.
@@ -71,7 +71,8 @@ public final class PromptAssistant {
     if isCommand(text) { return CommandCompletion(console).completions(in: text, at: offset) }
     if let list = routedCommandCompletions(in: text, at: offset) { return list }
     var list = CompletionList(replaced: offset..<offset, candidates: [])
-    if let body = body(of: text), body.offset <= offset, let prompting = body.session.prompting {
+    if let body = body(of: text), body.offset <= offset, let prompting = body.session.promptSupport
+    {
       list = prompting.completions(in: body.text, at: offset - body.offset)
       list.replaced =
         list.replaced.lowerBound + body.offset..<list.replaced.upperBound + body.offset
@@ -124,9 +125,9 @@ public final class PromptAssistant {
     let lineEnd = bytes[first...].firstIndex(of: 0x0A) ?? bytes.count
     if let route = workbench.route(bytes.span, in: first..<lineEnd), route.node == nil {
       let session = route.session.map { String(decoding: bytes[$0], as: UTF8.self) }
-      let conversation = try? workbench.hostedSession(
+      let hostedSession = try? workbench.hostedSession(
         family: route.familyIndex, session: session ?? Workbench.mainSession)
-      return conversation.map {
+      return hostedSession.map {
         Body(
           session: $0.session, offset: route.bodyStart,
           text: String(decoding: bytes[route.bodyStart...], as: UTF8.self))

@@ -6,7 +6,7 @@ import Workbench
 
 extension Console {
   /// Runs a backslash command.
-  func runCommand(_ line: String, at place: Place?) -> ExitStatus {
+  func runCommand(_ line: String, at location: ScriptLocation?) -> ExitStatus {
     if runDepth <= 1 { echo?(line, nil) }
     observer?(.started(line, label: workbench.currentLabel))
     defer { workbench.didChangeCluster?() }
@@ -14,7 +14,7 @@ extension Console {
     do throws(EngineError) {
       let call = try MetaCall(
         parsing: variables.substituting(line), workbench: workbench, console: self, files: files)
-      if restriction == nil, try comparison?.run(call, at: place) == true { return .ok }
+      if restriction == nil, try comparison?.run(call, at: location) == true { return .ok }
       let isRecording = call.command.name != "record"
       if isRecording { recording = recorder }
       recording?.record(command: line, call, of: self)
@@ -24,16 +24,16 @@ extension Console {
       if isLogged { statementLog?.note(isRunning: true) }
       defer { if isLogged { statementLog?.note(isRunning: false) } }
       if let outcome = try call.run() {
-        showRemarks(of: outcome)
+        showNotices(of: outcome)
         try render(outcome, to: isRecording ? target : output)
       }
-      endLogIfKept()
+      endLogIfPersistent()
       show(afterCommand: call)
-      return failureOfFile.take() ?? .ok
+      return fileFailure.take() ?? .ok
     } catch {
       recording?.note(success: false)
-      let shown = aliases?.improving(error, of: line, in: workbench.currentFamily) ?? error
-      return report(shown, in: "", at: place)
+      let shown = aliases?.addingHint(error, of: line, in: workbench.currentFamily) ?? error
+      return report(shown, in: "", at: location)
     }
   }
 
@@ -44,7 +44,7 @@ extension Console {
 
   /// Runs a script file. At the prompt, the results of a long script are hidden.
   /// - Returns: a summary of the run if its results were hidden.
-  func runFile(_ path: String, showsAnswers: Bool) throws(EngineError) -> Outcome? {
+  func runFile(_ path: String, showsResults: Bool) throws(EngineError) -> Outcome? {
     guard runDepth < Self.runDepthMax else {
       throw .usage("scripts are nested more than \(Self.runDepthMax) levels deep")
     }
@@ -57,16 +57,16 @@ extension Console {
     }
     let source = try openScript(path)
     let isLong = source.sizeBytes.map { $0 >= QuietRun.fileSizeBytesMin } ?? true
-    let isQuiet = presentation.hasPrompt && quietRun == nil && !showsAnswers && isLong
+    let isQuiet = presentation.hasPrompt && quietRun == nil && !showsResults && isLong
     if isQuiet { quietRun = QuietRun(path, startNanoseconds: stopwatch.monotonicNanoseconds) }
     let recorder = recorder
     recorder?.runDepth += 1
     let status = play(source, named: path)
     recorder?.runDepth -= 1
-    if status != .ok { failureOfFile.status = status }
+    if status != .ok { fileFailure.status = status }
     guard isQuiet, let quietRun else { return nil }
     self.quietRun = nil
-    return .said(quietRun.summary(of: status, nowNanoseconds: stopwatch.monotonicNanoseconds))
+    return .message(quietRun.summary(of: status, nowNanoseconds: stopwatch.monotonicNanoseconds))
   }
 
   /// Runs a script file; `-` means standard input.
@@ -118,7 +118,7 @@ extension Console {
 
 extension Console {
   /// Resolves a relative path against the directory of the running script.
-  func beside(_ path: String) -> String {
+  func resolveAgainstScript(_ path: String) -> String {
     guard !path.hasPrefix("/"), let script = scriptPaths.last,
       let slash = script.lastIndex(of: "/")
     else { return path }
@@ -126,14 +126,14 @@ extension Console {
   }
 
   /// Applies the side effect of setting a special variable, such as `ON_ERROR_STOP`.
-  func obey(variable name: String) throws(EngineError) {
-    let isOn = Conditions.truth(of: variables[name] ?? "") ?? false
+  func apply(variable name: String) throws(EngineError) {
+    let isOn = Conditions.boolean(of: variables[name] ?? "") ?? false
     switch name {
     case "ON_ERROR_STOP": stopsOnError = isOn
     case "AUTOCOMMIT":
-      let conversation = try workbench.currentSession()
+      let session = try workbench.currentSession()
       let text = Array("SET loupe.autocommit = \(isOn ? "on" : "off")".utf8)
-      _ = try workbench.execute(text.span, in: conversation)
+      _ = try workbench.execute(text.span, in: session)
     default: break
     }
   }

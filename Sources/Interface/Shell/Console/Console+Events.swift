@@ -6,8 +6,8 @@ import Workbench
 /// Asynchronous events: finished waits and incoming messages.
 extension Console {
   /// Shows the results of unblocked statements and any incoming messages.
-  func showEvents(of conversation: HostedSession) {
-    show(conversation.host.takeEvents(), beside: conversation)
+  func showEvents(of session: HostedSession) {
+    show(session.host.takeEvents(), beside: session)
   }
 
   /// Processes due timers and shows the resulting events.
@@ -35,33 +35,33 @@ extension Console {
   func show(
     _ events: [HostEvent], beside current: HostedSession?, to output: (any TextOutput)? = nil
   ) {
-    if !workbench.servers.isEmpty { showRemarksOfServers(to: output) }
+    if !workbench.servers.isEmpty { showServerNotices(to: output) }
     guard !events.isEmpty else { return }
     let output = output ?? target
     for event in events {
-      if case .finished(let conversation, _) = event { logEndOfWait(of: conversation) }
+      if case .finished(let session, _) = event { logEndOfWait(of: session) }
       switch event {
-      case .pushed(let conversation, let push):
-        write(of: conversation, current, to: output) { renderer.render(push, to: $0) }
-      case .dropped(let conversation, let count):
-        write(of: conversation, current, to: output) {
+      case .pushed(let session, let push):
+        write(of: session, current, to: output) { renderer.render(push, to: $0) }
+      case .dropped(let session, let count):
+        write(of: session, current, to: output) {
           $0.write(
             "(\(counted(count, "message was", "messages were")) dropped: they came faster "
               + "than they were read)\n")
         }
-      case .finished(let conversation, .success(let outcome)):
-        write(of: conversation, nil, to: output) { (buffer) throws(EngineError) in
+      case .finished(let session, .success(let outcome)):
+        write(of: session, nil, to: output) { (buffer) throws(EngineError) in
           try renderer.render(outcome, to: buffer)
         }
-      case .finished(let conversation, .failure(let error)):
-        write(of: conversation, nil, to: output) { renderer.render(error, in: "", to: $0) }
+      case .finished(let session, .failure(let error)):
+        write(of: session, nil, to: output) { renderer.render(error, in: "", to: $0) }
       }
     }
   }
 
   /// - Parameter output: nil means the error output.
-  private func showRemarksOfServers(to output: (any TextOutput)?) {
-    for remark in workbench.servers.flatMap({ $0.engine.takeRemarks() }) {
+  private func showServerNotices(to output: (any TextOutput)?) {
+    for remark in workbench.servers.flatMap({ $0.engine.takeNotices() }) {
       self.output.flush()
       errorRenderer.render(noticesOf: .tag("", notices: [remark]), to: output ?? errors)
       errors.flush()
@@ -70,16 +70,16 @@ extension Console {
 
   /// Writes lines prefixed with their session's label, unless it is the current session.
   private func write(
-    of conversation: HostedSession, _ current: HostedSession?, to output: any TextOutput,
+    of session: HostedSession, _ current: HostedSession?, to output: any TextOutput,
     _ write: (any TextOutput) throws(EngineError) -> Void
   ) {
     let buffer = TextBuffer()
     do throws(EngineError) { try write(buffer) } catch {
       renderer.render(error, in: "", to: buffer)
     }
-    guard conversation !== current else { return output.write(buffer.bytes) }
+    guard session !== current else { return output.write(buffer.bytes) }
     for line in buffer.text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
-      output.write("\(conversation.label)> \(line)\n")
+      output.write("\(session.label)> \(line)\n")
     }
   }
 
@@ -98,15 +98,15 @@ extension Console {
 
   /// Sleeps until a blocked session's statement completes or times out, so that its next statement
   /// can run.
-  func awaitAnswer(of conversation: HostedSession, at place: Place?) -> ExitStatus? {
-    while conversation.isWaiting {
+  func awaitResult(of session: HostedSession, at location: ScriptLocation?) -> ExitStatus? {
+    while session.isWaiting {
       guard let milliseconds = workbench.millisecondsToDeadline else {
-        return report(.stillWaiting(conversation.label), in: "", at: place)
+        return report(.stillWaiting(session.label), in: "", at: location)
       }
       if workbench.interrupt.isSet {
-        workbench.cancelWait(of: conversation)
-        logEndOfWait(of: conversation)
-        return report(.interrupted(), in: "", at: place)
+        workbench.cancelWait(of: session)
+        logEndOfWait(of: session)
+        return report(.interrupted(), in: "", at: location)
       }
       output.flush()
       sleep(milliseconds)
@@ -117,9 +117,9 @@ extension Console {
 
   /// At the end of a script, waits for all blocked statements to complete or time out.
   public func awaitAll() -> ExitStatus {
-    for host in workbench.spokenHosts {
-      for conversation in host.hostedSessions where conversation.isWaiting {
-        if let failure = awaitAnswer(of: conversation, at: nil) { return failure }
+    for host in workbench.activeHosts {
+      for session in host.hostedSessions where session.isWaiting {
+        if let failure = awaitResult(of: session, at: nil) { return failure }
       }
     }
     return .ok

@@ -27,16 +27,17 @@ extension Console {
     try? workbench.openSavedCluster(workbench.currentFamilyIndex)
     let fork = workbench.forks(of: workbench.currentFamilyIndex).current
     if let server = workbench.chosenServer(of: workbench.currentFamilyIndex) {
-      text += "=\(server.engine.connection.place)"
+      text += "=\(server.engine.connection.endpoint)"
     } else if fork != Workbench.mainFork {
       text += fork.hasPrefix("@") ? fork : "~\(fork)"
     }
     text += HostedSession.suffix(of: workbench.currentSessionName)
-    if let conversation = workbench.currentSessionIfOpen {
-      text += conversation.session.prompting?.promptMark ?? ""
-      let unsafeCount = conversation.host.isBusy ? 0 : conversation.host.engine.exposure.recordCount
+    if let hostedSession = workbench.currentSessionIfOpen {
+      text += hostedSession.session.promptSupport?.promptMark ?? ""
+      let unsafeCount =
+        hostedSession.host.isBusy ? 0 : hostedSession.host.engine.unsyncedWrites.recordCount
       if unsafeCount > 0 { text += "*\(unsafeCount)" }
-      if conversation.isWaiting { text += "…" }
+      if hostedSession.isWaiting { text += "…" }
     }
     return TerminalText.escaped(text, keepsColors: false) + "> "
   }
@@ -49,11 +50,11 @@ extension Console {
   /// Handles Ctrl-C at the prompt by canceling the current session's wait.
   public func cancelCurrentWait() {
     if let comparison { return comparison.cancelWaits() }
-    guard let conversation = workbench.currentSessionIfOpen, conversation.isWaiting else {
+    guard let hostedSession = workbench.currentSessionIfOpen, hostedSession.isWaiting else {
       return
     }
-    workbench.cancelWait(of: conversation)
-    logEndOfWait(of: conversation)
+    workbench.cancelWait(of: hostedSession)
+    logEndOfWait(of: hostedSession)
     show(workbench.takeEvents(), beside: nil)
   }
 }

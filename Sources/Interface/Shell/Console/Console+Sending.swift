@@ -15,22 +15,23 @@ extension Console {
 
   /// Runs a statement as the command after it specifies.
   func send(
-    _ statement: Span<UInt8>, as line: String, in conversation: HostedSession, at place: Place?
+    _ statement: Span<UInt8>, as line: String, in session: HostedSession,
+    at location: ScriptLocation?
   ) -> ExitStatus? {
     let words = MetaCall.words(of: variables.substituting(line))
     let argument = words.count > 1 ? words[1] : nil
     let text = statement.withUnsafeBufferPointer(Array.init)
     func run(into consumer: @escaping Consumer) -> ExitStatus? {
-      self.run(text.span, in: conversation, at: place, into: consumer)
+      self.run(text.span, in: session, at: location, into: consumer)
     }
     let command = words.first ?? ""
-    if argument == nil, command == "\\g" { return self.run(statement, in: conversation, at: place) }
+    if argument == nil, command == "\\g" { return self.run(statement, in: session, at: location) }
     if argument == nil, command == "\\gx" {
-      return inColumns { self.run(statement, in: conversation, at: place) }
+      return withVerticalFormat { self.run(statement, in: session, at: location) }
     }
     do throws(EngineError) {
       guard command != "\\watch" else {
-        return try `repeat`(statement, every: argument ?? "2", in: conversation, at: place)
+        return try `repeat`(statement, every: argument ?? "2", in: session, at: location)
       }
       guard comparison == nil else {
         throw .usage(
@@ -47,23 +48,24 @@ extension Console {
       case "\\gexec":
         var texts: [[UInt8]] = []
         let failure = run { [self] outcome throws(EngineError) in texts = try values(of: outcome) }
-        return failure ?? runAll(texts, in: conversation, at: place)
+        return failure ?? runAll(texts, in: session, at: location)
       default:
-        guard !word.hasPrefix("|") else { throw .notThereYet("\\g into a program") }
+        guard !word.hasPrefix("|") else { throw .notSupportedYet("\\g into a program") }
         let write: Consumer = { [self] outcome throws(EngineError) in
           let file = try files.create(word)
           try renderCheckingFormulas(outcome, to: file)
           try file.finish()
         }
-        return command == "\\gx" ? inColumns { run(into: write) } : run(into: write)
+        return command == "\\gx" ? withVerticalFormat { run(into: write) } : run(into: write)
       }
     } catch {
-      return report(error, in: "", at: place)
+      return report(error, in: "", at: location)
     }
   }
 
   /// Runs `work` with tables in the vertical format, one line per column.
-  private func inColumns<T, Failure>(_ work: () throws(Failure) -> T) throws(Failure) -> T {
+  private func withVerticalFormat<T, Failure>(_ work: () throws(Failure) -> T) throws(Failure) -> T
+  {
     let before = presentation.format
     if [.aligned, .box, .tsv].contains(before) { presentation.format = .vertical }
     defer { presentation.format = before }
@@ -110,12 +112,12 @@ extension Console {
     return texts
   }
 
-  private func runAll(_ texts: [[UInt8]], in conversation: HostedSession, at place: Place?)
+  private func runAll(_ texts: [[UInt8]], in session: HostedSession, at location: ScriptLocation?)
     -> ExitStatus?
   {
     var worst: ExitStatus?
     for text in texts {
-      guard let failure = run(text.span, in: conversation, at: place) else { continue }
+      guard let failure = run(text.span, in: session, at: location) else { continue }
       worst = failure
       guard stopsOnError.map({ !$0 }) ?? keepsGoing else { break }
     }
@@ -135,13 +137,14 @@ extension Console {
 
   /// Repeats a statement until Ctrl-C, a failure or a closed output.
   func `repeat`(
-    _ statement: Span<UInt8>, every text: String, in conversation: HostedSession, at place: Place?
+    _ statement: Span<UInt8>, every text: String, in session: HostedSession,
+    at location: ScriptLocation?
   ) throws(EngineError) -> ExitStatus? {
     guard let seconds = Double(text), seconds >= 0, seconds < 1e6 else {
       throw .usage("\\watch: incorrect interval value \"\(text)\"")
     }
     while !workbench.interrupt.isSet, !output.isClosed {
-      if let failure = run(statement, in: conversation, at: place) { return failure }
+      if let failure = run(statement, in: session, at: location) { return failure }
       output.flush()
       sleep(Int(seconds * 1000))
       showIdleEvents()

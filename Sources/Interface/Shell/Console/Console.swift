@@ -40,9 +40,9 @@ public final class Console {
     didSet { presentation.isRedirected = redirection != nil }
   }
   /// The last statement typed, which `\watch 2` repeats.
-  var lastStatement: (text: [UInt8], conversation: HostedSession)?
+  var lastStatement: (text: [UInt8], hostedSession: HostedSession)?
   /// Whether the warning about non-UTF-8 input has been shown.
-  private var hasToldOfEncoding = false
+  private var hasWarnedAboutEncoding = false
   public var showsTiming = false
   /// Whether `\quit` has been entered.
   public internal(set) var isQuitting = false
@@ -69,17 +69,17 @@ public final class Console {
   /// The terms that `\help` defines. They are parsed on first use.
   public var glossary: () -> Glossary = { Glossary(markdown: "") }
   /// Asks the user a yes-or-no question; nil if the session is not interactive.
-  public var ask: ((_ question: String) -> Bool)?
+  public var confirm: ((_ question: String) -> Bool)?
   /// Reads a reply from the user, completing from `choices`. It returns nil after Ctrl-C, and is
   /// nil if the session is not interactive.
-  public var readAnswer: ((_ prompt: String, _ choices: [String]) -> String?)?
+  public var readReply: ((_ prompt: String, _ choices: [String]) -> String?)?
   /// Shows long output in a pager, for `\last --pager`. Provided by the terminal layer.
   public var page:
     ((_ write: (any TextOutput) throws(EngineError) -> Void) throws(EngineError) -> Void)?
   /// Runs lessons until the learner quits, for `\learn`. Provided by the terminal layer.
   public var learn: ((_ arguments: [String]) throws(EngineError) -> Void)?
   /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.
-  public var settleDraft: ((_ path: String) throws(EngineError) -> String)?
+  public var finalizeDraft: ((_ path: String) throws(EngineError) -> String)?
   /// Restores or discards the statements of a lost session, for `\recover`.
   public var recover: ((_ isDropped: Bool) throws(EngineError) -> Outcome)?
   /// Set in interactive sessions while data is only in memory.
@@ -92,7 +92,7 @@ public final class Console {
   public var sleep: (_ milliseconds: Int) -> Void = { _ in }
 
   public internal(set) var renderer: Renderer
-  let last = LastAnswer()
+  let last = LastResult()
   var player = Player()
   var watch = Watch()
   var recorder: Recorder?
@@ -105,8 +105,8 @@ public final class Console {
   var comparedRun: ComparedRun?
   /// Set while `\compare` sends the input to copies under different settings.
   var comparison: Comparison?
-  var failureOfFile = FileFailure()
-  private var settlingFailure: EngineError?
+  var fileFailure = FileFailure()
+  private var lastFlushError: EngineError?
 
   public init(
     workbench: Workbench, presentation: Presentation, output: any TextOutput,
@@ -132,62 +132,63 @@ public final class Console {
   /// Runs one statement and shows its result, or passes it to a consumer.
   /// - Returns: nil if it succeeded.
   func run(
-    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?,
+    _ statement: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation?,
     into consumer: Consumer? = nil
   ) -> ExitStatus? {
-    if conversation.isWaiting, let failure = awaitAnswer(of: conversation, at: place) {
+    if hostedSession.isWaiting, let failure = awaitResult(of: hostedSession, at: location) {
       return failure
     }
-    if consumer == nil, let line = conversation.session.importExport?.workbenchLine(for: statement),
-      (try? workbench.currentSession()) === conversation
+    if consumer == nil,
+      let line = hostedSession.session.importExport?.workbenchCommand(for: statement),
+      (try? workbench.currentSession()) === hostedSession
     {
-      let status = runCommand(line, at: place)
+      let status = runCommand(line, at: location)
       return status == .ok ? nil : status
     }
     if presentation.hasPrompt, runDepth == 0 {
-      lastStatement = (statement.withUnsafeBufferPointer { Array($0) }, conversation)
+      lastStatement = (statement.withUnsafeBufferPointer { Array($0) }, hostedSession)
     }
-    if let place { tellOfEncoding(statement, in: conversation, at: place) }
+    if let location { warnAboutEncoding(statement, in: hostedSession, at: location) }
     if let runMeter {
       output.flush()
       runMeter.begin()
     }
     if let consumer {
       let text = variables.substituting(statement) ?? statement.withUnsafeBufferPointer(Array.init)
-      return runExactly(text.span, in: conversation, at: place, into: consumer)
+      return runExactly(text.span, in: hostedSession, at: location, into: consumer)
     }
-    guard !hasExtras else { return runWithExtras(statement, in: conversation, at: place) }
+    guard !hasExtras else { return runWithExtras(statement, in: hostedSession, at: location) }
     var failure: ExitStatus?
     do throws(EngineError) {
-      try show(try workbench.execute(statement, in: conversation, files), to: output)
+      try show(try workbench.execute(statement, in: hostedSession, files), to: output)
     } catch {
-      failure = report(error, in: text(statement), at: place)
+      failure = report(error, in: text(statement), at: location)
     }
-    showEvents(of: conversation)
+    showEvents(of: hostedSession)
     return failure
   }
 
   private func show(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
-    showRemarks(of: outcome)
+    showNotices(of: outcome)
     try render(outcome, to: output)
     if workbench.interrupt.isSet, outcome.mayBeLong { throw .interrupted() }
   }
 
   /// Writes the engine's notices to standard error when results are not being read interactively.
-  func showRemarks(of outcome: Outcome) {
+  func showNotices(of outcome: Outcome) {
     if !presentation.isTerminal || quietRun != nil { warn(outcome.notices) }
   }
 
   /// Writes a result, unless a file is running quietly. At the prompt, it is kept for `\last`.
   func render(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
     if quietRun != nil {
-      try quietRun?.pass(outcome, interrupt: workbench.interrupt)
+      try quietRun?.drain(outcome, interrupt: workbench.interrupt)
       return
     }
-    if screen?.takes(outcome) == true { return }
+    if screen?.intercepts(outcome) == true { return }
     guard presentation.hasPrompt else { return try renderCheckingFormulas(outcome, to: output) }
     defer { last.end() }
-    try renderCheckingFormulas(last.keeping(outcome, runMeter), to: output)
+    try renderCheckingFormulas(last.retaining(outcome, runMeter), to: output)
   }
 
   /// Whether statements need any processing besides execution.
@@ -198,26 +199,29 @@ public final class Console {
   }
 
   private func runWithExtras(
-    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?
+    _ statement: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation?
   ) -> ExitStatus? {
     if let replaced = variables.substituting(statement) {
-      return runReplaced(replaced, in: conversation, at: place)
+      return runSubstituted(replaced, in: hostedSession, at: location)
     }
-    return runExactly(statement, in: conversation, at: place)
+    return runExactly(statement, in: hostedSession, at: location)
   }
 
   /// Runs text after variable substitution, which may have produced several statements.
-  private func runReplaced(_ text: [UInt8], in conversation: HostedSession, at place: Place?)
+  private func runSubstituted(
+    _ text: [UInt8], in hostedSession: HostedSession, at location: ScriptLocation?
+  )
     -> ExitStatus?
   {
     var start = 0
     var worst: ExitStatus?
     while start < text.count {
       let rest = text.span.extracting(start..<text.count)
-      guard case .statement(let count) = conversation.session.extent(of: rest, isAtEnd: true) else {
+      guard case .statement(let count) = hostedSession.session.extent(of: rest, isAtEnd: true)
+      else {
         break
       }
-      let status = runExactly(rest.extracting(0..<count), in: conversation, at: place)
+      let status = runExactly(rest.extracting(0..<count), in: hostedSession, at: location)
       if let status {
         worst = status
         guard stopsOnError.map({ !$0 }) ?? keepsGoing else { break }
@@ -228,23 +232,23 @@ public final class Console {
   }
 
   private func runExactly(
-    _ statement: Span<UInt8>, in conversation: HostedSession, at place: Place?,
+    _ statement: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation?,
     into consumer: Consumer? = nil
   ) -> ExitStatus? {
-    if runDepth <= 1 { echo?(text(statement), label(of: conversation)) }
-    observer?(.started(text(statement), label: conversation.label))
-    if let comparison { return comparison.run(text(statement), at: place) }
-    guard comparedRun?.begin(text(statement), in: conversation, at: place) != false else {
+    if runDepth <= 1 { echo?(text(statement), label(of: hostedSession)) }
+    observer?(.started(text(statement), label: hostedSession.label))
+    if let comparison { return comparison.run(text(statement), at: location) }
+    guard comparedRun?.begin(text(statement), in: hostedSession, at: location) != false else {
       return nil
     }
-    recorder?.record(statement, in: conversation, of: self)
-    let isLogged = log(statement, in: conversation)
+    recorder?.record(statement, in: hostedSession, of: self)
+    let isLogged = log(statement, in: hostedSession)
     if isLogged { statementLog?.note(isRunning: true) }
     let start = showsTiming ? stopwatch.monotonicNanoseconds : 0
     var failure: ExitStatus?
     var hasRun = false
     do throws(EngineError) {
-      let outcome = try workbench.execute(statement, in: conversation, files)
+      let outcome = try workbench.execute(statement, in: hostedSession, files)
       hasRun = true
       if let consumer {
         warn(outcome.notices)
@@ -257,11 +261,11 @@ public final class Console {
       recorder?.note(success: hasRun && consumer != nil)
       comparedRun?.note(error)
       if isLogged, !hasRun, error.category == .interrupted { statementLog?.noteInterrupt() }
-      failure = report(error, in: text(statement), at: place)
+      failure = report(error, in: text(statement), at: location)
     }
     if isLogged { statementLog?.note(isRunning: false) }
     if showsTiming, quietRun == nil { showTiming(since: start) }
-    showEvents(of: conversation)
+    showEvents(of: hostedSession)
     if watch.isOn { showWatched() }
     return failure
   }
@@ -291,20 +295,22 @@ public final class Console {
   /// Prints an error.
   /// - Returns: the exit status for a script that stops at this error.
   @discardableResult
-  public func report(_ error: EngineError, in statement: String, at place: Place?) -> ExitStatus {
+  public func report(_ error: EngineError, in statement: String, at location: ScriptLocation?)
+    -> ExitStatus
+  {
     observer?(.failed)
     if let recorder, recorder.form == .lesson {
       renderer.render(error, in: statement, to: recorder.transcript)
     }
     output.flush()
     errorRenderer.render(noticesOf: error, to: errors)
-    if let place {
+    if let location {
       let statementStart = statement.utf8.prefix { Whitespace.contains($0) }
       let before = error.span.map { statement.utf8.prefix($0.start) } ?? statementStart
-      let line = place.line + before.count { $0 == 0x0A }
-      errors.write("\(place.file):\(line): ")
+      let line = location.line + before.count { $0 == 0x0A }
+      errors.write("\(location.file):\(line): ")
     }
-    var shown = aliases?.improving(error, of: statement, in: workbench.lastHost?.family) ?? error
+    var shown = aliases?.addingHint(error, of: statement, in: workbench.lastHost?.family) ?? error
     if let hint = familyHints?.hint(for: shown, of: statement, workbench) { shown.hint = hint }
     if let hint = PastedText.hint(for: shown, in: statement) { shown.hint = hint }
     errorRenderer.render(shown, in: statement, to: errors)
@@ -319,17 +325,18 @@ public final class Console {
 
   /// Warns once that a file is not UTF-8. Each family interprets the bytes itself, so a name may be
   /// garbled.
-  private func tellOfEncoding(_ text: Span<UInt8>, in conversation: HostedSession, at place: Place)
-  {
-    guard !hasToldOfEncoding else { return }
+  private func warnAboutEncoding(
+    _ text: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation
+  ) {
+    guard !hasWarnedAboutEncoding else { return }
     let isWrong = text.withUnsafeBufferPointer { bytes in
       bytes.reduce(0, |) >= 0x80 && String(validating: bytes, as: UTF8.self) == nil
     }
-    guard isWrong, !conversation.host.family.shellSupport.checksEncoding else { return }
-    hasToldOfEncoding = true
+    guard isWrong, !hostedSession.host.family.shellSupport.checksEncoding else { return }
+    hasWarnedAboutEncoding = true
     output.flush()
     errors.write(
-      "\(place.file):\(place.line): this line is not valid UTF-8; "
+      "\(location.file):\(location.line): this line is not valid UTF-8; "
         + "convert the file with iconv -f WINDOWS-1252 -t UTF-8\n")
     errors.flush()
   }
@@ -340,12 +347,12 @@ public final class Console {
     // The output checks the log writes that its results depend on, so it must come first.
     output.flush()
     do throws(EngineError) {
-      try workbench.settle()
-      settlingFailure = nil
+      try workbench.flushBuffers()
+      lastFlushError = nil
     } catch {
       // Report a persistent error, such as a full disk, only once instead of before every prompt.
-      if error != settlingFailure { report(error, in: "", at: nil) }
-      settlingFailure = error
+      if error != lastFlushError { report(error, in: "", at: nil) }
+      lastFlushError = error
     }
     redirection?.flush()
     recorder?.flush()

@@ -69,18 +69,18 @@ final class Recorder {
       """)
   }
 
-  func record(_ statement: Span<UInt8>, in conversation: HostedSession, of console: Console) {
+  func record(_ statement: Span<UInt8>, in hostedSession: HostedSession, of console: Console) {
     writePlayed()
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
-    guard !conversation.session.hasPassword(in: text) else { return omit(of: console) }
+    guard !hostedSession.session.hasPassword(in: text) else { return omit(of: console) }
     guard runDepth == 0 else { return }
     var lines = text.drop(while: \.isWhitespace)
     while lines.last?.isWhitespace == true { lines.removeLast() }
     if form == .lesson {
-      currentLabel = conversation.label
-      begin(conversation.label, String(lines))
+      currentLabel = hostedSession.label
+      begin(hostedSession.label, String(lines))
     } else {
-      begin(conversation.label, Self.terminated(String(lines), in: conversation.session))
+      begin(hostedSession.label, Self.terminated(String(lines), in: hostedSession.session))
     }
   }
 
@@ -96,7 +96,7 @@ final class Recorder {
 
   func record(command line: String, _ call: MetaCall, of console: Console) {
     writePlayed()
-    guard !console.isAboutPlaying(call) else {
+    guard !console.isPlaybackControl(call) else {
       writePending(failed: false)
       isOmitting = true
       return
@@ -184,8 +184,8 @@ final class Recorder {
       }
       self.pending = nil
     }
-    let answer = transcript.take()
-    if !isOmitting { file.write(answer) }
+    let output = transcript.take()
+    if !isOmitting { file.write(output) }
   }
 
   /// Records a client's statement.
@@ -275,15 +275,15 @@ extension Console {
       self.recorder = nil
       workbench.recordClient = nil
       try recorder.end()
-      let words = recorder.form == .lesson ? try settleDraft?(recorder.path) : nil
-      return .said("recording ended" + (words.map { ": \($0)" } ?? ""))
+      let words = recorder.form == .lesson ? try finalizeDraft?(recorder.path) : nil
+      return .message("recording ended" + (words.map { ": \($0)" } ?? ""))
     }
     if files.hasContent(name) {
-      guard let ask else {
+      guard let confirm else {
         throw .usage("'\(name)' already exists", hint: "Record to another file.")
       }
-      guard ask("'\(name)' already exists. Replace it?") else {
-        return .said("recording was not started")
+      guard confirm("'\(name)' already exists. Replace it?") else {
+        return .message("recording was not started")
       }
     }
     let file = try files.create(name)
@@ -294,7 +294,7 @@ extension Console {
     if let recorder, recorder.form == .script {
       workbench.recordClient = { [unowned workbench] in recorder.record($1, of: $0, in: workbench) }
     }
-    return .said("recording to \(name)")
+    return .message("recording to \(name)")
   }
 
   /// Closes an active recording, also at process exit. A failed write is reported and sets
@@ -305,7 +305,7 @@ extension Console {
     workbench.recordClient = nil
     do throws(EngineError) {
       try recorder.end()
-      if recorder.form == .lesson { _ = try settleDraft?(recorder.path) }
+      if recorder.form == .lesson { _ = try finalizeDraft?(recorder.path) }
     } catch {
       hasLostRecording = true
       report(error, in: "", at: nil)

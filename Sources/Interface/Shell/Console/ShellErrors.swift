@@ -11,11 +11,11 @@ extension EngineError {
   static func unknownCommand(_ name: String, known: [String]) -> EngineError {
     EngineError(
       "usage", .usage, "there is no command '\\\(name)'",
-      hint: NearestName.hint(name, among: NearestName.harmless(known), prefix: "\\")
+      hint: NearestName.hint(name, among: NearestName.nonDestructive(known), prefix: "\\")
         ?? "\\help lists the commands")
   }
 
-  static func notThereYet(_ what: String) -> EngineError {
+  static func notSupportedYet(_ what: String) -> EngineError {
     EngineError("unsupported", .unsupported, "\(what) is not supported yet")
   }
 

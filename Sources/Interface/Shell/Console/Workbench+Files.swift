@@ -6,15 +6,15 @@ import Workbench
 extension Workbench {
   /// Runs a statement, attaching the files that it reads.
   func execute(
-    _ statement: Span<UInt8>, in conversation: HostedSession, _ files: any FileStore,
+    _ statement: Span<UInt8>, in hostedSession: HostedSession, _ files: any FileStore,
     parameters: Parameters = .none
   ) throws(EngineError) -> Outcome {
-    guard let names = conversation.session.importExport?.filesRead(by: statement), !names.isEmpty
-    else { return try execute(statement, parameters: parameters, in: conversation) }
+    guard let names = hostedSession.session.importExport?.filesRead(by: statement), !names.isEmpty
+    else { return try execute(statement, parameters: parameters, in: hostedSession) }
     let text = statement.withUnsafeBufferPointer { Array($0) }
-    let (attached, notices) = try read(names, for: conversation, files)
+    let (attached, notices) = try read(names, for: hostedSession, files)
     let whole = AttachedFiles.joined(text, attached)
-    let outcome = try execute(whole.span, parameters: parameters, in: conversation)
+    let outcome = try execute(whole.span, parameters: parameters, in: hostedSession)
     switch outcome {
     case .tag(let tag, let own): return .tag(tag, notices: notices + own)
     case .rows(let rows) where !notices.isEmpty: return .rows(ObservedRows(rows, notices: notices))
@@ -23,7 +23,7 @@ extension Workbench {
   }
 
   /// Unpacks and decodes files as `\import` does. A script among them may read further files.
-  private func read(_ names: [String], for conversation: HostedSession, _ files: any FileStore)
+  private func read(_ names: [String], for hostedSession: HostedSession, _ files: any FileStore)
     throws(EngineError) -> (files: [AttachedFiles.File], notices: [String])
   {
     var open = names
@@ -42,7 +42,7 @@ extension Workbench {
         throw .interrupted()
       }
       found.append((name, content))
-      open += conversation.session.importExport?.filesRead(by: content.span) ?? []
+      open += hostedSession.session.importExport?.filesRead(by: content.span) ?? []
     }
     return (found, notices)
   }

@@ -73,7 +73,7 @@ public final class ControlServer {
     terminal.console.errorRenderer = Renderer(Presentation())
     terminal.console.familyHints = FamilyHints()
     terminal.output.willFlush = { [unowned workbench, unowned terminal] in
-      do throws(EngineError) { try workbench.settleChanges() } catch {
+      do throws(EngineError) { try workbench.flushChanges() } catch {
         (terminal.output.bytes, terminal.logFailure) = ([], error)
       }
     }
@@ -99,11 +99,11 @@ public final class ControlServer {
     let end = bytes.firstIndex(of: 0x0A)
     call.input += bytes[..<(end ?? bytes.count)]
     guard call.input.count <= ControlRequest.sizeBytesMax else {
-      return refuse(call, "the control request is larger than 16 MB")
+      return reject(call, "the control request is larger than 16 MB")
     }
     guard end != nil else { return }
     guard let request = ControlRequest(line: call.input) else {
-      return refuse(call, "this socket accepts only the requests of `loupe control`")
+      return reject(call, "this socket accepts only the requests of `loupe control`")
     }
     (call.request, call.input) = (request, [])
     if let width = request.width {
@@ -113,10 +113,10 @@ public final class ControlServer {
       if let name = request.format { call.presentation.format = try OutputFormat.named(name) }
       call.route.family = workbench.currentFamilyIndex
       if let name = request.family { call.route.family = try workbench.familyIndex(named: name) }
-    } catch { refuse(call, error.message + (error.hint.map { "\nHINT:  \($0)" } ?? "")) }
+    } catch { reject(call, error.message + (error.hint.map { "\nHINT:  \($0)" } ?? "")) }
   }
 
-  private func refuse(_ call: Call, _ message: String) {
+  private func reject(_ call: Call, _ message: String) {
     call.response.errors = Array("loupe: \(message)\n".utf8)
     (call.response.status, call.isFinished, call.input) = (.usage, true, [])
   }
@@ -124,9 +124,9 @@ public final class ControlServer {
   /// Ends a connection, and cancels the statements that it waits for.
   public func close(_ id: Int) {
     guard let index = calls.firstIndex(where: { $0.id == id }) else { return }
-    for conversation in calls.remove(at: index).waits {
-      conversation.listener = nil
-      if conversation.isOpen, conversation.isWaiting { workbench.cancelWait(of: conversation) }
+    for session in calls.remove(at: index).waits {
+      session.listener = nil
+      if session.isOpen, session.isWaiting { workbench.cancelWait(of: session) }
     }
   }
 
@@ -147,7 +147,7 @@ public final class ControlServer {
 
   /// Runs the next command of each request that is not waiting.
   /// - Returns: whether anything ran.
-  public func proceed() -> Bool {
+  public func runPendingCommands() -> Bool {
     var hasRun = false
     for call in calls where call.request != nil && !call.isFinished && !call.isRunning {
       guard owns(call.id), !call.waits.contains(where: { $0.isOpen && $0.isWaiting }) else {
@@ -236,19 +236,19 @@ public final class ControlServer {
       console.isQuitting = false
     }
     call.waits = waitingSessions.filter { new in !earlier.contains { $0 === new } }
-    for conversation in call.waits {
-      conversation.listener = { [weak call] in call?.events.append($0) }
+    for session in call.waits {
+      session.listener = { [weak call] in call?.events.append($0) }
       // The caller can disconnect while its command runs.
       if !owns(call.id) {
-        conversation.listener = nil
-        workbench.cancelWait(of: conversation)
+        session.listener = nil
+        workbench.cancelWait(of: session)
       }
     }
   }
 
   /// The blocked sessions that belong to no client and no other request.
   private var waitingSessions: [HostedSession] {
-    workbench.spokenHosts.flatMap(\.hostedSessions).filter { $0.isWaiting && $0.listener == nil }
+    workbench.activeHosts.flatMap(\.hostedSessions).filter { $0.isWaiting && $0.listener == nil }
   }
 
   private func showEndedWaits(of call: Call, in console: Console) {
@@ -268,7 +268,7 @@ public final class ControlServer {
     if finishedCount < call.waits.count {
       fail(call, "the session ended before its statement", in: console)
     }
-    for conversation in call.waits { conversation.listener = nil }
+    for session in call.waits { session.listener = nil }
     (call.waits, call.events) = ([], [])
   }
 

@@ -5,12 +5,12 @@ import Rendering
 import Workbench
 
 /// `\vs`: one query in every family that supports it, run on the same sample data.
-struct Versus: Snapshot {
+struct Versus: ViewModel {
   struct Side: Equatable, Sendable {
     var family: String
     var statement: String
     /// The query's result, on one line.
-    var answer: String
+    var result: String
     /// The `\why` explanation of the query; empty if there is none.
     var work: String
     /// The size of the sample on disk.
@@ -21,12 +21,12 @@ struct Versus: Snapshot {
     var rows: [[String]]
   }
 
-  var wish: String
+  var goal: String
   var sides: [Side]
 
   /// Runs the query in separate, in-memory databases.
-  init(_ intention: Intention, families: [Family], budget: StatementBudget) throws(EngineError) {
-    wish = intention.wish
+  init(_ intention: ExampleQuery, families: [Family], budget: StatementBudget) throws(EngineError) {
+    goal = intention.summary
     sides = []
     var disks: [String: MemoryDisk] = [:]
     let workbench = Workbench(
@@ -36,23 +36,23 @@ struct Versus: Snapshot {
         disks[family] = disk
         return disk
       }, clock: WorkbenchClock(virtual: VirtualClock()), budget: budget)
-    let answers = TextBuffer()
+    let output = TextBuffer()
     let console = Console(
-      workbench: workbench, presentation: Presentation(), output: answers, errors: answers)
+      workbench: workbench, presentation: Presentation(), output: output, errors: output)
     func run(_ line: String) throws(EngineError) {
       let status = console.runText(line)
-      let answer = answers.take()
+      let text = output.take()
       guard status == .ok else {
-        throw EngineError("vs", .conflict, "\(line): \(answer.prefix { $0 != "\n" })")
+        throw EngineError("vs", .conflict, "\(line): \(text.prefix { $0 != "\n" })")
       }
     }
-    for way in intention.ways where workbench.familyNames.contains(way.family) {
+    for way in intention.variants where workbench.familyNames.contains(way.family) {
       workbench.switchTo(family: try workbench.familyIndex(named: way.family))
       for line in ["\\sample \(intention.sample)"] + way.preparation { try run(line) }
       let statement = Array(way.statement.utf8)
       let outcome = try workbench.execute(statement.span, in: try workbench.currentSession())
-      try console.renderer.render(outcome, to: answers)
-      let lines = answers.take().split(separator: "\n")
+      try console.renderer.render(outcome, to: output)
+      let lines = output.take().split(separator: "\n")
       var rows = lines.map { line in
         line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
       }
@@ -60,7 +60,7 @@ struct Versus: Snapshot {
       if case .rows = outcome, !rows.isEmpty { columns = rows.removeFirst() }
       let why = workbench.why()
       let work = why?.claim?.words ?? why.map { Self.steps(in: $0.figure()) } ?? ""
-      try workbench.settle()
+      try workbench.flushBuffers()
       var sizeBytes = 0
       if let disk = disks[way.family] {
         do throws(DiskError) {
@@ -69,9 +69,9 @@ struct Versus: Snapshot {
       }
       sides.append(
         Side(
-          family: way.family, statement: way.statement, answer: lines.joined(separator: "; "),
+          family: way.family, statement: way.statement, result: lines.joined(separator: "; "),
           work: work,
-          sizeBytes: sizeBytes, promise: way.promise, columns: columns, rows: rows))
+          sizeBytes: sizeBytes, promise: way.remark, columns: columns, rows: rows))
     }
   }
 
@@ -94,7 +94,7 @@ struct Versus: Snapshot {
     let notes = sides.map(Self.notes).joined(separator: [FigureNote("", "")])
     return .panel(
       Figure.Panel(
-        title: "vs", subject: wish, facts: [counted(sides.count, "family", "families")],
+        title: "vs", subject: goal, facts: [counted(sides.count, "family", "families")],
         body: .notes(Array(notes)), claim: nil))
   }
 
@@ -132,21 +132,30 @@ extension MetaCommand {
     examples: [
       .init("\\vs friends of friends", "compares graph traversal, joins and sets"),
       .init("\\vs job", "claims the next job from a work queue"),
-    ], argument: .words(Intention.all.map(\.name))
+    ], argument: .words(ExampleQuery.all.map(\.name))
   ) { (call) throws(EngineError) in
     guard !call.arguments.isEmpty else {
       return .view(
         name: "help",
-        HelpPage(lines: HelpColumns.lines(Intention.all.map { ("\\vs \($0.name)", $0.wish) })))
+        HelpPage(lines: HelpColumns.lines(ExampleQuery.all.map { ("\\vs \($0.name)", $0.summary) }))
+      )
     }
     let text = call.arguments.joined(separator: " ")
-    guard let intention = Intention.named(text) else {
+    guard let intention = ExampleQuery.named(text) else {
       throw .usage(
         "no predefined query matches '\(text)'",
-        hint: "The queries are: \(Intention.all.map(\.name).joined(separator: ", ")).")
+        hint: "The queries are: \(ExampleQuery.all.map(\.name).joined(separator: ", ")).")
     }
     let budget = call.workbench.budget
     return .view(
       name: "vs", try Versus(intention, families: call.workbench.families, budget: budget))
   }
+}
+
+extension Versus: RenamedJSONKeys {
+  static let jsonKeys = ["goal": "wish"]
+}
+
+extension Versus.Side: RenamedJSONKeys {
+  static let jsonKeys = ["result": "answer"]
 }

@@ -2,7 +2,7 @@ import EngineAPI
 import Rendering
 
 /// A help page, as lines of text.
-struct HelpPage: Snapshot {
+struct HelpPage: ViewModel {
   var lines: [String]
 
   func figure() -> Figure { .stack(lines.map { .text($0) }) }

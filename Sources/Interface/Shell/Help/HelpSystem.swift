@@ -209,7 +209,7 @@ struct HelpSystem {
     if !page.examples.isEmpty { lines += ["", "Examples"] }
     for example in page.examples {
       lines.append("  > \(example.statement)")
-      lines += example.answer.split(separator: "\n", omittingEmptySubsequences: false)
+      lines += example.output.split(separator: "\n", omittingEmptySubsequences: false)
         .map { "  \($0)" }
     }
     return lines
@@ -234,7 +234,7 @@ struct HelpSystem {
       + workbench.families.flatMap(\.names.aliases)
       + (console?.glossary().entries.map(\.term) ?? [])
     let hint =
-      NearestName.hint(name, among: NearestName.harmless(known))
+      NearestName.hint(name, among: NearestName.nonDestructive(known))
       ?? "\\help lists the topics"
     return EngineError("reference", .reference, "there is no help on '\(name)'", hint: hint)
   }

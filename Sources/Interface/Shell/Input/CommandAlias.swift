@@ -8,15 +8,15 @@ struct CommandAlias: Sendable {
   var intent: CommandIntent?
   /// The fallback for families that have no equivalent of their own, in the form of
   /// ``CommandEquivalent/line(_:)``. An empty string suppresses the hint.
-  var otherwise: String?
+  var fallback: String?
 
-  init(_ typed: [String], _ line: String) { (self.typed, otherwise) = (typed, line) }
+  init(_ typed: [String], _ line: String) { (self.typed, fallback) = (typed, line) }
 
-  init(_ typed: [String], _ intent: CommandIntent, otherwise: String? = nil) {
-    (self.typed, self.intent, self.otherwise) = (typed, intent, otherwise)
+  init(_ typed: [String], _ intent: CommandIntent, fallback: String? = nil) {
+    (self.typed, self.intent, self.fallback) = (typed, intent, fallback)
   }
 
-  private static let spoken = "`\\help` lists the statements of this family."
+  private static let helpHint = "`\\help` lists the statements of this family."
 
   /// All aliases. The first match wins.
   static let all: [CommandAlias] = [
@@ -72,7 +72,7 @@ struct CommandAlias: Sendable {
     // Statements in another query language.
     CommandAlias(["db.*.find**", "db.*.count**", "db.*.aggregate**"], .findDocuments),
     CommandAlias(["db.*.insert**"], .insertDocuments),
-    CommandAlias(["db.**"], .otherMongoCall, otherwise: spoken),
+    CommandAlias(["db.**"], .otherMongoCall, fallback: helpHint),
     CommandAlias(["select count(*) from *"], .countRows),
     CommandAlias(["select ** from ** group by **"], .groupRows),
     CommandAlias(["select ** from ** where **"], .filterRows),

@@ -18,18 +18,18 @@ struct CommandAliases {
 
   /// Adds a hint with the equivalent Loupe command to an error, if one is known.
   /// - Parameter statement: a statement of the family, or a command including its backslash.
-  func improving(_ error: EngineError, of statement: String, in family: Family?) -> EngineError {
+  func addingHint(_ error: EngineError, of statement: String, in family: Family?) -> EngineError {
     guard let family, statement.utf8.count <= Self.sizeBytesMax else { return error }
     let text = Self.normalized(statement)
     var improved = error
     if let line = line(for: text, in: family) {
       improved.hint = line.hasSuffix(".") ? line : "In Loupe, use `\(line)`"
     } else if error.hint?.hasPrefix("Did you mean") != false,
-      let home = home(of: text, from: family)
+      let home = owningFamily(of: text, from: family)
     {
       improved.hint =
-        text.utf8.count <= Self.shownSizeBytesMax && !NearestName.deletes(text)
-        ? "That is for \(home.name): `\(home.name) \(text)\(end(of: text, in: home))`"
+        text.utf8.count <= Self.shownSizeBytesMax && !NearestName.isDestructive(text)
+        ? "That is for \(home.name): `\(home.name) \(text)\(terminator(of: text, in: home))`"
         : "That is for \(home.name): type `\(home.name)` to switch to it."
     }
     return improved
@@ -44,7 +44,7 @@ struct CommandAliases {
     let bytes = Array(statement.utf8.drop(while: Whitespace.contains))
     guard workbench.route(bytes.span, in: bytes.indices) == nil else { return false }
     let text = Self.normalized(statement)
-    return line(for: text, in: family) != nil || home(of: text, from: family) != nil
+    return line(for: text, in: family) != nil || owningFamily(of: text, from: family) != nil
   }
 
   private func line(for text: String, in family: Family) -> String? {
@@ -57,7 +57,7 @@ struct CommandAliases {
     let equivalents = family.shellSupport.equivalents
     for alias in CommandAlias.all {
       let own = alias.intent.flatMap { equivalents[$0] }
-      guard let equivalent = own ?? alias.otherwise.map(CommandEquivalent.line),
+      guard let equivalent = own ?? alias.fallback.map(CommandEquivalent.line),
         let words = alias.typed.lazy.compactMap({ Glob($0).captures(of: text) }).first
       else { continue }
       switch equivalent {
@@ -66,7 +66,7 @@ struct CommandAliases {
         let native = workbench.families.first { other in
           alias.intent.flatMap { other.shellSupport.equivalents[$0] } == .native
         }
-        return native.map { "\($0.name) \(text)\(end(of: text, in: $0))" }
+        return native.map { "\($0.name) \(text)\(terminator(of: text, in: $0))" }
       case .line(let line):
         let filled = line.replacingLast("*", with: words.first ?? "")
           .replacingLast("%", with: words.last ?? "")
@@ -77,7 +77,7 @@ struct CommandAliases {
   }
 
   /// Another family that recognizes the text's first keyword, if `family` does not.
-  func home(of text: String, from family: Family) -> Family? {
+  func owningFamily(of text: String, from family: Family) -> Family? {
     guard let word = text.split(separator: " ").first?.lowercased(),
       !family.hasStatement(startingWith: word)
     else { return nil }
@@ -88,12 +88,13 @@ struct CommandAliases {
   }
 
   /// The terminator that the text needs in a family: `;` or the empty string.
-  private func end(of text: String, in family: Family) -> String {
+  private func terminator(of text: String, in family: Family) -> String {
     guard let index = workbench.families.firstIndex(where: { $0.name == family.name }),
-      let conversation = try? workbench.hostedSession(family: index, session: Workbench.mainSession)
+      let hostedSession = try? workbench.hostedSession(
+        family: index, session: Workbench.mainSession)
     else { return "" }
     let bytes = Array((text + "\n").utf8)
-    let extent = conversation.session.extent(of: bytes.span, isAtEnd: false)
+    let extent = hostedSession.session.extent(of: bytes.span, isAtEnd: false)
     return extent == .incomplete ? ";" : ""
   }
 

@@ -22,7 +22,8 @@ public struct FamilyHints {
       workbench.servers.isEmpty
     else { return nil }
     remainingCount -= 1
-    guard let home = home(of: statement, from: family, workbench), home != family.name else {
+    guard let home = owningFamily(of: statement, from: family, workbench), home != family.name
+    else {
       return nil
     }
     let advice = "That is for \(home): use `--family \(home)`, or start the line with `\(home)`."
@@ -30,7 +31,9 @@ public struct FamilyHints {
     return "\(own) Otherwise, t\(advice.dropFirst())"
   }
 
-  private func home(of statement: String, from family: Family, _ workbench: Workbench) -> String? {
+  private func owningFamily(of statement: String, from family: Family, _ workbench: Workbench)
+    -> String?
+  {
     let text = CommandAliases.normalized(String(statement.prefix(Self.lengthMax)))
     let whole = statement.hasSuffix(";") ? text + ";" : text
     let match = workbench.families.first { other in
@@ -43,6 +46,6 @@ public struct FamilyHints {
     {
       return match.name
     }
-    return CommandAliases(workbench).home(of: text, from: family)?.name
+    return CommandAliases(workbench).owningFamily(of: text, from: family)?.name
   }
 }

@@ -14,18 +14,19 @@ public final class InputRewriter {
   private let console: Console
   private let assistant: PromptAssistant
   private let aliases: CommandAliases
-  private var begun = (text: "", listener: "")
+  private var unfinished = (text: "", listener: "")
 
   /// An unfinished statement that was interrupted by a command. It is discarded if that command
   /// switched to another family or server.
   private var draft: String {
-    get { begun.text.isEmpty || begun.listener == listener ? begun.text : "" }
-    set { begun = (newValue, listener) }
+    get { unfinished.text.isEmpty || unfinished.listener == destination ? unfinished.text : "" }
+    set { unfinished = (newValue, destination) }
   }
 
-  private var listener: String {
+  private var destination: String {
     let family = console.workbench.currentFamilyIndex
-    return "\(family) \(console.workbench.chosenServer(of: family)?.engine.connection.place ?? "")"
+    return
+      "\(family) \(console.workbench.chosenServer(of: family)?.engine.connection.endpoint ?? "")"
   }
 
   public init(_ console: Console) {
@@ -42,14 +43,14 @@ public final class InputRewriter {
   public func take(_ text: String) -> String? {
     let whole = draft + text
     draft = ""
-    if let aside = aside(in: whole) {
+    if let aside = trailingCommand(in: whole) {
       if aside.line.hasPrefix("\\") {
         draft = aside.beginning
         return aside.line
       }
       // Keep the line as part of the statement, since `help` may be an ordinary identifier.
       draft = whole + "\n"
-      let command = PlainWord(aside.line) == .leave ? "\\q to leave" : "\\help for help"
+      let command = PlainWord(aside.line) == .quit ? "\\q to leave" : "\\help for help"
       console.output.write("Use \(command), or Ctrl-C to discard the statement\n")
       return nil
     }
@@ -62,7 +63,7 @@ public final class InputRewriter {
   }
 
   /// Handles Ctrl-C by discarding the unfinished statement.
-  public func drop() { draft = "" }
+  public func discardDraft() { draft = "" }
 
   // Commands typed on their own or in the middle of a statement.
 
@@ -78,19 +79,19 @@ public final class InputRewriter {
   }
 
   /// Splits off the last line if it is a shell command that follows an unfinished statement.
-  private func aside(in text: String) -> (beginning: String, line: String)? {
+  private func trailingCommand(in text: String) -> (beginning: String, line: String)? {
     guard let lineFeed = text.lastIndex(of: "\n") else { return nil }
     let beginning = String(text[...lineFeed])
     let line = String(text[lineFeed...].drop(while: \.isWhitespace))
     guard line.hasPrefix("\\") || PlainWord(line) != nil, !assistant.isComplete(beginning) else {
       return nil
     }
-    return hasOpenText(beginning) ? nil : (beginning, line)
+    return endsInsideLiteral(beginning) ? nil : (beginning, line)
   }
 
   /// Whether text ends inside quotes, a comment or inline data, where a backslash is literal. That
   /// is the case if closing all parentheses and adding `;` does not complete it.
-  private func hasOpenText(_ text: String) -> Bool {
+  private func endsInsideLiteral(_ text: String) -> Bool {
     let brackets = String(repeating: ")", count: text.count { $0 == "(" })
     return !assistant.isComplete(text + brackets + ";")
   }
@@ -107,7 +108,7 @@ public final class InputRewriter {
 extension InputRewriter {
   public func isComplete(_ text: String) -> Bool {
     let whole = draft + text
-    return plainWord(whole) != nil || aside(in: whole) != nil || endsInCommand(whole)
+    return plainWord(whole) != nil || trailingCommand(in: whole) != nil || endsInCommand(whole)
       || assistant.isComplete(whole) || aliases.isForeign(whole)
   }
 

@@ -3,7 +3,7 @@ import EngineAPI
 /// Invisible or look-alike characters that no query language accepts. Web pages, word processors
 /// and terminals add them to copied text.
 enum PastedText {
-  private static let disguises: [(scalar: Unicode.Scalar, name: String, instead: String)] = [
+  private static let lookalikes: [(scalar: Unicode.Scalar, name: String, instead: String)] = [
     ("\u{A0}", "a no-break space", "a space"), ("\u{202F}", "a no-break space", "a space"),
     ("\u{2009}", "a thin space", "a space"), ("\u{200B}", "an invisible space", "nothing"),
     ("\u{FEFF}", "a byte order mark", "nothing"), ("\u{201C}", "a curly quote (“)", "\""),
@@ -29,7 +29,7 @@ enum PastedText {
       text = unquoted(statement)
     }
     for scalar in text.unicodeScalars where scalar.value == 0x1B || scalar.value > 0x7F {
-      guard let found = disguises.first(where: { $0.scalar == scalar }) else { continue }
+      guard let found = lookalikes.first(where: { $0.scalar == scalar }) else { continue }
       return "The statement contains \(found.name). Replace it with \(found.instead)."
     }
     return nil

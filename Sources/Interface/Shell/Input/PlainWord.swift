@@ -3,7 +3,7 @@ enum PlainWord: Equatable {
   /// `help` or `?`, with an optional topic: `help SELECT`.
   case help(topic: String)
   /// `exit` or `quit`.
-  case leave
+  case quit
 
   /// - Returns: nil if the text is not one of these keywords.
   init?(_ text: some StringProtocol) {
@@ -12,7 +12,7 @@ enum PlainWord: Equatable {
     switch (first.lowercased(), words.count) {
     case ("help", ...3), ("?", ...3):
       self = .help(topic: words.dropFirst().joined(separator: " "))
-    case ("exit", 1), ("quit", 1): self = .leave
+    case ("exit", 1), ("quit", 1): self = .quit
     default: return nil
     }
   }
@@ -21,7 +21,7 @@ enum PlainWord: Equatable {
   var command: String {
     switch self {
     case .help(let topic): topic.isEmpty ? "\\help" : "\\help \(topic)"
-    case .leave: "\\quit"
+    case .quit: "\\quit"
     }
   }
 }

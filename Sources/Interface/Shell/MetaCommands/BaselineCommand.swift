@@ -10,12 +10,12 @@ enum BaselineCommand {
     switch words.count <= 2 ? words.first : nil {
     case "save":
       try call.workbench.saveBaseline(named: name)
-      return .said("saved the \(title)")
+      return .message("saved the \(title)")
     case "restore":
       guard try call.workbench.restoreBaseline(named: name) else {
         throw .usage("there is no \(title)", hint: "`\\baseline save` creates one.")
       }
-      return .said("restored the \(title)")
+      return .message("restored the \(title)")
     default: throw .usage("usage: \\baseline save|restore [NAME]")
     }
   }

@@ -181,7 +181,7 @@ struct MetaCall {
   // Helpers for command implementations.
 
   /// The console, for commands that require one. Throws in pipe mode.
-  func needConsole() throws(EngineError) -> Console {
+  func requireConsole() throws(EngineError) -> Console {
     guard let console else {
       throw .usage("\\\(command.name) works at the prompt and in scripts, but not in pipe mode")
     }
@@ -197,10 +197,10 @@ struct MetaCall {
 
   /// - Throws: `usage`, showing the syntax, if the argument count is out of range.
   func expect(_ count: ClosedRange<Int>) throws(EngineError) {
-    guard count.contains(arguments.count) else { throw wrongUsage() }
+    guard count.contains(arguments.count) else { throw usageError() }
   }
 
-  func wrongUsage() -> EngineError {
+  func usageError() -> EngineError {
     let syntax = command.syntax.isEmpty ? "" : " \(command.syntax)"
     return .usage("usage: \\\(command.name)\(syntax)", hint: "See \\help \(command.name).")
   }
@@ -212,12 +212,12 @@ struct MetaCall {
     case nil: return !now
     case "on": return true
     case "off": return false
-    default: throw wrongUsage()
+    default: throw usageError()
     }
   }
 }
 
 extension Outcome {
   /// A one-line message from the workbench.
-  static func said(_ text: String) -> Outcome { .tag(text, notices: []) }
+  static func message(_ text: String) -> Outcome { .tag(text, notices: []) }
 }

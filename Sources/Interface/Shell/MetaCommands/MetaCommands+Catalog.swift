@@ -38,20 +38,21 @@ extension MetaCommand {
     examples: [.init("\\dump shop.sql", "dumps the current database to shop.sql")], argument: .file
   ) { (call) throws(EngineError) in
     try call.expect(0...1)
-    let conversation = try call.workbench.currentSession()
-    let answer = try conversation.session.prompting?.listing("dump", pattern: nil, isLong: false)
-    guard case .rows(let rows)? = answer else {
-      throw .usage("\(conversation.host.family.name) cannot write its data as a script")
+    let hostedSession = try call.workbench.currentSession()
+    let listing = try hostedSession.session.promptSupport?.listing(
+      "dump", pattern: nil, isLong: false)
+    guard case .rows(let rows)? = listing else {
+      throw .usage("\(hostedSession.host.family.name) cannot write its data as a script")
     }
     guard let path = call.arguments.first else {
-      guard let console = call.console else { return answer }
+      guard let console = call.console else { return listing }
       try write(rows, to: console.renderer.dataOutput(console.target))
       return nil
     }
     let file = try call.files.replaceCompressing(path)
     let count = try write(rows, to: file)
     try file.finish()
-    return .said("\(counted(count, "line")) to \(path)")
+    return .message("\(counted(count, "line")) to \(path)")
   }
 
   /// Writes each row as a line.
@@ -82,13 +83,13 @@ extension MetaCommand {
       argument: beginning.map { .name(after: $0) } ?? .none
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
-      let conversation = try call.workbench.currentSession()
-      let answer = try conversation.session.prompting?.listing(
+      let hostedSession = try call.workbench.currentSession()
+      let listing = try hostedSession.session.promptSupport?.listing(
         name, pattern: call.arguments.first, isLong: call.isLong)
-      guard let answer else {
+      guard let listing else {
         throw .usage("'\\\(name)' needs a family with a catalog, such as sql")
       }
-      return answer
+      return listing
     }
   }
 }

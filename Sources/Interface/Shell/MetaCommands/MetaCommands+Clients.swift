@@ -40,7 +40,7 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       if call.arguments == ["off"] {
         call.workbench.clientFaults = []
-        return .said("no faults are configured")
+        return .message("no faults are configured")
       }
       if !call.arguments.isEmpty { call.workbench.clientFaults.append(try FaultList.fault(call)) }
       return FaultList.outcome(call.workbench)
@@ -52,7 +52,7 @@ extension MetaCommand {
 private enum ClientList {
   static func outcome(_ workbench: Workbench) -> Outcome {
     guard !workbench.clients.isEmpty else {
-      return .said("no clients are connected; `loupe serve` accepts connections")
+      return .message("no clients are connected; `loupe serve` accepts connections")
     }
     var batch = RowBatch(columnCount: 7)
     for client in workbench.clients {
@@ -77,7 +77,7 @@ private enum ClientList {
         "reference", .reference, "there is no client '\(word)'", hint: "\\clients lists them")
     }
     guard let why = try client.why() else {
-      return .said("client \(word) has not run anything yet")
+      return .message("client \(word) has not run anything yet")
     }
     return .view(name: "why", why)
   }
@@ -86,7 +86,7 @@ private enum ClientList {
 /// Implements `\fault`.
 private enum FaultList {
   static func fault(_ call: MetaCall) throws(EngineError) -> ClientFault {
-    guard call.arguments.count >= 3 else { throw call.wrongUsage() }
+    guard call.arguments.count >= 3 else { throw call.usageError() }
     let family = try call.family()
     var words = call.arguments.dropFirst(2)
     var number = 1
@@ -96,7 +96,7 @@ private enum FaultList {
       number = given
       words.removeFirst()
     }
-    guard let code = words.popFirst() else { throw call.wrongUsage() }
+    guard let code = words.popFirst() else { throw call.usageError() }
     let action: ClientFault.Action
     switch code {
     case "drop": action = .drop
@@ -115,14 +115,14 @@ private enum FaultList {
   }
 
   static func outcome(_ workbench: Workbench) -> Outcome {
-    guard !workbench.clientFaults.isEmpty else { return .said("no faults are configured") }
+    guard !workbench.clientFaults.isEmpty else { return .message("no faults are configured") }
     var batch = RowBatch(columnCount: 5)
     for fault in workbench.clientFaults {
       batch.append(workbench.families[fault.familyIndex].name)
       batch.append(fault.event)
       batch.append("\(fault.number)")
       batch.append(text(of: fault.action))
-      batch.append(fault.hasHappened ? "triggered" : "\(fault.seenCount) seen")
+      batch.append(fault.hasFired ? "triggered" : "\(fault.seenCount) seen")
     }
     let columns = ["family", "event", "number", "what", "state"].map {
       Column($0, type: "text", kind: $0 == "number" ? .number : .text)

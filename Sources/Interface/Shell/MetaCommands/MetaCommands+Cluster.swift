@@ -156,7 +156,7 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
       let bytes = try call.files.open(call.arguments[0]).readAll()
-      let report = try Simulating.run(until: call.workbench.interrupt) {
+      let report = try SimulationControl.run(until: call.workbench.interrupt) {
         () throws(EngineError) in
         try Shake.replay(
           String(decoding: bytes, as: UTF8.self), among: call.workbench.families,
@@ -197,7 +197,7 @@ private enum TopologyCommand {
     let name = workbench.familyNames[family]
     if words == ["standalone"] {
       guard let deleted = try workbench.leaveCluster(family) else { throw .noCluster(name) }
-      return Outcome.said("\(name) runs on a single node again, with its original data").after(
+      return Outcome.message("\(name) runs on a single node again, with its original data").after(
         deleted)
     }
     let storage = try workbench.replicate(family, on: try Topology(parsing: words))

@@ -43,7 +43,7 @@ private enum CompareCommand {
   private static let sideCountMax = 4
 
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let (console, words) = (try call.needConsole(), call.arguments)
+    let (console, words) = (try call.requireConsole(), call.arguments)
     if words.isEmpty || words == ["off"] {
       guard let comparison = console.comparison else {
         throw .usage(
@@ -51,13 +51,13 @@ private enum CompareCommand {
       }
       comparison.prepareSides()
       defer { if !words.isEmpty, comparison.collected == nil { comparison.close() } }
-      return comparison.collected == nil ? .view(name: "compare", comparison.snapshot) : nil
+      return comparison.collected == nil ? .view(name: "compare", comparison.viewModel) : nil
     }
     let path = words.count.isMultiple(of: 2) ? words.last : nil
     let list = path == nil ? words : words.dropLast()
     guard list.count >= 3, path != "vs",
       list.indices.allSatisfy({ $0.isMultiple(of: 2) != (list[$0] == "vs") })
-    else { throw call.wrongUsage() }
+    else { throw call.usageError() }
     let settings = list.filter { $0 != "vs" }
     guard console.comparison == nil else {
       throw .usage("a comparison is already open", hint: "\\compare off ends it.")
@@ -66,9 +66,9 @@ private enum CompareCommand {
       throw .usage("\\compare takes at most \(sideCountMax) settings")
     }
     if settings.sorted() == ["here", "there"] {
-      guard let path else { throw call.wrongUsage() }
+      guard let path else { throw call.usageError() }
       let comparison = try ServerComparison(playing: path, at: console)
-      if !comparison.differences.isEmpty { console.failureOfFile.status = .statementFailed }
+      if !comparison.differences.isEmpty { console.fileFailure.status = .statementFailed }
       return .view(name: "compare", comparison)
     }
     if let path { return try play(path, under: settings, at: console) }
@@ -80,7 +80,7 @@ private enum CompareCommand {
     console.comparison = comparison
     console.offerScreen()
     if ![.json, .jsonl].contains(console.presentation.format) {
-      console.renderer.render(comparison.snapshot.header, to: console.target)
+      console.renderer.render(comparison.viewModel.header, to: console.target)
     }
     return nil
   }
@@ -108,14 +108,14 @@ private enum CompareCommand {
       workbench.switchTo(family: implied)
     }
     let comparison = try Comparison(settings, at: console)
-    comparison.collected = comparison.snapshot
+    comparison.collected = comparison.viewModel
     (console.comparison, console.keepsGoing) = (comparison, true)
     let status = console.play(MemoryInput(head), named: path)
-    if status != .ok { console.failureOfFile.status = status }
-    var snapshot = comparison.collected ?? comparison.snapshot
-    snapshot.verdicts = comparison.snapshot.verdicts
+    if status != .ok { console.fileFailure.status = status }
+    var viewModel = comparison.collected ?? comparison.viewModel
+    viewModel.verdicts = comparison.viewModel.verdicts
     comparison.close()
     console.offerScreen()
-    return .view(name: "compare", snapshot)
+    return .view(name: "compare", viewModel)
   }
 }

@@ -20,25 +20,25 @@ extension MetaCommand {
       ),
     ], argument: .transfer(["from", "to"])
   ) { (call) throws(EngineError) in
-    let conversation = try call.workbench.currentSession()
-    guard let transfer = try conversation.session.importExport?.fileTransfer(call.rest) else {
+    let hostedSession = try call.workbench.currentSession()
+    guard let transfer = try hostedSession.session.importExport?.fileTransfer(call.rest) else {
       throw .usage("'\\copy' needs a family with COPY, such as sql")
     }
     switch transfer.direction {
     case .intoSession:
       let statement = Array(transfer.statement.utf8)
-      if conversation.session.importExport?.filesRead(by: statement.span).isEmpty == false {
-        return try call.workbench.execute(statement.span, in: conversation, call.files)
+      if hostedSession.session.importExport?.filesRead(by: statement.span).isEmpty == false {
+        return try call.workbench.execute(statement.span, in: hostedSession, call.files)
       }
       var text = try call.files.contents(
         of: transfer.path, after: statement + [0x0A], call.workbench.budget)
       if text.last != 0x0A { text.append(0x0A) }
-      return try conversation.host.runStep(named: "\\copy \(call.rest)", sizeBytes: text.count) {
-        () throws(EngineError) in try call.workbench.execute(text.span, in: conversation)
+      return try hostedSession.host.runStep(named: "\\copy \(call.rest)", sizeBytes: text.count) {
+        () throws(EngineError) in try call.workbench.execute(text.span, in: hostedSession)
       }
     case .intoFile:
       let text = Array(transfer.statement.utf8)
-      let outcome = try call.workbench.execute(text.span, in: conversation)
+      let outcome = try call.workbench.execute(text.span, in: hostedSession)
       guard case .rows(let source) = outcome else { return outcome }
       let file = try call.files.replaceCompressing(transfer.path)
       let interrupt = call.workbench.interrupt

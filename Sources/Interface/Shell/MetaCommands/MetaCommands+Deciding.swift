@@ -35,13 +35,13 @@ extension MetaCommand {
   ) { (call) throws(EngineError) in
     var words = call.arguments
     if words.isEmpty {
-      guard let console = call.console, let read = console.readAnswer else { return choices }
-      guard let answers = Questionnaire(output: console.output, read: read).answers() else {
-        return .said("canceled; no recommendation was made")
+      guard let console = call.console, let read = console.readReply else { return choices }
+      guard let arguments = Questionnaire(output: console.output, read: read).run() else {
+        return .message("canceled; no recommendation was made")
       }
-      words = answers
+      words = arguments
     }
-    let decision = try Simulating.run(until: call.workbench.interrupt) {
+    let decision = try SimulationControl.run(until: call.workbench.interrupt) {
       () throws(EngineError) in try Decision(words, families: call.workbench.families)
     }
     return .view(name: "decide", decision)
@@ -52,7 +52,7 @@ extension MetaCommand {
     var lines: [String] = []
     for question in DecisionQuestion.all {
       let usual =
-        question.name.isEmpty ? "" : " (\(question.word(for: question.usual)) by default)"
+        question.name.isEmpty ? "" : " (\(question.word(for: question.defaultChoice)) by default)"
       lines += [question.text + usual]
       lines += HelpColumns.lines(
         question.choices.map {
@@ -70,29 +70,30 @@ struct Questionnaire {
   let read: (_ prompt: String, _ choices: [String]) -> String?
 
   /// - Returns: the arguments for `\decide`; nil if the user cancels.
-  func answers() -> [String]? {
+  func run() -> [String]? {
     var words: [String] = []
-    for question in DecisionQuestion.all where question.matters(after: words) {
-      guard let choice = answer(to: question) else { return nil }
+    for question in DecisionQuestion.all where question.applies(after: words) {
+      guard let choice = readChoice(to: question) else { return nil }
       words.append(question.word(for: choice))
     }
     return words
   }
 
-  private func answer(to question: DecisionQuestion) -> String? {
+  private func readChoice(to question: DecisionQuestion) -> String? {
     output.write(question.text + "\n")
     let lines = question.choices.enumerated().map { index, choice in
       ("\(index + 1)  \(choice.word)", choice.meaning)
     }
     for line in HelpColumns.lines(lines) { output.write(line + "\n") }
     let words = question.choices.map(\.word)
-    while let typed = read("[\(question.usual)]> ", words) {
+    while let typed = read("[\(question.defaultChoice)]> ", words) {
       let text = typed.split(whereSeparator: \.isWhitespace).joined(separator: " ").lowercased()
-      if text.isEmpty { return question.usual }
+      if text.isEmpty { return question.defaultChoice }
       if let number = Int(text), words.indices.contains(number - 1) { return words[number - 1] }
       let found = words.filter { $0.hasPrefix(text) }
       if found.count == 1 || found.contains(text) { return found.contains(text) ? text : found[0] }
-      output.write("One of \(words.joined(separator: ", ")), or Enter for \(question.usual).\n")
+      output.write(
+        "One of \(words.joined(separator: ", ")), or Enter for \(question.defaultChoice).\n")
     }
     return nil
   }

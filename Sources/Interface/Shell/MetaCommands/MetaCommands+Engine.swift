@@ -47,7 +47,7 @@ extension MetaCommand {
       summary: "compact storage; with `step`, run only one compaction step",
       argument: .words(["step"])
     ) { (call) throws(EngineError) in
-      guard call.arguments.isEmpty || call.arguments == ["step"] else { throw call.wrongUsage() }
+      guard call.arguments.isEmpty || call.arguments == ["step"] else { throw call.usageError() }
       let host = try call.workbench.host(try call.family(at: .max))
       return try host.perform(.compact(oneStep: !call.arguments.isEmpty))
     },

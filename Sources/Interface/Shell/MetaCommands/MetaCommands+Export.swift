@@ -35,13 +35,13 @@ extension MetaCommand {
         "\\export stock to stock.csv separator ;", "uses semicolons, for European spreadsheets"),
     ], argument: .transfer(["to"])
   ) { (call) throws(EngineError) in
-    let conversation = try call.workbench.currentSession()
-    if let outcome = try ExportRequest.whole(call, in: conversation) { return outcome }
+    let hostedSession = try call.workbench.currentSession()
+    if let outcome = try ExportRequest.exportNatively(call, in: hostedSession) { return outcome }
     let request = try ExportRequest(parsing: call)
-    guard let exported = try conversation.session.importExport?.exported(request.source) else {
-      throw .usage("\(conversation.host.family.name) does not support \\export")
+    guard let exported = try hostedSession.session.importExport?.exportSource(request.source) else {
+      throw .usage("\(hostedSession.host.family.name) does not support \\export")
     }
-    let rows = try request.rows(of: exported, in: conversation, call.workbench)
+    let rows = try request.rows(of: exported, in: hostedSession, call.workbench)
     let output = try call.files.replaceCompressing(request.path)
     let (count, notices) = try request.write(rows, to: output, call.workbench)
     try output.finish()
@@ -74,9 +74,9 @@ private struct ExportRequest {
   private var escapesFormulas: Bool?
 
   init(parsing call: MetaCall) throws(EngineError) {
-    guard let (source, rest) = Self.split(call.rest) else { throw call.wrongUsage() }
+    guard let (source, rest) = Self.split(call.rest) else { throw call.usageError() }
     var words = MetaCall.words(of: rest)
-    guard let path = words.first, !source.isEmpty else { throw call.wrongUsage() }
+    guard let path = words.first, !source.isEmpty else { throw call.usageError() }
     self.source = source
     self.path = path
     let names = stride(from: 1, to: words.count - 1, by: 2)
@@ -98,16 +98,16 @@ private struct ExportRequest {
   }
 
   /// Exports to a file format that the family writes natively; returns nil for other formats.
-  static func whole(
-    _ call: MetaCall, in conversation: HostedSession
+  static func exportNatively(
+    _ call: MetaCall, in hostedSession: HostedSession
   ) throws(EngineError) -> Outcome? {
     guard let (source, rest) = split(call.rest), let path = MetaCall.words(of: rest).first,
-      let statement = try conversation.session.importExport?.exportStatement(
+      let statement = try hostedSession.session.importExport?.exportStatement(
         source, file: Codec.uncompressedName(path))
     else { return nil }
     let text = Array(statement.utf8)
     guard
-      case .value(.bytes(let content, _)) = try call.workbench.execute(text.span, in: conversation)
+      case .value(.bytes(let content, _)) = try call.workbench.execute(text.span, in: hostedSession)
     else { throw .usage("'\(source)' returns nothing to export") }
     let output = try call.files.replaceCompressing(path)
     output.write(content)
@@ -123,17 +123,17 @@ private struct ExportRequest {
     let bytes = Array(text.utf8)
     var found: Int?
     var quote: UInt8?
-    for place in bytes.indices {
-      let byte = bytes[place]
+    for index in bytes.indices {
+      let byte = bytes[index]
       if let open = quote {
         if byte == open { quote = nil }
       } else if byte == UInt8(ascii: "'") || byte == UInt8(ascii: "\"") {
         quote = byte
-      } else if Whitespace.contains(byte), place + 3 < bytes.count,
-        bytes[place + 1] | 0x20 == UInt8(ascii: "t"), bytes[place + 2] | 0x20 == UInt8(ascii: "o"),
-        Whitespace.contains(bytes[place + 3])
+      } else if Whitespace.contains(byte), index + 3 < bytes.count,
+        bytes[index + 1] | 0x20 == UInt8(ascii: "t"), bytes[index + 2] | 0x20 == UInt8(ascii: "o"),
+        Whitespace.contains(bytes[index + 3])
       {
-        found = place
+        found = index
       }
     }
     guard let found else { return nil }
@@ -143,16 +143,16 @@ private struct ExportRequest {
   }
 
   func rows(
-    of exported: ExportedRows, in conversation: HostedSession, _ workbench: Workbench
+    of exported: ExportedRows, in hostedSession: HostedSession, _ workbench: Workbench
   ) throws(EngineError) -> any RowSource {
     switch exported {
     case .rows(let rows): return rows
     case .statement(let statement):
       let text = Array(statement.utf8)
-      switch try workbench.execute(text.span, in: conversation) {
-      case .rows(let rows): return try conversation.host.family.shellSupport.plainRows(rows)
+      switch try workbench.execute(text.span, in: hostedSession) {
+      case .rows(let rows): return try hostedSession.host.family.shellSupport.plainRows(rows)
       case .blocked:
-        workbench.cancelWait(of: conversation)
+        workbench.cancelWait(of: hostedSession)
         throw .usage("'\(source)' is blocked by another session")
       default: throw .usage("'\(source)' does not return rows")
       }
@@ -190,11 +190,11 @@ private struct ExportRequest {
       let writer = DelimitedWriter(
         output, separator: separator, hasHeader: hasHeader, escapesFormulas: escapesFormulas == true
       )
-      try write(UnquotedRows.around(counted), to: writer, output, workbench)
+      try write(UnquotedRows.wrapping(counted), to: writer, output, workbench)
       notices = writer.notices + (escapesFormulas == nil ? writer.formulas.notices : [])
     case .workbook:
       let writer = WorkbookWriter(output, hasHeader: hasHeader, sheet: options.sheet)
-      try write(UnquotedRows.around(counted), to: writer, output, workbench)
+      try write(UnquotedRows.wrapping(counted), to: writer, output, workbench)
       notices = writer.notices
       unused.removeAll { $0 == "header" || $0 == "sheet" }
     }

@@ -46,14 +46,14 @@ extension MetaCommand {
     case ("off", 1):
       for live in workbench.flows { try workbench.end(live.flow) }
       workbench.flows = []
-      return .said("all flows are stopped")
+      return .message("all flows are stopped")
     default:
-      guard words.count > 3, words[2] == "to" else { throw call.wrongUsage() }
+      guard words.count > 3, words[2] == "to" else { throw call.usageError() }
       var families = Array(words[3...])
       var capture: ChangeFlow.Capture?
       if families.count > 2, families[families.count - 2] == "by" {
         capture = ChangeFlow.Capture(rawValue: families.removeLast())
-        guard capture != nil else { throw call.wrongUsage() }
+        guard capture != nil else { throw call.usageError() }
         families.removeLast()
       }
       let names = ([words[0]] + families).map { workbench.families.canonicalName(of: $0) ?? $0 }

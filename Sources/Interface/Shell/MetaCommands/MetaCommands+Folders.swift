@@ -16,9 +16,9 @@ extension MetaCommand {
       examples: [.init("\\save shop", "stores data in the folder shop from now on")],
       argument: .file
     ) { (call) throws(EngineError) in
-      guard call.arguments.count == 1, call.arguments != [""] else { throw call.wrongUsage() }
+      guard call.arguments.count == 1, call.arguments != [""] else { throw call.usageError() }
       let unsaved = try call.workbench.save(into: try call.files.createFolder(call.arguments[0]))
-      return Outcome.said("saved in \(call.arguments[0]); later changes are stored there too")
+      return Outcome.message("saved in \(call.arguments[0]); later changes are stored there too")
         .after(unsaved)
     },
     MetaCommand(
@@ -30,10 +30,10 @@ extension MetaCommand {
       ],
       examples: [.init("\\open shop", "same as running `loupe shop`")], argument: .file
     ) { (call) throws(EngineError) in
-      guard call.arguments.count == 1, call.arguments != [""] else { throw call.wrongUsage() }
+      guard call.arguments.count == 1, call.arguments != [""] else { throw call.usageError() }
       let folder = try call.files.openFolder(call.arguments[0])
       try call.workbench.open(folder)
-      return .said(
+      return .message(
         "now in \(call.arguments[0]): \(folder.familyNames.sorted().joined(separator: ", "))")
     },
     MetaCommand(
@@ -47,10 +47,10 @@ extension MetaCommand {
         "`drop` discards the recovery file. `loupe --no-history` does not write one.",
       ], argument: .words(["drop"])
     ) { (call) throws(EngineError) in
-      guard call.arguments.isEmpty || call.arguments == ["drop"] else { throw call.wrongUsage() }
+      guard call.arguments.isEmpty || call.arguments == ["drop"] else { throw call.usageError() }
       // Statements logged for the local engines must not be replayed on a real server.
       for server in call.workbench.servers {
-        try call.workbench.expectOwnEngine(server.familyIndex)
+        try call.workbench.expectLocalEngine(server.familyIndex)
       }
       guard let recover = call.console?.recover else {
         throw .usage("there is nothing to recover: this session has no recovery file")
@@ -62,5 +62,5 @@ extension MetaCommand {
 
 extension Outcome {
   /// This outcome, preceded by the given complete lines of output.
-  func after(_ lines: String) -> Outcome { lines.isEmpty ? self : .written(lines, then: self) }
+  func after(_ lines: String) -> Outcome { lines.isEmpty ? self : .printed(lines, then: self) }
 }

@@ -35,18 +35,18 @@ extension MetaCommand {
       .init("\\import report.xlsx into report sheet Sheet1", "imports one sheet of a workbook"),
     ], argument: .importedFile
   ) { (call) throws(EngineError) in
-    guard let path = call.arguments.first else { throw call.wrongUsage() }
+    guard let path = call.arguments.first else { throw call.usageError() }
     let options = try ImportOptions(parsing: call.arguments.dropFirst())
-    let conversation = try call.workbench.currentSession()
-    let own = try conversation.session.importExport?.importStatement(
+    let hostedSession = try call.workbench.currentSession()
+    let own = try hostedSession.session.importExport?.importStatement(
       file: path, into: options.target)
     if let statement = own {
       let unused = options.names.filter { $0 != "into" }
       let text = Array(statement.utf8)
-      let outcome = try call.workbench.execute(text.span, in: conversation, call.files)
+      let outcome = try call.workbench.execute(text.span, in: hostedSession, call.files)
       return call.result(outcome, notices: ImportOptions.warnings(unused: unused, file: path))
     }
-    let run = ImportRun(call.workbench, conversation, path)
+    let run = ImportRun(call.workbench, hostedSession, path)
     let (report, reply) = try run.run(options, call.files)
     guard let reply, call.isReadByProgram else { return .view(name: "import", report) }
     let notices = report.assumptions.map {
@@ -65,19 +65,19 @@ extension MetaCall {
   fileprivate func result(_ outcome: Outcome, notices: [String]) -> Outcome {
     console?.warn(notices)
     guard console == nil, !notices.isEmpty else { return outcome }
-    return .written(notices.map { $0 + "\n" }.joined(), then: outcome)
+    return .printed(notices.map { $0 + "\n" }.joined(), then: outcome)
   }
 }
 
 /// Imports the rows of one file into a family.
 private struct ImportRun {
   private let workbench: Workbench
-  private let conversation: HostedSession
+  private let hostedSession: HostedSession
   private let path: String
 
-  init(_ workbench: Workbench, _ conversation: HostedSession, _ path: String) {
+  init(_ workbench: Workbench, _ hostedSession: HostedSession, _ path: String) {
     self.workbench = workbench
-    self.conversation = conversation
+    self.hostedSession = hostedSession
     self.path = path
   }
 
@@ -86,9 +86,9 @@ private struct ImportRun {
   func run(_ options: ImportOptions, _ files: any FileStore) throws(EngineError)
     -> (report: ImportReport, reply: Outcome?)
   {
-    let (session, family) = (conversation.session.importExport, conversation.host.family)
+    let (session, family) = (hostedSession.session.importExport, hostedSession.host.family)
     let keepsDocuments = family.shellSupport.importsDocuments
-    let findsKey = session?.wantsKeys == true || keepsDocuments && options.key != nil
+    let findsKey = session?.requiresKeys == true || keepsDocuments && options.key != nil
     let source = try files.source(path, workbench.budget)
     let file = try TableFile(
       source, options, findsKey: findsKey,
@@ -100,12 +100,12 @@ private struct ImportRun {
     let name = "\\import \(path)"
     workbench.steps.hold(as: name)
     defer { workbench.steps.release() }
-    let reply = try conversation.host.runStep(named: name, sizeBytes: file.sizeBytes) {
-      () throws(EngineError) in try move(rows, intake)
+    let reply = try hostedSession.host.runStep(named: name, sizeBytes: file.sizeBytes) {
+      () throws(EngineError) in try load(rows, intake)
     }
-    var assumptions = file.assumptions + rows.assumptions + intake.assumptions
+    var assumptions = file.inferredSettings + rows.inferredSettings + intake.inferredSettings
     if options.key != nil, !findsKey {
-      assumptions.append(Assumption("the option `key` has no effect in \(family.name)"))
+      assumptions.append(InferredSetting("the option `key` has no effect in \(family.name)"))
     }
     let columns = file.shape.holdsDocuments ? [] : intake.columns
     let report = ImportReport(
@@ -117,29 +117,29 @@ private struct ImportRun {
   }
 
   /// - Returns: the result of the last closing statement.
-  private func move(_ rows: TableRows, _ intake: any BulkLoader) throws(EngineError) -> Outcome? {
+  private func load(_ rows: TableRows, _ intake: any BulkLoader) throws(EngineError) -> Outcome? {
     // If this fails, there is nothing to roll back, and the target may belong to another client.
-    let opening = intake.opening
+    let opening = intake.setupStatements
     try execute(Array(opening.prefix(1)))
     do throws(EngineError) {
       try execute(Array(opening.dropFirst()))
       while let batch = try rows.nextBatch() {
         let statements = try intake.statements(adding: batch)
         do throws(EngineError) { try execute(statements) } catch {
-          throw placed(error, rows.lines)
+          throw withFileLineNumbers(error, rows.lines)
         }
       }
-      return try execute(intake.closing)
+      return try execute(intake.finishStatements)
     } catch {
       // A position refers to a statement that the user has not seen.
       var error = error
       error.span = nil
-      throw abandon(intake, after: error)
+      throw rollBack(intake, after: error)
     }
   }
 
   /// Converts an error's line numbers from the batch that the family received to the file.
-  private func placed(_ error: EngineError, _ lines: ClosedRange<Int>) -> EngineError {
+  private func withFileLineNumbers(_ error: EngineError, _ lines: ClosedRange<Int>) -> EngineError {
     var error = error.adding(
       detail: "The rows are from lines \(lines.lowerBound) to \(lines.upperBound) of \(path).")
     // A line number in the context counts from the start of the batch, not of the file.
@@ -149,11 +149,11 @@ private struct ImportRun {
   }
 
   /// Rolls back a partial import, also after Ctrl-C.
-  private func abandon(_ intake: any BulkLoader, after error: EngineError) -> EngineError {
+  private func rollBack(_ intake: any BulkLoader, after error: EngineError) -> EngineError {
     let wasAsked = workbench.interrupt.isSet
     workbench.interrupt.clear()
     defer { if wasAsked { workbench.interrupt.set() } }
-    do throws(EngineError) { try execute(intake.abandoning) } catch let second {
+    do throws(EngineError) { try execute(intake.rollbackStatements) } catch let second {
       return error.adding(detail: "The import could not be rolled back: \(second.message)")
     }
     return (intake as? any DetailedLoader)?.remainder.map { error.adding(detail: $0) } ?? error
@@ -165,8 +165,8 @@ private struct ImportRun {
     for statement in statements {
       let outcome =
         switch statement {
-        case .text(let text): try workbench.execute(text.span, in: conversation)
-        case .words(let words): try workbench.execute(words: words, in: conversation)
+        case .text(let text): try workbench.execute(text.span, in: hostedSession)
+        case .words(let words): try workbench.execute(words: words, in: hostedSession)
         }
       if case .response(let response) = outcome, response.status >= 400 {
         let cause = (try? JSON(parsing: response.body))?["error"]
@@ -176,8 +176,8 @@ private struct ImportRun {
       }
       last = outcome
       if case .blocked(let holder) = outcome {
-        workbench.cancelWait(of: conversation)
-        if holder == nil, Topology.isReplicated(conversation.host.engine) {
+        workbench.cancelWait(of: hostedSession)
+        if holder == nil, Topology.isReplicated(hostedSession.host.engine) {
           throw EngineError(
             "waiting", .conflict, "the import stopped waiting for other nodes",
             hint: "Its rows may be committed. Check them before you retry, and see \\nodes.")
@@ -200,7 +200,7 @@ extension EngineError {
 }
 
 /// The result of `\import` and the settings that it inferred.
-struct ImportReport: Snapshot {
+struct ImportReport: ViewModel {
   struct Column: Equatable {
     var name: String
     var type: String
@@ -211,7 +211,7 @@ struct ImportReport: Snapshot {
   var rowCount: Int
   /// The imported columns; empty if whole documents were imported.
   var columns: [Column]
-  var assumptions: [Assumption]
+  var assumptions: [InferredSetting]
 
   func figure() -> Figure {
     let rows = counted(rowCount, columns.isEmpty ? "document" : "row")

@@ -18,8 +18,8 @@ extension MetaCommand {
     ], argument: .words(["as", "--pager"] + OutputFormat.allCases.map(\.rawValue))
   ) { (call) throws(EngineError) in
     let words = call.arguments.filter { $0 != "--pager" }
-    guard words.isEmpty || words.count == 2 && words[0] == "as" else { throw call.wrongUsage() }
-    try call.needConsole().showLast(
+    guard words.isEmpty || words.count == 2 && words[0] == "as" else { throw call.usageError() }
+    try call.requireConsole().showLast(
       as: words.isEmpty ? nil : try OutputFormat.named(words[1]),
       inPager: words.count < call.arguments.count)
     return nil
@@ -35,7 +35,7 @@ extension Console {
     guard presentation.hasPrompt else {
       throw .usage("\\last works only at the prompt; other output is never truncated")
     }
-    let answer = try last.again()
+    let result = try last.replay()
     var whole = presentation
     whole.linesShownMax = nil
     if let format { whole.format = format }
@@ -44,9 +44,9 @@ extension Console {
       whole.width = Self.pagerWidth
       whole.isRedirected = false
       let renderer = Renderer(whole, interrupt: workbench.interrupt)
-      try page { (output) throws(EngineError) in try renderer.render(answer, to: output) }
+      try page { (output) throws(EngineError) in try renderer.render(result, to: output) }
     } else {
-      try Renderer(whole, interrupt: workbench.interrupt).render(answer, to: target)
+      try Renderer(whole, interrupt: workbench.interrupt).render(result, to: target)
       if workbench.interrupt.isSet { throw .interrupted() }
     }
   }

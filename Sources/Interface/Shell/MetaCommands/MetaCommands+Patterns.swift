@@ -28,10 +28,10 @@ extension MetaCommand {
     throws(EngineError) -> Outcome
   {
     let seeds = words.filter { !$0.contains("=") }
-    guard seeds.count <= 1, let seed = UInt64(seeds.first ?? "1") else { throw call.wrongUsage() }
+    guard seeds.count <= 1, let seed = UInt64(seeds.first ?? "1") else { throw call.usageError() }
     let demonstration = try Demonstration.named(name, among: Demonstration.all)
       .configured(with: words.filter { $0.contains("=") })
-    let report = try Simulating.run(until: call.workbench.interrupt) {
+    let report = try SimulationControl.run(until: call.workbench.interrupt) {
       demonstration.play(seed: seed, families: call.workbench.families)
     }
     return .view(name: "demo", report)

@@ -13,11 +13,11 @@ extension MetaCommand {
         examples: [.init("\\encoding LATIN1", "reads scripts that are encoded in Latin-1")]
       ) { (call) throws(EngineError) in
         try call.expect(0...1)
-        let conversation = try call.workbench.currentSession()
+        let hostedSession = try call.workbench.currentSession()
         let name = call.arguments.first.map { $0.filter { $0 != "'" } }
         let text = name.map { "SET client_encoding = '\($0)'" } ?? "SHOW client_encoding"
         let bytes = Array(text.utf8)
-        let outcome = try call.workbench.execute(bytes.span, in: conversation)
+        let outcome = try call.workbench.execute(bytes.span, in: hostedSession)
         return name == nil ? outcome : nil
       },
       MetaCommand(
@@ -25,8 +25,9 @@ extension MetaCommand {
         summary: "run a file whose path is relative to the current script", argument: .file
       ) { (call) throws(EngineError) in
         try call.expect(1...1)
-        let console = try call.needConsole()
-        return try console.runFile(console.beside(call.arguments[0]), showsAnswers: false)
+        let console = try call.requireConsole()
+        return try console.runFile(
+          console.resolveAgainstScript(call.arguments[0]), showsResults: false)
       },
       MetaCommand(
         name: "o", aliases: ["out"], group: .results, syntax: "[FILE]",
@@ -34,9 +35,9 @@ extension MetaCommand {
         argument: .file
       ) { (call) throws(EngineError) in
         try call.expect(0...1)
-        let console = try call.needConsole()
+        let console = try call.requireConsole()
         if let path = call.arguments.first, path.hasPrefix("|") {
-          throw .notThereYet("\\o into a program")
+          throw .notSupportedYet("\\o into a program")
         }
         let next = try call.arguments.first.map { (path) throws(EngineError) in
           try console.files.create(path)
@@ -50,7 +51,7 @@ extension MetaCommand {
         name: "qecho", group: .scripts, syntax: "TEXT",
         summary: "print text to the query output stream (see \\o)"
       ) { (call) throws(EngineError) in
-        let console = try call.needConsole()
+        let console = try call.requireConsole()
         console.renderer.dataOutput(console.target).write(
           call.arguments.joined(separator: " ") + "\n")
         return nil
@@ -58,7 +59,7 @@ extension MetaCommand {
       MetaCommand(
         name: "warn", group: .scripts, syntax: "TEXT", summary: "print text to standard error"
       ) { (call) throws(EngineError) in
-        let console = try call.needConsole()
+        let console = try call.requireConsole()
         console.output.flush()
         console.errorRenderer.dataOutput(console.errors).write(
           call.arguments.joined(separator: " ") + "\n")
@@ -80,12 +81,12 @@ extension MetaCommand {
         let name = call.arguments[0].split(separator: "'").joined(separator: "''")
         let kind = name.contains("(") ? "regprocedure" : "regproc"
         let text = Array("SELECT pg_get_functiondef('\(name)'::\(kind)::oid)".utf8)
-        let conversation = try call.workbench.currentSession()
-        guard case .rows(let source) = try call.workbench.execute(text.span, in: conversation),
+        let hostedSession = try call.workbench.currentSession()
+        guard case .rows(let source) = try call.workbench.execute(text.span, in: hostedSession),
           let batch = try source.nextBatch(), batch.rowCount > 0,
           let cell = batch.cell(row: 0, column: 0)
         else { throw .usage("there is no function '\(call.arguments[0])'") }
-        return .said(String(decoding: cell, as: UTF8.self))
+        return .message(String(decoding: cell, as: UTF8.self))
       },
     ]
 
@@ -130,27 +131,27 @@ private enum PrintSetting {
 
   static func set(_ call: MetaCall) throws(EngineError) -> Outcome? {
     try call.expect(1...2)
-    let console = try call.needConsole()
+    let console = try call.requireConsole()
     let value = call.arguments.count > 1 ? call.arguments[1] : nil
     switch call.arguments[0] {
     case "null":
       if let value { console.presentation.nullText = value }
-      return .said("Null display is \"\(console.presentation.nullText)\".")
+      return .message("Null display is \"\(console.presentation.nullText)\".")
     case "format":
       if let value {
         let names = ["unaligned": "tsv", "wrapped": "aligned", "asciidoc": "markdown"]
         console.presentation.format = try OutputFormat.named(names[value] ?? value)
       }
-      return .said("Output format is \(console.presentation.format.rawValue).")
+      return .message("Output format is \(console.presentation.format.rawValue).")
     case "expanded", "x":
       let isOn =
-        value.map { Conditions.truth(of: $0) ?? false }
+        value.map { Conditions.boolean(of: $0) ?? false }
         ?? (console.presentation.format != .vertical)
       let plain: OutputFormat = console.presentation.isTerminal ? .box : .tsv
       console.presentation.format = isOn ? .vertical : plain
-      return .said("Expanded display is \(isOn ? "on" : "off").")
+      return .message("Expanded display is \(isOn ? "on" : "off").")
     case let name where withoutEffect.contains(name):
-      return .said("'\(name)' has no effect in Loupe; use \\format to choose the output format")
+      return .message("'\(name)' has no effect in Loupe; use \\format to choose the output format")
     case let name:
       throw .usage(
         "there is no setting '\(name)'",

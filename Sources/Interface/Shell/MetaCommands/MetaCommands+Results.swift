@@ -11,9 +11,9 @@ extension MetaCommand {
       examples: [.init("\\format json", "prints subsequent results as JSON")], argument: .format
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       guard let name = call.arguments.first else {
-        return .said(console.presentation.format.rawValue)
+        return .message(console.presentation.format.rawValue)
       }
       console.presentation.format = try OutputFormat.named(name)
       return nil
@@ -22,20 +22,20 @@ extension MetaCommand {
       name: "x", group: .results, syntax: "[on | off]",
       summary: "toggle expanded output (one line per column) for wide rows", argument: .onOff
     ) { (call) throws(EngineError) in
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       let isOn = try call.flag(now: console.presentation.format == .vertical)
       let plain: OutputFormat = console.presentation.isTerminal ? .box : .tsv
       console.presentation.format = isOn ? .vertical : plain
-      return .said(isOn ? "one line per column" : "format \(plain.rawValue)")
+      return .message(isOn ? "one line per column" : "format \(plain.rawValue)")
     },
     lastCommand,
     MetaCommand(
       name: "timing", group: .results, syntax: "[on | off]",
       summary: "toggle the display of each statement's execution time", argument: .onOff
     ) { (call) throws(EngineError) in
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       console.showsTiming = try call.flag(now: console.showsTiming)
-      return .said("timing is \(console.showsTiming ? "on" : "off")")
+      return .message("timing is \(console.showsTiming ? "on" : "off")")
     },
   ]
 }

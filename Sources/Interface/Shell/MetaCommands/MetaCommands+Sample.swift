@@ -31,22 +31,22 @@ extension MetaCommand {
         hint: NearestName.hint(name, among: names) ?? "Available: \(names.joined(separator: ", "))")
     }
     let seed = call.arguments.count > 1 ? UInt64(call.arguments[1]) : 1
-    guard let seed else { throw call.wrongUsage() }
+    guard let seed else { throw call.usageError() }
     let script = try call.workbench.add(sample, seed: seed)
     return .view(
-      name: "sample", HelpPage(lines: ["\(script.contents). Try:", "  \(script.question)"]))
+      name: "sample", HelpPage(lines: ["\(script.contents). Try:", "  \(script.exampleQuery)"]))
   }
 }
 
 extension Workbench {
   /// Loads a sample into the current family as a single undo step.
   fileprivate func add(_ sample: Sample, seed: UInt64) throws(EngineError) -> SampleScript {
-    let conversation = try currentSession()
-    let family = conversation.host.family
+    let session = try currentSession()
+    let family = session.host.family
     guard let script = sample.script(for: family, seed: seed) else {
       throw .usage("\(family.name) has no sample '\(sample)'")
     }
-    if let probe = script.probe, isThere(probe, in: conversation) {
+    if let probe = script.probe, isLoaded(probe, in: session) {
       throw .usage(
         "the sample '\(sample)' is already loaded", hint: "\\undo reverts the last change.")
     }
@@ -54,14 +54,14 @@ extension Workbench {
     steps.hold(as: name)
     defer { steps.release() }
     let sizeBytes = script.statements.reduce(0) { $0 + $1.utf8.count }
-    try conversation.host.runStep(named: name, sizeBytes: sizeBytes) { () throws(EngineError) in
+    try session.host.runStep(named: name, sizeBytes: sizeBytes) { () throws(EngineError) in
       do throws(EngineError) {
         for statement in script.statements {
-          _ = try execute(Array(statement.utf8).span, in: conversation)
+          _ = try execute(Array(statement.utf8).span, in: session)
         }
       } catch {
-        if let abandoning = script.abandoning {
-          _ = try execute(Array(abandoning.utf8).span, in: conversation)
+        if let abandoning = script.rollback {
+          _ = try execute(Array(abandoning.utf8).span, in: session)
         }
         throw error
       }
@@ -69,9 +69,9 @@ extension Workbench {
     return script
   }
 
-  private func isThere(_ probe: String, in conversation: HostedSession) -> Bool {
+  private func isLoaded(_ probe: String, in session: HostedSession) -> Bool {
     do throws(EngineError) {
-      return switch try execute(Array(probe.utf8).span, in: conversation) {
+      return switch try execute(Array(probe.utf8).span, in: session) {
       case .reply(let reply): reply != .integer(0)
       case .response(let response): response.status < 400
       default: true

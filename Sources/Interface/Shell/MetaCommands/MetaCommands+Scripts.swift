@@ -17,9 +17,9 @@ extension MetaCommand {
       argument: .file
     ) { (call) throws(EngineError) in
       let words = call.arguments.filter { $0 != "--echo" }
-      guard words.count == 1 else { throw call.wrongUsage() }
-      return try call.needConsole().runFile(
-        words[0], showsAnswers: words.count < call.arguments.count)
+      guard words.count == 1 else { throw call.usageError() }
+      return try call.requireConsole().runFile(
+        words[0], showsResults: words.count < call.arguments.count)
     },
     MetaCommand(
       name: "record", group: .scripts, syntax: "FILE | off",
@@ -36,7 +36,7 @@ extension MetaCommand {
       argument: .file
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
-      return try call.needConsole().record(to: call.arguments[0])
+      return try call.requireConsole().record(to: call.arguments[0])
     },
     MetaCommand(
       name: "learn", group: .scripts, syntax: "[FOLDER] [LESSON | TOPIC]",
@@ -70,13 +70,13 @@ extension MetaCommand {
       ],
       examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
     ) { (call) throws(EngineError) in
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       guard let name = call.arguments.first else { return variableList(console.variables) }
       guard Variables.isName(name) else {
         throw .usage("a variable name can contain only letters, digits and '_'")
       }
       console.variables[name] = call.arguments.dropFirst().joined(separator: " ")
-      try console.obey(variable: name)
+      try console.apply(variable: name)
       return nil
     },
     MetaCommand(
@@ -84,7 +84,7 @@ extension MetaCommand {
       argument: .variable
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       let name = call.arguments[0]
       guard console.variables[name] != nil else {
         let known = console.variables.sorted.map(\.name)
@@ -96,7 +96,7 @@ extension MetaCommand {
     MetaCommand(
       name: "echo", group: .scripts, syntax: "TEXT", summary: "print a line of text"
     ) { (call) throws(EngineError) in
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       console.renderer.dataOutput(console.target)
         .write(call.arguments.joined(separator: " ") + "\n")
       return nil
@@ -110,7 +110,7 @@ extension MetaCommand {
       ]
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
-      try call.needConsole().restriction = call.arguments[0]
+      try call.requireConsole().restriction = call.arguments[0]
       return nil
     },
     MetaCommand(
@@ -118,7 +118,7 @@ extension MetaCommand {
       summary: "allow backslash commands again after \\restrict"
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       guard console.restriction == call.arguments[0] else {
         throw .usage(
           console.restriction == nil
@@ -133,9 +133,9 @@ extension MetaCommand {
       examples: [.init("\\history 20", "shows the last 20 statements")]
     ) { (call) throws(EngineError) in
       try call.expect(0...1)
-      let console = try call.needConsole()
+      let console = try call.requireConsole()
       let count = call.arguments.first.map { Int($0) } ?? 50
-      guard let count, count > 0 else { throw call.wrongUsage() }
+      guard let count, count > 0 else { throw call.usageError() }
       for entry in console.history(count) { console.target.write(entry + "\n") }
       return nil
     },

@@ -61,7 +61,7 @@ extension MetaCommand {
     },
     MetaCommand(name: "quit", aliases: ["q"], group: .session, summary: "exit Loupe") {
       (call) throws(EngineError) in
-      try call.needConsole().isQuitting = true
+      try call.requireConsole().isQuitting = true
       return nil
     },
   ]
@@ -96,11 +96,11 @@ private enum FamilyList {
 private enum SessionList {
   static func outcome(_ workbench: Workbench) -> Outcome {
     var batch = RowBatch(columnCount: 3)
-    for conversation in workbench.spokenHosts.flatMap(\.hostedSessions) {
-      let isCurrent = conversation === workbench.currentSessionIfOpen
-      batch.append(conversation.label + (workbench.isAtServer(conversation) ? " (there)" : ""))
-      batch.append(conversation.isWaiting ? "waits" : isCurrent ? "current" : "")
-      batch.append(conversation.session.prompting?.promptMark ?? "")
+    for hostedSession in workbench.activeHosts.flatMap(\.hostedSessions) {
+      let isCurrent = hostedSession === workbench.currentSessionIfOpen
+      batch.append(hostedSession.label + (workbench.isAtServer(hostedSession) ? " (there)" : ""))
+      batch.append(hostedSession.isWaiting ? "waits" : isCurrent ? "current" : "")
+      batch.append(hostedSession.session.promptSupport?.promptMark ?? "")
     }
     let columns = ["session", "state", "mark"].map { Column($0, type: "text", kind: .text) }
     return .rows(RowList(columns: columns, batch: batch))
@@ -109,12 +109,12 @@ private enum SessionList {
   static func close(_ call: MetaCall) throws(EngineError) -> Outcome? {
     let workbench = call.workbench
     guard !workbench.families.isEmpty else { throw .noFamilies() }
-    let host = try workbench.spokenHost(workbench.currentFamilyIndex)
+    let host = try workbench.activeHost(workbench.currentFamilyIndex)
     let name = call.arguments.first ?? workbench.currentSessionName
-    guard let conversation = host.existingSession(named: name) else {
+    guard let hostedSession = host.existingSession(named: name) else {
       throw .unknownSession(name, known: host.hostedSessions.map(\.name))
     }
-    workbench.closeHostedSession(conversation)
+    workbench.closeHostedSession(hostedSession)
     if name == workbench.currentSessionName {
       workbench.switchTo(family: workbench.currentFamilyIndex)
     }

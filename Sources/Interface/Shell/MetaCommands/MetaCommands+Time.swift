@@ -23,7 +23,7 @@ extension MetaCommand {
       let family = call.arguments.isEmpty ? nil : try call.family()
       let undone = try call.workbench.undo(in: family)
       let names = undone.map(call.workbench.name(of:)).map(call.workbench.hidingPassword)
-      return .said("undone: \(names.joined(separator: "; "))")
+      return .message("undone: \(names.joined(separator: "; "))")
     },
     MetaCommand(
       name: "redo", group: .time, syntax: "[FAMILY]",
@@ -36,7 +36,7 @@ extension MetaCommand {
       try call.expect(0...1)
       let families = try call.workbench.redo(in: call.arguments.isEmpty ? nil : try call.family())
       let names = families.map { call.workbench.families[$0].name }.joined(separator: " and ")
-      return .said("reapplied the reverted steps in \(names)")
+      return .message("reapplied the reverted steps in \(names)")
     },
     MetaCommand(
       name: "rewind", group: .time, syntax: "N [FAMILY]",
@@ -44,12 +44,12 @@ extension MetaCommand {
       examples: [.init("\\rewind 3", "reverts the last three statements")]
     ) { (call) throws(EngineError) in
       try call.expect(1...2)
-      guard let count = Int(call.arguments[0]), count > 0 else { throw call.wrongUsage() }
+      guard let count = Int(call.arguments[0]), count > 0 else { throw call.usageError() }
       let family = try call.family(at: 1)
       let undone = try call.workbench.rewind(family, stepCount: count)
       let steps = counted(undone.count, "step")
       let text = call.workbench.hidingPassword(undone.last?.description ?? "")
-      return .said("went back \(steps), to before: \(text)")
+      return .message("went back \(steps), to before: \(text)")
     },
     MetaCommand(
       name: "fork", group: .time, syntax: "[NAME | drop NAME]",
@@ -89,7 +89,7 @@ extension MetaCommand {
       try call.expect(0...1)
       let family = try call.family()
       try call.workbench.host(family).reset()
-      return .said("\(call.workbench.families[family].name) is empty")
+      return .message("\(call.workbench.families[family].name) is empty")
     },
     MetaCommand(
       name: "clock", group: .time, syntax: "[+DURATION]",
@@ -111,30 +111,33 @@ private enum ForkCommand {
     try workbench.openSavedCluster(family)
     switch call.arguments.count {
     case 0: return list(workbench, family)
-    case 1: return try go(call.arguments[0], workbench, family)
+    case 1: return try switchToFork(call.arguments[0], workbench, family)
     case 2 where call.arguments[0] == "drop":
       guard let deleted = try workbench.dropFork(family, named: call.arguments[1]) else {
         throw unknown(call.arguments[1], workbench, family)
       }
-      return Outcome.said("dropped \(call.arguments[1])").after(deleted)
-    default: throw call.wrongUsage()
+      return Outcome.message("dropped \(call.arguments[1])").after(deleted)
+    default: throw call.usageError()
     }
   }
 
-  private static func go(_ name: String, _ workbench: Workbench, _ family: Int) throws(EngineError)
+  private static func switchToFork(_ name: String, _ workbench: Workbench, _ family: Int)
+    throws(EngineError)
     -> Outcome?
   {
     // Open the engine first: a fork needs state to copy, and a main fork to return to.
     _ = try workbench.host(family)
     if try workbench.switchFork(family, to: name) {
-      return Outcome.said("now in \(name)").after(workbench.unsavedWarnings(of: [family]))
+      return Outcome.message("now in \(name)").after(workbench.unsavedWarnings(of: [family]))
     }
     guard RoutingTable.isName(name), name != "drop" else {
       throw .usage("a fork name can contain only letters, digits, '_', '-' and '.'")
     }
     try workbench.fork(family, named: name)
-    return Outcome.said("\(name) is a copy of \(workbench.families[family].name); now in \(name)")
-      .after(workbench.unsavedWarnings(of: [family]))
+    return Outcome.message(
+      "\(name) is a copy of \(workbench.families[family].name); now in \(name)"
+    )
+    .after(workbench.unsavedWarnings(of: [family]))
   }
 
   private static func list(_ workbench: Workbench, _ family: Int) -> Outcome {
@@ -164,7 +167,7 @@ private enum ClockCommand {
     try call.expect(0...1)
     if let text = call.arguments.first {
       guard text.hasPrefix("+"), let duration = Duration.milliseconds(text.dropFirst()) else {
-        throw call.wrongUsage()
+        throw call.usageError()
       }
       try call.workbench.moveClock(byMilliseconds: duration)
     }
@@ -172,7 +175,7 @@ private enum ClockCommand {
     var text = InstantText.text(ofMilliseconds: clock.nowMilliseconds)
     if clock.isVirtual { text += " (virtual)" }
     if clock.offsetMilliseconds > 0 { text += " (real time +\(clock.offsetMilliseconds) ms)" }
-    return .said(text)
+    return .message(text)
   }
 }
 

@@ -38,12 +38,12 @@ extension MetaCommand {
       summary: "explain how the last statement was executed, in any family"
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
-      try call.workbench.expectOwnEngine(call.workbench.currentFamilyIndex)
+      try call.workbench.expectLocalEngine(call.workbench.currentFamilyIndex)
       guard let why = call.workbench.why() else {
-        return .said("there is no statement to explain; run one, and then \\why")
+        return .message("there is no statement to explain; run one, and then \\why")
       }
       guard !call.workbench.hasPassword(in: why) else {
-        return .said("the last statement is not shown, because it has a password")
+        return .message("the last statement is not shown, because it has a password")
       }
       call.workbench.lastView = .why
       return .view(name: "why", why)
@@ -77,18 +77,18 @@ private enum ViewCommand {
         "there is no option '\(option)'",
         hint: NearestName.hint(option, among: ["--json", "--live"]))
     }
-    guard let name = words.first else { return try ViewList(call).ofOpenFamilies() }
+    guard let name = words.first else { return try ViewList(call).listOpenFamilies() }
     if words.count == 1, let family = call.workbench.families.index(named: name),
       (try? call.workbench.findTopic(name)) == nil
     {
-      return try ViewList(call).of(family: family)
+      return try ViewList(call).list(family: family)
     }
     let found = try call.workbench.findTopic(name)
     let arguments = try call.workbench.arguments(Array(words.dropFirst()), of: found)
     let workbench = call.workbench
-    let snapshot = try workbench.snapshot(
+    let viewModel = try workbench.viewModel(
       of: found.topic.name, arguments: arguments, family: found.familyIndex)
-    if wantsJSON { return .json(JSON(reflecting: snapshot)) }
+    if wantsJSON { return .json(JSON(reflecting: viewModel)) }
     workbench.lastView = .topic(
       found.topic.name, arguments: arguments, familyIndex: found.familyIndex)
     if isLive, let screen = call.console?.screen {
@@ -96,15 +96,15 @@ private enum ViewCommand {
         Watch.View(familyIndex: found.familyIndex, topic: found.topic.name, arguments: arguments))
       return nil
     }
-    return .view(name: found.topic.name, snapshot)
+    return .view(name: found.topic.name, viewModel)
   }
 
   static func watch(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.needConsole()
+    let console = try call.requireConsole()
     switch call.arguments {
     case []:
       let names = console.watch.views.map(\.topic).joined(separator: ", ")
-      return .said(names.isEmpty ? "nothing is watched" : "watched: \(names)")
+      return .message(names.isEmpty ? "nothing is watched" : "watched: \(names)")
     case ["off"]:
       console.watch = Watch()
       return nil
@@ -114,7 +114,7 @@ private enum ViewCommand {
           "there is no statement to repeat",
           hint: "\\watch \(words[0]) repeats the previous statement.")
       }
-      _ = try console.repeat(last.text.span, every: words[0], in: last.conversation, at: nil)
+      _ = try console.repeat(last.text.span, every: words[0], in: last.hostedSession, at: nil)
       return nil
     default: break
     }

@@ -16,37 +16,37 @@ struct PipeRequest: Equatable {
   var parameters = Parameters.none
 
   /// The reason that a line is not a valid request.
-  struct Refusal: Error, Equatable {
+  struct InvalidRequest: Error, Equatable {
     var message: String
     /// The request ID, if it could be parsed.
     var id: [UInt8]
   }
 
-  init(parsing line: ArraySlice<UInt8>) throws(Refusal) {
+  init(parsing line: ArraySlice<UInt8>) throws(InvalidRequest) {
     let line = Array(line)
-    if let usual = PipeRequest(usual: line) {
+    if let usual = PipeRequest(fastPath: line) {
       self = usual
       return
     }
     let json: JSON
     do throws(JSON.SyntaxError) { json = try JSON(parsing: line) } catch {
-      throw Refusal(message: "\(error.message) (byte \(error.offset + 1))", id: id)
+      throw InvalidRequest(message: "\(error.message) (byte \(error.offset + 1))", id: id)
     }
     guard case .object(let members) = json else {
-      throw Refusal(message: "a request must be a JSON object", id: id)
+      throw InvalidRequest(message: "a request must be a JSON object", id: id)
     }
     if let id = json["id"] {
       self.id = []
       id.write(to: &self.id)
     }
-    do throws(Problem) { try read(members) } catch {
-      throw Refusal(message: error.message, id: id)
+    do throws(MemberError) { try read(members) } catch {
+      throw InvalidRequest(message: error.message, id: id)
     }
   }
 
-  private struct Problem: Error { var message: String }
+  private struct MemberError: Error { var message: String }
 
-  private mutating func read(_ members: [JSON.Member]) throws(Problem) {
+  private mutating func read(_ members: [JSON.Member]) throws(MemberError) {
     var bodyCount = 0
     for member in members {
       switch (member.name, member.value) {
@@ -63,19 +63,23 @@ struct PipeRequest: Equatable {
       case ("params", .object(let values)): parameters = .named(values)
       case ("params", .null): break
       case ("family", _), ("session", _), ("text", _):
-        throw Problem(message: "'\(member.name)' must be a string")
-      case ("args", _): throw Problem(message: "'args' must be an array of words")
-      case ("params", _): throw Problem(message: "'params' must be an object or an array")
+        throw MemberError(message: "'\(member.name)' must be a string")
+      case ("args", _): throw MemberError(message: "'args' must be an array of words")
+      case ("params", _): throw MemberError(message: "'params' must be an object or an array")
       default: break
       }
     }
-    guard !family.isEmpty else { throw Problem(message: "'family' is missing") }
-    guard bodyCount > 0 else { throw Problem(message: "'text' or 'args' is missing") }
-    guard bodyCount == 1 else { throw Problem(message: "'text' and 'args' are mutually exclusive") }
-    if case .words(let words) = body, words.isEmpty { throw Problem(message: "'args' is empty") }
+    guard !family.isEmpty else { throw MemberError(message: "'family' is missing") }
+    guard bodyCount > 0 else { throw MemberError(message: "'text' or 'args' is missing") }
+    guard bodyCount == 1 else {
+      throw MemberError(message: "'text' and 'args' are mutually exclusive")
+    }
+    if case .words(let words) = body, words.isEmpty {
+      throw MemberError(message: "'args' is empty")
+    }
   }
 
-  private static func words(_ words: [JSON]) throws(Problem) -> [[UInt8]] {
+  private static func words(_ words: [JSON]) throws(MemberError) -> [[UInt8]] {
     var result: [[UInt8]] = []
     result.reserveCapacity(words.count)
     for word in words {
@@ -84,12 +88,12 @@ struct PipeRequest: Equatable {
       case .object(let members):
         guard members.count == 1, members[0].name == "base64",
           let text = members[0].value.stringValue
-        else { throw Problem(message: "an argument must be a string or {\"base64\": …}") }
+        else { throw MemberError(message: "an argument must be a string or {\"base64\": …}") }
         guard let bytes = Base64.bytes(of: text) else {
-          throw Problem(message: "an argument has invalid base64")
+          throw MemberError(message: "an argument has invalid base64")
         }
         result.append(bytes)
-      default: throw Problem(message: "an argument must be a string or {\"base64\": …}")
+      default: throw MemberError(message: "an argument must be a string or {\"base64\": …}")
       }
     }
     return result

@@ -15,10 +15,10 @@ struct PipeResult {
   }
 
   mutating func add(_ outcome: Outcome, _ budget: StatementBudget) throws(EngineError) {
-    if outcomes.isEmpty { return try PipeAnswer.write(outcome, to: &outcomes, budget: budget) }
+    if outcomes.isEmpty { return try PipeResponse.write(outcome, to: &outcomes, budget: budget) }
     // Use a temporary buffer, so that a failure leaves neither partial output nor the comma.
     var text = [UInt8(ascii: ",")]
-    try PipeAnswer.write(outcome, to: &text, budget: budget)
+    try PipeResponse.write(outcome, to: &text, budget: budget)
     outcomes += text
   }
 
@@ -37,35 +37,35 @@ struct PipeResult {
 
   /// Appends the response line. The request ID is echoed byte for byte.
   /// - Parameter completed: responses to earlier requests, as returned by ``completed(id:)``.
-  func write(id: [UInt8], completed: [[UInt8]], to answer: inout [UInt8]) {
-    answer.append(contentsOf: "{\"id\":".utf8)
-    answer.append(contentsOf: id)
-    answer.append(contentsOf: (error == nil ? ",\"ok\":true" : ",\"ok\":false").utf8)
+  func write(id: [UInt8], completed: [[UInt8]], to response: inout [UInt8]) {
+    response.append(contentsOf: "{\"id\":".utf8)
+    response.append(contentsOf: id)
+    response.append(contentsOf: (error == nil ? ",\"ok\":true" : ",\"ok\":false").utf8)
     if let error {
-      answer.append(contentsOf: ",\"error\":".utf8)
-      error.write(to: &answer)
+      response.append(contentsOf: ",\"error\":".utf8)
+      error.write(to: &response)
     }
-    if isBlocked { answer.append(contentsOf: ",\"blocked\":true".utf8) }
+    if isBlocked { response.append(contentsOf: ",\"blocked\":true".utf8) }
     if let waitsFor {
-      answer.append(contentsOf: ",\"waitsFor\":".utf8)
-      JSON.write(waitsFor, to: &answer)
+      response.append(contentsOf: ",\"waitsFor\":".utf8)
+      JSON.write(waitsFor, to: &response)
     }
-    answer.append(contentsOf: ",\"outcomes\":[".utf8)
-    answer.append(contentsOf: outcomes)
-    answer.append(UInt8(ascii: "]"))
+    response.append(contentsOf: ",\"outcomes\":[".utf8)
+    response.append(contentsOf: outcomes)
+    response.append(UInt8(ascii: "]"))
     if !completed.isEmpty {
-      answer.append(contentsOf: ",\"completed\":[".utf8)
-      answer.append(contentsOf: completed.joined(separator: [UInt8(ascii: ",")]))
-      answer.append(UInt8(ascii: "]"))
+      response.append(contentsOf: ",\"completed\":[".utf8)
+      response.append(contentsOf: completed.joined(separator: [UInt8(ascii: ",")]))
+      response.append(UInt8(ascii: "]"))
     }
-    answer.append(contentsOf: "}\n".utf8)
+    response.append(contentsOf: "}\n".utf8)
   }
 
   /// The response as an element of a later response's `completed` array.
   func completed(id: [UInt8]) -> [UInt8] {
-    let answer = PipeResult(outcomes: outcomes, error: error)
+    let response = PipeResult(outcomes: outcomes, error: error)
     var text: [UInt8] = []
-    answer.write(id: id, completed: [], to: &text)
+    response.write(id: id, completed: [], to: &text)
     text.removeLast()
     return text
   }

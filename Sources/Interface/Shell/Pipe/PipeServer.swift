@@ -16,7 +16,7 @@ public final class PipeServer {
   private var waits = PipeWaits()
   /// The requests that completed since the last response.
   private var completed: [[UInt8]] = []
-  private var answer: [UInt8] = []
+  private var response: [UInt8] = []
 
   public init(
     _ workbench: Workbench, input: any InputSource, output: any TextOutput,
@@ -48,7 +48,7 @@ public final class PipeServer {
     // Check only the buffer: polling for more input would cost as much as the write it saves.
     guard reader.bufferedLineEnd == nil else { return }
     // No response depends on this or on the timers below. The next write reports a failing disk.
-    try? workbench.settle()
+    try? workbench.flushBuffers()
     output.flush()
     while let milliseconds = workbench.millisecondsToDeadline {
       if reader.source.waitForInput(milliseconds: milliseconds) { return }
@@ -58,8 +58,8 @@ public final class PipeServer {
   }
 
   private func serve(_ line: ArraySlice<UInt8>) {
-    answer.removeAll(keepingCapacity: true)
-    do throws(PipeRequest.Refusal) {
+    response.removeAll(keepingCapacity: true)
+    do throws(PipeRequest.InvalidRequest) {
       let request = try PipeRequest(parsing: line)
       workbench.interrupt.clear()
       if request.family == "workbench" {
@@ -69,9 +69,9 @@ public final class PipeServer {
       }
     } catch {
       let refusal = EngineError("request", .usage, error.message)
-      write(PipeResult(error: PipeAnswer.json(of: refusal, in: "")), id: error.id)
+      write(PipeResult(error: PipeResponse.json(of: refusal, in: "")), id: error.id)
     }
-    output.write(answer)
+    output.write(response)
   }
 
   // Statement requests.
@@ -80,33 +80,33 @@ public final class PipeServer {
     var result = PipeResult()
     do throws(EngineError) {
       let family = try workbench.familyIndex(named: request.family)
-      let conversation = try workbench.hostedSession(family: family, session: request.session)
-      run(request, in: conversation, &result)
+      let hostedSession = try workbench.hostedSession(family: family, session: request.session)
+      run(request, in: hostedSession, &result)
       collectFinished()
-      addPushes(of: conversation, isAsked: request.body == .text([]), &result)
+      addPushes(of: hostedSession, isRequested: request.body == .text([]), &result)
     } catch {
-      result.error = PipeAnswer.json(of: error, in: "")
+      result.error = PipeResponse.json(of: error, in: "")
     }
     write(result, id: request.id)
   }
 
   private func run(
-    _ request: PipeRequest, in conversation: HostedSession, _ result: inout PipeResult
+    _ request: PipeRequest, in hostedSession: HostedSession, _ result: inout PipeResult
   ) {
     switch request.body {
     case .words(let words):
       do throws(EngineError) {
-        let outcome = try workbench.execute(words: words, in: conversation)
+        let outcome = try workbench.execute(words: words, in: hostedSession)
         if try !add(outcome, to: &result) {
-          waits.add(PipeWaits.Wait(id: request.id), of: conversation)
+          waits.add(PipeWaits.Wait(id: request.id), of: hostedSession)
         }
       } catch {
-        result.error = PipeAnswer.json(of: error, in: "")
+        result.error = PipeResponse.json(of: error, in: "")
       }
     case .text(let text):
       let statements = PipeStatements(text: text, parameters: request.parameters)
-      if let rest = runStatements(statements, in: conversation, &result) {
-        waits.add(PipeWaits.Wait(id: request.id, rest: rest), of: conversation)
+      if let rest = runStatements(statements, in: hostedSession, &result) {
+        waits.add(PipeWaits.Wait(id: request.id, rest: rest), of: hostedSession)
       }
     }
   }
@@ -114,17 +114,17 @@ public final class PipeServer {
   /// Runs statements until all are done, one fails or one blocks.
   /// - Returns: the statements to run after a blocked one completes; nil if none blocked.
   private func runStatements(
-    _ statements: PipeStatements, in conversation: HostedSession, _ result: inout PipeResult
+    _ statements: PipeStatements, in hostedSession: HostedSession, _ result: inout PipeResult
   ) -> PipeStatements? {
     var statements = statements
-    while let range = statements.next(in: conversation) {
+    while let range = statements.next(in: hostedSession) {
       do throws(EngineError) {
         let outcome = try workbench.execute(
-          statements.text.span.extracting(range), in: conversation, files,
+          statements.text.span.extracting(range), in: hostedSession, files,
           parameters: statements.parameters)
         if try !add(outcome, to: &result) { return statements }
       } catch {
-        result.error = PipeAnswer.json(
+        result.error = PipeResponse.json(
           of: error, in: String(decoding: statements.text, as: UTF8.self), at: range.lowerBound)
         return nil
       }
@@ -139,22 +139,23 @@ public final class PipeServer {
       result.waitsFor = session
       return false
     }
-    try settleChanges()
+    try flushChanges()
     try result.add(outcome, workbench.budget)
     return true
   }
 
   /// A request fails if its changes cannot be written to the log.
-  private func settleChanges() throws(EngineError) {
-    if !workbench.isInMemory { try workbench.settleChanges() }
+  private func flushChanges() throws(EngineError) {
+    if !workbench.isInMemory { try workbench.flushChanges() }
   }
 
   /// Adds the session's pushed messages to the last outcome, or to a new one.
-  private func addPushes(of conversation: HostedSession, isAsked: Bool, _ result: inout PipeResult)
-  {
-    let pushes = conversation.host.takePushes(of: conversation).compactMap(Self.push)
-    guard isAsked || !pushes.isEmpty else { return }
-    result.add(PipeAnswer.pushes(pushes))
+  private func addPushes(
+    of hostedSession: HostedSession, isRequested: Bool, _ result: inout PipeResult
+  ) {
+    let pushes = hostedSession.host.takePushes(of: hostedSession).compactMap(Self.push)
+    guard isRequested || !pushes.isEmpty else { return }
+    result.add(PipeResponse.pushes(pushes))
   }
 
   private static func push(_ event: HostEvent) -> Push? {
@@ -173,25 +174,25 @@ public final class PipeServer {
       while true {
         let finished = host.takeFinishedWaits()
         guard !finished.isEmpty else { break }
-        for case .finished(let conversation, let answer) in finished {
-          complete(answer, of: conversation)
+        for case .finished(let hostedSession, let outcome) in finished {
+          complete(outcome, of: hostedSession)
         }
       }
     }
   }
 
-  private func complete(_ answer: Result<Outcome, EngineError>, of conversation: HostedSession) {
-    guard let wait = waits.removeFirst(of: conversation) else { return }
+  private func complete(_ outcome: Result<Outcome, EngineError>, of hostedSession: HostedSession) {
+    guard let wait = waits.removeFirst(of: hostedSession) else { return }
     var result = PipeResult(outcomes: wait.outcomes)
     do throws(EngineError) {
-      _ = try add(try answer.get(), to: &result)
-      if let rest = wait.rest, let later = runStatements(rest, in: conversation, &result) {
+      _ = try add(try outcome.get(), to: &result)
+      if let rest = wait.rest, let later = runStatements(rest, in: hostedSession, &result) {
         let next = PipeWaits.Wait(id: wait.id, outcomes: result.outcomes, rest: later)
-        return waits.add(next, of: conversation)
+        return waits.add(next, of: hostedSession)
       }
     } catch {
       let text = wait.rest.map { String(decoding: $0.text, as: UTF8.self) } ?? ""
-      result.error = PipeAnswer.json(of: error, in: text, at: wait.rest?.lastStart ?? 0)
+      result.error = PipeResponse.json(of: error, in: text, at: wait.rest?.lastStart ?? 0)
     }
     completed.append(result.completed(id: wait.id))
   }
@@ -201,7 +202,7 @@ public final class PipeServer {
   private func serveCommands(_ request: PipeRequest) {
     var result = PipeResult()
     guard case .text(let text) = request.body else {
-      result.error = PipeAnswer.json(
+      result.error = PipeResponse.json(
         of: .usage("workbench commands are sent as 'text', not as 'args'"), in: "")
       return write(result, id: request.id)
     }
@@ -210,22 +211,22 @@ public final class PipeServer {
         let call = try MetaCall(
           parsing: String(line), workbench: workbench, console: nil, files: files)
         let outcome = try call.run()
-        try settleChanges()
+        try flushChanges()
         if let outcome { try result.add(outcome, workbench.budget) }
       } catch {
-        result.error = PipeAnswer.json(of: error, in: "")
+        result.error = PipeResponse.json(of: error, in: "")
         break
       }
     }
     collectFinished()
-    waits.forgetClosed(workbench)
+    waits.removeClosed(workbench)
     write(result, id: request.id)
   }
 
   // Responses.
 
   private func write(_ result: PipeResult, id: [UInt8]) {
-    result.write(id: id, completed: completed, to: &answer)
+    result.write(id: id, completed: completed, to: &response)
     completed.removeAll(keepingCapacity: true)
   }
 }

@@ -12,24 +12,24 @@ struct PipeWaits {
     var rest: PipeStatements?
   }
 
-  private var waits: [(conversation: HostedSession, wait: Wait)] = []
+  private var waits: [(hostedSession: HostedSession, wait: Wait)] = []
 
-  mutating func add(_ wait: Wait, of conversation: HostedSession) {
-    waits.append((conversation, wait))
+  mutating func add(_ wait: Wait, of hostedSession: HostedSession) {
+    waits.append((hostedSession, wait))
   }
 
-  mutating func removeFirst(of conversation: HostedSession) -> Wait? {
-    guard let index = waits.firstIndex(where: { $0.conversation === conversation }) else {
+  mutating func removeFirst(of hostedSession: HostedSession) -> Wait? {
+    guard let index = waits.firstIndex(where: { $0.hostedSession === hostedSession }) else {
       return nil
     }
     return waits.remove(at: index).wait
   }
 
   /// Discards the waits of closed sessions (after `\reset`), which will never complete.
-  mutating func forgetClosed(_ workbench: Workbench) {
+  mutating func removeClosed(_ workbench: Workbench) {
     guard !waits.isEmpty else { return }
     let open = workbench.openHosts.flatMap(\.hostedSessions)
-    waits.removeAll { entry in !open.contains { $0 === entry.conversation } }
+    waits.removeAll { entry in !open.contains { $0 === entry.hostedSession } }
   }
 }
 
@@ -47,12 +47,12 @@ struct PipeStatements {
   }
 
   /// The range of the next statement, nil after the last.
-  mutating func next(in conversation: HostedSession) -> Range<Int>? {
+  mutating func next(in hostedSession: HostedSession) -> Range<Int>? {
     guard start < text.count else { return nil }
     let text = text
     let rest = text.span.extracting(start..<text.count)
     let count: Int
-    switch conversation.session.extent(of: rest, isAtEnd: true) {
+    switch hostedSession.session.extent(of: rest, isAtEnd: true) {
     case .statement(let byteCount), .statementUnlessContinued(let byteCount): count = byteCount
     case .blank: return nil
     // No more input will follow, so pass the rest on and let the session report the error.

@@ -13,21 +13,21 @@ extension Console {
 
   /// Logs a statement for recovery, unless it contains a password or is sent to a real server.
   /// - Returns: whether the statement was logged.
-  func log(_ statement: Span<UInt8>, in conversation: HostedSession) -> Bool {
-    guard let statementLog, !workbench.isAtServer(conversation) else { return false }
+  func log(_ statement: Span<UInt8>, in hostedSession: HostedSession) -> Bool {
+    guard let statementLog, !workbench.isAtServer(hostedSession) else { return false }
     let text = statement.withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
-    guard !conversation.session.hasPassword(in: text) else { return false }
-    statementLog.append([LoggedStatement(session: conversation.label, text: text)])
+    guard !hostedSession.session.hasPassword(in: text) else { return false }
+    statementLog.append([LoggedStatement(session: hostedSession.label, text: text)])
     return true
   }
 
   /// - Returns: whether the command was logged.
   func log(_ call: MetaCall) -> Bool {
     guard let statementLog, let family = workbench.currentFamily else { return false }
-    guard !isAboutPlaying(call) else { return false }
+    guard !isPlaybackControl(call) else { return false }
     let name = call.command.name
     let isAtServer = workbench.chosenServer(of: workbench.currentFamilyIndex) != nil
-    let isAboutHere = call.namesOwnEngine ?? (!isAtServer || name == "set" || name == "unset")
+    let isAboutHere = call.namesLocalEngine ?? (!isAtServer || name == "set" || name == "unset")
     guard isAboutHere, !PasswordText.isIn("\\\(name) \(call.rest)") else { return false }
     guard Self.loggedCommands.contains(name), name != "copy" || !call.writesFile else {
       return false
@@ -43,13 +43,13 @@ extension Console {
   }
 
   /// Logs the end of a wait. Otherwise a statement that had timed out could succeed on replay.
-  func logEndOfWait(of conversation: HostedSession) {
-    guard !workbench.isAtServer(conversation) else { return }
-    statementLog?.append([LoggedStatement(session: conversation.label, text: "")])
+  func logEndOfWait(of hostedSession: HostedSession) {
+    guard !workbench.isAtServer(hostedSession) else { return }
+    statementLog?.append([LoggedStatement(session: hostedSession.label, text: "")])
   }
 
   /// Ends the log once the data is stored in a folder.
-  func endLogIfKept() {
+  func endLogIfPersistent() {
     guard let log = statementLog, !workbench.isInMemory else { return }
     log.end()
     statementLog = nil
@@ -57,18 +57,18 @@ extension Console {
 
   /// Replays the statements logged by another process, without showing results.
   /// - Returns: false if Ctrl-C interrupted the replay.
-  public func takeUp(_ entries: [LoggedStatement]) -> Bool {
-    let answers = TextBuffer()
+  public func replay(_ entries: [LoggedStatement]) -> Bool {
+    let discarded = TextBuffer()
     let quiet = Console(
-      workbench: workbench, presentation: Presentation(), output: answers, errors: answers,
+      workbench: workbench, presentation: Presentation(), output: discarded, errors: discarded,
       files: files)
-    let place = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
-    defer { workbench.switchTo(family: place.family, session: place.session) }
+    let original = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
+    defer { workbench.switchTo(family: original.family, session: original.session) }
     var heldCount = 0
     defer { for _ in 0..<heldCount { workbench.steps.release() } }
     for entry in entries {
       if !entry.session.isEmpty {
-        takeUp(entry, by: quiet)
+        replay(entry, by: quiet)
       } else if !entry.text.isEmpty {
         workbench.steps.hold(as: entry.text)
         heldCount += 1
@@ -76,18 +76,18 @@ extension Console {
         workbench.steps.release()
         heldCount -= 1
       }
-      _ = answers.take()
+      _ = discarded.take()
       if workbench.interrupt.isSet { return false }
     }
     return true
   }
 
-  private func takeUp(_ entry: LoggedStatement, by quiet: Console) {
-    goToSession(labelled: entry.session)
+  private func replay(_ entry: LoggedStatement, by quiet: Console) {
+    switchToSession(labelled: entry.session)
     if entry.text.isEmpty {
       quiet.cancelCurrentWait()
     } else if entry.wasInterrupted {
-      interruptAgain(entry)
+      replayInterrupted(entry)
     } else {
       // Logged statements already have variables substituted, so `quiet` must not define any.
       let isVariable = entry.text.hasPrefix("\\set ") || entry.text.hasPrefix("\\unset ")
@@ -96,7 +96,7 @@ extension Console {
   }
 
   /// Interrupts a statement at its first cancellation check, as journal replay does.
-  private func interruptAgain(_ entry: LoggedStatement) {
+  private func replayInterrupted(_ entry: LoggedStatement) {
     workbench.interrupt.set()
     defer { workbench.interrupt.clear() }
     do throws(EngineError) {
@@ -107,7 +107,7 @@ extension Console {
     }
   }
 
-  private func goToSession(labelled label: String) {
+  private func switchToSession(labelled label: String) {
     let parts = label.split(separator: "/", maxSplits: 1).map(String.init)
     guard let index = workbench.familyNames.firstIndex(of: parts.first ?? "") else { return }
     workbench.switchTo(family: index, session: parts.count > 1 ? parts[1] : Workbench.mainSession)
@@ -117,7 +117,7 @@ extension Console {
 extension MetaCall {
   /// Whether the family named in a command such as `\reset kv` uses its local engine rather than a
   /// server; nil if the command names no family.
-  fileprivate var namesOwnEngine: Bool? {
+  fileprivate var namesLocalEngine: Bool? {
     guard [.time, .engine].contains(command.group) else { return nil }
     let family = arguments.last.flatMap(workbench.families.index(named:))
     return family.map { workbench.chosenServer(of: $0) == nil }

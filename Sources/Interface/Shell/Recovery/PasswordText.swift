@@ -83,7 +83,7 @@ enum PasswordText {
 extension Session {
   /// Whether a statement has a password, which must not be written to a file.
   func hasPassword(in statement: String) -> Bool {
-    prompting?.isSensitive(statement) == true || PasswordText.isIn(statement)
+    promptSupport?.isSensitive(statement) == true || PasswordText.isIn(statement)
   }
 }
 
@@ -91,7 +91,7 @@ extension Workbench {
   /// Redacts a past statement for display. It may belong to any family, so every open session
   /// checks it, but no new session is opened.
   func hidingPassword(_ text: String) -> String {
-    let sessions = spokenHosts.compactMap(\.hostedSessions.first?.session)
+    let sessions = activeHosts.compactMap(\.hostedSessions.first?.session)
     let rest = String(text.drop { $0 != " " }.dropFirst())
     let isSensitive = [text, rest].contains { text in
       PasswordText.isIn(text) || sessions.contains { $0.hasPassword(in: text) }
@@ -100,8 +100,8 @@ extension Workbench {
   }
 
   /// Whether a view quotes a statement that has a password.
-  func hasPassword(in snapshot: any Snapshot) -> Bool {
-    var pending = [JSON(reflecting: snapshot.figure())]
+  func hasPassword(in viewModel: any ViewModel) -> Bool {
+    var pending = [JSON(reflecting: viewModel.figure())]
     while let value = pending.popLast() {
       switch value {
       case .string(let text): if hidingPassword(text) != text { return true }
@@ -122,7 +122,7 @@ extension Workbench {
     func isSensitive() -> Bool {
       guard !statement.isEmpty else { return false }
       let reader = session ?? (try? currentSession())?.session
-      return reader?.prompting?.isSensitive(statement) == true
+      return reader?.promptSupport?.isSensitive(statement) == true
     }
     for line in text.split(whereSeparator: \.isNewline) {
       let bytes = Array(line.utf8.drop(while: Whitespace.contains))

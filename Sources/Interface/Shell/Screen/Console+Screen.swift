@@ -13,9 +13,9 @@ extension Console {
   }
 
   /// The session that a statement is for, if its line has named one with a prefix.
-  func label(of conversation: HostedSession) -> String? {
+  func label(of session: HostedSession) -> String? {
     guard let comparison else {
-      return conversation.label == workbench.currentLabel ? nil : conversation.label
+      return session.label == workbench.currentLabel ? nil : session.label
     }
     return comparison.route.map {
       workbench.familyNames[$0.family] + HostedSession.suffix(of: $0.session)

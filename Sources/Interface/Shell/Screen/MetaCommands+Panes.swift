@@ -46,7 +46,7 @@ private enum PaneCommand {
   private static let paneCountMax = 12
 
   static func panes(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.needConsole()
+    let console = try call.requireConsole()
     let family = try call.family(at: .max)
     var defaults = Watch.Defaults.family
     var names: [String] = []
@@ -71,7 +71,7 @@ private enum PaneCommand {
       if !names.contains(call.workbench.currentSessionName) {
         call.workbench.switchTo(family: family, session: names[0])
       }
-    default: throw call.wrongUsage()
+    default: throw call.usageError()
     }
     guard let screen = console.screen else {
       console.watch = Watch(defaults: defaults, runDepth: console.runDepth)
@@ -86,10 +86,10 @@ private enum PaneCommand {
   }
 
   static func pane(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.needConsole()
+    let console = try call.requireConsole()
     let isClosing = call.arguments.first == "close"
     let words = call.arguments.dropFirst(isClosing ? 1 : 0)
-    guard let name = words.first else { throw call.wrongUsage() }
+    guard let name = words.first else { throw call.usageError() }
     let workbench = console.comparison?.sides.first?.console.workbench ?? call.workbench
     let found = try workbench.findTopic(name)
     let view = Watch.View(
@@ -128,7 +128,7 @@ private enum PaneCommand {
   /// A key or table that does not exist yet may be watched, but wrong usage is refused at once.
   private static func check(_ view: Watch.View, in workbench: Workbench) throws(EngineError) {
     do throws(EngineError) {
-      _ = try workbench.snapshot(
+      _ = try workbench.viewModel(
         of: view.topic, arguments: view.arguments, family: view.familyIndex)
     } catch {
       if error.category == .usage { throw error }
@@ -136,7 +136,7 @@ private enum PaneCommand {
   }
 
   static func screenshot(_ call: MetaCall) throws(EngineError) -> Outcome? {
-    let console = try call.needConsole()
+    let console = try call.requireConsole()
     try call.expect(1...1)
     let path = call.arguments[0]
     guard path.lowercased().hasSuffix(".svg") else {
@@ -148,6 +148,6 @@ private enum PaneCommand {
     } else {
       try Screen.saveViews(of: console, to: path)
     }
-    return .said("saved \(path)")
+    return .message("saved \(path)")
   }
 }

@@ -122,7 +122,7 @@ extension Screen {
     let workbench = console.workbench
     let counts = workbench.families.indices.map { index -> Int? in
       if isBusy(index) { return index < changeCounts.count ? changeCounts[index] : nil }
-      return workbench.isOpen(index) ? (try? workbench.ownHost(index))?.engine.changeCount : nil
+      return workbench.isOpen(index) ? (try? workbench.localHost(index))?.engine.changeCount : nil
     }
     defer { changeCounts = counts }
     guard !startsStep, counts.count == changeCounts.count else { return }
@@ -143,7 +143,7 @@ extension Screen {
     if let comparison = console.comparison {
       parts.append(FigureText(comparison.sides.map(\.setting).joined(separator: " vs ")))
     } else if let server = workbench.chosenServer(of: index) {
-      parts.append("server \(server.engine.connection.place)")
+      parts.append("server \(server.engine.connection.endpoint)")
     } else if fork.hasPrefix("@") {
       parts.append(FigureText(String(fork.dropFirst())))
       let count = workbench.nodeNames(of: index).count
@@ -172,11 +172,12 @@ extension Screen {
     let workbench = console.workbench
     return names.map { name in
       let label = workbench.families[familyIndex].name + HostedSession.suffix(of: name)
-      let session = (try? workbench.spokenHost(familyIndex))?.existingSession(named: name)
+      let session = (try? workbench.activeHost(familyIndex))?.existingSession(named: name)
       let isWaiting = session?.isWaiting ?? false
       return SessionColumn(
         name: name, label: label,
-        prompt: "\(label)\(session?.session.prompting?.promptMark ?? "")\(isWaiting ? "…" : "")>",
+        prompt:
+          "\(label)\(session?.session.promptSupport?.promptMark ?? "")\(isWaiting ? "…" : "")>",
         isCurrent: label == workbench.currentLabel, isWaiting: isWaiting)
     }
   }

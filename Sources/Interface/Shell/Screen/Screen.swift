@@ -176,10 +176,10 @@ public final class Screen {
 
   /// Inspects a result before it is written.
   /// - Returns: whether the screen shows it instead of the transcript.
-  func takes(_ outcome: Outcome) -> Bool {
+  func intercepts(_ outcome: Outcome) -> Bool {
     guard isOpen else { return false }
     if case .blocked(let holder) = outcome { blockers[scrollback.session] = holder }
-    guard case .view(let name, let snapshot) = outcome, console.redirection == nil,
+    guard case .view(let name, let viewModel) = outcome, console.redirection == nil,
       ![.json, .jsonl].contains(console.presentation.format)
     else { return false }
     // A lesson's text refers to the printed figure, and a recorded lesson must contain it.
@@ -188,7 +188,7 @@ public final class Screen {
     let showsNodes =
       console.watch.views.isEmpty && workbench.isReplicated(workbench.currentFamilyIndex)
     if name == "nodes", runsClusterCommand, showsNodes, !needsFigure { return true }
-    guard let playback = snapshot.playback, playback.frames.count > 1 else { return false }
+    guard let playback = viewModel.playback, playback.frames.count > 1 else { return false }
     console.load(playback)
     guard !needsFigure else { return false }
     console.output.write(
@@ -213,7 +213,7 @@ public final class Screen {
     for console in timedConsoles { console.tick() }
     // Timers change in every tick, and marking them would hide the changes that matter.
     if console.playback == nil {
-      slots.forEach { $0.pane.forgetChanges() }
+      slots.forEach { $0.pane.clearChangeMarks() }
     } else {
       startsStep = true
     }

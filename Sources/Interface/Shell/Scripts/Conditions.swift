@@ -9,7 +9,7 @@ struct Conditions {
     /// Whether the lines of the current branch run.
     var isActive: Bool
     /// Whether a branch has already run, or none may run because the enclosing block is inactive.
-    var isSettled: Bool
+    var isDecided: Bool
     var hasElse = false
   }
 
@@ -27,16 +27,16 @@ struct Conditions {
 
   mutating func begin(_ holds: Bool) {
     let isReached = isActive
-    branches.append(Branch(isActive: isReached && holds, isSettled: !isReached || holds))
+    branches.append(Branch(isActive: isReached && holds, isDecided: !isReached || holds))
   }
 
   /// - Returns: false if there is no matching `\if`, or it already has an `\else`.
   mutating func `else`(_ holds: Bool, isLast: Bool) -> Bool {
     guard let last = branches.last, !last.hasElse else { return false }
-    let place = branches.count - 1
-    branches[place].isActive = !last.isSettled && holds
-    branches[place].isSettled = last.isSettled || holds
-    branches[place].hasElse = isLast
+    let index = branches.count - 1
+    branches[index].isActive = !last.isDecided && holds
+    branches[index].isDecided = last.isDecided || holds
+    branches[index].hasElse = isLast
     return true
   }
 
@@ -44,7 +44,7 @@ struct Conditions {
 
   /// Parses a Boolean: a prefix of true, false, yes or no, or on, off, 1 or 0. Returns nil
   /// otherwise.
-  static func truth(of text: String) -> Bool? {
+  static func boolean(of text: String) -> Bool? {
     let word = text.lowercased()
     guard !word.isEmpty else { return nil }
     if "true".hasPrefix(word) || "yes".hasPrefix(word) || word == "on" || word == "1" {

@@ -20,7 +20,7 @@ struct QuietRun {
   }
 
   /// Reads a result to its end, because the statement may still fail.
-  mutating func pass(_ outcome: Outcome, interrupt: InterruptFlag) throws(EngineError) {
+  mutating func drain(_ outcome: Outcome, interrupt: InterruptFlag) throws(EngineError) {
     statementCount += 1
     guard case .rows(let source) = outcome else { return }
     while !interrupt.isSet, try source.nextBatch() != nil {}

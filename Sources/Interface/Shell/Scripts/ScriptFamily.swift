@@ -24,12 +24,13 @@ struct ScriptFamily {
       workbench.chosenServer(of: workbench.currentFamilyIndex) == nil,
       !current.names.sharedFileExtensions.contains(Family.fileExtension(of: path))
     else { return nil }
-    return choosesForItself(head(), current: current, implied: workbench.families[index])
+    return selectsOwnFamilies(head(), current: current, implied: workbench.families[index])
       ? nil : index
   }
 
   /// Whether a script names families, and its other statements are not the implied family's.
-  private func choosesForItself(_ head: ArraySlice<UInt8>, current: Family, implied: Family) -> Bool
+  private func selectsOwnFamilies(_ head: ArraySlice<UInt8>, current: Family, implied: Family)
+    -> Bool
   {
     var unprefixed: [String] = []
     var (hasRoute, startsWithRoute) = (false, false)

@@ -20,7 +20,7 @@ public struct ScriptRunner {
   private let keepsGoing: Bool
   private var lineNumber = 1
   /// The number of upcoming input bytes that the session has already prefetched.
-  private var foreseenCount = 0
+  private var prefetchedByteCount = 0
   private var status = ExitStatus.ok
 
   /// - Parameter keepsGoing: whether to continue after a failed statement; nil uses the console's
@@ -48,7 +48,7 @@ public struct ScriptRunner {
       let lineEnd = buffered ?? reader.nextLineEnd()
       // After an interrupt the line may be incomplete, so do not run it.
       if console.workbench.interrupt.isSet {
-        if status == .ok { status = console.report(.interrupted(), in: "", at: place) }
+        if status == .ok { status = console.report(.interrupted(), in: "", at: location) }
         break
       }
       guard let lineEnd, runLine(to: lineEnd), !console.output.isClosed else { break }
@@ -75,18 +75,18 @@ public struct ScriptRunner {
       return true
     }
     do throws(EngineError) {
-      let conversation: HostedSession
+      let hostedSession: HostedSession
       if let route = route(first..<lineEnd) {
         if commandEnd(from: route.bodyStart, lineEnd) != nil {
           return try runCommand(at: route, lineEnd)
         }
         guard let target = try resolve(route, lineEnd) else { return true }
-        conversation = target
+        hostedSession = target
       } else {
-        conversation = try console.workbench.currentSession()
+        hostedSession = try console.workbench.currentSession()
       }
-      prefetch(in: conversation, lineEnd)
-      return runStatements(of: conversation, lineEnd)
+      prefetch(in: hostedSession, lineEnd)
+      return runStatements(of: hostedSession, lineEnd)
     } catch {
       let isGoingOn = fail(error)
       reader.consume(to: lineEnd)
@@ -106,23 +106,25 @@ public struct ScriptRunner {
   private mutating func runCommand(_ range: Range<Int>) -> Bool {
     let line = String(decoding: reader.buffer[range], as: UTF8.self)
     reader.consume(to: range.upperBound)
-    let place = place
+    let location = location
     lineNumber += 1
     let word = line.drop { $0.isWhitespace }.prefix { !$0.isWhitespace }
-    if Conditions.isCondition(word) { return decide(word, line, at: place) }
+    if Conditions.isCondition(word) { return runConditional(word, line, at: location) }
     guard console.conditions.isActive else { return true }
-    switch console.runCommand(line, at: place) {
+    switch console.runCommand(line, at: location) {
     case .ok: return true
-    case let failure: return note(failure)
+    case let failure: return recordFailure(failure)
     }
   }
 
   /// Handles `\if`, `\elif`, `\else` and `\endif`.
-  private mutating func decide(_ word: Substring, _ line: String, at place: Place?) -> Bool {
+  private mutating func runConditional(
+    _ word: Substring, _ line: String, at location: ScriptLocation?
+  ) -> Bool {
     let text = MetaCall.words(of: console.variables.substituting(line)).dropFirst()
       .joined(separator: " ")
     let isAsked = word == "\\if" || word == "\\elif"
-    let truth = isAsked ? Conditions.truth(of: text) : true
+    let truth = isAsked ? Conditions.boolean(of: text) : true
     if truth == nil, console.conditions.isActive {
       console.errors.write("\"\(text)\" is neither true nor false, and counts as false\n")
       console.errors.flush()
@@ -136,7 +138,7 @@ public struct ScriptRunner {
     default: isPlaced = console.conditions.else(truth ?? false, isLast: word == "\\else")
     }
     guard !isPlaced else { return true }
-    return note(console.report(.usage("\(word): no matching \\if"), in: "", at: place))
+    return recordFailure(console.report(.usage("\(word): no matching \\if"), in: "", at: location))
   }
 
   /// Finds the end of a command that follows statements on a line, or is inside one.
@@ -149,30 +151,30 @@ public struct ScriptRunner {
 
   /// Runs a backslash command that follows statement text. A command such as `\g` sends that text.
   /// - Returns: false if the script must stop.
-  private mutating func runSent(
-    _ count: Int, in conversation: HostedSession, commandEnd end: Int
+  private mutating func runTrailingCommand(
+    _ count: Int, in hostedSession: HostedSession, commandEnd end: Int
   ) -> Bool {
     let start = reader.start
     let bytes = reader.buffer
     let line = String(decoding: bytes[(start + count)..<end], as: UTF8.self)
     guard Console.sends(line) else {
       // The statement continues after the command.
-      let status = console.runCommand(line, at: place)
+      let status = console.runCommand(line, at: location)
       reader.remove(start + count..<end)
-      return status == .ok || note(status)
+      return status == .ok || recordFailure(status)
     }
     let text = bytes.span.extracting(start..<(start + count))
-    let failure = console.send(text, as: line, in: conversation, at: place)
+    let failure = console.send(text, as: line, in: hostedSession, at: location)
     reader.consume(to: end)
     countLines(bytes, start..<end)
-    return failure.map { note($0) } ?? true
+    return failure.map { recordFailure($0) } ?? true
   }
 
   /// Whether a statement is complete at the end of its line, so that a command on the next line is
   /// separate from it.
-  private func isOver(_ statement: Span<UInt8>, in conversation: HostedSession) -> Bool {
+  private func isComplete(_ statement: Span<UInt8>, in hostedSession: HostedSession) -> Bool {
     guard statement.count > 0, statement[statement.count - 1] == 0x0A else { return false }
-    switch conversation.session.extent(of: statement, isAtEnd: false) {
+    switch hostedSession.session.extent(of: statement, isAtEnd: false) {
     case .statement, .statementUnlessContinued: return true
     case .blank, .incomplete: return false
     }
@@ -196,11 +198,11 @@ public struct ScriptRunner {
       return nil
     }
     console.comparison?.route = (route.familyIndex, session)
-    let conversation = try workbench.hostedSession(
+    let hostedSession = try workbench.hostedSession(
       family: route.familyIndex,
       session: console.comparison == nil ? session : Workbench.mainSession)
     reader.consume(to: route.bodyStart)
-    return conversation
+    return hostedSession
   }
 
   private func sessionName(of route: RoutingTable.Route) throws(EngineError) -> String {
@@ -249,11 +251,11 @@ public struct ScriptRunner {
   }
 
   /// Runs the statements on a line, reading further lines if the last statement is incomplete.
-  private mutating func runStatements(of conversation: HostedSession, _ lineEnd: Int) -> Bool {
-    var (conversation, windowEnd, extensionCount) = (conversation, lineEnd, 0)
+  private mutating func runStatements(of hostedSession: HostedSession, _ lineEnd: Int) -> Bool {
+    var (hostedSession, windowEnd, extensionCount) = (hostedSession, lineEnd, 0)
     while reader.start < windowEnd {
       // A command within the line, such as `\undo`, may have replaced the engine.
-      if !conversation.isOpen, !reopen(&conversation) { return note(.statementFailed) }
+      if !hostedSession.isOpen, !reopen(&hostedSession) { return recordFailure(.statementFailed) }
       let isAtEnd = reader.isAtEnd && windowEnd == reader.end
       // Interrupted input may end in the middle of a statement, so discard the rest.
       if isAtEnd, console.workbench.interrupt.isSet {
@@ -268,26 +270,26 @@ public struct ScriptRunner {
       let start = reader.start
       let text = bytes.span.extracting(start..<windowEnd)
       let isLong = extensionCount > Self.singleLineCountMax
-      switch extent(of: text, in: conversation, isAtEnd: isAtEnd, isLong: isLong, windowEnd) {
+      switch extent(of: text, in: hostedSession, isAtEnd: isAtEnd, isLong: isLong, windowEnd) {
       case .statement(let count), .statementUnlessContinued(let count):
         if let end = commandEnd(from: start + count, windowEnd),
-          !isOver(text.extracting(0..<count), in: conversation)
+          !isComplete(text.extracting(0..<count), in: hostedSession)
         {
-          guard runSent(count, in: conversation, commandEnd: end) else { return false }
+          guard runTrailingCommand(count, in: hostedSession, commandEnd: end) else { return false }
           if reader.start > start { return true }
           let isLast = reader.isAtEnd && windowEnd == end
           windowEnd = isLast ? reader.end : reader.nextLineEnd() ?? reader.end
           continue
         }
-        let failure = console.run(text.extracting(0..<count), in: conversation, at: place)
+        let failure = console.run(text.extracting(0..<count), in: hostedSession, at: location)
         reader.consume(to: start + count)
         countLines(bytes, start..<start + count, isOfOneLine: extensionCount == 0)
-        if let failure, !note(failure) { return false }
+        if let failure, !recordFailure(failure) { return false }
         if bytes[start + count - 1] == 0x0A { return true }
         guard extensionCount > 0 else {
           // Fast path: most lines hold one statement, so skip trailing whitespace without calling
           // the session.
-          if passBlanks(to: windowEnd) { return true }
+          if skipWhitespace(to: windowEnd) { return true }
           continue
         }
         extensionCount = 0
@@ -311,22 +313,22 @@ public struct ScriptRunner {
   }
 
   /// - Returns: false if the session cannot be opened. Then the rest of the line is skipped.
-  private mutating func reopen(_ conversation: inout HostedSession) -> Bool {
+  private mutating func reopen(_ hostedSession: inout HostedSession) -> Bool {
     let workbench = console.workbench
     do throws(EngineError) {
-      conversation = try workbench.hostedSession(
-        family: try workbench.familyIndex(named: conversation.host.family.name),
-        session: conversation.name)
+      hostedSession = try workbench.hostedSession(
+        family: try workbench.familyIndex(named: hostedSession.host.family.name),
+        session: hostedSession.name)
       return true
     } catch {
-      console.report(error, in: "", at: place)
+      console.report(error, in: "", at: location)
       reader.consume(to: reader.nextLineEnd() ?? reader.end)
       return false
     }
   }
 
   /// - Returns: false if anything other than whitespace remains.
-  private mutating func passBlanks(to end: Int) -> Bool {
+  private mutating func skipWhitespace(to end: Int) -> Bool {
     guard isBlank(reader.start..<end) else { return false }
     countLines(reader.buffer, reader.start..<end)
     reader.consume(to: end)
@@ -336,10 +338,10 @@ public struct ScriptRunner {
   /// Finds the end of the first statement in a text.
   /// - Parameter isLong: a pause does not end it, since a program may still be writing its lines.
   private mutating func extent(
-    of text: Span<UInt8>, in conversation: HostedSession, isAtEnd: Bool, isLong: Bool,
+    of text: Span<UInt8>, in hostedSession: HostedSession, isAtEnd: Bool, isLong: Bool,
     _ windowEnd: Int
   ) -> StatementExtent {
-    let extent = conversation.session.extent(of: text, isAtEnd: isAtEnd)
+    let extent = hostedSession.session.extent(of: text, isAtEnd: isAtEnd)
     guard case .statementUnlessContinued(let count) = extent else { return extent }
     let mayContinue = isLong && !isAtEnd || reader.hasMore(beyond: windowEnd)
     return mayContinue ? .incomplete : .statement(byteCount: count)
@@ -362,22 +364,22 @@ public struct ScriptRunner {
   }
 
   /// Passes buffered upcoming lines to the session in batches, so that it can prefetch their data.
-  private mutating func prefetch(in conversation: HostedSession, _ lineEnd: Int) {
-    if foreseenCount <= 0 {
+  private mutating func prefetch(in hostedSession: HostedSession, _ lineEnd: Int) {
+    if prefetchedByteCount <= 0 {
       let (bytes, ahead) = (reader.buffer, reader.start..<reader.end)
-      foreseenCount = conversation.session.prefetch(bytes.span.extracting(ahead))
+      prefetchedByteCount = hostedSession.session.prefetch(bytes.span.extracting(ahead))
     }
-    foreseenCount -= lineEnd - reader.start
+    prefetchedByteCount -= lineEnd - reader.start
   }
 
-  private var place: Place? { name.map { Place(file: $0, line: lineNumber) } }
+  private var location: ScriptLocation? { name.map { ScriptLocation(file: $0, line: lineNumber) } }
 
   private mutating func fail(_ error: EngineError) -> Bool {
-    note(console.report(error, in: "", at: place))
+    recordFailure(console.report(error, in: "", at: location))
   }
 
   /// - Returns: whether the script continues.
-  private mutating func note(_ failure: ExitStatus) -> Bool {
+  private mutating func recordFailure(_ failure: ExitStatus) -> Bool {
     if status == .ok || failure != .statementFailed { status = failure }
     let goesOn = console.stopsOnError.map { !$0 } ?? keepsGoing
     return goesOn && failure == .statementFailed
@@ -385,7 +387,7 @@ public struct ScriptRunner {
 }
 
 /// A position in a script.
-public struct Place: Equatable, Sendable {
+public struct ScriptLocation: Equatable, Sendable {
   public var file: String
   /// The line number, starting at 1.
   public var line: Int

@@ -76,7 +76,7 @@ public struct Variables {
     guard colon + 1 < text.count else { return nil }
     let opening = text[colon + 1]
     if opening == UInt8(ascii: "{"), colon + 2 < text.count, text[colon + 2] == UInt8(ascii: "?") {
-      return question(text, from: colon + 3)
+      return definedTest(text, from: colon + 3)
     }
     let closing: UInt8? =
       switch opening {
@@ -101,7 +101,7 @@ public struct Variables {
   }
 
   /// Evaluates `:{?name}`. `start` is the offset of the name.
-  private func question(_ text: Span<UInt8>, from start: Int) -> (value: [UInt8], end: Int)? {
+  private func definedTest(_ text: Span<UInt8>, from start: Int) -> (value: [UInt8], end: Int)? {
     var end = start
     while end < text.count, ASCII.isWord(text[end]) { end += 1 }
     guard end > start, end < text.count, text[end] == UInt8(ascii: "}") else { return nil }

@@ -54,7 +54,8 @@ extension MetaCommand {
       if AddressSecret.start(in: word[...]) != nil {
         try call.expect(1...1)
         let connection = try workbench.connect(to: word)
-        return .said("\(workbench.currentFamily?.name ?? "") is connected to \(connection.words)")
+        return .message(
+          "\(workbench.currentFamily?.name ?? "") is connected to \(connection.summary)")
       }
       // Without a server connection, `here` and `there` are ordinary database names.
       if ["here", "there"].contains(call.rest),
@@ -64,7 +65,7 @@ extension MetaCommand {
         return try connectionInfo(workbench)
       }
       if workbench.currentFamily?.shellSupport.connectsToDatabases != true {
-        throw call.wrongUsage()
+        throw call.usageError()
       }
       let words = call.arguments.compactMap(databaseWord)
       let text = Array("\\connect \(words.joined(separator: " "))".utf8)
@@ -81,7 +82,7 @@ extension MetaCommand {
         throw .notConnected(call.workbench.families[family].name)
       }
       call.workbench.disconnect(family)
-      return .said("disconnected from \(server.engine.connection.place)")
+      return .message("disconnected from \(server.engine.connection.endpoint)")
     },
     MetaCommand(
       name: "conninfo", group: .session, summary: "show the current session and its connection"
@@ -95,8 +96,8 @@ extension MetaCommand {
   private static func connectionInfo(_ workbench: Workbench) throws(EngineError) -> Outcome {
     let label = try workbench.currentSession().label
     let server = workbench.chosenServer(of: workbench.currentFamilyIndex)
-    let place = server.map { "with \($0.engine.connection.words)" } ?? "in this process"
-    return .said("This is session \(label), \(place).")
+    let location = server.map { "with \($0.engine.connection.summary)" } ?? "in this process"
+    return .message("This is session \(label), \(location).")
   }
 
   /// Extracts the database name for \connect. psql allows a trailing semicolon, and dumps write

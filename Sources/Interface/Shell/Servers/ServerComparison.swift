@@ -9,7 +9,7 @@ final class ComparedRun {
     var line: Int
     var statement: String
     /// The statement's output, and any output that it caused in other sessions.
-    var answer: [String] = []
+    var output: [String] = []
   }
 
   let output = TextBuffer()
@@ -22,12 +22,12 @@ final class ComparedRun {
   init(family: String, runsOthers: Bool) { (self.family, self.runsOthers) = (family, runsOthers) }
 
   /// - Returns: whether the statement should run.
-  func begin(_ statement: String, in conversation: HostedSession, at place: Place?) -> Bool {
+  func begin(_ statement: String, in session: HostedSession, at location: ScriptLocation?) -> Bool {
     endStep()
-    isCompared = conversation.host.family.name == family
+    isCompared = session.host.family.name == family
     guard isCompared else { return runsOthers }
     let blanks = statement.prefix(while: \.isWhitespace)
-    let line = (place?.line ?? 0) + blanks.count(where: \.isNewline)
+    let line = (location?.line ?? 0) + blanks.count(where: \.isNewline)
     steps.append(Step(line: line, statement: String(statement[blanks.endIndex...])))
     return true
   }
@@ -40,7 +40,7 @@ final class ComparedRun {
 
   private func endStep() {
     let lines = output.take().split(separator: "\n", omittingEmptySubsequences: false).dropLast()
-    if isCompared { steps[steps.count - 1].answer = lines.map(String.init) }
+    if isCompared { steps[steps.count - 1].output = lines.map(String.init) }
   }
 
   func end() -> [Step] {
@@ -50,7 +50,7 @@ final class ComparedRun {
 }
 
 /// The differences between running a file on the local engine and on a real server.
-struct ServerComparison: Snapshot {
+struct ServerComparison: ViewModel {
   struct Difference: Equatable, Sendable {
     var line: Int
     var statement: String
@@ -94,11 +94,11 @@ struct ServerComparison: Snapshot {
     }
     var (here, there) = (try play(atServer: false), try play(atServer: true))
     for index in here.indices {
-      here[index].answer = here[index].answer.map(connected.engine.comparable)
+      here[index].output = here[index].output.map(connected.engine.comparable)
     }
-    (server, statementCount) = (connected.engine.connection.words, max(here.count, there.count))
+    (server, statementCount) = (connected.engine.connection.summary, max(here.count, there.count))
     for index in 0..<statementCount {
-      let sides = [here, there].map { index < $0.count ? $0[index].answer : ["(not run)"] }
+      let sides = [here, there].map { index < $0.count ? $0[index].output : ["(not run)"] }
       let step = index < here.count ? here[index] : there[index]
       if sides[0].sorted() != sides[1].sorted() {
         differences.append(

@@ -47,7 +47,7 @@ extension Console {
   }
 
   /// Whether a command only controls the display. Recordings and recovery logs omit it.
-  func isAboutPlaying(_ call: MetaCall) -> Bool {
+  func isPlaybackControl(_ call: MetaCall) -> Bool {
     switch call.command.name {
     case "play", "speed": true
     case "back", "forward", "step": player.playback != nil
@@ -129,7 +129,7 @@ extension Console {
       workbench.steps.rename(run.step, to: "\\advance \(Player.text(ofDuration: run.duration))")
     }
     recorder?.record(played: duration, in: workbench.currentLabel)
-    if case .tag(let text, _) = outcome, text != ClusterTime.silence {
+    if case .tag(let text, _) = outcome, text != ClusterTime.noEventsMessage {
       player.lines += text.split(separator: "\n").map(String.init)
     }
   }

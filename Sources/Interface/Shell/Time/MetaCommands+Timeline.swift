@@ -13,16 +13,16 @@ extension MetaCommand {
       ]
     ) { (call) throws(EngineError) in
       try call.expect(0...0)
-      let count = TimelineSnapshot.entryCountMax
+      let count = TimelineViewModel.entryCountMax
       var timeline =
         call.console?.timeline(entryCountMax: count)
         ?? Timeline(call.workbench, entryCountMax: count)
       for index in timeline.entries.indices {
         timeline.entries[index].text = call.workbench.hidingPassword(timeline.entries[index].text)
       }
-      let snapshot = TimelineSnapshot(
+      let viewModel = TimelineViewModel(
         subject: call.console?.playback?.playback.title ?? "all families", timeline: timeline)
-      return .view(name: "timeline", snapshot)
+      return .view(name: "timeline", viewModel)
     },
     MetaCommand(
       name: "back", group: .time, syntax: "[N]",
@@ -80,7 +80,7 @@ enum TimelineCommand {
   static func move(_ call: MetaCall, isForward: Bool) throws(EngineError) -> Outcome {
     try call.expect(0...1)
     guard let count = call.arguments.first.map({ Int($0) }) ?? 1, count > 0 else {
-      throw call.wrongUsage()
+      throw call.usageError()
     }
     guard !call.workbench.families.isEmpty else { throw .noFamilies() }
     call.console?.pause()
@@ -88,14 +88,14 @@ enum TimelineCommand {
       let last = playback.frames.count - 1
       let next = isForward ? index + min(count, last - index) : max(0, index - count)
       console.player.playback?.index = next
-      return .said("frame \(next + 1) of \(last + 1): \(playback.frames[next].caption)")
+      return .message("frame \(next + 1) of \(last + 1): \(playback.frames[next].caption)")
     }
     let steps =
       try isForward
       ? call.workbench.goForward(stepCount: count) : call.workbench.goBack(stepCount: count)
     let (direction, side) = isForward ? ("forward", "after") : ("back", "before")
     let text = call.workbench.hidingPassword(steps.last?.text.trimmed ?? "")
-    return .said("went \(direction) \(counted(steps.count, "step")), to \(side): \(text)")
+    return .message("went \(direction) \(counted(steps.count, "step")), to \(side): \(text)")
   }
 
   /// `\step`: the next frame of a playback, or the next event of the cluster.
@@ -106,19 +106,19 @@ enum TimelineCommand {
   }
 
   fileprivate static func play(_ call: MetaCall) throws(EngineError) -> Outcome {
-    let console = try call.needConsole()
+    let console = try call.requireConsole()
     guard try call.flag(now: false) else {
       console.pause()
       let time = console.playback == nil ? console.workbench.clusterTime : nil
-      return .said("paused" + (time.map { " at \($0.text)" } ?? ""))
+      return .message("paused" + (time.map { " at \($0.text)" } ?? ""))
     }
     try console.startPlaying()
-    return .said("playing at \(speedWords(console))")
+    return .message("playing at \(speedWords(console))")
   }
 
   fileprivate static func speed(_ call: MetaCall) throws(EngineError) -> Outcome {
     try call.expect(0...1)
-    let console = try call.needConsole()
+    let console = try call.requireConsole()
     let hasPlayback = console.playback != nil
     let range = hasPlayback ? Player.frameSpeedRange : Player.speedRange
     let current =
@@ -127,13 +127,13 @@ enum TimelineCommand {
     let speeds = Player.speeds.filter(range.contains)
     var speed: Double?
     switch call.arguments.first {
-    case nil: return .said("speed \(speedWords(console))")
+    case nil: return .message("speed \(speedWords(console))")
     case "faster": speed = speeds.first { $0 > current } ?? range.upperBound
     case "slower": speed = speeds.last { $0 < current } ?? range.lowerBound
     case "auto": if !hasPlayback { console.player.slowsForMessages = true }
     case let word?:
       let digits = word.hasSuffix("x") || word.hasSuffix("×") ? word.dropLast() : word[...]
-      guard let factor = Double(digits) else { throw call.wrongUsage() }
+      guard let factor = Double(digits) else { throw call.usageError() }
       guard range.contains(factor) else {
         let (low, high) = (range.lowerBound, range.upperBound)
         throw .usage(
@@ -144,7 +144,7 @@ enum TimelineCommand {
     }
     if hasPlayback { console.player.frameSpeed = speed ?? 1 } else { console.player.speed = speed }
     console.scheduleTick()
-    return .said("speed \(speedWords(console))")
+    return .message("speed \(speedWords(console))")
   }
 
   private static func speedWords(_ console: Console) -> String {

@@ -12,11 +12,11 @@ struct ViewList {
 
   /// The current family's views come first. On a terminal, the other open families follow by name
   /// only, and only if that scrolls nothing out of the window.
-  func ofOpenFamilies() throws(EngineError) -> Outcome {
+  func listOpenFamilies() throws(EngineError) -> Outcome {
     guard !workbench.families.isEmpty else { throw .noFamilies() }
     let all = try workbench.topics()
     guard call.showsListsAsPages else { return rows(all) }
-    let own = try workbench.ownHost(workbench.currentFamilyIndex).engine.topics
+    let own = try workbench.localHost(workbench.currentFamilyIndex).engine.topics
     var lines = self.lines(own)
     let advice = ["", "\\view NAME draws one. \\view FAMILY lists the views of another family."]
     let others = all.dropFirst(own.count).map(\.name).joined(separator: ", ")
@@ -28,8 +28,8 @@ struct ViewList {
     return .page(lines + advice)
   }
 
-  func of(family familyIndex: Int) throws(EngineError) -> Outcome {
-    let topics = try workbench.ownHost(familyIndex).engine.topics
+  func list(family familyIndex: Int) throws(EngineError) -> Outcome {
+    let topics = try workbench.localHost(familyIndex).engine.topics
     return call.showsListsAsPages ? .page(lines(topics)) : rows(topics)
   }
 

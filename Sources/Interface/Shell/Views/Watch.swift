@@ -20,7 +20,8 @@ struct Watch {
     /// as a figure.
     func figure(in workbench: Workbench) -> Figure {
       do throws(EngineError) {
-        return try workbench.snapshot(of: topic, arguments: arguments, family: familyIndex).figure()
+        return try workbench.viewModel(of: topic, arguments: arguments, family: familyIndex)
+          .figure()
       } catch {
         return .text("\(topic): \(error.message)")
       }
@@ -44,7 +45,7 @@ struct Watch {
   static func defaultViews(of familyIndex: Int, _ kind: Defaults, in workbench: Workbench) -> [View]
   {
     guard workbench.families.indices.contains(familyIndex),
-      let topics = (try? workbench.ownHost(familyIndex))?.engine.topics
+      let topics = (try? workbench.localHost(familyIndex))?.engine.topics
     else { return [] }
     func ranked(by rank: (Topic) -> Int?) -> [Topic] {
       topics.filter { rank($0) != nil }.sorted { rank($0) ?? 0 < rank($1) ?? 0 }

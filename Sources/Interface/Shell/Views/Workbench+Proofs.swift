@@ -8,11 +8,11 @@ extension Workbench {
   /// Tests the claim of the last view or `\why`. The view is taken again, so the claim describes
   /// the current state.
   func prove() throws(EngineError) -> Outcome {
-    guard let (snapshot, host) = try pollPending() else {
+    guard let (viewModel, host) = try pollPending() else {
       throw .usage(
         "there is no conclusion to test yet", hint: "Run \\view or \\why first.")
     }
-    guard let claim = snapshot.claim else { return .said("this view makes no claim to test") }
+    guard let claim = viewModel.claim else { return .message("this view makes no claim to test") }
     switch claim.basis {
     case .experiment(let experiment):
       if case .topic(let name, let arguments, let familyIndex)? = lastView,
@@ -23,12 +23,12 @@ extension Workbench {
       return .view(
         name: "proof", try host.run(experiment, for: claim.words, brief: Renderer.brief))
     case .rule(let source):
-      return .said(
+      return .message(
         "\(claim.words)\nThis is a general rule and does not depend on the current "
           + "state: \(source)."
       )
     case .observation:
-      return .said("\(claim.words)\nThis describes a past event, which cannot be reproduced.")
+      return .message("\(claim.words)\nThis describes a past event, which cannot be reproduced.")
     }
   }
 
@@ -38,8 +38,8 @@ extension Workbench {
     _ claim: Claim, by experiment: Experiment, at host: EngineHost, _ family: Family,
     _ arguments: [String]
   ) throws(EngineError) -> Outcome {
-    if let obstacle = NodeViews.obstacle(to: experiment, in: host.engine) {
-      return .said("\(claim.words)\nThis cannot be tested on a node of a cluster: \(obstacle).")
+    if let obstacle = NodeViews.unsupportedReason(to: experiment, in: host.engine) {
+      return .message("\(claim.words)\nThis cannot be tested on a node of a cluster: \(obstacle).")
     }
     let proof = try host.run(
       experiment, for: claim.words,
@@ -49,10 +49,10 @@ extension Workbench {
           in: environment)
       }, brief: Renderer.brief)
     guard let node = NodeViews.nodeName(in: arguments) else { return .view(name: "proof", proof) }
-    return .view(name: "proof", NodeSnapshot(proof, of: node))
+    return .view(name: "proof", NodeViewModel(proof, of: node))
   }
 
-  private func pollPending() throws(EngineError) -> (any Snapshot, EngineHost)? {
+  private func pollPending() throws(EngineError) -> (any ViewModel, EngineHost)? {
     switch lastView {
     case nil: return nil
     case .why?:
@@ -61,7 +61,7 @@ extension Workbench {
       return why().map { ($0, lastHost) }
     case .topic(let name, let arguments, let familyIndex)?:
       return (
-        try snapshot(of: name, arguments: arguments, family: familyIndex), try host(familyIndex)
+        try viewModel(of: name, arguments: arguments, family: familyIndex), try host(familyIndex)
       )
     }
   }

@@ -44,7 +44,7 @@ struct Anomaly: Hashable, Comparable {
   static func < (one: Anomaly, other: Anomaly) -> Bool { one.name < other.name }
 
   /// The weakest isolation levels that forbid this anomaly.
-  var broken: [IsolationLevel] {
+  var violatedLevels: [IsolationLevel] {
     switch (kind, order) {
     case (.duplicates, _), (.internalFault, _), (.writeCycle, .dependencies): [.readUncommitted]
     case (.abortedRead, _), (.intermediateRead, _), (.incompatibleOrder, _), (.dirtyUpdate, _),
@@ -111,8 +111,8 @@ enum IsolationLevel: String, CaseIterable {
   }
 
   /// The weakest isolation levels that the anomalies violate.
-  static func broken(by anomalies: some Sequence<Anomaly>) -> [IsolationLevel] {
-    let all = Set(anomalies.flatMap(\.broken))
+  static func violated(by anomalies: some Sequence<Anomaly>) -> [IsolationLevel] {
+    let all = Set(anomalies.flatMap(\.violatedLevels))
     return allCases.filter { level in
       all.contains(level) && !all.contains { $0 != level && level.implies($0) }
     }

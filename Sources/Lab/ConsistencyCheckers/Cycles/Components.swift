@@ -52,7 +52,7 @@ struct Components {
   var hasCycle: Bool { sizes.contains { $0 > 1 } }
 
   /// Whether two nodes are in the same strongly connected component.
-  func areTogether(_ node: Int, _ other: Int) -> Bool {
+  func areInSameComponent(_ node: Int, _ other: Int) -> Bool {
     numbers[node] != Self.none && numbers[node] == numbers[other]
   }
 

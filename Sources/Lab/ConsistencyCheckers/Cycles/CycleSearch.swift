@@ -12,7 +12,7 @@ struct CycleSearch {
 
   private let graph: DependencyGraph
   private var stepCount = 0
-  private var isOver: Bool { stepCount > Self.stepCountMax }
+  private var isOverLimit: Bool { stepCount > Self.stepCountMax }
 
   private init(_ graph: DependencyGraph) { self.graph = graph }
 
@@ -28,7 +28,7 @@ struct CycleSearch {
         if !kinds.isEmpty { break }
       }
     }
-    return search.isOver ? nil : found
+    return search.isOverLimit ? nil : found
   }
 
   private func components(of nodes: [Int], _ kinds: DependencyGraph.Kinds) -> Components {
@@ -44,15 +44,17 @@ struct CycleSearch {
     if components(of: nodes, order.union(.writeWrite)).hasCycle { found.append(.writeCycle) }
     let informed = order.union([.writeWrite, .writeRead])
     let known = components(of: nodes, informed)
-    if edges(.writeRead, among: nodes).contains(where: known.areTogether) {
+    if edges(.writeRead, among: nodes).contains(where: known.areInSameComponent) {
       found.append(.informationCycle)
     }
     let whole = components(of: nodes, order.union([.writeWrite, .writeRead, .readWrite]))
-    let back = edges(.readWrite, among: nodes).filter(whole.areTogether)
+    let back = edges(.readWrite, among: nodes).filter(whole.areInSameComponent)
     let members = Set(nodes)
-    if back.contains(where: { hasWay($0.1, to: $0.0, members, informed, returns: false) }) {
+    if back.contains(where: { hasPath($0.1, to: $0.0, members, informed, allowsMoreRW: false) }) {
       found.append(.single)
-    } else if back.contains(where: { hasWay($0.1, to: $0.0, members, informed, returns: true) }) {
+    } else if back.contains(where: {
+      hasPath($0.1, to: $0.0, members, informed, allowsMoreRW: true)
+    }) {
       found.append(.nonadjacent)
     } else if !back.isEmpty {
       found.append(.item)
@@ -69,23 +71,26 @@ struct CycleSearch {
   /// Whether a path from `start` to `end` closes a cycle that begins with an anti-dependency (rw)
   /// edge.
   /// - Parameter allowsMoreRW: whether the path may contain more rw edges, no two of them adjacent.
-  private mutating func hasWay(
-    _ start: Int, to end: Int, _ members: Set<Int>, _ kinds: DependencyGraph.Kinds, returns: Bool
+  private mutating func hasPath(
+    _ start: Int, to end: Int, _ members: Set<Int>, _ kinds: DependencyGraph.Kinds,
+    allowsMoreRW: Bool
   ) -> Bool {
     /// A node, and whether it was reached through an anti-dependency (rw) edge.
-    struct Place: Hashable {
+    struct SearchState: Hashable {
       var node: Int
-      var isBehindRead: Bool
+      var isAfterRW: Bool
     }
-    var waiting = [Place(node: start, isBehindRead: true)]
+    var waiting = [SearchState(node: start, isAfterRW: true)]
     var seen = Set(waiting)
-    while let place = waiting.popLast(), !isOver {
-      if place.node == end, !place.isBehindRead || !returns { return true }
-      for edge in graph.edges[place.node] where members.contains(edge.target) {
+    while let state = waiting.popLast(), !isOverLimit {
+      if state.node == end, !state.isAfterRW || !allowsMoreRW { return true }
+      for edge in graph.edges[state.node] where members.contains(edge.target) {
         stepCount += 1
         let isRead = edge.kind == .readWrite
-        guard isRead ? returns && !place.isBehindRead : kinds.contains(edge.kind) else { continue }
-        let next = Place(node: edge.target, isBehindRead: isRead)
+        guard isRead ? allowsMoreRW && !state.isAfterRW : kinds.contains(edge.kind) else {
+          continue
+        }
+        let next = SearchState(node: edge.target, isAfterRW: isRead)
         if seen.insert(next).inserted { waiting.append(next) }
       }
     }

@@ -47,10 +47,10 @@ struct DependencyGraph {
       if let last = versions.writers.last { add(last, .writeWrite, writer) }
     }
     for read in versions.reads {
-      if read.place > 0 { add(versions.writers[read.place - 1], .writeRead, read.reader) }
+      if read.position > 0 { add(versions.writers[read.position - 1], .writeRead, read.reader) }
       // The next writer may be the reader itself, if it appended after reading.
-      if read.place < versions.writers.count {
-        add(read.reader, .readWrite, versions.writers[read.place])
+      if read.position < versions.writers.count {
+        add(read.reader, .readWrite, versions.writers[read.position])
       } else {
         for writer in versions.unread { add(read.reader, .readWrite, writer) }
       }
@@ -101,7 +101,7 @@ private struct ListVersions {
   /// The committed transactions whose appended elements were never read.
   private(set) var unread: [Int] = []
   /// For each read, the transaction and how many of `writers` it observed.
-  private(set) var reads: [(reader: Int, place: Int)] = []
+  private(set) var reads: [(reader: Int, position: Int)] = []
 
   init(of key: Int, in history: TransactionHistory) {
     var writerByElement: [Int: Int] = [:]
@@ -109,16 +109,16 @@ private struct ListVersions {
     where transaction.outcome != .aborted {
       for case .append(key, let element) in transaction.steps { writerByElement[element] = number }
     }
-    var places: [Int: Int] = [:]
-    for element in history.known[key].last.map(history.lists.elements) ?? []
-    where places[element] == nil {
+    var positions: [Int: Int] = [:]
+    for element in history.observedPrefixes[key].last.map(history.lists.elements) ?? []
+    where positions[element] == nil {
       if let writer = writerByElement[element] { writers.append(writer) }
-      places[element] = writers.count
+      positions[element] = writers.count
     }
     for (number, transaction) in history.transactions.enumerated()
     where transaction.outcome == .committed {
       if transaction.steps.contains(where: {
-        if case .append(key, let element) = $0 { places[element] == nil } else { false }
+        if case .append(key, let element) = $0 { positions[element] == nil } else { false }
       }) {
         unread.append(number)
       }
@@ -126,8 +126,8 @@ private struct ListVersions {
       for step in transaction.steps {
         if case .append(key, _) = step { break }
         guard case .read(key, let list?) = step else { continue }
-        let place = history.lists.elements(of: list).last.map { places[$0] }
-        if let place = place ?? 0 { reads.append((number, place)) }
+        let position = history.lists.elements(of: list).last.map { positions[$0] }
+        if let position = position ?? 0 { reads.append((number, position)) }
       }
     }
   }

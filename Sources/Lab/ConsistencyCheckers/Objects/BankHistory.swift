@@ -3,7 +3,7 @@ import Core
 /// A history of transfers between accounts. Every read of all balances must return the same total.
 struct BankHistory {
   private var sums: [Int] = []
-  private var hasDebt = false
+  private var hasNegativeBalance = false
   /// The expected total; nil to take it from the first read.
   private var total: Int?
 
@@ -15,7 +15,7 @@ struct BankHistory {
     }
     guard case .array(let entries)? = record["ops"] else { throw .history("ops must be a list") }
     for entry in entries {
-      guard case .array(let parts) = entry, parts.count == 7 else { throw .noOperation }
+      guard case .array(let parts) = entry, parts.count == 7 else { throw .malformedOperation }
       guard parts[1] == "read" else { continue }
       let balances: [JSON]
       switch parts[4] {
@@ -27,7 +27,7 @@ struct BankHistory {
       for balance in balances where balance != .null {
         let number = try HistoryValue(balance).asNumber()
         sum = sum &+ number
-        if number < 0 { hasDebt = true }
+        if number < 0 { hasNegativeBalance = true }
       }
       sums.append(sum)
     }
@@ -37,7 +37,7 @@ struct BankHistory {
     let due = total ?? sums.first
     return [
       .init("total_kept", .bool(sums.allSatisfy { $0 == due })),
-      .init("never_negative", .bool(!hasDebt)),
+      .init("never_negative", .bool(!hasNegativeBalance)),
     ]
   }
 }

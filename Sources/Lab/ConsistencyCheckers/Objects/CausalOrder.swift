@@ -8,8 +8,8 @@
 /// **Source:** A. Bouajjani, C. Enea, R. Guerraoui, J. Hamza, "On Verifying Causal Consistency":
 /// the bad patterns of causal convergence.
 enum CausalOrder {
-  static func isKept(in versions: RegisterVersions) -> Bool {
-    guard !versions.hasReadFromNowhere, let past = CausalPast(versions) else { return false }
+  static func holds(in versions: RegisterVersions) -> Bool {
+    guard !versions.hasThinAirRead, let past = CausalPast(versions) else { return false }
     let writes = LatestOperations(versions) { if case .write = $0.action { true } else { false } }
     var later: [[Int]] = past.successors
     for read in versions.reads {
@@ -56,7 +56,7 @@ struct CausalPast {
     while let number = ready.popLast() {
       doneCount += 1
       var after = counts[number]
-      after[versions.operations[number].client] = Int32(versions.places[number] + 1)
+      after[versions.operations[number].client] = Int32(versions.positions[number] + 1)
       for next in successors[number] {
         for client in after.indices {
           counts[next][client] = max(counts[next][client], after[client])
@@ -72,6 +72,6 @@ struct CausalPast {
   func count(of client: Int, before operation: Int) -> Int { Int(counts[operation][client]) }
 
   func contains(_ earlier: Int, before operation: Int) -> Bool {
-    versions.places[earlier] < count(of: versions.operations[earlier].client, before: operation)
+    versions.positions[earlier] < count(of: versions.operations[earlier].client, before: operation)
   }
 }

@@ -19,11 +19,11 @@ struct EventList {
     // On equal times, calls sort before returns, so the operations count as concurrent.
     times.sort { ($0.time, $0.isEnd ? 1 : 0, $0.number) < ($1.time, $1.isEnd ? 1 : 0, $1.number) }
     var calls = [Int](repeating: 0, count: operations.count)
-    for (place, event) in times.enumerated() {
+    for (index, event) in times.enumerated() {
       if event.isEnd {
-        end[calls[event.number]] = place + 1
+        end[calls[event.number]] = index + 1
       } else {
-        calls[event.number] = place + 1
+        calls[event.number] = index + 1
       }
       called.append(event.isEnd ? nil : event.number)
       end.append(nil)
@@ -40,7 +40,7 @@ struct EventList {
   }
 
   /// Restores the most recently lifted call and its return event.
-  mutating func putBack(_ call: Int) {
+  mutating func unlift(_ call: Int) {
     if let end = end[call] { link(end) }
     link(call)
   }

@@ -25,7 +25,7 @@ enum HistoryValue: Hashable, Sendable {
     }
   }
 
-  private var words: String {
+  private var displayText: String {
     switch self {
     case .nothing: "null"
     case .flag(let flag): "\(flag)"
@@ -37,7 +37,7 @@ enum HistoryValue: Hashable, Sendable {
 
   func asNumber() throws(EngineError) -> Int {
     guard case .number(let number) = self else {
-      throw .history("expected a number, found \(words)")
+      throw .history("expected a number, found \(displayText)")
     }
     return number
   }
@@ -46,7 +46,7 @@ enum HistoryValue: Hashable, Sendable {
 extension EngineError {
   static func history(_ message: String) -> EngineError { EngineError("history", .usage, message) }
 
-  static var noOperation: EngineError {
+  static var malformedOperation: EngineError {
     .history("an operation must be [client, name, key, argument, answer, call, end]")
   }
 }

@@ -9,7 +9,7 @@ enum Linearizability {
   /// The memory limit for the cache of visited configurations.
   static let sizeBytesMax = 2 << 30
 
-  static func judge(_ history: ObjectHistory) -> Bool? {
+  static func check(_ history: ObjectHistory) -> Bool? {
     var verdict: Bool? = true
     for some in history.operationsByKey {
       switch search(some, history.model) {
@@ -64,7 +64,7 @@ enum Linearizability {
         guard let last = path.popLast(), let operation = events.called[last.event] else {
           return false
         }
-        events.putBack(last.event)
+        events.unlift(last.event)
         now.done.toggle(operation)
         now.state = last.state
         if operations[operation].end != nil { leftCount += 1 }

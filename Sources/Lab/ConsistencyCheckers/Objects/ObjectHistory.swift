@@ -31,15 +31,15 @@ struct ObjectHistory {
     var (clients, keys) = (Numbering(), Numbering())
     for (position, entry) in entries.enumerated() {
       guard case .array(let parts) = entry, parts.count == 7, let action = parts[1].stringValue
-      else { throw .noOperation }
+      else { throw .malformedOperation }
       let end: Int? = parts[6] == .null ? nil : try HistoryValue(parts[6]).asNumber()
-      var answer: HistoryValue? = parts[4] == "?" ? nil : try HistoryValue(parts[4])
-      if case .list(let list)? = answer, model == .set { answer = .list(list.sorted()) }
+      var result: HistoryValue? = parts[4] == "?" ? nil : try HistoryValue(parts[4])
+      if case .list(let list)? = result, model == .set { result = .list(list.sorted()) }
       let operation = Operation(
         client: clients.number(of: parts[0]), key: keys.number(of: parts[2]),
-        action: try .init(action, parts[3]), answer: answer,
+        action: try .init(action, parts[3]), result: result,
         call: try HistoryValue(parts[5]).asNumber(), end: end, position: position)
-      if !operation.saysNothing { operations.append(operation) }
+      if !operation.isUnobservedRead { operations.append(operation) }
     }
     operations.sort { $0.call < $1.call }
     keyCount = keys.count

@@ -21,7 +21,7 @@ enum ObjectModel: String, CaseIterable {
   ///   support the operation.
   func step(
     _ state: HistoryValue, _ action: Operation.Action
-  ) -> (state: HistoryValue, answer: HistoryValue)? {
+  ) -> (state: HistoryValue, response: HistoryValue)? {
     switch (self, state, action) {
     case (.queue, _, .read), (.mutex, _, .read): nil
     case (_, _, .read): (state, state)

@@ -18,7 +18,7 @@ struct Operation: Sendable {
   var key: Int
   var action: Action
   /// The result that the client received; nil if it is unknown.
-  var answer: HistoryValue?
+  var result: HistoryValue?
   var call: Int
   /// The completion time; nil if the operation never returned, so that it may take effect at any
   /// later time or never.
@@ -28,13 +28,13 @@ struct Operation: Sendable {
 
   /// Whether the operation is read-only whenever it leaves the current state unchanged. True for
   /// any non-write with a known result.
-  var changesNothing: Bool {
-    if case .write = action { false } else { answer != nil }
+  var mayBeReadOnly: Bool {
+    if case .write = action { false } else { result != nil }
   }
 
   /// Whether this is a read with an unknown result, which is consistent with any order.
-  var saysNothing: Bool {
-    if case .read = action { answer == nil } else { false }
+  var isUnobservedRead: Bool {
+    if case .read = action { result == nil } else { false }
   }
 }
 

@@ -7,7 +7,7 @@ enum ReadOrder {
     let reads = reads(in: operations)
     for (number, write) in reads {
       let read = operations[number]
-      let writeEnd = read.answer == .nothing ? .min : write?.end ?? .max
+      let writeEnd = read.result == .nothing ? .min : write?.end ?? .max
       let earlier = reads.first { other, seen in
         guard let seen, let end = operations[other].end else { return false }
         return seen.key == read.key && end < read.call && writeEnd < seen.call
@@ -20,7 +20,7 @@ enum ReadOrder {
   static func firstUnwritten(in operations: [Operation]) -> Int? {
     reads(in: operations).first { number, write in
       let read = operations[number]
-      return read.answer != .nothing && write?.call ?? .max > read.end ?? .max
+      return read.result != .nothing && write?.call ?? .max > read.end ?? .max
     }?.number
   }
 
@@ -32,7 +32,7 @@ enum ReadOrder {
       writes[.init(key: operation.key, value: value)] = operation
     }
     return operations.enumerated().compactMap { number, read in
-      guard case .read = read.action, let value = read.answer else { return nil }
+      guard case .read = read.action, let value = read.result else { return nil }
       return (number, writes[.init(key: read.key, value: value)])
     }
   }

@@ -12,11 +12,11 @@ struct RegisterVersions {
   let operations: [Operation]
   private(set) var reads: [Read] = []
   /// Whether a read returned a value that was never written.
-  private(set) var hasReadFromNowhere = false
+  private(set) var hasThinAirRead = false
   /// The operations of each client, in session order.
   private(set) var clients: [[Int]]
   /// The position of each operation within its client's session.
-  private(set) var places: [Int]
+  private(set) var positions: [Int]
 
   private struct Version: Hashable {
     var key: Int
@@ -27,10 +27,10 @@ struct RegisterVersions {
   init?(_ history: ObjectHistory) {
     operations = history.operations
     clients = Array(repeating: [], count: (operations.map(\.client).max() ?? -1) + 1)
-    places = []
+    positions = []
     var writes: [Version: Int] = [:]
     for (number, operation) in operations.enumerated() {
-      places.append(clients[operation.client].count)
+      positions.append(clients[operation.client].count)
       clients[operation.client].append(number)
       switch operation.action {
       case .read: continue
@@ -42,9 +42,9 @@ struct RegisterVersions {
       }
     }
     for (number, operation) in operations.enumerated() {
-      guard case .read = operation.action, let value = operation.answer else { continue }
+      guard case .read = operation.action, let value = operation.result else { continue }
       let write = writes[Version(key: operation.key, value: value)]
-      if write == nil, value != history.model.initial { hasReadFromNowhere = true }
+      if write == nil, value != history.model.initial { hasThinAirRead = true }
       reads.append(Read(operation: number, write: write))
     }
   }
@@ -57,12 +57,12 @@ struct LatestOperations {
     var key: Int
   }
 
-  private let places: [Int]
+  private let positions: [Int]
   private var numbers: [Register: [Int]] = [:]
 
   /// - Parameter included: selects the operations to index.
   init(_ versions: RegisterVersions, where included: (Operation) -> Bool) {
-    places = versions.places
+    positions = versions.positions
     for (number, operation) in versions.operations.enumerated() where included(operation) {
       numbers[Register(client: operation.client, key: operation.key), default: []].append(number)
     }
@@ -71,7 +71,7 @@ struct LatestOperations {
   /// - Parameter end: the exclusive upper bound on the session position.
   func latest(of client: Int, on key: Int, before end: Int) -> Int? {
     guard let numbers = numbers[Register(client: client, key: key)] else { return nil }
-    let low = numbers.partitionPoint { places[$0] < end }
+    let low = numbers.partitionPoint { positions[$0] < end }
     return low > 0 ? numbers[low - 1] : nil
   }
 }

@@ -13,19 +13,19 @@ enum Regularity {
 
   /// - Returns: the first stale read, and a write that it missed.
   /// - Complexity: O(reads × writes).
-  static func firstBreak(in operations: [Operation]) -> (read: Int, missed: Int)? {
+  static func firstViolation(in operations: [Operation]) -> (read: Int, missed: Int)? {
     var ends: [Version: Int] = [:]
     /// The acknowledged writes.
     var writes: [(number: Int, end: Int)] = []
     for (number, operation) in operations.enumerated() {
       guard let value = operation.writtenValue else { continue }
       // An unacknowledged write may take effect at any later time.
-      let end = operation.answer == nil ? nil : operation.end
+      let end = operation.result == nil ? nil : operation.end
       ends[Version(key: operation.key, value: value)] = end ?? .max
       if let end { writes.append((number, end)) }
     }
     for (number, read) in operations.enumerated() {
-      guard case .read = read.action, let value = read.answer else { continue }
+      guard case .read = read.action, let value = read.result else { continue }
       let seenEnd = value == .nothing ? .min : ends[Version(key: read.key, value: value)] ?? .max
       let missed = writes.first { write in
         let other = operations[write.number]
@@ -41,7 +41,7 @@ extension Operation {
   /// The value that the operation wrote or may have written; nil for a read or a failed
   /// compare-and-set.
   var writtenValue: HistoryValue? {
-    switch (action, answer) {
+    switch (action, result) {
     case (.write(let value), _): value
     case (.compareAndSet, .flag(false)?): nil
     case (.compareAndSet(_, let value), _): value

@@ -5,12 +5,12 @@ enum SequentialOrder {
 
   private struct Configuration: Hashable {
     /// The number of operations of each client that have been ordered so far.
-    var places: [Int]
+    var positions: [Int]
     /// The current state of each object.
     var states: [Int32]
   }
 
-  static func judge(_ history: ObjectHistory, countMax: Int = configurationCountMax) -> Bool? {
+  static func check(_ history: ObjectHistory, countMax: Int = configurationCountMax) -> Bool? {
     let operations = history.operations
     let clientCount = (operations.map(\.client).max() ?? -1) + 1
     var clients = [[Int]](repeating: [], count: clientCount)
@@ -20,21 +20,21 @@ enum SequentialOrder {
     // A client's operations after its last completed one need not have taken effect.
     let due = clients.map { ($0.lastIndex { operations[$0].end != nil } ?? -1) + 1 }
     let start = Configuration(
-      places: clients.map { _ in 0 }, states: [Int32](repeating: 0, count: history.keyCount))
+      positions: clients.map { _ in 0 }, states: [Int32](repeating: 0, count: history.keyCount))
     var waiting = [start]
     var seen: Set<Configuration> = [start]
     while let now = waiting.popLast() {
-      if zip(now.places, due).allSatisfy({ $0 >= $1 }) { return true }
+      if zip(now.positions, due).allSatisfy({ $0 >= $1 }) { return true }
       if seen.count > countMax { return nil }
       var found: [Configuration] = []
-      for (client, mine) in clients.enumerated() where now.places[client] < mine.count {
-        let number = mine[now.places[client]]
+      for (client, mine) in clients.enumerated() where now.positions[client] < mine.count {
+        let number = mine[now.positions[client]]
         let key = operations[number].key
         var next = now
-        next.places[client] += 1
+        next.positions[client] += 1
         if operations[number].end == nil { found.append(next) }
         guard let state = transitions[key].next(from: now.states[key], by: number) else { continue }
-        if state == now.states[key], operations[number].changesNothing {
+        if state == now.states[key], operations[number].mayBeReadOnly {
           // A read-only operation that is valid now can be ordered now, without trying
           // alternatives.
           found = [next]

@@ -7,18 +7,18 @@
 /// **Source:** D. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data".
 public struct SessionGuarantees: Sendable {
   /// The number of reads that missed an earlier write by the same client.
-  public private(set) var lostOwnWriteCount = 0
+  public private(set) var missedOwnWriteCount = 0
   /// The number of reads that returned an older version than the same client's previous read.
   public private(set) var backwardReadCount = 0
   /// Read your writes: no client misses its own earlier write.
-  var hasOwnWrites: Bool { lostOwnWriteCount == 0 }
+  var hasReadYourWrites: Bool { missedOwnWriteCount == 0 }
   /// Monotonic reads: no client reads an older version than it has already read.
   var hasMonotonicReads: Bool { backwardReadCount == 0 }
   /// Monotonic writes: a client that sees a write also sees the writer's earlier writes.
   private(set) var hasMonotonicWrites = true
   /// Writes follow reads: a client that sees a write also sees the versions that the writer had
   /// read.
-  private(set) var hasWritesBehindReads = true
+  private(set) var hasWritesFollowReads = true
 
   private let versions: RegisterVersions
   private let past: CausalPast?
@@ -36,11 +36,11 @@ public struct SessionGuarantees: Sendable {
     for read in versions.reads {
       let (number, write) = (read.operation, read.write)
       let (client, key) = (versions.operations[number].client, versions.operations[number].key)
-      let place = versions.places[number]
-      if isOlder(write, than: writes.latest(of: client, on: key, before: place)) {
-        lostOwnWriteCount += 1
+      let position = versions.positions[number]
+      if isOlder(write, than: writes.latest(of: client, on: key, before: position)) {
+        missedOwnWriteCount += 1
       }
-      if let last = reads.latest(of: client, on: key, before: place), let seen = written[last],
+      if let last = reads.latest(of: client, on: key, before: position), let seen = written[last],
         isOlder(write, than: seen)
       {
         backwardReadCount += 1
@@ -53,12 +53,12 @@ public struct SessionGuarantees: Sendable {
         if let last = reads.latest(of: other, on: key, before: end), let known = written[last],
           isOlder(write, than: known)
         {
-          hasWritesBehindReads = false
+          hasWritesFollowReads = false
         }
       }
       if let write {
         let writer = versions.operations[write].client
-        seen[client][writer] = max(seen[client][writer], versions.places[write])
+        seen[client][writer] = max(seen[client][writer], versions.positions[write])
       }
     }
   }

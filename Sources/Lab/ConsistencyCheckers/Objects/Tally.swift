@@ -11,9 +11,9 @@ enum Tally {
     for operations in history.operationsByKey {
       let verdicts = verdicts(on: operations, history.model)
       if whole.isEmpty { whole = verdicts }
-      for (place, verdict) in verdicts.enumerated()
-      where verdict.value == false || whole[place].value == true {
-        whole[place].value = verdict.value
+      for (index, verdict) in verdicts.enumerated()
+      where verdict.value == false || whole[index].value == true {
+        whole[index].value = verdict.value
       }
     }
     return whole
@@ -50,7 +50,7 @@ enum Tally {
         }
       case .read where !event.isEnd: before[event.number] = ended
       case .read:
-        guard case .number(let value)? = operations[event.number].answer,
+        guard case .number(let value)? = operations[event.number].result,
           let known = before[event.number]
         else { continue }
         let bounds = (known.more &+ begun.less, begun.more &+ known.less)
@@ -64,26 +64,26 @@ enum Tally {
   private static func setVerdicts(_ operations: [Operation]) -> [JSON.Member] {
     var added: Set<Int> = []
     /// The added elements, with the times at which the adds were acknowledged.
-    var told: [(end: Int, element: Int)] = []
+    var acknowledged: [(end: Int, element: Int)] = []
     for operation in operations {
       guard case .add(let element) = operation.action else { continue }
       added.insert(element)
-      if let end = operation.end, operation.answer != nil { told.append((end, element)) }
+      if let end = operation.end, operation.result != nil { acknowledged.append((end, element)) }
     }
-    var (isLost, isStale, isMadeUp) = (false, false, false)
+    var (isLost, isStale, isUnexpected) = (false, false, false)
     // Reads are in call order. An element that the last read misses is lost.
     for operation in operations {
-      guard case .read = operation.action, case .list(let list)? = operation.answer else {
+      guard case .read = operation.action, case .list(let list)? = operation.result else {
         continue
       }
       let found = Set(list)
-      isLost = told.contains { $0.end < operation.call && !found.contains($0.element) }
+      isLost = acknowledged.contains { $0.end < operation.call && !found.contains($0.element) }
       isStale = isStale || isLost
-      isMadeUp = isMadeUp || !found.isSubset(of: added)
+      isUnexpected = isUnexpected || !found.isSubset(of: added)
     }
     return [
       .init("nothing_lost", .bool(!isLost)), .init("nothing_stale", .bool(!isStale)),
-      .init("nothing_made_up", .bool(!isMadeUp)),
+      .init("nothing_made_up", .bool(!isUnexpected)),
     ]
   }
 
@@ -91,25 +91,26 @@ enum Tally {
   /// enqueue.
   private static func queueVerdicts(_ operations: [Operation]) -> [JSON.Member] {
     /// For each message, the number of attempted enqueues, acknowledged enqueues and dequeues.
-    var counts: [Int: (sent: Int, told: Int, taken: Int)] = [:]
+    var counts: [Int: (sent: Int, acknowledged: Int, received: Int)] = [:]
     var (lastEnd, unknownCount, isDrained) = (Int.min, 0, false)
     for operation in operations {
-      switch (operation.action, operation.answer) {
-      case (.enqueue(let message), let answer):
+      switch (operation.action, operation.result) {
+      case (.enqueue(let message), let result):
         counts[message, default: (0, 0, 0)].sent += 1
-        if answer != nil { counts[message]?.told += 1 }
+        if result != nil { counts[message]?.acknowledged += 1 }
         lastEnd = max(lastEnd, operation.end ?? .max)
-      case (.dequeue, .number(let message)?): counts[message, default: (0, 0, 0)].taken += 1
+      case (.dequeue, .number(let message)?): counts[message, default: (0, 0, 0)].received += 1
       case (.dequeue, nil): unknownCount += 1
       case (.dequeue, _): isDrained = isDrained || operation.call > lastEnd
       default: continue
       }
     }
-    let missingCount = counts.values.reduce(0) { $0 + max(0, $1.told - $1.taken) }
+    let missingCount = counts.values.reduce(0) { $0 + max(0, $1.acknowledged - $1.received) }
     let isLost = isDrained && missingCount > unknownCount
     return [
       .init("nothing_lost", isDrained ? .bool(!isLost) : .null),
-      .init("nothing_twice", .bool(!counts.values.contains { $0.sent > 0 && $0.taken > $0.sent })),
+      .init(
+        "nothing_twice", .bool(!counts.values.contains { $0.sent > 0 && $0.received > $0.sent })),
       .init("nothing_made_up", .bool(!counts.values.contains { $0.sent == 0 })),
     ]
   }

@@ -1,12 +1,12 @@
 /// A memoized state transition table for one object, whose states are numbered.
 struct Transitions {
-  private static let refused: Int32 = -1
+  private static let impossible: Int32 = -1
 
   private let model: ObjectModel
   private let operations: [Operation]
   private var states: [HistoryValue]
   private var numbers: [HistoryValue: Int32]
-  private var known: [UInt64: Int32] = [:]
+  private var cache: [UInt64: Int32] = [:]
 
   /// Creates a table in which the initial state has number 0.
   init(_ model: ObjectModel, _ operations: [Operation]) {
@@ -19,16 +19,16 @@ struct Transitions {
   /// - Returns: the state after the operation; nil if its result is impossible in `state`.
   mutating func next(from state: Int32, by operation: Int) -> Int32? {
     let step = UInt64(UInt32(bitPattern: state)) << 32 | UInt64(operation)
-    let next = known[step] ?? reckon(state, operation)
-    known[step] = next
-    return next == Self.refused ? nil : next
+    let next = cache[step] ?? computeNext(state, operation)
+    cache[step] = next
+    return next == Self.impossible ? nil : next
   }
 
-  private mutating func reckon(_ state: Int32, _ operation: Int) -> Int32 {
+  private mutating func computeNext(_ state: Int32, _ operation: Int) -> Int32 {
     let operation = operations[operation]
-    guard let (next, answer) = model.step(states[Int(state)], operation.action),
-      operation.answer == nil || operation.answer == answer
-    else { return Self.refused }
+    guard let (next, result) = model.step(states[Int(state)], operation.action),
+      operation.result == nil || operation.result == result
+    else { return Self.impossible }
     if let number = numbers[next] { return number }
     states.append(next)
     numbers[next] = Int32(states.count - 1)

@@ -25,18 +25,18 @@ enum Anomalies {
   static func hasIntermediateRead(_ history: TransactionHistory) -> Bool {
     // The appends that their own transaction followed with another append to the same list, each
     // with its transaction's number.
-    var passed: [Append: Int] = [:]
+    var intermediate: [Append: Int] = [:]
     for (number, transaction) in history.transactions.enumerated()
     where transaction.outcome != .aborted {
       var last: [Int: Append] = [:]
       for case .append(let key, let element) in transaction.steps {
-        if let before = last[key] { passed[before] = number }
+        if let before = last[key] { intermediate[before] = number }
         last[key] = Append(key: key, element: element)
       }
     }
     return hasRead(history) { key, list, reader in
       guard let element = history.lists.elements(of: list).last,
-        let writer = passed[Append(key: key, element: element)]
+        let writer = intermediate[Append(key: key, element: element)]
       else { return false }
       return writer != reader
     }
@@ -61,8 +61,11 @@ enum Anomalies {
     guard var found = CycleSearch.anomalies(in: DependencyGraph(history)) else { return nil }
     let others: [(Anomaly.Kind, Bool)] = [
       (.abortedRead, hasAbortedRead(history)), (.intermediateRead, hasIntermediateRead(history)),
-      (.duplicates, hasDuplicates(history)), (.incompatibleOrder, hasTwoOrders(history)),
-      (.internalFault, history.transactions.contains { isAtOddsWithItself($0, history.lists) }),
+      (.duplicates, hasDuplicates(history)), (.incompatibleOrder, hasIncompatibleOrder(history)),
+      (
+        .internalFault,
+        history.transactions.contains { isInternallyInconsistent($0, history.lists) }
+      ),
       (.dirtyUpdate, hasDirtyUpdate(history)), (.lostUpdate, hasLostUpdate(history)),
     ]
     for case (let kind, true) in others { found.insert(Anomaly(kind)) }
@@ -78,12 +81,14 @@ enum Anomalies {
   }
 
   /// Two reads of one key returned lists of which neither is a prefix of the other.
-  private static func hasTwoOrders(_ history: TransactionHistory) -> Bool {
-    hasRead(history) { key, list, _ in history.known[key][history.lists.count(list)] != list }
+  private static func hasIncompatibleOrder(_ history: TransactionHistory) -> Bool {
+    hasRead(history) { key, list, _ in
+      history.observedPrefixes[key][history.lists.count(list)] != list
+    }
   }
 
   /// A transaction's read contradicts its own earlier reads and appends.
-  static func isAtOddsWithItself(
+  static func isInternallyInconsistent(
     _ transaction: TransactionHistory.Transaction, _ lists: ListTable
   ) -> Bool {
     guard transaction.outcome == .committed else { return false }
@@ -114,7 +119,7 @@ enum Anomalies {
         outcomes[Append(key: key, element: element)] = transaction.outcome
       }
     }
-    return history.known.enumerated().contains { key, versions in
+    return history.observedPrefixes.enumerated().contains { key, versions in
       var isDirty = false
       return (versions.last.map(history.lists.elements) ?? []).contains { element in
         let outcome = outcomes[Append(key: key, element: element)]

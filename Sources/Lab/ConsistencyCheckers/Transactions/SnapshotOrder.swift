@@ -8,19 +8,19 @@ enum SnapshotOrder {
     var begun: OperationSet
     var done: OperationSet
     var lists: [ListTable.Number]
-    var leftCount: Int
+    var remainingCount: Int
   }
 
-  static func judge(_ history: TransactionHistory, inRealTime: Bool) -> Bool? {
+  static func check(_ history: TransactionHistory, inRealTime: Bool) -> Bool? {
     var history = history
     let none = OperationSet(capacity: history.transactions.count)
     let start = Configuration(
       begun: none, done: none, lists: Array(repeating: ListTable.empty, count: history.keyCount),
-      leftCount: history.transactions.count { $0.outcome == .committed })
+      remainingCount: history.transactions.count { $0.outcome == .committed })
     var waiting = [start]
     var seen: Set<Configuration> = [start]
     while let now = waiting.popLast() {
-      if now.leftCount == 0 { return true }
+      if now.remainingCount == 0 { return true }
       if seen.count > configurationCountMax { return nil }
       for next in successors(of: now, &history, inRealTime) where seen.insert(next).inserted {
         waiting.append(next)
@@ -33,7 +33,7 @@ enum SnapshotOrder {
     of now: Configuration, _ history: inout TransactionHistory, _ inRealTime: Bool
   ) -> [Configuration] {
     let transactions = history.transactions
-    let (left, firstEnd) = history.left(behind: now.done)
+    let (left, firstEnd) = history.remaining(after: now.done)
     var found: [Configuration] = []
     for number in left {
       let transaction = transactions[number]
@@ -41,11 +41,11 @@ enum SnapshotOrder {
       if now.begun.contains(number) {
         // First committer wins: committing now must not conflict with an open transaction that is
         // known to commit.
-        let isInTheWay = left.contains {
+        let hasWriteConflict = left.contains {
           $0 != number && now.begun.contains($0) && transactions[$0].outcome == .committed
             && !transactions[$0].writtenKeys.isDisjoint(with: transaction.writtenKeys)
         }
-        guard !isInTheWay, let lists = written(by: number, on: now.lists, &history) else {
+        guard !hasWriteConflict, let lists = written(by: number, on: now.lists, &history) else {
           continue
         }
         next.lists = lists
@@ -60,7 +60,7 @@ enum SnapshotOrder {
         }
       }
       next.done.toggle(number)
-      if transaction.outcome == .committed { next.leftCount -= 1 }
+      if transaction.outcome == .committed { next.remainingCount -= 1 }
       // A read-only transaction that is valid now can be ordered now, without trying alternatives.
       if transaction.writtenKeys.isEmpty { return [next] }
       found.append(next)
@@ -75,6 +75,6 @@ enum SnapshotOrder {
     for case .append(let key, let element) in history.transactions[number].steps {
       lists[key] = history.append(element, to: lists[key])
     }
-    return history.isOnTheWay(lists) ? lists : nil
+    return history.isCompatibleWithReads(lists) ? lists : nil
   }
 }

@@ -31,7 +31,7 @@ struct TransactionHistory {
   private(set) var keyCount = 0
   private(set) var lists = ListTable()
   /// For each key, all prefixes of the longest list that was read, starting with the empty list.
-  private(set) var known: [[ListTable.Number]] = []
+  private(set) var observedPrefixes: [[ListTable.Number]] = []
 
   /// - Parameter entries: `[{"type": "ok", "ops": [["append", key, element], ["r", key, list]],
   ///   "start", "end", "client"}]`
@@ -82,10 +82,10 @@ struct TransactionHistory {
   }
 
   private mutating func findLongestLists() {
-    known = Array(repeating: [ListTable.empty], count: keyCount)
+    observedPrefixes = Array(repeating: [ListTable.empty], count: keyCount)
     for case .read(let key, let list?) in transactions.lazy.filter({ $0.outcome == .committed })
-      .flatMap(\.steps) where lists.count(list) >= known[key].count
-    { known[key] = lists.way(to: list) }
+      .flatMap(\.steps) where lists.count(list) >= observedPrefixes[key].count
+    { observedPrefixes[key] = lists.prefixes(of: list) }
   }
 
   private mutating func read(
@@ -122,7 +122,7 @@ struct TransactionHistory {
 
   /// The non-aborted transactions that are not in `done`, and the earliest end time of a committed
   /// one among them.
-  func left(behind done: OperationSet) -> (transactions: [Int], firstEnd: Int) {
+  func remaining(after done: OperationSet) -> (transactions: [Int], firstEnd: Int) {
     let left = transactions.indices.filter {
       transactions[$0].outcome != .aborted && !done.contains($0)
     }
@@ -136,11 +136,11 @@ struct TransactionHistory {
   }
 
   /// Whether each list is a prefix or an extension of the longest list that was read for its key.
-  func isOnTheWay(_ state: [ListTable.Number]) -> Bool {
-    zip(state, known).allSatisfy { list, known in
+  func isCompatibleWithReads(_ state: [ListTable.Number]) -> Bool {
+    zip(state, observedPrefixes).allSatisfy { list, known in
       let count = lists.count(list)
       return count < known.count
-        ? known[count] == list : lists.way(to: list)[known.count - 1] == known.last
+        ? known[count] == list : lists.prefixes(of: list)[known.count - 1] == known.last
     }
   }
 }
@@ -152,23 +152,23 @@ struct ListTable {
   static let empty: Number = 0
 
   private struct Node {
-    var before: Number
+    var prefix: Number
     var element: Int
     var count: Int
   }
 
   private struct Step: Hashable {
-    var before: Number
+    var prefix: Number
     var element: Int
   }
 
-  private var nodes = [Node(before: 0, element: -1, count: 0)]
+  private var nodes = [Node(prefix: 0, element: -1, count: 0)]
   private var numbers: [Step: Number] = [:]
 
   mutating func appending(_ element: Int, to list: Number) -> Number {
-    let step = Step(before: list, element: element)
+    let step = Step(prefix: list, element: element)
     if let number = numbers[step] { return number }
-    nodes.append(Node(before: list, element: element, count: count(list) + 1))
+    nodes.append(Node(prefix: list, element: element, count: count(list) + 1))
     numbers[step] = Number(nodes.count - 1)
     return Number(nodes.count - 1)
   }
@@ -176,13 +176,13 @@ struct ListTable {
   func count(_ list: Number) -> Int { nodes[Int(list)].count }
 
   /// All prefixes of a list, from the empty list to the list itself.
-  func way(to list: Number) -> [Number] {
+  func prefixes(of list: Number) -> [Number] {
     var way = [list]
-    while let last = way.last, last != Self.empty { way.append(nodes[Int(last)].before) }
+    while let last = way.last, last != Self.empty { way.append(nodes[Int(last)].prefix) }
     return way.reversed()
   }
 
   func elements(of list: Number) -> [Int] {
-    way(to: list).dropFirst().map { nodes[Int($0)].element }
+    prefixes(of: list).dropFirst().map { nodes[Int($0)].element }
   }
 }

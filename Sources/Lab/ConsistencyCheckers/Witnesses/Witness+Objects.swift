@@ -7,7 +7,7 @@ extension Witness {
   static func ofObjects(_ record: JSON) throws(EngineError) -> Witness? {
     let history = try ObjectHistory(record)
     func isViolated(_ operations: [Operation]) -> Bool {
-      Linearizability.judge(ObjectHistory(history.model, operations, keyCount: history.keyCount))
+      Linearizability.check(ObjectHistory(history.model, operations, keyCount: history.keyCount))
         == false
     }
     guard let operations = history.operationsByKey.first(where: isViolated) else { return nil }
@@ -15,9 +15,9 @@ extension Witness {
       isViolated(
         operations.filter { $0.call <= time }.map { operation in
           var operation = operation
-          if operation.end ?? .max > time { (operation.end, operation.answer) = (nil, nil) }
+          if operation.end ?? .max > time { (operation.end, operation.result) = (nil, nil) }
           return operation
-        }.filter { !$0.saysNothing })
+        }.filter { !$0.isUnobservedRead })
     }
     let last = operations.filter { $0.end == time }
     guard let time, let culprit = last.first(where: { $0.written == nil }) ?? last.first else {
@@ -95,7 +95,7 @@ extension Operation {
   fileprivate var written: HistoryValue? {
     switch action {
     case .write(let value): value
-    case .compareAndSet(_, let value) where answer != .flag(false): value
+    case .compareAndSet(_, let value) where result != .flag(false): value
     default: nil
     }
   }
@@ -103,8 +103,8 @@ extension Operation {
   /// The value that a register must hold before the operation.
   fileprivate var needed: HistoryValue? {
     switch action {
-    case .read: answer
-    case .compareAndSet(let value, _) where answer == .flag(true): value
+    case .read: result
+    case .compareAndSet(let value, _) where result == .flag(true): value
     default: nil
     }
   }

@@ -76,7 +76,7 @@ extension Witness {
         Witness(
           name, explanation, transactions([other, reader].compactMap { $0.map { rows[$0] } }))
       }
-      if Anomalies.isAtOddsWithItself(transaction, history.lists) {
+      if Anomalies.isInternallyInconsistent(transaction, history.lists) {
         return witness("internal", "T1 read a list that contradicts its own earlier steps")
       }
       for case .read(let key, let list?) in transaction.steps {

@@ -33,31 +33,31 @@ private struct CacheExperiment {
   /// - Returns: the number of clients that query the table.
   private func stampede(hasLock: Bool) throws(EngineError) -> Int {
     let databases = databases()
-    var askingCount = 0
+    var queryCount = 0
     // All clients check the cache before the first query returns.
     for _ in 0..<50 {
       guard case .reply(.null) = try databases.run("GET hot", in: "kv") else { continue }
       if hasLock, case .reply(.null) = try databases.run("SET hot:lock 1 NX PX 1000", in: "kv") {
         continue
       }
-      askingCount += 1
+      queryCount += 1
     }
-    return askingCount
+    return queryCount
   }
 
   /// A thousand requests within a minute for a key that does not exist.
   /// - Returns: how many reach the table.
-  private func absence(isKept: Bool) throws(EngineError) -> Int {
+  private func missingKeyQueryCount(cachesMisses: Bool) throws(EngineError) -> Int {
     let databases = databases()
-    var askingCount = 0
+    var queryCount = 0
     for _ in 0..<1000 {
       if case .reply(.null) = try databases.run("GET none", in: "kv") {
-        askingCount += 1
-        if isKept { _ = try databases.run("SET none absent EX 10", in: "kv") }
+        queryCount += 1
+        if cachesMisses { _ = try databases.run("SET none absent EX 10", in: "kv") }
       }
       databases.clock.advance(byMilliseconds: 60)
     }
-    return askingCount
+    return queryCount
   }
 
   func report() -> DemonstrationReport {
@@ -80,10 +80,15 @@ private struct CacheExperiment {
     let locked = outcome(.readThrough).staleCount + outcome(.writeThrough).staleCount
     let titles = ["strategy", "hits", "table reads", "stale reads", "stale at end", "lost writes"]
     let limits = try CacheLimits(settings)
-    let (stampedeCount, absentCount) = (try stampede(hasLock: true), try absence(isKept: true))
+    let (stampedeCount, absentCount) = (
+      try stampede(hasLock: true), try missingKeyQueryCount(cachesMisses: true)
+    )
     let defenses: [[FigureText]] = [
       ["stampede of 50 clients (lock)", "\(try stampede(hasLock: false))", "\(stampedeCount)"],
-      ["1,000 misses (negative caching)", "\(try absence(isKept: false))", "\(absentCount)"],
+      [
+        "1,000 misses (negative caching)", "\(try missingKeyQueryCount(cachesMisses: false))",
+        "\(absentCount)",
+      ],
     ]
     // The race needs a reader and a writer, and is likely only under contention.
     let canRace = settings[clients] > 1 && settings[writes] > 0

@@ -4,28 +4,28 @@ import EngineAPI
 /// The mechanism that removes cache entries: expiry or eviction.
 enum CacheLimit: Hashable {
   /// Each entry expires after a fixed TTL, even if the price changes earlier.
-  case time(seconds: Int)
+  case ttl(seconds: Int)
   /// The cache holds a quarter of all prices, and evicts by the given `maxmemory-policy`.
-  case room(policy: String)
+  case memory(policy: String)
 
   static let all: [CacheLimit] =
-    [.time(seconds: 20), .time(seconds: 200)]
+    [.ttl(seconds: 20), .ttl(seconds: 200)]
     + ["noeviction", "allkeys-random", "allkeys-lru", "allkeys-lfu", "volatile-ttl"].map {
-      .room(policy: $0)
+      .memory(policy: $0)
     }
 
   var name: String {
     switch self {
-    case .time(let seconds): "TTL \(seconds) s"
-    case .room(let policy): policy
+    case .ttl(let seconds): "TTL \(seconds) s"
+    case .memory(let policy): policy
     }
   }
 
   /// The entries' TTL. A `volatile-*` policy needs one, because it evicts only keys that expire.
   var secondsToLive: Int? {
     switch self {
-    case .time(let seconds): seconds
-    case .room(let policy): policy.hasPrefix("volatile") ? 200 : nil
+    case .ttl(let seconds): seconds
+    case .memory(let policy): policy.hasPrefix("volatile") ? 200 : nil
     }
   }
 }
@@ -48,7 +48,7 @@ struct CacheLimitRun {
     var evictedCount = 0
     var entryCount = 0
 
-    var hitShare: Double { Double(hitCount) / Double(max(1, requestCount)) }
+    var hitRate: Double { Double(hitCount) / Double(max(1, requestCount)) }
   }
 
   private static let keyCount = 200
@@ -69,7 +69,7 @@ struct CacheLimitRun {
   private var outcome = Outcome()
   /// The current price of each key. `staleSince` is when its cached copy became stale.
   private var prices = Array(repeating: 0, count: keyCount)
-  private var wrongSince = [Int64?](repeating: nil, count: keyCount)
+  private var staleSince = [Int64?](repeating: nil, count: keyCount)
 
   init(_ limit: CacheLimit, _ databases: MemoryDatabases, _ random: SeededRandom)
     throws(EngineError)
@@ -78,11 +78,11 @@ struct CacheLimitRun {
     _ = try databases.run("CREATE TABLE products (id int PRIMARY KEY, price int)", in: "sql")
     _ = try databases.run(
       "INSERT INTO products SELECT n, 0 FROM generate_series(0, \(Self.keyCount - 1)) n", in: "sql")
-    if case .room(let policy) = limit { try makeRoom(forOneIn: 4, policy) }
+    if case .memory(let policy) = limit { try limitMemory(forOneIn: 4, policy) }
   }
 
   /// Measures the memory that all entries need, and sets `maxmemory` to hold `1/part` of them.
-  private func makeRoom(forOneIn part: Int, _ policy: String) throws(EngineError) {
+  private func limitMemory(forOneIn part: Int, _ policy: String) throws(EngineError) {
     let empty = try counter("used_memory", of: "memory")
     for key in 0..<Self.keyCount { _ = try store(0, key) }
     let full = try counter("used_memory", of: "memory")
@@ -116,7 +116,7 @@ struct CacheLimitRun {
 
   mutating func play(_ requestCount: Int) throws(EngineError) -> Outcome {
     for _ in 0..<requestCount {
-      try ask(for: drawn())
+      try request(for: randomKey())
       if random.chance(1, in: 20) { try change(random.below(Self.keyCount)) }
       databases.clock.advance(byMilliseconds: Self.requestIntervalMilliseconds)
     }
@@ -129,7 +129,7 @@ struct CacheLimitRun {
     return outcome
   }
 
-  private mutating func drawn() -> Int {
+  private mutating func randomKey() -> Int {
     var left = Double(random.below(1 << 30)) / Double(1 << 30)
     for (key, share) in Self.shares.enumerated() {
       left -= share
@@ -138,18 +138,18 @@ struct CacheLimitRun {
     return 0
   }
 
-  private mutating func ask(for key: Int) throws(EngineError) {
+  private mutating func request(for key: Int) throws(EngineError) {
     if case .reply(.bulk(let digits)) = try databases.run("GET price:\(key)", in: "kv") {
       outcome.hitCount += 1
       guard Int(String(decoding: digits, as: UTF8.self)) != prices[key] else { return }
       outcome.staleCount += 1
-      let age = databases.clock.nowMilliseconds - (wrongSince[key] ?? 0)
+      let age = databases.clock.nowMilliseconds - (staleSince[key] ?? 0)
       outcome.staleMillisecondsMax = max(outcome.staleMillisecondsMax, age)
       return
     }
     let rows = try databases.rows("SELECT price FROM products WHERE id = \(key)", in: "sql")
     let price = Int((rows.first?.first ?? nil) ?? "") ?? 0
-    wrongSince[key] = nil
+    staleSince[key] = nil
     if try store(price, key) {
       outcome.filledCount += 1
     } else {
@@ -159,7 +159,7 @@ struct CacheLimitRun {
 
   private mutating func change(_ key: Int) throws(EngineError) {
     prices[key] += 1
-    wrongSince[key] = wrongSince[key] ?? databases.clock.nowMilliseconds
+    staleSince[key] = staleSince[key] ?? databases.clock.nowMilliseconds
     _ = try databases.run(
       "UPDATE products SET price = \(prices[key]) WHERE id = \(key)", in: "sql")
   }
@@ -170,7 +170,7 @@ struct CacheLimitRun {
   /// in `n + 1` requests.
   ///
   /// **Source:** J. Jung, A. Berger, H. Balakrishnan, "Modeling TTL-based Internet Caches", 2003.
-  static func hitShare(secondsToLive seconds: Int) -> Double {
+  static func hitRate(secondsToLive seconds: Int) -> Double {
     let count = Double(seconds) * 1000 / Double(requestIntervalMilliseconds)
     return shares.reduce(0) { $0 + $1 * $1 * count / ($1 * count + 1) }
   }
@@ -179,7 +179,7 @@ struct CacheLimitRun {
   /// the time in which `entryCount` distinct keys are requested.
   ///
   /// **Source:** H. Che, Y. Tung, Z. Wang, "Hierarchical Web Caching Systems", 2002.
-  static func hitShare(entryCount: Int) -> Double {
+  static func hitRate(entryCount: Int) -> Double {
     func present(_ share: Double, _ count: Double) -> Double { 1 - Math.exp(-share * count) }
     var (low, high) = (0.0, 1e7)
     for _ in 0..<60 {

@@ -18,7 +18,7 @@ struct CacheLimits {
   var figure: Figure {
     let rows = runs.map { limit, found in
       FigureTable.Row([
-        limit.name, "\(Int((found.hitShare * 100).rounded())) %", "\(found.staleCount)",
+        limit.name, "\(Int((found.hitRate * 100).rounded())) %", "\(found.staleCount)",
         "\(found.expiredCount)", "\(found.evictedCount)", "\(found.refusedCount)",
       ])
     }
@@ -44,23 +44,23 @@ struct CacheLimits {
     ]
     for (limit, found) in runs {
       switch limit {
-      case .time(let seconds):
-        let share = CacheLimitRun.hitShare(secondsToLive: seconds)
+      case .ttl(let seconds):
+        let share = CacheLimitRun.hitRate(secondsToLive: seconds)
         verdicts += [
           Verdict(
-            "\(limit.name): hit rate, n/(n+1)", found.hitShare, expected: share,
+            "\(limit.name): hit rate, n/(n+1)", found.hitRate, expected: share,
             within: tolerance),
           Verdict(
             "\(limit.name): staleness is within the TTL",
             holds: found.staleMillisecondsMax <= Int64(seconds) * 1000),
         ]
-      case .room("allkeys-lru"):
-        let share = CacheLimitRun.hitShare(entryCount: found.entryCount)
+      case .memory("allkeys-lru"):
+        let share = CacheLimitRun.hitRate(entryCount: found.entryCount)
         verdicts.append(
           Verdict(
-            "allkeys-lru: hit rate, Che's approximation", found.hitShare, expected: share,
+            "allkeys-lru: hit rate, Che's approximation", found.hitRate, expected: share,
             within: tolerance))
-      case .room: break
+      case .memory: break
       }
     }
     return verdicts

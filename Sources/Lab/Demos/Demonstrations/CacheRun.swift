@@ -22,12 +22,12 @@ struct CacheRun {
   private struct Client {
     var key = 0
     var steps: [CacheStrategy.Step] = []
-    var place = 0
+    var stepIndex = 0
     var isWrite = false
     var value = 0
     /// The rank of the newest acknowledged price when the operation began. An older result is
     /// stale.
-    var floor = 0
+    var minimumRank = 0
   }
 
   private static let keyCount = 20
@@ -40,14 +40,14 @@ struct CacheRun {
   /// For each key, the rank of each price in write order. `acknowledged` holds the highest
   /// acknowledged rank.
   private var ranks: [[Int: Int]]
-  private var answered: [Int]
+  private var acknowledged: [Int]
 
   init(_ strategy: CacheStrategy, _ databases: MemoryDatabases, _ random: SeededRandom)
     throws(EngineError)
   {
     (self.strategy, self.databases, self.random) = (strategy, databases, random)
     ranks = Array(repeating: [0: 0], count: Self.keyCount)
-    answered = Array(repeating: 0, count: Self.keyCount)
+    acknowledged = Array(repeating: 0, count: Self.keyCount)
     _ = try databases.run("CREATE TABLE products (id int PRIMARY KEY, price int)", in: "sql")
     _ = try databases.run(
       "INSERT INTO products SELECT n, 0 FROM generate_series(0, \(Self.keyCount - 1)) n", in: "sql")
@@ -59,9 +59,9 @@ struct CacheRun {
     var clients = (0..<clientCount).map { _ in begin(writePercent) }
     var left = operationCount
     var turn = 0
-    while left > 0 || clients.contains(where: { $0.place < $0.steps.count }) {
+    while left > 0 || clients.contains(where: { $0.stepIndex < $0.steps.count }) {
       let index = random.below(clients.count)
-      if clients[index].place == clients[index].steps.count {
+      if clients[index].stepIndex == clients[index].steps.count {
         if left == 0 { continue }
         clients[index] = begin(writePercent)
         left -= 1
@@ -71,7 +71,7 @@ struct CacheRun {
       if strategy == .writeBehind, turn % 20 == 0 { try writeOne() }
     }
     try compareEntries()
-    try cutPower()
+    try crash()
     return outcome
   }
 
@@ -81,7 +81,7 @@ struct CacheRun {
     client.key = random.chance(1, in: 2) ? random.below(3) : random.below(Self.keyCount)
     client.isWrite = random.below(100) < writePercent
     client.steps = strategy.steps(isWrite: client.isWrite)
-    client.floor = answered[client.key]
+    client.minimumRank = acknowledged[client.key]
     if client.isWrite {
       lastValue += 1
       client.value = lastValue
@@ -97,21 +97,21 @@ struct CacheRun {
   }
 
   private mutating func advance(_ client: inout Client) throws(EngineError) {
-    let (key, step) = (client.key, client.steps[client.place])
-    client.place += 1
+    let (key, step) = (client.key, client.steps[client.stepIndex])
+    client.stepIndex += 1
     switch step {
-    case .look, .pollPending:
+    case .lookUp, .recheck:
       guard let found = price(try databases.run("GET price:\(key)", in: "kv")) else { return }
       client.value = found
       outcome.hitCount += 1
       finish(&client)
       // A hit ends the read, except for releasing the lock if the client has taken it.
-      client.place = client.steps.count - (step == .pollPending ? 1 : 0)
+      client.stepIndex = client.steps.count - (step == .recheck ? 1 : 0)
     case .lock:
-      let answer = try databases.run("SET lock:\(key) 1 NX", in: "kv")
+      let reply = try databases.run("SET lock:\(key) 1 NX", in: "kv")
       // If another client holds the lock, retry this step.
-      if case .reply(.status) = answer { return }
-      client.place -= 1
+      if case .reply(.status) = reply { return }
+      client.stepIndex -= 1
     case .load:
       outcome.storeReadCount += 1
       let rows = try databases.rows("SELECT price FROM products WHERE id = \(key)", in: "sql")
@@ -127,17 +127,17 @@ struct CacheRun {
         "UPDATE products SET price = \(client.value) WHERE id = \(key)", in: "sql")
       ranks[key][client.value] = ranks[key].count
       if strategy == .none { finish(&client) }
-    case .forget:
+    case .invalidate:
       _ = try databases.run("DEL price:\(key)", in: "kv")
       finish(&client)
-    case .replace:
+    case .updateCache:
       _ = try databases.run("SET price:\(key) \(client.value)", in: "kv")
       if strategy == .writeBehind {
         ranks[key][client.value] = ranks[key].count
       } else {
         finish(&client)
       }
-    case .note:
+    case .enqueueWrite:
       _ = try databases.run("RPUSH unwritten \(key)", in: "kv")
       finish(&client)
     }
@@ -147,12 +147,12 @@ struct CacheRun {
   private mutating func finish(_ client: inout Client) {
     let rank = ranks[client.key][client.value] ?? 0
     if client.isWrite {
-      answered[client.key] = max(answered[client.key], rank)
+      acknowledged[client.key] = max(acknowledged[client.key], rank)
     } else {
       outcome.readCount += 1
-      if rank < client.floor { outcome.staleCount += 1 }
+      if rank < client.minimumRank { outcome.staleCount += 1 }
     }
-    if client.steps.last != .unlock { client.place = client.steps.count }
+    if client.steps.last != .unlock { client.stepIndex = client.steps.count }
   }
 
   /// Write-behind: flushes the oldest unwritten price from the cache to the table.
@@ -181,7 +181,7 @@ struct CacheRun {
     }
   }
 
-  private mutating func cutPower() throws(EngineError) {
+  private mutating func crash() throws(EngineError) {
     if strategy == .writeBehind {
       for (key, value) in try stored().enumerated() {
         let entry = price(try databases.run("GET price:\(key)", in: "kv"))
@@ -189,7 +189,8 @@ struct CacheRun {
       }
     }
     try databases.restart()
-    for (key, value) in try stored().enumerated() where (ranks[key][value] ?? 0) < answered[key] {
+    for (key, value) in try stored().enumerated() where (ranks[key][value] ?? 0) < acknowledged[key]
+    {
       outcome.lostCount += 1
     }
   }

@@ -12,23 +12,23 @@ enum CacheStrategy: String, CaseIterable {
 
   /// One step of a client's operation. Each step is one statement.
   enum Step {
-    case look, lock, pollPending, load, fill, unlock, store, forget, replace, note
+    case lookUp, lock, recheck, load, fill, unlock, store, invalidate, updateCache, enqueueWrite
   }
 
   func steps(isWrite: Bool) -> [Step] {
     switch (self, isWrite) {
     case (.none, false): [.load]
     case (.none, true): [.store]
-    case (.aside, false): [.look, .load, .fill]
-    case (.aside, true): [.store, .forget]
+    case (.aside, false): [.lookUp, .load, .fill]
+    case (.aside, true): [.store, .invalidate]
     case (.readThrough, false), (.writeThrough, false):
       [
-        .look, .lock, .pollPending, .load, .fill, .unlock,
+        .lookUp, .lock, .recheck, .load, .fill, .unlock,
       ]
-    case (.readThrough, true): [.lock, .store, .forget, .unlock]
-    case (.writeThrough, true): [.lock, .store, .replace, .unlock]
-    case (.writeBehind, false): [.look, .load, .fill]
-    case (.writeBehind, true): [.replace, .note]
+    case (.readThrough, true): [.lock, .store, .invalidate, .unlock]
+    case (.writeThrough, true): [.lock, .store, .updateCache, .unlock]
+    case (.writeBehind, false): [.lookUp, .load, .fill]
+    case (.writeBehind, true): [.updateCache, .enqueueWrite]
     }
   }
 }

@@ -16,9 +16,9 @@ private struct CaptureExperiment {
   private struct Outcome {
     /// WAL bytes per change that the writer generates, and that relaying the change generates.
     var writtenBytes = 0.0
-    var passedBytes = 0.0
+    var relayedBytes = 0.0
     /// Disk bytes per pending change that a checkpoint cannot reclaim.
-    var waitingBytes = 0.0
+    var retainedBytes = 0.0
     /// The changes of two concurrent transactions, in the order in which they were captured.
     var order: [String] = []
     /// The number of products whose price in kv differs from sql at the end.
@@ -29,18 +29,18 @@ private struct CaptureExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  private func place(_ databases: MemoryDatabases) throws(EngineError) -> Double {
+  private func walPosition(_ databases: MemoryDatabases) throws(EngineError) -> Double {
     let rows = try databases.rows("SELECT pg_current_wal_lsn() - '0/0'", in: "sql")
     return Double((rows.first?.first ?? nil) ?? "") ?? 0
   }
 
   private func change(_ count: Int, _ databases: MemoryDatabases) throws(EngineError) -> Double {
-    let before = try place(databases)
+    let before = try walPosition(databases)
     for number in 0..<count {
       _ = try databases.run(
         "UPDATE products SET price = price + 1 WHERE id = \(number % Self.productCount)", in: "sql")
     }
-    return (try place(databases) - before) / Double(count)
+    return (try walPosition(databases) - before) / Double(count)
   }
 
   private func play(_ capture: ChangeFlow.Capture?) throws(EngineError) -> Outcome {
@@ -62,15 +62,15 @@ private struct CaptureExperiment {
     try flow.begin(databases)
     flow.advance(databases)
     outcome.writtenBytes = try change(count, databases)
-    let before = try place(databases)
+    let before = try walPosition(databases)
     flow.advance(databases)
-    outcome.passedBytes = (try place(databases) - before) / Double(count)
+    outcome.relayedBytes = (try walPosition(databases) - before) / Double(count)
     outcome.order = try order(&flow, databases)
     _ = try databases.run("CHECKPOINT", in: "sql")
     let idleSizeBytes = try databases.sizeBytes(of: "sql")
     _ = try change(count, databases)
     _ = try databases.run("CHECKPOINT", in: "sql")
-    outcome.waitingBytes =
+    outcome.retainedBytes =
       Double(try databases.sizeBytes(of: "sql") - idleSizeBytes) / Double(count)
     try databases.restart()
     flow.advance(databases)
@@ -105,7 +105,7 @@ private struct CaptureExperiment {
       FigureTable.Row(
         [name, bytes(found.writtenBytes)]
           + (found.order.isEmpty
-            ? ["-", "-"] : [bytes(found.passedBytes), bytes(found.waitingBytes)]))
+            ? ["-", "-"] : [bytes(found.relayedBytes), bytes(found.retainedBytes)]))
     }
     let titles = ["WAL of the writer", "WAL of the relay", "backlog on disk"]
     let commits = ["by Ben", "by Ada"]
@@ -140,8 +140,8 @@ extension MemoryDatabases {
   func stalePriceCount() throws(EngineError) -> Int {
     var count = 0
     for row in try rows("SELECT id, price FROM products", in: "sql") {
-      let answer = try run("HGET products:\(row[0] ?? "") price", in: "kv")
-      if case .reply(.bulk(let price)) = answer, String(decoding: price, as: UTF8.self) == row[1] {
+      let reply = try run("HGET products:\(row[0] ?? "") price", in: "kv")
+      if case .reply(.bulk(let price)) = reply, String(decoding: price, as: UTF8.self) == row[1] {
         continue
       }
       count += 1

@@ -21,7 +21,7 @@ struct OutboxExperiment {
     /// The number of keys on which kv and sql differ at the end.
     var differentCount = 0
     /// The number of crashes and races between the two writes.
-    var mishapCount = 0
+    var faultCount = 0
     var repeatedCount = 0
   }
 
@@ -41,30 +41,30 @@ struct OutboxExperiment {
 
   /// The application writes to both. It may crash in between, or race with another client so that
   /// the first to write to sql is the last to write to kv.
-  func writeTwice(seed: UInt64) throws(EngineError) -> Outcome {
+  func runDualWrites(seed: UInt64) throws(EngineError) -> Outcome {
     var random = SeededRandom(seed: seed)
     let databases = try prepared(seed)
     var outcome = Outcome()
     func store(_ price: Int, _ id: Int) throws(EngineError) {
       _ = try databases.run("UPDATE products SET price = \(price) WHERE id = \(id)", in: "sql")
     }
-    func tell(_ price: Int, _ id: Int) throws(EngineError) {
+    func writeToCache(_ price: Int, _ id: Int) throws(EngineError) {
       _ = try databases.run("HSET products:\(id) price \(price)", in: "kv")
     }
     for id in 1...Self.productCount {
       switch random.below(100) {
       case ..<settings[crashes]:
         try store(id, id)
-        outcome.mishapCount += 1
+        outcome.faultCount += 1
       case ..<(settings[crashes] + settings[races]):
         try store(id, id)
         try store(id + 1, id)
-        try tell(id + 1, id)
-        try tell(id, id)
-        outcome.mishapCount += 1
+        try writeToCache(id + 1, id)
+        try writeToCache(id, id)
+        outcome.faultCount += 1
       default:
         try store(id, id)
-        try tell(id, id)
+        try writeToCache(id, id)
       }
     }
     outcome.differentCount = try databases.stalePriceCount()
@@ -72,7 +72,7 @@ struct OutboxExperiment {
   }
 
   /// The application writes only to sql, and a flow updates kv. The power fails now and then.
-  func follow(seed: UInt64) throws(EngineError) -> Outcome {
+  func runChangeCapture(seed: UInt64) throws(EngineError) -> Outcome {
     var random = SeededRandom(seed: seed)
     let databases = try prepared(seed)
     var outcome = Outcome()
@@ -90,7 +90,7 @@ struct OutboxExperiment {
         if databases.statementsUntilCrash == 0 { throw MemoryDatabases.powerFailure }
       } catch {
         guard error == MemoryDatabases.powerFailure else { throw error }
-        outcome.mishapCount += 1
+        outcome.faultCount += 1
       }
       if databases.statementsUntilCrash == 0 { try databases.restart() }
     }
@@ -101,8 +101,8 @@ struct OutboxExperiment {
     outcome.differentCount = try databases.stalePriceCount()
     let rows = try databases.rows("consume products partition=0 from=beginning", in: "stream")
     // A product never gets the same price twice, so equal rows are duplicate deliveries.
-    let told = rows.map { (try? JSON(parsing: $0[4] ?? ""))?["row"]?.serialized() ?? "" }
-    outcome.repeatedCount = told.count - Set(told).count
+    let published = rows.map { (try? JSON(parsing: $0[4] ?? ""))?["row"]?.serialized() ?? "" }
+    outcome.repeatedCount = published.count - Set(published).count
     return outcome
   }
 
@@ -113,17 +113,17 @@ struct OutboxExperiment {
   private func measured() throws(EngineError) -> DemonstrationReport {
     var (twice, flow) = (Outcome(), Outcome())
     for round in 0..<UInt64(settings.count(20, quick: 3)) {
-      let written = try writeTwice(seed: settings.seed &+ round)
+      let written = try runDualWrites(seed: settings.seed &+ round)
       twice.differentCount += written.differentCount
-      twice.mishapCount += written.mishapCount
-      let followed = try follow(seed: settings.seed &+ round)
+      twice.faultCount += written.faultCount
+      let followed = try runChangeCapture(seed: settings.seed &+ round)
       flow.differentCount += followed.differentCount
-      flow.mishapCount += followed.mishapCount
+      flow.faultCount += followed.faultCount
       flow.repeatedCount += followed.repeatedCount
     }
     let rows: [[FigureText]] = [
-      ["dual writes", "\(twice.mishapCount)", .problems(twice.differentCount), "-"],
-      ["CDC", "\(flow.mishapCount)", .problems(flow.differentCount), "\(flow.repeatedCount)"],
+      ["dual writes", "\(twice.faultCount)", .problems(twice.differentCount), "-"],
+      ["CDC", "\(flow.faultCount)", .problems(flow.differentCount), "\(flow.repeatedCount)"],
     ]
     let faultPercent = settings[crashes] + settings[races]
     return DemonstrationReport(

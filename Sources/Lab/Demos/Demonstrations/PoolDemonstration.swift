@@ -85,7 +85,7 @@ private struct PoolExperiment {
 
   /// The Erlang C probability that an arriving request finds all connections busy (A. K. Erlang,
   /// 1917).
-  private func busyChance(size: Int) -> Double {
+  private func waitProbability(size: Int) -> Double {
     var (term, sum) = (1.0, 1.0)
     for count in 1..<size {
       term *= load / Double(count)
@@ -106,7 +106,7 @@ private struct PoolExperiment {
       ])
     }
     let verdicts = outcomes.dropFirst().flatMap { found -> [Verdict] in
-      let chance = busyChance(size: found.size)
+      let chance = waitProbability(size: found.size)
       let wait = 1000 * chance * secondsPerRequest / (Double(found.size) - load)
       return [
         Verdict(

@@ -46,9 +46,9 @@ private struct ShadowExperiment {
   private func differentCount(from rows: [[String?]], _ databases: MemoryDatabases)
     throws(EngineError) -> Int
   {
-    let answer = try databases.run(
+    let result = try databases.run(
       "JSON.stringify(db.users.find().sort({_id: 1}).toArray())", in: "doc")
-    guard case .value(.text(let text)) = answer, case .array(let users)? = try? JSON(parsing: text)
+    guard case .value(.text(let text)) = result, case .array(let users)? = try? JSON(parsing: text)
     else { return rows.count }
     var found: [String: JSON] = [:]
     for user in users { found[user["_id"]?.serialized() ?? ""] = user }
@@ -99,7 +99,7 @@ private struct ShadowExperiment {
       _ = try databases.run("db.users.insertOne(\(copy(row, isFixed: isFixed)))", in: "doc")
     }
     /// Backfills doc with all existing users.
-    func fill(isFixed: Bool) throws(EngineError) {
+    func backfill(isFixed: Bool) throws(EngineError) {
       for row in try databases.rows("SELECT id, name, nickname FROM users", in: "sql") {
         _ = try databases.run(
           "db.users.replaceOne({_id: \(row[0] ?? "")}, \(copy(row, isFixed: isFixed)), "
@@ -111,20 +111,20 @@ private struct ShadowExperiment {
     phases.append(Phase("sql only", try compare(databases), count / 2))
     for id in count / 2..<count { try add(id, isFixed: false, isShadowed: true) }
     phases.append(Phase("dual writes", try compare(databases), count))
-    try fill(isFixed: false)
+    try backfill(isFixed: false)
     phases.append(Phase("backfill", try compare(databases), count))
     let due = nicknameCount
-    try fill(isFixed: true)
+    try backfill(isFixed: true)
     phases.append(Phase("backfill with the bug fixed", try compare(databases), count))
     let whole = count + count / 10
     for id in count..<whole { try add(id, isFixed: true, isShadowed: true) }
     phases.append(Phase("more dual writes", try compare(databases), whole))
-    return report(on: phases + (try switchOver(whole, databases)), forgotten: due)
+    return report(on: phases + (try switchOver(whole, databases)), omitted: due)
   }
 
   /// - Parameter due: the number of users with a nickname, which the first version of the copy
   ///   omits.
-  private func report(on phases: [Phase], forgotten due: Int) -> DemonstrationReport {
+  private func report(on phases: [Phase], omitted due: Int) -> DemonstrationReport {
     let counts = phases.map(\.differentCount)
     let next = ["wait", "wait", "wait", "cut over", "cut over", "drop sql", "done"]
     let rows = zip(phases, next).map { phase, next in

@@ -10,9 +10,9 @@ extension Guide {
 
     package struct Row {
       package var cells: [String]
-      package var sight: Sight
+      package var link: GuideLink
 
-      init(_ cells: String..., see sight: Sight) { (self.cells, self.sight) = (cells, sight) }
+      init(_ cells: String..., see link: GuideLink) { (self.cells, self.link) = (cells, link) }
     }
   }
 

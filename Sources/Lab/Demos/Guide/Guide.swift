@@ -1,7 +1,7 @@
 /// The course material of `\guide`. Each entry links to the lesson, view or demo that shows it.
 package struct Guide {
   /// The lesson, view or demo that demonstrates an entry.
-  package enum Sight: Equatable {
+  package enum GuideLink: Equatable {
     /// A lesson, by name.
     case lesson(String)
     /// A view, qualified by its family, such as `kv.wal`.
@@ -20,16 +20,16 @@ package struct Guide {
 
   package struct Cell {
     package var text: String
-    package var sight: Sight?
+    package var link: GuideLink?
 
-    init(_ text: String, _ sight: Sight? = nil) {
+    init(_ text: String, _ link: GuideLink? = nil) {
       self.text = text
-      self.sight = sight
+      self.link = link
     }
   }
 
   /// A use case, the family that fits it best, and the reason.
-  package struct Use {
+  package struct UseCase {
     package var need: String
     package var family: String
     /// The arguments for which `\decide` recommends the same family.
@@ -50,31 +50,31 @@ package struct Guide {
   package static let aspects = ["data", "replication", "consistency", "scaling", "queries"]
 
   package static let uses = [
-    Use(
+    UseCase(
       need: "money, orders", family: "sql", decision: ["orders"],
       reason: Cell("ACID transactions", .lesson("orders-and-transfers"))),
-    Use(
+    UseCase(
       need: "varied records", family: "doc", decision: ["catalog"],
       reason: Cell("a flexible schema", .lesson("documents"))),
-    Use(
+    UseCase(
       need: "lookups by key", family: "kv", decision: ["counters"],
       reason: Cell("in-memory structures", .lesson("leaderboard"))),
-    Use(
+    UseCase(
       need: "readings at scale", family: "cql", decision: ["readings", "machines=many"],
       reason: Cell("append-only writes", .lesson("sensor-readings"))),
-    Use(
+    UseCase(
       need: "relationships", family: "cypher", decision: ["friends"],
       reason: Cell("fast traversals", .lesson("friends-of-friends"))),
-    Use(
+    UseCase(
       need: "full-text search", family: "search", decision: ["texts"],
       reason: Cell("an inverted index", .lesson("product-search"))),
-    Use(
+    UseCase(
       need: "events to replay", family: "stream", decision: ["events"],
       reason: Cell("a replayable log", .lesson("events-and-groups"))),
-    Use(
+    UseCase(
       need: "background jobs", family: "queue", decision: ["jobs"],
       reason: Cell("acks and redelivery", .lesson("task-queue"))),
-    Use(
+    UseCase(
       need: "caches, sessions", family: "kv", decision: ["sessions"],
       reason: Cell("keys that expire", .lesson("cache-with-a-bound"))),
   ]
@@ -189,11 +189,11 @@ package struct Guide {
   /// A concept or a design, with the lesson or demo that covers it.
   package struct Idea {
     package var name: String
-    package var answer: String
-    package var sight: Sight
+    package var summary: String
+    package var link: GuideLink
 
-    init(_ name: String, _ answer: String, _ sight: Sight) {
-      (self.name, self.answer, self.sight) = (name, answer, sight)
+    init(_ name: String, _ summary: String, _ link: GuideLink) {
+      (self.name, self.summary, self.link) = (name, summary, link)
     }
   }
 

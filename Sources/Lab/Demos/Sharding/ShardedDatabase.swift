@@ -33,7 +33,7 @@ final class ShardedDatabase {
   {
     let missing = EngineError("reference", .reference, "this demo needs the sql family")
     guard let family = settings.families.first(where: { $0.name == "sql" }) else { throw missing }
-    budget = StatementBudget(interrupt: Simulating.interrupt ?? InterruptFlag())
+    budget = StatementBudget(interrupt: SimulationControl.interrupt ?? InterruptFlag())
     let environment = Environment(
       time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: settings.seed)
     // Creating the tables before the shards exist saves a two-phase commit for each.

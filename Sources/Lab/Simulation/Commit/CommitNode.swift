@@ -124,7 +124,7 @@ package struct CommitNode: NodeLogic {
 
   /// Starts a transaction on all participants. A positive write value is the 1-based number of a
   /// participant that votes no.
-  package mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  package mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     guard case .write(_, let value) = request.command, let rowHolders else {
       return effects.reply(.refused("only writes need all to agree"), to: request.number)
     }
@@ -219,8 +219,8 @@ package struct CommitNode: NodeLogic {
     outcomes[transaction] = outcome
     effects.write(.decided(transaction, outcome))
     lockQueue.removeAll { $0.prepared.transaction == transaction }
-    guard let place = inDoubt.firstIndex(where: { $0.transaction == transaction }) else { return }
-    inDoubt.remove(at: place)
+    guard let index = inDoubt.firstIndex(where: { $0.transaction == transaction }) else { return }
+    inDoubt.remove(at: index)
     guard !lockQueue.isEmpty else { return }
     let next = lockQueue.removeFirst()
     handlePrepare(next.prepared, refusing: next.refusing, &effects)
@@ -283,7 +283,7 @@ package struct CommitNode: NodeLogic {
     }
   }
 
-  package static func words(for message: Message) -> String {
+  package static func summary(for message: Message) -> String {
     switch message {
     case .prepare(let transaction, _, _): "prepare T\(transaction)"
     case .vote(let transaction, let isYes): "vote \(isYes ? "yes" : "no") on T\(transaction)"
@@ -307,7 +307,7 @@ struct CommitAgreement: Sendable {
       }
     }
     for reply in world.replies {
-      record(reply.request, reply.answer == .done ? .committed : .aborted)
+      record(reply.request, reply.result == .done ? .committed : .aborted)
     }
   }
 

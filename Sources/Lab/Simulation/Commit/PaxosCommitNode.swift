@@ -75,7 +75,7 @@ struct PaxosCommitNode: NodeLogic {
     if isPrepared { effects.setTimer(0, after: 1) }
   }
 
-  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     for node in 0..<participantCount { effects.send(.prepare, to: node) }
   }
 
@@ -156,7 +156,7 @@ struct PaxosCommitNode: NodeLogic {
     for node in 0..<participantCount { effects.send(.decision(outcome), to: node) }
   }
 
-  static func words(for message: Message) -> String {
+  static func summary(for message: Message) -> String {
     switch message {
     case .prepare: "prepare"
     case .vote(let vote, _): vote ? "vote yes" : "vote no"

@@ -38,7 +38,7 @@ struct SagaNode: NodeLogic {
     }
   }
 
-  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     effects.send(.book(request.number), to: 1)
   }
 
@@ -68,7 +68,7 @@ struct SagaNode: NodeLogic {
     }
   }
 
-  static func words(for message: Message) -> String {
+  static func summary(for message: Message) -> String {
     switch message {
     case .book: "book"
     case .booked(_, let isDone): isDone ? "booked" : "sold out"

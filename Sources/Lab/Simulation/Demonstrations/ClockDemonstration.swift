@@ -101,7 +101,7 @@ private struct ClockExperiment {
       (0..<2).map { CounterNode(id: $0) }, latency: .constant(settings[latency]),
       seed: settings.seed)
     world.start()
-    _ = world.ask(1, for: .read(key: 0))
+    _ = world.submit(1, for: .read(key: 0))
     while world.replies.isEmpty, world.next(until: Ticks.second) != nil {}
     return world.now
   }
@@ -153,7 +153,7 @@ private struct CounterNode: NodeLogic {
 
   mutating func start(from records: [Never], _ effects: inout Changes) {}
   mutating func wake(_ timer: Int, _ effects: inout Changes) {}
-  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     effects.send(.ask(request.number), to: 0)
   }
 
@@ -166,7 +166,7 @@ private struct CounterNode: NodeLogic {
     }
   }
 
-  static func words(for message: Message) -> String {
+  static func summary(for message: Message) -> String {
     switch message {
     case .ask: "timestamp request"
     case .stamp(_, let stamp): "timestamp \(stamp)"

@@ -43,27 +43,28 @@ private struct CommitExperiment {
   /// Measures the cost of one transaction.
   /// - Parameter refusing: the 1-based number of a participant that votes no; 0 for none.
   /// - Returns: the number of messages and of forced log writes.
-  private func price(refusing: Int) -> (messageCount: Int, recordCount: Int) {
+  private func cost(refusing: Int) -> (messageCount: Int, recordCount: Int) {
     var world = world(.blocking)
-    _ = world.ask(first, for: .write(key: 0, value: refusing))
+    _ = world.submit(first, for: .write(key: 0, value: refusing))
     world.run(until: Ticks.second)
     return (world.messageCount, world.members.reduce(0) { $0 + $1.disk.records.count })
   }
 
   // Runs in which the coordinator crashes.
 
-  private struct Absence {
+  private struct CoordinatorOutage {
     /// How long each participant's row was locked.
     var lockedFor: [Tick]
     /// The response to another transaction's client during the outage.
-    var otherAnswer: Answer?
+    var otherResponse: CommandResult?
   }
 
   /// The coordinator crashes when its decision has reached every participant but n2.
-  private func absence(_ termination: CommitNode.TerminationProtocol) -> Absence {
+  private func coordinatorOutage(_ termination: CommitNode.TerminationProtocol) -> CoordinatorOutage
+  {
     var world = world(termination)
-    var absence = Absence(lockedFor: Array(repeating: 0, count: participantCount))
-    let transaction = world.ask(first, for: .write(key: 0, value: 0))
+    var absence = CoordinatorOutage(lockedFor: Array(repeating: 0, count: participantCount))
+    let transaction = world.submit(first, for: .write(key: 0, value: 0))
     var (other, starts) = (-1, [Tick?](repeating: nil, count: participantCount))
     var isDecided = false
     while let happening = world.next(until: settings[downtime] + 3 * Ticks.second) {
@@ -76,7 +77,7 @@ private struct CommitExperiment {
         world.wake(at: world.now + 2 * Self.latency + settings[downtime], with: 1)
       case .wake(0):
         world.stop(first)
-        other = world.ask(second, for: .write(key: 0, value: 0))
+        other = world.submit(second, for: .write(key: 0, value: 0))
       case .wake:
         world.apply(.heal)
         world.start(first)
@@ -90,7 +91,7 @@ private struct CommitExperiment {
         }
       }
       for reply in world.takeReplies() where reply.request == other {
-        absence.otherAnswer = reply.answer
+        absence.otherResponse = reply.result
       }
     }
     return absence
@@ -100,11 +101,11 @@ private struct CommitExperiment {
 
   /// - Returns: the number of runs that violated atomicity, and the number in which a row stayed
   ///   locked.
-  private func brokenCounts(_ termination: CommitNode.TerminationProtocol, runCount: Int) -> (
+  private func violationCounts(_ termination: CommitNode.TerminationProtocol, runCount: Int) -> (
     halves: Int, stuck: Int
   ) {
     var random = settings.random(for: "restarts")
-    var (halves, stuck) = (0, 0)
+    var (nonAtomic, stuck) = (0, 0)
     for _ in 0..<runCount {
       var world = world(
         termination, .uniform(Ticks.millisecond, 30 * Ticks.millisecond), seed: random.next())
@@ -113,7 +114,7 @@ private struct CommitExperiment {
       }
       for coordinator in [first, second] {
         let refusing = random.below(4) == 0 ? 1 + random.below(participantCount) : 0
-        _ = world.ask(coordinator, for: .write(key: 0, value: refusing))
+        _ = world.submit(coordinator, for: .write(key: 0, value: refusing))
       }
       // One node crashes and restarts, and one link fails and heals.
       let node = random.below(world.nodeCount)
@@ -131,10 +132,10 @@ private struct CommitExperiment {
         case .step, .reply, .nothing: break
         }
       }
-      if !CommitAgreement(world).holds { halves += 1 }
+      if !CommitAgreement(world).holds { nonAtomic += 1 }
       if world.members.contains(where: { $0.node.lockHolder != nil }) { stuck += 1 }
     }
-    return (halves, stuck)
+    return (nonAtomic, stuck)
   }
 
   // A saga, which holds no locks.
@@ -147,7 +148,7 @@ private struct CommitExperiment {
       (0...3).map { SagaNode(id: $0, serviceCount: 3, isSoldOut: $0 == 3) },
       latency: .constant(Self.latency), seed: settings.seed)
     world.start()
-    _ = world.ask(0, for: .write(key: 0, value: 1))
+    _ = world.submit(0, for: .write(key: 0, value: 1))
     var (start, last): (Tick?, Tick) = (nil, 0)
     while world.next(until: Ticks.second) != nil {
       guard world.members.contains(where: \.node.isBooked) else {
@@ -185,7 +186,7 @@ private struct CommitExperiment {
   }
 
   private func costVerdicts() -> [Verdict] {
-    let (commit, abort) = (price(refusing: 0), price(refusing: 2))
+    let (commit, abort) = (cost(refusing: 0), cost(refusing: 2))
     let n = participantCount
     return [
       Verdict("messages per commit, 4n", commit.messageCount, expected: 4 * n),
@@ -196,8 +197,8 @@ private struct CommitExperiment {
 
   private func safetyVerdicts() -> [Verdict] {
     let count = settings.count(2000, quick: 300)
-    let right = brokenCounts(.cooperative, runCount: count)
-    let heuristic = brokenCounts(.heuristicAbort, runCount: count)
+    let right = violationCounts(.cooperative, runCount: count)
+    let heuristic = violationCounts(.heuristicAbort, runCount: count)
     let modelSize = settings.isQuick ? 3 : 5
     let model = CommitModel(participantCount: modelSize).explore()
     return [
@@ -213,7 +214,7 @@ private struct CommitExperiment {
   }
 
   func report() -> DemonstrationReport {
-    let (waiting, asking) = (absence(.blocking), absence(.cooperative))
+    let (waiting, asking) = (coordinatorOutage(.blocking), coordinatorOutage(.cooperative))
     let saga = saga()
     let names = ["waits for the coordinator", "asks the other participants"]
     let rows = zip(names, [waiting, asking]).map { name, run in
@@ -225,7 +226,7 @@ private struct CommitExperiment {
         "n2 blocks for the downtime", Double(waiting.lockedFor[1]) / second,
         expected: Double(settings[downtime]) / second, within: 0.25, unit: " s"),
       Verdict(
-        "another transaction can commit", holds: waiting.otherAnswer == .done, expected: false),
+        "another transaction can commit", holds: waiting.otherResponse == .done, expected: false),
       Verdict("saga: messages, 3 steps, 2 undone", saga.messageCount, expected: 10),
       Verdict("saga: bookings left behind", saga.leftCount, expected: 0),
       Verdict("saga: isolation", holds: saga.visibleFor == 0, expected: false),

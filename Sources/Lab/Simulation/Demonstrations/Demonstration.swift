@@ -65,7 +65,7 @@ public struct Demonstration: Sendable {
 
   /// Returns a copy of the demo that validates the combination of its parameters.
   /// - Parameter conflict: returns an error message if the parameters contradict each other.
-  public func refusing(_ conflict: @escaping @Sendable (Settings) -> String?) -> Demonstration {
+  public func validating(_ conflict: @escaping @Sendable (Settings) -> String?) -> Demonstration {
     var copy = self
     copy.conflict = conflict
     return copy

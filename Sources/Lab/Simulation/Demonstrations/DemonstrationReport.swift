@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// The results of a demo.
-public struct DemonstrationReport: Snapshot {
+public struct DemonstrationReport: ViewModel {
   var name = ""
   var seed: UInt64 = 0
   /// The experiment, in a sentence or two.

@@ -16,7 +16,7 @@ extension Demonstration {
     summary: "automatic failover: heartbeats, promotion, fencing and re-replication",
     parameters: [copies, spares, heartbeat, timeout, loss, data]
   ) { FleetExperiment(settings: $0).report() }
-  .refusing { $0[timeout] > $0[heartbeat] ? nil : "timeout must be longer than heartbeat" }
+  .validating { $0[timeout] > $0[heartbeat] ? nil : "timeout must be longer than heartbeat" }
 }
 
 /// Runs a replicated shard and its orchestrator through several failures.

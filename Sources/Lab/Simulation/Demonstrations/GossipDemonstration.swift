@@ -78,8 +78,8 @@ private struct GossipExperiment {
       bars.append(
         Bar(
           "round \(rumor.roundCount)",
-          fraction: Double(rumor.knowingCount) / Double(settings[nodes]),
-          text: counted(rumor.knowingCount, "node"), role: rumor.isKnownToAll ? .good : .plain))
+          fraction: Double(rumor.informedCount) / Double(settings[nodes]),
+          text: counted(rumor.informedCount, "node"), role: rumor.isKnownToAll ? .good : .plain))
     }
     return bars
   }

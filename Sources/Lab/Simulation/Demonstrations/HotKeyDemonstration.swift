@@ -29,7 +29,7 @@ private struct HotKeyExperiment {
     for _ in 0..<requestCount {
       let key = distribution.draw(&random)
       loads[key] += 1
-      hitters.note(key)
+      hitters.record(key)
     }
     return (loads, hitters)
   }

@@ -75,8 +75,8 @@ private struct IsolationExperiment {
   }
 
   private func table(_ marks: [String]) -> Figure {
-    let rows = Interleaving.all.enumerated().map { place, interleaving in
-      let cells = marks.map { String(Array($0)[place]) }.map {
+    let rows = Interleaving.all.enumerated().map { index, interleaving in
+      let cells = marks.map { String(Array($0)[index]) }.map {
         FigureText($0, $0 == "✓" ? .good : .bad)
       }
       return FigureTable.Row(styled: ["\(interleaving.name)", "\(interleaving.summary)"] + cells)

@@ -14,15 +14,15 @@ extension Demonstration {
 }
 
 /// A node with a failure detector.
-private protocol Watcher: NodeLogic {
+private protocol FailureDetectorNode: NodeLogic {
   func considersDead(_ node: Int, at now: Tick) -> Bool
 }
 
-extension SwimNode: Watcher {
-  func considersDead(_ node: Int, at now: Tick) -> Bool { standings[node].state == .dead }
+extension SwimNode: FailureDetectorNode {
+  func considersDead(_ node: Int, at now: Tick) -> Bool { statuses[node].state == .dead }
 }
 
-extension HeartbeatNode: Watcher {
+extension HeartbeatNode: FailureDetectorNode {
   func considersDead(_ node: Int, at now: Tick) -> Bool { isDown(node, at: now) }
 }
 
@@ -32,14 +32,14 @@ private struct MembershipExperiment {
   private struct Detector {
     var name: String
     /// The time from the crash until the first node detected it, and until all did; nil for never.
-    var firstKnew: Tick?
-    var allKnew: Tick?
+    var firstDetection: Tick?
+    var fullDetection: Tick?
     /// Healthy nodes that another node declared dead.
     var falsePositiveCount: Int
   }
 
-  private static let lookInterval = 100 * Ticks.millisecond
-  private static let patience = 120 * Ticks.second
+  private static let checkInterval = 100 * Ticks.millisecond
+  private static let timeLimit = 120 * Ticks.second
 
   let settings: Demonstration.Settings
 
@@ -47,7 +47,8 @@ private struct MembershipExperiment {
 
   private var lossySeconds: Int { settings.count(60, quick: 40) }
 
-  private func world<Node: Watcher>(_ node: (Int) -> Node, seed: UInt64) -> World<Node> {
+  private func world<Node: FailureDetectorNode>(_ node: (Int) -> Node, seed: UInt64) -> World<Node>
+  {
     var world = World(
       (0..<settings[nodes]).map(node), latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond),
       seed: seed)
@@ -55,21 +56,23 @@ private struct MembershipExperiment {
     return world
   }
 
-  private func play<Node: Watcher>(_ name: String, _ node: (Int) -> Node) -> Detector {
-    let knew = death(world(node, seed: settings.seed))
+  private func play<Node: FailureDetectorNode>(_ name: String, _ node: (Int) -> Node) -> Detector {
+    let knew = detectionTimes(world(node, seed: settings.seed))
     return Detector(
-      name: name, firstKnew: knew.first, allKnew: knew.all,
+      name: name, firstDetection: knew.first, fullDetection: knew.all,
       falsePositiveCount: falsePositiveCount(world(node, seed: settings.seed)))
   }
 
-  private func death<Node: Watcher>(_ start: World<Node>) -> (first: Tick?, all: Tick?) {
+  private func detectionTimes<Node: FailureDetectorNode>(_ start: World<Node>) -> (
+    first: Tick?, all: Tick?
+  ) {
     var world = start
     world.run(until: 20 * Ticks.second)
     let (victim, death) = (settings[nodes] - 1, world.now)
     world.stop(victim)
     var first: Tick?
-    while world.now < death + Self.patience {
-      world.run(until: world.now + Self.lookInterval)
+    while world.now < death + Self.timeLimit {
+      world.run(until: world.now + Self.checkInterval)
       let count = (0..<victim).count {
         world.members[$0].node.considersDead(victim, at: world.now)
       }
@@ -79,12 +82,12 @@ private struct MembershipExperiment {
     return (first, nil)
   }
 
-  private func falsePositiveCount<Node: Watcher>(_ start: World<Node>) -> Int {
+  private func falsePositiveCount<Node: FailureDetectorNode>(_ start: World<Node>) -> Int {
     var (world, accused) = (start, NodeSet())
     world.network.lossShare = Double(settings[loss]) / 100
     let end = lossySeconds * Ticks.second
     while world.now < end {
-      world.run(until: world.now + 5 * Self.lookInterval)
+      world.run(until: world.now + 5 * Self.checkInterval)
       for node in 0..<settings[nodes] where !accused.contains(node) {
         let isAccused = world.members.contains { $0.node.considersDead(node, at: world.now) }
         if isAccused { accused.insert(node) }
@@ -104,7 +107,7 @@ private struct MembershipExperiment {
       world.run(until: (1 + random.below(8)) * Ticks.second + 700 * Ticks.millisecond)
       let (victim, death) = (random.below(settings[nodes]), world.now)
       world.stop(victim)
-      while let happening = world.next(until: death + Self.patience) {
+      while let happening = world.next(until: death + Self.timeLimit) {
         guard case .step = happening,
           world.effects.messages.contains(where: { $0.receiver == victim })
         else { continue }
@@ -122,15 +125,15 @@ private struct MembershipExperiment {
       latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond), seed: settings.seed)
     world.start()
     var recorder = Recorder("SWIM with \(count) nodes", &world) { node in
-      let others = node.standings.enumerated().filter { $1.state != .alive }.map {
-        other, standing in
-        FigureText("n\(other + 1) is \(standing.state)", standing.state == .dead ? .bad : .warning)
+      let others = node.statuses.enumerated().filter { $1.state != .alive }.map {
+        other, status in
+        FigureText("n\(other + 1) is \(status.state)", status.state == .dead ? .bad : .warning)
       }
       return others.isEmpty ? "all are alive" : FigureText(joining: others, separator: ", ")
     }
     recorder.run(&world, until: 1700 * Ticks.millisecond)
     recorder.apply(.stop(count - 1), to: &world)
-    recorder.run(&world, until: Self.patience) { world in
+    recorder.run(&world, until: Self.timeLimit) { world in
       world.members.dropLast().allSatisfy { $0.node.considersDead(count - 1, at: world.now) }
     }
     return recorder.recording.frames()
@@ -178,11 +181,13 @@ private struct MembershipExperiment {
       Verdict(
         "periods until the first probe, e/(e-1)", probed.mean, expected: 1 / (1 - missShare),
         within: 4 / Double(periods.count).squareRoot()),
-      Verdict("every node detects the crash", holds: detectors.allSatisfy { $0.allKnew != nil }),
+      Verdict(
+        "every node detects the crash", holds: detectors.allSatisfy { $0.fullDetection != nil }),
     ]
     let rows = detectors.map { detector -> [FigureText] in
       [
-        "\(detector.name)", "\(Self.text(detector.firstKnew))", "\(Self.text(detector.allKnew))",
+        "\(detector.name)", "\(Self.text(detector.firstDetection))",
+        "\(Self.text(detector.fullDetection))",
         .problems(detector.falsePositiveCount),
       ]
     }
@@ -192,9 +197,9 @@ private struct MembershipExperiment {
       figures: [.results(["detector", "first detects", "all detect", "false positives"], rows)],
       verdicts: detection + accuracyVerdicts(detectors),
       conclusion:
-        "with suspicion, SWIM detects a crash everywhere in \(Self.text(swim[0].allKnew)) "
+        "with suspicion, SWIM detects a crash everywhere in \(Self.text(swim[0].fullDetection)) "
         + "and declares \(counted(swim[0].falsePositiveCount, "healthy node")) dead; without it, "
-        + "\(Self.text(swim[1].allKnew)) and \(swim[1].falsePositiveCount)",
+        + "\(Self.text(swim[1].fullDetection)) and \(swim[1].falsePositiveCount)",
       frames: frames())
   }
 

@@ -45,7 +45,7 @@ private struct MergingExperiment {
     for key in 0..<Self.keyCount {
       for node in 0..<nodeCount {
         let value = key * nodeCount + node + 1
-        _ = world.ask(
+        _ = world.submit(
           node, for: merging == .counter ? .add(key: key, value: 1) : .write(key: key, value: value)
         )
         world.run(until: world.now + Ticks.millisecond)
@@ -53,14 +53,14 @@ private struct MergingExperiment {
     }
     world.apply(.heal)
     world.run(until: world.now + 10 * Ticks.second)
-    let acknowledgedCount = world.takeReplies().count { $0.answer == .done }
+    let acknowledgedCount = world.takeReplies().count { $0.result == .done }
     return Outcome(world: world, acknowledgedCount: acknowledgedCount)
   }
 
   /// The number of acknowledged writes that can still be read.
   private func keptCount(_ world: World<RingNode>) -> Int {
     (0..<Self.keyCount).reduce(0) { sum, key in
-      switch world.members[0].node.cell(of: key)?.answer {
+      switch world.members[0].node.cell(of: key)?.readResult {
       case .siblings(let values)?: sum + values.count
       case .value(let value?)?:
         if case .counter? = world.members[0].node.cell(of: key) { sum + value } else { sum + 1 }
@@ -94,7 +94,7 @@ private struct MergingExperiment {
     let lost = zip(acknowledged, kept).map { $0 - $1 }
     let skewed = play(.lastWriteWins, lag: settings[skew]).world
     let winCount = (0..<Self.keyCount).count { key in
-      skewed.members[0].node.cell(of: key)?.answer == .value((key + 1) * nodeCount)
+      skewed.members[0].node.cell(of: key)?.readResult == .value((key + 1) * nodeCount)
     }
     let rows = names.indices.map { index -> [FigureText] in
       ["\(names[index])", "\(acknowledged[index])", "\(kept[index])", .problems(lost[index])]

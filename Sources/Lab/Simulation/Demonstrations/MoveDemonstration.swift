@@ -22,11 +22,11 @@ private struct MoveExperiment {
     var openCount = 0
     var witness: String?
 
-    mutating func note(_ result: MoveSimulation.Result) {
+    mutating func record(_ result: MoveSimulation.Result) {
       runCount += 1
       lostCount += result.lostCount
-      if result.disputedCount > 0 { disputedCount += 1 }
-      if let unordered = result.unordered {
+      if result.splitBrainEpochCount > 0 { disputedCount += 1 }
+      if let unordered = result.linearizabilityViolation {
         unorderedCount += 1
         witness = witness ?? unordered
       }
@@ -49,10 +49,10 @@ private struct MoveExperiment {
   /// Crashes the source, the target and the directory in turn, after every step.
   private func crashes(_ steps: [Tick], stride: Int) -> Tally {
     var tally = Tally()
-    for place in Swift.stride(from: 0, to: steps.count, by: stride) {
+    for index in Swift.stride(from: 0, to: steps.count, by: stride) {
       for node in [MoveNode.source, MoveNode.target, MoveNode.directory] {
-        let crash = MoveSimulation.Crash(node: node, time: steps[place] + 1)
-        tally.note(simulation(seed: settings.seed, crash: crash).run())
+        let crash = MoveSimulation.Crash(node: node, time: steps[index] + 1)
+        tally.record(simulation(seed: settings.seed, crash: crash).run())
       }
     }
     return tally
@@ -63,10 +63,12 @@ private struct MoveExperiment {
     let crashed = crashes(quiet.steps, stride: settings.count(1, quick: 6))
     var unfenced = Tally()
     for seed in 0..<UInt64(settings.count(50, quick: 15)) {
-      unfenced.note(simulation(seed: settings.seed &+ seed, fences: false).run())
+      unfenced.record(simulation(seed: settings.seed &+ seed, fences: false).run())
     }
-    let whole = Double(quiet.copying + quiet.pause)
-    let phases = [("copy and catch up", quiet.copying), ("cutover, no shard serves", quiet.pause)]
+    let whole = Double(quiet.copyDuration + quiet.pause)
+    let phases = [
+      ("copy and catch up", quiet.copyDuration), ("cutover, no shard serves", quiet.pause),
+    ]
     let bars = phases.map { Bar($0, fraction: Double($1) / whole, text: Ticks.text($1)) }
     let witness =
       unfenced.witness.map { [Figure.text("Without fencing, the checker finds \($0)")] } ?? []
@@ -86,7 +88,7 @@ private struct MoveExperiment {
           "no fencing: one owner per epoch", holds: unfenced.disputedCount == 0, expected: false),
         Verdict("no fencing: linearizable", holds: unfenced.unorderedCount == 0, expected: false),
       ],
-      conclusion: "the copy took \(Ticks.text(quiet.copying)) and the cutover "
+      conclusion: "the copy took \(Ticks.text(quiet.copyDuration)) and the cutover "
         + "\(Ticks.text(quiet.pause)); without fencing, the old shard kept accepting writes in "
         + "\(unfenced.disputedCount) of \(unfenced.runCount) migrations and lost "
         + counted(unfenced.lostCount, "acknowledged write"),

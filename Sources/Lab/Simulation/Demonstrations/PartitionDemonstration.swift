@@ -18,19 +18,19 @@ extension Demonstration {
 /// Partitions a minority from a majority, with a client at each node: once under Raft, and once in
 /// a leaderless cluster with sloppy quorums.
 private struct PartitionExperiment {
-  private static let cut = 2 * Ticks.second
+  private static let partitionTime = 2 * Ticks.second
 
   let settings: Demonstration.Settings
   /// The minority and the majority.
   private let sides: [[Int]]
-  private let healing: Tick
+  private let healTime: Tick
   private let ringName: String
 
   init(_ settings: Demonstration.Settings) {
     self.settings = settings
     let minorityCount = (settings[nodes] - 1) / 2
     sides = [Array(0..<minorityCount), Array(minorityCount..<settings[nodes])]
-    healing = Self.cut + settings[duration]
+    healTime = Self.partitionTime + settings[duration]
     ringName = "R=\(settings[reads]) W=\(settings[writes])"
   }
 
@@ -40,16 +40,16 @@ private struct PartitionExperiment {
     var workload = Workload(clientCount: settings[nodes])
     (workload.keyCount, workload.swapShare) = (20, 0)
     workload.pause = .uniform(40 * Ticks.millisecond, 80 * Ticks.millisecond)
-    (workload.patience, workload.operationCountMax) = (600 * Ticks.millisecond, .max)
+    (workload.timeout, workload.operationCountMax) = (600 * Ticks.millisecond, .max)
     let world = World(
       (0..<settings[nodes]).map(node), latency: .uniform(Ticks.millisecond, 10 * Ticks.millisecond),
       seed: settings.seed)
     var trial = SimulationRun(
-      world, workload, [.init(Self.cut, .partition(sides)), .init(healing, .heal)])
-    trial.lastCall = healing + Ticks.second
+      world, workload, [.init(Self.partitionTime, .partition(sides)), .init(healTime, .heal)])
+    trial.lastCall = healTime + Ticks.second
     trial.start(clientsAfter: Ticks.second)
     prepare(&trial)
-    _ = trial.run(until: healing + 10 * Ticks.second)
+    _ = trial.run(until: healTime + 10 * Ticks.second)
     return trial
   }
 
@@ -70,7 +70,7 @@ private struct PartitionExperiment {
 
   /// Each side's requests, from one second into the partition, when elections are over.
   private func counts(_ history: ClientHistory) -> [(succeeded: Int, all: Int)] {
-    sides.map { history.share(at: $0, calledIn: Self.cut + Ticks.second..<healing) }
+    sides.map { history.share(at: $0, calledIn: Self.partitionTime + Ticks.second..<healTime) }
   }
 
   private func frames() -> [Playback.Frame] {
@@ -104,7 +104,7 @@ private struct PartitionExperiment {
         + "\(names[0]) cannot reach \(names[1]). Requests count from 1 s into the partition.",
       figures: [.stack([table] + (stale.map { [.text("witness: \($0)")] } ?? []))],
       verdicts: [
-        Verdict("Raft: linearizable", holds: raft.history.unorderedRead == nil),
+        Verdict("Raft: linearizable", holds: raft.history.linearizabilityViolation == nil),
         Verdict(
           "Raft: minority availability", shares[0].percent, rule: "0 %",
           isAsExpected: shares[0] == 0),

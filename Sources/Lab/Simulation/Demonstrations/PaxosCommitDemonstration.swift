@@ -32,12 +32,13 @@ private struct PaxosCommitExperiment {
   /// - Parameter leaderCrashes: whether the leader crashes after the votes and before it sends the
   ///   decision.
   /// - Returns: the number of messages, how long the rows were locked, and the outcome.
-  private func play(dies: Bool) -> (messageCount: Int, locked: Tick, outcome: Bool?) {
+  private func play(leaderCrashes: Bool) -> (messageCount: Int, locked: Tick, outcome: Bool?) {
     var world = world(.constant(settings[latency]), seed: settings.seed)
-    _ = world.ask(leader, for: .nothing)
+    _ = world.submit(leader, for: .nothing)
     var (start, end): (Tick?, Tick?)
     while world.next(until: 5 * Ticks.second) != nil {
-      if dies, world.now >= 3 * settings[latency], world.members[leader].state == .running {
+      if leaderCrashes, world.now >= 3 * settings[latency], world.members[leader].state == .running
+      {
         world.stop(leader)
       }
       let isLocked = world.members.contains { $0.node.isPrepared }
@@ -50,12 +51,12 @@ private struct PaxosCommitExperiment {
   /// A random node crashes at a random time, and may stay down.
   /// - Returns: the number of runs in which participants reached different outcomes, and in which
   ///   they reached none.
-  private func brokenCounts(count: Int) -> (halves: Int, stuck: Int) {
+  private func violationCounts(count: Int) -> (halves: Int, stuck: Int) {
     var random = settings.random(for: "restarts")
-    var (halves, stuck) = (0, 0)
+    var (nonAtomic, stuck) = (0, 0)
     for _ in 0..<count {
       var world = world(.uniform(Ticks.millisecond, 30 * Ticks.millisecond), seed: random.next())
-      _ = world.ask(leader, for: .nothing)
+      _ = world.submit(leader, for: .nothing)
       let node = random.below(nodeCount)
       world.wake(at: (1 + random.below(120)) * Ticks.millisecond, with: 0)
       // Participants restart, because no other node has their rows.
@@ -65,10 +66,10 @@ private struct PaxosCommitExperiment {
         if happening == .wake(1) { world.start(node) }
       }
       let outcomes = Set(world.members.compactMap(\.node.outcome))
-      if outcomes.count > 1 { halves += 1 }
+      if outcomes.count > 1 { nonAtomic += 1 }
       if world.members.contains(where: { $0.node.isPrepared }) { stuck += 1 }
     }
-    return (halves, stuck)
+    return (nonAtomic, stuck)
   }
 
   private func frames() -> [Playback.Frame] {
@@ -88,9 +89,9 @@ private struct PaxosCommitExperiment {
   }
 
   func report() -> DemonstrationReport {
-    let (quiet, orphaned) = (play(dies: false), play(dies: true))
+    let (quiet, orphaned) = (play(leaderCrashes: false), play(leaderCrashes: true))
     let count = settings.count(2000, quick: 500)
-    let broken = brokenCounts(count: count)
+    let broken = violationCounts(count: count)
     let (n, a) = (settings[nodes], PaxosCommitNode.acceptorCount)
     // After the participants' timeout, recovery through the second leader takes six messages.
     let expected = Ticks.inMilliseconds(PaxosCommitNode.timeout + 6 * settings[latency])

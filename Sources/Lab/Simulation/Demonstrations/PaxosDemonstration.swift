@@ -32,9 +32,9 @@ private struct PaxosExperiment {
   }
 
   /// Messages and round trips of a single proposer.
-  private func alone() -> (messageCount: Int, roundTrips: Double) {
+  private func singleProposerCost() -> (messageCount: Int, roundTrips: Double) {
     var world = world(.init(), .constant(Self.latency), seed: settings.seed)
-    _ = world.ask(0, for: .write(key: 0, value: 1))
+    _ = world.submit(0, for: .write(key: 0, value: 1))
     while world.replies.isEmpty, world.next(until: Ticks.second) != nil {}
     let roundTrips = Double(world.now) / Double(2 * Self.latency)
     world.run(until: Ticks.second)
@@ -47,25 +47,25 @@ private struct PaxosExperiment {
     var options = PaxosNode.Options()
     (options.backOffMax, options.proposalDelay) = (backOffMax, 2 * Self.latency)
     var world = world(options, .constant(Self.latency), seed: settings.seed)
-    _ = world.ask(0, for: .write(key: 0, value: 1))
+    _ = world.submit(0, for: .write(key: 0, value: 1))
     world.run(until: 3 * Self.latency)
-    _ = world.ask(1, for: .write(key: 0, value: 2))
+    _ = world.submit(1, for: .write(key: 0, value: 2))
     while world.replies.isEmpty, world.next(until: Ticks.second) != nil {}
     return (world.members.reduce(0) { $0 + $1.node.ballotCount }, !world.replies.isEmpty)
   }
 
   /// Runs two proposers while nodes restart at random times.
   /// - Returns: the number of runs in which two different values were chosen.
-  private func brokenCount(forgets: Bool, count: Int) -> Int {
+  private func violationCount(forgets: Bool, count: Int) -> Int {
     var options = PaxosNode.Options()
     (options.forgetsPromises, options.backOffMax) = (forgets, 40 * Ticks.millisecond)
     var random = settings.random(for: "restarts")
-    var brokenCount = 0
+    var violationCount = 0
     for _ in 0..<count {
       var world = world(
         options, .uniform(Ticks.millisecond, 30 * Ticks.millisecond), seed: random.next())
       var agreement = PaxosAgreement(nodeCount: settings[nodes])
-      for node in 0..<2 { _ = world.ask(node, for: .write(key: 0, value: node + 1)) }
+      for node in 0..<2 { _ = world.submit(node, for: .write(key: 0, value: node + 1)) }
       for number in 0..<8 {
         world.wake(at: Ticks.millisecond * (1 + random.below(120)), with: number % settings[nodes])
       }
@@ -78,9 +78,9 @@ private struct PaxosExperiment {
         case .reply, .nothing: break
         }
       }
-      if !agreement.holds { brokenCount += 1 }
+      if !agreement.holds { violationCount += 1 }
     }
-    return brokenCount
+    return violationCount
   }
 
   private func frames(_ title: String, backOffMax: Tick, duration: Tick) -> [Playback.Frame] {
@@ -98,11 +98,11 @@ private struct PaxosExperiment {
   }
 
   func report() -> DemonstrationReport {
-    let alone = alone()
+    let alone = singleProposerCost()
     let (eager, patient) = (duel(backOffMax: 0), duel(backOffMax: settings[backOff]))
     let count = settings.count(5000, quick: 1000)
     let (right, broken) = (
-      brokenCount(forgets: false, count: count), brokenCount(forgets: true, count: count)
+      violationCount(forgets: false, count: count), violationCount(forgets: true, count: count)
     )
     let names = ["retry immediately", "back off for up to \(Ticks.text(settings[backOff]))"]
     let rows = zip(names, [eager, patient]).map { name, duel -> [FigureText] in

@@ -10,7 +10,7 @@ extension Demonstration {
     name: "quorum", summary: "quorums: how often a read is stale, for each R and W",
     parameters: [replicas, reads, writes]
   ) { QuorumExperiment($0).report() }
-  .refusing { max($0[reads], $0[writes]) > $0[replicas] ? "r and w must not exceed n" : nil }
+  .validating { max($0[reads], $0[writes]) > $0[replicas] ? "r and w must not exceed n" : nil }
 }
 
 /// Measures stale reads by quorum size, and by the time since the write.
@@ -57,13 +57,13 @@ private struct QuorumExperiment {
     for key in 0..<count {
       let node = coordinator(of: key, world)
       for version in 1...5 {
-        _ = world.ask(node, for: .write(key: key, value: version))
+        _ = world.submit(node, for: .write(key: key, value: version))
         world.run(until: world.now + 10 * Ticks.microsecond)
       }
       _ = world.takeReplies()
-      _ = world.ask(node, for: .read(key: key))
+      _ = world.submit(node, for: .read(key: key))
       world.run(until: world.now + 10 * Ticks.microsecond)
-      if case .value(let version)? = world.takeReplies().first?.answer {
+      if case .value(let version)? = world.takeReplies().first?.result {
         ages[5 - (version ?? 0)] += 1
       }
     }
@@ -84,19 +84,19 @@ private struct QuorumExperiment {
   private static let delays = [0, 10, 50]
 
   /// The latency of storing a write at a replica, and of every other message.
-  private struct Times {
+  private struct Latencies {
     var storing = Latency.exponential(mean: 20 * Ticks.millisecond)
-    var answering = Latency.exponential(mean: Ticks.millisecond)
+    var responding = Latency.exponential(mean: Ticks.millisecond)
 
     /// Long-tailed latencies, as measured in a LinkedIn cluster with hard disks.
     ///
     /// **Source:** P. Bailis et al., "Probabilistically Bounded Staleness for Practical Partial
     /// Quorums", 2012.
-    static let hardDisks = Times(
+    static let hardDisks = Latencies(
       storing: .mixed(
         0.38, .pareto(scale: Ticks.milliseconds(1.05), shape: 1.51),
         .exponential(mean: Ticks.milliseconds(1 / 0.183))),
-      answering: .mixed(
+      responding: .mixed(
         0.9122, .pareto(scale: Ticks.milliseconds(0.235), shape: 10),
         .exponential(mean: Ticks.milliseconds(1 / 1.66))))
   }
@@ -104,28 +104,30 @@ private struct QuorumExperiment {
   /// The fraction of reads that see a write, for each delay after its acknowledgment. Every replica
   /// eventually receives the write.
   private func freshShares(
-    readCount: Int, writeCount: Int, count: Int, _ times: Times = Times()
+    readCount: Int, writeCount: Int, count: Int, _ times: Latencies = Latencies()
   ) -> [Double] {
     var options = RingOptions()
     (options.readCount, options.writeCount) = (readCount, writeCount)
-    (options.storingTime, options.answeringTime) = (times.storing, times.answering)
+    (options.storingTime, options.responseTime) = (times.storing, times.responding)
     options.requestTimeout = 10 * Ticks.second
     var world = world(options, .zero)
     var freshCounts = [Int](repeating: 0, count: Self.delays.count)
     for key in 0..<count {
       let node = coordinator(of: key, world)
-      _ = world.ask(node, for: .write(key: key, value: 1))
+      _ = world.submit(node, for: .write(key: key, value: 1))
       while world.replies.isEmpty, world.next(until: .max) != nil {}
       _ = world.takeReplies()
       let start = world.now
-      var places: [Int: Int] = [:]
-      for (place, delay) in Self.delays.enumerated() {
+      var delayIndexes: [Int: Int] = [:]
+      for (index, delay) in Self.delays.enumerated() {
         world.run(until: start + delay * Ticks.millisecond)
-        places[world.ask(node, for: .read(key: key))] = place
+        delayIndexes[world.submit(node, for: .read(key: key))] = index
       }
       world.run(until: world.now + 300 * Ticks.millisecond)
       for reply in world.takeReplies() {
-        if let place = places[reply.request], reply.answer == .value(1) { freshCounts[place] += 1 }
+        if let index = delayIndexes[reply.request], reply.result == .value(1) {
+          freshCounts[index] += 1
+        }
       }
     }
     return freshCounts.map { Double($0) / Double(count) }
@@ -141,16 +143,16 @@ private struct QuorumExperiment {
     var world = world(options, .constant(Ticks.millisecond))
     var random = settings.random(for: "failures")
     let node = coordinator(of: 0, world)
-    var answeredCount = 0
+    var successCount = 0
     for _ in 0..<count {
       for other in 0..<nodeCount where other != node {
         if random.below(10) == 0 { world.stop(other) } else { world.start(other) }
       }
-      _ = world.ask(node, for: .read(key: 0))
+      _ = world.submit(node, for: .read(key: 0))
       world.run(until: world.now + 50 * Ticks.millisecond)
-      if case .value? = world.takeReplies().first?.answer { answeredCount += 1 }
+      if case .value? = world.takeReplies().first?.result { successCount += 1 }
     }
-    return Double(answeredCount) / Double(count)
+    return Double(successCount) / Double(count)
   }
 
   /// The probability that at least a majority is up, if each replica is up 90 % of the time.

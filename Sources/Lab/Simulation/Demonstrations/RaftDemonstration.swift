@@ -19,7 +19,7 @@ private struct RaftExperiment {
     /// The time from the crash to each new leader, in milliseconds.
     var durations: [Double] = []
     /// Elections with only one candidate.
-    var undisputedCount = 0
+    var uncontestedCount = 0
     var missingCount = 0
   }
 
@@ -27,12 +27,12 @@ private struct RaftExperiment {
   private let nodeCount: Int
   private let heartbeatInterval: Tick
   /// The time limit of an election. A longer one is recorded with this duration.
-  private let patience: Tick
+  private let timeLimit: Tick
 
   init(_ settings: Demonstration.Settings) {
     (self.settings, nodeCount) = (settings, settings[nodes])
     heartbeatInterval = settings[timeout] / 2
-    patience = max(5 * Ticks.second, 16 * (settings[timeout] + settings[spread]))
+    timeLimit = max(5 * Ticks.second, 16 * (settings[timeout] + settings[spread]))
   }
 
   private func world(_ options: RaftOptions, seed: UInt64) -> World<RaftNode> {
@@ -50,7 +50,7 @@ private struct RaftExperiment {
     (options.usesPreVote, options.checksQuorum) = (false, false)
     var world = world(options, seed: seed)
     world.start()
-    _ = world.runToLeader(until: patience)
+    _ = world.runToLeader(until: timeLimit)
     world.run(until: world.now + 4 * settings[timeout])
     return world
   }
@@ -69,18 +69,18 @@ private struct RaftExperiment {
       let crash = world.now
       world.stop(old)
       var candidates = NodeSet()
-      while world.leader == nil, let happening = world.next(until: crash + patience) {
+      while world.leader == nil, let happening = world.next(until: crash + timeLimit) {
         if case .step(let node) = happening, world.members[node].node.role == .candidate {
           candidates.insert(node)
         }
       }
       guard world.leader != nil else {
         elections.missingCount += 1
-        elections.durations.append(Ticks.inMilliseconds(patience))
+        elections.durations.append(Ticks.inMilliseconds(timeLimit))
         continue
       }
       elections.durations.append(Ticks.inMilliseconds(world.now - crash))
-      if candidates.count == 1 { elections.undisputedCount += 1 }
+      if candidates.count == 1 { elections.uncontestedCount += 1 }
     }
     return elections
   }
@@ -101,7 +101,7 @@ private struct RaftExperiment {
     let election = world.messageCount - (nodeCount - 1)
     world.run(until: 100 * Ticks.millisecond)
     let (before, start) = (world.messageCount, world.now)
-    _ = world.ask(0, for: .write(key: 0, value: 1))
+    _ = world.submit(0, for: .write(key: 0, value: 1))
     while world.replies.isEmpty, world.next(until: start + Ticks.second) != nil {}
     let waited = world.now - start
     world.run(until: start + Ticks.second)
@@ -118,7 +118,7 @@ private struct RaftExperiment {
     recorder.ask(old, for: .write(key: 0, value: 1), in: &world)
     recorder.run(&world, until: world.now + heartbeatInterval + 20 * Ticks.millisecond)
     recorder.apply(.stop(old), to: &world)
-    recorder.run(&world, until: world.now + patience) { $0.leader != nil }
+    recorder.run(&world, until: world.now + timeLimit) { $0.leader != nil }
     recorder.ask(world.leader ?? old, for: .write(key: 0, value: 2), in: &world)
     recorder.run(&world, until: world.now + heartbeatInterval + 20 * Ticks.millisecond)
     return recorder.recording.frames(limit: 60)
@@ -139,7 +139,7 @@ private struct RaftExperiment {
     let costs = costs()
     let medians = [random, fixed].map { $0.durations.quantile(0.5) }
     let shares = [random, fixed].map {
-      Double($0.undisputedCount) / Double(max(1, $0.durations.count))
+      Double($0.uncontestedCount) / Double(max(1, $0.durations.count))
     }
     let names = ["randomized", "nearly equal"]
     let rows = [random, fixed].enumerated().map { index, runs -> [FigureText] in
@@ -176,14 +176,14 @@ private struct RaftExperiment {
 
   private func histogram(_ durations: [Double]) -> [Bar] {
     let width = (Ticks.inMilliseconds(settings[timeout] + settings[spread]) / 6).rounded()
-    let counts = (0..<8).map { place in
-      durations.count { Int($0 / width) == place || (place == 7 && $0 >= 8 * width) }
+    let counts = (0..<8).map { bucket in
+      durations.count { Int($0 / width) == bucket || (bucket == 7 && $0 >= 8 * width) }
     }
     let most = Double(counts.max() ?? 1)
-    return counts.enumerated().map { place, count in
-      let (from, to) = (Int(Double(place) * width), Int(Double(place + 1) * width))
+    return counts.enumerated().map { bucket, count in
+      let (from, to) = (Int(Double(bucket) * width), Int(Double(bucket + 1) * width))
       return Bar(
-        place == 7 ? "\(from) ms or more" : "\(from) to \(to) ms",
+        bucket == 7 ? "\(from) ms or more" : "\(from) to \(to) ms",
         fraction: Double(count) / max(1, most), text: "\(count)")
     }
   }

@@ -22,7 +22,7 @@ private struct RepairExperiment {
     var differences: [Int]
   }
 
-  private static let moments = [0, 200, 1000, 5000]
+  private static let sampleTimes = [0, 200, 1000, 5000]
 
   let settings: Demonstration.Settings
 
@@ -47,15 +47,15 @@ private struct RepairExperiment {
     var world = world(options)
     var random = settings.random(for: "reads")
     world.apply(.partition([[0, 1], [2]]))
-    for key in 0..<settings[keys] { _ = world.ask(0, for: .write(key: key, value: key)) }
+    for key in 0..<settings[keys] { _ = world.submit(0, for: .write(key: key, value: key)) }
     world.run(until: world.now + 200 * Ticks.millisecond)
     world.apply(.heal)
     let start = world.now
     var differences: [Int] = []
-    for moment in Self.moments {
-      let end = start + moment * Ticks.millisecond
+    for time in Self.sampleTimes {
+      let end = start + time * Ticks.millisecond
       while readsPerSecond > 0, world.now < end {
-        _ = world.ask(0, for: .read(key: random.below(settings[keys])))
+        _ = world.submit(0, for: .read(key: random.below(settings[keys])))
         world.run(until: min(end, world.now + Ticks.second / readsPerSecond))
       }
       world.run(until: end)
@@ -73,10 +73,10 @@ private struct RepairExperiment {
     var options = RingOptions()
     (options.usesHintedHandoff, options.treeDepth, options.writeCount) = (false, depth, 3)
     var world = world(options)
-    for key in 0..<500 { _ = world.ask(0, for: .write(key: key, value: key)) }
+    for key in 0..<500 { _ = world.submit(0, for: .write(key: key, value: key)) }
     world.run(until: Ticks.second)
     world.apply(.partition([[0, 1], [2]]))
-    _ = world.ask(0, for: .write(key: 7, value: -1))
+    _ = world.submit(0, for: .write(key: 7, value: -1))
     world.run(until: 2 * Ticks.second)
     world.apply(.heal)
     world.step(0) { node, effects in node.startAntiEntropy(with: 2, &effects) }
@@ -115,7 +115,9 @@ private struct RepairExperiment {
       play("anti-entropy") { $0.antiEntropyInterval = settings[interval] },
     ]
     let hashes = hashCount(depth: depth)
-    let titles = Self.moments.map { $0 == 0 ? "rejoins" : "+\(Ticks.text($0 * Ticks.millisecond))" }
+    let titles = Self.sampleTimes.map {
+      $0 == 0 ? "rejoins" : "+\(Ticks.text($0 * Ticks.millisecond))"
+    }
     let rows = runs.map { [FigureText($0.name)] + $0.differences.map(FigureText.problems) }
     let left = runs.map { $0.differences.last ?? 0 }
     let keyCount = Double(settings[keys])

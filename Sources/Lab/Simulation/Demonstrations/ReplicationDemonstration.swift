@@ -26,7 +26,7 @@ private struct ReplicationExperiment {
   }
 
   /// The mean interval between writes.
-  private static let pause = 4 * Ticks.millisecond
+  private static let writeInterval = 4 * Ticks.millisecond
 
   let settings: Demonstration.Settings
 
@@ -65,9 +65,9 @@ private struct ReplicationExperiment {
     }
     world.run(until: Ticks.second)
     var workload = Workload(clientCount: 20)
-    (workload.place, workload.writeShare, workload.swapShare) = (.node(leader), 1, 0)
+    (workload.routing, workload.writeShare, workload.swapShare) = (.node(leader), 1, 0)
     // Scale each client's random pause by the number of clients, to keep the total write rate.
-    workload.pause = .uniform(0, 2 * Self.pause * workload.clientCount)
+    workload.pause = .uniform(0, 2 * Self.writeInterval * workload.clientCount)
     var trial = SimulationRun(world, workload, [.init(crash + Ticks.second / 5, .stop(leader))])
     trial.start()
     _ = trial.run(until: crash + 2 * Ticks.second)
@@ -82,7 +82,7 @@ private struct ReplicationExperiment {
 
     var lonely = world
     lonely.stop((leader + 1) % settings[nodes])
-    _ = lonely.ask(leader, for: .write(key: 0, value: 1))
+    _ = lonely.submit(leader, for: .write(key: 0, value: 1))
     lonely.run(until: lonely.now + Ticks.second)
     outcome.withoutFollowerCount += lonely.takeReplies().count
   }
@@ -110,9 +110,9 @@ private struct ReplicationExperiment {
   func report() -> DemonstrationReport {
     let count = settings.count(200, quick: 20)
     let (late, some, all) = (
-      play(.leader, count: count), play(.followers(1), count: count), play(.everybody, count: count)
+      play(.leader, count: count), play(.followers(1), count: count), play(.all, count: count)
     )
-    let expected = Double(settings[lag]) / Double(Self.pause)
+    let expected = Double(settings[lag]) / Double(Self.writeInterval)
     let leaderlessCount = [late, some, all].reduce(0) { $0 + $1.leaderlessCount }
     let names = ["asynchronous", "semi-synchronous", "synchronous"]
     let rows = zip(names, [late, some, all]).map { name, outcome -> [FigureText] in

@@ -25,13 +25,13 @@ private struct RingExperiment {
 
   init(_ settings: Demonstration.Settings) { self.settings = settings }
 
-  private func move(_ name: String, keyCount: Int, _ place: (UInt64, _ nodeCount: Int) -> Int)
+  private func move(_ name: String, keyCount: Int, _ owner: (UInt64, _ nodeCount: Int) -> Int)
     -> Move
   {
     var (movedCount, uselessCount) = (0, 0)
     for key in 0..<keyCount {
       let position = HashRing.position(ofKey: key)
-      let (old, new) = (place(position, settings[nodes]), place(position, settings[nodes] + 1))
+      let (old, new) = (owner(position, settings[nodes]), owner(position, settings[nodes] + 1))
       guard old != new else { continue }
       movedCount += 1
       if new != settings[nodes] { uselessCount += 1 }
@@ -42,7 +42,7 @@ private struct RingExperiment {
   }
 
   /// The coefficient of variation of ten nodes' shares.
-  private func unevenness(tokenCount: Int, count: Int) -> Double {
+  private func shareVariation(tokenCount: Int, count: Int) -> Double {
     var random = settings.random(for: "tokens")
     let squares = (0..<count).map { _ -> Double in
       let ring = HashRing(nodes: 0..<10, tokenCountPerNode: tokenCount, seed: random.next())
@@ -60,7 +60,8 @@ private struct RingExperiment {
     let expected = (9 / Double(10 * tokenCount + 1)).squareRoot()
     return Verdict(
       "imbalance of 10 nodes, \(counted(tokenCount, "token")) each",
-      unevenness(tokenCount: tokenCount, count: settings.count(400, quick: 60)), expected: expected,
+      shareVariation(tokenCount: tokenCount, count: settings.count(400, quick: 60)),
+      expected: expected,
       within: expected * (settings.isQuick ? 0.18 : 0.07), decimals: 3)
   }
 

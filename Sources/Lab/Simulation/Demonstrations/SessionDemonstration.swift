@@ -46,7 +46,7 @@ private struct SessionExperiment {
     (workload.swapShare, workload.keyCount, workload.operationCountMax) = (
       0, isRecorded ? 1 : 10, count
     )
-    workload.place = isSticky ? .node(leader) : .writesAt(leader)
+    workload.routing = isSticky ? .node(leader) : .writesAt(leader)
     workload.pause = .uniform(5 * Ticks.millisecond, 50 * Ticks.millisecond)
     var trial = SimulationRun(world, workload)
     trial.start()
@@ -57,7 +57,7 @@ private struct SessionExperiment {
     guard let sessions = trial.history.sessions else { return Outcome() }
     return Outcome(
       readCount: trial.history.operations.count { $0.command.isRead && $0.hasSucceeded },
-      lostCount: sessions.lostOwnWriteCount, backwardCount: sessions.backwardReadCount,
+      lostCount: sessions.missedOwnWriteCount, backwardCount: sessions.backwardReadCount,
       recording: trial.recording)
   }
 

@@ -198,8 +198,8 @@ extension Network {
 extension World {
   /// Injects a fault into the cluster.
   package mutating func apply(_ fault: Fault) {
-    forgetLastStep()
-    trace.tell(.init(time: now, place: "", words: fault.description, kind: .fault))
+    clearLastStep()
+    trace.record(.init(time: now, location: "", words: fault.description, kind: .fault))
     switch fault {
     case .partition, .cut, .heal, .slow, .lose, .duplicate: network.apply(fault)
     case .stop(let node): stop(node)
@@ -214,11 +214,11 @@ extension World {
 
   /// Crashes a node, which loses its unsynced writes.
   mutating func stop(_ node: Int) {
-    let lostCount = members[node].end(at: now, &random.disks)
+    let lostCount = members[node].crash(at: now, &random.disks)
     guard lostCount > 0 else { return }
-    trace.tell(
+    trace.record(
       .init(
-        time: now, place: Self.name(node),
+        time: now, location: Self.name(node),
         words: "loses \(counted(lostCount, "record that was", "records that were")) not synced",
         kind: .remark(node: node)))
   }

@@ -8,7 +8,7 @@ import EngineAPI
 ///
 /// **Source:** A. Groce et al., "Swarm Testing", 2012.
 package struct FaultGenerator {
-  private enum Habit: CaseIterable {
+  private enum FaultKind: CaseIterable {
     case partitions, bridges, oneWayCuts, crashes, restarts, pauses, delays, losses, duplicates
   }
 
@@ -26,28 +26,28 @@ package struct FaultGenerator {
 
   /// Generates the faults, sorted by time.
   package mutating func steps(meanPause: Tick) -> [Schedule.Step] {
-    var habits = Habit.allCases.filter { _ in random.chance(2, in: 5) }
-    if habits.isEmpty { habits = [.partitions, .crashes] }
+    var kinds = FaultKind.allCases.filter { _ in random.chance(2, in: 5) }
+    if kinds.isEmpty { kinds = [.partitions, .crashes] }
     var time = 0
     while true {
       time += Latency.exponential(mean: meanPause).draw(&random) + Ticks.millisecond
       // Round to milliseconds, so that the schedule is easier to read.
       time -= time % Ticks.millisecond
       guard time < end else { break }
-      add(habits[random.below(habits.count)], at: time)
+      add(kinds[random.below(kinds.count)], at: time)
     }
     return steps.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
       .map(\.element)
   }
 
-  private mutating func add(_ habit: Habit, at time: Tick) {
+  private mutating func add(_ kind: FaultKind, at time: Tick) {
     let node = random.below(nodeCount)
     var other = random.below(nodeCount)
     if other == node { other = (node + 1) % nodeCount }
     let later = min(end, time + Ticks.millisecond * (20 + random.below(800)))
-    switch habit {
+    switch kind {
     case .partitions: add([.partition(halves())], until: [.heal], time, later)
-    case .bridges: add([.partition(sidesOfABridge())], until: [.heal], time, later)
+    case .bridges: add([.partition(bridgeSides())], until: [.heal], time, later)
     case .oneWayCuts: add([.cut(from: node, to: other)], until: [.heal], time, later)
     case .crashes:
       // Half of the crashed nodes restart quickly, in time to receive messages sent before the
@@ -74,8 +74,8 @@ package struct FaultGenerator {
     }
   }
 
-  private mutating func add(_ faults: [Fault], until mending: [Fault], _ start: Tick, _ end: Tick) {
-    steps += faults.map { .init(start, $0) } + mending.map { .init(end, $0) }
+  private mutating func add(_ faults: [Fault], until repairs: [Fault], _ start: Tick, _ end: Tick) {
+    steps += faults.map { .init(start, $0) } + repairs.map { .init(end, $0) }
   }
 
   private mutating func shuffledNodes() -> [Int] {
@@ -91,7 +91,7 @@ package struct FaultGenerator {
   }
 
   /// Two groups of nodes, omitting one bridge node that stays connected to both.
-  private mutating func sidesOfABridge() -> [[Int]] {
+  private mutating func bridgeSides() -> [[Int]] {
     let nodes = shuffledNodes().dropLast()
     let count = nodes.count / 2
     return [nodes.prefix(count).sorted(), nodes.dropFirst(count).sorted()].filter { !$0.isEmpty }

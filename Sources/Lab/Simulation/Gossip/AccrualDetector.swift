@@ -17,22 +17,24 @@ struct AccrualDetector: Equatable, Sendable {
   private var intervals: [Tick]
   private var next = 0
   private var sum: Tick
-  private(set) var lastSign: Tick
+  private(set) var lastHeartbeat: Tick
 
   /// Starts as if `count` heartbeats had arrived at the expected interval.
   init(interval: Tick, count: Int = 1, now: Tick) {
-    (intervals, sum, lastSign) = (Array(repeating: interval, count: count), interval * count, now)
+    (intervals, sum, lastHeartbeat) = (
+      Array(repeating: interval, count: count), interval * count, now
+    )
   }
 
   /// Restarts the wait for the next heartbeat without recording an interval.
-  mutating func skip(to now: Tick) { lastSign = now }
+  mutating func skip(to now: Tick) { lastHeartbeat = now }
 
   var meanInterval: Double { Double(sum) / Double(intervals.count) }
 
   /// Records the arrival of a heartbeat.
-  mutating func note(at now: Tick) {
-    let interval = now - lastSign
-    lastSign = now
+  mutating func recordHeartbeat(at now: Tick) {
+    let interval = now - lastHeartbeat
+    lastHeartbeat = now
     sum += interval
     guard intervals.count == Self.intervalCountMax else { return intervals.append(interval) }
     sum -= intervals[next]
@@ -41,6 +43,6 @@ struct AccrualDetector: Equatable, Sendable {
   }
 
   func phi(at now: Tick) -> Double {
-    Double(now - lastSign) / max(1, meanInterval) / Math.log(10)
+    Double(now - lastHeartbeat) / max(1, meanInterval) / Math.log(10)
   }
 }

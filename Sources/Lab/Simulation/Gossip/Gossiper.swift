@@ -18,7 +18,7 @@ package final class Gossiper {
 
     package var isUp: Bool { downSinceMicroseconds == nil }
     /// When its heartbeat last changed.
-    package var lastHeard: Tick { detector.lastSign }
+    package var lastHeartbeat: Tick { detector.lastHeartbeat }
     package func phi(at now: Tick) -> Double { detector.phi(at: now) }
   }
 
@@ -146,7 +146,8 @@ package final class Gossiper {
 
   private func merge(_ heartbeats: Heartbeats, at observer: Int) {
     for (node, generation, heartbeat) in heartbeats where node != observer {
-      guard let known = views[observer][node].map({ ($0.generation, $0.heartbeat, $0.lastHeard) }),
+      guard
+        let known = views[observer][node].map({ ($0.generation, $0.heartbeat, $0.lastHeartbeat) }),
         (generation, heartbeat) > (known.0, known.1)
       else { continue }
       views[observer][node]?.generation = generation
@@ -154,7 +155,7 @@ package final class Gossiper {
       if network.now - known.2 > Self.intervalMax {
         views[observer][node]?.detector.skip(to: network.now)
       } else {
-        views[observer][node]?.detector.note(at: network.now)
+        views[observer][node]?.detector.recordHeartbeat(at: network.now)
       }
       if !liveNodes[observer].contains(node) { confirm(node, at: observer) }
     }

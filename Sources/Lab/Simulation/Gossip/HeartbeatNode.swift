@@ -17,7 +17,7 @@ struct HeartbeatNode: NodeLogic {
   /// A gossip message with the sender's heartbeat counts for all nodes.
   struct Message: Equatable, Sendable {
     var counts: [Int]
-    var wantsAnswer: Bool
+    var wantsReply: Bool
   }
 
   let id: Int
@@ -42,7 +42,7 @@ struct HeartbeatNode: NodeLogic {
     effects.setTimer(0, after: options.interval)
   }
 
-  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     effects.reply(
       .refused("these nodes only exchange heartbeats and store no data"), to: request.number)
   }
@@ -56,7 +56,7 @@ struct HeartbeatNode: NodeLogic {
     if nodeCount > 1 {
       let drawn = effects.random.below(nodeCount - 1)
       effects.send(
-        Message(counts: counts, wantsAnswer: true), to: drawn < id ? drawn : drawn + 1)
+        Message(counts: counts, wantsReply: true), to: drawn < id ? drawn : drawn + 1)
     }
     effects.setTimer(0, after: options.interval)
   }
@@ -64,14 +64,14 @@ struct HeartbeatNode: NodeLogic {
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
     for (node, count) in message.counts.enumerated() where count > counts[node] {
       counts[node] = count
-      detectors[node].note(at: effects.now)
+      detectors[node].recordHeartbeat(at: effects.now)
     }
-    if message.wantsAnswer {
-      effects.send(Message(counts: counts, wantsAnswer: false), to: sender)
+    if message.wantsReply {
+      effects.send(Message(counts: counts, wantsReply: false), to: sender)
     }
   }
 
-  static func words(for message: Message) -> String {
+  static func summary(for message: Message) -> String {
     "heartbeats " + message.counts.map(String.init).joined(separator: " ")
   }
 }

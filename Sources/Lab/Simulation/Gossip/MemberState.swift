@@ -24,7 +24,7 @@ struct MemberState: Comparable, Sendable {
 /// A gossiped update of one node's state.
 struct MemberUpdate: Equatable, Sendable {
   var node: Int
-  var standing: MemberState
+  var status: MemberState
 }
 
 /// The queue of updates to piggyback on outgoing messages. The least-sent updates go first, and
@@ -48,7 +48,7 @@ struct Broadcasts: Sendable {
       (entries[$0].sentCount, $0) < (entries[$1].sentCount, $1)
     }
     let taken = order.prefix(countMax)
-    for place in taken { entries[place].sentCount += 1 }
+    for index in taken { entries[index].sentCount += 1 }
     defer { entries.removeAll { $0.sentCount >= sentCountMax } }
     return taken.map { entries[$0].update }
   }

@@ -11,8 +11,8 @@ struct Rumor: Sendable {
     case pushPull
   }
 
-  private var knows: [Bool]
-  private(set) var knowingCount = 1
+  private var isInformed: [Bool]
+  private(set) var informedCount = 1
   private(set) var roundCount = 0
   /// The message loss rate, per thousand messages.
   var lostPerThousand = 0
@@ -21,37 +21,37 @@ struct Rumor: Sendable {
   let fanout: Int
 
   init(nodeCount: Int, fanout: Int, style: Style = .push) {
-    knows = [Bool](repeating: false, count: nodeCount)
-    knows[0] = true
+    isInformed = [Bool](repeating: false, count: nodeCount)
+    isInformed[0] = true
     (self.fanout, self.style) = (fanout, style)
   }
 
-  var isKnownToAll: Bool { knowingCount == knows.count }
+  var isKnownToAll: Bool { informedCount == isInformed.count }
 
   /// Runs one round, in which every node acts on its state at the start of the round.
   mutating func round(_ random: inout SeededRandom) {
-    let before = knows
+    let before = isInformed
     roundCount += 1
     for node in before.indices where style == .pushPull || before[node] {
       for _ in 0..<fanout {
         var other = random.below(before.count - 1)
         if other >= node { other += 1 }
         if lostPerThousand > 0, random.below(1000) < lostPerThousand { continue }
-        if before[node] { tell(other) } else if before[other] { tell(node) }
+        if before[node] { inform(other) } else if before[other] { inform(node) }
       }
     }
   }
 
-  private mutating func tell(_ node: Int) {
-    guard !knows[node] else { return }
-    knows[node] = true
-    knowingCount += 1
+  private mutating func inform(_ node: Int) {
+    guard !isInformed[node] else { return }
+    isInformed[node] = true
+    informedCount += 1
   }
 
   /// The number of rounds until all nodes are informed.
-  static func roundCount(_ rumour: Rumor, _ random: inout SeededRandom) -> Int {
-    var rumour = rumour
-    while !rumour.isKnownToAll { rumour.round(&random) }
-    return rumour.roundCount
+  static func roundCount(_ rumor: Rumor, _ random: inout SeededRandom) -> Int {
+    var rumor = rumor
+    while !rumor.isKnownToAll { rumor.round(&random) }
+    return rumor.roundCount
   }
 }

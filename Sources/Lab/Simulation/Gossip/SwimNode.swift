@@ -17,10 +17,10 @@ struct SwimNode: NodeLogic {
   /// the ack is relayed to.
   struct Message: Equatable, Sendable {
     enum Content: Equatable, Sendable {
-      case ping(Int, asker: Int?)
-      case answer(Int, asker: Int?)
-      case askFor(Int, node: Int)
-      case news
+      case ping(Int, requester: Int?)
+      case ack(Int, requester: Int?)
+      case pingRequest(Int, node: Int)
+      case gossip
     }
 
     var content: Content
@@ -29,11 +29,11 @@ struct SwimNode: NodeLogic {
 
   private struct Probe: Equatable, Sendable {
     var node: Int
-    var isAnswered = false
+    var isAcknowledged = false
   }
 
   private static let periodTimer = 0
-  private static let patienceTimer = 1
+  private static let ackTimer = 1
   private static let suspicionTimer = 2
   private static let gossipTimer = 3
 
@@ -41,7 +41,7 @@ struct SwimNode: NodeLogic {
   let nodeCount: Int
   let options: SwimOptions
   /// This node's view of each member.
-  private(set) var standings: [MemberState]
+  private(set) var statuses: [MemberState]
   private var broadcasts = Broadcasts()
   /// The remaining probe targets in this round. Every node is probed once before any is probed
   /// again.
@@ -49,12 +49,12 @@ struct SwimNode: NodeLogic {
   private var probe: Probe?
   private var probeCount = 0
   /// For each suspected node, the deadline for refuting the suspicion.
-  private var suspicionEnds: [Tick?]
+  private var suspicionDeadlines: [Tick?]
 
   init(id: Int, nodeCount: Int, options: SwimOptions = SwimOptions()) {
     (self.id, self.nodeCount, self.options) = (id, nodeCount, options)
-    standings = [MemberState](repeating: MemberState(), count: nodeCount)
-    suspicionEnds = [Tick?](repeating: nil, count: nodeCount)
+    statuses = [MemberState](repeating: MemberState(), count: nodeCount)
+    suspicionDeadlines = [Tick?](repeating: nil, count: nodeCount)
   }
 
   mutating func start(from records: [Never], _ effects: inout Changes) {
@@ -63,7 +63,7 @@ struct SwimNode: NodeLogic {
     effects.setTimer(Self.gossipTimer, after: options.gossipInterval)
   }
 
-  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     effects.reply(
       .refused("these nodes only track membership and store no data"), to: request.number)
   }
@@ -73,102 +73,102 @@ struct SwimNode: NodeLogic {
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
     switch timer {
     case Self.periodTimer:
-      if let probe, !probe.isAnswered { accuse(probe.node, &effects) }
+      if let probe, !probe.isAcknowledged { suspect(probe.node, &effects) }
       beginProbe(&effects)
       effects.setTimer(Self.periodTimer, after: options.period)
-    case Self.patienceTimer: askHelpers(&effects)
+    case Self.ackTimer: sendIndirectProbes(&effects)
     case Self.gossipTimer:
       gossip(&effects)
       effects.setTimer(Self.gossipTimer, after: options.gossipInterval)
-    default: endSuspicions(&effects)
+    default: expireSuspicions(&effects)
     }
   }
 
   private mutating func beginProbe(_ effects: inout Changes) {
     probe = nil
-    if !round.contains(where: isThere) {
+    if !round.contains(where: isLivePeer) {
       round = (0..<nodeCount).filter { $0 != id }
       effects.random.shuffle(&round)
     }
     while let node = round.popLast() {
-      guard isThere(node) else { continue }
+      guard isLivePeer(node) else { continue }
       probeCount += 1
       probe = Probe(node: node)
-      send(.ping(probeCount, asker: nil), to: node, &effects)
-      effects.setTimer(Self.patienceTimer, after: options.patience)
+      send(.ping(probeCount, requester: nil), to: node, &effects)
+      effects.setTimer(Self.ackTimer, after: options.probeTimeout)
       return
     }
   }
 
-  private func isThere(_ node: Int) -> Bool { node != id && standings[node].state != .dead }
+  private func isLivePeer(_ node: Int) -> Bool { node != id && statuses[node].state != .dead }
 
-  private mutating func askHelpers(_ effects: inout Changes) {
-    guard let probe, !probe.isAnswered else { return }
-    for helper in some(options.helperCount, besides: probe.node, &effects) {
-      send(.askFor(probeCount, node: probe.node), to: helper, &effects)
+  private mutating func sendIndirectProbes(_ effects: inout Changes) {
+    guard let probe, !probe.isAcknowledged else { return }
+    for helper in randomPeers(options.helperCount, excluding: probe.node, &effects) {
+      send(.pingRequest(probeCount, node: probe.node), to: helper, &effects)
     }
   }
 
   private mutating func gossip(_ effects: inout Changes) {
     guard !broadcasts.isEmpty else { return }
-    for node in some(options.gossipCount, besides: id, &effects) {
-      send(.news, to: node, &effects)
+    for node in randomPeers(options.gossipCount, excluding: id, &effects) {
+      send(.gossip, to: node, &effects)
     }
   }
 
   /// Up to `count` random live peers, excluding `other`.
-  private func some(_ count: Int, besides other: Int, _ effects: inout Changes) -> [Int] {
-    var nodes = (0..<nodeCount).filter { $0 != other && isThere($0) }
+  private func randomPeers(_ count: Int, excluding other: Int, _ effects: inout Changes) -> [Int] {
+    var nodes = (0..<nodeCount).filter { $0 != other && isLivePeer($0) }
     effects.random.shuffle(&nodes)
     return Array(nodes.prefix(count))
   }
 
   // Suspicion.
 
-  private mutating func accuse(_ node: Int, _ effects: inout Changes) {
-    guard standings[node].state == .alive else { return }
+  private mutating func suspect(_ node: Int, _ effects: inout Changes) {
+    guard statuses[node].state == .alive else { return }
     let state: MemberState.State = options.suspectsFirst ? .suspected : .dead
-    learn(
+    applyUpdate(
       MemberUpdate(
-        node: node, standing: MemberState(incarnation: standings[node].incarnation, state: state)),
+        node: node, status: MemberState(incarnation: statuses[node].incarnation, state: state)),
       &effects)
   }
 
-  private mutating func endSuspicions(_ effects: inout Changes) {
+  private mutating func expireSuspicions(_ effects: inout Changes) {
     for node in 0..<nodeCount {
-      guard let end = suspicionEnds[node], end <= effects.now else { continue }
-      learn(
+      guard let end = suspicionDeadlines[node], end <= effects.now else { continue }
+      applyUpdate(
         MemberUpdate(
           node: node,
-          standing: MemberState(incarnation: standings[node].incarnation, state: .dead)), &effects)
+          status: MemberState(incarnation: statuses[node].incarnation, state: .dead)), &effects)
     }
-    waitForObjections(&effects)
+    scheduleSuspicionTimer(&effects)
   }
 
-  private func waitForObjections(_ effects: inout Changes) {
-    guard let next = suspicionEnds.compactMap({ $0 }).min() else {
+  private func scheduleSuspicionTimer(_ effects: inout Changes) {
+    guard let next = suspicionDeadlines.compactMap({ $0 }).min() else {
       return effects.cancelTimer(Self.suspicionTimer)
     }
     effects.setTimer(Self.suspicionTimer, after: max(0, next - effects.now))
   }
 
   /// Applies an update and queues it for gossip, if it is newer than the known state.
-  private mutating func learn(_ update: MemberUpdate, _ effects: inout Changes) {
-    guard update.standing > standings[update.node] else { return }
+  private mutating func applyUpdate(_ update: MemberUpdate, _ effects: inout Changes) {
+    guard update.status > statuses[update.node] else { return }
     var update = update
-    if update.node == id, update.standing.state != .alive {
+    if update.node == id, update.status.state != .alive {
       // Refute the suspicion about this node by incrementing its incarnation number.
-      update.standing = MemberState(incarnation: update.standing.incarnation + 1)
-      effects.tell("refutes the suspicion")
+      update.status = MemberState(incarnation: update.status.incarnation + 1)
+      effects.trace("refutes the suspicion")
     }
-    standings[update.node] = update.standing
+    statuses[update.node] = update.status
     broadcasts.add(update)
-    suspicionEnds[update.node] =
-      update.standing.state == .suspected
+    suspicionDeadlines[update.node] =
+      update.status.state == .suspected
       ? effects.now + options.suspicionTime(nodeCount: nodeCount) : nil
-    waitForObjections(&effects)
+    scheduleSuspicionTimer(&effects)
     if update.node != id {
-      effects.tell("marks n\(update.node + 1) as \(update.standing.state)")
+      effects.trace("marks n\(update.node + 1) as \(update.status.state)")
     }
   }
 
@@ -180,8 +180,8 @@ struct SwimNode: NodeLogic {
     var updates = broadcasts.take(
       countMax: options.updateCountPerMessageMax,
       sentCountMax: options.transmissionCountMax(nodeCount: nodeCount))
-    if standings[node].state != .alive, !updates.contains(where: { $0.node == node }) {
-      updates.append(MemberUpdate(node: node, standing: standings[node]))
+    if statuses[node].state != .alive, !updates.contains(where: { $0.node == node }) {
+      updates.append(MemberUpdate(node: node, status: statuses[node]))
     }
     effects.send(Message(content: content, updates: updates), to: node)
   }
@@ -189,33 +189,34 @@ struct SwimNode: NodeLogic {
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
     // An update with an outdated suspicion means that the sender missed the refutation, so send it.
     let missed = message.updates.filter {
-      $0.standing.state != .alive && $0.standing < standings[$0.node]
+      $0.status.state != .alive && $0.status < statuses[$0.node]
     }
-    for update in message.updates { learn(update, &effects) }
+    for update in message.updates { applyUpdate(update, &effects) }
     if !missed.isEmpty {
-      let news = missed.map { MemberUpdate(node: $0.node, standing: standings[$0.node]) }
-      effects.send(Message(content: .news, updates: news), to: sender)
+      let news = missed.map { MemberUpdate(node: $0.node, status: statuses[$0.node]) }
+      effects.send(Message(content: .gossip, updates: news), to: sender)
     }
     switch message.content {
-    case .ping(let number, let asker):
-      send(.answer(number, asker: asker), to: sender, &effects)
-    case .askFor(let number, let node): send(.ping(number, asker: sender), to: node, &effects)
-    case .answer(let number, let asker?):
-      send(.answer(number, asker: nil), to: asker, &effects)
-    case .answer(let number, nil):
-      if number == probeCount { probe?.isAnswered = true }
-    case .news: break
+    case .ping(let number, let requester):
+      send(.ack(number, requester: requester), to: sender, &effects)
+    case .pingRequest(let number, let node):
+      send(.ping(number, requester: sender), to: node, &effects)
+    case .ack(let number, let requester?):
+      send(.ack(number, requester: nil), to: requester, &effects)
+    case .ack(let number, nil):
+      if number == probeCount { probe?.isAcknowledged = true }
+    case .gossip: break
     }
   }
 
-  static func words(for message: Message) -> String {
-    let news = message.updates.map { "n\($0.node + 1) is \($0.standing.state)" }
+  static func summary(for message: Message) -> String {
+    let news = message.updates.map { "n\($0.node + 1) is \($0.status.state)" }
     let text =
       switch message.content {
       case .ping: "ping"
-      case .answer: "ack"
-      case .askFor(_, let node): "ping-req n\(node + 1)"
-      case .news: "gossip"
+      case .ack: "ack"
+      case .pingRequest(_, let node): "ping-req n\(node + 1)"
+      case .gossip: "gossip"
       }
     return ([text] + news).joined(separator: ", ")
   }

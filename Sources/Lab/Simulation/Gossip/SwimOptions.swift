@@ -7,7 +7,7 @@ struct SwimOptions: Equatable, Sendable {
   /// The protocol period. Each node probes one peer per period.
   var period = Ticks.second
   /// How long to wait for a direct ack before probing indirectly.
-  var patience = 500 * Ticks.millisecond
+  var probeTimeout = 500 * Ticks.millisecond
   /// The number of peers that are asked to probe indirectly.
   var helperCount = 3
   /// The interval of dedicated gossip messages. Each is sent to `gossipCount` peers.

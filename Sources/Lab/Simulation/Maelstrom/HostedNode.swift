@@ -22,13 +22,13 @@ struct HostedNode<Node: NodeLogic> {
     self.node = node
     effects.random = SeededRandom(seed: seed)
     // Starting a node only sets its timers, so there are no messages to send.
-    _ = act(at: now) { node, effects in node.start(from: [], &effects) }
+    _ = step(at: now) { node, effects in node.start(from: [], &effects) }
   }
 
   /// The time at which the next timer expires; nil if none is set.
   var nextDeadline: Tick? { deadlines.values.min() }
 
-  mutating func act(
+  mutating func step(
     at now: Tick, _ work: (inout Node, inout Effects<Node.Message, Node.Record>) -> Void
   ) -> Result {
     effects.clear()
@@ -46,7 +46,7 @@ struct HostedNode<Node: NodeLogic> {
     }
     return due.map { timer, _ in
       deadlines[timer] = nil
-      return act(at: now) { node, effects in node.wake(timer, &effects) }
+      return step(at: now) { node, effects in node.wake(timer, &effects) }
     }
   }
 }

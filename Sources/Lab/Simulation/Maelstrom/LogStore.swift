@@ -16,7 +16,7 @@ struct LogStore {
   init(_ workload: MaelstromWorkload) { self.workload = workload }
 
   /// Whether the workload supports a request type.
-  func knows(_ type: String) -> Bool {
+  func supports(_ type: String) -> Bool {
     switch workload {
     case .linearizableStore: ["read", "write", "cas"].contains(type)
     case .listTransactions, .registerTransactions: type == "txn"
@@ -28,13 +28,13 @@ struct LogStore {
 
   /// Applies the next log entry.
   /// - Returns: the entry's request number and its response; nil for an internal Raft entry.
-  mutating func apply(_ command: Command) -> (request: Int, answer: JSON)? {
+  mutating func apply(_ command: Command) -> (request: Int, response: JSON)? {
     appliedIndex += 1
     guard case .statement(let text) = command, let statement = try? JSON(parsing: text),
       case .array(let parts) = statement, parts.count == 2, let request = parts[0].intValue
     else { return nil }
     let body = parts[1]
-    let answer =
+    let response =
       switch body["type"]?.stringValue ?? "" {
       case "read": read(body)
       case "write": write(body)
@@ -45,7 +45,7 @@ struct LogStore {
       case "commit_offsets": commit(body)
       default: committed(body)
       }
-    return (request, answer)
+    return (request, response)
   }
 
   // Key-value requests.
@@ -53,7 +53,7 @@ struct LogStore {
   private func read(_ body: JSON) -> JSON {
     let key = body["key"] ?? .null
     guard let value = values[key.serialized()] else {
-      return MaelstromRefusal.noSuchKey(key).body
+      return MaelstromError.noSuchKey(key).body
     }
     return ["type": "read_ok", "value": value]
   }
@@ -67,9 +67,9 @@ struct LogStore {
     let key = body["key"] ?? .null
     let known = values[key.serialized()]
     guard known != nil || body["create_if_not_exists"] == true else {
-      return MaelstromRefusal.noSuchKey(key).body
+      return MaelstromError.noSuchKey(key).body
     }
-    if let known, known != body["from"] { return MaelstromRefusal.otherValue(known).body }
+    if let known, known != body["from"] { return MaelstromError.preconditionFailed(known).body }
     values[key.serialized()] = body["to"] ?? .null
     return ["type": "cas_ok"]
   }
@@ -78,14 +78,14 @@ struct LogStore {
 
   private mutating func run(_ body: JSON) -> JSON {
     guard case .array(let steps)? = body["txn"] else {
-      return MaelstromRefusal.malformed("txn must be a list of steps").body
+      return MaelstromError.malformed("txn must be a list of steps").body
     }
     // Work on a copy, so that the transaction is atomic.
     var values = values
     var done: [JSON] = []
     for step in steps {
       guard case .array(let parts) = step, parts.count == 3, let name = parts[0].stringValue else {
-        return MaelstromRefusal.malformed("a step must be [name, key, value]").body
+        return MaelstromError.malformed("a step must be [name, key, value]").body
       }
       let key = parts[1].serialized()
       switch (name, workload) {
@@ -97,7 +97,7 @@ struct LogStore {
         let list: [JSON] = if case .array(let known)? = values[key] { known } else { [] }
         values[key] = .array(list + [parts[2]])
         done.append(step)
-      default: return MaelstromRefusal.unknownType(name).body
+      default: return MaelstromError.unknownType(name).body
       }
     }
     self.values = values
@@ -130,7 +130,7 @@ struct LogStore {
 
   private func committed(_ body: JSON) -> JSON {
     guard case .array(let keys)? = body["keys"] else {
-      return MaelstromRefusal.malformed("keys must be a list").body
+      return MaelstromError.malformed("keys must be a list").body
     }
     let found = keys.compactMap(\.stringValue).compactMap { key in
       commits[key].map { JSON.Member(key, .int($0)) }

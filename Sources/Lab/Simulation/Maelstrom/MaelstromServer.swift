@@ -12,7 +12,7 @@ import EngineAPI
 /// **Source:** Maelstrom's documentation of its protocol and its workloads.
 public struct MaelstromServer {
   /// A client's request.
-  struct Question {
+  struct PendingRequest {
     var client: String
     var number: JSON
     var body: JSON
@@ -27,9 +27,9 @@ public struct MaelstromServer {
   private var ring: HostedNode<RingNode>?
   private var raft: HostedNode<RaftNode>?
   private var store: LogStore
-  private var questionCount = 0
+  private var requestCount = 0
   /// The requests that await a response, by request number.
-  private var questions: [Int: Question] = [:]
+  private var pendingRequests: [Int: PendingRequest] = [:]
   private var output: [String] = []
 
   /// Creates a server for a workload.
@@ -63,14 +63,15 @@ public struct MaelstromServer {
       let type = body["type"]?.stringValue
     else { throw .cluster("a message must have src, dest and a body with a type") }
     if type == "init" {
-      try begin(body, askedBy: sender, now)
+      try begin(body, from: sender, now)
     } else if let node = names.firstIndex(of: sender) {
       receive(body, from: node, now)
     } else if names.isEmpty {
-      refuse(
-        Question(client: sender, number: body["msg_id"] ?? .null, body: body), .notYet)
+      sendError(
+        PendingRequest(client: sender, number: body["msg_id"] ?? .null, body: body), .notInitialized
+      )
     } else {
-      take(Question(client: sender, number: body["msg_id"] ?? .null, body: body), now)
+      handle(PendingRequest(client: sender, number: body["msg_id"] ?? .null, body: body), now)
     }
     return takeOutput()
   }
@@ -82,22 +83,22 @@ public struct MaelstromServer {
 
   // Initialization.
 
-  private mutating func begin(_ body: JSON, askedBy client: String, _ now: Int)
+  private mutating func begin(_ body: JSON, from client: String, _ now: Int)
     throws(EngineError)
   {
     guard let name = body["node_id"]?.stringValue, case .array(let all)? = body["node_ids"] else {
       throw .cluster("init must have node_id and node_ids")
     }
     names = all.compactMap(\.stringValue)
-    guard let place = names.firstIndex(of: name), names.count <= NodeSet.nodeCountMax else {
+    guard let index = names.firstIndex(of: name), names.count <= NodeSet.nodeCountMax else {
       throw .cluster(
         "\(name) is not one of the \(counted(names.count, "node")), or there are too many "
           + "nodes")
     }
-    id = place
+    id = index
     let count = names.count
-    switch workload.keeper {
-    case .nobody: break
+    switch workload.backend {
+    case .stateless: break
     case .ring(let merging):
       var options = RingOptions()
       (options.merging, options.replicaCount) = (merging, count)
@@ -114,55 +115,57 @@ public struct MaelstromServer {
       raft = HostedNode(
         RaftNode(id: id, voters: NodeSet(count: count), options: options), seed: seed, now: now)
     }
-    answer(
-      Question(client: client, number: body["msg_id"] ?? .null, body: body), ["type": "init_ok"])
+    respond(
+      PendingRequest(client: client, number: body["msg_id"] ?? .null, body: body),
+      ["type": "init_ok"])
   }
 
   // Client requests.
 
-  private mutating func take(_ question: Question, _ now: Int) {
-    let type = question.body["type"]?.stringValue ?? ""
+  private mutating func handle(_ clientRequest: PendingRequest, _ now: Int) {
+    let type = clientRequest.body["type"]?.stringValue ?? ""
     switch (workload, type) {
     case (.echo, "echo"):
-      answer(question, ["type": "echo_ok", "echo": question.body["echo"] ?? .null])
+      respond(clientRequest, ["type": "echo_ok", "echo": clientRequest.body["echo"] ?? .null])
     case (.uniqueIDs, "generate"):
-      questionCount += 1
-      answer(question, ["type": "generate_ok", "id": .string("\(names[id])-\(questionCount)")])
-    case (.broadcast, "topology"): answer(question, ["type": "topology_ok"])
+      requestCount += 1
+      respond(
+        clientRequest, ["type": "generate_ok", "id": .string("\(names[id])-\(requestCount)")])
+    case (.broadcast, "topology"): respond(clientRequest, ["type": "topology_ok"])
     default:
-      switch workload.keeper {
-      case .nobody: refuse(question, .unknownType(type))
-      case .ring: merge(question, type, now)
-      case .raft: log(question, type, now)
+      switch workload.backend {
+      case .stateless: sendError(clientRequest, .unknownType(type))
+      case .ring: merge(clientRequest, type, now)
+      case .raft: log(clientRequest, type, now)
       }
     }
   }
 
-  private mutating func merge(_ question: Question, _ type: String, _ now: Int) {
-    guard let command = command(for: question, type) else { return }
-    let request = ClientRequest(number: remember(question), command: command)
-    if let result = ring?.act(at: now, { $0.take(request, &$1) }) { finish(result) }
+  private mutating func merge(_ clientRequest: PendingRequest, _ type: String, _ now: Int) {
+    guard let command = command(for: clientRequest, type) else { return }
+    let request = ClientRequest(number: register(clientRequest), command: command)
+    if let result = ring?.step(at: now, { $0.handle(request, &$1) }) { finish(result) }
   }
 
-  private mutating func log(_ question: Question, _ type: String, _ now: Int) {
-    guard store.knows(type) else { return refuse(question, .unknownType(type)) }
-    let number = remember(question)
-    let statement: JSON = [.int(number), question.body]
+  private mutating func log(_ clientRequest: PendingRequest, _ type: String, _ now: Int) {
+    guard store.supports(type) else { return sendError(clientRequest, .unknownType(type)) }
+    let number = register(clientRequest)
+    let statement: JSON = [.int(number), clientRequest.body]
     let request = ClientRequest(number: number, command: .statement(statement.serialized()))
-    if let result = raft?.act(at: now, { $0.take(request, &$1) }) { finish(result) }
+    if let result = raft?.step(at: now, { $0.handle(request, &$1) }) { finish(result) }
   }
 
   /// Registers a pending request under a number that is unique across the cluster.
-  private mutating func remember(_ question: Question) -> Int {
-    questionCount += 1
-    let request = questionCount * names.count + id
-    questions[request] = question
+  private mutating func register(_ clientRequest: PendingRequest) -> Int {
+    requestCount += 1
+    let request = requestCount * names.count + id
+    pendingRequests[request] = clientRequest
     return request
   }
 
   /// Translates a request into a command for the ring; nil if an error was sent to the client
   /// instead.
-  private mutating func command(for question: Question, _ type: String) -> Command? {
+  private mutating func command(for clientRequest: PendingRequest, _ type: String) -> Command? {
     let name: String
     switch (workload, type) {
     case (_, "read"): return .read(key: 0)
@@ -170,23 +173,23 @@ public struct MaelstromServer {
     case (.growingSet, "add"): name = "element"
     case (.growingCounter, "add"), (.counter, "add"): name = "delta"
     default:
-      refuse(question, .unknownType(type))
+      sendError(clientRequest, .unknownType(type))
       return nil
     }
-    guard case .number(let digits)? = question.body[name], let number = Int(digits) else {
-      refuse(question, .malformed("\(name) must be an integer"))
+    guard case .number(let digits)? = clientRequest.body[name], let number = Int(digits) else {
+      sendError(clientRequest, .malformed("\(name) must be an integer"))
       return nil
     }
     return .add(key: 0, value: number)
   }
 
-  private mutating func answer(_ question: Question, _ body: JSON) {
+  private mutating func respond(_ clientRequest: PendingRequest, _ body: JSON) {
     guard case .object(let members) = body else { return }
-    send(.object(members + [.init("in_reply_to", question.number)]), to: question.client)
+    send(.object(members + [.init("in_reply_to", clientRequest.number)]), to: clientRequest.client)
   }
 
-  private mutating func refuse(_ question: Question, _ refusal: MaelstromRefusal) {
-    answer(question, refusal.body)
+  private mutating func sendError(_ clientRequest: PendingRequest, _ refusal: MaelstromError) {
+    respond(clientRequest, refusal.body)
   }
 
   private mutating func send(_ body: JSON, to receiver: String) {
@@ -200,11 +203,11 @@ public struct MaelstromServer {
   private mutating func receive(_ body: JSON, from sender: Int, _ now: Int) {
     guard let json = body["message"] else { return }
     if let message = RingMessage(json: json),
-      let result = ring?.act(at: now, { $0.receive(message, from: sender, &$1) })
+      let result = ring?.step(at: now, { $0.receive(message, from: sender, &$1) })
     {
       finish(result)
     } else if let message = RaftMessage(json: json),
-      let result = raft?.act(at: now, { $0.receive(message, from: sender, &$1) })
+      let result = raft?.step(at: now, { $0.receive(message, from: sender, &$1) })
     {
       finish(result)
     }
@@ -215,24 +218,24 @@ public struct MaelstromServer {
       send(["type": "ring", "message": message.json], to: names[receiver])
     }
     for reply in result.replies {
-      guard let question = questions.removeValue(forKey: reply.request) else { continue }
-      let type = question.body["type"]?.stringValue ?? ""
-      switch reply.answer {
-      case .done: answer(question, ["type": .string("\(type)_ok")])
+      guard let clientRequest = pendingRequests.removeValue(forKey: reply.request) else { continue }
+      let type = clientRequest.body["type"]?.stringValue ?? ""
+      switch reply.result {
+      case .done: respond(clientRequest, ["type": .string("\(type)_ok")])
       case .value(let sum):
         // The result of a read if nothing has been written yet.
-        let nothing: JSON = workload.keeper == .ring(.set) ? [] : 0
-        answerRead(question, sum.map { .int($0) } ?? nothing)
-      case .siblings(let elements): answerRead(question, .array(elements.map { .int($0) }))
-      case .refused(let reason): refuse(question, .unavailable(reason))
+        let nothing: JSON = workload.backend == .ring(.set) ? [] : 0
+        respondToRead(clientRequest, sum.map { .int($0) } ?? nothing)
+      case .siblings(let elements): respondToRead(clientRequest, .array(elements.map { .int($0) }))
+      case .refused(let reason): sendError(clientRequest, .unavailable(reason))
       case .unreachable, .swapped: break
       }
     }
   }
 
-  private mutating func answerRead(_ question: Question, _ value: JSON) {
+  private mutating func respondToRead(_ clientRequest: PendingRequest, _ value: JSON) {
     let name = workload == .broadcast ? "messages" : "value"
-    answer(question, .object([.init("type", "read_ok"), .init(name, value)]))
+    respond(clientRequest, .object([.init("type", "read_ok"), .init(name, value)]))
   }
 
   private mutating func finish(_ result: HostedNode<RaftNode>.Result) {
@@ -241,42 +244,42 @@ public struct MaelstromServer {
       send(["type": "raft", "message": json], to: names[receiver])
     }
     for reply in result.replies {
-      guard case .refused(let reason) = reply.answer,
-        let question = questions.removeValue(forKey: reply.request)
+      guard case .refused(let reason) = reply.result,
+        let clientRequest = pendingRequests.removeValue(forKey: reply.request)
       else { continue }
-      refuse(question, .unavailable(reason))
+      sendError(clientRequest, .unavailable(reason))
     }
     // Every node applies the committed entries, and the node that received a request responds to
     // it.
     while let node = raft?.node, store.appliedIndex < node.lastApplied {
       let command = node.log[store.appliedIndex + 1]?.command ?? .nothing
       guard let (request, body) = store.apply(command),
-        let question = questions.removeValue(forKey: request)
+        let clientRequest = pendingRequests.removeValue(forKey: request)
       else { continue }
-      answer(question, body)
+      respond(clientRequest, body)
     }
   }
 }
 
 /// An error response, with Maelstrom's error code. All of these are definite: the request had no
 /// effect.
-enum MaelstromRefusal {
+enum MaelstromError {
   case unknownType(String)
   case malformed(String)
   case unavailable(String)
-  case notYet
+  case notInitialized
   case noSuchKey(JSON)
-  case otherValue(JSON)
+  case preconditionFailed(JSON)
 
   var body: JSON {
     let (code, text): (Int, String) =
       switch self {
       case .unknownType(let type): (10, "this workload does not support '\(type)'")
       case .unavailable(let reason): (11, reason)
-      case .notYet: (11, "the node has not received init yet")
+      case .notInitialized: (11, "the node has not received init yet")
       case .malformed(let reason): (12, reason)
       case .noSuchKey(let key): (20, "there is no key \(key.serialized())")
-      case .otherValue(let value): (22, "the current value is \(value.serialized())")
+      case .preconditionFailed(let value): (22, "the current value is \(value.serialized())")
       }
     return ["type": "error", "code": .int(code), "text": .string(text)]
   }

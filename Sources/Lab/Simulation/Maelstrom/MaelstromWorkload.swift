@@ -12,18 +12,18 @@ public enum MaelstromWorkload: String, CaseIterable, Sendable {
   case log = "kafka"
 
   /// The replication protocol that stores a workload's data.
-  enum Keeper: Equatable {
+  enum Backend: Equatable {
     /// No replication: each node responds by itself.
-    case nobody
+    case stateless
     /// Leaderless replicas that merge their states.
     case ring(Cell.Merging)
     /// A replicated Raft log.
     case raft
   }
 
-  var keeper: Keeper {
+  var backend: Backend {
     switch self {
-    case .echo, .uniqueIDs: .nobody
+    case .echo, .uniqueIDs: .stateless
     case .broadcast, .growingSet: .ring(.set)
     case .growingCounter, .counter: .ring(.counter)
     case .linearizableStore, .listTransactions, .registerTransactions, .log: .raft

@@ -26,11 +26,11 @@ extension RaftMessage {
     case .forward(let request):
       guard case .statement(let text) = request.command else { return nil }
       parts = ["forward", .int(request.number), .string(text)]
-    case .answer(let request, .refused(let reason)):
+    case .forwardResponse(let request, .refused(let reason)):
       parts = ["refused", .int(request), .string(reason)]
     // No response is forwarded, because the node that received a request responds when it applies
     // the entry.
-    case .answer, .installSnapshot, .timeoutNow: return nil
+    case .forwardResponse, .installSnapshot, .timeoutNow: return nil
     }
     return .array([parts[0], .int(term)] + parts.dropFirst())
   }
@@ -67,7 +67,8 @@ extension RaftMessage {
       return parts[1].stringValue.map {
         .forward(ClientRequest(number: numbers[0], command: .statement($0)))
       }
-    case ("refused", 2): return parts[1].stringValue.map { .answer(numbers[0], .refused($0)) }
+    case ("refused", 2):
+      return parts[1].stringValue.map { .forwardResponse(numbers[0], .refused($0)) }
     default: return nil
     }
   }

@@ -7,7 +7,7 @@ package final class Activity {
     package var text: String
 
     package var line: Trace.Line {
-      let place =
+      let location =
         switch kind {
         case .arrival(let from, let to, _): "n\(from + 1) → n\(to + 1)"
         case .loss(let from, let to, _): "n\(from + 1) ⇥ n\(to + 1)"
@@ -15,7 +15,7 @@ package final class Activity {
         case .fault: ""
         }
       let suffix = if case .loss = kind { ", lost" } else { "" }
-      return Trace.Line(time: time, place: place, words: text + suffix, kind: kind)
+      return Trace.Line(time: time, location: location, words: text + suffix, kind: kind)
     }
   }
 

@@ -220,11 +220,11 @@ package final class ClusterNetwork {
   private func record(_ text: String, _ kind: Trace.Kind, _ activity: Activity?) {
     let event = Activity.Event(time: now, kind: kind, text: text)
     activity?.record(event)
-    guard trace.isTold else { return }
+    guard trace.isEnabled else { return }
     if case .remark = kind {
-      trace.tell(event.line)
+      trace.record(event.line)
     } else if tracesMessages {
-      trace.tell(event.line)
+      trace.record(event.line)
     }
   }
 

@@ -5,7 +5,7 @@ extension RaftGroup {
   func step(_ node: Int, _ work: (inout RaftNode, inout RaftNode.Changes) -> Void) {
     guard let member = members[node] else { return }
     member.effects.clear()
-    (member.effects.now, member.effects.isTold) = (network.now, true)
+    (member.effects.now, member.effects.isTracing) = (network.now, true)
     let before = member.node.membership.members
     work(&member.node, &member.effects)
     let effects = member.effects
@@ -24,7 +24,7 @@ extension RaftGroup {
     applyCommitted(node, member)
     for reply in effects.replies where members[node] === member {
       guard let request = member.requests[reply.request] else { continue }
-      let isRefused = if case .refused = reply.answer { true } else { false }
+      let isRefused = if case .refused = reply.result { true } else { false }
       guard isRefused || request.entry == nil else { continue }
       member.requests[reply.request] = nil
       request.done(isRefused ? .refused : .applied(index: member.appliedIndex))

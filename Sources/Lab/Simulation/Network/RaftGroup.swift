@@ -151,7 +151,7 @@ package final class RaftGroup {
       member?.requests.removeValue(forKey: number)?.done(.unknown)
     }
     step(node) { raft, effects in
-      raft.take(ClientRequest(number: number, command: command), &effects)
+      raft.handle(ClientRequest(number: number, command: command), &effects)
     }
   }
 }

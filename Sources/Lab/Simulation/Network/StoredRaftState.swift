@@ -20,8 +20,8 @@ struct StoredRaftState {
 
   init(_ stored: [[UInt8]]) throws(EngineError) {
     for bytes in stored {
-      do throws(RecordFault) {
-        let items = try RecordReader.read(bytes) { (reader) throws(RecordFault) in
+      do throws(RecordError) {
+        let items = try RecordReader.read(bytes) { (reader) throws(RecordError) in
           commitIndex = max(commitIndex, try reader.number())
           return try reader.list(Self.item)
         }
@@ -34,12 +34,12 @@ struct StoredRaftState {
     }
   }
 
-  private static func item(_ reader: inout RecordReader) throws(RecordFault) -> RaftRecord {
+  private static func item(_ reader: inout RecordReader) throws(RecordError) -> RaftRecord {
     switch try reader.byte() {
     case 0:
       return .hardState(
         term: try reader.number(),
-        vote: try reader.optional { (reader) throws(RecordFault) in try reader.number() })
+        vote: try reader.optional { (reader) throws(RecordError) in try reader.number() })
     case 1: return .entries(from: try reader.number(), try reader.list(entry))
     case 2:
       return .snapshot(
@@ -47,11 +47,11 @@ struct StoredRaftState {
           index: try reader.number(), term: try reader.number(),
           membership: Membership(voters: try nodes(&reader), learners: try nodes(&reader)),
           registers: Registers(), state: try reader.array()))
-    default: throw reader.fault("an item has an unknown kind")
+    default: throw reader.makeError("an item has an unknown kind")
     }
   }
 
-  private static func entry(_ reader: inout RecordReader) throws(RecordFault) -> Entry {
+  private static func entry(_ reader: inout RecordReader) throws(RecordError) -> Entry {
     let term: Int = try reader.number()
     switch try reader.byte() {
     case 0: return Entry(term: term, command: .nothing)
@@ -60,11 +60,11 @@ struct StoredRaftState {
       let change = MembershipChange(
         removed: try nodes(&reader), voters: try nodes(&reader), learners: try nodes(&reader))
       return Entry(term: term, command: .change(change))
-    default: throw reader.fault("an entry has an unknown kind")
+    default: throw reader.makeError("an entry has an unknown kind")
     }
   }
 
-  private static func nodes(_ reader: inout RecordReader) throws(RecordFault) -> NodeSet {
+  private static func nodes(_ reader: inout RecordReader) throws(RecordError) -> NodeSet {
     let bits: UInt64 = try reader.number()
     return NodeSet((0..<NodeSet.nodeCountMax).filter { bits >> UInt64($0) & 1 == 1 })
   }

@@ -88,7 +88,7 @@ package struct PaxosNode: NodeLogic {
 
   // Proposer role.
 
-  package mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  package mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     guard case .write(_, let value) = request.command else {
       return effects.reply(.refused("only values are proposed"), to: request.number)
     }
@@ -164,7 +164,7 @@ package struct PaxosNode: NodeLogic {
     round = current
     guard current.responders.count == Quorum.size(of: nodeCount) else { return }
     assert(current.highestAccepted != nil, "phase 2 has a proposal")
-    effects.tell("learns that \(current.highestAccepted?.value ?? 0) is chosen")
+    effects.trace("learns that \(current.highestAccepted?.value ?? 0) is chosen")
     effects.reply(.value(current.highestAccepted?.value), to: current.request)
   }
 
@@ -190,7 +190,7 @@ package struct PaxosNode: NodeLogic {
     effects.send(.accepted(new.ballot), to: sender)
   }
 
-  package static func words(for message: Message) -> String {
+  package static func summary(for message: Message) -> String {
     switch message {
     case .prepare(let ballot): "prepare \(ballot)"
     case .promise(let ballot, nil): "promise \(ballot)"

@@ -13,7 +13,7 @@ package struct MembershipChange: Hashable, Sendable {
     (self.removed, self.voters, self.learners) = (removed, voters, learners)
   }
 
-  func names(_ node: Int) -> Bool {
+  func includes(_ node: Int) -> Bool {
     removed.contains(node) || voters.contains(node) || learners.contains(node)
   }
 
@@ -44,7 +44,7 @@ enum MembershipStep: Equatable, Sendable {
 /// raft, a change takes effect when it is applied.
 package struct Membership: Equatable, Sendable {
   /// The error for an invalid configuration change.
-  struct Refusal: Error, Equatable {
+  struct ChangeError: Error, Equatable {
     var reason: String
 
     init(_ reason: String) { self.reason = reason }
@@ -105,21 +105,21 @@ package struct Membership: Equatable, Sendable {
 
   /// Adds or removes at most one voter, so that old and new majorities overlap (thesis §4.1).
   /// - Parameter next: the initial `nextIndex` of a new member.
-  func simpleChange(by steps: [MembershipStep], next: Int) throws(Refusal) -> Membership {
-    guard !isJoint else { throw Refusal("can't apply simple config change in joint config") }
+  func simpleChange(by steps: [MembershipStep], next: Int) throws(ChangeError) -> Membership {
+    guard !isJoint else { throw ChangeError("can't apply simple config change in joint config") }
     let changed = try applying(steps, next: next)
     guard voters.distance(to: changed.voters) <= 1 else {
-      throw Refusal("more than one voter changed without entering joint config")
+      throw ChangeError("more than one voter changed without entering joint config")
     }
     return changed
   }
 
   /// Enters joint consensus, in which decisions need both majorities (thesis §4.3).
-  func enteringJoint(with steps: [MembershipStep], next: Int, autoLeave: Bool) throws(Refusal)
+  func enteringJoint(with steps: [MembershipStep], next: Int, autoLeave: Bool) throws(ChangeError)
     -> Membership
   {
-    guard !isJoint else { throw Refusal("config is already joint") }
-    guard !voters.isEmpty else { throw Refusal("can't make a zero-voter config joint") }
+    guard !isJoint else { throw ChangeError("config is already joint") }
+    guard !voters.isEmpty else { throw ChangeError("can't make a zero-voter config joint") }
     var joint = self
     joint.outgoing = voters
     joint = try joint.applying(steps, next: next)
@@ -128,8 +128,8 @@ package struct Membership: Equatable, Sendable {
   }
 
   /// Leaves joint consensus for the new configuration (thesis §4.3).
-  func leavingJoint() throws(Refusal) -> Membership {
-    guard isJoint else { throw Refusal("can't leave a non-joint config") }
+  func leavingJoint() throws(ChangeError) -> Membership {
+    guard isJoint else { throw ChangeError("can't leave a non-joint config") }
     var ended = self
     for node in learnersNext.nodes {
       ended.learners.insert(node)
@@ -152,7 +152,7 @@ package struct Membership: Equatable, Sendable {
     assert(learnersNext.nodes.allSatisfy(outgoing.contains), "future learners are outgoing voters")
   }
 
-  private func applying(_ steps: [MembershipStep], next: Int) throws(Refusal) -> Membership {
+  private func applying(_ steps: [MembershipStep], next: Int) throws(ChangeError) -> Membership {
     var changed = self
     for step in steps {
       switch step {
@@ -161,7 +161,7 @@ package struct Membership: Equatable, Sendable {
       case .remove(let node): changed.remove(node)
       }
     }
-    guard !changed.voters.isEmpty else { throw Refusal("removed all voters") }
+    guard !changed.voters.isEmpty else { throw ChangeError("removed all voters") }
     changed.assertInvariants()
     return changed
   }

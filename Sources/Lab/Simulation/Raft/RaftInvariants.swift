@@ -11,33 +11,33 @@
 /// - Complexity: O(entries written or applied) per step, so checking is cheaper than running.
 struct RaftInvariants: Sendable {
   /// An entry and its predecessor's term, as first written by any node.
-  private struct Written: Equatable, Sendable {
+  private struct WrittenEntry: Equatable, Sendable {
     var entry: Entry
     var previousTerm: Int
   }
 
   /// The index and term that identify a log entry.
-  private struct Place: Hashable, Sendable {
+  private struct EntryID: Hashable, Sendable {
     var index: Int
     var term: Int
   }
 
-  private struct Seen: Sendable {
-    var leadsIn = 0
+  private struct ObservedState: Sendable {
+    var leaderTerm = 0
     var lastIndex = 0
     var lastApplied = 0
     var life = 0
   }
 
   private var leaders: [Int: Int] = [:]
-  private var written: [Place: Written] = [:]
+  private var written: [EntryID: WrittenEntry] = [:]
   /// The committed entries. Element 0 has log index 1.
   private var committed: [Entry] = []
   /// The term in which each committed entry was first applied.
   private var committedTerms: [Int] = []
-  private var seen: [Seen]
+  private var observed: [ObservedState]
 
-  init(nodeCount: Int) { seen = [Seen](repeating: Seen(), count: nodeCount) }
+  init(nodeCount: Int) { observed = [ObservedState](repeating: ObservedState(), count: nodeCount) }
 
   /// The commands of all committed entries, in log order.
   var committedCommands: [Command] { committed.map(\.command) }
@@ -53,18 +53,18 @@ struct RaftInvariants: Sendable {
     _ node: RaftNode, life: Int, _ records: [RaftRecord], isSynced: Bool = true
   ) -> String? {
     let id = node.id
-    if seen[id].life != life {
-      seen[id] = Seen(lastApplied: node.log.snapshotIndex, life: life)
+    if observed[id].life != life {
+      observed[id] = ObservedState(lastApplied: node.log.snapshotIndex, life: life)
     }
-    if let broken = checkWritten(records, by: node) ?? checkLeader(node) { return broken }
-    defer { seen[id].lastIndex = node.log.lastIndex }
-    let isAlone = node.isLeader && node.membership.isMajority(node.id)
-    return isAlone && !isSynced ? nil : checkApplied(by: node)
+    if let violation = checkWritten(records, by: node) ?? checkLeader(node) { return violation }
+    defer { observed[id].lastIndex = node.log.lastIndex }
+    let isSoleVoter = node.isLeader && node.membership.isMajority(node.id)
+    return isSoleVoter && !isSynced ? nil : checkApplied(by: node)
   }
 
   private mutating func checkLeader(_ node: RaftNode) -> String? {
-    guard node.isLeader, seen[node.id].leadsIn != node.currentTerm else { return nil }
-    seen[node.id].leadsIn = node.currentTerm
+    guard node.isLeader, observed[node.id].leaderTerm != node.currentTerm else { return nil }
+    observed[node.id].leaderTerm = node.currentTerm
     let name = "n\(node.id + 1)"
     if let other = leaders[node.currentTerm], other != node.id {
       return
@@ -85,19 +85,19 @@ struct RaftInvariants: Sendable {
   private mutating func checkWritten(_ records: [RaftRecord], by node: RaftNode) -> String? {
     for record in records {
       guard case .entries(let first, let entries) = record else { continue }
-      if node.isLeader, first <= seen[node.id].lastIndex, first > node.log.snapshotIndex + 1 {
+      if node.isLeader, first <= observed[node.id].lastIndex, first > node.log.snapshotIndex + 1 {
         return "leader append-only: n\(node.id + 1) replaces its entry \(first)"
       }
       guard var previousTerm = node.log.term(at: first - 1) else { continue }
       for (offset, entry) in entries.enumerated() {
-        let new = Written(entry: entry, previousTerm: previousTerm)
-        let place = Place(index: first + offset, term: entry.term)
-        if let known = written[place] {
+        let new = WrittenEntry(entry: entry, previousTerm: previousTerm)
+        let entryID = EntryID(index: first + offset, term: entry.term)
+        if let known = written[entryID] {
           guard known == new else {
-            return "log matching: there are two entries \(place.index)@\(place.term)"
+            return "log matching: there are two entries \(entryID.index)@\(entryID.term)"
           }
         } else {
-          written[place] = new
+          written[entryID] = new
         }
         previousTerm = entry.term
       }
@@ -106,7 +106,7 @@ struct RaftInvariants: Sendable {
   }
 
   private mutating func checkApplied(by node: RaftNode) -> String? {
-    var index = max(seen[node.id].lastApplied, node.log.snapshotIndex)
+    var index = max(observed[node.id].lastApplied, node.log.snapshotIndex)
     while index < node.lastApplied {
       index += 1
       guard let entry = node.log[index] else { continue }
@@ -120,7 +120,7 @@ struct RaftInvariants: Sendable {
         committedTerms.append(node.currentTerm)
       }
     }
-    seen[node.id].lastApplied = index
+    observed[node.id].lastApplied = index
     return nil
   }
 }

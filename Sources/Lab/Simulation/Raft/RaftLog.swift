@@ -63,9 +63,11 @@ package struct RaftLog: Equatable, Sendable {
 
   /// The last index up to `index` whose term is at most `term`, which is where two logs may match.
   package func lastIndex(upTo index: Int, withTermAtMost term: Int) -> Int {
-    var place = min(index, lastIndex)
-    while place > snapshotIndex, let found = self.term(at: place), found > term { place -= 1 }
-    return place
+    var candidate = min(index, lastIndex)
+    while candidate > snapshotIndex, let found = self.term(at: candidate), found > term {
+      candidate -= 1
+    }
+    return candidate
   }
 
   /// The commit index implied by the membership changes in the log: a change starts only after the

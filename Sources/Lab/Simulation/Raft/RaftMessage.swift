@@ -24,7 +24,7 @@ package struct RaftMessage: Equatable, Sendable {
     case timeoutNow
     /// A client request forwarded to the leader, and its response (thesis §6.2).
     case forward(ClientRequest)
-    case answer(Int, Answer)
+    case forwardResponse(Int, CommandResult)
   }
 
   /// The sender's current term. A pre-vote request or grant carries the proposed term instead.
@@ -66,7 +66,7 @@ extension RaftMessage {
     case .installSnapshot: "InstallSnapshot"
     case .timeoutNow: "TimeoutNow"
     case .forward: "forwarded request"
-    case .answer: "response to request"
+    case .forwardResponse: "response to request"
     }
   }
 
@@ -85,12 +85,12 @@ extension RaftMessage {
     case .installSnapshot(let snapshot): "last=\(snapshot.index) (term \(snapshot.term))"
     case .heartbeatResponse, .timeoutNow: ""
     case .forward(let request): "\(request.number)"
-    case .answer(let request, _): "\(request)"
+    case .forwardResponse(let request, _): "\(request)"
     }
   }
 
   /// The message as `\step` and `\view messages` show it.
-  var words: String {
+  var summary: String {
     let fields = fields
     return fields.isEmpty ? name : "\(name) \(fields)"
   }

@@ -1,5 +1,5 @@
 extension RaftNode {
-  package mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  package mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     let before = monotonicState
     defer { assertInvariants(since: before) }
     take(request, from: nil, &effects)
@@ -9,16 +9,17 @@ extension RaftNode {
   /// - Parameter origin: the node that forwarded the request, or nil if this node received it.
   mutating func take(_ request: ClientRequest, from origin: Int?, _ effects: inout Changes) {
     if case .read(let key) = request.command, options.reads == .local {
-      return answer(request.number, of: origin, .value(newestValue(of: key)), &effects)
+      return respond(request.number, of: origin, .value(newestValue(of: key)), &effects)
     }
     guard isLeader else { return forwardToLeader(request, from: origin, &effects) }
     guard !request.command.isRead else { return read(request, from: origin, &effects) }
     let reason =
-      isLeaving ? "the leader has been removed from the cluster" : refusal(of: request.command)
+      isLeaving
+      ? "the leader has been removed from the cluster" : rejectionReason(of: request.command)
     if let reason {
       // A forwarded request may be a duplicate whose first copy still commits, so it is not
       // refused.
-      if origin == nil { answer(request.number, of: nil, .refused(reason), &effects) }
+      if origin == nil { respond(request.number, of: nil, .refused(reason), &effects) }
       return
     }
     // Register the client first: a single-node cluster commits the entry during `append`.
@@ -47,13 +48,13 @@ extension RaftNode {
     }
   }
 
-  private func answer(
-    _ request: Int, of origin: Int?, _ answer: Answer, _ effects: inout Changes
+  private func respond(
+    _ request: Int, of origin: Int?, _ response: CommandResult, _ effects: inout Changes
   ) {
     if let origin {
-      send(.answer(request, answer), to: origin, &effects)
+      send(.forwardResponse(request, response), to: origin, &effects)
     } else {
-      effects.reply(answer, to: request)
+      effects.reply(response, to: request)
     }
   }
 
@@ -65,12 +66,12 @@ extension RaftNode {
 
   /// Responds to the client whose command was just applied (§5.3).
   /// - Parameter response: nil for a duplicate, whose client already has a response.
-  mutating func answerApplied(_ answer: Answer?, _ effects: inout Changes) {
+  mutating func respondToApplied(_ response: CommandResult?, _ effects: inout Changes) {
     guard acknowledgement == .majority else { return }
     while let first = pendingWrites.first, first.index <= lastApplied {
       pendingWrites.removeFirst()
-      if first.index == lastApplied, let answer {
-        self.answer(first.request, of: first.origin, answer, &effects)
+      if first.index == lastApplied, let response {
+        self.respond(first.request, of: first.origin, response, &effects)
       }
     }
   }
@@ -83,11 +84,11 @@ extension RaftNode {
     case .leader: index = log.lastIndex
     case .followers(let count):
       index = matched(by: count, of: membership.members.nodes.filter(membership.isVoter))
-    case .everybody: index = matched(by: .max, of: membership.members.nodes)
+    case .all: index = matched(by: .max, of: membership.members.nodes)
     }
     while let first = pendingWrites.first, first.index <= index {
       pendingWrites.removeFirst()
-      answer(first.request, of: first.origin, .done, &effects)
+      respond(first.request, of: first.origin, .done, &effects)
     }
   }
 
@@ -118,7 +119,7 @@ extension RaftNode {
       options.defect == .readsUnconfirmed
       || (hasLease && effects.now < leaseEnd && hasCommittedInCurrentTerm)
     guard !isCertain else {
-      return answer(request.number, of: origin, registers.apply(request.command), &effects)
+      return respond(request.number, of: origin, registers.apply(request.command), &effects)
     }
     pendingReads.append(PendingRead(request: request, origin: origin, round: round + 1))
     broadcastHeartbeat(&effects)
@@ -140,7 +141,7 @@ extension RaftNode {
     guard hasCommittedInCurrentTerm else { return }
     while let first = pendingReads.first, first.round <= confirmed {
       pendingReads.removeFirst()
-      answer(
+      respond(
         first.request.number, of: first.origin, registers.apply(first.request.command), &effects)
     }
   }

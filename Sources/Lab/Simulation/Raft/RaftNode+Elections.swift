@@ -22,7 +22,7 @@ extension RaftNode {
       persistHardState(&effects)
     }
     if isLeader {
-      effects.tell("steps down in term \(currentTerm)")
+      effects.trace("steps down in term \(currentTerm)")
       effects.cancelTimer(Self.heartbeatTimer)
     }
     (role, self.leader, leaseEnd) = (.follower, leader, .min)
@@ -37,7 +37,7 @@ extension RaftNode {
       becomeFollower(sender, in: currentTerm, &effects)
     } else if leader != sender {
       leader = sender
-      effects.tell("follows n\(sender + 1) in term \(currentTerm)")
+      effects.trace("follows n\(sender + 1) in term \(currentTerm)")
     }
     lastLeaderContact = effects.now
     effects.setTimer(Self.electionTimer, after: electionTimeout)
@@ -61,7 +61,7 @@ extension RaftNode {
   private mutating func campaign(_ effects: inout Changes) {
     guard options.usesPreVote else { return startElection(isTransfer: false, &effects) }
     (role, leader) = (.preCandidate, nil)
-    effects.tell("election timeout; sends PreVote for term \(currentTerm + 1)")
+    effects.trace("election timeout; sends PreVote for term \(currentTerm + 1)")
     requestVotes(in: currentTerm + 1, isPreVote: true, isTransfer: false, &effects)
   }
 
@@ -70,7 +70,7 @@ extension RaftNode {
   package mutating func startElection(isTransfer: Bool, _ effects: inout Changes) {
     (role, leader, currentTerm, votedFor) = (.candidate, nil, currentTerm + 1, id)
     persistHardState(&effects)
-    effects.tell("becomes candidate; sends RequestVote for term \(currentTerm)")
+    effects.trace("becomes candidate; sends RequestVote for term \(currentTerm)")
     requestVotes(in: currentTerm, isPreVote: false, isTransfer: isTransfer, &effects)
   }
 
@@ -104,7 +104,7 @@ extension RaftNode {
     if isGranted, !isPreVote {
       votedFor = candidate
       persistHardState(&effects)
-      effects.tell("votes for n\(candidate + 1) in term \(currentTerm)")
+      effects.trace("votes for n\(candidate + 1) in term \(currentTerm)")
       effects.setTimer(Self.electionTimer, after: electionTimeout)
     }
     // A node grants a pre-vote for the requested term without changing its own.
@@ -161,7 +161,7 @@ extension RaftNode {
     assert(role == .candidate, "only a candidate becomes leader (Figure 4)")
     assert(electionResult == .won, "a leader has the votes of a majority (§5.2)")
     (role, leader) = (.leader, id)
-    effects.tell("becomes leader in term \(currentTerm)")
+    effects.trace("becomes leader in term \(currentTerm)")
     for node in membership.progress.indices {
       guard let known = membership.progress[node] else { continue }
       membership.progress[node] = Progress(nextIndex: log.lastIndex + 1, isLearner: known.isLearner)
@@ -185,7 +185,7 @@ extension RaftNode {
       node == own || membership[node]?.isRecentlyActive == true
     }
     guard result == .won else {
-      effects.tell("has lost contact with the majority")
+      effects.trace("has lost contact with the majority")
       return becomeFollower(nil, in: currentTerm, &effects)
     }
     for node in membership.progress.indices where node != id {

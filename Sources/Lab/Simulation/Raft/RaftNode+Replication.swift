@@ -77,11 +77,11 @@ extension RaftNode {
   /// Updates a follower's progress. After a rejection the leader lowers `nextIndex` and retries
   /// (§5.3).
   mutating func handleResponse(
-    _ answer: RaftMessage.Content, of sender: Int, _ effects: inout Changes
+    _ response: RaftMessage.Content, of sender: Int, _ effects: inout Changes
   ) {
     guard membership[sender] != nil else { return }
     membership.progress[sender]?.isRecentlyActive = true
-    switch answer {
+    switch response {
     case .appendAccepted(let index): handleAppendAccepted(index, of: sender, &effects)
     case .appendRejected(let index, let hintIndex, let hintTerm):
       let hint =
@@ -90,13 +90,13 @@ extension RaftNode {
       if membership.progress[sender]?.reject(index, hint: hint) == true {
         sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
-    case .heartbeatResponse(let answered):
+    case .heartbeatResponse(let confirmedRound):
       membership.progress[sender]?.isPaused = false
       if let known = membership[sender], known.matchIndex < log.lastIndex || known.state == .probe {
         sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
-      if let known = membership[sender], answered > known.round {
-        membership.progress[sender]?.round = answered
+      if let known = membership[sender], confirmedRound > known.round {
+        membership.progress[sender]?.round = confirmedRound
         serveConfirmedReads(&effects)
       }
     default: break
@@ -193,14 +193,14 @@ extension RaftNode {
     commitIndex = index
     while lastApplied < commitIndex, let entry = log[lastApplied + 1] {
       lastApplied += 1
-      let answer =
+      let response =
         entry.request == 0
         ? registers.apply(entry.command)
-        : registers.apply(entry.command, handedOnAs: entry.request)
-      if isLeader { answerApplied(answer, &effects) }
+        : registers.apply(entry.command, forwardedAs: entry.request)
+      if isLeader { respondToApplied(response, &effects) }
       switch entry.command {
       // A change that was forwarded twice is applied once.
-      case .change(let change) where answer != nil: apply(change, &effects)
+      case .change(let change) where response != nil: apply(change, &effects)
       case .endChange: endChange(&effects)
       default: break
       }
@@ -210,13 +210,13 @@ extension RaftNode {
 
   /// The reason to reject a membership command, or nil. Only one change may be in progress (thesis
   /// §4.1).
-  func refusal(of command: Command) -> String? {
+  func rejectionReason(of command: Command) -> String? {
     let isBusy = pendingChangeIndex > lastApplied
     switch command {
     case .endChange where !membership.isJoint: return "no joint configuration is in effect"
     case .endChange where !isBusy: return nil
     case .change(let change) where !isBusy && !membership.isJoint:
-      do throws(Membership.Refusal) {
+      do throws(Membership.ChangeError) {
         _ = try membership(after: change)
         return nil
       } catch { return error.reason }
@@ -225,19 +225,21 @@ extension RaftNode {
     }
   }
 
-  private func membership(after change: MembershipChange) throws(Membership.Refusal) -> Membership {
+  private func membership(after change: MembershipChange) throws(Membership.ChangeError)
+    -> Membership
+  {
     let (steps, next) = (change.steps, log.lastIndex + 1)
-    guard !steps.isEmpty else { throw Membership.Refusal("the change is empty") }
+    guard !steps.isEmpty else { throw Membership.ChangeError("the change is empty") }
     return steps.count > 1 || change.waitsForEnd
       ? try membership.enteringJoint(with: steps, next: next, autoLeave: !change.waitsForEnd)
       : try membership.simpleChange(by: steps, next: next)
   }
 
   private mutating func apply(_ change: MembershipChange, _ effects: inout Changes) {
-    do throws(Membership.Refusal) {
+    do throws(Membership.ChangeError) {
       switchMembership(to: try membership(after: change), &effects)
       if isLeader, membership.autoLeave { append(.endChange, &effects) }
-    } catch { effects.tell("rejects the membership change: \(error.reason)") }
+    } catch { effects.trace("rejects the membership change: \(error.reason)") }
   }
 
   private mutating func endChange(_ effects: inout Changes) {
@@ -249,7 +251,7 @@ extension RaftNode {
   private mutating func switchMembership(to new: Membership, _ effects: inout Changes) {
     let old = membership
     membership = new
-    effects.tell("applies the configuration \(membership)")
+    effects.trace("applies the configuration \(membership)")
     guard isLeader else { return }
     // The lease was confirmed by a majority of the old configuration.
     (leaseEnd, roundStarts) = (.min, [])
@@ -306,7 +308,7 @@ extension RaftNode {
     }
     restore(new)
     rewriteLog(&effects)
-    effects.tell("installs a snapshot up to index \(new.index)")
+    effects.trace("installs a snapshot up to index \(new.index)")
     send(.appendAccepted(index: log.lastIndex), to: sender, &effects)
   }
 }

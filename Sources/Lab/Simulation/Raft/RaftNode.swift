@@ -128,7 +128,7 @@ package struct RaftNode: NodeLogic {
 
   // Message handling.
 
-  package static func words(for message: RaftMessage) -> String { message.words }
+  package static func summary(for message: RaftMessage) -> String { message.summary }
 
   func send(_ content: RaftMessage.Content, to node: Int, _ effects: inout Changes) {
     effects.send(RaftMessage(term: currentTerm, content: content), to: node)
@@ -169,7 +169,7 @@ package struct RaftNode: NodeLogic {
     case .timeoutNow:
       if membership.isVoter(id), !isLeader { startElection(isTransfer: true, &effects) }
     case .forward(let request): take(request, from: sender, &effects)
-    case .answer(let request, let answer): effects.reply(answer, to: request)
+    case .forwardResponse(let request, let response): effects.reply(response, to: request)
     }
   }
 
@@ -192,7 +192,7 @@ package struct RaftNode: NodeLogic {
       }
     case .requestVote(_, _, true, _):
       send(.requestVoteResponse(isGranted: false, isPreVote: true), to: sender, &effects)
-    case .answer(let request, let answer): effects.reply(answer, to: request)
+    case .forwardResponse(let request, let response): effects.reply(response, to: request)
     default: break
     }
   }

@@ -9,7 +9,7 @@ package struct RaftOptions: Equatable, Sendable {
     /// The leader and this many followers have stored the write: semi-synchronous replication.
     case followers(Int)
     /// All members have stored the write: synchronous replication.
-    case everybody
+    case all
   }
 
   /// How the leader verifies its leadership before it serves a read.

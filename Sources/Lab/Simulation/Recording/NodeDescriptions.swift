@@ -26,7 +26,7 @@ extension RingNode {
   /// The values of the first keys, and the number of stored hints.
   var storeDescription: FigureText {
     let values = keyedCells.prefix(4).map { key, cell in
-      switch cell.answer {
+      switch cell.readResult {
       case .siblings(let values): "k\(key)=\(values)"
       case .value(let value?): "k\(key)=\(value)"
       default: "k\(key)"

@@ -21,7 +21,7 @@ package struct Recorder<Node: NodeLogic>: Sendable {
     describe: @escaping @Sendable (Node) -> FigureText
   ) {
     (recording, self.describe) = (Recording(title), describe)
-    world.trace.isTold = true
+    world.trace.isEnabled = true
     observe(&world)
   }
 
@@ -29,7 +29,7 @@ package struct Recorder<Node: NodeLogic>: Sendable {
   /// - Parameter node: the only node that can have changed; nil for any.
   package mutating func observe(_ world: inout World<Node>, node: Int? = nil) {
     recording.record(world.trace.lines)
-    world.trace.forgetLines()
+    world.trace.clearLines()
     for index in node.map({ $0..<$0 + 1 }) ?? world.members.indices {
       let status: Recording.NodeState.Status =
         switch world.members[index].state {
@@ -56,7 +56,7 @@ package struct Recorder<Node: NodeLogic>: Sendable {
     _ node: Int, for command: Command, label: String? = nil, client: String = "client",
     in world: inout World<Node>
   ) {
-    requests[world.ask(node, for: command)] = recording.operations.count
+    requests[world.submit(node, for: command)] = recording.operations.count
     recording.operations.append(
       .init(client: client, request: label ?? command.requestText, start: world.now))
   }
@@ -70,7 +70,7 @@ package struct Recorder<Node: NodeLogic>: Sendable {
       if case .step(let node) = result { observe(&world, node: node) }
       for reply in world.takeReplies() {
         guard let index = requests.removeValue(forKey: reply.request) else { continue }
-        recording.operations[index].finish(with: reply.answer, at: world.now)
+        recording.operations[index].finish(with: reply.result, at: world.now)
       }
       if isDone(world) { break }
     }
@@ -84,10 +84,10 @@ package struct Recorder<Node: NodeLogic>: Sendable {
 }
 
 extension Recording.Operation {
-  mutating func finish(with answer: Answer, at time: Tick) {
+  mutating func finish(with reply: CommandResult, at time: Tick) {
     end = time
     (response, hasSucceeded) =
-      switch answer {
+      switch reply {
       case .done: ("ok", true)
       case .value(let value): (value.map { "\($0)" } ?? "no value", true)
       case .siblings(let values): ("siblings \(values)", true)

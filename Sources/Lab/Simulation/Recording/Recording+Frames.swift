@@ -2,7 +2,7 @@ import EngineAPI
 
 extension Recording {
   /// An event that can become a frame of the playback.
-  private struct Moment {
+  private struct Keyframe {
     /// The priority of an event. Lower ranks are kept first if there are too many keyframes.
     enum Rank: Int, CaseIterable {
       case fault, state, client, message
@@ -27,11 +27,11 @@ extension Recording {
   /// One frame for each fault, and for as many state changes, responses and messages as fit.
   /// - Parameter window: the time that the lanes span; nil for the whole run.
   package func frames(limit: Int = 40, window: Tick? = nil) -> [Playback.Frame] {
-    let (moments, messages) = (moments(limit: limit), messages)
-    guard let start = changes.first?.time, let end = moments.last?.time else { return [] }
+    let (keyframes, messages) = (keyframes(limit: limit), messages)
+    guard let start = changes.first?.time, let end = keyframes.last?.time else { return [] }
     let length = max(1, min(window ?? .max, end - start))
-    return moments.map { moment in
-      let now = moment.time
+    return keyframes.map { keyframe in
+      let now = keyframe.time
       let left = max(start, now - length)
       let header: FigureText = "\(title, .accent)  \("t=" + Self.text(now), .dim)"
       let parts: [Figure] = [
@@ -39,8 +39,8 @@ extension Recording {
         .lanes(lanes(in: left...left + length, at: now)),
       ]
       return Playback.Frame(
-        "\(Self.text(now)): \(moment.caption)",
-        .stack(parts + Self.table(of: messages, at: now)), isFault: moment.rank == .fault)
+        "\(Self.text(now)): \(keyframe.caption)",
+        .stack(parts + Self.table(of: messages, at: now)), isFault: keyframe.rank == .fault)
     }
   }
 
@@ -52,16 +52,16 @@ extension Recording {
 
   // MARK: - Choosing keyframes
 
-  private func moments(limit: Int) -> [Moment] {
-    let all = allMoments
-    var kept: [Tick: Moment] = [:]
-    for rank in Moment.Rank.allCases {
-      var byTime: [Tick: Moment] = [:]
-      for moment in all where moment.rank == rank && kept[moment.time] == nil {
-        if byTime[moment.time] == nil {
-          byTime[moment.time] = moment
+  private func keyframes(limit: Int) -> [Keyframe] {
+    let all = allKeyframes
+    var kept: [Tick: Keyframe] = [:]
+    for rank in Keyframe.Rank.allCases {
+      var byTime: [Tick: Keyframe] = [:]
+      for keyframe in all where keyframe.rank == rank && kept[keyframe.time] == nil {
+        if byTime[keyframe.time] == nil {
+          byTime[keyframe.time] = keyframe
         } else if rank == .fault {
-          byTime[moment.time]?.caption += "; " + moment.caption
+          byTime[keyframe.time]?.caption += "; " + keyframe.caption
         }
       }
       let candidates = byTime.values.sorted { $0.time < $1.time }
@@ -71,8 +71,8 @@ extension Recording {
       let count = min(room, candidates.count)
       for index in 0..<count {
         // Pick evenly spaced candidates, always including the last.
-        let moment = candidates[(index + 1) * candidates.count / count - 1]
-        kept[moment.time] = moment
+        let keyframe = candidates[(index + 1) * candidates.count / count - 1]
+        kept[keyframe.time] = keyframe
       }
     }
     for response in all where response.rank == .client && kept[response.time]?.rank == .state {
@@ -81,25 +81,25 @@ extension Recording {
     return kept.values.sorted { $0.time < $1.time }
   }
 
-  private var allMoments: [Moment] {
-    var moments = lines.map { line in
-      let route = line.place.replacing("⇥", with: "→")
+  private var allKeyframes: [Keyframe] {
+    var keyframes = lines.map { line in
+      let route = line.location.replacing("⇥", with: "→")
       return line.kind == .fault
-        ? Moment(time: line.time, rank: .fault, caption: line.words)
-        : Moment(time: line.time, rank: .message, caption: "\(route): \(line.words)")
+        ? Keyframe(time: line.time, rank: .fault, caption: line.words)
+        : Keyframe(time: line.time, rank: .message, caption: "\(route): \(line.words)")
     }
     for change in changes.dropFirst(nodeCount) {
       let caption = "\(Self.name(change.node)): \(change.state.text.plain)"
-      moments.append(Moment(time: change.time, rank: .state, caption: caption))
+      keyframes.append(Keyframe(time: change.time, rank: .state, caption: caption))
     }
     for operation in operations {
       let request = "\(operation.client): \(operation.request)"
-      moments.append(Moment(time: operation.start, rank: .message, caption: request))
+      keyframes.append(Keyframe(time: operation.start, rank: .message, caption: request))
       guard let end = operation.end else { continue }
-      moments.append(
-        Moment(time: end, rank: .client, caption: "\(request) → \(operation.response)"))
+      keyframes.append(
+        Keyframe(time: end, rank: .client, caption: "\(request) → \(operation.response)"))
     }
-    return moments
+    return keyframes
   }
 
   // MARK: - Nodes

@@ -1,4 +1,5 @@
 import ConsistencyCheckers
+import EngineAPI
 
 /// The history of client requests and responses, which is the only input of the consistency
 /// checkers.
@@ -12,7 +13,7 @@ struct ClientHistory: Equatable, Sendable {
     var node: Int
     var command: Command
     /// The response; nil if none arrived.
-    var answer: Answer?
+    var response: CommandResult?
     /// The positions of the call and its completion in the order of all such events.
     var call: Int
     var end: Int?
@@ -21,7 +22,7 @@ struct ClientHistory: Equatable, Sendable {
 
     /// Whether the client received a successful response.
     var hasSucceeded: Bool {
-      switch answer {
+      switch response {
       case nil, .refused, .unreachable: false
       default: true
       }
@@ -29,21 +30,21 @@ struct ClientHistory: Equatable, Sendable {
   }
 
   private(set) var operations: [Operation] = []
-  private var momentCount = 0
+  private var eventCount = 0
 
   /// - Returns: the index of the new operation.
   mutating func begin(_ command: Command, by process: Int, at node: Int, _ now: Tick) -> Int {
-    momentCount += 1
+    eventCount += 1
     operations.append(
       Operation(
-        process: process, node: node, command: command, call: momentCount, callTime: now))
+        process: process, node: node, command: command, call: eventCount, callTime: now))
     return operations.count - 1
   }
 
-  mutating func end(_ operation: Int, with answer: Answer, _ now: Tick) {
-    momentCount += 1
-    operations[operation].answer = answer
-    operations[operation].end = momentCount
+  mutating func end(_ operation: Int, with response: CommandResult, _ now: Tick) {
+    eventCount += 1
+    operations[operation].response = response
+    operations[operation].end = eventCount
     operations[operation].endTime = now
   }
 
@@ -64,7 +65,7 @@ struct ClientHistory: Equatable, Sendable {
 
   /// A description of the linearizability violation, or of an undecided check; nil if the history
   /// is linearizable.
-  var unorderedRead: String? {
+  var linearizabilityViolation: String? {
     switch registers.history.isLinearizable {
     case true?: nil
     case false?:
@@ -100,7 +101,7 @@ extension ClientHistory.Operation {
   /// The operation in the register checker's terms; nil if it was rejected or carries no
   /// information.
   fileprivate var registerAction: RegisterHistory.Action? {
-    switch (command, answer) {
+    switch (command, response) {
     case (_, .refused?): nil
     case (.read, .value(let value)?): .read(found: value)
     case (.write(_, let value), _): .write(value)
@@ -111,4 +112,12 @@ extension ClientHistory.Operation {
     default: nil
     }
   }
+}
+
+extension ClientHistory: RenamedJSONKeys {
+  static let jsonKeys = ["eventCount": "momentCount"]
+}
+
+extension ClientHistory.Operation: RenamedJSONKeys {
+  static let jsonKeys = ["response": "answer"]
 }

@@ -1,8 +1,8 @@
 import EngineAPI
 
 /// The results of `\shake`, which runs a number of random fault schedules.
-public struct NemesisReport: Snapshot {
-  struct Break: Equatable, Sendable {
+public struct NemesisReport: ViewModel {
+  struct Violation: Equatable, Sendable {
     /// The violated property, such as `durability`.
     var property: String
     var count: Int
@@ -14,7 +14,7 @@ public struct NemesisReport: Snapshot {
   var operationCount: Int
   /// The total number of events in all runs.
   public internal(set) var eventCount: Int
-  var breaks: [Break]
+  var breaks: [Violation]
   /// For each notable event, the number of runs in which it occurred.
   var occurrences: [String: Int]
   /// The first failing schedule, minimized. `witness` describes its violation.
@@ -106,7 +106,7 @@ public enum Nemesis {
     var first: Schedule?
     for seed in seeds {
       guard !interrupt.isSet else { throw .interrupted() }
-      let schedule = Schedule.drawn(subject, seed: seed, duration: duration)
+      let schedule = Schedule.random(subject, seed: seed, duration: duration)
       let result = schedule.run()
       report.operationCount += result.history.operations.count
       report.eventCount += result.eventCount
@@ -114,8 +114,8 @@ public enum Nemesis {
       guard let broken = result.broken else { continue }
       first = first ?? schedule
       let property = String(broken.prefix { $0 != ":" })
-      if let place = report.breaks.firstIndex(where: { $0.property == property }) {
-        report.breaks[place].count += 1
+      if let index = report.breaks.firstIndex(where: { $0.property == property }) {
+        report.breaks[index].count += 1
       } else {
         report.breaks.append(.init(property: property, count: 1, firstSeed: seed))
       }
@@ -130,14 +130,14 @@ public enum Nemesis {
   }
 
   /// Parses and runs a saved schedule.
-  public static func replay(_ text: String) throws(EngineError) -> any Snapshot {
+  public static func replay(_ text: String) throws(EngineError) -> any ViewModel {
     let schedule = try Schedule(parsing: text)
     return ReplayReport(schedule: schedule, result: schedule.run())
   }
 }
 
 /// The result of `\replay`.
-struct ReplayReport: Snapshot {
+struct ReplayReport: ViewModel {
   var schedule: Schedule
   var result: SimulationResult
 
@@ -154,13 +154,13 @@ struct ReplayReport: Snapshot {
 
   func figure() -> Figure {
     let history = result.history
-    let answered = history.operations.count { $0.hasSucceeded }
+    let successCount = history.operations.count { $0.hasSucceeded }
     return .panel(
       Figure.Panel(
         title: "replay", subject: "\(schedule.subject)", facts: ["seed \(schedule.seed)"],
         body: .stack([
           .text(
-            "\(answered) of \(counted(history.operations.count, "operation")) completed, "
+            "\(successCount) of \(counted(history.operations.count, "operation")) completed, "
               + "\(counted(result.eventCount, "event")), trace "
               + "\(String(result.traceHash, radix: 16))"),
           .table(

@@ -34,7 +34,7 @@ struct NetworkProfile: Equatable, Sendable {
 }
 
 extension Network {
-  mutating func set(_ weather: NetworkProfile) {
-    (latency, keepsOrder) = (weather.latency, weather.keepsOrder)
+  mutating func set(_ profile: NetworkProfile) {
+    (latency, keepsOrder) = (profile.latency, profile.keepsOrder)
   }
 }

@@ -13,7 +13,7 @@ enum RaftSimulation {
     switch subject.replication {
     case .asynchronous: (options.acknowledgement, options.reads) = (.leader, .local)
     case .semiSynchronous: (options.acknowledgement, options.reads) = (.followers(1), .local)
-    case .synchronous: (options.acknowledgement, options.reads) = (.everybody, .local)
+    case .synchronous: (options.acknowledgement, options.reads) = (.all, .local)
     case .raft, .quorum: break
     }
     return options
@@ -21,7 +21,7 @@ enum RaftSimulation {
 
   /// Randomizes the options by seed, because correctness must not depend on them. Narrow election
   /// timeout ranges expose more bugs than the defaults.
-  static func vary(_ options: inout RaftOptions, _ seed: UInt64) {
+  static func randomize(_ options: inout RaftOptions, _ seed: UInt64) {
     var random = RandomStreams.stream("options", seed)
     options.usesPreVote = random.chance(1, in: 2)
     options.checksQuorum = random.chance(1, in: 2)
@@ -53,7 +53,7 @@ enum RaftSimulation {
     -> SimulationResult
   {
     var options = options(for: schedule.subject)
-    vary(&options, schedule.seed)
+    randomize(&options, schedule.seed)
     let isReplicated = schedule.subject.replication == .raft
     let changesNodes = isReplicated && schedule.seed % 3 == 0
     // Without pre-vote and quorum checks, removed nodes would keep deposing the leader. Snapshots
@@ -85,7 +85,7 @@ enum RaftSimulation {
       hasSnapshot = hasSnapshot || member.node.log.snapshotIndex > 0
       wasJoint = wasJoint || member.node.membership.isJoint
       return invariants.check(
-        member.node, life: member.life, world.effects.records,
+        member.node, life: member.incarnation, world.effects.records,
         isSynced: member.disk.busyUntil <= world.now)
     }
     let broken =
@@ -93,12 +93,12 @@ enum RaftSimulation {
     let end = trial.world
     let judged =
       broken ?? disagreement(in: end) ?? lostWrite(trial.history, invariants.committedCommands)
-      ?? (isReplicated ? trial.history.unorderedRead : nil)
+      ?? (isReplicated ? trial.history.linearizabilityViolation : nil)
     var occurrences: [String] = []
     if changeCount > 1 { occurrences.append("the leader changed") }
     if hasSnapshot { occurrences.append("a snapshot was taken") }
     if wasJoint { occurrences.append("a membership change used joint consensus") }
-    if trial.history.operations.contains(where: { $0.answer == nil }) {
+    if trial.history.operations.contains(where: { $0.response == nil }) {
       occurrences.append("at least one request went unanswered")
     }
     return SimulationResult(
@@ -126,7 +126,7 @@ enum RaftSimulation {
   static func lostWrite(_ history: ClientHistory, _ committed: [Command]) -> String? {
     let kept = Set(committed)
     let lost = history.operations.first { operation in
-      switch (operation.command, operation.answer) {
+      switch (operation.command, operation.response) {
       case (.write, .done?), (.compareAndSet, .swapped(true)?): !kept.contains(operation.command)
       default: false
       }

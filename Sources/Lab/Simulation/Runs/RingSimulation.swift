@@ -51,7 +51,7 @@ enum RingSimulation {
     _ = trial.settle(for: settlingTime)
     let end = trial.world
     var occurrences: [String] = []
-    if end.members.contains(where: { !$0.disk.records.isEmpty && $0.life > 1 }) {
+    if end.members.contains(where: { !$0.disk.records.isEmpty && $0.incarnation > 1 }) {
       occurrences.append("a node restarted")
     }
     if trial.history.operations.contains(where: { !$0.hasSucceeded }) {

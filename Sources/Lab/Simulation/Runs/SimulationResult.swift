@@ -21,7 +21,7 @@ extension Schedule {
   }
 
   /// Generates a random schedule from a seed.
-  static func drawn(
+  static func random(
     _ subject: SimulationSubject, seed: UInt64, nodeCount: Int = 5,
     duration: Tick = 3 * Ticks.second
   ) -> Schedule {

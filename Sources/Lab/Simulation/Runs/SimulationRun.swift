@@ -62,10 +62,10 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
       let operation = history.operations[index]
       var recorded = Recording.Operation(
         client: "c\(client + 1)", request: operation.command.requestText, start: operation.callTime)
-      if let answer = operation.answer, let end = operation.endTime {
-        recorded.finish(with: answer, at: end)
-      } else if operation.callTime + workload.patience <= world.now {
-        (recorded.end, recorded.response) = (operation.callTime + workload.patience, "timed out")
+      if let response = operation.response, let end = operation.endTime {
+        recorded.finish(with: response, at: end)
+      } else if operation.callTime + workload.timeout <= world.now {
+        (recorded.end, recorded.response) = (operation.callTime + workload.timeout, "timed out")
       }
       return recorded
     }
@@ -75,7 +75,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
   /// Sends a node a no-op request that triggers its protocol. No client waits for the response.
   mutating func begin(at node: Int) {
     world.step(node) { node, effects in
-      node.take(ClientRequest(number: 0, command: .nothing), &effects)
+      node.handle(ClientRequest(number: 0, command: .nothing), &effects)
     }
   }
 
@@ -90,10 +90,10 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
       case .nothing: continue
       case .reply: break
       case .wake(let number):
-        if let broken = wake(number, inspect) { return broken }
+        if let violation = wake(number, inspect) { return violation }
       case .step(let node):
         recorder?.observe(&world, node: node)
-        if let broken = inspect(world, node) { return broken }
+        if let violation = inspect(world, node) { return violation }
       }
       if !world.replies.isEmpty { takeReplies() }
     }
@@ -109,7 +109,7 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     world.network.set(.calm)
     for node in world.members.indices {
       world.apply(.start(node))
-      if let broken = inspect(world, node) { return broken }
+      if let violation = inspect(world, node) { return violation }
     }
     recorder?.observe(&world)
     return run(until: world.now + duration, inspect)
@@ -118,9 +118,9 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
   /// Handles a timer. Its number selects a client's next request, a client's timeout, or a fault.
   private mutating func wake(_ number: Int, _ inspect: (World<Node>, Int) -> String?) -> String? {
     if number < clients.count {
-      ask(number)
+      sendRequest(number)
     } else if number < 2 * clients.count {
-      giveUp(number - clients.count)
+      timeOut(number - clients.count)
     } else {
       let fault = steps[number - 2 * clients.count].fault
       world.apply(fault)
@@ -130,23 +130,23 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     return nil
   }
 
-  private mutating func ask(_ client: Int) {
+  private mutating func sendRequest(_ client: Int) {
     guard clients[client].operation == nil, operationCount < workload.operationCountMax,
       world.now <= lastCall
     else { return }
     operationCount += 1
-    let command = draw()
-    let node = place(of: client, for: command)
+    let command = randomCommand()
+    let node = targetNode(of: client, for: command)
     let operation = history.begin(command, by: clients[client].process, at: node, world.now)
     clients[client].operation = operation
     if recorder != nil { recordedClients[operation] = client }
-    operations[world.ask(node, for: command)] = client
-    world.wake(at: world.now + workload.patience, with: clients.count + client)
+    operations[world.submit(node, for: command)] = client
+    world.wake(at: world.now + workload.timeout, with: clients.count + client)
   }
 
-  private mutating func draw() -> Command {
+  private mutating func randomCommand() -> Command {
     if workload.changeShare > 0, world.random.clients.unit() < workload.changeShare {
-      return .change(drawChange())
+      return .change(randomChange())
     }
     let key = world.random.clients.below(workload.keyCount)
     let kind = world.random.clients.unit()
@@ -163,11 +163,11 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
   }
 
   /// Generates a random membership change of up to three nodes.
-  private mutating func drawChange() -> MembershipChange {
+  private mutating func randomChange() -> MembershipChange {
     var change = MembershipChange()
     for _ in 0..<1 + world.random.clients.below(3) {
       let node = world.random.clients.below(world.nodeCount)
-      guard !change.names(node) else { continue }
+      guard !change.includes(node) else { continue }
       switch world.random.clients.below(5) {
       case 0, 1: change.removed.insert(node)
       case 2: change.learners.insert(node)
@@ -177,10 +177,10 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     return change
   }
 
-  private mutating func place(of client: Int, for command: Command) -> Int {
+  private mutating func targetNode(of client: Int, for command: Command) -> Int {
     let drawn = world.random.clients.below(world.nodeCount)
-    return switch workload.place {
-    case .ownNode: client % world.nodeCount
+    return switch workload.routing {
+    case .sticky: client % world.nodeCount
     case .anyNode: drawn
     case .node(let node): node
     case .front(let nodes): nodes.lowerBound + client % nodes.count
@@ -191,9 +191,9 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
 
   /// Abandons a client's operation if it has timed out. The timer may belong to an operation that
   /// has already completed.
-  private mutating func giveUp(_ client: Int) {
+  private mutating func timeOut(_ client: Int) {
     guard let operation = clients[client].operation,
-      world.now - history.operations[operation].callTime >= workload.patience
+      world.now - history.operations[operation].callTime >= workload.timeout
     else { return }
     clients[client] = Client(process: processCount)
     processCount += 1
@@ -204,9 +204,9 @@ struct SimulationRun<Node: NodeLogic>: Sendable {
     for reply in world.takeReplies() {
       guard let client = operations.removeValue(forKey: reply.request),
         let operation = clients[client].operation,
-        history.operations[operation].answer == nil, isCurrent(reply.request, of: operation)
+        history.operations[operation].response == nil, isCurrent(reply.request, of: operation)
       else { continue }
-      history.end(operation, with: reply.answer, world.now)
+      history.end(operation, with: reply.result, world.now)
       clients[client].operation = nil
       world.wake(
         at: world.now + workload.pause.draw(&world.random.clients), with: client)

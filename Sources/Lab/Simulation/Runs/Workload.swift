@@ -1,8 +1,8 @@
 /// The behavior of the clients in a simulation run.
 struct Workload: Equatable, Sendable {
-  enum Place: Equatable, Sendable {
+  enum Routing: Equatable, Sendable {
     /// Each client sticks to one node.
-    case ownNode
+    case sticky
     /// Each request goes to a random node, as with a client that has no sticky session.
     case anyNode
     /// All clients use the given node.
@@ -15,11 +15,11 @@ struct Workload: Equatable, Sendable {
 
   var clientCount: Int
   var keyCount = 2
-  var place = Place.ownNode
+  var routing = Routing.sticky
   /// A client's think time between a response and its next request.
   var pause = Latency.uniform(5 * Ticks.millisecond, 40 * Ticks.millisecond)
   /// How long a client waits for a response.
-  var patience = Ticks.second
+  var timeout = Ticks.second
   var operationCountMax = 200
   var writeShare = 0.4
   var swapShare = 0.1

@@ -12,13 +12,13 @@ package struct HeavyHitters<Key: Comparable & Sendable>: Sendable {
 
   package init(counterCount: Int) { self.counterCount = counterCount }
 
-  package mutating func note(_ key: Key) {
-    if let place = counters.firstIndex(where: { $0.key == key }) {
-      counters[place].count += 1
+  package mutating func record(_ key: Key) {
+    if let index = counters.firstIndex(where: { $0.key == key }) {
+      counters[index].count += 1
     } else if counters.count < counterCount {
       counters.append((key, 1))
-    } else if let place = counters.indices.min(by: { counters[$0].count < counters[$1].count }) {
-      counters[place] = (key, counters[place].count + 1)
+    } else if let index = counters.indices.min(by: { counters[$0].count < counters[$1].count }) {
+      counters[index] = (key, counters[index].count + 1)
     }
   }
 

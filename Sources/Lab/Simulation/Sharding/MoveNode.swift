@@ -25,12 +25,12 @@ struct MoveNode: NodeLogic {
   enum Phase: Int, Equatable, Sendable { case idle, copying, fencing, moved }
 
   enum Message: Equatable, Sendable {
-    case ask(Int, Command, epoch: Int)
-    case answer(Int, Answer)
+    case request(Int, Command, epoch: Int)
+    case response(Int, CommandResult)
     /// The request was not executed, because this shard does not own the keys in that epoch.
-    case elsewhere(Int)
-    case whoHas
-    case has(node: Int, epoch: Int)
+    case wrongShard(Int)
+    case lookUpOwner
+    case owner(node: Int, epoch: Int)
     case copy
     case image(Registers, count: Int)
     case tail([Command], after: Int)
@@ -44,13 +44,13 @@ struct MoveNode: NodeLogic {
   }
 
   enum Record: Equatable, Sendable {
-    case did(Command, epoch: Int)
+    case executed(Command, epoch: Int)
     case image(Registers, count: Int)
     case fenced(epoch: Int)
     case serves(epoch: Int)
     case phase(Phase)
 
-    var command: Command? { if case .did(let command, _) = self { command } else { nil } }
+    var command: Command? { if case .executed(let command, _) = self { command } else { nil } }
     var imageCount: Int? { if case .image(_, let count) = self { count } else { nil } }
   }
 
@@ -73,10 +73,10 @@ struct MoveNode: NodeLogic {
   private(set) var phase = Phase.idle
 
   // Front state.
-  private var known = (node: MoveNode.source, epoch: 1)
-  private var waiting: [Waiting] = []
+  private var cachedOwner = (node: MoveNode.source, epoch: 1)
+  private var waiting: [PendingRequest] = []
 
-  private struct Waiting: Equatable, Sendable {
+  private struct PendingRequest: Equatable, Sendable {
     var request: ClientRequest
     /// Whether the shard rejected the request without executing it, so that it can be retried at
     /// the new owner.
@@ -92,7 +92,7 @@ struct MoveNode: NodeLogic {
     self = MoveNode(id: id, fences: fences, copyingTime: copyingTime)
     for record in records {
       switch record {
-      case .did(let command, _): apply(command)
+      case .executed(let command, _): apply(command)
       case .image(let registers, let count):
         (self.registers, self.count, hasImage) = (registers, count, true)
       case .fenced: epoch = nil
@@ -106,7 +106,7 @@ struct MoveNode: NodeLogic {
   }
 
   @discardableResult
-  private mutating func apply(_ command: Command) -> Answer {
+  private mutating func apply(_ command: Command) -> CommandResult {
     if !command.isRead {
       count += 1
       log.append(command)
@@ -116,18 +116,19 @@ struct MoveNode: NodeLogic {
 
   // Front role.
 
-  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {
+  mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     if id == Self.directory { return set(.copying, &effects) }
-    waiting.append(Waiting(request: request))
-    effects.send(.ask(request.number, request.command, epoch: known.epoch), to: known.node)
+    waiting.append(PendingRequest(request: request))
+    effects.send(
+      .request(request.number, request.command, epoch: cachedOwner.epoch), to: cachedOwner.node)
   }
 
   mutating func wake(_ timer: Int, _ effects: inout Changes) {
     effects.setTimer(0, after: Self.interval)
     if id == Self.directory {
-      sayWhatIsDue(&effects)
+      sendPhaseCommand(&effects)
     } else {
-      effects.send(.whoHas, to: Self.directory)
+      effects.send(.lookUpOwner, to: Self.directory)
     }
   }
 
@@ -137,10 +138,10 @@ struct MoveNode: NodeLogic {
     guard phase.rawValue > self.phase.rawValue else { return }
     self.phase = phase
     effects.write(.phase(phase))
-    sayWhatIsDue(&effects)
+    sendPhaseCommand(&effects)
   }
 
-  private func sayWhatIsDue(_ effects: inout Changes) {
+  private func sendPhaseCommand(_ effects: inout Changes) {
     switch phase {
     case .idle, .moved: break
     case .copying: effects.send(.copy, to: Self.source)
@@ -152,35 +153,35 @@ struct MoveNode: NodeLogic {
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
     switch message {
-    case .ask(let number, let command, let epoch):
-      guard epoch == self.epoch else { return effects.send(.elsewhere(number), to: sender) }
-      if !command.isRead { effects.write(.did(command, epoch: epoch)) }
-      effects.send(.answer(number, apply(command)), to: sender)
-    case .answer(let number, let answer):
+    case .request(let number, let command, let epoch):
+      guard epoch == self.epoch else { return effects.send(.wrongShard(number), to: sender) }
+      if !command.isRead { effects.write(.executed(command, epoch: epoch)) }
+      effects.send(.response(number, apply(command)), to: sender)
+    case .response(let number, let result):
       waiting.removeAll { $0.request.number == number }
-      effects.reply(answer, to: number)
-    case .elsewhere(let number):
-      for place in waiting.indices where waiting[place].request.number == number {
-        waiting[place].isRefused = true
+      effects.reply(result, to: number)
+    case .wrongShard(let number):
+      for index in waiting.indices where waiting[index].request.number == number {
+        waiting[index].isRefused = true
       }
-      effects.send(.whoHas, to: Self.directory)
-    case .whoHas:
+      effects.send(.lookUpOwner, to: Self.directory)
+    case .lookUpOwner:
       let hasMoved = phase == .moved
       effects.send(
-        .has(node: hasMoved ? Self.target : Self.source, epoch: hasMoved && fences ? 2 : 1),
+        .owner(node: hasMoved ? Self.target : Self.source, epoch: hasMoved && fences ? 2 : 1),
         to: sender)
-    case .has(let node, let epoch):
-      known = (node, epoch)
-      for place in waiting.indices where waiting[place].isRefused {
-        waiting[place].isRefused = false
-        let request = waiting[place].request
-        effects.send(.ask(request.number, request.command, epoch: epoch), to: node)
+    case .owner(let node, let epoch):
+      cachedOwner = (node, epoch)
+      for index in waiting.indices where waiting[index].isRefused {
+        waiting[index].isRefused = false
+        let request = waiting[index].request
+        effects.send(.request(request.number, request.command, epoch: epoch), to: node)
       }
-    default: move(message, from: sender, &effects)
+    default: handleMigration(message, from: sender, &effects)
     }
   }
 
-  private mutating func move(
+  private mutating func handleMigration(
     _ message: Message, from sender: Int, _ effects: inout Changes
   ) {
     switch message {
@@ -199,7 +200,7 @@ struct MoveNode: NodeLogic {
     case .tail(let commands, let before):
       guard hasImage, epoch == nil, before <= count else { return }
       for command in commands.dropFirst(count - before) {
-        effects.write(.did(command, epoch: 0))
+        effects.write(.executed(command, epoch: 0))
         apply(command)
       }
       effects.send(.stored(count), to: Self.source)
@@ -228,13 +229,13 @@ struct MoveNode: NodeLogic {
     }
   }
 
-  static func words(for message: Message) -> String {
+  static func summary(for message: Message) -> String {
     switch message {
-    case .ask(_, let command, _): command.requestText
-    case .answer: "response"
-    case .elsewhere: "wrong shard"
-    case .whoHas: "look up the owner"
-    case .has(let node, let epoch): "the owner is n\(node + 1), epoch \(epoch)"
+    case .request(_, let command, _): command.requestText
+    case .response: "response"
+    case .wrongShard: "wrong shard"
+    case .lookUpOwner: "look up the owner"
+    case .owner(let node, let epoch): "the owner is n\(node + 1), epoch \(epoch)"
     case .copy: "start the copy"
     case .image(_, let count): "snapshot of \(counted(count, "write"))"
     case .tail(let commands, _): "log tail of \(counted(commands.count, "write"))"

@@ -10,21 +10,21 @@ struct MoveSimulation {
 
   struct Result {
     /// The linearizability violation that the checker found; nil if there is none.
-    var unordered: String?
+    var linearizabilityViolation: String?
     var lostCount = 0
     /// The number of epochs in which both shards accepted writes.
-    var disputedCount = 0
+    var splitBrainEpochCount = 0
     var isMoved = false
     /// The unavailability window, from fencing the source until the target starts serving.
     var pause: Tick = 0
     /// The time from the start of the migration until the source is fenced.
-    var copying: Tick = 0
+    var copyDuration: Tick = 0
     /// The times at which a shard or the directory processed an event during the migration.
     var steps: [Tick] = []
     var recording: Recording?
   }
 
-  private static let begin = 100 * Ticks.millisecond
+  private static let startTime = 100 * Ticks.millisecond
   private static let downTime = 60 * Ticks.millisecond
   private static let settlingTime = 600 * Ticks.millisecond
 
@@ -39,8 +39,8 @@ struct MoveSimulation {
       MoveNode(id: $0, fences: fences, copyingTime: copyingTime)
     }
     var workload = Workload(clientCount: 4)
-    (workload.place, workload.keyCount, workload.swapShare) = (.front(MoveNode.fronts), 3, 0)
-    (workload.writeShare, workload.patience) = (0.5, 300 * Ticks.millisecond)
+    (workload.routing, workload.keyCount, workload.swapShare) = (.front(MoveNode.fronts), 3, 0)
+    (workload.writeShare, workload.timeout) = (0.5, 300 * Ticks.millisecond)
     workload.pause = .uniform(2 * Ticks.millisecond, 20 * Ticks.millisecond)
     var steps: [Schedule.Step] = []
     if let crash {
@@ -50,19 +50,19 @@ struct MoveSimulation {
     }
     var trial = SimulationRun(
       World(nodes, latency: .constant(latency), seed: seed), workload, steps)
-    trial.lastCall = Self.begin + Self.settlingTime
+    trial.lastCall = Self.startTime + Self.settlingTime
     trial.start()
-    var (result, watch) = (Result(), MoveWatch())
-    _ = trial.run(until: Self.begin)
+    var (result, watch) = (Result(), MigrationObserver())
+    _ = trial.run(until: Self.startTime)
     if isRecorded { trial.record("a migration with fencing") { $0.migrationDescription } }
     trial.begin(at: MoveNode.directory)
-    _ = trial.run(until: Self.begin + Self.settlingTime + Ticks.second) { world, node in
-      watch.look(at: node, in: world)
+    _ = trial.run(until: Self.startTime + Self.settlingTime + Ticks.second) { world, node in
+      watch.observe(at: node, in: world)
       return nil
     }
     let target = trial.world.members[MoveNode.target]
     result.isMoved = trial.world.members[MoveNode.directory].node.phase == .moved
-    result.unordered = trial.history.unorderedRead
+    result.linearizabilityViolation = trial.history.linearizabilityViolation
     let (old, new) = (
       trial.world.members[MoveNode.source].disk.records, target.disk.records
     )
@@ -72,10 +72,10 @@ struct MoveSimulation {
     result.lostCount = trial.history.operations.count {
       !$0.command.isRead && $0.hasSucceeded && !kept.contains($0.command)
     }
-    result.disputedCount = watch.disputedCount(trial.world)
+    result.splitBrainEpochCount = watch.splitBrainEpochCount(trial.world)
     (result.steps, result.recording) = (watch.steps, trial.recording)
-    result.copying = (watch.fenced ?? 0) - Self.begin
-    result.pause = (watch.served ?? 0) - (watch.fenced ?? 0)
+    result.copyDuration = (watch.fencedTime ?? 0) - Self.startTime
+    result.pause = (watch.servingTime ?? 0) - (watch.fencedTime ?? 0)
     return result
   }
 }
@@ -93,29 +93,29 @@ extension MoveNode {
 }
 
 /// Observes the shards' logs during a migration.
-private struct MoveWatch {
+private struct MigrationObserver {
   var steps: [Tick] = []
-  var fenced: Tick?
-  var served: Tick?
+  var fencedTime: Tick?
+  var servingTime: Tick?
 
-  mutating func look(at node: Int, in world: World<MoveNode>) {
-    guard node <= MoveNode.directory, served == nil else { return }
+  mutating func observe(at node: Int, in world: World<MoveNode>) {
+    guard node <= MoveNode.directory, servingTime == nil else { return }
     if steps.last != world.now { steps.append(world.now) }
     for record in world.effects.records {
       switch record {
-      case .fenced: fenced = fenced ?? world.now
-      case .serves: served = world.now
+      case .fenced: fencedTime = fencedTime ?? world.now
+      case .serves: servingTime = world.now
       default: break
       }
     }
   }
 
   /// The number of epochs in which both shards accepted client writes.
-  func disputedCount(_ world: World<MoveNode>) -> Int {
+  func splitBrainEpochCount(_ world: World<MoveNode>) -> Int {
     let epochs = [MoveNode.source, MoveNode.target].map { node in
       Set(
         world.members[node].disk.records.compactMap { record -> Int? in
-          if case .did(_, let epoch) = record, epoch > 0 { epoch } else { nil }
+          if case .executed(_, let epoch) = record, epoch > 0 { epoch } else { nil }
         })
     }
     return epochs[0].intersection(epochs[1]).count

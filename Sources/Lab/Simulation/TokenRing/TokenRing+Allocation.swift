@@ -11,12 +11,12 @@ extension TokenRing {
     let spacing = UInt64.max / UInt64(count) &+ (count.nonzeroBitCount == 1 ? 1 : 0)
     var random = SeededRandom(seed: UInt64(count))
     // The data centers alternate, so that the nodes of each one are evenly spaced too.
-    func turn(_ node: Int) -> (Int, Int) {
+    func sortKey(_ node: Int) -> (Int, Int) {
       (locations[..<node].count { $0.dataCenter == locations[node].dataCenter }, node)
     }
     var entries: [Entry] = []
     for _ in 0..<tokensPerNode {
-      var order = locations.indices.sorted { turn($0) < turn($1) }
+      var order = locations.indices.sorted { sortKey($0) < sortKey($1) }
       if tokensPerNode > 1 { random.shuffle(&order) }
       for node in order {
         let jitter = tokensPerNode > 1 ? random.next() % (spacing / 4) : 0

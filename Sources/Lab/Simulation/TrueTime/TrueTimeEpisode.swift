@@ -2,14 +2,14 @@ import EngineAPI
 
 /// Two writes in a row, step by step: T1 on the fastest clock, and then T2 on the slowest.
 struct TrueTimeEpisode {
-  private struct Moment {
+  private struct Keyframe {
     var caption: String
     var cluster: TrueTimeCluster
     var timestamps: [Tick]
     var isFault = false
   }
 
-  private var moments: [Moment] = []
+  private var keyframes: [Keyframe] = []
   /// The time range that the lanes show.
   private var window = 0...1
 
@@ -17,8 +17,8 @@ struct TrueTimeEpisode {
     var cluster = TrueTimeCluster(options, seed: seed)
     var timestamps: [Tick] = []
     func note(_ caption: String, isFault: Bool = false) {
-      moments.append(
-        Moment(
+      keyframes.append(
+        Keyframe(
           caption: "\(title): \(caption)", cluster: cluster, timestamps: timestamps,
           isFault: isFault))
     }
@@ -52,7 +52,7 @@ struct TrueTimeEpisode {
   }
 
   var frames: [Playback.Frame] {
-    moments.map { Playback.Frame($0.caption, figure(of: $0), isFault: $0.isFault) }
+    keyframes.map { Playback.Frame($0.caption, figure(of: $0), isFault: $0.isFault) }
   }
 
   /// Relative to the start of T1.
@@ -65,9 +65,9 @@ struct TrueTimeEpisode {
     Double(time - window.lowerBound) / Double(window.upperBound - window.lowerBound)
   }
 
-  private func figure(of moment: Moment) -> Figure {
-    let (world, now) = (moment.cluster.world, position(moment.cluster.world.now))
-    let clocks = (0..<moment.cluster.options.shardCount).map { shard in
+  private func figure(of keyframe: Keyframe) -> Figure {
+    let (world, now) = (keyframe.cluster.world, position(keyframe.cluster.world.now))
+    let clocks = (0..<keyframe.cluster.options.shardCount).map { shard in
       let (member, name) = (world.members[shard], "n\(shard + 1)")
       let (earliest, latest) = member.node.interval(around: member.clock.reading(at: world.now))
       let error = member.clock.error(at: world.now)
@@ -85,11 +85,11 @@ struct TrueTimeEpisode {
       background: .line, note: FigureText(Self.text(world.now)))
     let stamps = (0..<2).map { index in
       let name = "T\(index + 1)"
-      guard index < moment.timestamps.count else { return Lane("\(name) timestamp", marks: []) }
-      let (timestamp, at) = (moment.timestamps[index], position(moment.timestamps[index]))
+      guard index < keyframe.timestamps.count else { return Lane("\(name) timestamp", marks: []) }
+      let (timestamp, at) = (keyframe.timestamps[index], position(keyframe.timestamps[index]))
       let isWaiting = world.members.contains { $0.node.pending.first?.transaction == index + 1 }
       let role: Figure.Role =
-        isWaiting ? .warning : timestamp < moment.timestamps[0] ? .bad : .good
+        isWaiting ? .warning : timestamp < keyframe.timestamps[0] ? .bad : .good
       return Lane(
         "\(name) timestamp",
         marks: [.init(from: at, to: at, label: isWaiting ? "\(name) waits" : name, role: role)],

@@ -53,7 +53,7 @@ struct TrueTimeNode: NodeLogic {
 
   mutating func start(from records: [Never], _ effects: inout Changes) {}
 
-  mutating func take(_ request: ClientRequest, _ effects: inout Changes) {}
+  mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {}
 
   mutating func receive(_ message: Message, from sender: Int, _ effects: inout Changes) {
     switch message {
@@ -86,7 +86,7 @@ struct TrueTimeNode: NodeLogic {
     if let delay = delays.filter({ $0 >= 0 }).min() { effects.setTimer(0, after: delay + 1) }
   }
 
-  static func words(for message: Message) -> String {
+  static func summary(for message: Message) -> String {
     switch message {
     case .write(let transaction): "write T\(transaction)"
     case .committed(let transaction, let time): "T\(transaction) committed at \(Ticks.text(time))"

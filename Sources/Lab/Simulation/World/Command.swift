@@ -29,7 +29,7 @@ package enum Command: Hashable, Sendable {
 }
 
 /// The result that a client receives for a ``Command``.
-package enum Answer: Equatable, Sendable {
+package enum CommandResult: Equatable, Sendable {
   case done
   /// The value that was read; nil if the key has never been written.
   case value(Int?)
@@ -57,22 +57,24 @@ package struct ClientRequest: Equatable, Sendable {
 /// A forwarded request may be delivered twice. The most recent request numbers are kept so that it
 /// is applied only once.
 struct Registers: Equatable, Sendable {
-  private static let rememberedCountMax = 128
+  private static let recentRequestCountMax = 128
 
   private var values: [Int?] = []
-  private var remembered: [Int] = []
+  private var recentRequests: [Int] = []
 
   subscript(key: Int) -> Int? { key < values.count ? values[key] : nil }
 
   /// - Returns: nil for a duplicate of a request that was already applied.
-  mutating func apply(_ command: Command, handedOnAs request: Int) -> Answer? {
-    guard !remembered.contains(request) else { return nil }
-    if remembered.count == Self.rememberedCountMax { remembered.removeFirst(remembered.count / 2) }
-    remembered.append(request)
+  mutating func apply(_ command: Command, forwardedAs request: Int) -> CommandResult? {
+    guard !recentRequests.contains(request) else { return nil }
+    if recentRequests.count == Self.recentRequestCountMax {
+      recentRequests.removeFirst(recentRequests.count / 2)
+    }
+    recentRequests.append(request)
     return apply(command)
   }
 
-  mutating func apply(_ command: Command) -> Answer {
+  mutating func apply(_ command: Command) -> CommandResult {
     switch command {
     case .nothing, .step, .statement, .payload, .change, .endChange: return .done
     case .read(let key): return .value(self[key])

@@ -3,7 +3,7 @@
 struct Event: Equatable, Sendable {
   enum Kind: UInt8, Sendable {
     /// `slot` identifies an envelope to deliver.
-    case letter
+    case envelope
     /// `slot` is the number of one of the node's timers.
     case timer
     /// `slot` is a tag chosen by the caller that drives the simulation.

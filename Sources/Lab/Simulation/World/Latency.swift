@@ -45,8 +45,8 @@ extension SeededRandom {
 
   package mutating func shuffle<Element>(_ elements: inout [Element]) {
     guard elements.count > 1 else { return }
-    for place in stride(from: elements.count - 1, to: 0, by: -1) {
-      elements.swapAt(place, below(place + 1))
+    for index in stride(from: elements.count - 1, to: 0, by: -1) {
+      elements.swapAt(index, below(index + 1))
     }
   }
 }

@@ -16,9 +16,9 @@ package struct Member<Node: NodeLogic>: Sendable {
   var random: SeededRandom
   package var state = State.stopped
   /// The number of times that the node has been started.
-  package private(set) var life = 0
+  package private(set) var incarnation = 0
   /// The time at which each incarnation stopped.
-  private var ends: [Tick] = []
+  private var stopTimes: [Tick] = []
   /// Messages that arrived while the node was paused.
   var held: [World<Node>.Envelope] = []
   var missedTimers: [Int] = []
@@ -28,25 +28,25 @@ package struct Member<Node: NodeLogic>: Sendable {
     self.random = random
   }
 
-  mutating func begin() {
-    life += 1
+  mutating func boot() {
+    incarnation += 1
     state = .running
   }
 
   /// Stops the node and drops its timers, held messages and possibly its unsynced records.
   /// - Returns: the number of records lost.
-  mutating func end(at now: Tick, _ random: inout SeededRandom) -> Int {
+  mutating func crash(at now: Tick, _ random: inout SeededRandom) -> Int {
     guard state != .stopped else { return 0 }
     state = .stopped
-    while ends.count < life { ends.append(now) }
+    while stopTimes.count < incarnation { stopTimes.append(now) }
     timers = Timers()
     (held, missedTimers) = ([], [])
     return disk.crash(at: now, &random)
   }
 
   /// Whether the given incarnation was still running at `departure`, so that its message was sent.
-  func hasSent(at departure: Tick, inLife number: Int) -> Bool {
-    number == 0 || number == life && state != .stopped || ends[number - 1] >= departure
+  func hasSent(at departure: Tick, inIncarnation number: Int) -> Bool {
+    number == 0 || number == incarnation && state != .stopped || stopTimes[number - 1] >= departure
   }
 
   mutating func takeMissed() -> ([World<Node>.Envelope], [Int]) {

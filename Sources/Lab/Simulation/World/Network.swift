@@ -11,9 +11,9 @@ package struct Network: Equatable, Sendable {
   package internal(set) var lossShare = 0.0
   var duplicateShare = 0.0
   /// The data center of each node; empty if there is only one.
-  package var places: [Int] = []
+  package var dataCenters: [Int] = []
   /// The extra latency of a message between data centers.
-  package var distance: Tick = 0
+  package var crossDataCenterDelay: Tick = 0
   /// Whether each link delivers messages in FIFO order, as a TCP connection does.
   package var keepsOrder = false
   /// Whether each link is cut, indexed by `from * nodeCount + to`.
@@ -67,7 +67,9 @@ package struct Network: Equatable, Sendable {
     if isCut[link] { return (nil, nil) }
     if lossShare > 0, random.unit() < lossShare { return (nil, nil) }
     var arrival = departure + latency.draw(&random) + delays[from] + delays[to]
-    if !places.isEmpty, places[from] != places[to] { arrival += distance }
+    if !dataCenters.isEmpty, dataCenters[from] != dataCenters[to] {
+      arrival += crossDataCenterDelay
+    }
     if keepsOrder {
       arrival = max(arrival, lastArrivals[link])
       lastArrivals[link] = arrival

@@ -14,7 +14,7 @@ struct NodeDisk<Record: Sendable>: Sendable {
   private var syncedCount = 0
   /// The log's contents before the last rewrite, which a crash restores until the rewrite is
   /// durable.
-  private var earlier: (end: Tick, records: [Record])?
+  private var beforeRewrite: (end: Tick, records: [Record])?
   /// The time at which all writes so far become durable.
   private(set) var busyUntil: Tick = 0
   /// The duration of a sync.
@@ -33,7 +33,7 @@ struct NodeDisk<Record: Sendable>: Sendable {
     records = new
     (syncedCount, syncs) = (0, [])
     sync(at: now, &random)
-    earlier = busyUntil > now ? (busyUntil, before) : nil
+    beforeRewrite = busyUntil > now ? (busyUntil, before) : nil
   }
 
   private mutating func sync(at now: Tick, _ random: inout SeededRandom) {
@@ -54,8 +54,8 @@ struct NodeDisk<Record: Sendable>: Sendable {
   /// - Returns: the number of records lost.
   mutating func crash(at now: Tick, _ random: inout SeededRandom) -> Int {
     let countBefore = records.count
-    if let earlier, earlier.end > now {
-      records = earlier.records
+    if let beforeRewrite, beforeRewrite.end > now {
+      records = beforeRewrite.records
       syncedCount = records.count
     } else {
       let durableCount = max(syncedCount, syncs.last { $0.end <= now }?.count ?? 0)
@@ -63,12 +63,12 @@ struct NodeDisk<Record: Sendable>: Sendable {
       records.removeSubrange(left...)
       syncedCount = left
     }
-    (syncs, earlier, busyUntil) = ([], nil, now)
+    (syncs, beforeRewrite, busyUntil) = ([], nil, now)
     return max(0, countBefore - records.count)
   }
 
   /// Discards all records, as if the disk had been replaced.
   mutating func erase() {
-    (records, syncs, syncedCount, earlier) = ([], [], 0, nil)
+    (records, syncs, syncedCount, beforeRewrite) = ([], [], 0, nil)
   }
 }

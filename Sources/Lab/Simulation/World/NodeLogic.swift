@@ -16,10 +16,10 @@ package protocol NodeLogic: Sendable {
   /// Handles the expiry of a timer.
   mutating func wake(_ timer: Int, _ effects: inout Effects<Message, Record>)
   /// Handles a client request.
-  mutating func take(_ request: ClientRequest, _ effects: inout Effects<Message, Record>)
+  mutating func handle(_ request: ClientRequest, _ effects: inout Effects<Message, Record>)
 
   /// A short description of a message, for the trace.
-  static func words(for message: Message) -> String
+  static func summary(for message: Message) -> String
 }
 
 /// The inputs available to a node during one step, and the actions to perform after that step.
@@ -39,14 +39,14 @@ package struct Effects<Message: Sendable, Record: Sendable>: Sendable {
 
   package struct Reply: Equatable, Sendable {
     package var request: Int
-    package var answer: Answer
+    package var result: CommandResult
   }
 
   /// The reading of the node's local clock.
   var now: Tick = 0
   var random = SeededRandom(seed: 0)
   /// Whether remarks are recorded for the trace.
-  var isTold = false
+  var isTracing = false
   private(set) var messages: [Outgoing] = []
   private(set) var timers: [TimerChange] = []
   private(set) var records: [Record] = []
@@ -78,13 +78,13 @@ package struct Effects<Message: Sendable, Record: Sendable>: Sendable {
   }
 
   /// Replies to a client once all earlier writes are durable.
-  mutating func reply(_ answer: Answer, to request: Int) {
-    replies.append(Reply(request: request, answer: answer))
+  mutating func reply(_ result: CommandResult, to request: Int) {
+    replies.append(Reply(request: request, result: result))
   }
 
   /// Adds a human-readable remark to the trace.
-  mutating func tell(_ remark: @autoclosure () -> String) {
-    if isTold { remarks.append(remark()) }
+  mutating func trace(_ remark: @autoclosure () -> String) {
+    if isTracing { remarks.append(remark()) }
   }
 
   mutating func clear() {

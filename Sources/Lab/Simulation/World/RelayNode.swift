@@ -15,9 +15,9 @@ struct RelayNode: NodeLogic {
 
   mutating func wake(_ timer: Int, _ effects: inout Effects<Int, Never>) {}
 
-  mutating func take(_ request: ClientRequest, _ effects: inout Effects<Int, Never>) {}
+  mutating func handle(_ request: ClientRequest, _ effects: inout Effects<Int, Never>) {}
 
-  static func words(for hop: Int) -> String { "hop \(hop)" }
+  static func summary(for hop: Int) -> String { "hop \(hop)" }
 }
 
 /// A workload that exercises only the simulator. `Benchmarks/cluster` measures it.

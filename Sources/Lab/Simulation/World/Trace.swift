@@ -6,12 +6,12 @@ package struct Trace: Equatable, Sendable {
   package struct Line: Equatable, Sendable {
     package var time: Tick
     /// The node or link of the event: `n1`, `n1 → n2`.
-    package var place: String
+    package var location: String
     package var words: String
     package var kind: Kind
 
-    package init(time: Tick, place: String, words: String, kind: Kind) {
-      (self.time, self.place, self.words, self.kind) = (time, place, words, kind)
+    package init(time: Tick, location: String, words: String, kind: Kind) {
+      (self.time, self.location, self.words, self.kind) = (time, location, words, kind)
     }
   }
 
@@ -31,22 +31,26 @@ package struct Trace: Equatable, Sendable {
   /// A hash of all events, which is the same for a given seed in every process.
   private(set) var hash: UInt64 = 0
   package private(set) var lines: [Line] = []
-  package var isTold = false
+  package var isEnabled = false
 
   package init() {}
 
   mutating func mix(_ event: Event) {
-    let place = UInt64(UInt32(bitPattern: event.node)) << 8 | UInt64(event.kind.rawValue)
-    hash = StableHash.hash(UInt64(event.time) ^ place << 40, seed: hash)
+    let nodeAndKind = UInt64(UInt32(bitPattern: event.node)) << 8 | UInt64(event.kind.rawValue)
+    hash = StableHash.hash(UInt64(event.time) ^ nodeAndKind << 40, seed: hash)
   }
 
   mutating func mix(_ number: UInt64) { hash = StableHash.hash(number, seed: hash) }
 
-  package mutating func tell(_ line: Line) {
-    guard isTold else { return }
+  package mutating func record(_ line: Line) {
+    guard isEnabled else { return }
     if lines.count == Self.lineCountMax { lines.removeFirst(Self.lineCountMax / 2) }
     lines.append(line)
   }
 
-  package mutating func forgetLines() { lines.removeAll() }
+  package mutating func clearLines() { lines.removeAll() }
+}
+
+extension Trace.Line: RenamedJSONKeys {
+  package static let jsonKeys = ["location": "place"]
 }

@@ -17,7 +17,7 @@ package struct World<Node: NodeLogic>: Sendable {
     enum Content: Sendable {
       case message(Node.Message)
       case request(ClientRequest)
-      case reply(Int, Answer)
+      case reply(Int, CommandResult)
     }
 
     var content: Content
@@ -26,7 +26,7 @@ package struct World<Node: NodeLogic>: Sendable {
     var receiver: Int
     /// The send time, after the sender's disk has synced. An earlier crash cancels the send.
     var departure: Tick
-    var senderLife: Int
+    var senderIncarnation: Int
   }
 
   /// A message between two nodes that has not arrived yet.
@@ -55,7 +55,7 @@ package struct World<Node: NodeLogic>: Sendable {
   private(set) var eventCount = 0
   private var sequence = 0
   private var events = EventHeap()
-  private var letters = SlotTable<Envelope>()
+  private var envelopes = SlotTable<Envelope>()
   package var network: Network
   package var members: [Member<Node>]
   package var random: RandomStreams
@@ -99,7 +99,7 @@ package struct World<Node: NodeLogic>: Sendable {
     now = event.time
     eventCount += 1
     // After an interrupt, no events are delivered, even if the caller keeps scheduling them.
-    if eventCount & 1023 == 1, Simulating.interrupt?.isSet == true {
+    if eventCount & 1023 == 1, SimulationControl.interrupt?.isSet == true {
       (events, eventCount) = (EventHeap(), eventCount - 1)
       return nil
     }
@@ -107,7 +107,7 @@ package struct World<Node: NodeLogic>: Sendable {
     switch event.kind {
     case .wake: return .wake(Int(event.slot))
     case .timer: return fire(event)
-    case .letter: return deliver(event.slot)
+    case .envelope: return deliver(event.slot)
     }
   }
 
@@ -134,14 +134,15 @@ package struct World<Node: NodeLogic>: Sendable {
   package func flights(countMax: Int) -> [Flight] {
     var (pending, flights) = (events, [Flight]())
     while flights.count < countMax, let event = pending.removeFirst() {
-      guard event.kind == .letter, let letter = letters[event.slot], let sender = letter.sender,
-        case .message(let message) = letter.content,
-        members[sender].hasSent(at: letter.departure, inLife: letter.senderLife)
+      guard event.kind == .envelope, let envelope = envelopes[event.slot],
+        let sender = envelope.sender,
+        case .message(let message) = envelope.content,
+        members[sender].hasSent(at: envelope.departure, inIncarnation: envelope.senderIncarnation)
       else { continue }
       flights.append(
         Flight(
-          sender: sender, receiver: letter.receiver, message: message,
-          departure: letter.departure, arrival: event.time))
+          sender: sender, receiver: envelope.receiver, message: message,
+          departure: envelope.departure, arrival: event.time))
     }
     return flights
   }
@@ -150,12 +151,13 @@ package struct World<Node: NodeLogic>: Sendable {
 
   /// Submits a client request to a node.
   /// - Returns: the request number, which identifies the reply if there is one.
-  package mutating func ask(_ node: Int, for command: Command) -> Int {
+  package mutating func submit(_ node: Int, for command: Command) -> Int {
     requestCount += 1
     let request = ClientRequest(number: requestCount, command: command)
     post(
       Envelope(
-        content: .request(request), sender: nil, receiver: node, departure: now, senderLife: 0),
+        content: .request(request), sender: nil, receiver: node, departure: now,
+        senderIncarnation: 0),
       at: now)
     return requestCount
   }
@@ -165,8 +167,8 @@ package struct World<Node: NodeLogic>: Sendable {
     return replies
   }
 
-  private mutating func post(_ letter: Envelope, at time: Tick) {
-    insert(.letter, node: letter.receiver, slot: letters.insert(letter), at: time)
+  private mutating func post(_ envelope: Envelope, at time: Tick) {
+    insert(.envelope, node: envelope.receiver, slot: envelopes.insert(envelope), at: time)
   }
 
   // MARK: - Node steps
@@ -181,13 +183,13 @@ package struct World<Node: NodeLogic>: Sendable {
   }
 
   /// Discards the effects of the last step.
-  mutating func forgetLastStep() { effects.clear() }
+  mutating func clearLastStep() { effects.clear() }
 
   private mutating func begin(_ node: Int) {
     effects.clear()
     effects.now = members[node].clock.reading(at: now)
     effects.random = members[node].random
-    effects.isTold = trace.isTold
+    effects.isTracing = trace.isEnabled
   }
 
   private mutating func finish(_ node: Int) {
@@ -206,17 +208,17 @@ package struct World<Node: NodeLogic>: Sendable {
         replies.append(reply)
         continue
       }
-      let letter = Envelope(
-        content: .reply(reply.request, reply.answer), sender: node, receiver: node,
-        departure: departure, senderLife: members[node].life)
-      post(letter, at: departure)
+      let envelope = Envelope(
+        content: .reply(reply.request, reply.result), sender: node, receiver: node,
+        departure: departure, senderIncarnation: members[node].incarnation)
+      post(envelope, at: departure)
     }
     for outgoing in effects.messages {
       send(outgoing, from: node, at: departure + outgoing.delay)
     }
     for remark in effects.remarks {
-      trace.tell(
-        .init(time: now, place: Self.name(node), words: remark, kind: .remark(node: node)))
+      trace.record(
+        .init(time: now, location: Self.name(node), words: remark, kind: .remark(node: node)))
     }
   }
 
@@ -226,47 +228,48 @@ package struct World<Node: NodeLogic>: Sendable {
     messageCount += 1
     let arrivals = network.arrivals(
       from: node, to: outgoing.receiver, departure: departure, &random.network)
-    let letter = Envelope(
+    let envelope = Envelope(
       content: .message(outgoing.message), sender: node, receiver: outgoing.receiver,
-      departure: departure, senderLife: members[node].life)
+      departure: departure, senderIncarnation: members[node].incarnation)
     guard let first = arrivals.first else {
-      return tellLoss(of: letter)
+      return traceLoss(of: envelope)
     }
-    post(letter, at: first)
-    if let second = arrivals.second { post(letter, at: second) }
+    post(envelope, at: first)
+    if let second = arrivals.second { post(envelope, at: second) }
   }
 
   // MARK: - Delivery and timers
 
   private mutating func deliver(_ slot: Int32) -> StepResult {
-    guard let letter = letters.take(slot) else { return .nothing }
-    let receiver = letter.receiver
-    if let sender = letter.sender {
-      let hasLeft = members[sender].hasSent(at: letter.departure, inLife: letter.senderLife)
+    guard let envelope = envelopes.take(slot) else { return .nothing }
+    let receiver = envelope.receiver
+    if let sender = envelope.sender {
+      let hasLeft = members[sender].hasSent(
+        at: envelope.departure, inIncarnation: envelope.senderIncarnation)
       guard hasLeft, sender == receiver || !network.isCut(from: sender, to: receiver) else {
-        if hasLeft { tellLoss(of: letter) }
+        if hasLeft { traceLoss(of: envelope) }
         return .nothing
       }
     }
     switch members[receiver].state {
     case .stopped:
-      tellLoss(of: letter)
+      traceLoss(of: envelope)
       return .nothing
     case .paused:
-      members[receiver].held.append(letter)
+      members[receiver].held.append(envelope)
       return .nothing
     case .running: break
     }
-    if case .reply(let request, let answer) = letter.content {
-      replies.append(.init(request: request, answer: answer))
+    if case .reply(let request, let result) = envelope.content {
+      replies.append(.init(request: request, result: result))
       return .reply
     }
-    tellArrival(of: letter)
+    traceArrival(of: envelope)
     begin(receiver)
-    switch letter.content {
+    switch envelope.content {
     case .message(let message):
-      members[receiver].node.receive(message, from: letter.sender ?? receiver, &effects)
-    case .request(let request): members[receiver].node.take(request, &effects)
+      members[receiver].node.receive(message, from: envelope.sender ?? receiver, &effects)
+    case .request(let request): members[receiver].node.handle(request, &effects)
     case .reply: break
     }
     finish(receiver)
@@ -306,7 +309,7 @@ package struct World<Node: NodeLogic>: Sendable {
   /// Starts a stopped node from the records on its disk.
   package mutating func start(_ node: Int) {
     guard members[node].state == .stopped else { return }
-    members[node].begin()
+    members[node].boot()
     let records = members[node].disk.records
     step(node) { node, effects in node.start(from: records, &effects) }
   }
@@ -317,30 +320,32 @@ package struct World<Node: NodeLogic>: Sendable {
     members[node].state = .running
     let (held, timers) = members[node].takeMissed()
     for timer in timers { set(.init(timer: timer, delay: 0), of: node) }
-    for letter in held { post(letter, at: now) }
+    for envelope in held { post(envelope, at: now) }
   }
 
   // MARK: - Tracing
 
   package static func name(_ node: Int) -> String { "n\(node + 1)" }
 
-  private mutating func tellArrival(of letter: Envelope) {
-    guard trace.isTold, let sender = letter.sender, case .message(let message) = letter.content
+  private mutating func traceArrival(of envelope: Envelope) {
+    guard trace.isEnabled, let sender = envelope.sender,
+      case .message(let message) = envelope.content
     else { return }
-    trace.tell(
+    trace.record(
       .init(
-        time: now, place: "\(Self.name(sender)) → \(Self.name(letter.receiver))",
-        words: Node.words(for: message),
-        kind: .arrival(from: sender, to: letter.receiver, sent: letter.departure)))
+        time: now, location: "\(Self.name(sender)) → \(Self.name(envelope.receiver))",
+        words: Node.summary(for: message),
+        kind: .arrival(from: sender, to: envelope.receiver, sent: envelope.departure)))
   }
 
-  private mutating func tellLoss(of letter: Envelope) {
-    guard trace.isTold, let sender = letter.sender, case .message(let message) = letter.content
+  private mutating func traceLoss(of envelope: Envelope) {
+    guard trace.isEnabled, let sender = envelope.sender,
+      case .message(let message) = envelope.content
     else { return }
-    trace.tell(
+    trace.record(
       .init(
-        time: now, place: "\(Self.name(sender)) ⇥ \(Self.name(letter.receiver))",
-        words: Node.words(for: message) + ", lost",
-        kind: .loss(from: sender, to: letter.receiver, sent: letter.departure)))
+        time: now, location: "\(Self.name(sender)) ⇥ \(Self.name(envelope.receiver))",
+        words: Node.summary(for: message) + ", lost",
+        kind: .loss(from: sender, to: envelope.receiver, sent: envelope.departure)))
   }
 }

@@ -3,24 +3,24 @@ import EngineAPI
 /// Clients' session settings, kept so that they can be restored on another node.
 struct ClientSessionState {
   /// The state needed to recreate a session on another engine.
-  struct Recipe: Equatable {
-    var preamble: [String]
+  struct SessionSetup: Equatable {
+    var restoreStatements: [String]
     var savedState: [UInt8] = []
     /// Whether an open transaction was lost with the engine. The client must get an error for it.
     var hasLostTransaction = false
   }
 
   /// The saved state of sessions that were moved off an engine or whose engine is gone, by name.
-  var recipes: [String: Recipe] = [:]
+  var setups: [String: SessionSetup] = [:]
   /// The statements that initialized each node-pinned session, such as `B@n2`.
-  var beginnings: [String: [String]] = [:]
+  var initialStatements: [String: [String]] = [:]
   /// The statements that changed a client's settings but are not among its restore statements.
   private var settings: [String: [(name: String, text: String)]] = [:]
 
   private static let settingCountMax = 64
 
   /// Records a statement that changed a setting, replacing the previous one for that setting.
-  mutating func noteSetting(_ name: String, _ text: String, of client: String) {
+  mutating func recordSetting(_ name: String, _ text: String, of client: String) {
     let others = (settings[client] ?? []).filter { $0.name != name }
     settings[client] = (others + [(name, text)]).suffix(Self.settingCountMax)
   }
@@ -28,90 +28,96 @@ struct ClientSessionState {
   func settings(of client: String) -> [String] { (settings[client] ?? []).map(\.text) }
 
   mutating func forget(_ name: String) {
-    (recipes[name], beginnings[name], settings[name]) = (nil, nil, nil)
+    (setups[name], initialStatements[name], settings[name]) = (nil, nil, nil)
   }
 }
 
 /// Moves client sessions between nodes.
-extension ReplicatedEngine {
+extension LogShippingEngine {
   /// Returns a client's session on a node, first restoring its settings if it was on another node.
   /// - Throws: the lost-transaction error, once, if the session's transaction died with its node.
-  func place(of name: String, at node: Int) throws(EngineError) -> ReplicaMachine.Place {
-    let beginning = beginning(of: name)
-    if beginning != nil, beginning != clients.beginnings[name] { beginAnew(name) }
+  func bindSession(of name: String, at node: Int) throws(EngineError) -> ReplicaMachine.BoundSession
+  {
+    let inherited = inheritedStatements(of: name)
+    if inherited != nil, inherited != clients.initialStatements[name] { resetPinnedSession(name) }
     let running = try engine(of: node)
     if let session = running.sessions[name] {
-      return ReplicaMachine.Place(session: session, running: running)
+      return ReplicaMachine.BoundSession(session: session, running: running)
     }
-    takeAway(name, from: node)
-    let recipe = clients.recipes.removeValue(forKey: name)
-    if var recipe, recipe.hasLostTransaction {
-      recipe.hasLostTransaction = false
-      clients.recipes[name] = recipe
+    evictSession(name, exceptOn: node)
+    let setup = clients.setups.removeValue(forKey: name)
+    if var setup, setup.hasLostTransaction {
+      setup.hasLostTransaction = false
+      clients.setups[name] = setup
       throw replication.errors.lostTransaction()
     }
     let session = try running.engine.openSession(named: name)
     do throws(EngineError) {
-      for statement in recipe?.preamble ?? beginning ?? [] { _ = try session.execute(statement) }
-      if let state = recipe?.savedState, !state.isEmpty { try session.restore(state) }
+      for statement in setup?.restoreStatements ?? inherited ?? [] {
+        _ = try session.execute(statement)
+      }
+      if let state = setup?.savedState, !state.isEmpty { try session.restore(state) }
     } catch {
       // A lagging follower may not yet have the object that a setting refers to.
       session.close()
-      clients.recipes[name] = recipe
+      clients.setups[name] = setup
       throw error
     }
     running.sessions[name] = session
-    if let beginning { clients.beginnings[name] = beginning }
-    return ReplicaMachine.Place(session: session, running: running)
+    if let inherited { clients.initialStatements[name] = inherited }
+    return ReplicaMachine.BoundSession(session: session, running: running)
   }
 
   /// The statements that give a node-pinned session its client's settings; nil for an unpinned one.
-  private func beginning(of name: String) -> [String]? {
+  private func inheritedStatements(of name: String) -> [String]? {
     let client = ClusterCommand.client(of: name)
     guard client != name else { return nil }
     let settings = clients.settings(of: client)
     if let session = machines.lazy.compactMap({ $0.running?.sessions[client] }).first {
       // A session has no restore statements while it is in a transaction.
-      return session.preamble.map { $0 + settings } ?? clients.beginnings[name] ?? settings
+      return session.restoreStatements.map { $0 + settings } ?? clients.initialStatements[name]
+        ?? settings
     }
-    return (clients.recipes[client]?.preamble ?? []) + settings
+    return (clients.setups[client]?.restoreStatements ?? []) + settings
   }
 
   /// Closes a node-pinned session so that it reopens with its client's new settings, unless it has
   /// an open or lost transaction.
-  private func beginAnew(_ name: String) {
+  private func resetPinnedSession(_ name: String) {
     let open = machines.lazy.compactMap { $0.running?.sessions[name] }.first
-    let isBusy = open.map { $0.preamble == nil } ?? false
-    if !isBusy, clients.recipes[name]?.hasLostTransaction != true { close(name) }
+    let isBusy = open.map { $0.restoreStatements == nil } ?? false
+    if !isBusy, clients.setups[name]?.hasLostTransaction != true { close(name) }
   }
 
   /// Saves and closes the session on any node other than `node`.
-  private func takeAway(_ name: String, from node: Int) {
+  private func evictSession(_ name: String, exceptOn node: Int) {
     for (other, machine) in machines.enumerated() where other != node {
       guard let running = machine.running,
         let session = running.sessions.removeValue(forKey: name)
       else { continue }
-      clients.recipes[name] = recipe(for: session)
+      clients.setups[name] = makeSetup(for: session)
       session.close()
     }
   }
 
-  private func recipe(for session: any Session) -> ClientSessionState.Recipe {
-    if let preamble = session.preamble {
-      return ClientSessionState.Recipe(preamble: preamble, savedState: session.savedState)
+  private func makeSetup(for session: any Session) -> ClientSessionState.SessionSetup {
+    if let restoreStatements = session.restoreStatements {
+      return ClientSessionState.SessionSetup(
+        restoreStatements: restoreStatements, savedState: session.savedState)
     }
     // Roll back to recover the settings from before the transaction.
     for statement in replication.rollbackStatements {
       _ = try? session.execute(statement)
     }
-    let preamble = session.preamble
-    return ClientSessionState.Recipe(
-      preamble: preamble ?? [], savedState: preamble == nil ? [] : session.savedState,
+    let restoreStatements = session.restoreStatements
+    return ClientSessionState.SessionSetup(
+      restoreStatements: restoreStatements ?? [],
+      savedState: restoreStatements == nil ? [] : session.savedState,
       hasLostTransaction: true)
   }
 
   /// Discards a node's engine. Its sessions are saved for another engine, and their waits fail.
-  func drop(_ node: Int) {
+  func dropEngine(_ node: Int) {
     guard let running = machines[node].running else { return }
     gatherEvents()
     machines[node].running = nil
@@ -121,17 +127,17 @@ extension ReplicatedEngine {
         FinishedWait(session: name, result: .failure(ReplicationErrors.lostWait())))
     }
     for (name, session) in running.sessions.sorted(by: { $0.key < $1.key }) {
-      clients.recipes[name] = recipe(for: session)
+      clients.setups[name] = makeSetup(for: session)
     }
   }
 
   /// Reconnects subscribed clients to a new leader right away, since they may send no more
   /// statements.
-  func takeUpListeners(at leader: Int) {
-    for (name, recipe) in clients.recipes.sorted(by: { $0.key < $1.key })
-    where !name.contains("@") && !recipe.preamble.isEmpty && !recipe.hasLostTransaction {
+  func reconnectListeners(at leader: Int) {
+    for (name, setup) in clients.setups.sorted(by: { $0.key < $1.key })
+    where !name.contains("@") && !setup.restoreStatements.isEmpty && !setup.hasLostTransaction {
       // Any error is reported with the client's next statement.
-      _ = try? place(of: name, at: leader)
+      _ = try? bindSession(of: name, at: leader)
     }
   }
 
@@ -140,8 +146,8 @@ extension ReplicatedEngine {
       machine.running?.sessions.removeValue(forKey: name)?.close()
       machine.running?.waiting.remove(name)
     }
-    clients.recipes[name] = nil
-    clients.beginnings[name] = nil
+    clients.setups[name] = nil
+    clients.initialStatements[name] = nil
   }
 
   // MARK: - Events

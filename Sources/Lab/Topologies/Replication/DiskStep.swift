@@ -93,12 +93,12 @@ final class RecordingDisk: Disk {
   /// Whether any operation since the last `takeOperations()` changed the stored data.
   var hasChanged: Bool { operations.contains(where: \.isChange) }
 
-  fileprivate func note(_ operation: DiskOperation) { operations.append(operation) }
+  fileprivate func record(_ operation: DiskOperation) { operations.append(operation) }
 
   func names() throws(DiskError) -> [String] { try disk.names() }
 
   func open(_ name: String, create: Bool) throws(DiskError) -> any DiskFile {
-    if create, !(try disk.names().contains(name)) { note(.create(name)) }
+    if create, !(try disk.names().contains(name)) { record(.create(name)) }
     let file = RecordingFile(try disk.open(name, create: create), name: name, disk: self)
     files.removeAll { $0.file?.name == nil }
     files.append(WeakFile(file: file))
@@ -107,24 +107,24 @@ final class RecordingDisk: Disk {
 
   func rename(_ name: String, to newName: String) throws(DiskError) {
     try disk.rename(name, to: newName)
-    note(.rename(name, to: newName))
-    follow(newName, to: nil)
-    follow(name, to: newName)
+    record(.rename(name, to: newName))
+    trackRename(newName, to: nil)
+    trackRename(name, to: newName)
   }
 
   func remove(_ name: String) throws(DiskError) {
     try disk.remove(name)
-    note(.remove(name))
-    follow(name, to: nil)
+    record(.remove(name))
+    trackRename(name, to: nil)
   }
 
-  private func follow(_ name: String, to newName: String?) {
+  private func trackRename(_ name: String, to newName: String?) {
     for file in files.compactMap(\.file) where file.name == name { file.name = newName }
   }
 
   func syncNames() throws(DiskError) {
     try disk.syncNames()
-    note(.syncNames)
+    record(.syncNames)
   }
 
   func image() throws(DiskError) -> DiskImage { try disk.image() }
@@ -157,16 +157,16 @@ private final class RecordingFile: DiskFile {
 
   func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) throws(DiskError) {
     try file.write(bytes, at: offset)
-    if let name { disk.note(.write(name, Array(bytes), at: offset)) }
+    if let name { disk.record(.write(name, Array(bytes), at: offset)) }
   }
 
   func truncate(toSizeBytes size: Int) throws(DiskError) {
     try file.truncate(toSizeBytes: size)
-    if let name { disk.note(.truncate(name, toSizeBytes: size)) }
+    if let name { disk.record(.truncate(name, toSizeBytes: size)) }
   }
 
   func sync() throws(DiskError) {
     try file.sync()
-    if let name { disk.note(.sync(name)) }
+    if let name { disk.record(.sync(name)) }
   }
 }

@@ -13,7 +13,7 @@ final class ReplicaMachine {
     var waiting: Set<String> = []
     /// Disk operations that no statement caused, such as those of opening the engine. They are
     /// replicated with the next write.
-    var openOperations: [DiskOperation] = []
+    var pendingOperations: [DiskOperation] = []
     /// The last log index that the engine reflected when it was opened.
     let index: Int
     /// The term in which the engine serves as leader; nil for a read-only follower engine.
@@ -28,7 +28,7 @@ final class ReplicaMachine {
   }
 
   /// A session paired with its engine, which it keeps alive even after the node has discarded it.
-  struct Place {
+  struct BoundSession {
     let session: any Session
     let running: Running
   }
@@ -43,5 +43,7 @@ final class ReplicaMachine {
   init(_ image: DiskImage) { disk = MemoryDisk(image) }
 
   /// Whether a session has an open transaction, which replacing the engine would abort.
-  var isHeld: Bool { running?.sessions.values.contains { $0.preamble == nil } ?? false }
+  var hasOpenTransaction: Bool {
+    running?.sessions.values.contains { $0.restoreStatements == nil } ?? false
+  }
 }

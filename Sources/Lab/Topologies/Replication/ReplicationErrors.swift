@@ -9,7 +9,7 @@ package struct ReplicationErrors: Sendable {
   /// Too few nodes acknowledged a write. It may still take effect.
   package var unconfirmed: Text = ("timeout", "too few nodes acknowledged the write in time")
   /// Too few nodes confirmed that a read is current.
-  package var unread: Text = (
+  package var unconfirmedRead: Text = (
     "timeout", "this node could not confirm with a majority that its data is current"
   )
   /// A write asked for more nodes than the cluster has.
@@ -37,7 +37,7 @@ package struct ReplicationErrors: Sendable {
 
   func uncertainRead() -> EngineError {
     error(
-      unread,
+      unconfirmedRead,
       hint: "Only a leader that reaches a majority can serve this read. See \\nodes.")
   }
 
@@ -45,8 +45,10 @@ package struct ReplicationErrors: Sendable {
   /// - Parameters:
   ///   - nodeCount: the number of nodes in the cluster.
   ///   - inSyncCount: the number of in-sync replicas, including the leader.
-  func unconfirmed(_ demand: ReplicationDemand?, nodeCount: Int, inSyncCount: Int) -> EngineError {
-    switch demand?.copies {
+  func unconfirmed(_ demand: ReplicationRequirement?, nodeCount: Int, inSyncCount: Int)
+    -> EngineError
+  {
+    switch demand?.requiredReplicas {
     case .nodes(let count)? where count > nodeCount:
       error(
         tooFewNodes,
@@ -66,9 +68,11 @@ package struct ReplicationErrors: Sendable {
 
   /// In a ring: too few replicas responded in time.
   /// - Parameter silent: the nodes that did not respond.
-  func unanswered(isRead: Bool, _ answered: Int, of needed: Int, silent: String) -> EngineError {
+  func tooFewResponses(isRead: Bool, _ responseCount: Int, of needed: Int, silent: String)
+    -> EngineError
+  {
     ringTimeout(
-      isRead: isRead, answered, of: needed, "No response came from \(silent).")
+      isRead: isRead, responseCount, of: needed, "No response came from \(silent).")
   }
 
   /// In a ring: a Paxos round lost against concurrent ones.
@@ -76,15 +80,15 @@ package struct ReplicationErrors: Sendable {
     ringTimeout(isRead: isRead, 0, of: required, "Other Paxos rounds competed for the partition.")
   }
 
-  private func ringTimeout(isRead: Bool, _ answered: Int, of needed: Int, _ cause: String)
+  private func ringTimeout(isRead: Bool, _ responseCount: Int, of needed: Int, _ cause: String)
     -> EngineError
   {
-    var text = isRead ? unread : unconfirmed
-    if let timeoutMessage { text.message = timeoutMessage(answered) }
-    let responses = EngineError.Responses(received: answered, required: needed)
+    var text = isRead ? unconfirmedRead : unconfirmed
+    if let timeoutMessage { text.message = timeoutMessage(responseCount) }
+    let responses = EngineError.Responses(received: responseCount, required: needed)
     return error(
       text,
-      hint: "\(responses.words). \(cause)" + (isRead ? "" : " The write may still take effect."))
+      hint: "\(responses.text). \(cause)" + (isRead ? "" : " The write may still take effect."))
   }
 
   package static func down(_ node: Int) -> EngineError {
@@ -100,7 +104,7 @@ package struct ReplicationErrors: Sendable {
   }
 
   /// The error for a membership change that no majority acknowledged.
-  static func unagreed() -> EngineError {
+  static func uncommittedMembershipChange() -> EngineError {
     EngineError(
       "timeout", .conflict, "too few nodes acknowledged the membership change",
       hint: "The change needs a majority of connected nodes. See \\nodes, \\heal and \\start.")

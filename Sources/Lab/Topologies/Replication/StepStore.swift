@@ -6,11 +6,11 @@ import Simulation
 /// released, and that node gets a full disk copy when it returns.
 struct StepStore {
   /// The approximate memory overhead of a step, in addition to its data.
-  private static let stepSizeBytes = 256
+  private static let stepOverheadBytes = 256
   /// The number of recent steps whose summaries are kept after their data is released.
-  private static let nameCountMax = 64
+  private static let summaryCountMax = 64
 
-  private struct Kept {
+  private struct StoredStep {
     var step: DiskStep
     /// The step's index in its leader's log.
     var index: Int
@@ -24,7 +24,7 @@ struct StepStore {
   }
 
   private let sizeBytesMax: Int
-  private var kept: [Kept] = []
+  private var stored: [StoredStep] = []
   private var firstNumber = 0
   private(set) var sizeBytes = 0
   /// Summaries of the most recent steps, oldest first.
@@ -34,28 +34,28 @@ struct StepStore {
 
   init(sizeBytesMax: Int = 64 << 20) { self.sizeBytesMax = sizeBytesMax }
 
-  var count: Int { firstNumber + kept.count }
+  var count: Int { firstNumber + stored.count }
 
   /// - Parameter index: the step's log index.
   /// - Returns: the step's number.
   mutating func append(_ step: DiskStep, at index: Int) -> Int {
-    let size = step.sizeBytes + Self.stepSizeBytes
-    kept.append(Kept(step: step, index: index, sizeBytes: size))
+    let size = step.sizeBytes + Self.stepOverheadBytes
+    stored.append(StoredStep(step: step, index: index, sizeBytes: size))
     sizeBytes += size
-    if summaries.count == 2 * Self.nameCountMax { summaries.removeFirst(Self.nameCountMax) }
+    if summaries.count == 2 * Self.summaryCountMax { summaries.removeFirst(Self.summaryCountMax) }
     summaries.append(Summary(label: step.label, sizeBytes: step.sizeBytes))
     return count - 1
   }
 
   /// The step with a given number; nil if it has been released.
   subscript(number: Int) -> DiskStep? {
-    let place = number - firstNumber
-    return kept.indices.contains(place) ? kept[place].step : nil
+    let offset = number - firstNumber
+    return stored.indices.contains(offset) ? stored[offset].step : nil
   }
 
   func summary(of number: Int) -> Summary? {
-    let place = number - (count - summaries.count)
-    return summaries.indices.contains(place) ? summaries[place] : nil
+    let offset = number - (count - summaries.count)
+    return summaries.indices.contains(offset) ? summaries[offset] : nil
   }
 
   /// Releases the steps that all disks have applied, and more committed ones if over the size
@@ -66,8 +66,8 @@ struct StepStore {
   mutating func release(everywhere: Int, committed: Int) {
     let isTooMuch = sizeBytes > sizeBytesMax
     var (releasedCount, left) = (0, sizeBytes)
-    while releasedCount < kept.count {
-      let next = kept[releasedCount]
+    while releasedCount < stored.count {
+      let next = stored[releasedCount]
       let isDue = isTooMuch && left > sizeBytesMax / 2 && next.index <= committed
       guard next.index <= everywhere || isDue else { break }
       left -= next.sizeBytes
@@ -75,7 +75,7 @@ struct StepStore {
       releasedCount += 1
     }
     guard releasedCount > 0 else { return }
-    kept.removeFirst(releasedCount)
+    stored.removeFirst(releasedCount)
     firstNumber += releasedCount
     sizeBytes = left
   }
@@ -89,7 +89,7 @@ struct CommittedLog {
     /// The entry's disk step; nil if it does not change the disk.
     var step: Int?
     /// Whether the entry is a membership change.
-    var isAboutMembers = false
+    var isMembershipChange = false
   }
 
   /// The minimum number of entries retained for views.
@@ -106,14 +106,14 @@ struct CommittedLog {
 
   /// Records the entries that a node has just applied. Call it after every step of a node, before
   /// the node can compact them away.
-  mutating func note(_ node: RaftNode) {
+  mutating func record(_ node: RaftNode) {
     while lastIndex < node.lastApplied, let entry = node.log[lastIndex + 1] {
       entries.append(Entry(entry))
     }
   }
 
   /// Discards entries up to `index`, which all disks have applied.
-  mutating func forget(upTo index: Int) {
+  mutating func discard(upTo index: Int) {
     let count = min(index, lastIndex - Self.countMin) - firstIndex + 1
     // Remove entries in batches, because each removal shifts the remaining ones.
     guard count >= Self.countMin else { return }
@@ -127,7 +127,7 @@ extension CommittedLog.Entry {
     term = entry.term
     switch entry.command {
     case .step(let number): step = number
-    case .change, .endChange: isAboutMembers = true
+    case .change, .endChange: isMembershipChange = true
     default: break
     }
   }

@@ -174,7 +174,7 @@ final class NodeStore {
       return stored.count < countMax
     }
     return try stored.map { (key, value) throws(EngineError) in
-      try Self.decode(value) { (reader) throws(RecordFault) in
+      try Self.decode(value) { (reader) throws(RecordError) in
         Entry(
           key: key, createdMilliseconds: try reader.number(),
           updates: try reader.list(PartitionData.init))
@@ -195,9 +195,9 @@ final class NodeStore {
   }
 
   private static func decode<Value>(
-    _ bytes: [UInt8], _ read: (inout RecordReader) throws(RecordFault) -> Value
+    _ bytes: [UInt8], _ read: (inout RecordReader) throws(RecordError) -> Value
   ) throws(EngineError) -> Value {
-    do throws(RecordFault) { return try RecordReader.read(bytes, read) } catch {
+    do throws(RecordError) { return try RecordReader.read(bytes, read) } catch {
       throw EngineError(
         "corruption", .corruption, "a node's system table is damaged: \(error.reason)")
     }

@@ -52,12 +52,12 @@ package struct PartitionData: Equatable, Sendable {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     (table, token, key) = (try reader.number(), try reader.number(), try reader.array())
-    cells = try reader.list { (reader) throws(RecordFault) in
+    cells = try reader.list { (reader) throws(RecordError) in
       ReplicaCell(
         key: try reader.array(), value: try reader.array(),
-        end: try reader.optional { (reader) throws(RecordFault) in try reader.array() })
+        end: try reader.optional { (reader) throws(RecordError) in try reader.array() })
     }
   }
 }

@@ -38,7 +38,7 @@ extension RingCluster {
     let requirement = operation.plan.requirement
     let responded = nodes ?? operation.responded
     return run.replicaFailure
-      ?? errors.unanswered(
+      ?? errors.tooFewResponses(
         isRead: isRead,
         requirement.count(among: responded), of: requirement.count,
         silent: names(operation.contacted.nodes.filter { !responded.contains($0) }))

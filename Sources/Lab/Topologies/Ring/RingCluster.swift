@@ -56,7 +56,7 @@ package final class RingCluster {
     let file = stored ?? Self.newRing(settings)
     placement = Placement(file.ring(of: [.normal, .leaving]))
     network.elapsed = file.elapsed
-    network.links.distance = Self.dataCenterDistance
+    network.links.crossDataCenterDelay = Self.dataCenterDistance
     do throws(EngineError) { try open(file, isNew: stored == nil) } catch {
       network.shutDown()
       throw error
@@ -96,7 +96,7 @@ package final class RingCluster {
     let id = members.count
     let time = NodeTime(id, network, reference, stopwatch: environment.time)
     members.append(RingMember(id, location, status, disk: environment.disk, time: time))
-    network.links.places = members.map(\.location.dataCenter)
+    network.links.dataCenters = members.map(\.location.dataCenter)
     if status != .left { gossip.add(id) }
     return members[id]
   }
@@ -170,7 +170,7 @@ package final class RingCluster {
     switch fault {
     case .stop(let node):
       guard let process = members[node].process else { return }
-      members[node].lostRecordCount = process.replica.engine.exposure.recordCount
+      members[node].lostRecordCount = process.replica.engine.unsyncedWrites.recordCount
       members[node].process = nil
       network.apply(fault)
       do throws(DiskError) { try members[node].disk.crash() } catch { throw .device(error) }

@@ -44,7 +44,7 @@ package final class RingEngine: ClusterEngine {
   func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line] {
     if cluster.environment.interrupt.isSet { throw .interrupted() }
     let network = cluster.network
-    (network.trace.isTold, network.tracesMessages) = (true, countMax < .max)
+    (network.trace.isEnabled, network.tracesMessages) = (true, countMax < .max)
     network.run(until: network.now + duration) { network.trace.lines.count >= countMax }
     defer { network.trace = Trace() }
     try cluster.save()
@@ -54,7 +54,7 @@ package final class RingEngine: ClusterEngine {
   // MARK: - Engine
 
   package func openSession(named name: String) throws(EngineError) -> any Session {
-    if name == ClusterCommand.sessionName { return ClusterSession(self) }
+    if name == ClusterCommand.sessionName { return FaultConsole(self) }
     return try RingSession(name, of: cluster)
   }
 
@@ -93,12 +93,12 @@ package final class RingEngine: ClusterEngine {
     return (deadlines + [cluster.network.nextDeadlineMilliseconds].compactMap { $0 }).min()
   }
 
-  package func settle() throws(EngineError) {
-    for member in cluster.members { try member.replica?.engine.settle() }
+  package func flushBuffers() throws(EngineError) {
+    for member in cluster.members { try member.replica?.engine.flushBuffers() }
   }
 
-  package var exposure: Exposure {
-    processes.map(\.replica.engine.exposure).reduce(into: Exposure.none) {
+  package var unsyncedWrites: UnsyncedWrites {
+    processes.map(\.replica.engine.unsyncedWrites).reduce(into: UnsyncedWrites.none) {
       $0.recordCount += $1.recordCount
       $0.sizeBytes += $1.sizeBytes
     }
@@ -124,8 +124,8 @@ package final class RingEngine: ClusterEngine {
     }
   }
 
-  package var recovery: any Snapshot { nodes }
+  package var recovery: any ViewModel { nodes }
   /// No statements can restore the messages in flight, so the journal begins with the cluster.
-  package var preamble: [String]? { nil }
+  package var restoreStatements: [String]? { nil }
   package var changeCount: Int? { cluster.changes }
 }

@@ -23,24 +23,24 @@ struct RingFile {
     let bytes: [UInt8]?
     do throws(DiskError) { bytes = try disk.bytes(of: name) } catch { throw .device(error) }
     guard let bytes else { return nil }
-    do throws(RecordFault) { return try RecordReader.read(bytes, decode) } catch {
+    do throws(RecordError) { return try RecordReader.read(bytes, decode) } catch {
       throw EngineError("corruption", .corruption, "the file '\(name)' is damaged: \(error.reason)")
     }
   }
 
-  private static func decode(_ reader: inout RecordReader) throws(RecordFault) -> RingFile {
+  private static func decode(_ reader: inout RecordReader) throws(RecordError) -> RingFile {
     let hash: UInt64 = try reader.bigEndian()
     guard hash == StableHash.hash(Array(reader.bytes[reader.offset...])) else {
-      throw reader.fault("its checksum does not match")
+      throw reader.makeError("its checksum does not match")
     }
-    guard try reader.number() == version else { throw reader.fault("its version is unknown") }
+    guard try reader.number() == version else { throw reader.makeError("its version is unknown") }
     let elapsed: Tick = try reader.number()
-    let nodes = try reader.list { (reader) throws(RecordFault) in
+    let nodes = try reader.list { (reader) throws(RecordError) in
       let location = NodeLocation(dataCenter: try reader.number(), rack: try reader.number())
       guard let status = RingMember.Status(rawValue: try reader.number()) else {
-        throw reader.fault("a node has an unknown status")
+        throw reader.makeError("a node has an unknown status")
       }
-      let tokens: [Int64] = try reader.list { (reader) throws(RecordFault) in try reader.number() }
+      let tokens: [Int64] = try reader.list { (reader) throws(RecordError) in try reader.number() }
       return Node(location: location, status: status, tokens: tokens)
     }
     return RingFile(elapsed: elapsed, nodes: nodes)

@@ -82,7 +82,7 @@ package final class RingSession: Session {
 
   private func trace(of run: StatementRun) -> [String] {
     var lines = run.activity.events.prefix(Self.tracedEventCountMax).map(\.line).map {
-      "Tracing: +\(Ticks.text($0.time - run.start)) \($0.place): \($0.words)"
+      "Tracing: +\(Ticks.text($0.time - run.start)) \($0.location): \($0.words)"
     }
     let omittedCount = run.activity.events.count + run.activity.omittedCount - lines.count
     if omittedCount > 0 { lines.append("Tracing: \(counted(omittedCount, "more event"))") }
@@ -103,20 +103,20 @@ package final class RingSession: Session {
 
   package func close() { connection.close() }
 
-  package var preamble: [String]? { connection.local.preamble }
+  package var restoreStatements: [String]? { connection.local.restoreStatements }
   package var savedState: [UInt8] { connection.local.savedState }
   package func restore(_ savedState: [UInt8]) throws(EngineError) {
     try connection.local.restore(savedState)
   }
-  package func why() -> (any Snapshot)? {
+  package func why() -> (any ViewModel)? {
     guard let lastRun else { return connection.local.why() }
-    return QuorumSnapshot(lastRun, in: cluster)
+    return QuorumViewModel(lastRun, in: cluster)
   }
-  package func whyRefused() -> (any Snapshot)? {
+  package func whyRefused() -> (any ViewModel)? {
     lastRun?.operations.last?.isSuccessful == false ? why() : connection.local.whyRefused()
   }
-  package var prompting: (any Prompting)? { connection.local.prompting }
+  package var promptSupport: (any PromptSupport)? { connection.local.promptSupport }
   /// Import only turns files into statements, which this session then runs like any others.
   package var importExport: (any ImportExportSupport)? { connection.local.importExport }
-  package var preparing: (any Preparing)? { connection.local.preparing }
+  package var statementPreparer: (any StatementPreparer)? { connection.local.statementPreparer }
 }

@@ -4,7 +4,7 @@ import Simulation
 /// The settings of `\topology FAMILY quorum` and of a `cluster` that is a token ring.
 package struct RingSettings: Equatable, Sendable {
   /// How concurrent writes to one key are resolved.
-  package enum Merging: String, CaseIterable, Sendable {
+  package enum ConflictResolution: String, CaseIterable, Sendable {
     case lastWriteWins = "lww"
     case siblings, crdt
   }
@@ -35,7 +35,7 @@ package struct RingSettings: Equatable, Sendable {
   package var repairsOnRead = true
   /// Whether quorums are sloppy; nil for the family's default.
   package var isSloppy: Bool?
-  package var merging = Merging.lastWriteWins
+  package var merging = ConflictResolution.lastWriteWins
   /// Whether the commit log is synced on every write; nil to keep the standalone engine's setting.
   package var syncsEveryWrite: Bool?
   /// The names of the settings that were given.
@@ -79,7 +79,7 @@ package struct RingSettings: Equatable, Sendable {
     case ("commitlog_sync", _, _) where ["batch", "periodic"].contains(text):
       syncsEveryWrite = text == "batch"
     case ("merge", _, _):
-      guard let chosen = Merging(rawValue: text) else { return false }
+      guard let chosen = ConflictResolution(rawValue: text) else { return false }
       merging = chosen
     case ("hint_window", _, _):
       guard let duration = Ticks.parse(text) else { return false }

@@ -69,7 +69,7 @@ package final class RingOperation {
 
   var isOpen: Bool { end == nil }
 
-  func note(responseFrom node: Int) {
+  func recordResponse(from node: Int) {
     responded.insert(node)
     if isOpen { counted.insert(node) }
   }

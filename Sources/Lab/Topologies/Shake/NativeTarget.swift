@@ -48,11 +48,11 @@ struct NativeTarget: ShakeTarget {
   }
 
   /// A new cluster in memory, with the workload's schema.
-  func openCluster(seed: UInt64) throws(EngineError) -> NativeEngine {
+  func openCluster(seed: UInt64) throws(EngineError) -> NativeClusterEngine {
     let environment = Environment(
       time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: seed)
-    let engine = try NativeEngine(family, support, settings, on: topology, environment)
-    let session = try NativeSession("setup", of: engine)
+    let engine = try NativeClusterEngine(family, support, settings, on: topology, environment)
+    let session = try NativeClusterSession("setup", of: engine)
     defer { session.close() }
     for statement in workload.schema {
       _ = try ClientStatement(Array(statement.utf8)).run(in: session)

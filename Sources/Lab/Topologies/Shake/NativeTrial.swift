@@ -7,17 +7,17 @@ final class NativeTrial {
   /// The maximum number of client attempts after healing, spaced one failover time apart.
   private static let attemptCountMax = 20
 
-  private let engine: NativeEngine
+  private let engine: NativeClusterEngine
   private let workload: SetWorkload
   private let start: Tick
   private var history = SetHistory()
   /// Sessions without a pending request, by the node that they are connected to.
-  private var idle: [Int?: [NativeSession]] = [:]
-  private var busy: [NativeSession] = []
+  private var idle: [Int?: [NativeClusterSession]] = [:]
+  private var busy: [NativeClusterSession] = []
   private var sessionCount = 0
   private var lastValue = 0
 
-  init(_ engine: NativeEngine, _ workload: SetWorkload) {
+  init(_ engine: NativeClusterEngine, _ workload: SetWorkload) {
     (self.engine, self.workload, start) = (engine, workload, engine.cluster.network.now)
   }
 
@@ -165,7 +165,7 @@ final class NativeTrial {
     if session == nil {
       sessionCount += 1
       let name = "c\(sessionCount)" + (node.map { "@n\($0 + 1)" } ?? "")
-      do throws(EngineError) { session = try NativeSession(name, of: engine) } catch {
+      do throws(EngineError) { session = try NativeClusterSession(name, of: engine) } catch {
         return history.fail(index, error)
       }
       remaining = (workload.sessionSetup + statements)[...]
@@ -185,7 +185,7 @@ final class NativeTrial {
   }
 
   private func proceed(
-    _ statements: ArraySlice<String>, in session: NativeSession,
+    _ statements: ArraySlice<String>, in session: NativeClusterSession,
     _ done: @escaping Completion<Outcome>
   ) {
     guard let text = statements.first else { return }

@@ -95,7 +95,9 @@ final class RingClients {
     if error.hint?.hasSuffix(RingCluster.notSentNote) == true {
       unavailableCount += 1
       if kind == .write { history.end(index, as: nil, now) }
-    } else if [cluster.errors.unconfirmed.code, cluster.errors.unread.code].contains(error.code) {
+    } else if [cluster.errors.unconfirmed.code, cluster.errors.unconfirmedRead.code].contains(
+      error.code)
+    {
       timeoutCount += 1
     } else {
       failure = failure ?? error

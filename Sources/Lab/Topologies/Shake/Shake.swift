@@ -14,7 +14,7 @@ package enum Shake {
   package static func run(
     _ arguments: [String], among families: [Family], current: (any Engine)?,
     _ budget: StatementBudget
-  ) throws(EngineError) -> any Snapshot {
+  ) throws(EngineError) -> any ViewModel {
     var (count, words) = try Nemesis.count(in: arguments)
     if words.isEmpty, let ring = current as? RingEngine {
       let settings = ring.topology.settings.dropFirst()
@@ -22,7 +22,7 @@ package enum Shake {
       words =
         [ring.cluster.family.name] + (hasCount ? [] : ["nodes=\(ring.topology.nodeCount)"])
         + settings
-    } else if words.isEmpty, let native = current as? NativeEngine {
+    } else if words.isEmpty, let native = current as? NativeClusterEngine {
       words = [native.cluster.family.name] + native.topology.settings
     }
     guard let name = words.first, !Nemesis.subjects.contains(name) else {
@@ -81,7 +81,7 @@ package enum Shake {
   }
 
   package static func replay(_ text: String, among families: [Family], _ budget: StatementBudget)
-    throws(EngineError) -> any Snapshot
+    throws(EngineError) -> any ViewModel
   {
     guard let (schedule, target) = try ClusterSchedule.parse(text, among: families, budget) else {
       return try Nemesis.replay(text)

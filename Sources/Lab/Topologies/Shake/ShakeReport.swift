@@ -50,7 +50,7 @@ struct ShakeCheck: Equatable, Sendable {
 
 /// The result of `\shake FAMILY`, and of `\replay` for one of its schedules. It has the properties
 /// of a ``NemesisReport`` too, for programs that read it as JSON.
-struct ShakeReport: Snapshot {
+struct ShakeReport: ViewModel {
   let subject: ShakeSubject
   let configuration: String
   let isReplay: Bool

@@ -16,15 +16,15 @@ final class TrialRecorder {
   ) {
     (self.network, self.nodeCount, self.describe) = (network, nodeCount, describe)
     (start, recording) = (network.now, Recording(title))
-    network.trace.forgetLines()
-    (network.trace.isTold, network.tracesMessages) = (true, true)
+    network.trace.clearLines()
+    (network.trace.isEnabled, network.tracesMessages) = (true, true)
     observe()
   }
 
   /// Records the messages since the last call, and each node's state.
   func observe() {
     recording.record(network.trace.lines.map(shifted))
-    network.trace.forgetLines()
+    network.trace.clearLines()
     for node in 0..<nodeCount {
       let status: Recording.NodeState.Status =
         switch network.state(of: node) {
@@ -41,7 +41,7 @@ final class TrialRecorder {
 
   func finish(with operations: [Recording.Operation]) -> Recording {
     observe()
-    network.trace.isTold = false
+    network.trace.isEnabled = false
     recording.operations = operations
     return recording
   }

@@ -21,7 +21,7 @@ struct CommitRecord: Equatable, Sendable {
 
 /// Crashes a coordinator when its transaction reaches a given phase of two-phase commit.
 struct CommitTrap: Equatable, Sendable {
-  enum Moment: String, CaseIterable, Sendable {
+  enum Phase: String, CaseIterable, Sendable {
     /// All shards have voted yes, but the coordinator has not decided yet.
     case prepared
     /// The coordinator has decided, but has not notified the participants.
@@ -29,5 +29,5 @@ struct CommitTrap: Equatable, Sendable {
   }
 
   var node: Int
-  var moment: Moment
+  var phase: Phase
 }

@@ -14,7 +14,7 @@ package final class GatheringEngine {
 
   /// Whether the engine's data has changed since the last call.
   package func takeChange() throws(EngineError) -> Bool {
-    try engine.settle()
+    try engine.flushBuffers()
     let (before, operations) = (changeCount, disk.takeOperations())
     changeCount = engine.changeCount
     return changeCount == nil ? operations.contains(where: \.isChange) : changeCount != before
@@ -24,8 +24,8 @@ package final class GatheringEngine {
 extension ShardedEngine {
   /// Opens a scratch engine over a private copy of the home shard's disk.
   package func gatheringEngine() throws(EngineError) -> GatheringEngine {
-    let home = try home()
-    try settle(home)
+    let home = try homeShard()
+    try flush(home)
     let image: DiskImage
     do throws(DiskError) { image = try shards[home].disk.image() } catch { throw .device(error) }
     let clock = StatementClock(stopwatch: environment.time)

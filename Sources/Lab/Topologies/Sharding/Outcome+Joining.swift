@@ -3,7 +3,7 @@ import EngineAPI
 /// Merges the results of several shards into one.
 extension Outcome {
   /// Returns the outcome with all of its rows read into memory.
-  package func whole() throws(EngineError) -> Outcome {
+  package func materialized() throws(EngineError) -> Outcome {
     guard case .rows(let source) = self else { return self }
     var batch = RowBatch(columnCount: source.columns.count)
     while let next = try source.nextBatch() { batch.append(next) }
@@ -46,7 +46,7 @@ extension Outcome {
     return first[...blank] + "\(counts.reduce(0, +))"
   }
 
-  package func noting(_ more: [String]) -> Outcome {
+  package func addingNotices(_ more: [String]) -> Outcome {
     guard !more.isEmpty else { return self }
     switch self {
     case .tag(let tag, let notices): return .tag(tag, notices: notices + more)

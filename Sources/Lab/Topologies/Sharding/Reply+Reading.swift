@@ -11,7 +11,7 @@ extension Reply {
   package var count: Int64? { if case .integer(let count) = self { count } else { nil } }
 
   /// The reply's text; nil unless it is a status, bulk or verbatim string.
-  package var words: String? {
+  package var stringValue: String? {
     switch self {
     case .status(let text): text
     case .bulk(let bytes), .verbatim(_, let bytes): String(decoding: bytes, as: UTF8.self)

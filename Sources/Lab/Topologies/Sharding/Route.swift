@@ -24,9 +24,9 @@ package struct Route: Equatable, Sendable {
   var nodes: [Int] { NodeSet(visits.map(\.node)).nodes }
   package var movedCount: Int { visits.reduce(0) { $0 + ($1.movedCount ?? 0) } }
 
-  package mutating func noteMoved(_ count: Int, from node: Int) {
-    guard let place = visits.lastIndex(where: { $0.node == node }) else { return }
-    visits[place].movedCount = (visits[place].movedCount ?? 0) + count
+  package mutating func recordMovedRows(_ count: Int, from node: Int) {
+    guard let index = visits.lastIndex(where: { $0.node == node }) else { return }
+    visits[index].movedCount = (visits[index].movedCount ?? 0) + count
   }
 
   /// A notice about the cost of a cross-shard statement; nil if it used at most one shard.

@@ -34,7 +34,7 @@ package final class Shard {
     /// Returns a session to its client after a two-phase commit, or closes it if the client has
     /// another one by now.
     /// - Parameter client: nil if the client has disconnected.
-    func giveBack(_ session: any Session, to client: String?) {
+    func release(_ session: any Session, to client: String?) {
       if let client, sessions[client] == nil {
         (sessions[client], clients[session.name]) = (session, client)
       } else {
@@ -46,36 +46,36 @@ package final class Shard {
 
   /// This shard's branch of a cross-shard transaction. Its session holds the locks until the
   /// outcome is known.
-  struct Part {
+  struct TransactionBranch {
     var transaction: Int
     /// The client that owns the session; nil if the session was created by replay.
     var client: String?
     /// The branch's statements, which are replayed to restore it after a crash.
-    var deeds: [ShardClient.ReplayableStatement]
+    var statements: [ShardClient.ReplayableStatement]
     /// The session that holds the locks; nil while the node is down.
     var session: (any Session)?
     /// Whether the transaction has run DDL.
-    var hasDefined = false
+    var hasDDL = false
   }
 
-  enum Standing {
+  enum Status {
     case serving
     /// The shard is being filled and serves no requests yet.
     case staging
     /// The shard's rows have moved to another one. A new shard may reuse its slot.
-    case gone
+    case removed
   }
 
   let folder: FolderDisk
   let disk: RecordingDisk
   package var running: Running?
-  var parts: [Part] = []
-  var standing: Standing
+  var branches: [TransactionBranch] = []
+  var status: Status
 
-  init(_ number: Int, on disk: any Disk, _ standing: Standing) {
+  init(_ number: Int, on disk: any Disk, _ status: Status) {
     folder = FolderDisk("\(Self.prefix(of: number))", of: disk)
     self.disk = RecordingDisk(folder)
-    self.standing = standing
+    self.status = status
   }
 
   /// The prefix of a shard's file names.

@@ -5,13 +5,13 @@ import Simulation
 package final class ShardClient {
   /// A statement with the time and random seed that it ran with, so that replay is deterministic.
   package struct ReplayableStatement: Sendable {
-    enum End: Sendable { case done, waits, failed }
+    enum Status: Sendable { case done, blocked, failed }
 
     var statement: ClientStatement
     var milliseconds: Int64
     var seed: UInt64
     /// How the statement ended. One that failed is expected to fail again on replay.
-    var end = End.done
+    var status = Status.done
   }
 
   /// A session setting, which stays in effect until it is changed.
@@ -40,13 +40,13 @@ package final class ShardClient {
     /// The statements that a shard runs when it joins: BEGIN, savepoints, and settings made since
     /// then.
     package var opening: [ReplayableStatement]
-    var deeds: [Int: [ReplayableStatement]] = [:]
+    var statements: [Int: [ReplayableStatement]] = [:]
     /// The shards that may have written data.
     package var writers = NodeSet()
     /// Whether a statement has failed, after which only ending the transaction is accepted.
     package var hasFailed = false
     /// Whether the transaction has run DDL, which other clients cannot see yet.
-    package var hasDefined = false
+    package var hasDDL = false
     /// Settings that persist after the transaction if it commits.
     package var settings: [Setting] = []
     package var savepoints: [Savepoint] = []
@@ -55,18 +55,20 @@ package final class ShardClient {
       (self.opening, self.hasFailed) = (opening, hasFailed)
     }
 
-    package var nodes: [Int] { deeds.keys.sorted() }
+    package var nodes: [Int] { statements.keys.sorted() }
 
     /// Records the status of the last statement on a shard.
-    mutating func note(_ end: ReplayableStatement.End, at node: Int) {
-      guard let place = deeds[node]?.indices.last else { return }
-      deeds[node]?[place].end = end
+    mutating func recordStatus(_ end: ReplayableStatement.Status, at node: Int) {
+      guard let index = statements[node]?.indices.last else { return }
+      statements[node]?[index].status = end
     }
 
     /// Marks the oldest blocked statement on a shard as finished.
     mutating func endWait(at node: Int, hasFailed: Bool) {
-      guard let place = deeds[node]?.firstIndex(where: { $0.end == .waits }) else { return }
-      deeds[node]?[place].end = hasFailed ? .failed : .done
+      guard let index = statements[node]?.firstIndex(where: { $0.status == .blocked }) else {
+        return
+      }
+      statements[node]?[index].status = hasFailed ? .failed : .done
       if hasFailed { self.hasFailed = true }
     }
   }
@@ -106,13 +108,13 @@ package final class ShardClient {
 
   package init(name: String, node: Int?) { (self.name, self.node) = (name, node) }
 
-  package func note(_ setting: Setting) {
+  package func record(_ setting: Setting) {
     if let name = setting.name { settings.removeAll { $0.name == name } }
     settings.append(setting)
     if settings.count > Self.settingCountMax { settings.removeFirst() }
   }
 
-  package func note(setting statement: ClientStatement, of name: String? = nil) {
-    note(Setting(statement: statement, name: name))
+  package func record(setting statement: ClientStatement, of name: String? = nil) {
+    record(Setting(statement: statement, name: name))
   }
 }

@@ -35,7 +35,7 @@ package struct ShardKey: Hashable, Sendable {
   }
 
   /// The key for display.
-  package var words: String { text ?? "NULL" }
+  package var displayText: String { text ?? "NULL" }
 }
 
 /// A position in the key space that is partitioned among the shards.
@@ -46,7 +46,7 @@ package enum ShardPoint: Comparable, Hashable, Sendable {
   case number(Double)
   case text(String)
 
-  package var words: String {
+  package var displayText: String {
     switch self {
     case .least: "the minimum"
     case .slot(let slot): "slot \(slot)"

@@ -28,14 +28,14 @@ package struct ShardLoad: Sendable {
     }
   }
 
-  mutating func noteRequest(to node: Int) {
+  mutating func recordRequest(to node: Int) {
     grow(to: node + 1)
     counts[node] += 1
   }
 
-  package mutating func note(_ key: ShardKey, at point: ShardPoint, on node: Int) {
+  package mutating func record(_ key: ShardKey, at point: ShardPoint, on node: Int) {
     grow(to: node + 1)
-    hitters[node].note(key.words)
+    hitters[node].record(key.displayText)
     if samples[node].count == Self.sampleCountMax { samples[node].removeFirst(16) }
     samples[node].append(point)
   }
@@ -60,7 +60,7 @@ package struct ShardLoad: Sendable {
   }
 
   /// The median of a shard's recently requested keys; nil if there are too few samples.
-  func middle(of node: Int) -> ShardPoint? {
+  func median(of node: Int) -> ShardPoint? {
     guard node < samples.count, samples[node].count >= Self.countMin else { return nil }
     return samples[node].sorted()[samples[node].count / 2]
   }

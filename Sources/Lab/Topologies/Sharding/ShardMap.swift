@@ -16,72 +16,74 @@ package struct ShardMap: Equatable, Sendable {
   package static let slotCount = 16_384
 
   /// The partitioning method.
-  package enum Spread: String, Equatable, Sendable { case hash, range, list }
+  package enum PartitionMethod: String, Equatable, Sendable { case hash, range, list }
 
   /// The keys from `start` up to the start of the next range.
-  struct Part: Equatable, Sendable {
+  struct ShardRange: Equatable, Sendable {
     var start: ShardPoint
     var shard: Int
   }
 
-  package let spread: Spread
-  private(set) var parts: [Part] = []
+  package let partitioning: PartitionMethod
+  private(set) var ranges: [ShardRange] = []
   /// For list partitioning: the shard of each listed value.
-  package private(set) var places: [String: Int] = [:]
+  package private(set) var shardsByValue: [String: Int] = [:]
   /// For list partitioning: the shard of all unlisted values; nil if each is assigned on first use.
-  private(set) var restShard: Int?
+  private(set) var defaultShard: Int?
   package private(set) var epoch = 1
 
   /// Creates a hash map that divides the slots evenly.
   init(shardCount: Int) {
-    spread = .hash
-    parts = (0..<shardCount).map { shard in
+    partitioning = .hash
+    ranges = (0..<shardCount).map { shard in
       let start = (shard * Self.slotCount + shardCount - 1) / shardCount
-      return Part(start: shard == 0 ? .least : .slot(start), shard: shard)
+      return ShardRange(start: shard == 0 ? .least : .slot(start), shard: shard)
     }
   }
 
   /// Creates a range map from sorted split points.
   init(bounds: [ShardPoint]) {
-    spread = .range
-    parts = [Part(start: .least, shard: 0)]
+    partitioning = .range
+    ranges = [ShardRange(start: .least, shard: 0)]
     for (number, bound) in bounds.enumerated() {
-      parts.append(Part(start: bound, shard: number + 1))
+      ranges.append(ShardRange(start: bound, shard: number + 1))
     }
   }
 
   /// Creates an empty list map, whose values are assigned one at a time.
-  init() { spread = .list }
+  init() { partitioning = .list }
 
   /// Creates a list map with one list per shard. Unlisted values go to the last shard.
   init(lists: [[String]]) {
-    spread = .list
-    for (shard, values) in lists.enumerated() { for value in values { places[value] = shard } }
-    restShard = lists.count - 1
+    partitioning = .list
+    for (shard, values) in lists.enumerated() {
+      for value in values { shardsByValue[value] = shard }
+    }
+    defaultShard = lists.count - 1
   }
 
   /// A key's position in the key space: its hash slot, or else its value.
   package func point(of key: ShardKey) -> ShardPoint {
-    spread == .hash ? .slot(key.slot) : key.point
+    partitioning == .hash ? .slot(key.slot) : key.point
   }
 
   package func shard(of key: ShardKey) -> Int {
-    if spread == .list { return places[key.text ?? ""] ?? restShard ?? 0 }
+    if partitioning == .list { return shardsByValue[key.text ?? ""] ?? defaultShard ?? 0 }
     return shard(at: point(of: key))
   }
 
   /// - Complexity: O(log n).
   package func shard(at point: ShardPoint) -> Int {
-    let index = parts.dropFirst().partitionPoint { $0.start <= point } - 1
-    return parts[index].shard
+    let index = ranges.dropFirst().partitionPoint { $0.start <= point } - 1
+    return ranges[index].shard
   }
 
   /// The shards that may hold keys between two bounds; nil unless the map is range-partitioned.
   package func shards(from low: ShardPoint?, through high: ShardPoint?) -> [Int]? {
-    guard spread == .range else { return nil }
+    guard partitioning == .range else { return nil }
     var found = NodeSet()
-    for (place, part) in parts.enumerated() {
-      let end = place + 1 < parts.count ? parts[place + 1].start : nil
+    for (index, part) in ranges.enumerated() {
+      let end = index + 1 < ranges.count ? ranges[index + 1].start : nil
       if let high, part.start > high { continue }
       if let low, let end, end <= low { continue }
       found.insert(part.shard)
@@ -93,68 +95,70 @@ package struct ShardMap: Equatable, Sendable {
 
   /// Reassigns a shard's keys from `point` upward to another shard.
   mutating func move(from point: ShardPoint, of shard: Int, to new: Int) {
-    var changed: [Part] = []
-    for (place, part) in parts.enumerated() {
-      let end = place + 1 < parts.count ? parts[place + 1].start : nil
+    var changed: [ShardRange] = []
+    for (index, part) in ranges.enumerated() {
+      let end = index + 1 < ranges.count ? ranges[index + 1].start : nil
       if part.shard != shard || end.map({ $0 <= point }) ?? false {
         changed.append(part)
       } else if part.start >= point {
-        changed.append(Part(start: part.start, shard: new))
+        changed.append(ShardRange(start: part.start, shard: new))
       } else {
-        changed += [part, Part(start: point, shard: new)]
+        changed += [part, ShardRange(start: point, shard: new)]
       }
     }
-    parts = changed
+    ranges = changed
     epoch += 1
   }
 
   /// Reassigns listed values to a shard.
   mutating func move(_ values: [String], to shard: Int) {
-    for value in values { places[value] = shard }
+    for value in values { shardsByValue[value] = shard }
     epoch += 1
   }
 
   /// Reassigns all keys of a shard to another one.
   mutating func moveAll(of shard: Int, to new: Int) {
-    var changed: [Part] = []
-    for var part in parts {
+    var changed: [ShardRange] = []
+    for var part in ranges {
       if part.shard == shard { part.shard = new }
       if changed.last?.shard != part.shard { changed.append(part) }
     }
-    parts = changed
-    for value in places.keys where places[value] == shard { places[value] = new }
-    if restShard == shard { restShard = new }
+    ranges = changed
+    for value in shardsByValue.keys where shardsByValue[value] == shard {
+      shardsByValue[value] = new
+    }
+    if defaultShard == shard { defaultShard = new }
     epoch += 1
   }
 
   /// The shard that precedes this one in key order, or else the next one; nil for list partitioning
   /// or a single shard.
-  func neighbour(of shard: Int) -> Int? {
-    guard let place = parts.firstIndex(where: { $0.shard == shard }) else { return nil }
-    return place > 0 ? parts[place - 1].shard : parts.first { $0.shard != shard }?.shard
+  func neighbor(of shard: Int) -> Int? {
+    guard let index = ranges.firstIndex(where: { $0.shard == shard }) else { return nil }
+    return index > 0 ? ranges[index - 1].shard : ranges.first { $0.shard != shard }?.shard
   }
 
   /// Assigns a previously unseen value to a shard.
-  package mutating func assign(_ value: String, to shard: Int) { places[value] = shard }
+  package mutating func assign(_ value: String, to shard: Int) { shardsByValue[value] = shard }
 
   /// A short description of a shard's keys.
-  func words(for shard: Int) -> String {
-    if spread == .list {
-      let names = places.filter { $0.value == shard }.keys.sorted()
-      return (names + (shard == restShard ? ["all others"] : [])).joined(separator: " ")
+  func summary(for shard: Int) -> String {
+    if partitioning == .list {
+      let names = shardsByValue.filter { $0.value == shard }.keys.sorted()
+      return (names + (shard == defaultShard ? ["all others"] : [])).joined(separator: " ")
     }
-    let texts = parts.indices.filter { parts[$0].shard == shard }.map { place -> String in
+    let texts = ranges.indices.filter { ranges[$0].shard == shard }.map { index -> String in
       let (start, end) = (
-        parts[place].start, place + 1 < parts.count ? parts[place + 1].start : nil
+        ranges[index].start, index + 1 < ranges.count ? ranges[index + 1].start : nil
       )
-      if spread == .hash {
+      if partitioning == .hash {
         let first = if case .slot(let slot) = start { slot } else { 0 }
         let last = if case .slot(let slot)? = end { slot - 1 } else { Self.slotCount - 1 }
         return "slots \(first)-\(last)"
       }
-      let last = end.map { "below \($0.words)" }
+      let last = end.map { "below \($0.displayText)" }
       if start == .least { return last ?? "everything" }
-      return "from \(start.words)" + (last.map { ", \($0)" } ?? "")
+      return "from \(start.displayText)" + (last.map { ", \($0)" } ?? "")
     }
     return texts.joined(separator: ", ")
   }
@@ -163,40 +167,42 @@ package struct ShardMap: Equatable, Sendable {
 // Serializes the map for the `cluster` file.
 extension ShardMap {
   /// Every shard that the map refers to, possibly more than once.
-  var shards: [Int] { parts.map(\.shard) + places.values + (restShard.map { [$0] } ?? []) }
+  var shards: [Int] {
+    ranges.map(\.shard) + shardsByValue.values + (defaultShard.map { [$0] } ?? [])
+  }
 
   /// The serialized form, which ``init(json:)`` decodes.
   var json: JSON {
     .object([
-      .init("spread", .string(spread.rawValue)), .init("epoch", .int(epoch)),
-      .init("rest", restShard.map { .int($0) } ?? .null),
+      .init("spread", .string(partitioning.rawValue)), .init("epoch", .int(epoch)),
+      .init("rest", defaultShard.map { .int($0) } ?? .null),
       .init(
-        "parts", .array(parts.map { .array([Self.json(of: $0.start), .int($0.shard)]) })),
+        "parts", .array(ranges.map { .array([Self.json(of: $0.start), .int($0.shard)]) })),
       .init(
         "places",
         .array(
-          places.keys.sorted().map { .array([.string($0), .int(places[$0] ?? 0)]) })),
+          shardsByValue.keys.sorted().map { .array([.string($0), .int(shardsByValue[$0] ?? 0)]) })),
     ])
   }
 
   /// - Returns: nil if `json` is not a serialized map.
   init?(json: JSON) {
-    guard let spread = json["spread"]?.stringValue.flatMap({ Spread(rawValue: $0) }),
+    guard let spread = json["spread"]?.stringValue.flatMap({ PartitionMethod(rawValue: $0) }),
       let epoch = json["epoch"]?.intValue,
-      case .array(let parts)? = json["parts"], case .array(let places)? = json["places"]
+      case .array(let parts)? = json["parts"], case .array(let listed)? = json["places"]
     else { return nil }
-    (self.spread, self.epoch, restShard) = (spread, epoch, json["rest"]?.intValue)
+    (self.partitioning, self.epoch, defaultShard) = (spread, epoch, json["rest"]?.intValue)
     for case .array(let pair) in parts {
       guard pair.count == 2, let start = Self.point(of: pair[0]), let shard = pair[1].intValue
       else { return nil }
-      self.parts.append(Part(start: start, shard: shard))
+      self.ranges.append(ShardRange(start: start, shard: shard))
     }
-    for case .array(let pair) in places {
+    for case .array(let pair) in listed {
       guard pair.count == 2, let name = pair[0].stringValue, let shard = pair[1].intValue
       else { return nil }
-      self.places[name] = shard
+      self.shardsByValue[name] = shard
     }
-    guard spread == .list || !self.parts.isEmpty else { return nil }
+    guard spread == .list || !self.ranges.isEmpty else { return nil }
   }
 
   private static func json(of point: ShardPoint) -> JSON {

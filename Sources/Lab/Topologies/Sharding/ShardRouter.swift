@@ -61,15 +61,15 @@ package protocol ShardRouter: AnyObject {
   /// The statement that begins a transaction at a shard.
   var beginStatement: String { get }
   /// The statement that commits or rolls back a transaction at a shard.
-  func words(for outcome: CommitNode.Outcome) -> String
+  func statement(for outcome: CommitNode.Outcome) -> String
   /// Seeds a session's random number generator, so that replay is deterministic.
   func seed(_ session: any Session, with seed: UInt64)
   /// Runs all checks that could fail a commit, because a shard cannot abort after it has voted yes.
   func prepareCommit(in session: any Session) throws(EngineError)
   /// Invalidates cached table definitions after a possible schema change.
-  func forgetTables()
+  func invalidateTables()
   /// Called after a new shard has taken over rows from another one.
-  func welcome(_ node: Int, of cluster: ShardedEngine) throws(EngineError)
+  func didReceiveRows(_ node: Int, of cluster: ShardedEngine) throws(EngineError)
 }
 
 extension ShardRouter {
@@ -88,15 +88,15 @@ extension ShardRouter {
   }
   package func checkMerge() throws(EngineError) {}
   package var beginStatement: String { "" }
-  package func words(for outcome: CommitNode.Outcome) -> String { "" }
+  package func statement(for outcome: CommitNode.Outcome) -> String { "" }
   package func seed(_ session: any Session, with seed: UInt64) {}
   package func prepareCommit(in session: any Session) throws(EngineError) {}
-  package func forgetTables() {}
-  package func welcome(_ node: Int, of cluster: ShardedEngine) throws(EngineError) {}
+  package func invalidateTables() {}
+  package func didReceiveRows(_ node: Int, of cluster: ShardedEngine) throws(EngineError) {}
 }
 
 extension ShardedEngine {
-  private static let keeperName = "(router)"
+  private static let maintenanceSessionName = "(router)"
 
   /// The cluster's time, which includes the time that messages have taken.
   package var nowMilliseconds: Int64 { environment.time.nowMilliseconds + leadMilliseconds }
@@ -112,7 +112,7 @@ extension ShardedEngine {
   }
 
   /// The router's internal session for maintaining a shard's rows.
-  package func keeper(at node: Int) throws(EngineError) -> any Session {
-    try session(of: ShardClient(name: Self.keeperName, node: node), at: node)
+  package func maintenanceSession(at node: Int) throws(EngineError) -> any Session {
+    try session(of: ShardClient(name: Self.maintenanceSessionName, node: node), at: node)
   }
 }

@@ -46,7 +46,7 @@ struct ShardSplit: Equatable, Sendable {
 
     var words: String {
       switch self {
-      case .from(let point): "\(point.words) and above"
+      case .from(let point): "\(point.displayText) and above"
       case .values(let values): values.joined(separator: " ")
       case .all: "everything"
       }
@@ -69,5 +69,5 @@ struct ShardSplit: Equatable, Sendable {
   var pause: Tick = 0
   var end: Tick?
 
-  func concerns(_ node: Int) -> Bool { node == source || node == target }
+  func involves(_ node: Int) -> Bool { node == source || node == target }
 }

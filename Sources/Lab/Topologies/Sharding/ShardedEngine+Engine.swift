@@ -4,7 +4,7 @@ import Simulation
 /// The `Engine` conformance.
 extension ShardedEngine {
   package func openSession(named name: String) throws(EngineError) -> any Session {
-    if name == ClusterCommand.sessionName { return ClusterSession(self) }
+    if name == ClusterCommand.sessionName { return FaultConsole(self) }
     return try ShardedSession(name, of: self)
   }
 
@@ -17,9 +17,9 @@ extension ShardedEngine {
   }
 
   package func advance() throws(EngineError) {
-    if let passed = wallClock.takePassedTime(on: environment.time) {
+    if let passed = wallClock.takeElapsedTime(on: environment.time) {
       drive(until: world.now + passed) { false }
-      world.trace.forgetLines()
+      world.trace.clearLines()
     }
     for node in serving where shards[node].running != nil {
       try running(at: node).engine.advance()
@@ -32,10 +32,12 @@ extension ShardedEngine {
     return [own, wallClock.nextDeadlineMilliseconds].compactMap { $0 }.min()
   }
 
-  package func settle() throws(EngineError) { for node in serving { try settle(node) } }
+  package func flushBuffers() throws(EngineError) { for node in serving { try flush(node) } }
 
-  package var exposure: Exposure {
-    serving.compactMap { shards[$0].running?.engine.exposure }.reduce(into: Exposure.none) {
+  package var unsyncedWrites: UnsyncedWrites {
+    serving.compactMap { shards[$0].running?.engine.unsyncedWrites }.reduce(
+      into: UnsyncedWrites.none
+    ) {
       $0.recordCount += $1.recordCount
       $0.sizeBytes += $1.sizeBytes
     }
@@ -45,19 +47,19 @@ extension ShardedEngine {
     finishSplit()
     for node in serving { try shards[node].running?.engine.close() }
     // Save again, in case an earlier attempt failed with a disk error.
-    try keepState()
+    try saveState()
   }
 
-  package var recovery: any Snapshot { nodes }
+  package var recovery: any ViewModel { nodes }
   /// Statements cannot restore network faults, so the undo journal starts when the cluster does.
-  package var preamble: [String]? { nil }
+  package var restoreStatements: [String]? { nil }
   package var changeCount: Int? { changes }
 
   package func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     var outcome: Outcome?
     for node in serving where shards[node].running != nil {
       outcome = try viewedNode(node).engine.perform(task)
-      try settle(node)
+      try flush(node)
     }
     guard let outcome else { throw ReplicationErrors.down(0) }
     let stopped = serving.filter { shards[$0].running == nil }.map { "n\($0 + 1)" }
@@ -68,7 +70,7 @@ extension ShardedEngine {
 
   // MARK: - Views
 
-  var nodes: any Snapshot { ShardsSnapshot(self) }
+  var nodes: any ViewModel { ShardsViewModel(self) }
 
   package var topics: [Topic] {
     let name = family.name
@@ -90,29 +92,30 @@ extension ShardedEngine {
       .arguments(of: topic, after: words) ?? []
   }
 
-  package func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  package func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel
+  {
     var arguments = arguments
     let (name, node) = (family.name, try takeNode(from: &arguments))
     switch topic {
     case "\(name).nodes": return nodes
-    case "\(name).shards": return ShardsSnapshot(self, countsRows: false)
-    case "\(name).splits": return SplitsSnapshot(self)
-    case "\(name).messages": return MessagesSnapshot(name, talk)
+    case "\(name).shards": return ShardsViewModel(self, countsRows: false)
+    case "\(name).splits": return SplitsViewModel(self)
+    case "\(name).messages": return MessagesViewModel(name, messageTrace)
     // If a node is given, show that engine's view of the same name instead.
-    case "\(name).transactions" where node == nil: return CommitsSnapshot(self)
-    default: return try viewedNode(node).engine.snapshot(of: topic, arguments: arguments)
+    case "\(name).transactions" where node == nil: return CommitsViewModel(self)
+    default: return try viewedNode(node).engine.viewModel(of: topic, arguments: arguments)
     }
   }
 }
 
-extension ShardedEngine: NodeViewing {
+extension ShardedEngine: NodeViewProvider {
   var members: [Int] { serving }
 
   /// By default, views show the first shard that runs.
   func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {
-    let node = if let node { node } else { try home() }
+    let node = if let node { node } else { try homeShard() }
     let shard = shards[node]
-    guard shard.standing != .staging else {
+    guard shard.status != .staging else {
       throw .cluster(
         "n\(node + 1) is still receiving its rows", hint: "`\\advance 1s` lets the split continue.")
     }
@@ -121,7 +124,7 @@ extension ShardedEngine: NodeViewing {
     set(running.clock, of: node)
     return ViewedNode(
       engine: running.engine, clock: running.clock,
-      sessions: Array(running.sessions.values) + shard.parts.compactMap(\.session),
+      sessions: Array(running.sessions.values) + shard.branches.compactMap(\.session),
       disk: shard.folder)
   }
 }

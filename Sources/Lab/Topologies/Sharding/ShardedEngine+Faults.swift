@@ -8,19 +8,19 @@ extension ShardedEngine {
     for node in shards.indices {
       let isStopped = world.members[node].state == .stopped
       if isStopped, shards[node].running != nil { crash(node) }
-      guard !isStopped, shards[node].running == nil, shards[node].standing == .serving else {
+      guard !isStopped, shards[node].running == nil, shards[node].status == .serving else {
         continue
       }
       try start(node)
-      try removeWhatHasMoved(from: node)
+      try removeMovedRows(from: node)
     }
   }
 
   /// Deletes rows that have moved to another shard, which reappear if a crash lost their deletion.
-  func removeWhatHasMoved(from node: Int) throws(EngineError) {
+  func removeMovedRows(from node: Int) throws(EngineError) {
     guard map.epoch > 1 || movingTo != nil else { return }
     try router.removeForeignRows(at: node, of: self)
-    try settle(node)
+    try flush(node)
   }
 
   /// Arms a crash such as `\stop n1 when decided`.
@@ -32,21 +32,21 @@ extension ShardedEngine {
     gatherEvents()
     shards[node].running = nil
     // Abort the split, because the copy may contain writes that the crash lost.
-    if let split, split.concerns(node) {
-      giveUpSplit("n\(node + 1) went down")
+    if let split, split.involves(node) {
+      abortSplit("n\(node + 1) went down")
     }
     for name in running.waiting.sorted() {
       gatheredEvents.append(
         FinishedWait(session: name, result: .failure(ReplicationErrors.lostWait())))
     }
-    for place in shards[node].parts.indices { shards[node].parts[place].session = nil }
+    for index in shards[node].branches.indices { shards[node].branches[index].session = nil }
     for client in clients.values.sorted(by: { $0.name < $1.name })
-    where client.transaction?.deeds[node] != nil {
-      client.transaction?.deeds[node] = nil
+    where client.transaction?.statements[node] != nil {
+      client.transaction?.statements[node] = nil
       client.transaction?.writers.remove(node)
       // The rollback cancels a wait on another shard, so that statement gets the error.
       if isWaiting(client) {
-        stopWaits(of: client.name)
+        cancelWaits(of: client.name)
         gatheredEvents.append(
           FinishedWait(session: client.name, result: .failure(ReplicationErrors.lostWait())))
       }
@@ -62,7 +62,7 @@ extension ShardedEngine {
   }
 
   func lines(after duration: Tick, countMax: Int) throws(EngineError) -> [Trace.Line] {
-    world.trace.forgetLines()
+    world.trace.clearLines()
     drive(until: world.now + duration) { world.trace.lines.count >= countMax }
     // Let the engines run their timed work, such as Redis's periodic log sync.
     try advance()
@@ -78,10 +78,10 @@ extension ShardedEngine {
 
   /// Removes a shard by merging it into its neighbor.
   func leave(_ node: Int) throws(EngineError) {
-    guard let neighbour = map.neighbour(of: node) ?? serving.last(where: { $0 < node }) else {
+    guard let neighbor = map.neighbor(of: node) ?? serving.last(where: { $0 < node }) else {
       throw .cluster("n\(node + 1) is the only shard")
     }
-    try beginMerge(of: node, into: neighbour)
+    try beginMerge(of: node, into: neighbor)
   }
 
   // MARK: - Events
@@ -99,7 +99,7 @@ extension ShardedEngine {
           guard running.waiting.remove(client) != nil else { continue }
           let hasFailed = if case .failure = wait.result { true } else { false }
           clients[client]?.transaction?.endWait(at: node, hasFailed: hasFailed)
-          stopWaits(of: client)
+          cancelWaits(of: client)
           gatheredEvents.append(FinishedWait(session: client, result: wait.result))
         case .pushed(let push, _): gatheredEvents.append(push, to: client)
         case .dropped: break
@@ -125,7 +125,7 @@ extension ShardedEngine {
   }
 
   /// Cancels a client's waits on all shards, which fails its transaction.
-  package func stopWaits(of client: String) {
+  package func cancelWaits(of client: String) {
     waits[client] = nil
     for (node, shard) in shards.enumerated()
     where shard.running?.waiting.remove(client) != nil {

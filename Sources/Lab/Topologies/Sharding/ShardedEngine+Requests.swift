@@ -4,16 +4,16 @@ import Simulation
 /// Sends client requests to shards and collects the results.
 extension ShardedEngine {
   /// The result from each shard of a request.
-  package typealias Answers<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
+  package typealias ShardResults<Result> = [(node: Int, result: Swift.Result<Result, EngineError>)]
 
   /// Runs the simulation until `end` or until the condition holds.
   /// - Returns: whether the condition holds.
   @discardableResult
-  func drive(until end: Tick, _ isSo: () -> Bool = { false }) -> Bool {
-    while !isSo() {
-      guard let happening = world.next(until: end) else { return isSo() }
-      switch happening {
-      case .step(let node): noteStep(of: node)
+  func drive(until end: Tick, _ isDone: () -> Bool = { false }) -> Bool {
+    while !isDone() {
+      guard let result = world.next(until: end) else { return isDone() }
+      switch result {
+      case .step(let node): applyOutcomes(of: node)
       case .wake: continueSplit()
       case .reply, .nothing: break
       }
@@ -21,50 +21,50 @@ extension ShardedEngine {
     return true
   }
 
-  private func way(to node: Int) -> Tick {
+  private func latency(to node: Int) -> Tick {
     world.network.latency.draw(&world.random.network) + world.network.delays[node]
   }
 
   /// Runs `work` on several shards, concurrently in simulated time.
   /// - Parameter words: a description of the request, for the trace and `\why`.
-  package func ask<Result>(
+  package func dispatch<Result>(
     _ nodes: [Int], _ words: String, for client: ShardClient,
     _ work: (Int) throws(EngineError) -> Result
-  ) -> Answers<Result> {
+  ) -> ShardResults<Result> {
     let start = world.now
-    let arrivals = nodes.map { (time: start + way(to: $0), node: $0) }
+    let arrivals = nodes.map { (time: start + latency(to: $0), node: $0) }
       .sorted { ($0.time, $0.node) < ($1.time, $1.node) }
-    var answers: Answers<Result> = []
+    var responses: ShardResults<Result> = []
     var end = start
     for (time, node) in arrivals {
       drive(until: time)
       waitForSplit(of: node)
-      load.noteRequest(to: node)
+      load.recordRequest(to: node)
       client.route.visits.append(.init(node: node, words: words))
-      tell("client → n\(node + 1)", words, from: node, sent: start)
+      traceRequest("client → n\(node + 1)", words, from: node, sent: start)
       do throws(EngineError) {
-        if world.members[node].state == .paused { drive(until: world.now + Self.patience) }
-        answers.append((node, .success(try work(node))))
-      } catch { answers.append((node, .failure(error))) }
-      let back = world.now + way(to: node)
+        if world.members[node].state == .paused { drive(until: world.now + Self.clientTimeout) }
+        responses.append((node, .success(try work(node))))
+      } catch { responses.append((node, .failure(error))) }
+      let back = world.now + latency(to: node)
       end = max(end, back)
     }
     drive(until: end)
-    return answers.sorted { $0.node < $1.node }
+    return responses.sorted { $0.node < $1.node }
   }
 
   /// Unwraps the results of all shards.
   /// - Throws: the error of the first shard that failed.
-  package func results<Result>(_ answers: Answers<Result>) throws(EngineError) -> [Result] {
+  package func results<Result>(_ responses: ShardResults<Result>) throws(EngineError) -> [Result] {
     var results: [Result] = []
-    for answer in answers { results.append(try answer.result.get()) }
+    for response in responses { results.append(try response.result.get()) }
     return results
   }
 
-  private func tell(_ place: String, _ words: String, from node: Int, sent: Tick) {
-    world.trace.tell(
+  private func traceRequest(_ location: String, _ words: String, from node: Int, sent: Tick) {
+    world.trace.record(
       .init(
-        time: world.now, place: place, words: words,
+        time: world.now, location: location, words: words,
         kind: .arrival(from: node, to: node, sent: sent)
       ))
   }
@@ -76,31 +76,31 @@ extension ShardedEngine {
   ///   result; nil for the shard's own.
   package func run(
     _ statement: ClientStatement, at node: Int, for client: ShardClient,
-    at moment: (milliseconds: Int64, seed: UInt64)? = nil
+    at pinned: (milliseconds: Int64, seed: UInt64)? = nil
   ) throws(EngineError) -> Outcome {
     let running = try running(at: node)
     let session = try session(of: client, at: node)
     try begin(client, at: node, in: session)
-    if let moment { running.clock.nowMilliseconds = moment.milliseconds }
+    if let pinned { running.clock.nowMilliseconds = pinned.milliseconds }
     if let transaction = client.transaction {
       let replayable = ShardClient.ReplayableStatement(
         statement: statement, milliseconds: running.clock.nowMilliseconds,
-        seed: moment?.seed ?? nextSeed())
+        seed: pinned?.seed ?? nextSeed())
       // Reseed only shards that write, so that a read-only transaction honors the client's
       // `setseed`.
       if transaction.writers.contains(node) { router.seed(session, with: replayable.seed) }
-      client.transaction?.deeds[node]?.append(replayable)
+      client.transaction?.statements[node]?.append(replayable)
     }
     let outcome: Outcome
     do throws(EngineError) { outcome = try statement.run(in: session) } catch {
-      client.transaction?.note(.failed, at: node)
+      client.transaction?.recordStatus(.failed, at: node)
       // A failed statement may still have written data.
-      try settle(node)
+      try flush(node)
       throw error
     }
-    try settle(node)
+    try flush(node)
     guard case .blocked(let other) = outcome else { return outcome }
-    client.transaction?.note(.waits, at: node)
+    client.transaction?.recordStatus(.blocked, at: node)
     running.waiting.insert(client.name)
     let holder = other.flatMap { running.clients[$0] }
     if let holder { waits[client.name] = Wait(holder: holder, node: node) }
@@ -119,9 +119,9 @@ extension ShardedEngine {
   }
 
   /// Flushes a shard's engine to its disk, and captures the writes for a split in progress.
-  package func settle(_ node: Int) throws(EngineError) {
+  package func flush(_ node: Int) throws(EngineError) {
     guard let running = shards[node].running else { return }
-    try running.engine.settle()
+    try running.engine.flushBuffers()
     let operations = shards[node].disk.takeOperations()
     let count = running.engine.changeCount
     if count != running.changeCount || (count == nil && operations.contains(where: \.isChange)) {
@@ -136,16 +136,16 @@ extension ShardedEngine {
   func execute(_ statement: ClientStatement, for client: ShardClient) throws(EngineError)
     -> Outcome
   {
-    world.trace.forgetLines()
-    talk = MessageTrace(start: world.now)
+    world.trace.clearLines()
+    messageTrace = MessageTrace(start: world.now)
     // The shard map must not change while a statement is executing.
-    isServing = true
+    isExecuting = true
     client.route = Route(statement: statement.label, shardCount: serving.count)
     defer {
-      isServing = false
+      isExecuting = false
       continueSplit()
-      talk.lines = world.trace.lines
-      client.route.duration = world.now - talk.start
+      messageTrace.lines = world.trace.lines
+      client.route.duration = world.now - messageTrace.start
     }
     if client.hasLostTransaction {
       client.hasLostTransaction = false
@@ -156,9 +156,9 @@ extension ShardedEngine {
     }
     try router.checkDirect(statement, at: node, of: self)
     client.route.reason = "the statement was addressed to n\(node + 1)"
-    let answers = ask([node], statement.label, for: client) { (node) throws(EngineError) in
+    let responses = dispatch([node], statement.label, for: client) { (node) throws(EngineError) in
       try run(statement, at: node, for: client)
     }
-    return try results(answers)[0]
+    return try results(responses)[0]
   }
 }

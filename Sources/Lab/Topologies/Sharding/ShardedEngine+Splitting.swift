@@ -16,7 +16,7 @@ extension ShardedEngine {
     Int(Double(size) / Double(Self.bandwidth) * Double(Ticks.second))
   }
 
-  private func requireRest() throws(EngineError) {
+  private func requireNoSplitInProgress() throws(EngineError) {
     guard let split else { return }
     throw .cluster(
       "n\(split.source + 1) is already moving rows; only one split or merge can run at a time")
@@ -26,7 +26,7 @@ extension ShardedEngine {
   /// - Parameter key: the split point; nil for the median of the requested keys, or else of the
   ///   stored keys.
   func beginSplit(of source: Int, at key: String?) throws(EngineError) {
-    try requireRest()
+    try requireNoSplitInProgress()
     _ = try running(at: source)
     let cut = try cut(of: source, at: key)
     let target = try addShard()
@@ -45,7 +45,7 @@ extension ShardedEngine {
   /// Starts merging two shards.
   /// - Parameter source: the shard that gives up all of its rows and is removed.
   func beginMerge(of source: Int, into target: Int) throws(EngineError) {
-    try requireRest()
+    try requireNoSplitInProgress()
     guard source != target else { throw .cluster("a merge needs two different shards") }
     // The first shard serves subscribers and statements that use no sharded rows.
     guard source != serving.first else {
@@ -60,7 +60,7 @@ extension ShardedEngine {
   }
 
   private func image(of node: Int) throws(EngineError) -> DiskImage {
-    try settle(node)
+    try flush(node)
     do throws(DiskError) { return try shards[node].disk.image() } catch { throw .device(error) }
   }
 
@@ -79,7 +79,7 @@ extension ShardedEngine {
   }
 
   private func cut(of source: Int, at key: String?) throws(EngineError) -> ShardSplit.Cut {
-    if map.spread == .list { return try listCut(of: source, at: key) }
+    if map.partitioning == .list { return try listCut(of: source, at: key) }
     let keys = try router.keys(at: source, of: self)
     let points = keys.map { map.point(of: $0) }.sorted()
     if let key {
@@ -90,7 +90,7 @@ extension ShardedEngine {
       }
       return .from(point)
     }
-    let middle = load.middle(of: source) ?? (points.isEmpty ? nil : points[points.count / 2])
+    let middle = load.median(of: source) ?? (points.isEmpty ? nil : points[points.count / 2])
     // At least one key must remain below the split point.
     guard let middle, let first = points.first, let last = points.last, first < last else {
       throw .cluster(
@@ -101,7 +101,7 @@ extension ShardedEngine {
   }
 
   private func listCut(of source: Int, at key: String?) throws(EngineError) -> ShardSplit.Cut {
-    let own = map.places.filter { $0.value == source }.keys.sorted()
+    let own = map.shardsByValue.filter { $0.value == source }.keys.sorted()
     if let key {
       guard map.shard(of: ShardKey(key)) == source else {
         throw .cluster(
@@ -123,7 +123,7 @@ extension ShardedEngine {
   func continueSplit() {
     guard var split, world.now >= split.due else { return }
     for node in [split.source, split.target] where world.members[node].state == .stopped {
-      return giveUpSplit("n\(node + 1) went down")
+      return abortSplit("n\(node + 1) went down")
     }
     guard [split.source, split.target].allSatisfy({ world.members[$0].state == .running }) else {
       self.split?.due = world.now + Self.retryInterval
@@ -137,7 +137,7 @@ extension ShardedEngine {
         (split.phase, split.due) = (.catchingUp, world.now + rest)
       } else if case let clients = openClients(of: split), !clients.isEmpty {
         (split.phase, split.due) = (.waiting(for: clients), world.now + Self.retryInterval)
-      } else if isServing {
+      } else if isExecuting {
         // The split resumes as soon as the statement finishes.
         return
       } else {
@@ -147,7 +147,7 @@ extension ShardedEngine {
         self.split = split
         return try cutOver(split)
       }
-    } catch { return giveUpSplit(error.message) }
+    } catch { return abortSplit(error.message) }
     self.split = split
     wakeForSplit()
   }
@@ -172,67 +172,69 @@ extension ShardedEngine {
     var names: Set<String> = []
     for node in nodes {
       names.formUnion(shards[node].running?.waiting ?? [])
-      for client in clients.values where hasOpen(client, at: node) { names.insert(client.name) }
-      for part in shards[node].parts { names.insert("T\(part.transaction)") }
+      for client in clients.values where hasOpenTransaction(client, at: node) {
+        names.insert(client.name)
+      }
+      for part in shards[node].branches { names.insert("T\(part.transaction)") }
     }
     return names.sorted()
   }
 
-  private func hasOpen(_ client: ShardClient, at node: Int) -> Bool {
-    if client.transaction?.deeds[node] != nil || client.queue?.node == node { return true }
+  private func hasOpenTransaction(_ client: ShardClient, at node: Int) -> Bool {
+    if client.transaction?.statements[node] != nil || client.queue?.node == node { return true }
     // For a directly connected client, only the shard's session has the transaction state.
     guard client.node == node, let session = shards[node].running?.sessions[client.name] else {
       return false
     }
-    return session.preamble == nil
+    return session.restoreStatements == nil
   }
 
   private func cutOver(_ split: ShardSplit) throws(EngineError) {
     movingTo = split.target
     defer { movingTo = nil }
-    if split.cut == .all { try add(split) } else { try part(split) }
+    if split.cut == .all { try completeMerge(split) } else { try completeSplit(split) }
     movingTo = nil
-    try keepState()
+    try saveState()
     var past = split
     (past.phase, past.end) = (.done, world.now + split.pause)
-    remember(past)
+    archive(past)
     load = ShardLoad()
-    world.trace.tell(
+    world.trace.record(
       .init(
-        time: world.now, place: "n\(split.target + 1)",
+        time: world.now, location: "n\(split.target + 1)",
         words:
-          "now owns \(map.words(for: split.target)); clients waited \(Ticks.text(split.pause))",
+          "now owns \(map.summary(for: split.target)); clients waited \(Ticks.text(split.pause))",
         kind: .remark(node: split.target)))
   }
 
   /// Completes a split: starts the new shard and reassigns its keys.
-  private func part(_ split: ShardSplit) throws(EngineError) {
+  private func completeSplit(_ split: ShardSplit) throws(EngineError) {
     try start(split.target)
-    shards[split.target].standing = .serving
+    shards[split.target].status = .serving
     switch split.cut {
     case .from(let point): map.move(from: point, of: split.source, to: split.target)
     case .values(let values): map.move(values, to: split.target)
     case .all: break
     }
-    try keepState()
+    try saveState()
     self.split = nil
     for node in [split.source, split.target] {
       try router.removeForeignRows(at: node, of: self)
-      try settle(node)
+      try flush(node)
     }
-    try router.welcome(split.target, of: self)
-    try settle(split.target)
+    try router.didReceiveRows(split.target, of: self)
+    try flush(split.target)
   }
 
   /// Completes a merge by adding the source's rows to the target. They are invisible there until
   /// the map changes.
-  private func add(_ split: ShardSplit) throws(EngineError) {
-    try keepState()
+  private func completeMerge(_ split: ShardSplit) throws(EngineError) {
+    try saveState()
     do throws(EngineError) {
       try router.addRows(of: split.source, to: split.target, of: self)
       // Make the rows durable on the target before the source is removed.
       _ = try running(at: split.target).engine.perform(.checkpoint)
-      try settle(split.target)
+      try flush(split.target)
     } catch {
       try router.removeForeignRows(at: split.target, of: self)
       throw error
@@ -240,25 +242,25 @@ extension ShardedEngine {
     map.moveAll(of: split.source, to: split.target)
     self.split = nil
     // The source's files must stay until the stored map no longer needs them.
-    shards[split.source].standing = .gone
-    try keepState()
+    shards[split.source].status = .removed
+    try saveState()
     removeShard(split.source)
   }
 
-  private func remember(_ past: ShardSplit) {
+  private func archive(_ past: ShardSplit) {
     if pastSplits.count == Self.pastCountMax { pastSplits.removeFirst() }
     pastSplits.append(past)
   }
 
-  func giveUpSplit(_ reason: String) {
+  func abortSplit(_ reason: String) {
     guard var past = split else { return }
     (past.phase, past.end, past.captured) = (.givenUp(reason), world.now, [])
     split = nil
-    remember(past)
-    if shards[past.target].standing == .staging { removeShard(past.target) }
-    world.trace.tell(
+    archive(past)
+    if shards[past.target].status == .staging { removeShard(past.target) }
+    world.trace.record(
       .init(
-        time: world.now, place: "n\(past.source + 1)", words: "keeps all its rows: \(reason)",
+        time: world.now, location: "n\(past.source + 1)", words: "keeps all its rows: \(reason)",
         kind: .remark(node: past.source)))
   }
 
@@ -274,7 +276,7 @@ extension ShardedEngine {
 
   /// Delays a request that arrives during a cut-over until the cut-over ends.
   func waitForSplit(of node: Int) {
-    guard let last = pastSplits.last, last.concerns(node), let end = last.end, world.now < end
+    guard let last = pastSplits.last, last.involves(node), let end = last.end, world.now < end
     else { return }
     drive(until: end)
   }

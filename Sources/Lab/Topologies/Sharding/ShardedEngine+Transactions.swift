@@ -5,7 +5,7 @@ import Simulation
 extension ShardedEngine {
   private static let recordCountMax = 8
   /// How long a client waits for the shards to receive the commit decision.
-  private static let tellingTime = 100 * Ticks.millisecond
+  private static let decisionDeliveryTimeout = 100 * Ticks.millisecond
 
   // MARK: - Beginning a transaction
 
@@ -15,7 +15,7 @@ extension ShardedEngine {
     -> ShardClient.ReplayableStatement
   {
     ShardClient.ReplayableStatement(
-      statement: statement, milliseconds: try running(at: try home()).clock.nowMilliseconds,
+      statement: statement, milliseconds: try running(at: try homeShard()).clock.nowMilliseconds,
       seed: nextSeed())
   }
 
@@ -31,7 +31,7 @@ extension ShardedEngine {
   /// Enlists a shard in the client's open transaction, if it is not enlisted yet. All shards use
   /// the same start time.
   func begin(_ client: ShardClient, at node: Int, in session: any Session) throws(EngineError) {
-    guard let transaction = client.transaction, transaction.deeds[node] == nil,
+    guard let transaction = client.transaction, transaction.statements[node] == nil,
       let first = transaction.opening.first
     else { return }
     let clock = try running(at: node).clock
@@ -41,7 +41,7 @@ extension ShardedEngine {
       ShardClient.ReplayableStatement(
         statement: $0.statement, milliseconds: first.milliseconds, seed: first.seed)
     }
-    client.transaction?.deeds[node] = settings + transaction.opening
+    client.transaction?.statements[node] = settings + transaction.opening
     for replayable in transaction.opening {
       clock.nowMilliseconds = replayable.milliseconds
       _ = try replayable.statement.run(in: session)
@@ -67,16 +67,16 @@ extension ShardedEngine {
     if writers.count > 1 {
       remarks = try commit(client, transaction, at: writers)
     } else {
-      let answers = ask(writers, "COMMIT", for: client) { (node) throws(EngineError) in
+      let responses = dispatch(writers, "COMMIT", for: client) { (node) throws(EngineError) in
         let session = try session(of: client, at: node)
-        _ = try session.execute(router.words(for: .committed))
-        try settle(node)
+        _ = try session.execute(router.statement(for: .committed))
+        try flush(node)
       }
-      _ = try results(answers)
+      _ = try results(responses)
     }
     outcome = .committed
-    for setting in transaction.settings { client.note(setting) }
-    if transaction.hasDefined { router.forgetTables() }
+    for setting in transaction.settings { client.record(setting) }
+    if transaction.hasDDL { router.invalidateTables() }
     return remarks
   }
 
@@ -84,8 +84,8 @@ extension ShardedEngine {
   private func end(_ client: ShardClient, at node: Int, with outcome: CommitNode.Outcome) {
     guard let session = shards[node].running?.sessions[client.name] else { return }
     do throws(EngineError) {
-      _ = try session.execute(router.words(for: outcome))
-      try settle(node)
+      _ = try session.execute(router.statement(for: outcome))
+      try flush(node)
     } catch {}
   }
 
@@ -97,7 +97,7 @@ extension ShardedEngine {
 
   private func rollBack(_ client: ShardClient, at nodes: [Int]) {
     let nodes = nodes.filter { shards[$0].running != nil }
-    _ = ask(nodes, "ROLLBACK", for: client) { (node) throws(EngineError) in
+    _ = dispatch(nodes, "ROLLBACK", for: client) { (node) throws(EngineError) in
       shards[node].running?.sessions[client.name]?.cancelWait()
       shards[node].running?.waiting.remove(client.name)
       end(client, at: node, with: .aborted)
@@ -109,9 +109,9 @@ extension ShardedEngine {
   private func commit(
     _ client: ShardClient, _ transaction: ShardClient.Transaction, at nodes: [Int]
   ) throws(EngineError) -> [String] {
-    let checks = ask(nodes, "pre-commit check", for: client) { (node) throws(EngineError) in
+    let checks = dispatch(nodes, "pre-commit check", for: client) { (node) throws(EngineError) in
       try router.prepareCommit(in: try session(of: client, at: node))
-      try settle(node)
+      try flush(node)
     }
     do throws(EngineError) { _ = try results(checks) } catch {
       rollBack(client, at: nodes)
@@ -123,20 +123,22 @@ extension ShardedEngine {
       let session = shards[node].running?.sessions.removeValue(forKey: client.name)
       // From now on, lock waits are attributed to the prepared transaction instead of the client.
       if let session { shards[node].running?.clients[session.name] = "T\(number)" }
-      shards[node].parts.append(
-        Shard.Part(
-          transaction: number, client: client.name, deeds: transaction.deeds[node] ?? [],
-          session: session, hasDefined: transaction.hasDefined))
+      shards[node].branches.append(
+        Shard.TransactionBranch(
+          transaction: number, client: client.name, statements: transaction.statements[node] ?? [],
+          session: session, hasDDL: transaction.hasDDL))
     }
-    note(number, client, coordinator, nodes)
+    recordCommit(number, client, coordinator, nodes)
     world.step(coordinator) { node, effects in
       node.begin(number, among: NodeSet(nodes), &effects)
     }
-    noteStep(of: coordinator)
-    return try answer(number, coordinator, nodes)
+    applyOutcomes(of: coordinator)
+    return try waitForDecision(number, coordinator, nodes)
   }
 
-  private func note(_ number: Int, _ client: ShardClient, _ coordinator: Int, _ nodes: [Int]) {
+  private func recordCommit(
+    _ number: Int, _ client: ShardClient, _ coordinator: Int, _ nodes: [Int]
+  ) {
     if commits.count == Self.recordCountMax { commits.removeFirst() }
     commits.append(
       CommitRecord(
@@ -145,17 +147,18 @@ extension ShardedEngine {
   }
 
   /// Waits for the coordinator's decision, and then for the reachable shards to receive it.
-  private func answer(_ number: Int, _ coordinator: Int, _ nodes: [Int]) throws(EngineError)
+  private func waitForDecision(_ number: Int, _ coordinator: Int, _ nodes: [Int])
+    throws(EngineError)
     -> [String]
   {
-    var answer: Answer?
+    var result: CommandResult?
     commitFailure = nil
-    drive(until: world.now + Self.patience) {
-      answer = world.replies.first { $0.request == number }?.answer
-      return answer != nil || world.members[coordinator].state == .stopped
+    drive(until: world.now + Self.clientTimeout) {
+      result = world.replies.first { $0.request == number }?.result
+      return result != nil || world.members[coordinator].state == .stopped
     }
     _ = world.takeReplies()
-    switch answer {
+    switch result {
     case .done?: break
     case nil: throw replication.errors.undecided(family.name, coordinator: coordinator)
     default:
@@ -163,9 +166,9 @@ extension ShardedEngine {
         missing: nodes.filter { world.members[$0].state != .running || isCut($0, coordinator) })
     }
     func waiting() -> [Int] {
-      nodes.filter { node in shards[node].parts.contains { $0.transaction == number } }
+      nodes.filter { node in shards[node].branches.contains { $0.transaction == number } }
     }
-    drive(until: world.now + Self.tellingTime) { waiting().isEmpty }
+    drive(until: world.now + Self.decisionDeliveryTimeout) { waiting().isEmpty }
     if let failure = commitFailure.take() {
       throw EngineError(
         failure.code, .device, "transaction outcome unknown: \(failure.message)",
@@ -188,84 +191,88 @@ extension ShardedEngine {
   // MARK: - Applying decisions
 
   /// Applies to a shard's engine the outcomes that its protocol node has decided or received.
-  func noteStep(of node: Int) {
+  func applyOutcomes(of node: Int) {
     guard node < shards.count else { return }
     let protocolNode = world.members[node].node
-    for place in commits.indices {
-      guard let part = commits[place].parts.firstIndex(where: { $0.node == node }) else { continue }
-      let number = commits[place].number
-      if commits[place].parts[part].promised == nil,
+    for commitIndex in commits.indices {
+      guard let part = commits[commitIndex].parts.firstIndex(where: { $0.node == node }) else {
+        continue
+      }
+      let number = commits[commitIndex].number
+      if commits[commitIndex].parts[part].promised == nil,
         protocolNode.inDoubt.contains(where: { $0.transaction == number })
           || protocolNode.outcomes[number] != nil
       {
-        commits[place].parts[part].promised = world.now
+        commits[commitIndex].parts[part].promised = world.now
       }
-      if node == commits[place].coordinator, let outcome = protocolNode.outcomes[number] {
-        commits[place].outcome = outcome
+      if node == commits[commitIndex].coordinator, let outcome = protocolNode.outcomes[number] {
+        commits[commitIndex].outcome = outcome
       }
     }
-    for part in shards[node].parts {
+    for part in shards[node].branches {
       guard let outcome = protocolNode.outcomes[part.transaction] else { continue }
-      shards[node].parts.removeAll { $0.transaction == part.transaction }
+      shards[node].branches.removeAll { $0.transaction == part.transaction }
       finish(part, at: node, with: outcome)
     }
-    springTrap(behind: node)
+    fireTrap(after: node)
   }
 
-  private func finish(_ part: Shard.Part, at node: Int, with outcome: CommitNode.Outcome) {
-    for place in commits.indices where commits[place].number == part.transaction {
-      guard let index = commits[place].parts.firstIndex(where: { $0.node == node }) else {
+  private func finish(
+    _ part: Shard.TransactionBranch, at node: Int, with outcome: CommitNode.Outcome
+  ) {
+    for commitIndex in commits.indices where commits[commitIndex].number == part.transaction {
+      guard let index = commits[commitIndex].parts.firstIndex(where: { $0.node == node }) else {
         continue
       }
-      commits[place].parts[index].ended = world.now
+      commits[commitIndex].parts[index].ended = world.now
     }
     guard let session = part.session, let running = shards[node].running else { return }
-    tellEnd(of: part.transaction, at: node, with: outcome)
+    traceLongLockHold(of: part.transaction, at: node, with: outcome)
     do throws(EngineError) {
       if outcome == .committed {
-        try commit(Debt(node: node, deeds: part.deeds), in: session)
+        try commit(UnappliedCommit(node: node, statements: part.statements), in: session)
       } else {
-        _ = try session.execute(router.words(for: outcome))
-        try settle(node)
+        _ = try session.execute(router.statement(for: outcome))
+        try flush(node)
       }
     } catch {
-      world.trace.tell(
+      world.trace.record(
         .init(
-          time: world.now, place: "n\(node + 1)",
+          time: world.now, location: "n\(node + 1)",
           words: "cannot finish T\(part.transaction): \(error)",
           kind: .remark(node: node)))
       if outcome == .committed, error.category == .device {
         // The shard stops, as after a PANIC, and commits its part when it is started again.
-        shards[node].parts.append(part)
+        shards[node].branches.append(part)
         commitFailure = error
         world.apply(.stop(node))
         return crash(node)
       }
     }
-    running.giveBack(session, to: part.client.flatMap { clients[$0]?.name })
-    if outcome == .committed, part.hasDefined { router.forgetTables() }
+    running.release(session, to: part.client.flatMap { clients[$0]?.name })
+    if outcome == .committed, part.hasDDL { router.invalidateTables() }
   }
 
   /// Adds a trace line if the transaction held its locks for a long time.
-  private func tellEnd(of number: Int, at node: Int, with outcome: CommitNode.Outcome) {
+  private func traceLongLockHold(of number: Int, at node: Int, with outcome: CommitNode.Outcome) {
     guard let record = commits.first(where: { $0.number == number }),
       let promised = record.parts.first(where: { $0.node == node })?.promised,
-      world.now - promised > Self.tellingTime
+      world.now - promised > Self.decisionDeliveryTimeout
     else { return }
-    world.trace.tell(
+    world.trace.record(
       .init(
-        time: world.now, place: "n\(node + 1)",
+        time: world.now, location: "n\(node + 1)",
         words:
           "\(outcome == .committed ? "commits" : "rolls back") T\(number) after holding its "
           + "locks for \(Ticks.text(world.now - promised))", kind: .remark(node: node)))
   }
 
-  private func springTrap(behind node: Int) {
+  private func fireTrap(after node: Int) {
     guard let trap, let record = commits.last(where: { $0.coordinator == trap.node }) else {
       return
     }
     let isSprung =
-      switch trap.moment {
+      switch trap.phase {
       case .prepared: record.outcome == nil && record.parts.allSatisfy { $0.promised != nil }
       case .decided: record.outcome != nil && record.parts.contains { $0.ended == nil }
       }
@@ -279,25 +286,27 @@ extension ShardedEngine {
 
   /// Restores a restarted shard's prepared transactions and their locks. Unprepared ones are
   /// dropped.
-  func takeUpParts(at node: Int) throws(EngineError) {
+  func recoverBranches(at node: Int) throws(EngineError) {
     let protocolNode = world.members[node].node
-    var parts: [Shard.Part] = []
-    for var part in shards[node].parts {
+    var parts: [Shard.TransactionBranch] = []
+    for var part in shards[node].branches {
       let number = part.transaction
-      let isOwed = protocolNode.outcomes[number] == .committed
-      guard isOwed || protocolNode.inDoubt.contains(where: { $0.transaction == number }) else {
+      let isCommitted = protocolNode.outcomes[number] == .committed
+      guard isCommitted || protocolNode.inDoubt.contains(where: { $0.transaction == number }) else {
         continue
       }
-      part.session = try repeated(part.deeds, as: "T\(number)", at: node)
+      part.session = try replayedSession(part.statements, as: "T\(number)", at: node)
       part.client = nil
       parts.append(part)
     }
-    shards[node].parts = parts
-    noteStep(of: node)
+    shards[node].branches = parts
+    applyOutcomes(of: node)
   }
 
   /// Replays a client's statements in a new session, and leaves the transaction open.
-  func repeated(_ deeds: [ShardClient.ReplayableStatement], as name: String, at node: Int)
+  func replayedSession(
+    _ statements: [ShardClient.ReplayableStatement], as name: String, at node: Int
+  )
     throws(EngineError)
     -> any Session
   {
@@ -306,11 +315,11 @@ extension ShardedEngine {
     running.clients[session.name] = name
     let now = running.clock.nowMilliseconds
     defer { running.clock.nowMilliseconds = now }
-    for replayable in deeds {
+    for replayable in statements {
       running.clock.nowMilliseconds = replayable.milliseconds
       router.seed(session, with: replayable.seed)
       do throws(EngineError) { _ = try replayable.statement.run(in: session) } catch {
-        guard replayable.end == .failed else { throw error }
+        guard replayable.status == .failed else { throw error }
       }
     }
     return session

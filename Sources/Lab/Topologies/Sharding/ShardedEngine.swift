@@ -8,7 +8,7 @@ import Simulation
 ///
 /// A transaction that spans shards uses two-phase commit over a simulated network
 /// (``CommitNode``). Time is frozen between statements. Faults and splits are statements too
-/// (``ClusterSession``), so they can be undone.
+/// (``FaultConsole``), so they can be undone.
 ///
 /// Invariants:
 /// 1. A row is stored only on the shard that the map assigns to its key.
@@ -17,8 +17,8 @@ import Simulation
 /// 3. A prepared transaction keeps its locks until it learns the outcome.
 package final class ShardedEngine: ClusterEngine {
   /// The client timeout, in simulated time.
-  static let patience = 5 * Ticks.second
-  package static let placeCount = 16
+  static let clientTimeout = 5 * Ticks.second
+  package static let shardSlotCount = 16
 
   let family: Family
   let replication: ReplicationSupport
@@ -36,7 +36,7 @@ package final class ShardedEngine: ClusterEngine {
   var commits: [CommitRecord] = []
   /// Unapplied commits that have no ``Shard/TransactionBranch``: those in progress, or recovered
   /// from disk.
-  var pendingDebts: [Debt] = []
+  var pendingCommits: [UnappliedCommit] = []
   /// The disk error that kept a shard from committing its part of the current transaction.
   var commitFailure: EngineError?
   /// The shard that receives rows, while a split or merge changes the shards' files.
@@ -45,13 +45,13 @@ package final class ShardedEngine: ClusterEngine {
   var trap: CommitTrap?
   var split: ShardSplit?
   /// Whether a statement is executing.
-  var isServing = false
+  var isExecuting = false
   /// Finished splits and merges, oldest first.
   var pastSplits: [ShardSplit] = []
   /// The number of faults, writes and splits so far.
   package var changes = 0
   /// The messages of the last statement, for `\view messages`.
-  var talk = MessageTrace()
+  var messageTrace = MessageTrace()
   var wallClock = WallClockFollower()
   var gatheredEvents = EventQueue()
   /// The wait-for graph that the shards have reported, by waiting client.
@@ -71,18 +71,18 @@ package final class ShardedEngine: ClusterEngine {
     replication = family.replication
     map = topology.sharding.map(shardCount: topology.nodeCount, for: support)
     world = World(
-      (0..<Self.placeCount).map { CommitNode(shard: $0) },
+      (0..<Self.shardSlotCount).map { CommitNode(shard: $0) },
       latency: .uniform(Ticks.millisecond, 3 * Ticks.millisecond), seed: environment.seed)
-    world.trace.isTold = true
+    world.trace.isEnabled = true
     router = support.makeRouter(topology.sharding.columns)
-    if let kept = try keptState() {
+    if let kept = try loadState() {
       map = kept.map
       addShards(kept.serving)
       try recover(kept)
     } else {
       try distribute()
     }
-    try keepState()
+    try saveState()
   }
 
   /// Copies the standalone database to every shard, which then keeps only its own rows.
@@ -101,7 +101,7 @@ package final class ShardedEngine: ClusterEngine {
     for node in serving { try start(node) }
     try router.prepare(self)
     for node in serving { try router.removeForeignRows(at: node, of: self) }
-    for node in serving { try settle(node) }
+    for node in serving { try flush(node) }
     // Otherwise a crash would bring back the rows that belong to other shards.
     do throws(DiskError) {
       for disk in shards.map(\.folder) {
@@ -114,16 +114,16 @@ package final class ShardedEngine: ClusterEngine {
   private func addShards(_ numbers: [Int]) {
     for number in 0...(numbers.max() ?? 0) {
       let isThere = numbers.contains(number)
-      shards.append(Shard(number, on: environment.disk, isThere ? .serving : .gone))
+      shards.append(Shard(number, on: environment.disk, isThere ? .serving : .removed))
       if isThere { world.start(number) }
     }
   }
 
   /// Allocates a slot for a new shard in the staging state.
   func addShard() throws(EngineError) -> Int {
-    let number = shards.firstIndex { $0.standing == .gone } ?? shards.count
-    guard number < Self.placeCount else {
-      throw .cluster("a cluster can have at most \(Self.placeCount) shards")
+    let number = shards.firstIndex { $0.status == .removed } ?? shards.count
+    guard number < Self.shardSlotCount else {
+      throw .cluster("a cluster can have at most \(Self.shardSlotCount) shards")
     }
     let shard = Shard(number, on: environment.disk, .staging)
     if number < shards.count { shards[number] = shard } else { shards.append(shard) }
@@ -136,7 +136,7 @@ package final class ShardedEngine: ClusterEngine {
     for session in (shards[number].running?.sessions ?? [:]).sorted(by: { $0.key < $1.key }) {
       session.value.close()
     }
-    (shards[number].running, shards[number].standing) = (nil, .gone)
+    (shards[number].running, shards[number].status) = (nil, .removed)
     // Any leftover files are overwritten by the next shard in this slot.
     do throws(DiskError) { try shards[number].folder.restore(DiskImage()) } catch {}
   }
@@ -146,10 +146,10 @@ package final class ShardedEngine: ClusterEngine {
   var nodeCount: Int { shards.count }
 
   /// The shards that own data, including those whose nodes are down.
-  package var serving: [Int] { shards.indices.filter { shards[$0].standing == .serving } }
+  package var serving: [Int] { shards.indices.filter { shards[$0].status == .serving } }
 
   /// The first running shard, which handles statements that need no sharded rows.
-  package func home() throws(EngineError) -> Int {
+  package func homeShard() throws(EngineError) -> Int {
     let home = serving.first {
       shards[$0].running != nil && world.members[$0].state == .running
     }
@@ -158,7 +158,7 @@ package final class ShardedEngine: ClusterEngine {
   }
 
   package func running(at node: Int) throws(EngineError) -> Shard.Running {
-    if shards[node].standing == .gone {
+    if shards[node].status == .removed {
       throw .cluster("n\(node + 1) was merged into another shard")
     }
     guard let running = shards[node].running, world.members[node].state == .running else {
@@ -194,6 +194,6 @@ package final class ShardedEngine: ClusterEngine {
         callDepthMax: environment.callDepthMax))
     shards[node].running = Shard.Running(engine: engine, clock: clock)
     router.didStart(engine, at: node, of: self)
-    try takeUpParts(at: node)
+    try recoverBranches(at: node)
   }
 }

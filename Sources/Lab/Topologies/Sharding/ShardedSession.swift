@@ -19,7 +19,7 @@ final class ShardedSession: Session {
     let node = parts.count == 2 ? try Fault.node(parts[1], nodeCount: cluster.nodeCount) : nil
     client = ShardClient(name: name, node: node)
     cluster.clients[name] = client
-    let home = if let node { node } else { try cluster.home() }
+    let home = if let node { node } else { try cluster.homeShard() }
     if node == nil {
       client.routerSession = try cluster.router.openSession(named: name, on: cluster)
     }
@@ -46,7 +46,7 @@ final class ShardedSession: Session {
 
   /// These lookups concern databases and users, which the home shard stores.
   func peek(words: [[UInt8]]) throws(EngineError) -> Outcome? {
-    let node = if let node = client.node { node } else { try cluster.home() }
+    let node = if let node = client.node { node } else { try cluster.homeShard() }
     return try cluster.session(of: client, at: node).peek(words: words)
   }
 
@@ -66,7 +66,7 @@ final class ShardedSession: Session {
     (reader, readerEngine) = (session, cluster.shards[node].running?.engine)
   }
 
-  func cancelWait() { cluster.stopWaits(of: name) }
+  func cancelWait() { cluster.cancelWaits(of: name) }
 
   func close() {
     cluster.rollBack(client)
@@ -81,12 +81,14 @@ final class ShardedSession: Session {
   }
 
   /// Nil during a transaction, which spans shards and cannot be restored by statements.
-  var preamble: [String]? { client.transaction == nil ? reader.preamble : nil }
+  var restoreStatements: [String]? { client.transaction == nil ? reader.restoreStatements : nil }
   var savedState: [UInt8] { client.routerSession?.savedState ?? [] }
   func restore(_ state: [UInt8]) throws(EngineError) { try client.routerSession?.restore(state) }
-  func why() -> (any Snapshot)? { RouteSnapshot(client.route, cluster.family.name) }
-  func whyRefused() -> (any Snapshot)? { reader.whyRefused() }
-  var prompting: (any Prompting)? { reader.prompting }
+  func why() -> (any ViewModel)? { RouteViewModel(client.route, cluster.family.name) }
+  func whyRefused() -> (any ViewModel)? { reader.whyRefused() }
+  var promptSupport: (any PromptSupport)? { reader.promptSupport }
   var importExport: (any ImportExportSupport)? { reader.importExport }
-  var preparing: (any Preparing)? { client.routerState as? any Preparing ?? reader.preparing }
+  var statementPreparer: (any StatementPreparer)? {
+    client.routerState as? any StatementPreparer ?? reader.statementPreparer
+  }
 }

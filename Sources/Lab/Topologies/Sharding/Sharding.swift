@@ -27,7 +27,7 @@ package struct Sharding: Equatable, Sendable {
   /// Parses and applies one setting.
   /// - Returns: false if the word is not a sharding setting.
   /// - Throws: `usage`.
-  mutating func take(_ word: String) throws(EngineError) -> Bool {
+  mutating func apply(_ word: String) throws(EngineError) -> Bool {
     guard let sign = word.firstIndex(of: "=") else { return false }
     let parts = word[word.index(after: sign)...].split(separator: ",").map(String.init)
     guard !parts.isEmpty else { return false }

@@ -9,16 +9,16 @@ struct QuorumTimeline {
   /// The width reserved for a label, as a fraction of the lane.
   private static let labelRoom = 0.14
 
-  private let snapshot: QuorumSnapshot
+  private let snapshot: QuorumViewModel
   /// The number of events before the client got its response.
   private let earlyCount: Int
   private let step: Double
 
-  init(_ snapshot: QuorumSnapshot) {
-    self.snapshot = snapshot
-    earlyCount = snapshot.events.count { $0.time <= snapshot.duration }
+  init(_ viewModel: QuorumViewModel) {
+    self.snapshot = viewModel
+    earlyCount = viewModel.events.count { $0.time <= viewModel.duration }
     // The rest is room for the last label.
-    step = 0.86 / Double(max(1, snapshot.events.count))
+    step = 0.86 / Double(max(1, viewModel.events.count))
   }
 
   var lanes: [Lane] {

@@ -44,7 +44,7 @@ struct ReadForecast: Equatable, Sendable {
       + (outcome == .success ? [check("isSuccessful", is: "true")] : [])
   }
 
-  /// Checks a value of the read's ``QuorumSnapshot``.
+  /// Checks a value of the read's ``QuorumViewModel``.
   func check(_ path: String, is value: String) -> Experiment.Step {
     Experiment.Step(.why(session: session, value: path), due: value)
   }

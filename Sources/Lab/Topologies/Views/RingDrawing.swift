@@ -3,13 +3,13 @@ import EngineAPI
 /// The token ring as a circle. The lowest token is at the top, and tokens increase clockwise. Each
 /// range has the color of the node whose token ends it.
 struct RingDrawing {
-  private typealias Mark = (position: Double, node: RingSnapshot.Node)
+  private typealias Mark = (position: Double, node: RingViewModel.Node)
 
   /// With more tokens than this, only one token of each node is labeled.
   private static let labeledCountMax = 10
 
-  let nodes: [RingSnapshot.Node]
-  let key: RingSnapshot.Key?
+  let nodes: [RingViewModel.Node]
+  let key: RingViewModel.Key?
   let replicationFactor: Int?
 
   private static func position(of token: Int64) -> Double { Double(token) / 0x1p64 + 0.5 }
@@ -62,7 +62,7 @@ struct RingDrawing {
   }
 }
 
-extension RingSnapshot.Node {
+extension RingViewModel.Node {
   var symbol: Character { role == .bad ? "○" : "●" }
   var color: Figure.Role { role == .bad ? .bad : .participant(name) }
 }

@@ -2,7 +2,7 @@ import EngineAPI
 import Simulation
 
 extension RingEngine {
-  var nodes: any Snapshot { ReplicaSetsSnapshot(self) }
+  var nodes: any ViewModel { ReplicaSetsViewModel(self) }
 
   private var anyEngine: (any Engine)? { cluster.members.lazy.compactMap(\.replica).first?.engine }
 
@@ -35,31 +35,32 @@ extension RingEngine {
 
   /// A single-node view shows the node in its last argument, `@n2`, or else the default
   /// coordinator.
-  package func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  package func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel
+  {
     var arguments = arguments
     let node = try takeNode(from: &arguments)
     let name = cluster.family.name
     switch topic {
     case "\(name).nodes": return nodes
-    case "\(name).ring": return try RingSnapshot(try RingSubject(arguments, node, in: cluster))
+    case "\(name).ring": return try RingViewModel(try RingSubject(arguments, node, in: cluster))
     case "\(name).replicas":
-      return try DivergenceSnapshot(try RingSubject(arguments, node, in: cluster))
+      return try DivergenceViewModel(try RingSubject(arguments, node, in: cluster))
     case "\(name).gossip":
       guard arguments.isEmpty else { throw .cluster("usage: \\view gossip [@NODE], such as @n2") }
-      return GossipSnapshot(cluster, observer: try node.map(cluster.presentMember))
+      return GossipViewModel(cluster, observer: try node.map(cluster.presentMember))
     case "\(name).quorum":
-      guard let run = cluster.lastRun else { return QuorumSnapshot.Empty(family: name) }
-      return QuorumSnapshot(run, in: cluster)
+      guard let run = cluster.lastRun else { return QuorumViewModel.Empty(family: name) }
+      return QuorumViewModel(run, in: cluster)
     case "\(name).messages":
       let run = cluster.lastRun
       let lines = run?.activity.events.map(\.line) ?? []
-      return MessagesSnapshot(name, MessageTrace(start: run?.start ?? 0, lines: lines))
-    default: return try viewedNode(node).engine.snapshot(of: topic, arguments: arguments)
+      return MessagesViewModel(name, MessageTrace(start: run?.start ?? 0, lines: lines))
+    default: return try viewedNode(node).engine.viewModel(of: topic, arguments: arguments)
     }
   }
 }
 
-extension RingEngine: NodeViewing {
+extension RingEngine: NodeViewProvider {
   var members: [Int] { cluster.present.map(\.id) }
 
   func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {

@@ -48,7 +48,7 @@ struct RingSubject {
       let code: String? =
         switch outcome {
         case .unavailable: cluster.support.unavailable(level.name).code
-        case .timeout: cluster.errors.unread.code
+        case .timeout: cluster.errors.unconfirmedRead.code
         case .success, .uncertain: nil
         }
       return ReadForecast(

@@ -1,13 +1,14 @@
 /// Compiles functions and classes.
 extension Compiler {
   /// Compiles a function expression. Each evaluation creates a closure over the current scope.
-  func function(_ syntax: FunctionSyntax, named name: String = "") throws(Fault) -> Evaluation {
+  func function(_ syntax: FunctionSyntax, named name: String = "") throws(ParseError) -> Evaluation
+  {
     let code = try code(of: syntax)
     let name = syntax.name.isEmpty ? name : syntax.name
     let isConstructor = if case .plain = syntax.form { !syntax.isAsynchronous } else { false }
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       let realm = scope.realm
-      try realm.take(bytes: 160)
+      try realm.charge(bytes: 160)
       let function = ScriptFunction(
         name: name, parameterCount: code.parameterCount, .script(code), scope: scope,
         isConstructor: isConstructor && !code.isGenerator)
@@ -17,16 +18,16 @@ extension Compiler {
     }
   }
 
-  func code(of syntax: FunctionSyntax) throws(Fault) -> FunctionCode {
+  func code(of syntax: FunctionSyntax) throws(ParseError) -> FunctionCode {
     let outer = (layout, names, isInLoop, isInFunction, labels, loopLabels)
     defer { (layout, names, isInLoop, isInFunction, labels, loopLabels) = outer }
     let isArrow = if case .arrow = syntax.form { true } else { false }
-    layout = Layout(parent: outer.0, isFunction: !isArrow)
-    let own = Names(parent: outer.1)
+    layout = ScopeLayout(parent: outer.0, isFunction: !isArrow)
+    let own = SymbolTable(parent: outer.1)
     names = own
     (isInLoop, isInFunction, labels, loopLabels) = (false, true, [], [])
     let plainCount = declarePlainParameters(syntax, own)
-    let prepare = try preparation(syntax, plainCount, own)
+    let prepare = try prologue(syntax, plainCount, own)
     if !syntax.name.isEmpty, case .plain = syntax.form, own.bindings[syntax.name] == nil {
       let callee = Binding(layout)
       own.declare(syntax.name, callee)
@@ -38,19 +39,19 @@ extension Compiler {
     } else if syntax.isGenerator {
       let inner = try openBody(syntax.body, own)
       let statements = try resumable(syntax.body.statements)
-      body = .generator(.sequence([.plain(guarded({ _ in .normal }, inner)), statements]))
+      body = .generator(.sequence([.plain(withDeadZone({ _ in .normal }, inner)), statements]))
     } else {
       body = .statements(try functionBody(syntax.body, own))
     }
     return FunctionCode(
-      syntax, slotCount: layout.count, plainCount: plainCount, prepare: prepare,
+      syntax, slotCount: layout.count, plainCount: plainCount, prologue: prepare,
       slots: layout.slots, body: body,
       source: String(decoding: text[syntax.range], as: UTF8.self))
   }
 
   /// Declares the leading simple parameters, which occupy the slots after `this`. Returns their
   /// count.
-  private func declarePlainParameters(_ syntax: FunctionSyntax, _ own: Names) -> Int {
+  private func declarePlainParameters(_ syntax: FunctionSyntax, _ own: SymbolTable) -> Int {
     var count = 0
     for parameter in syntax.parameters {
       guard case .name(let name, _) = parameter else { break }
@@ -61,8 +62,9 @@ extension Compiler {
   }
 
   /// Compiles the prologue that binds default, destructuring and rest parameters.
-  private func preparation(_ syntax: FunctionSyntax, _ plainCount: Int, _ own: Names) throws(Fault)
-    -> FunctionCode.Preparation?
+  private func prologue(_ syntax: FunctionSyntax, _ plainCount: Int, _ own: SymbolTable)
+    throws(ParseError)
+    -> FunctionCode.Prologue?
   {
     let others = syntax.parameters.dropFirst(plainCount)
     if others.isEmpty, syntax.rest == nil { return nil }
@@ -76,10 +78,11 @@ extension Compiler {
     }
     let rest = try assignment(toRest: syntax.rest, isDeclaration: true)
     let count = syntax.parameters.count
-    return { scope, arguments throws(ScriptFault) in
+    return { scope, arguments throws(ScriptError) in
       for (index, target) in assignments.enumerated() {
-        let place = plainCount + index
-        try target.assign(scope, place < arguments.count ? arguments[place].present : .undefined)
+        let argumentIndex = plainCount + index
+        try target.assign(
+          scope, argumentIndex < arguments.count ? arguments[argumentIndex].present : .undefined)
       }
       if let rest {
         try rest(scope, .object(try scope.realm.array(Array(arguments.dropFirst(count)))))
@@ -88,7 +91,7 @@ extension Compiler {
   }
 
   /// Declares the names of a function's body.
-  private func openBody(_ body: Block, _ own: Names) throws(Fault) -> Names {
+  private func openBody(_ body: Block, _ own: SymbolTable) throws(ParseError) -> SymbolTable {
     var hoisted: [String] = []
     Declarations.hoisted(in: body.statements, into: &hoisted)
     hoisted += Declarations.functions(in: body.statements).map(\.name)
@@ -97,52 +100,52 @@ extension Compiler {
       own.declare(name, Binding(layout))
     }
     // The body's lexical declarations shadow the parameters.
-    return try openNames(
+    return try openLexicalScope(
       lexical: Declarations.lexical(in: body.statements), functions: [], isOwnScope: false)
   }
 
-  private func functionBody(_ body: Block, _ own: Names) throws(Fault) -> Execution {
+  private func functionBody(_ body: Block, _ own: SymbolTable) throws(ParseError) -> Execution {
     let inner = try openBody(body, own)
     let functions = try functionDeclarations(body.statements)
     let statements = try list(body.statements)
-    return guarded(
+    return withDeadZone(
       functions.isEmpty ? statements : Self.sequence(functions + [Step(run: statements)]), inner)
   }
 
   // Class definitions.
 
-  func classDeclaration(_ syntax: ClassSyntax) throws(Fault) -> Execution {
+  func classDeclaration(_ syntax: ClassSyntax) throws(ParseError) -> Execution {
     let make = try classValue(syntax, named: "")
     let assign = try assignment(to: syntax.name ?? "", syntax.range, isDeclaration: true)
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       try assign(scope, try make(scope))
       return .normal
     }
   }
 
   /// Compiles a class expression. Each evaluation creates a new class.
-  func classValue(_ syntax: ClassSyntax, named name: String) throws(Fault) -> Evaluation {
+  func classValue(_ syntax: ClassSyntax, named name: String) throws(ParseError) -> Evaluation {
     let name = syntax.name ?? name
     let parent = try value(ifAny: syntax.parent)
     let outer = (layout, names)
     defer { (layout, names) = outer }
     // Methods capture these bindings, so each evaluation needs its own scope.
-    layout = Layout(parent: outer.0, isFunction: false)
-    let own = Names(parent: outer.1)
+    layout = ScopeLayout(parent: outer.0, isFunction: false)
+    let own = SymbolTable(parent: outer.1)
     names = own
     let home = Binding(layout)
     let itself = Binding(layout)
     own.declare(Self.homeName, home)
     own.declare(Self.staticHomeName, itself)
     if let name = syntax.name { own.declare(name, itself) }
-    let constructor = try code(of: syntax.constructor ?? Self.usualConstructor(of: syntax))
+    let constructor = try code(of: syntax.constructor ?? Self.defaultConstructor(of: syntax))
     var members: [ClassStep] = []
     for member in syntax.members { members.append(ClassStep(add: try classMember(member))) }
-    let (count, place) = (layout.count, place(syntax.range))
-    return { scope throws(ScriptFault) in
+    let (count, position) = (layout.count, position(syntax.range))
+    return { scope throws(ScriptError) in
       let realm = scope.realm
       let parent = try parent?(scope)
-      realm.place = place
+      realm.position = position
       let inner = Scope(count: count, parent: scope, realm: realm)
       let (object, prototype) = try realm.newClass(name, constructor, inner, parent: parent)
       inner.values[home.slot] = .object(prototype)
@@ -152,7 +155,7 @@ extension Compiler {
     }
   }
 
-  private static func usualConstructor(of syntax: ClassSyntax) -> FunctionSyntax {
+  private static func defaultConstructor(of syntax: ClassSyntax) -> FunctionSyntax {
     let range = syntax.range
     var body = Block(statements: [], hasFunctions: false)
     guard syntax.parent != nil else {
@@ -170,11 +173,11 @@ extension Compiler {
 
   private typealias ClassMember = (
     _ inner: Scope, _ object: ScriptObject, _ prototype: ScriptObject
-  ) throws(ScriptFault) -> Void
+  ) throws(ScriptError) -> Void
 
   private struct ClassStep { let add: ClassMember }
 
-  private func classMember(_ member: ClassSyntax.Member) throws(Fault) -> ClassMember {
+  private func classMember(_ member: ClassSyntax.Member) throws(ParseError) -> ClassMember {
     let key = try self.key(member.key)
     let wasStatic = isInStaticMethod
     isInStaticMethod = member.isStatic
@@ -183,28 +186,28 @@ extension Compiler {
     switch member.value {
     case .method(let syntax):
       let make = try function(syntax)
-      return { scope, object, prototype throws(ScriptFault) in
+      return { scope, object, prototype throws(ScriptError) in
         let target = isStatic ? object : prototype
-        target.define(try key(scope), try make(scope), .isHidden)
+        target.define(try key(scope), try make(scope), .isNonEnumerable)
       }
     case .getter(let syntax), .setter(let syntax):
       let isGetter = if case .getter = member.value { true } else { false }
       let make = try function(syntax)
-      return { scope, object, prototype throws(ScriptFault) in
+      return { scope, object, prototype throws(ScriptError) in
         guard case .object(let function) = try make(scope) else { return }
         (isStatic ? object : prototype).defineAccessor(
-          try key(scope), function, isGetter: isGetter, flags: .isHidden, in: scope.realm)
+          try key(scope), function, isGetter: isGetter, flags: .isNonEnumerable, in: scope.realm)
       }
     case .staticBlock(let syntax):
       let make = try function(syntax)
-      return { scope, object, _ throws(ScriptFault) in
+      return { scope, object, _ throws(ScriptError) in
         _ = try scope.realm.call(try make(scope), this: .object(object), [])
       }
     case .field(let syntax):
       var make: Evaluation?
       if let syntax { make = try function(syntax) }
       let initial = make
-      return { scope, object, _ throws(ScriptFault) in
+      return { scope, object, _ throws(ScriptError) in
         let key = try key(scope)
         let value = try initial?(scope)
         if isStatic {
@@ -222,7 +225,7 @@ extension Compiler {
 extension Realm {
   func newClass(
     _ name: String, _ constructor: FunctionCode, _ scope: Scope, parent: ScriptValue?
-  ) throws(ScriptFault) -> (ScriptObject, prototype: ScriptObject) {
+  ) throws(ScriptError) -> (ScriptObject, prototype: ScriptObject) {
     var parentPrototype: ScriptObject? = objectPrototype
     var parentClass = functionPrototype
     switch parent {
@@ -240,8 +243,9 @@ extension Realm {
       isConstructor: true)
     let object = ScriptObject(keys: noKeys, prototype: parentClass, .function(function))
     let prototype = ScriptObject(keys: noKeys, prototype: parentPrototype)
-    prototype.defineHidden("constructor", .object(object))
-    object.define(.name("prototype"), .object(prototype), [.isHidden, .isReadOnly, .isPermanent])
+    prototype.defineNonEnumerable("constructor", .object(object))
+    object.define(
+      .name("prototype"), .object(prototype), [.isNonEnumerable, .isReadOnly, .isNonConfigurable])
     return (object, prototype)
   }
 }

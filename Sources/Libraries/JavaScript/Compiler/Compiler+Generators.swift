@@ -2,13 +2,13 @@
 ///
 /// `yield` may be a statement, or the whole value of a declaration, an assignment or a `return`.
 extension Compiler {
-  func resumable(_ statements: [Statement]) throws(Fault) -> Resumable {
+  func resumable(_ statements: [Statement]) throws(ParseError) -> Resumable {
     var parts = try functionDeclarations(statements).map { Resumable.plain($0.run) }
     for statement in statements { parts.append(try resumable(statement)) }
     return .sequence(parts)
   }
 
-  private func resumable(_ statement: Statement) throws(Fault) -> Resumable {
+  private func resumable(_ statement: Statement) throws(ParseError) -> Resumable {
     try checkDepth(statement.start..<statement.start)
     switch statement.kind {
     case .whileLoop, .doLoop, .forLoop, .forEach, .labelled: break
@@ -20,7 +20,7 @@ extension Compiler {
       let test = try self.test(test)
       let parts = try [first, second].compactMap { $0 }.map(resumable)
       return .choice(
-        { scope throws(ScriptFault) in try test(scope) ? 0 : 1 }, parts, fallsThrough: false)
+        { scope throws(ScriptError) in try test(scope) ? 0 : 1 }, parts, fallsThrough: false)
     case .whileLoop(let test, let body): return .loop(try loop(test, nil, body))
     case .doLoop(let body, let test):
       var loop = try loop(test, nil, body)
@@ -42,7 +42,7 @@ extension Compiler {
     }
   }
 
-  private func simpleResumable(_ statement: Statement) throws(Fault) -> Resumable {
+  private func simpleResumable(_ statement: Statement) throws(ParseError) -> Resumable {
     switch statement.kind {
     case .expression(let expression):
       if let yield = try yield(expression) { return yield }
@@ -66,16 +66,16 @@ extension Compiler {
     return .plain(try self.statement(statement))
   }
 
-  private func yield(_ expression: Expression) throws(Fault) -> Resumable? {
-    if case .enclosed(let inner) = expression.kind { return try yield(inner) }
+  private func yield(_ expression: Expression) throws(ParseError) -> Resumable? {
+    if case .parenthesized(let inner) = expression.kind { return try yield(inner) }
     guard case .yield(let value, let isDelegating) = expression.kind else { return nil }
     return .yield(try self.value(ifAny: value), isDelegating: isDelegating)
   }
 
   /// Assigns the value in ``Realm/returned``.
-  private func receiving(_ pattern: Pattern, isDeclaration: Bool) throws(Fault) -> Resumable {
+  private func receiving(_ pattern: Pattern, isDeclaration: Bool) throws(ParseError) -> Resumable {
     let assign = try assignment(to: pattern, isDeclaration: isDeclaration)
-    return .plain { scope throws(ScriptFault) in
+    return .plain { scope throws(ScriptError) in
       try assign(scope, scope.realm.returned)
       return .normal
     }
@@ -85,17 +85,18 @@ extension Compiler {
 
   private func declaring(
     _ lexical: [(name: String, isConstant: Bool)], functions: [FunctionSyntax] = [],
-    isOwnScope: Bool, _ compile: () throws(Fault) -> Resumable
-  ) throws(Fault) -> Resumable {
+    isOwnScope: Bool, _ compile: () throws(ParseError) -> Resumable
+  ) throws(ParseError) -> Resumable {
     let outer = (names, layout)
     defer { (names, layout) = outer }
-    let own = try openNames(lexical: lexical, functions: functions, isOwnScope: isOwnScope)
+    let own = try openLexicalScope(lexical: lexical, functions: functions, isOwnScope: isOwnScope)
     let body = try compile()
-    let all = Resumable.sequence([.plain(guarded({ _ in .normal }, own)), body])
+    let all = Resumable.sequence([.plain(withDeadZone({ _ in .normal }, own)), body])
     return isOwnScope ? .scoped(layout, all) : all
   }
 
-  private func declaring(in block: Block, _ compile: () throws(Fault) -> Resumable) throws(Fault)
+  private func declaring(in block: Block, _ compile: () throws(ParseError) -> Resumable)
+    throws(ParseError)
     -> Resumable
   {
     try declaring(
@@ -104,39 +105,40 @@ extension Compiler {
       isOwnScope: block.hasFunctions && isInLoop, compile)
   }
 
-  private func resumable(_ block: Block) throws(Fault) -> Resumable {
-    try declaring(in: block) { () throws(Fault) in try resumable(block.statements) }
+  private func resumable(_ block: Block) throws(ParseError) -> Resumable {
+    try declaring(in: block) { () throws(ParseError) in try resumable(block.statements) }
   }
 
   /// A body that first assigns the value in ``Realm/returned`` to new variables.
   private func binding(
     _ pattern: Pattern, _ kind: VariableKind?, isOwnScope: Bool,
-    _ body: () throws(Fault) -> Resumable
-  ) throws(Fault) -> Resumable {
+    _ body: () throws(ParseError) -> Resumable
+  ) throws(ParseError) -> Resumable {
     var names: [String] = []
     if kind == .variable || kind == .constant { pattern.collectNames(into: &names) }
     return try declaring(names.map { ($0, kind == .constant) }, isOwnScope: isOwnScope) {
-      () throws(Fault) in
+      () throws(ParseError) in
       .sequence([try receiving(pattern, isDeclaration: kind != nil), try body()])
     }
   }
 
-  private func resumable(_ handler: Catch) throws(Fault) -> Resumable {
+  private func resumable(_ handler: Catch) throws(ParseError) -> Resumable {
     guard let pattern = handler.pattern else { return try resumable(handler.block) }
     return try binding(pattern, .variable, isOwnScope: handler.block.hasFunctions) {
-      () throws(Fault) in try resumable(handler.block)
+      () throws(ParseError) in try resumable(handler.block)
     }
   }
 
-  private func resumable(_ value: Expression, _ cases: [SwitchCase], _ all: Block) throws(Fault)
+  private func resumable(_ value: Expression, _ cases: [SwitchCase], _ all: Block)
+    throws(ParseError)
     -> Resumable
   {
     let evaluate = try self.value(value)
-    let subject = Resumable.plain { scope throws(ScriptFault) in
+    let subject = Resumable.plain { scope throws(ScriptError) in
       scope.realm.returned = try evaluate(scope)
       return .normal
     }
-    let body = try declaring(in: all) { () throws(Fault) in
+    let body = try declaring(in: all) { () throws(ParseError) in
       var (tests, parts) = ([Evaluation?](), [Resumable]())
       for entry in cases {
         tests.append(try self.value(ifAny: entry.value))
@@ -144,7 +146,7 @@ extension Compiler {
       }
       let fallback = cases.firstIndex { $0.value == nil } ?? cases.count
       return .choice(
-        { scope throws(ScriptFault) in
+        { scope throws(ScriptError) in
           let value = scope.realm.returned
           for case (let position, let test?) in tests.enumerated() where try test(scope) === value {
             return position
@@ -157,7 +159,7 @@ extension Compiler {
 
   // MARK: - Loops
 
-  private func loop(_ test: Expression?, _ step: Expression?, _ body: Statement) throws(Fault)
+  private func loop(_ test: Expression?, _ step: Expression?, _ body: Statement) throws(ParseError)
     -> Resumable.Loop
   {
     let (labels, wasInLoop) = (takeLoopLabels(), isInLoop)
@@ -169,11 +171,11 @@ extension Compiler {
       test: condition, step: try value(ifAny: step), body: try resumable(body), labels: labels)
   }
 
-  private func resumable(_ syntax: ForLoop) throws(Fault) -> Resumable {
+  private func resumable(_ syntax: ForLoop) throws(ParseError) -> Resumable {
     let start = syntax.start.map { [$0] } ?? []
     let labels = takeLoopLabels()
     return try declaring(Declarations.lexical(in: start), isOwnScope: syntax.hasFunctions) {
-      () throws(Fault) in
+      () throws(ParseError) in
       let first = try resumable(start)
       var loop = try loop(syntax.condition, syntax.step, syntax.body)
       (loop.labels, loop.copiesScope) = (labels, syntax.hasFunctions)
@@ -181,21 +183,21 @@ extension Compiler {
     }
   }
 
-  private func resumable(_ syntax: ForEach) throws(Fault) -> Resumable {
+  private func resumable(_ syntax: ForEach) throws(ParseError) -> Resumable {
     let (labels, wasInLoop) = (takeLoopLabels(), isInLoop)
     let values = try value(syntax.values)
     isInLoop = true
     defer { isInLoop = wasInLoop }
     let body = try binding(syntax.pattern, syntax.kind, isOwnScope: syntax.hasFunctions) {
-      () throws(Fault) in try resumable(syntax.body)
+      () throws(ParseError) in try resumable(syntax.body)
     }
     let isOf = syntax.isOf
     return .each(
-      { scope throws(ScriptFault) in
+      { scope throws(ScriptError) in
         let (realm, subject) = (scope.realm, try values(scope))
         if isOf { return try realm.iterator(of: subject) }
         let names =
-          subject.isNothing ? [] : realm.enumerableNames(of: try realm.object(from: subject))
+          subject.isNullish ? [] : realm.enumerableNames(of: try realm.object(from: subject))
         return try realm.iterator(of: .object(try realm.array(names.map { .string($0) })))
       }, body: body, labels: labels)
   }

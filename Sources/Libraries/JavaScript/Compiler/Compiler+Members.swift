@@ -5,7 +5,7 @@ extension Compiler {
   /// An inline cache: the property's index in the last key list seen at this access site.
   final class MemberSite {
     var keys: KeyList?
-    var place = 0
+    var index = 0
 
     /// Looks up an own data property; returns nil for accessors and inherited or missing
     /// properties.
@@ -13,63 +13,63 @@ extension Compiler {
     func find(_ name: String, in object: ScriptObject) -> ScriptValue? {
       let keys = object.keys
       if self.keys === keys {
-        let value = object.values[place]
+        let value = object.values[index]
         if case .absent = value { return nil }
         return value
       }
-      guard let found = keys.place(of: name), !keys.flags[found].contains(.isAccessor) else {
+      guard let found = keys.slot(of: name), !keys.flags[found].contains(.isAccessor) else {
         return nil
       }
-      (self.keys, place) = (keys, found)
+      (self.keys, index) = (keys, found)
       let value = object.values[found]
       if case .absent = value { return nil }
       return value
     }
   }
 
-  func member(_ expression: Expression) throws(Fault) -> Evaluation {
-    let place = place(expression.range)
+  func member(_ expression: Expression) throws(ParseError) -> Evaluation {
+    let position = position(expression.range)
     switch expression.kind {
     case .member(let base, let name, let isOptional):
       let base = try value(base)
       if isOptional {
-        return Self.optional(base) { value, scope throws(ScriptFault) in
+        return Self.optional(base) { value, scope throws(ScriptError) in
           try scope.realm.get(value, name)
         }
       }
       let site = MemberSite()
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let base = try base(scope)
         if case .object(let object) = base, let value = site.find(name, in: object) { return value }
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.get(base, name)
       }
     case .element(let base, let key, let isOptional):
       let (base, key) = (try value(base), try value(key))
       if isOptional {
-        return Self.optional(base) { value, scope throws(ScriptFault) in
+        return Self.optional(base) { value, scope throws(ScriptError) in
           try scope.realm.get(value, key: try key(scope))
         }
       }
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let base = try base(scope)
         let key = try key(scope)
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.get(base, key: key)
       }
     case .privateMember(let base, let name):
       let base = try value(base)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let base = try base(scope)
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.privateMember(base, name)
       }
     case .superMember(let name):
       let (home, this) = (home(), this(expression.range))
       let name = try value(name)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let key = try scope.realm.propertyKey(try name(scope))
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.superMember(try home(scope), key, this: try this(scope))
       }
     default: return try value(expression)
@@ -79,20 +79,20 @@ extension Compiler {
   /// Compiles `?.`, which short-circuits the whole chain if the base is null or undefined.
   private static func optional(
     _ base: @escaping Evaluation,
-    _ next: @escaping (ScriptValue, Scope) throws(ScriptFault) -> ScriptValue
+    _ next: @escaping (ScriptValue, Scope) throws(ScriptError) -> ScriptValue
   ) -> Evaluation {
-    { scope throws(ScriptFault) in
+    { scope throws(ScriptError) in
       let value = try base(scope)
-      if value.isNothing { return .absent }
+      if value.isNullish { return .absent }
       return try next(value, scope)
     }
   }
 
   /// Compiles an optional chain. After a `?.` short-circuits, ``ScriptValue/absent`` is passed
   /// along to the end of the chain, where it becomes `undefined`.
-  func chain(_ expression: Expression) throws(Fault) -> Evaluation {
+  func chain(_ expression: Expression) throws(ParseError) -> Evaluation {
     let evaluate = try link(expression)
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       let value = try evaluate(scope)
       if case .absent = value { return .undefined }
       return value
@@ -101,38 +101,38 @@ extension Compiler {
 
   /// Compiles one link of an optional chain. It propagates `absent` from a short-circuited earlier
   /// link.
-  private func link(_ expression: Expression) throws(Fault) -> Evaluation {
-    let place = place(expression.range)
+  private func link(_ expression: Expression) throws(ParseError) -> Evaluation {
+    let position = position(expression.range)
     switch expression.kind {
     case .member(let base, let name, let isOptional):
       let base = try link(base)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let value = try base(scope)
         if case .absent = value { return value }
-        if isOptional, value.isNothing { return .absent }
-        scope.realm.place = place
+        if isOptional, value.isNullish { return .absent }
+        scope.realm.position = position
         return try scope.realm.get(value, name)
       }
     case .element(let base, let key, let isOptional):
       let base = try link(base)
       let key = try value(key)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let value = try base(scope)
         if case .absent = value { return value }
-        if isOptional, value.isNothing { return .absent }
-        scope.realm.place = place
+        if isOptional, value.isNullish { return .absent }
+        scope.realm.position = position
         return try scope.realm.get(value, key: try key(scope))
       }
     case .call(let callee, let arguments, let isOptional):
       let target = try linkedCallee(callee)
       let arguments = try self.arguments(arguments)
       let name = Self.text(of: callee)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let (function, this) = try target(scope)
         if case .absent = function { return function }
-        if isOptional, function.isNothing { return .absent }
+        if isOptional, function.isNullish { return .absent }
         let values = try arguments(scope)
-        scope.realm.place = place
+        scope.realm.position = position
         guard case .object(let object) = function, object.isCallable else {
           throw scope.realm.notCallable(name, this)
         }
@@ -142,18 +142,18 @@ extension Compiler {
     }
   }
 
-  typealias Callee = (Scope) throws(ScriptFault) -> (function: ScriptValue, this: ScriptValue)
+  typealias Callee = (Scope) throws(ScriptError) -> (function: ScriptValue, this: ScriptValue)
 
-  private func linkedCallee(_ expression: Expression) throws(Fault) -> Callee {
+  private func linkedCallee(_ expression: Expression) throws(ParseError) -> Callee {
     switch expression.kind {
     case .member(let base, let name, let isOptional):
       let base = try link(base)
-      let place = place(expression.range)
-      return { scope throws(ScriptFault) in
+      let position = position(expression.range)
+      return { scope throws(ScriptError) in
         let value = try base(scope)
         if case .absent = value { return (value, value) }
-        if isOptional, value.isNothing { return (.absent, .absent) }
-        scope.realm.place = place
+        if isOptional, value.isNullish { return (.absent, .absent) }
+        scope.realm.position = position
         return (try scope.realm.get(value, name), value)
       }
     case .call, .element:
@@ -164,35 +164,35 @@ extension Compiler {
   }
 
   /// Compiles a callee into code that yields the function and its `this` value.
-  func callee(_ expression: Expression) throws(Fault) -> Callee {
-    let place = place(expression.range)
+  func callee(_ expression: Expression) throws(ParseError) -> Callee {
+    let position = position(expression.range)
     switch expression.kind {
-    case .enclosed(let inner):
+    case .parenthesized(let inner):
       if case .member = inner.kind { return try callee(inner) }
     case .member(let base, let name, isOptional: false):
       let base = try value(base)
       let site = MemberSite()
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let this = try base(scope)
         if case .object(let object) = this, let value = site.find(name, in: object) {
           return (value, this)
         }
-        scope.realm.place = place
+        scope.realm.position = position
         return (try scope.realm.get(this, name), this)
       }
     case .element(let base, let key, isOptional: false):
       let (base, key) = (try value(base), try value(key))
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let this = try base(scope)
         let key = try key(scope)
-        scope.realm.place = place
+        scope.realm.position = position
         return (try scope.realm.get(this, key: key), this)
       }
     case .privateMember(let base, let name):
       let base = try value(base)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let this = try base(scope)
-        scope.realm.place = place
+        scope.realm.position = position
         return (try scope.realm.privateMember(this, name), this)
       }
     case .superMember:
@@ -213,7 +213,7 @@ extension Compiler {
       "\(text(of: base)).\(name)"
     case .element(let base, _, _): "\(text(of: base))[...]"
     case .call(let callee, _, _): "\(text(of: callee))(...)"
-    case .enclosed(let inner), .chain(let inner), .awaiting(let inner): text(of: inner)
+    case .parenthesized(let inner), .chain(let inner), .awaiting(let inner): text(of: inner)
     case .superMember: "(intermediate value)"
     case .string(let text): "\"\(text)\""
     case .new(let callee, _): "(new \(text(of: callee)))"
@@ -223,7 +223,7 @@ extension Compiler {
 }
 
 extension Realm {
-  func privateMember(_ base: ScriptValue, _ name: String) throws(ScriptFault) -> ScriptValue {
+  func privateMember(_ base: ScriptValue, _ name: String) throws(ScriptError) -> ScriptValue {
     guard case .object(let object) = base, try has(object, .name(name)) else {
       throw typeError(
         "Cannot read private member \(name) from an object whose class did not declare it")
@@ -231,7 +231,7 @@ extension Realm {
     return try get(base, name)
   }
 
-  func superMember(_ home: ScriptValue, _ key: PropertyKey, this: ScriptValue) throws(ScriptFault)
+  func superMember(_ home: ScriptValue, _ key: PropertyKey, this: ScriptValue) throws(ScriptError)
     -> ScriptValue
   {
     guard case .object(let object) = home, let parent = object.prototype else { return .undefined }
@@ -242,7 +242,7 @@ extension Realm {
   }
 
   /// The error `x is not a function`, with a hint naming the closest method.
-  func notCallable(_ name: String, _ this: ScriptValue) -> ScriptFault {
+  func notCallable(_ name: String, _ this: ScriptValue) -> ScriptError {
     let typed = name.split(separator: ".").last.map(String.init) ?? name
     var hint: String?
     if name.contains("."), case .object(let object) = this {
@@ -256,9 +256,9 @@ extension Realm {
     var names: Set<String> = []
     var holder: ScriptObject? = object
     while let current = holder, current !== objectPrototype {
-      for place in current.places(where: { !$0.contains(.isAccessor) }) {
-        if case .name(let name) = current.keys.keys[place], name != "constructor",
-          case .object(let value) = current.values[place], value.isCallable
+      for index in current.slots(where: { !$0.contains(.isAccessor) }) {
+        if case .name(let name) = current.keys.keys[index], name != "constructor",
+          case .object(let value) = current.values[index], value.isCallable
         {
           names.insert(name)
         }

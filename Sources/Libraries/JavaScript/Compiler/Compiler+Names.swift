@@ -3,9 +3,9 @@ import EngineAPI
 /// Compiles variable reads and assignments.
 extension Compiler {
   /// The number of run-time scopes between the current code and the scope `target`.
-  func distance(to target: Layout) -> Int {
+  func distance(to target: ScopeLayout) -> Int {
     var distance = 0
-    var current: Layout? = layout
+    var current: ScopeLayout? = layout
     while let layout = current, layout !== target {
       distance += 1
       current = layout.parent
@@ -26,20 +26,20 @@ extension Compiler {
       layout.slots.arguments = slot
       return read(slot: slot, distance: distance(to: layout))
     }
-    let place = place(range)
+    let position = position(range)
     let site = GlobalSite()
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       if let variable = site.variable {
         let value = variable.value
         if case .absent = value {} else { return value }
       }
-      scope.realm.place = place
+      scope.realm.position = position
       site.variable = try scope.realm.variable(name)
       guard let variable = site.variable else { throw scope.realm.undefinedName(name) }
       if case .absent = variable.value {
         // An earlier statement that failed may have left the variable uninitialized.
-        throw variable.textNumber == place.textNumber
-          ? scope.realm.readTooEarly(name) : scope.realm.undefinedName(name)
+        throw variable.textNumber == position.textNumber
+          ? scope.realm.uninitializedError(name) : scope.realm.undefinedName(name)
       }
       return variable.value
     }
@@ -50,12 +50,12 @@ extension Compiler {
     let slot = binding.slot
     guard !binding.isDeclared else { return read(slot: slot, distance: distance) }
     binding.isReadEarly = true
-    let place = place(range)
-    return { scope throws(ScriptFault) in
+    let position = position(range)
+    return { scope throws(ScriptError) in
       let value = scope.outer(distance).values[slot]
       guard case .absent = value else { return value }
-      scope.realm.place = place
-      throw scope.realm.readTooEarly(name)
+      scope.realm.position = position
+      throw scope.realm.uninitializedError(name)
     }
   }
 
@@ -68,8 +68,8 @@ extension Compiler {
   }
 
   /// The layout of the enclosing function that provides `this`; nil at the top level.
-  var functionLayout: Layout? {
-    var current: Layout? = layout
+  var functionLayout: ScopeLayout? {
+    var current: ScopeLayout? = layout
     while let layout = current, !layout.isFunction { current = layout.parent }
     return current?.parent == nil && !isInFunction ? nil : current
   }
@@ -77,11 +77,11 @@ extension Compiler {
   func this(_ range: Range<Int>) -> Evaluation {
     guard let function = functionLayout else { return { _ in .undefined } }
     let distance = distance(to: function)
-    let place = place(range)
-    return { scope throws(ScriptFault) in
+    let position = position(range)
+    return { scope throws(ScriptError) in
       let value = scope.outer(distance).values[0]
       guard case .absent = value else { return value }
-      scope.realm.place = place
+      scope.realm.position = position
       throw scope.realm.missingSuper()
     }
   }
@@ -90,29 +90,29 @@ extension Compiler {
 
   /// - Parameter isDeclaration: true for the initializing assignment, which is allowed for
   ///   constants.
-  func assignment(to name: String, _ range: Range<Int>, isDeclaration: Bool) throws(Fault)
+  func assignment(to name: String, _ range: Range<Int>, isDeclaration: Bool) throws(ParseError)
     -> Assignment
   {
-    let place = place(range)
+    let position = position(range)
     guard let binding = names?.binding(of: name) else {
-      return globalAssignment(to: name, place, isDeclaration: isDeclaration)
+      return globalAssignment(to: name, position, isDeclaration: isDeclaration)
     }
     if isDeclaration { binding.isDeclared = true }
     let distance = distance(to: binding.layout)
     let slot = binding.slot
     if binding.isConstant, !isDeclaration {
-      return { scope, _ throws(ScriptFault) in
-        scope.realm.place = place
+      return { scope, _ throws(ScriptError) in
+        scope.realm.position = position
         throw scope.realm.typeError("Assignment to constant variable.")
       }
     }
     if !binding.isDeclared {
       binding.isReadEarly = true
-      return { scope, value throws(ScriptFault) in
+      return { scope, value throws(ScriptError) in
         let scope = scope.outer(distance)
         if case .absent = scope.values[slot] {
-          scope.realm.place = place
-          throw scope.realm.readTooEarly(name)
+          scope.realm.position = position
+          throw scope.realm.uninitializedError(name)
         }
         scope.values[slot] = value
       }
@@ -121,24 +121,24 @@ extension Compiler {
     return { scope, value in scope.outer(distance).values[slot] = value }
   }
 
-  private func globalAssignment(to name: String, _ place: ScriptPlace, isDeclaration: Bool)
+  private func globalAssignment(to name: String, _ position: ScriptPosition, isDeclaration: Bool)
     -> Assignment
   {
     let site = GlobalSite()
-    return { scope, value throws(ScriptFault) in
+    return { scope, value throws(ScriptError) in
       let variable: Realm.Variable
       if let known = site.variable {
         variable = known
       } else {
-        scope.realm.place = place
+        scope.realm.position = position
         // Assigning to an undeclared name creates a global, as in sloppy mode.
         variable = try scope.realm.variable(name) ?? Realm.Variable(.undefined)
-        if variable.textNumber < 0 { variable.textNumber = place.textNumber }
+        if variable.textNumber < 0 { variable.textNumber = position.textNumber }
         scope.realm.globals[name] = variable
         site.variable = variable
       }
       if variable.isConstant, !isDeclaration {
-        scope.realm.place = place
+        scope.realm.position = position
         throw scope.realm.typeError("Assignment to constant variable.")
       }
       variable.value = value
@@ -147,12 +147,12 @@ extension Compiler {
 }
 
 extension Realm {
-  func readTooEarly(_ name: String) -> ScriptFault {
+  func uninitializedError(_ name: String) -> ScriptError {
     referenceError("Cannot access '\(name)' before initialization")
   }
 
   /// Node.js globals that are not supported, each with an explanatory hint.
-  private static let missing: [String: String] = [
+  private static let unsupportedGlobals: [String: String] = [
     "require": "scripts cannot load modules", "module": "scripts cannot load modules",
     "exports": "scripts cannot load modules",
     "setTimeout": "scripts run synchronously",
@@ -162,8 +162,10 @@ extension Realm {
     "Proxy": "use getters and setters instead", "Intl": "only en-US formatting is available",
   ]
 
-  func undefinedName(_ name: String) -> ScriptFault {
-    if let reason = Self.missing[name] { return unsupported("\(name) is not supported: \(reason)") }
+  func undefinedName(_ name: String) -> ScriptError {
+    if let reason = Self.unsupportedGlobals[name] {
+      return unsupported("\(name) is not supported: \(reason)")
+    }
     let known = nameCandidates().filter { $0 != name }
     return referenceError(
       "\(name) is not defined", hint: NearestName.hint(name, among: known))

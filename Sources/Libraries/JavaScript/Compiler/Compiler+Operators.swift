@@ -2,15 +2,15 @@ import EngineAPI
 
 /// Compiles operators.
 extension Compiler {
-  typealias Test = (Scope) throws(ScriptFault) -> Bool
+  typealias Test = (Scope) throws(ScriptError) -> Bool
 
-  func operation(_ expression: Expression) throws(Fault) -> Evaluation {
+  func operation(_ expression: Expression) throws(ParseError) -> Evaluation {
     switch expression.kind {
     case .prefix(let sign, let operand): return try prefix(sign, operand)
     case .typeOf(let operand): return try typeOf(operand)
     case .void(let operand):
       let evaluate = try value(operand)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         _ = try evaluate(scope)
         return .undefined
       }
@@ -19,7 +19,7 @@ extension Compiler {
       if operations.count > 3 { return try longInfix(first, operations, expression.range) }
       var result = try value(first)
       for (sign, operand) in operations {
-        result = try infix(sign, result, operand, place(expression.range))
+        result = try infix(sign, result, operand, position(expression.range))
       }
       return result
     case .logical(let first, let operations): return try logical(first, operations)
@@ -27,12 +27,13 @@ extension Compiler {
       let test = try self.test(test)
       let (first, second) = (try value(first), try value(second))
       return { scope in try test(scope) ? try first(scope) : try second(scope) }
-    default: throw Fault(message: "Invalid or unexpected token", range: expression.range)
+    default: throw ParseError(message: "Invalid or unexpected token", range: expression.range)
     }
   }
 
-  private func prefix(_ sign: ScriptSign, _ operand: Expression) throws(Fault) -> Evaluation {
-    if sign == .minus, case .number(let number) = operand.kind, dataNumber(at: operand.range) == nil
+  private func prefix(_ sign: Punctuator, _ operand: Expression) throws(ParseError) -> Evaluation {
+    if sign == .minus, case .number(let number) = operand.kind,
+      literalIndex(at: operand.range) == nil
     {
       return { _ in .number(-number) }
     }
@@ -41,8 +42,8 @@ extension Compiler {
       return { scope in .boolean(!(try test(scope))) }
     }
     let evaluate = try value(operand)
-    let place = place(operand.range)
-    return { scope throws(ScriptFault) in
+    let position = position(operand.range)
+    return { scope throws(ScriptError) in
       let value = try evaluate(scope)
       if case .number(let number) = value {
         switch sign {
@@ -51,14 +52,14 @@ extension Compiler {
         default: return value
         }
       }
-      scope.realm.place = place
+      scope.realm.position = position
       return try scope.realm.prefix(sign, value)
     }
   }
 
-  private func typeOf(_ operand: Expression) throws(Fault) -> Evaluation {
+  private func typeOf(_ operand: Expression) throws(ParseError) -> Evaluation {
     if case .name(let name) = operand.kind, names?.binding(of: name) == nil, name != "arguments" {
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         .string(try scope.realm.variable(name)?.value.typeName ?? "undefined")
       }
     }
@@ -66,25 +67,25 @@ extension Compiler {
     return { scope in .string(try evaluate(scope).typeName) }
   }
 
-  private func deletion(_ operand: Expression) throws(Fault) -> Evaluation {
-    let place = place(operand.range)
+  private func deletion(_ operand: Expression) throws(ParseError) -> Evaluation {
+    let position = position(operand.range)
     switch operand.kind {
     case .member(let base, let name, _):
       let base = try value(base)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let base = try base(scope)
-        scope.realm.place = place
+        scope.realm.position = position
         return .boolean(try scope.realm.delete(base, .name(name)))
       }
     case .element(let base, let key, _):
       let (base, key) = (try value(base), try value(key))
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let base = try base(scope)
         let key = try scope.realm.propertyKey(try key(scope))
-        scope.realm.place = place
+        scope.realm.position = position
         return .boolean(try scope.realm.delete(base, key))
       }
-    case .chain(let inner), .enclosed(let inner): return try deletion(inner)
+    case .chain(let inner), .parenthesized(let inner): return try deletion(inner)
     default: return { _ in .boolean(true) }
     }
   }
@@ -96,15 +97,15 @@ extension Compiler {
   private func longInfix(
     _ first: Expression, _ operations: [(sign: Expression.Operator, Expression)],
     _ range: Range<Int>
-  ) throws(Fault) -> Evaluation {
+  ) throws(ParseError) -> Evaluation {
     let start = try value(first)
     var steps: [InfixStep] = []
     for (sign, operand) in operations {
       // The accumulated value is the left operand of each step.
       steps.append(
-        InfixStep(operand: try value(operand), apply: try infix(sign, place(range))))
+        InfixStep(operand: try value(operand), apply: try infix(sign, position(range))))
     }
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       var value = try start(scope)
       for step in steps {
         let operand = try step.operand(scope)
@@ -119,21 +120,22 @@ extension Compiler {
     let apply: Application
   }
 
-  private typealias Application = (ScriptValue, ScriptValue, Realm) throws(ScriptFault) ->
+  private typealias Application = (ScriptValue, ScriptValue, Realm) throws(ScriptError) ->
     ScriptValue
 
-  private func infix(_ operation: Expression.Operator, _ place: ScriptPlace) throws(Fault)
+  private func infix(_ operation: Expression.Operator, _ position: ScriptPosition)
+    throws(ParseError)
     -> Application
   {
     switch operation {
     case .isInstance:
-      return { a, b, realm throws(ScriptFault) in
-        realm.place = place
+      return { a, b, realm throws(ScriptError) in
+        realm.position = position
         return .boolean(try realm.isInstance(a, of: b))
       }
     case .isIn:
-      return { a, b, realm throws(ScriptFault) in
-        realm.place = place
+      return { a, b, realm throws(ScriptError) in
+        realm.position = position
         guard case .object(let object) = b else {
           throw realm.typeError(
             "Cannot use 'in' operator to search for '\(try realm.text(of: a))' in"
@@ -143,31 +145,31 @@ extension Compiler {
       }
     case .sign(let sign):
       switch sign {
-      case .same: return { a, b, _ in .boolean(a === b) }
-      case .notSame: return { a, b, _ in .boolean(!(a === b)) }
+      case .strictEqual: return { a, b, _ in .boolean(a === b) }
+      case .strictNotEqual: return { a, b, _ in .boolean(!(a === b)) }
       case .equal:
-        return { a, b, realm throws(ScriptFault) in .boolean(try realm.isEqual(a, b)) }
+        return { a, b, realm throws(ScriptError) in .boolean(try realm.isEqual(a, b)) }
       case .notEqual:
-        return { a, b, realm throws(ScriptFault) in .boolean(!(try realm.isEqual(a, b))) }
+        return { a, b, realm throws(ScriptError) in .boolean(!(try realm.isEqual(a, b))) }
       case .less, .greater, .lessOrEqual, .greaterOrEqual:
-        return { a, b, realm throws(ScriptFault) in
+        return { a, b, realm throws(ScriptError) in
           if case .number(let x) = a, case .number(let y) = b {
             return .boolean(Realm.holds(sign, x, y))
           }
           return .boolean(try realm.compare(sign, a, b))
         }
       case .plus:
-        return { a, b, realm throws(ScriptFault) in
+        return { a, b, realm throws(ScriptError) in
           if case .number(let x) = a, case .number(let y) = b { return .number(x + y) }
-          realm.place = place
+          realm.position = position
           return try realm.add(a, b)
         }
       default:
-        return { a, b, realm throws(ScriptFault) in
+        return { a, b, realm throws(ScriptError) in
           if case .number(let x) = a, case .number(let y) = b {
             return .number(Realm.apply(sign, x, y))
           }
-          realm.place = place
+          realm.position = position
           return try realm.arithmetic(sign, a, b)
         }
       }
@@ -176,47 +178,47 @@ extension Compiler {
 
   private func infix(
     _ operation: Expression.Operator, _ left: @escaping Evaluation, _ operand: Expression,
-    _ place: ScriptPlace
-  ) throws(Fault) -> Evaluation {
+    _ position: ScriptPosition
+  ) throws(ParseError) -> Evaluation {
     let right = try value(operand)
-    if case .sign(let sign) = operation, let quick = Self.quick(sign, left, right, place) {
+    if case .sign(let sign) = operation, let quick = Self.fastPath(sign, left, right, position) {
       return quick
     }
-    let apply = try infix(operation, place)
-    return { scope throws(ScriptFault) in
+    let apply = try infix(operation, position)
+    return { scope throws(ScriptError) in
       let left = try left(scope)
       return try apply(left, try right(scope), scope.realm)
     }
   }
 
   /// Specialized closures for the most common operators, which avoid an indirect call.
-  private static func quick(
-    _ sign: ScriptSign, _ left: @escaping Evaluation, _ right: @escaping Evaluation,
-    _ place: ScriptPlace
+  private static func fastPath(
+    _ sign: Punctuator, _ left: @escaping Evaluation, _ right: @escaping Evaluation,
+    _ position: ScriptPosition
   ) -> Evaluation? {
     switch sign {
     case .plus:
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let a = try left(scope)
         let b = try right(scope)
         if case .number(let x) = a, case .number(let y) = b { return .number(x + y) }
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.add(a, b)
       }
     case .minus:
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let a = try left(scope)
         let b = try right(scope)
         if case .number(let x) = a, case .number(let y) = b { return .number(x - y) }
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.arithmetic(.minus, a, b)
       }
     case .times:
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let a = try left(scope)
         let b = try right(scope)
         if case .number(let x) = a, case .number(let y) = b { return .number(x * y) }
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.arithmetic(.times, a, b)
       }
     default: return nil
@@ -224,26 +226,26 @@ extension Compiler {
   }
 
   private struct LogicalStep {
-    let sign: ScriptSign
+    let sign: Punctuator
     let operand: Evaluation
   }
 
-  private func logical(_ first: Expression, _ operations: [(sign: ScriptSign, Expression)])
-    throws(Fault) -> Evaluation
+  private func logical(_ first: Expression, _ operations: [(sign: Punctuator, Expression)])
+    throws(ParseError) -> Evaluation
   {
     let start = try value(first)
     var parts: [LogicalStep] = []
     for (sign, operand) in operations {
       parts.append(LogicalStep(sign: sign, operand: try value(operand)))
     }
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       var value = try start(scope)
       for part in parts {
         let isDecided =
           switch part.sign {
-          case .and: !value.isTrue
-          case .or: value.isTrue
-          default: !value.isNothing
+          case .and: !value.isTruthy
+          case .or: value.isTruthy
+          default: !value.isNullish
           }
         if isDecided { return value }
         value = try part.operand(scope)
@@ -255,43 +257,44 @@ extension Compiler {
   // Boolean tests.
 
   /// Compiles an expression that is used only for its truthiness.
-  func test(_ expression: Expression) throws(Fault) -> Test {
+  func test(_ expression: Expression) throws(ParseError) -> Test {
     switch expression.kind {
-    case .enclosed(let inner): return try test(inner)
+    case .parenthesized(let inner): return try test(inner)
     case .prefix(.not, let inner):
       let test = try self.test(inner)
       return { scope in !(try test(scope)) }
     case .infix(let first, let operations) where operations.count == 1:
       guard case .sign(let sign) = operations[0].sign,
-        [.less, .greater, .lessOrEqual, .greaterOrEqual, .same, .notSame].contains(sign)
+        [.less, .greater, .lessOrEqual, .greaterOrEqual, .strictEqual, .strictNotEqual].contains(
+          sign)
       else { break }
       let (left, right) = (try value(first), try value(operations[0].1))
       return Self.comparison(sign, left, right)
     default: break
     }
     let evaluate = try value(expression)
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       let value = try evaluate(scope)
       if case .boolean(let flag) = value { return flag }
-      return value.isTrue
+      return value.isTruthy
     }
   }
 
   private static func comparison(
-    _ sign: ScriptSign, _ left: @escaping Evaluation, _ right: @escaping Evaluation
+    _ sign: Punctuator, _ left: @escaping Evaluation, _ right: @escaping Evaluation
   ) -> Test {
     switch sign {
-    case .same: return { scope in try left(scope) === right(scope) }
-    case .notSame: return { scope in !(try left(scope) === right(scope)) }
+    case .strictEqual: return { scope in try left(scope) === right(scope) }
+    case .strictNotEqual: return { scope in !(try left(scope) === right(scope)) }
     case .less:
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let a = try left(scope)
         let b = try right(scope)
         if case .number(let x) = a, case .number(let y) = b { return x < y }
         return try scope.realm.compare(.less, a, b)
       }
     default:
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let a = try left(scope)
         let b = try right(scope)
         if case .number(let x) = a, case .number(let y) = b { return Realm.holds(sign, x, y) }
@@ -302,7 +305,7 @@ extension Compiler {
 }
 
 extension Realm {
-  func prefix(_ sign: ScriptSign, _ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  func prefix(_ sign: Punctuator, _ value: ScriptValue) throws(ScriptError) -> ScriptValue {
     let primitive = try primitive(of: value, prefers: .number)
     guard case .bigInteger(let number) = primitive else {
       let number = try self.number(of: primitive)

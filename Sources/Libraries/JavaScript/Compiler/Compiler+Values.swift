@@ -3,7 +3,7 @@ import EngineAPI
 /// Compiles expressions and literals.
 extension Compiler {
   /// - Parameter name: the name to give an anonymous function or class.
-  func value(_ expression: Expression, named name: String = "") throws(Fault) -> Evaluation {
+  func value(_ expression: Expression, named name: String = "") throws(ParseError) -> Evaluation {
     try checkDepth(expression.range)
     switch expression.kind {
     case .number(let number): return self.number(number, expression.range)
@@ -28,32 +28,32 @@ extension Compiler {
     case .classDefinition(let definition): return try classValue(definition, named: name)
     case .sequence(let parts):
       let parts = try self.values(parts)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         var last = ScriptValue.undefined
         for part in parts { last = try part.value(scope) }
         return last
       }
-    case .enclosed(let inner): return try value(inner, named: name)
+    case .parenthesized(let inner): return try value(inner, named: name)
     case .chain(let inner): return try chain(inner)
     case .awaiting(let inner):
       let evaluate = try value(inner)
-      let place = place(expression.range)
-      return { scope throws(ScriptFault) in
+      let position = position(expression.range)
+      return { scope throws(ScriptError) in
         let value = try evaluate(scope)
         guard case .object = value else { return value }
-        scope.realm.place = place
+        scope.realm.position = position
         return try scope.realm.settled(value)
       }
     case .yield:
-      throw Fault(
+      throw ParseError(
         message: "yield is not supported in this position: assign its value to a variable first",
         range: expression.range)
     case .defaulted:
-      throw Fault(message: "Invalid shorthand property initializer", range: expression.range)
-    case .spread: throw Fault(message: "Unexpected token '...'", range: expression.range)
+      throw ParseError(message: "Invalid shorthand property initializer", range: expression.range)
+    case .spread: throw ParseError(message: "Unexpected token '...'", range: expression.range)
     case .call, .superCall, .new: return try call(expression)
     case .member, .element, .privateMember, .superMember: return try member(expression)
-    case .assign, .update, .step: return try setting(expression, named: name)
+    case .assign, .update, .step: return try assignmentExpression(expression, named: name)
     default: return try operation(expression)
     }
   }
@@ -63,15 +63,15 @@ extension Compiler {
   private func data(_ data: any DeferredProperties, isArray: Bool, _ range: Range<Int>)
     -> Evaluation
   {
-    func object(_ data: any DeferredProperties, _ realm: Realm) throws(ScriptFault) -> ScriptValue {
-      try realm.take(bytes: data.sizeBytes)
+    func object(_ data: any DeferredProperties, _ realm: Realm) throws(ScriptError) -> ScriptValue {
+      try realm.charge(bytes: data.sizeBytes)
       return .object(realm.object(deferring: data, isArray: isArray))
     }
-    guard let number = dataNumber(at: range) else {
-      return { scope throws(ScriptFault) in try object(data, scope.realm) }
+    guard let number = literalIndex(at: range) else {
+      return { scope throws(ScriptError) in try object(data, scope.realm) }
     }
     // The cached closure must not capture this statement's data.
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       guard case .object(let data)? = scope.realm.shape?.literals[number].data else {
         return .undefined
       }
@@ -81,9 +81,9 @@ extension Compiler {
 
   /// Compiles a number literal. If it is parameterized, the value comes from the running statement.
   private func number(_ number: Double, _ range: Range<Int>) -> Evaluation {
-    guard let place = dataNumber(at: range) else { return constant(.number(number)) }
-    return { scope throws(ScriptFault) in
-      guard case .number(let number)? = scope.realm.shape?.literals[place].data else {
+    guard let index = literalIndex(at: range) else { return constant(.number(number)) }
+    return { scope throws(ScriptError) in
+      guard case .number(let number)? = scope.realm.shape?.literals[index].data else {
         return .undefined
       }
       return .number(number)
@@ -91,14 +91,14 @@ extension Compiler {
   }
 
   /// Compiles an optional expression.
-  func value(ifAny expression: Expression?) throws(Fault) -> Evaluation? {
+  func value(ifAny expression: Expression?) throws(ParseError) -> Evaluation? {
     guard let expression else { return nil }
     return try value(expression)
   }
 
   private func constant(_ value: ScriptValue) -> Evaluation { { _ in value } }
 
-  func values(_ expressions: [Expression]) throws(Fault) -> [Part] {
+  func values(_ expressions: [Expression]) throws(ParseError) -> [Part] {
     var result: [Part] = []
     result.reserveCapacity(expressions.count)
     for expression in expressions { result.append(Part(value: try value(expression))) }
@@ -114,10 +114,11 @@ extension Compiler {
 
   // Template and regular expression literals.
 
-  private func template(_ texts: [String], _ values: [Expression]) throws(Fault) -> Evaluation {
+  private func template(_ texts: [String], _ values: [Expression]) throws(ParseError) -> Evaluation
+  {
     if values.isEmpty { return constant(.string(texts[0])) }
     let parts = try self.values(values)
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       let realm = scope.realm
       // The result is `long + tail`. Short pieces are appended to the tail in place.
       var (long, tail) = (ScriptString.flat(""), texts[0])
@@ -139,40 +140,40 @@ extension Compiler {
   private func taggedTemplate(
     _ tag: Expression, _ texts: [String?], _ raw: [String], _ values: [Expression],
     _ range: Range<Int>
-  ) throws(Fault) -> Evaluation {
+  ) throws(ParseError) -> Evaluation {
     let callee = try self.callee(tag)
     let parts = try self.values(values)
-    let place = place(range)
-    return { scope throws(ScriptFault) in
+    let position = position(range)
+    return { scope throws(ScriptError) in
       let realm = scope.realm
       let (function, this) = try callee(scope)
       let pieces = try realm.array(texts.map { $0.map { .string($0) } ?? .undefined })
-      pieces.defineHidden("raw", .object(try realm.array(raw.map { .string($0) })))
+      pieces.defineNonEnumerable("raw", .object(try realm.array(raw.map { .string($0) })))
       var arguments = [ScriptValue.object(pieces)]
       for part in parts { arguments.append(try part.value(scope)) }
-      realm.place = place
+      realm.position = position
       return try realm.call(function, this: this, arguments)
     }
   }
 
   private func regularExpression(_ pattern: String, _ flags: String, _ range: Range<Int>)
-    throws(Fault) -> Evaluation
+    throws(ParseError) -> Evaluation
   {
-    let compiled: CompiledExpression
-    do throws(CompiledExpression.Fault) {
-      compiled = try CompiledExpression(pattern, flags: flags)
+    let compiled: CompiledRegExp
+    do throws(CompiledRegExp.PatternError) {
+      compiled = try CompiledRegExp(pattern, flags: flags)
     } catch {
-      throw Fault(message: error.message, range: range)
+      throw ParseError(message: error.message, range: range)
     }
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       .object(
-        scope.realm.object(.regularExpression(ScriptExpression(compiled)), .regularExpression))
+        scope.realm.object(.regularExpression(ScriptRegExp(compiled)), .regularExpression))
     }
   }
 
   // Array literals.
 
-  private func array(_ elements: [Expression?]) throws(Fault) -> Evaluation {
+  private func array(_ elements: [Expression?]) throws(ParseError) -> Evaluation {
     var parts: [Part] = []
     parts.reserveCapacity(elements.count)
     for element in elements {
@@ -186,12 +187,12 @@ extension Compiler {
         parts.append(Part(value: try value(element)))
       }
     }
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       var elements: [ScriptValue] = []
       elements.reserveCapacity(parts.count)
       for part in parts {
         if part.isSpread {
-          try scope.realm.forEach(of: try part.value(scope)) { element throws(ScriptFault) in
+          try scope.realm.forEach(of: try part.value(scope)) { element throws(ScriptError) in
             try scope.realm.makeRoom(for: 1, in: elements)
             elements.append(element)
             return true
@@ -206,21 +207,21 @@ extension Compiler {
 
   // Object literals.
 
-  private func object(_ parts: [ObjectPart], _ range: Range<Int>) throws(Fault) -> Evaluation {
+  private func object(_ parts: [ObjectPart], _ range: Range<Int>) throws(ParseError) -> Evaluation {
     if let plain = try plainObject(parts) { return plain }
     var steps: [ObjectStep] = []
     for part in parts { steps.append(ObjectStep(add: try self.part(part))) }
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       let object = try scope.realm.object()
       for step in steps { try step.add(scope, object) }
       return .object(object)
     }
   }
 
-  private struct ObjectStep { let add: (Scope, ScriptObject) throws(ScriptFault) -> Void }
+  private struct ObjectStep { let add: (Scope, ScriptObject) throws(ScriptError) -> Void }
 
   /// Compiles an object literal with constant keys, so that all its instances share one key list.
-  private func plainObject(_ parts: [ObjectPart]) throws(Fault) -> Evaluation? {
+  private func plainObject(_ parts: [ObjectPart]) throws(ParseError) -> Evaluation? {
     var keys: [PropertyKey] = []
     var members: [(value: Expression, name: String)] = []
     var seen: Set<String> = []
@@ -241,9 +242,9 @@ extension Compiler {
     }
     let list = keys.isEmpty ? realm.noKeys : KeyList(keys)
     let sizeBytes = 96 + 24 * values.count
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       let realm = scope.realm
-      try realm.take(bytes: sizeBytes)
+      try realm.charge(bytes: sizeBytes)
       var members: [ScriptValue] = []
       members.reserveCapacity(values.count)
       for value in values { members.append(try value.value(scope)) }
@@ -251,7 +252,8 @@ extension Compiler {
     }
   }
 
-  private func part(_ part: ObjectPart) throws(Fault) -> (Scope, ScriptObject) throws(ScriptFault)
+  private func part(_ part: ObjectPart) throws(ParseError) -> (Scope, ScriptObject)
+    throws(ScriptError)
     -> Void
   {
     var fixed = ""
@@ -259,18 +261,18 @@ extension Compiler {
     switch part.value {
     case .spread(let expression):
       let evaluate = try value(expression)
-      return { scope, object throws(ScriptFault) in
+      return { scope, object throws(ScriptError) in
         try scope.realm.copyProperties(of: try evaluate(scope), to: object, except: [])
       }
     case .value(let expression), .shorthand(let expression):
       let evaluate = try value(expression, named: fixed)
       if fixed == "__proto__", case .value = part.value {
-        return { scope, object throws(ScriptFault) in
+        return { scope, object throws(ScriptError) in
           if case .object(let prototype) = try evaluate(scope) { object.prototype = prototype }
         }
       }
       let key = try self.key(part.key)
-      return { scope, object throws(ScriptFault) in
+      return { scope, object throws(ScriptError) in
         let key = try key(scope)
         object.define(key, try evaluate(scope))
       }
@@ -278,7 +280,7 @@ extension Compiler {
       let isGetter = if case .getter = part.value { true } else { false }
       let key = try self.key(part.key)
       let make = try self.function(function)
-      return { scope, object throws(ScriptFault) in
+      return { scope, object throws(ScriptError) in
         let key = try key(scope)
         guard case .object(let function) = try make(scope) else { return }
         object.defineAccessor(key, function, isGetter: isGetter, flags: [], in: scope.realm)
@@ -287,7 +289,7 @@ extension Compiler {
   }
 
   /// Compiles a literal or computed property key.
-  func key(_ key: ObjectPart.Key) throws(Fault) -> (Scope) throws(ScriptFault) -> PropertyKey {
+  func key(_ key: ObjectPart.Key) throws(ParseError) -> (Scope) throws(ScriptError) -> PropertyKey {
     switch key {
     case .name(let name), .privateName(let name): return { _ in .name(name) }
     case .computed(let expression):

@@ -9,10 +9,10 @@ import EngineAPI
 ///
 /// **Source:** Feeley & Lapalme, "Using closures for code generation", 1987.
 final class Compiler {
-  typealias Fault = ScriptParser.Fault
+  typealias ParseError = ScriptParser.ParseError
   typealias Evaluation = FunctionCode.Evaluation
   typealias Execution = FunctionCode.Execution
-  typealias Assignment = (Scope, ScriptValue) throws(ScriptFault) -> Void
+  typealias Assignment = (Scope, ScriptValue) throws(ScriptError) -> Void
 
   /// Closures are wrapped in structs, because a bare closure in an array is called through a thunk.
   struct Step { let run: Execution }
@@ -26,9 +26,9 @@ final class Compiler {
   let text: UnsafeBufferPointer<UInt8>
   let textNumber: Int32
   let stack: StackMeter
-  var layout = Layout(parent: nil, isFunction: true)
+  var layout = ScopeLayout(parent: nil, isFunction: true)
   /// The innermost symbol table; nil at the top level, where variables are global.
-  var names: Names?
+  var names: SymbolTable?
   /// Whether the code being compiled is inside a loop of the current function.
   var isInLoop = false
   var isInFunction = false
@@ -38,37 +38,37 @@ final class Compiler {
   var loopLabels: [Int] = []
   private var labelCount = 0
   /// The source ranges of the literals that may differ between statements of the same shape.
-  private let dataRanges: [Range<Int>]
+  private let literalRanges: [Range<Int>]
   /// The indexes in `literalRanges` that the compiled code reads at run time.
-  private(set) var usedData: Set<Int> = []
+  private(set) var usedLiterals: Set<Int> = []
 
   init(
     _ realm: Realm, _ text: UnsafeBufferPointer<UInt8>, textNumber: Int32, stack: StackMeter,
-    dataRanges: [Range<Int>]
+    literalRanges: [Range<Int>]
   ) {
-    self.dataRanges = dataRanges
+    self.literalRanges = literalRanges
     self.realm = realm
     self.text = text
     self.textNumber = textNumber
     self.stack = stack
   }
 
-  func place(_ range: Range<Int>) -> ScriptPlace {
-    ScriptPlace(textNumber: textNumber, offset: Int32(clamping: range.lowerBound))
+  func position(_ range: Range<Int>) -> ScriptPosition {
+    ScriptPosition(textNumber: textNumber, offset: Int32(clamping: range.lowerBound))
   }
 
-  func checkDepth(_ range: Range<Int>) throws(Fault) {
+  func checkDepth(_ range: Range<Int>) throws(ParseError) {
     if stack.isExhausted {
-      throw Fault(message: "Maximum call stack size exceeded", range: range, isTooDeep: true)
+      throw ParseError(message: "Maximum call stack size exceeded", range: range, isTooDeep: true)
     }
   }
 
   /// The index of the parameterized literal at `range`; nil if it is not parameterized.
-  func dataNumber(at range: Range<Int>) -> Int? {
-    guard let number = dataRanges.firstIndex(where: { $0.lowerBound == range.lowerBound }) else {
+  func literalIndex(at range: Range<Int>) -> Int? {
+    guard let number = literalRanges.firstIndex(where: { $0.lowerBound == range.lowerBound }) else {
       return nil
     }
-    usedData.insert(number)
+    usedLiterals.insert(number)
     return number
   }
 
@@ -81,14 +81,14 @@ final class Compiler {
   // Top-level scripts.
 
   /// Compiles a whole script. Its top-level declarations become globals.
-  func script(_ block: Block) throws(Fault) -> (run: Execution, slotCount: Int) {
+  func script(_ block: Block) throws(ParseError) -> (run: Execution, slotCount: Int) {
     try declareGlobals(block.statements)
     let functions = try functionDeclarations(block.statements)
     let body = try list(block.statements)
     return (functions.isEmpty ? body : Self.sequence(functions + [Step(run: body)]), layout.count)
   }
 
-  private func declareGlobals(_ statements: [Statement]) throws(Fault) {
+  private func declareGlobals(_ statements: [Statement]) throws(ParseError) {
     var hoisted: [String] = []
     Declarations.hoisted(in: statements, into: &hoisted)
     hoisted += Declarations.functions(in: statements).map(\.name)
@@ -100,7 +100,7 @@ final class Compiler {
     var seen: Set<String> = []
     for (name, isConstant) in Declarations.lexical(in: statements) {
       guard seen.insert(name).inserted, !hoisted.contains(name) else {
-        throw Fault(message: "Identifier '\(name)' has already been declared", range: 0..<0)
+        throw ParseError(message: "Identifier '\(name)' has already been declared", range: 0..<0)
       }
       // As in other REPLs, a variable from an earlier statement may be redeclared.
       let variable = realm.globals[name] ?? Realm.Variable(.absent)
@@ -112,11 +112,11 @@ final class Compiler {
   // Block scoping.
 
   /// Compiles a block with its own lexical declarations.
-  func block(_ block: Block) throws(Fault) -> Execution {
-    try inOwnNames(
+  func block(_ block: Block) throws(ParseError) -> Execution {
+    try withLexicalScope(
       lexical: Declarations.lexical(in: block.statements),
       functions: Declarations.functions(in: block.statements), hasFunctions: block.hasFunctions
-    ) { () throws(Fault) in
+    ) { () throws(ParseError) in
       let functions = try functionDeclarations(block.statements)
       let body = try list(block.statements)
       return functions.isEmpty ? body : Self.sequence(functions + [Step(run: body)])
@@ -125,19 +125,19 @@ final class Compiler {
 
   /// Compiles code in a new lexical scope. A run-time scope is allocated only if closures may
   /// capture its variables per iteration.
-  func inOwnNames(
+  func withLexicalScope(
     lexical: [(name: String, isConstant: Bool)], functions: [FunctionSyntax], hasFunctions: Bool,
-    isFresh: Bool = false, _ compile: () throws(Fault) -> Execution
-  ) throws(Fault) -> Execution {
+    isFresh: Bool = false, _ compile: () throws(ParseError) -> Execution
+  ) throws(ParseError) -> Execution {
     if lexical.isEmpty, functions.isEmpty { return try compile() }
     let (outerNames, outerLayout) = (names, layout)
     defer { (names, layout) = (outerNames, outerLayout) }
     let isOwnScope = hasFunctions && (isInLoop || isFresh)
-    let own = try openNames(lexical: lexical, functions: functions, isOwnScope: isOwnScope)
-    let body = guarded(try compile(), own)
+    let own = try openLexicalScope(lexical: lexical, functions: functions, isOwnScope: isOwnScope)
+    let body = withDeadZone(try compile(), own)
     guard isOwnScope else { return body }
     let count = layout.count
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       let inner = Scope(count: count, parent: scope, realm: scope.realm)
       defer { inner.releaseOwnFunctions() }
       return try body(inner)
@@ -145,44 +145,46 @@ final class Compiler {
   }
 
   /// Opens a lexical scope with these declarations. The caller restores ``names`` and ``layout``.
-  func openNames(
+  func openLexicalScope(
     lexical: [(name: String, isConstant: Bool)], functions: [FunctionSyntax], isOwnScope: Bool
-  ) throws(Fault) -> Names {
-    if isOwnScope { layout = Layout(parent: layout, isFunction: false) }
-    let own = Names(parent: names)
+  ) throws(ParseError) -> SymbolTable {
+    if isOwnScope { layout = ScopeLayout(parent: layout, isFunction: false) }
+    let own = SymbolTable(parent: names)
     names = own
     try declare(lexical, in: own)
     for function in functions { own.declare(function.name, Binding(layout)) }
     return own
   }
 
-  func declare(_ lexical: [(name: String, isConstant: Bool)], in own: Names) throws(Fault) {
+  func declare(_ lexical: [(name: String, isConstant: Bool)], in own: SymbolTable)
+    throws(ParseError)
+  {
     for (name, isConstant) in lexical {
       if own.bindings[name] != nil {
-        throw Fault(message: "Identifier '\(name)' has already been declared", range: 0..<0)
+        throw ParseError(message: "Identifier '\(name)' has already been declared", range: 0..<0)
       }
       own.declare(name, Binding(layout, isConstant: isConstant, isDeclared: false))
     }
   }
 
   /// Wraps `body` to mark as uninitialized the variables that need a temporal dead zone check.
-  func guarded(_ body: @escaping Execution, _ own: Names) -> Execution {
+  func withDeadZone(_ body: @escaping Execution, _ own: SymbolTable) -> Execution {
     let slots = own.all.filter(\.isReadEarly).map(\.slot)
     if slots.isEmpty { return body }
-    return { scope throws(ScriptFault) in
+    return { scope throws(ScriptError) in
       for slot in slots { scope.values[slot] = .absent }
       return try body(scope)
     }
   }
 
   /// Compiles hoisted function declarations, which run before the block's first statement.
-  func functionDeclarations(_ statements: [Statement]) throws(Fault) -> [Step] {
+  func functionDeclarations(_ statements: [Statement]) throws(ParseError) -> [Step] {
     var result: [Step] = []
     for function in Declarations.functions(in: statements) {
       let value = try self.function(function)
       let assign = try assignment(to: function.name, function.range, isDeclaration: true)
       result.append(
-        Step { scope throws(ScriptFault) in
+        Step { scope throws(ScriptError) in
           try assign(scope, try value(scope))
           return .normal
         })
@@ -190,7 +192,7 @@ final class Compiler {
     return result
   }
 
-  func list(_ statements: [Statement]) throws(Fault) -> Execution {
+  func list(_ statements: [Statement]) throws(ParseError) -> Execution {
     var parts: [Step] = []
     parts.reserveCapacity(statements.count)
     for statement in statements {
@@ -208,13 +210,13 @@ final class Compiler {
     case 1: return parts[0].run
     case 2:
       let (first, second) = (parts[0].run, parts[1].run)
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         let end = try first(scope)
         guard case .normal = end else { return end }
         return try second(scope)
       }
     default:
-      return { scope throws(ScriptFault) in
+      return { scope throws(ScriptError) in
         for part in parts {
           let end = try part.run(scope)
           guard case .normal = end else { return end }

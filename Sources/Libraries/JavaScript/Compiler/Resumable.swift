@@ -5,7 +5,7 @@ indirect enum Resumable {
   typealias Evaluation = FunctionCode.Evaluation
 
   struct Loop {
-    var test: (Scope) throws(ScriptFault) -> Bool
+    var test: (Scope) throws(ScriptError) -> Bool
     var step: Evaluation?
     var body: Resumable
     var labels: [Int]
@@ -20,12 +20,12 @@ indirect enum Resumable {
   /// Leaves the value that the caller sends, or the result of `yield*`, in ``Realm/returned``.
   case yield(Evaluation?, isDelegating: Bool)
   case sequence([Resumable])
-  case scoped(Layout, Resumable)
+  case scoped(ScopeLayout, Resumable)
   /// Runs the parts from the chosen one on, or only that one.
-  case choice((Scope) throws(ScriptFault) -> Int, [Resumable], fallsThrough: Bool)
+  case choice((Scope) throws(ScriptError) -> Int, [Resumable], fallsThrough: Bool)
   case loop(Loop)
   /// A `for … of` or `for … in` loop. The body reads each value from ``Realm/returned``.
-  case each((Scope) throws(ScriptFault) -> ScriptIterator, body: Resumable, labels: [Int])
+  case each((Scope) throws(ScriptError) -> ScriptIterator, body: Resumable, labels: [Int])
   /// A `try` statement. The handler reads the exception from ``Realm/returned``.
   case trying(Resumable, handler: Resumable?, finally: Resumable?)
   /// Completes normally after a `break` with this label; label 0 denotes a `switch`.

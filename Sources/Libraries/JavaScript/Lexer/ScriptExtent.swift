@@ -27,19 +27,19 @@ public enum ScriptExtent {
       if token.kind == .invalid, lexer.offset >= text.count {
         return isAtEnd ? .statement(byteCount: text.count) : .incomplete
       }
-      if token.isSign(.semicolon), lexer.brackets.isEmpty {
+      if token.isPunctuator(.semicolon), lexer.brackets.isEmpty {
         return .statement(byteCount: token.range.upperBound)
       }
       if isWord(token, "do", text) { doCount += 1 }
-      if doCount > 0, last.isSign(.closeBrace) || last.isSign(.semicolon),
+      if doCount > 0, last.isPunctuator(.closeBrace) || last.isPunctuator(.semicolon),
         isWord(token, "while", text)
       {
         doCount -= 1
         doEndDepth = lexer.brackets.count
       }
       let isDone =
-        token.isSign(.closeBrace)
-        || token.isSign(.closeParenthesis) && doEndDepth == lexer.brackets.count
+        token.isPunctuator(.closeBrace)
+        || token.isPunctuator(.closeParenthesis) && doEndDepth == lexer.brackets.count
       let isOpen =
         !lexer.brackets.isEmpty || lexer.needsBody || lexer.needsOperand && !isDone
       last = token
@@ -48,7 +48,8 @@ public enum ScriptExtent {
         if isAtEnd { return .statement(byteCount: text.count) }
         return isOpen ? .incomplete : .statementUnlessContinued(byteCount: text.count)
       }
-      guard token.startsLine, !isOpen, !goesOn(token, behind: last, text, isInDo: doCount > 0)
+      guard token.startsLine, !isOpen,
+        !continuesStatement(token, after: last, text, isInDo: doCount > 0)
       else { continue }
       return .statement(byteCount: lineEnd(text, from: last.range.upperBound))
     }
@@ -76,19 +77,21 @@ public enum ScriptExtent {
   }
 
   private static func isOpening(_ token: ScriptToken) -> Bool {
-    token.isSign(.openBrace) || token.isSign(.openParenthesis) || token.isSign(.openBracket)
+    token.isPunctuator(.openBrace) || token.isPunctuator(.openParenthesis)
+      || token.isPunctuator(.openBracket)
   }
 
   /// Whether a line that starts with `token` continues the previous statement.
-  private static func goesOn(
-    _ token: ScriptToken, behind last: ScriptToken, _ text: UnsafeBufferPointer<UInt8>,
+  private static func continuesStatement(
+    _ token: ScriptToken, after last: ScriptToken, _ text: UnsafeBufferPointer<UInt8>,
     isInDo: Bool
   ) -> Bool {
     switch token.kind {
-    case .sign(.openParenthesis), .sign(.openBracket), .sign(.plus), .sign(.minus):
-      return !last.isSign(.closeBrace)
-    case .sign(.arrow): return true
-    case .sign(let sign): return sign.isInfix
+    case .punctuator(.openParenthesis), .punctuator(.openBracket), .punctuator(.plus),
+      .punctuator(.minus):
+      return !last.isPunctuator(.closeBrace)
+    case .punctuator(.arrow): return true
+    case .punctuator(let sign): return sign.isInfix
     case .template: return true
     case .name:
       return isInDo && isWord(token, "while", text)

@@ -89,28 +89,28 @@ extension ScriptLexer {
   /// - Returns: nil on success. Otherwise the offset of a `/` or backtick, which may start a
   ///   comment, regular expression or template and needs full lexing; the lexer has then not moved.
   mutating func skipToClosingBracket() -> Int? {
-    var place = offset
+    var index = offset
     var openCount = 1
-    while place < text.count {
-      switch text[place] {
+    while index < text.count {
+      switch text[index] {
       case UInt8(ascii: "("), UInt8(ascii: "["), UInt8(ascii: "{"): openCount += 1
       case UInt8(ascii: ")"), UInt8(ascii: "]"), UInt8(ascii: "}"):
         openCount -= 1
         if openCount == 0 {
-          offset = place
+          offset = index
           return nil
         }
       case UInt8(ascii: "\""), UInt8(ascii: "'"):
-        let quote = text[place]
-        place += 1
-        while place < text.count, text[place] != quote {
-          if text[place] == 0x0A { return place }
-          place += text[place] == UInt8(ascii: "\\") ? 2 : 1
+        let quote = text[index]
+        index += 1
+        while index < text.count, text[index] != quote {
+          if text[index] == 0x0A { return index }
+          index += text[index] == UInt8(ascii: "\\") ? 2 : 1
         }
-      case UInt8(ascii: "/"), UInt8(ascii: "`"): return place
+      case UInt8(ascii: "/"), UInt8(ascii: "`"): return index
       default: break
       }
-      place += 1
+      index += 1
     }
     offset = text.count
     return nil

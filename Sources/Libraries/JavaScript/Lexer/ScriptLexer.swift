@@ -48,10 +48,10 @@ public struct ScriptLexer {
   public mutating func next() -> ScriptToken {
     var startsLine = false
     guard skipBlanks(&startsLine) else {
-      return ended(.invalid, from: offset, startsLine, at: text.count)
+      return finishOperand(.invalid, from: offset, startsLine, at: text.count)
     }
     let start = offset
-    guard start < text.count else { return ended(.end, from: start, startsLine, at: start) }
+    guard start < text.count else { return finishOperand(.end, from: start, startsLine, at: start) }
     let first = text[start]
     if first == UInt8(ascii: "}"), brackets.last == .template {
       return templatePiece(from: start, startsLine)
@@ -62,21 +62,21 @@ public struct ScriptLexer {
     case UInt8(ascii: "#") where Self.isNameStart(byte(1)):
       offset += 1
       skipName()
-      return ended(.privateName, from: start, startsLine)
+      return finishOperand(.privateName, from: start, startsLine)
     case UInt8(ascii: "0")...UInt8(ascii: "9"): return number(from: start, startsLine)
     case UInt8(ascii: ".") where ASCII.isDigit(byte(1)): return number(from: start, startsLine)
     case UInt8(ascii: "\""), UInt8(ascii: "'"):
-      return ended(skipString(first) ? .string : .invalid, from: start, startsLine)
+      return finishOperand(skipString(first) ? .string : .invalid, from: start, startsLine)
     case UInt8(ascii: "`"): return templatePiece(from: start, startsLine)
     case UInt8(ascii: "/") where needsOperand:
-      return ended(
+      return finishOperand(
         skipRegularExpression() ? .regularExpression : .invalid, from: start, startsLine)
-    default: return sign(from: start, startsLine)
+    default: return punctuator(from: start, startsLine)
     }
   }
 
   /// Finishes an operand token and updates the lexer state.
-  private mutating func ended(
+  private mutating func finishOperand(
     _ kind: ScriptToken.Kind, from start: Int, _ startsLine: Bool, at end: Int? = nil
   ) -> ScriptToken {
     if let end { offset = end }
@@ -113,7 +113,7 @@ public struct ScriptLexer {
     skipName()
     let isMember = wasDot
     let wasHead = isHead
-    let token = ended(.name, from: start, startsLine)
+    let token = finishOperand(.name, from: start, startsLine)
     guard !isMember, offset - start <= 10 else {
       isHead = wasHead && !isMember
       return token
@@ -164,7 +164,7 @@ public struct ScriptLexer {
       offset += 1
       kind = .invalid
     }
-    return ended(kind, from: start, startsLine)
+    return finishOperand(kind, from: start, startsLine)
   }
 
   private mutating func skipDigits() {
@@ -173,27 +173,27 @@ public struct ScriptLexer {
 
   // Punctuators.
 
-  private mutating func sign(from start: Int, _ startsLine: Bool) -> ScriptToken {
+  private mutating func punctuator(from start: Int, _ startsLine: Bool) -> ScriptToken {
     let first = text[start]
-    let candidates = first < 128 ? ScriptSign.byFirstByte[Int(first)] : []
+    let candidates = first < 128 ? Punctuator.byFirstByte[Int(first)] : []
     let found = candidates.first { candidate in
       candidate.bytes.indices.allSatisfy { byte($0) == candidate.bytes[$0] }
     }
     guard var (bytes, sign) = found else {
       offset += 1
-      return ended(.invalid, from: start, startsLine)
+      return finishOperand(.invalid, from: start, startsLine)
     }
     // In `a ?.5 : b`, the `?.` is a conditional operator followed by a number.
     if sign == .optionalDot, ASCII.isDigit(byte(2)) { (bytes, sign) = ([first], .question) }
     offset += bytes.count
-    note(sign)
-    let token = ScriptToken(kind: .sign(sign), range: start..<offset, startsLine: startsLine)
+    updateState(sign)
+    let token = ScriptToken(kind: .punctuator(sign), range: start..<offset, startsLine: startsLine)
     previous = token
     return token
   }
 
   /// Updates the bracket stack and the expected next token after a punctuator.
-  private mutating func note(_ sign: ScriptSign) {
+  private mutating func updateState(_ sign: Punctuator) {
     let wasOperandNeeded = needsOperand
     let wasHead = isHead
     (needsOperand, isHead, wasDot) = (true, false, sign == .dot || sign == .optionalDot)
@@ -201,7 +201,7 @@ public struct ScriptLexer {
     case .openParenthesis: brackets.append(wasHead ? .head : .parenthesis)
     case .openBracket: brackets.append(.square)
     case .openBrace:
-      brackets.append(!needsBody && wasOperandNeeded && isBehindOperator ? .object : .block)
+      brackets.append(!needsBody && wasOperandNeeded && isAfterOperator ? .object : .block)
       needsBody = false
     case .closeParenthesis: needsOperand = brackets.popLast() == .head
     case .closeBracket:
@@ -218,9 +218,9 @@ public struct ScriptLexer {
   }
 
   /// Whether a `{` here starts an object literal rather than a block.
-  private var isBehindOperator: Bool {
+  private var isAfterOperator: Bool {
     switch previous.kind {
-    case .sign(let sign):
+    case .punctuator(let sign):
       switch sign {
       case .semicolon, .openBrace, .closeBrace, .closeParenthesis, .arrow: return false
       case .colon: return brackets.last != .block && !brackets.isEmpty
@@ -241,10 +241,10 @@ public struct ScriptLexer {
       switch text[offset] {
       case UInt8(ascii: "`"):
         offset += 1
-        return ended(.template(isLast: true), from: start, startsLine)
+        return finishOperand(.template(isLast: true), from: start, startsLine)
       case UInt8(ascii: "$") where byte(1) == UInt8(ascii: "{"):
         offset += 2
-        let token = ended(.template(isLast: false), from: start, startsLine)
+        let token = finishOperand(.template(isLast: false), from: start, startsLine)
         brackets.append(.template)
         needsOperand = true
         return token
@@ -254,6 +254,6 @@ public struct ScriptLexer {
     }
     // The template is unterminated and continues on the next line.
     brackets.append(.template)
-    return ended(.invalid, from: start, startsLine)
+    return finishOperand(.invalid, from: start, startsLine)
   }
 }

@@ -11,7 +11,7 @@ public struct ScriptToken: Equatable, Sendable {
     /// A template segment: from a backtick or `}` to `${` or the closing backtick.
     case template(isLast: Bool)
     case regularExpression
-    case sign(ScriptSign)
+    case punctuator(Punctuator)
     /// An unterminated comment or literal, or a character that cannot start a token.
     case invalid
     case end
@@ -23,11 +23,11 @@ public struct ScriptToken: Equatable, Sendable {
   /// Whether a line break precedes this token.
   public var startsLine: Bool
 
-  func isSign(_ sign: ScriptSign) -> Bool { kind == .sign(sign) }
+  func isPunctuator(_ sign: Punctuator) -> Bool { kind == .punctuator(sign) }
 }
 
 /// Operators and punctuation.
-public enum ScriptSign: String, Sendable, CaseIterable {
+public enum Punctuator: String, Sendable, CaseIterable {
   case openBrace = "{"
   case closeBrace = "}"
   case openParenthesis = "("
@@ -48,8 +48,8 @@ public enum ScriptSign: String, Sendable, CaseIterable {
   case greaterOrEqual = ">="
   case equal = "=="
   case notEqual = "!="
-  case same = "==="
-  case notSame = "!=="
+  case strictEqual = "==="
+  case strictNotEqual = "!=="
   case plus = "+"
   case minus = "-"
   case times = "*"
@@ -87,8 +87,8 @@ public enum ScriptSign: String, Sendable, CaseIterable {
   case assignCoalesce = "??="
 
   /// The punctuators indexed by their first byte, longest first.
-  static let byFirstByte: [[(bytes: [UInt8], sign: ScriptSign)]] = {
-    var table = [[(bytes: [UInt8], sign: ScriptSign)]](repeating: [], count: 128)
+  static let byFirstByte: [[(bytes: [UInt8], sign: Punctuator)]] = {
+    var table = [[(bytes: [UInt8], sign: Punctuator)]](repeating: [], count: 128)
     for sign in allCases {
       let bytes = Array(sign.rawValue.utf8)
       table[Int(bytes[0])].append((bytes, sign))
@@ -97,7 +97,7 @@ public enum ScriptSign: String, Sendable, CaseIterable {
   }()
 
   /// The binary operator of a compound assignment: `+` for `+=`.
-  var assignedOperator: ScriptSign? {
+  var assignedOperator: Punctuator? {
     switch self {
     case .assignPlus: .plus
     case .assignMinus: .minus

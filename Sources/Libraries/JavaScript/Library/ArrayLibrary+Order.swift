@@ -2,16 +2,18 @@
 extension Realm {
   static var arrayFolds: KeyValuePairs<String, NativeFunction> {
     [
-      "reduce": { call throws(ScriptFault) in try folded(call, backwards: false) },
-      "reduceRight": { call throws(ScriptFault) in try folded(call, backwards: true) },
+      "reduce": { call throws(ScriptError) in try folded(call, backwards: false) },
+      "reduceRight": { call throws(ScriptError) in try folded(call, backwards: true) },
     ]
   }
 
-  private static func folded(_ call: Invocation, backwards: Bool) throws(ScriptFault) -> ScriptValue
+  private static func folded(_ call: Invocation, backwards: Bool) throws(ScriptError) -> ScriptValue
   {
-    var places = try call.realm.elements(of: call.this).enumerated().map { ($0.offset, $0.element) }
-    if backwards { places.reverse() }
-    var rest = places[...]
+    var entries = try call.realm.elements(of: call.this).enumerated().map {
+      ($0.offset, $0.element)
+    }
+    if backwards { entries.reverse() }
+    var rest = entries[...]
     var value = call[1]
     if call.count < 2 {
       guard let first = rest.popFirst() else {
@@ -28,19 +30,19 @@ extension Realm {
 
   static var arrayCopies: KeyValuePairs<String, NativeFunction> {
     [
-      "toReversed": { call throws(ScriptFault) in
+      "toReversed": { call throws(ScriptError) in
         .object(try call.realm.array(try call.realm.elements(of: call.this).reversed()))
       },
-      "toSorted": { call throws(ScriptFault) in
+      "toSorted": { call throws(ScriptError) in
         let elements = try call.realm.elements(of: call.this)
         return .object(try call.realm.array(try call.realm.sorted(elements, by: call[0])))
       },
-      "with": { call throws(ScriptFault) in
+      "with": { call throws(ScriptError) in
         var elements = try call.realm.elements(of: call.this)
-        let place = try call.realm.integer(of: call[0])
-        let index = place < 0 ? place + Double(elements.count) : place
+        let relativeIndex = try call.realm.integer(of: call[0])
+        let index = relativeIndex < 0 ? relativeIndex + Double(elements.count) : relativeIndex
         guard index >= 0, index < Double(elements.count) else {
-          throw call.realm.rangeError("Invalid index : \(NumberText.text(of: place))")
+          throw call.realm.rangeError("Invalid index : \(NumberText.text(of: relativeIndex))")
         }
         elements[Int(index)] = call[1]
         return .object(try call.realm.array(elements))
@@ -49,7 +51,7 @@ extension Realm {
   }
 
   /// A stable sort by a comparator or, without one, by the elements' string values.
-  func sorted(_ elements: [ScriptValue], by callback: ScriptValue) throws(ScriptFault)
+  func sorted(_ elements: [ScriptValue], by callback: ScriptValue) throws(ScriptError)
     -> [ScriptValue]
   {
     // Holes sort last, after `undefined`.
@@ -64,13 +66,13 @@ extension Realm {
       }
     }
     let result: [ScriptValue]
-    if callback.isNothing {
+    if callback.isNullish {
       var texts: [(text: String, value: ScriptValue)] = []
       for value in values { texts.append((try text(of: value), value)) }
-      texts = try merged(texts) { a, b in Self.order(a.text, b.text) <= 0 }
+      texts = try mergeSorted(texts) { a, b in Self.order(a.text, b.text) <= 0 }
       result = texts.map(\.value)
     } else {
-      result = try merged(values) { a, b throws(ScriptFault) in
+      result = try mergeSorted(values) { a, b throws(ScriptError) in
         let order = try call(callback, this: .undefined, [a, b])
         return !(try number(of: order) > 0)
       }
@@ -80,9 +82,9 @@ extension Realm {
   }
 
   /// A bottom-up merge sort, which is safe even with an inconsistent comparator.
-  private func merged<Element>(
-    _ elements: [Element], isInOrder: (Element, Element) throws(ScriptFault) -> Bool
-  ) throws(ScriptFault) -> [Element] {
+  private func mergeSorted<Element>(
+    _ elements: [Element], isInOrder: (Element, Element) throws(ScriptError) -> Bool
+  ) throws(ScriptError) -> [Element] {
     var source = elements
     var width = 1
     while width < source.count {

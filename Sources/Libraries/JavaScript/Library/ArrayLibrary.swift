@@ -1,24 +1,24 @@
 /// Implements the built-in `Array`.
 extension Realm {
   func addArrayMethods(to prototype: ScriptObject) {
-    addMethods(to: prototype, Self.arrayChanges)
+    addMethods(to: prototype, Self.arrayMutators)
     addMethods(to: prototype, Self.arrayParts)
     addMethods(to: prototype, Self.arraySearches)
     addMethods(to: prototype, Self.arrayCallbacks)
     addMethods(to: prototype, Self.arrayFolds)
     addMethods(to: prototype, Self.arrayCopies)
-    if let values = prototype.own("values") {
-      prototype.define(.symbol(iteratorSymbol), values, .isHidden)
+    if let values = prototype.ownValue("values") {
+      prototype.define(.symbol(iteratorSymbol), values, .isNonEnumerable)
     }
     addClass(
       "Array", 1, to: prototype,
-      { call throws(ScriptFault) in
+      { call throws(ScriptError) in
         var elements = call.arguments
         if call.count == 1, case .number(let count) = call[0] {
           guard let count = Self.index(of: count) else {
             throw call.realm.rangeError("Invalid array length")
           }
-          try call.realm.take(bytes: count * 24)
+          try call.realm.charge(bytes: count * 24)
           elements = Array(repeating: .absent, count: count)
         }
         let array = try call.realm.array(elements)
@@ -27,10 +27,10 @@ extension Realm {
       },
       statics: [
         "isArray": { call in .boolean(call[0].object?.isArray ?? false) },
-        "of": { call throws(ScriptFault) in .object(try call.realm.array(call.arguments)) },
-        "from": { call throws(ScriptFault) in
+        "of": { call throws(ScriptError) in .object(try call.realm.array(call.arguments)) },
+        "from": { call throws(ScriptError) in
           var elements = try call.realm.elements(of: call[0])
-          if !call[1].isNothing {
+          if !call[1].isNullish {
             for index in elements.indices {
               elements[index] = try call.realm.call(
                 call[1], this: call[2], [elements[index], .number(Double(index))])
@@ -42,10 +42,10 @@ extension Realm {
   }
 
   /// The elements of an array, an iterable or an array-like object.
-  func elements(of value: ScriptValue) throws(ScriptFault) -> [ScriptValue] {
+  func elements(of value: ScriptValue) throws(ScriptError) -> [ScriptValue] {
     guard case .object(let object) = value else {
       if ScriptString(value) != nil { return try values(of: value) }
-      if value.isNothing { throw typeError("\(Self.nothing(value)) is not iterable") }
+      if value.isNullish { throw typeError("\(Self.nullishName(value)) is not iterable") }
       return []
     }
     if case .array = object.content { return try values(of: value) }
@@ -53,7 +53,7 @@ extension Realm {
       hasOwn(object, .name("length"))
     {
       let count = Int(max(0, min(try integer(of: try get(object, "length")), 1e9)))
-      try take(bytes: count * 24)
+      try charge(bytes: count * 24)
       var elements: [ScriptValue] = []
       for index in 0..<count {
         try step()
@@ -65,13 +65,13 @@ extension Realm {
   }
 
   /// Like `elements(of:)`, but does not copy an array and preserves its holes.
-  private func list(of value: ScriptValue) throws(ScriptFault) -> ElementList {
+  private func list(of value: ScriptValue) throws(ScriptError) -> ElementList {
     if case .object(let object) = value, object.isArray { return object.elements }
     return ElementList(try elements(of: value))
   }
 
   /// The receiver of a mutating array method. Throws if it is not an array or is frozen.
-  private static func array(_ call: Invocation) throws(ScriptFault) -> ScriptObject {
+  private static func array(_ call: Invocation) throws(ScriptError) -> ScriptObject {
     guard case .object(let object) = call.this, case .array = object.content else {
       throw call.realm.typeError("this method needs an array")
     }
@@ -79,7 +79,7 @@ extension Realm {
     return object
   }
 
-  private static func growing(_ call: Invocation) throws(ScriptFault) -> ScriptObject {
+  private static func extensibleArray(_ call: Invocation) throws(ScriptError) -> ScriptObject {
     let array = try array(call)
     guard array.integrity == .open else {
       throw call.realm.typeError(
@@ -89,54 +89,54 @@ extension Realm {
     return array
   }
 
-  private static var arrayChanges: KeyValuePairs<String, NativeFunction> {
+  private static var arrayMutators: KeyValuePairs<String, NativeFunction> {
     [
-      "push": { call throws(ScriptFault) in
-        let array = try growing(call)
+      "push": { call throws(ScriptError) in
+        let array = try extensibleArray(call)
         array.elements.append(contentsOf: call.arguments)
         return .number(Double(array.elements.count))
       },
-      "pop": { call throws(ScriptFault) in
+      "pop": { call throws(ScriptError) in
         (try array(call).elements.popLast() ?? .undefined).present
       },
-      "shift": { call throws(ScriptFault) in
+      "shift": { call throws(ScriptError) in
         (try array(call).elements.popFirst() ?? .undefined).present
       },
-      "unshift": { call throws(ScriptFault) in
-        let array = try growing(call)
+      "unshift": { call throws(ScriptError) in
+        let array = try extensibleArray(call)
         array.elements.replace(0..<0, with: call.arguments[...])
         return .number(Double(array.elements.count))
       },
-      "splice": { call throws(ScriptFault) in
+      "splice": { call throws(ScriptError) in
         let array = try array(call)
         return .object(try call.realm.array(try splice(array, call)))
       },
-      "reverse": { call throws(ScriptFault) in
+      "reverse": { call throws(ScriptError) in
         try array(call).elements.reverse()
         return call.this
       },
-      "sort": { call throws(ScriptFault) in
+      "sort": { call throws(ScriptError) in
         let array = try array(call)
         array.elements = ElementList(try call.realm.sorted(array.elements.array, by: call[0]))
         return call.this
       },
-      "fill": { call throws(ScriptFault) in
+      "fill": { call throws(ScriptError) in
         let array = try array(call)
         let count = array.elements.count
-        let start = try call.realm.place(of: call[1], in: count, default: 0)
-        let end = try call.realm.place(of: call[2], in: count, default: count)
+        let start = try call.realm.clampedIndex(of: call[1], in: count, default: 0)
+        let end = try call.realm.clampedIndex(of: call[2], in: count, default: count)
         // Converting an argument runs a script's `valueOf`, which may have shortened the array.
         for index in (start..<max(start, end)).clamped(to: array.elements.indices) {
           array.elements[index] = call[shared: 0]
         }
         return call.this
       },
-      "copyWithin": { call throws(ScriptFault) in
+      "copyWithin": { call throws(ScriptError) in
         let array = try array(call)
         let count = array.elements.count
-        let target = try call.realm.place(of: call[0], in: count, default: 0)
-        let start = try call.realm.place(of: call[1], in: count, default: 0)
-        let end = try call.realm.place(of: call[2], in: count, default: count)
+        let target = try call.realm.clampedIndex(of: call[0], in: count, default: 0)
+        let start = try call.realm.clampedIndex(of: call[1], in: count, default: 0)
+        let end = try call.realm.clampedIndex(of: call[2], in: count, default: count)
         guard target <= array.elements.count else { return call.this }
         let source = (start..<max(start, end)).clamped(to: array.elements.indices)
         let piece = Array(array.elements[source].prefix(array.elements.count - target))
@@ -147,35 +147,36 @@ extension Realm {
   }
 
   /// - Returns: the removed elements.
-  private static func splice(_ array: ScriptObject, _ call: Invocation) throws(ScriptFault)
+  private static func splice(_ array: ScriptObject, _ call: Invocation) throws(ScriptError)
     -> [ScriptValue]
   {
     let count = array.elements.count
-    let start = try call.realm.place(of: call[0], in: count, default: 0)
+    let start = try call.realm.clampedIndex(of: call[0], in: count, default: 0)
     var removedCount = call.count == 0 ? 0 : count - start
     if call.count > 1 {
       removedCount = Int(max(0, min(try call.realm.integer(of: call[1]), Double(count - start))))
     }
     let range = (start..<start + removedCount).clamped(to: array.elements.indices)
     let removed = Array(array.elements[range])
-    try call.realm.take(bytes: 24 * call.count)
+    try call.realm.charge(bytes: 24 * call.count)
     array.elements.replace(range, with: call.arguments.dropFirst(2))
     return removed
   }
 
   private static var arrayParts: KeyValuePairs<String, NativeFunction> {
     [
-      "slice": { call throws(ScriptFault) in
+      "slice": { call throws(ScriptError) in
         let elements = try call.realm.list(of: call.this)
-        let start = try call.realm.place(of: call[0], in: elements.count, default: 0)
-        let end = try call.realm.place(of: call[1], in: elements.count, default: elements.count)
+        let start = try call.realm.clampedIndex(of: call[0], in: elements.count, default: 0)
+        let end = try call.realm.clampedIndex(
+          of: call[1], in: elements.count, default: elements.count)
         return .object(try call.realm.array(elements[start..<max(start, end)].map(\.present)))
       },
-      "concat": { call throws(ScriptFault) in
+      "concat": { call throws(ScriptError) in
         var elements = try call.realm.elements(of: call.this)
         for argument in call.arguments {
           if case .object(let object) = argument, object.isArray {
-            try call.realm.take(bytes: 24 * (elements.count + object.elements.count))
+            try call.realm.charge(bytes: 24 * (elements.count + object.elements.count))
             elements += object.elements.array
           } else {
             elements.append(argument)
@@ -183,36 +184,36 @@ extension Realm {
         }
         return .object(try call.realm.array(elements))
       },
-      "join": { call throws(ScriptFault) in
-        let separator = call[0].isNothing ? "," : try call.realm.text(of: call[0])
+      "join": { call throws(ScriptError) in
+        let separator = call[0].isNullish ? "," : try call.realm.text(of: call[0])
         return .string(try call.realm.joinedText(of: call.this, separator))
       },
-      "toString": { call throws(ScriptFault) in
+      "toString": { call throws(ScriptError) in
         .string(try call.realm.joinedText(of: call.this, ","))
       },
-      "toLocaleString": { call throws(ScriptFault) in
+      "toLocaleString": { call throws(ScriptError) in
         let realm = call.realm
-        let texts = try realm.values(of: call.this).map { element throws(ScriptFault) in
-          if element.isNothing { return element }
+        let texts = try realm.values(of: call.this).map { element throws(ScriptError) in
+          if element.isNullish { return element }
           let method = try realm.get(element, "toLocaleString")
           return try realm.call(method, this: element, call.arguments)
         }
         return .string(try realm.joinedText(of: .object(try realm.array(texts)), ","))
       },
-      "at": { call throws(ScriptFault) in
+      "at": { call throws(ScriptError) in
         let elements = try call.realm.list(of: call.this)
-        let place = try call.realm.integer(of: call[0])
-        let index = place < 0 ? place + Double(elements.count) : place
+        let relativeIndex = try call.realm.integer(of: call[0])
+        let index = relativeIndex < 0 ? relativeIndex + Double(elements.count) : relativeIndex
         guard index >= 0, index < Double(elements.count) else { return .undefined }
         return elements[Int(index)].present
       },
-      "flat": { call throws(ScriptFault) in
-        let depth = call[0].isNothing ? 1 : try call.realm.integer(of: call[0])
+      "flat": { call throws(ScriptError) in
+        let depth = call[0].isNullish ? 1 : try call.realm.integer(of: call[0])
         var result: [ScriptValue] = []
         try call.realm.flatten(try call.realm.elements(of: call.this), depth, into: &result)
         return .object(try call.realm.array(result))
       },
-      "keys": { call throws(ScriptFault) in
+      "keys": { call throws(ScriptError) in
         let object = try call.realm.object(from: call.this)
         var index = 0
         return call.realm.iterator(over: object) {
@@ -221,7 +222,7 @@ extension Realm {
           return .number(Double(index))
         }
       },
-      "values": { call throws(ScriptFault) in
+      "values": { call throws(ScriptError) in
         let object = try call.realm.object(from: call.this)
         var index = 0
         return call.realm.iterator(over: object) {
@@ -230,10 +231,10 @@ extension Realm {
           return object.elements[index].present
         }
       },
-      "entries": { call throws(ScriptFault) in
+      "entries": { call throws(ScriptError) in
         let (object, realm) = (try call.realm.object(from: call.this), call.realm)
         var index = 0
-        return realm.iterator(over: object) { [unowned realm] () throws(ScriptFault) in
+        return realm.iterator(over: object) { [unowned realm] () throws(ScriptError) in
           guard index < object.elements.count else { return nil }
           defer { index += 1 }
           return .object(
@@ -244,7 +245,7 @@ extension Realm {
   }
 
   private func flatten(_ values: [ScriptValue], _ depth: Double, into result: inout [ScriptValue])
-    throws(ScriptFault)
+    throws(ScriptError)
   {
     try checkDepth()
     for value in values {
@@ -253,83 +254,86 @@ extension Realm {
         try flatten(object.elements.array, depth - 1, into: &result)
       } else if case .absent = value {
       } else {
-        try take(bytes: 24)
+        try charge(bytes: 24)
         result.append(value)
       }
     }
   }
 
-  func joinedText(of value: ScriptValue, _ separator: String) throws(ScriptFault) -> String {
+  func joinedText(of value: ScriptValue, _ separator: String) throws(ScriptError) -> String {
     try checkDepth()
     var result = ""
     for (index, element) in try elements(of: value).enumerated() {
       if index > 0 { try append(separator, to: &result) }
-      if !element.isNothing { try append(try text(of: element), to: &result) }
+      if !element.isNullish { try append(try text(of: element), to: &result) }
     }
     return result
   }
 
-  private static func search(_ call: Invocation, backwards: Bool) throws(ScriptFault) -> Int {
+  private static func search(_ call: Invocation, backwards: Bool) throws(ScriptError) -> Int {
     let elements = try call.realm.list(of: call.this)
     let wanted = call[0]
     let count = elements.count
     if backwards {
       let last =
-        call.count > 1 ? try call.realm.place(of: call[1], in: count, default: count) : count
+        call.count > 1 ? try call.realm.clampedIndex(of: call[1], in: count, default: count) : count
       return elements.prefix(last + 1).lastIndex { $0 === wanted } ?? -1
     }
-    let start = try call.realm.place(of: call[1], in: count, default: 0)
+    let start = try call.realm.clampedIndex(of: call[1], in: count, default: 0)
     return elements[start...].firstIndex { $0 === wanted } ?? -1
   }
 
   private static var arraySearches: KeyValuePairs<String, NativeFunction> {
     [
-      "indexOf": { call throws(ScriptFault) in
+      "indexOf": { call throws(ScriptError) in
         .number(Double(try search(call, backwards: false)))
       },
-      "lastIndexOf": { call throws(ScriptFault) in
+      "lastIndexOf": { call throws(ScriptError) in
         .number(Double(try search(call, backwards: true)))
       },
-      "includes": { call throws(ScriptFault) in
+      "includes": { call throws(ScriptError) in
         let elements = try call.realm.list(of: call.this)
         let wanted = call[0]
-        let start = try call.realm.place(of: call[1], in: elements.count, default: 0)
-        return .boolean(elements[start...].contains { ScriptValue.isSameValue($0, wanted) })
+        let start = try call.realm.clampedIndex(of: call[1], in: elements.count, default: 0)
+        return .boolean(elements[start...].contains { ScriptValue.isSameValueZero($0, wanted) })
       },
-      "find": { call throws(ScriptFault) in try found(call, backwards: false)?.1 ?? .undefined },
-      "findLast": { call throws(ScriptFault) in try found(call, backwards: true)?.1 ?? .undefined },
-      "findIndex": { call throws(ScriptFault) in
-        .number(Double(try found(call, backwards: false)?.0 ?? -1))
+      "find": { call throws(ScriptError) in try findElement(call, backwards: false)?.1 ?? .undefined
       },
-      "findLastIndex": { call throws(ScriptFault) in
-        .number(Double(try found(call, backwards: true)?.0 ?? -1))
+      "findLast": { call throws(ScriptError) in
+        try findElement(call, backwards: true)?.1 ?? .undefined
+      },
+      "findIndex": { call throws(ScriptError) in
+        .number(Double(try findElement(call, backwards: false)?.0 ?? -1))
+      },
+      "findLastIndex": { call throws(ScriptError) in
+        .number(Double(try findElement(call, backwards: true)?.0 ?? -1))
       },
     ]
   }
 
   /// The first element for which the callback returns a truthy value, with its index.
-  private static func found(_ call: Invocation, backwards: Bool) throws(ScriptFault) -> (
+  private static func findElement(_ call: Invocation, backwards: Bool) throws(ScriptError) -> (
     Int, ScriptValue
   )? {
     let elements = try call.realm.list(of: call.this)
     for step in elements.indices {
       let index = backwards ? elements.count - 1 - step : step
       let element = elements[index].present
-      if try callback(call, element, index).isTrue { return (index, element) }
+      if try callback(call, element, index).isTruthy { return (index, element) }
     }
     return nil
   }
 
   private static func callback(_ call: Invocation, _ element: ScriptValue, _ index: Int)
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     try call.realm.call(call[0], this: call[1], [element, .number(Double(index)), call.this])
   }
 
   /// Invokes the callback for each element, skipping holes.
   private static func each(
-    _ call: Invocation, _ body: (ScriptValue, ScriptValue) throws(ScriptFault) -> Bool
-  ) throws(ScriptFault) {
+    _ call: Invocation, _ body: (ScriptValue, ScriptValue) throws(ScriptError) -> Bool
+  ) throws(ScriptError) {
     guard case .object(let function) = call[0], function.isCallable else {
       throw call.realm.typeError("\(try call.realm.inspected(call[0])) is not a function")
     }
@@ -341,11 +345,11 @@ extension Realm {
 
   private static var arrayCallbacks: KeyValuePairs<String, NativeFunction> {
     [
-      "forEach": { call throws(ScriptFault) in
+      "forEach": { call throws(ScriptError) in
         try each(call) { _, _ in true }
         return .undefined
       },
-      "map": { call throws(ScriptFault) in
+      "map": { call throws(ScriptError) in
         var result: [ScriptValue] = []
         try each(call) { _, value in
           result.append(value)
@@ -353,35 +357,35 @@ extension Realm {
         }
         return .object(try call.realm.array(result))
       },
-      "filter": { call throws(ScriptFault) in
+      "filter": { call throws(ScriptError) in
         var result: [ScriptValue] = []
-        try each(call) { element, answer in
-          if answer.isTrue { result.append(element) }
+        try each(call) { element, returned in
+          if returned.isTruthy { result.append(element) }
           return true
         }
         return .object(try call.realm.array(result))
       },
-      "some": { call throws(ScriptFault) in
+      "some": { call throws(ScriptError) in
         var result = false
-        try each(call) { _, answer in
-          result = answer.isTrue
+        try each(call) { _, returned in
+          result = returned.isTruthy
           return !result
         }
         return .boolean(result)
       },
-      "every": { call throws(ScriptFault) in
+      "every": { call throws(ScriptError) in
         var result = true
-        try each(call) { _, answer in
-          result = answer.isTrue
+        try each(call) { _, returned in
+          result = returned.isTruthy
           return result
         }
         return .boolean(result)
       },
-      "flatMap": { call throws(ScriptFault) in
+      "flatMap": { call throws(ScriptError) in
         var result: [ScriptValue] = []
-        try each(call) { _, value throws(ScriptFault) in
+        try each(call) { _, value throws(ScriptError) in
           if case .object(let object) = value, object.isArray {
-            try call.realm.take(bytes: 24 * object.elements.count)
+            try call.realm.charge(bytes: 24 * object.elements.count)
             result += object.elements.array
           } else {
             result.append(value)

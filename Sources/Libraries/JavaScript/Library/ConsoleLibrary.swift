@@ -10,9 +10,9 @@ final class ConsoleLibrary {
 
   func makeObject(in realm: Realm) -> ScriptObject {
     let console = ScriptObject(in: realm)
-    func add(_ names: String..., body: @escaping (Invocation) throws(ScriptFault) -> String?) {
+    func add(_ names: String..., body: @escaping (Invocation) throws(ScriptError) -> String?) {
       for name in names {
-        let method = realm.function(name) { [self] call throws(ScriptFault) in
+        let method = realm.function(name) { [self] call throws(ScriptError) in
           let prefix = indentation
           guard let text = try body(call) else { return .undefined }
           for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -23,18 +23,18 @@ final class ConsoleLibrary {
         console.define(name, .object(method))
       }
     }
-    add("log", "info", "warn", "error", "debug") { call throws(ScriptFault) in
+    add("log", "info", "warn", "error", "debug") { call throws(ScriptError) in
       try Self.format(call.arguments, call.realm)
     }
     // Values are always shown in full and without colors.
-    add("dir") { call throws(ScriptFault) in try call.realm.inspected(call[0]) }
+    add("dir") { call throws(ScriptError) in try call.realm.inspected(call[0]) }
     add("table", body: Self.table)
-    add("assert") { call throws(ScriptFault) in
-      if call[0].isTrue { return nil }
+    add("assert") { call throws(ScriptError) in
+      if call[0].isTruthy { return nil }
       let message = try Self.format(Array(call.arguments.dropFirst()), call.realm)
       return "Assertion failed" + (call.count > 1 ? ": " + message : "")
     }
-    add("group", "groupCollapsed") { [self] call throws(ScriptFault) in
+    add("group", "groupCollapsed") { [self] call throws(ScriptError) in
       indentation += "  "
       return call.count > 0 ? try Self.format(call.arguments, call.realm) : nil
     }
@@ -44,13 +44,13 @@ final class ConsoleLibrary {
     }
     add("clear") { _ in nil }
     for name in ["count", "countReset", "time", "timeLog", "timeEnd"] {
-      add(name) { [self] call throws(ScriptFault) in try measure(name, call) }
+      add(name) { [self] call throws(ScriptError) in try measure(name, call) }
     }
     return console
   }
 
-  private func measure(_ method: String, _ call: Invocation) throws(ScriptFault) -> String? {
-    let label = call[0].isNothing ? "default" : try call.realm.text(of: call[0])
+  private func measure(_ method: String, _ call: Invocation) throws(ScriptError) -> String? {
+    let label = call[0].isNullish ? "default" : try call.realm.text(of: call[0])
     switch method {
     case "count":
       counts[label, default: 0] += 1
@@ -72,7 +72,7 @@ final class ConsoleLibrary {
   }
 
   /// Substitutes `%s`, `%d` and the like in a first argument that is a string.
-  private static func format(_ arguments: [ScriptValue], _ realm: Realm) throws(ScriptFault)
+  private static func format(_ arguments: [ScriptValue], _ realm: Realm) throws(ScriptError)
     -> String
   {
     guard arguments.count > 1, let pattern = arguments[0].string else {
@@ -94,7 +94,7 @@ final class ConsoleLibrary {
   }
 
   private static func substitute(_ letter: Unicode.Scalar, _ value: ScriptValue, _ realm: Realm)
-    throws(ScriptFault) -> String
+    throws(ScriptError) -> String
   {
     if case .bigInteger = value, letter != "f" { return try realm.inspected(value) }
     switch letter {
@@ -112,31 +112,31 @@ final class ConsoleLibrary {
     }
   }
 
-  private static func table(_ call: Invocation) throws(ScriptFault) -> String? {
+  private static func table(_ call: Invocation) throws(ScriptError) -> String? {
     let realm = call.realm
     guard let source = call[0].object else { return try format(call.arguments, realm) }
     switch source.content {
     case .plain, .array: break
     default: throw realm.unsupported("console.table() needs an array or a plain object")
     }
-    var names = call[1].isNothing ? [] : try realm.values(of: call[1]).map(realm.text)
+    var names = call[1].isNullish ? [] : try realm.values(of: call[1]).map(realm.text)
     var rows: [(index: String, cells: [String: String], value: String?)] = []
-    func cell(_ value: ScriptValue) throws(ScriptFault) -> String {
+    func cell(_ value: ScriptValue) throws(ScriptError) -> String {
       try realm.inspected(value).split(separator: "\n").map { $0.drop { $0 == " " } }
         .joined(separator: " ")
     }
-    try realm.forEachProperty(of: source) { index, row throws(ScriptFault) in
+    try realm.forEachProperty(of: source) { index, row throws(ScriptError) in
       guard let object = row.object, object.host == nil else {
         return rows.append((index, [:], try cell(row)))
       }
       var cells: [String: String] = [:]
-      try realm.forEachProperty(of: object) { name, value throws(ScriptFault) in
-        if call[1].isNothing, !names.contains(name) { names.append(name) }
+      try realm.forEachProperty(of: object) { name, value throws(ScriptError) in
+        if call[1].isNullish, !names.contains(name) { names.append(name) }
         cells[name] = try cell(value)
       }
       rows.append((index, cells, nil))
     }
-    try realm.take(bytes: 64 * rows.count * names.count)
+    try realm.charge(bytes: 64 * rows.count * names.count)
     let hasValues = rows.contains { $0.value != nil }
     let header = ["(index)"] + names + (hasValues ? ["Values"] : [])
     let body = rows.map { row in

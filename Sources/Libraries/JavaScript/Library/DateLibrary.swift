@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Implements the built-in `Date`, using the environment's clock and the UTC time zone.
 extension Realm {
-  private static func time(_ call: Invocation) throws(ScriptFault) -> Double {
+  private static func time(_ call: Invocation) throws(ScriptError) -> Double {
     guard case .date(let time)? = call.this.object?.content else {
       throw call.realm.typeError("this is not a Date object.")
     }
@@ -17,7 +17,7 @@ extension Realm {
     addMethods(to: prototype, Self.dateTexts)
     addClass(
       "Date", 7, to: prototype,
-      { call throws(ScriptFault) in
+      { call throws(ScriptError) in
         let realm = call.realm
         guard call.newTarget != nil else {
           return .string("\(DateText.day(realm.now)) \(DateText.timeOfDay(realm.now))")
@@ -28,21 +28,21 @@ extension Realm {
       },
       statics: [
         "now": { call in .number(call.realm.now) },
-        "parse": { call throws(ScriptFault) in
+        "parse": { call throws(ScriptError) in
           .number(DateText.time(of: try call.realm.text(of: call[0])))
         },
-        "UTC": { call throws(ScriptFault) in .number(DateText.time(try call.realm.numbers(call))) },
+        "UTC": { call throws(ScriptError) in .number(DateText.time(try call.realm.numbers(call))) },
       ])
   }
 
-  private func numbers(_ call: Invocation) throws(ScriptFault) -> [Double] {
+  private func numbers(_ call: Invocation) throws(ScriptError) -> [Double] {
     var numbers: [Double] = []
     for value in call.arguments { numbers.append(try number(of: value)) }
     return numbers
   }
 
   /// The time value for the arguments of `new Date(…)`.
-  private func time(from call: Invocation) throws(ScriptFault) -> Double {
+  private func time(from call: Invocation) throws(ScriptError) -> Double {
     switch call.count {
     case 0: return now
     case 1:
@@ -62,24 +62,24 @@ extension Realm {
     ]
     for (name, part) in parts {
       for prefix in ["get", "getUTC"] {
-        let getter = function(prefix + name) { call throws(ScriptFault) in
+        let getter = function(prefix + name) { call throws(ScriptError) in
           let time = try Self.time(call)
           return .number(time.isNaN ? .nan : Double(part(DateText.Parts(time))))
         }
-        prototype.defineHidden(prefix + name, .object(getter))
+        prototype.defineNonEnumerable(prefix + name, .object(getter))
       }
     }
     addMethods(
       to: prototype,
       [
-        "getTime": { call throws(ScriptFault) in .number(try Self.time(call)) },
-        "valueOf": { call throws(ScriptFault) in .number(try Self.time(call)) },
+        "getTime": { call throws(ScriptError) in .number(try Self.time(call)) },
+        "valueOf": { call throws(ScriptError) in .number(try Self.time(call)) },
         "getTimezoneOffset": { _ in .number(0) },
-        "getYear": { call throws(ScriptFault) in
+        "getYear": { call throws(ScriptError) in
           let time = try Self.time(call)
           return .number(time.isNaN ? .nan : Double(DateText.Parts(time).year - 1900))
         },
-        "setTime": { call throws(ScriptFault) in
+        "setTime": { call throws(ScriptError) in
           let time = DateText.clipped(try call.realm.number(of: call[0]))
           call.this.object?.content = .date(time)
           return .number(time)
@@ -89,53 +89,53 @@ extension Realm {
 
   private func addDateSetters(to prototype: ScriptObject) {
     // The index of each setter's first argument among the fields year, month, day, hour, …
-    let places = [
+    let setters = [
       ("FullYear", 0), ("Month", 1), ("Date", 2), ("Hours", 3), ("Minutes", 4), ("Seconds", 5),
       ("Milliseconds", 6),
     ]
-    for (name, place) in places {
+    for (name, firstField) in setters {
       for prefix in ["set", "setUTC"] {
-        let setter = function(prefix + name) { call throws(ScriptFault) in
+        let setter = function(prefix + name) { call throws(ScriptError) in
           let time = try Self.time(call)
           let now = DateText.Parts(time.isNaN ? 0 : time)
           var parts = [
             now.year, now.month, now.day, now.hour, now.minute, now.second, now.millisecond,
           ].map(Double.init)
           // A setter accepts the fields from its own through the day, or through the milliseconds.
-          for index in 0..<min(max(call.count, 1), (place < 3 ? 3 : 7) - place) {
-            parts[place + index] = try call.realm.number(of: call[index])
+          for index in 0..<min(max(call.count, 1), (firstField < 3 ? 3 : 7) - firstField) {
+            parts[firstField + index] = try call.realm.number(of: call[index])
           }
-          let changed = time.isNaN && place > 0 ? .nan : DateText.time(parts, isYearFull: true)
+          let changed = time.isNaN && firstField > 0 ? .nan : DateText.time(parts, isYearFull: true)
           call.this.object?.content = .date(changed)
           return .number(changed)
         }
-        prototype.defineHidden(prefix + name, .object(setter))
+        prototype.defineNonEnumerable(prefix + name, .object(setter))
       }
     }
   }
 
   /// Creates a date formatting method, which returns `Invalid Date` for NaN.
   private static func text(_ write: @escaping (Double) -> String) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       let time = try time(call)
       return .string(time.isNaN ? "Invalid Date" : write(time))
     }
   }
 
   private static func localeText(_ method: String, hasDate: Bool, hasTime: Bool) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       try text(try LocaleDate(call, method, hasDate: hasDate, hasTime: hasTime).text)(call)
     }
   }
 
   private static var dateTexts: KeyValuePairs<String, NativeFunction> {
     [
-      "toISOString": { call throws(ScriptFault) in
+      "toISOString": { call throws(ScriptError) in
         let time = try time(call)
         if time.isNaN { throw call.realm.rangeError("Invalid time value") }
         return .string(DateText.iso(time))
       },
-      "toJSON": { call throws(ScriptFault) in
+      "toJSON": { call throws(ScriptError) in
         let time = try time(call)
         return time.isNaN ? .null : .string(DateText.iso(time))
       },

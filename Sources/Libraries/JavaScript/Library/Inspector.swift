@@ -24,7 +24,7 @@ public struct Inspector {
   }
 
   /// - Parameter isTop: if true, a string is printed without quotes.
-  public mutating func text(of value: ScriptValue, isTop: Bool = false) throws(ScriptFault)
+  public mutating func text(of value: ScriptValue, isTop: Bool = false) throws(ScriptError)
     -> String
   {
     if isTop, let text = value.string { return text }
@@ -50,12 +50,12 @@ public struct Inspector {
 
   /// Accounts for output size. A shared value is written once per reference, so output can grow
   /// quickly.
-  private mutating func count(bytes: Int) throws(ScriptFault) {
+  private mutating func count(bytes: Int) throws(ScriptError) {
     try realm.checkGrowth(from: sizeBytes, by: bytes)
     sizeBytes += bytes
   }
 
-  private mutating func piece(_ value: ScriptValue, indentation: Int) throws(ScriptFault) -> Piece {
+  private mutating func piece(_ value: ScriptValue, indentation: Int) throws(ScriptError) -> Piece {
     try count(bytes: 16 + indentation + (value.string?.utf8.count ?? 0))
     switch value {
     case .string(let text): return Piece(text: Self.quoted(text))
@@ -68,7 +68,7 @@ public struct Inspector {
     }
   }
 
-  private mutating func piece(_ object: ScriptObject, indentation: Int) throws(ScriptFault) -> Piece
+  private mutating func piece(_ object: ScriptObject, indentation: Int) throws(ScriptError) -> Piece
   {
     try realm.checkDepth()
     if open.contains(where: { $0 === object }) {
@@ -79,7 +79,7 @@ public struct Inspector {
     guard open.count < Self.levelsMax else {
       return Piece(text: object.isArray ? "[Array]" : "[Object]")
     }
-    try realm.take(bytes: 64)
+    try realm.charge(bytes: 64)
     open.append(object)
     defer { open.removeLast() }
     var parts: [Piece] = []
@@ -119,7 +119,7 @@ public struct Inspector {
     return name == "Object" || name == "Array" ? "" : "\(name) "
   }
 
-  private mutating func elements(_ object: ScriptObject, indentation: Int) throws(ScriptFault)
+  private mutating func elements(_ object: ScriptObject, indentation: Int) throws(ScriptError)
     -> [Piece]
   {
     var parts: [Piece] = []
@@ -141,27 +141,27 @@ public struct Inspector {
     return parts
   }
 
-  private mutating func properties(_ object: ScriptObject, indentation: Int) throws(ScriptFault)
+  private mutating func properties(_ object: ScriptObject, indentation: Int) throws(ScriptError)
     -> [Piece]
   {
     var parts: [Piece] = []
-    for place in object.places(where: { !$0.contains(.isHidden) }) {
+    for index in object.slots(where: { !$0.contains(.isNonEnumerable) }) {
       let name =
-        switch object.keys.keys[place] {
+        switch object.keys.keys[index] {
         case .name(let name): Self.isIdentifier(name) ? name : Self.quoted(name)
         case .symbol(let symbol): "[Symbol(\(symbol.name))]"
         }
       var value = Piece(text: "")
-      if object.keys.flags[place].contains(.isAccessor) {
+      if object.keys.flags[index].contains(.isAccessor) {
         value.text = "[Getter/Setter]"
-        if case .object(let pair) = object.values[place],
+        if case .object(let pair) = object.values[index],
           case .accessor(let accessor) = pair.content
         {
           if accessor.setter == nil { value.text = "[Getter]" }
           if accessor.getter == nil { value.text = "[Setter]" }
         }
       } else {
-        value = try piece(object.values[place], indentation: indentation)
+        value = try piece(object.values[index], indentation: indentation)
       }
       parts.append(Piece(text: "\(name): \(value.text)", depth: value.depth))
     }
@@ -189,7 +189,7 @@ public struct Inspector {
   }
 
   /// Formats objects that print without their properties, such as dates; nil for other objects.
-  private func scalar(_ object: ScriptObject) throws(ScriptFault) -> String? {
+  private func scalar(_ object: ScriptObject) throws(ScriptError) -> String? {
     switch object.content {
     case .host(let host): return try host.inspected(in: realm)
     case .date(let time):
@@ -217,7 +217,7 @@ public struct Inspector {
       let name =
         function.name.isEmpty
         ? " (anonymous)" : isClass ? " \(function.name)" : ": \(function.name)"
-      if !object.places(where: { !$0.contains(.isHidden) }).isEmpty { return nil }
+      if !object.slots(where: { !$0.contains(.isNonEnumerable) }).isEmpty { return nil }
       return "[\(isClass ? "class" : "Function")\(name)]"
     default: return nil
     }
@@ -226,14 +226,14 @@ public struct Inspector {
 
 extension Realm {
   /// Formats a value as `print` shows it when nested, with strings quoted.
-  public func inspected(_ value: ScriptValue) throws(ScriptFault) -> String {
+  public func inspected(_ value: ScriptValue) throws(ScriptError) -> String {
     var inspector = Inspector(self)
     return try inspector.text(of: value)
   }
 
   /// The line that `print` writes for its arguments. Strings are unquoted; other values are
   /// inspected.
-  public func line(of values: [ScriptValue]) throws(ScriptFault) -> String {
+  public func line(of values: [ScriptValue]) throws(ScriptError) -> String {
     var line = ""
     for (index, value) in values.enumerated() {
       var inspector = Inspector(self)

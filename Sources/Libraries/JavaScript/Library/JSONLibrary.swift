@@ -7,7 +7,7 @@ extension Realm {
     addMethods(
       to: json,
       [
-        "parse": { call throws(ScriptFault) in
+        "parse": { call throws(ScriptError) in
           let text = try call.realm.text(of: call[0])
           var parser = JSONReader(Array(text.utf8), call.realm)
           let value = try parser.parse()
@@ -16,8 +16,8 @@ extension Realm {
           holder.define("", value)
           return try call.realm.revived(holder, "", call[1])
         },
-        "stringify": { call throws(ScriptFault) in
-          var writer = try JSONText(call.realm, replacer: call[1], indentation: call[2])
+        "stringify": { call throws(ScriptError) in
+          var writer = try JSONStringifier(call.realm, replacer: call[1], indentation: call[2])
           let holder = try call.realm.object()
           holder.define("", call[0])
           guard try writer.write(call[0], named: "", in: holder) else { return .undefined }
@@ -30,7 +30,7 @@ extension Realm {
 
   /// Applies the reviver of `JSON.parse` to each value, bottom-up.
   private func revived(_ holder: ScriptObject, _ name: String, _ reviver: ScriptValue)
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     try checkDepth()
     let value = try get(holder, name)
@@ -59,14 +59,14 @@ private struct JSONReader {
     self.realm = realm
   }
 
-  mutating func parse() throws(ScriptFault) -> ScriptValue {
+  mutating func parse() throws(ScriptError) -> ScriptValue {
     let value = try parseValue()
     skipBlanks()
     if offset < text.count { throw unexpected() }
     return value
   }
 
-  private func unexpected() -> ScriptFault {
+  private func unexpected() -> ScriptError {
     guard offset < text.count else { return realm.syntaxError("Unexpected end of JSON input") }
     let rest = String(decoding: text[offset...].prefix(4), as: UTF8.self).prefix(1)
     let whole = String(decoding: text.prefix(40), as: UTF8.self) + (text.count > 40 ? "..." : "")
@@ -84,12 +84,12 @@ private struct JSONReader {
     return true
   }
 
-  private mutating func skip(word: String) throws(ScriptFault) {
+  private mutating func skip(word: String) throws(ScriptError) {
     guard text[offset...].starts(with: word.utf8) else { throw unexpected() }
     offset += word.utf8.count
   }
 
-  private mutating func parseValue() throws(ScriptFault) -> ScriptValue {
+  private mutating func parseValue() throws(ScriptError) -> ScriptValue {
     try realm.checkDepth()
     skipBlanks()
     guard offset < text.count else { throw unexpected() }
@@ -111,7 +111,7 @@ private struct JSONReader {
     }
   }
 
-  private mutating func parseObject() throws(ScriptFault) -> ScriptValue {
+  private mutating func parseObject() throws(ScriptError) -> ScriptValue {
     offset += 1
     let object = try realm.object()
     if skip("}") { return .object(object) }
@@ -121,14 +121,14 @@ private struct JSONReader {
       let name = try parseString()
       guard skip(":") else { throw unexpected() }
       let value = try parseValue()
-      try realm.take(bytes: 32)
+      try realm.charge(bytes: 32)
       object.define(name, value)
     } while skip(",")
     guard skip("}") else { throw unexpected() }
     return .object(object)
   }
 
-  private mutating func parseArray() throws(ScriptFault) -> ScriptValue {
+  private mutating func parseArray() throws(ScriptError) -> ScriptValue {
     offset += 1
     var elements: [ScriptValue] = []
     if skip("]") { return .object(try realm.array([])) }
@@ -137,7 +137,7 @@ private struct JSONReader {
     return .object(try realm.array(elements))
   }
 
-  private mutating func parseNumber() throws(ScriptFault) -> ScriptValue {
+  private mutating func parseNumber() throws(ScriptError) -> ScriptValue {
     let start = offset
     while offset < text.count, isNumeral(text[offset]) { offset += 1 }
     let digits = String(decoding: text[start..<offset], as: UTF8.self)
@@ -153,7 +153,7 @@ private struct JSONReader {
       || byte == UInt8(ascii: "+") || byte | 0x20 == UInt8(ascii: "e")
   }
 
-  private mutating func parseString() throws(ScriptFault) -> String {
+  private mutating func parseString() throws(ScriptError) -> String {
     let start = offset
     offset += 1
     while offset < text.count, text[offset] != UInt8(ascii: "\""), text[offset] >= 0x20 {
@@ -169,7 +169,7 @@ private struct JSONReader {
       return String(decoding: content, as: UTF8.self)
     }
     var scanner = JSONScanner(Array(text[start..<offset]))
-    do throws(JSONScanner.Fault) {
+    do throws(JSONScanner.ScanError) {
       return String(decoding: try scanner.takeString(.lenient), as: UTF8.self)
     } catch {
       offset = start
@@ -179,7 +179,7 @@ private struct JSONReader {
 }
 
 /// The serializer for `JSON.stringify`.
-private struct JSONText {
+private struct JSONStringifier {
   private(set) var output: [UInt8] = []
   private let realm: Realm
   private var replacer: ScriptValue?
@@ -191,7 +191,7 @@ private struct JSONText {
   /// The length of the output when it was last checked against the budget.
   private var checkedCount = 0
 
-  init(_ realm: Realm, replacer: ScriptValue, indentation: ScriptValue) throws(ScriptFault) {
+  init(_ realm: Realm, replacer: ScriptValue, indentation: ScriptValue) throws(ScriptError) {
     self.realm = realm
     if case .object(let object) = replacer {
       if object.isCallable {
@@ -212,7 +212,7 @@ private struct JSONText {
 
   /// - Returns: false if the value has no JSON representation.
   mutating func write(_ value: ScriptValue, named name: String, in holder: ScriptObject)
-    throws(ScriptFault) -> Bool
+    throws(ScriptError) -> Bool
   {
     try realm.checkDepth()
     try realm.checkGrowth(from: checkedCount, by: output.count - checkedCount)
@@ -242,7 +242,7 @@ private struct JSONText {
 
   private mutating func append(_ text: String) { output.append(contentsOf: text.utf8) }
 
-  private mutating func write(_ object: ScriptObject) throws(ScriptFault) -> Bool {
+  private mutating func write(_ object: ScriptObject) throws(ScriptError) -> Bool {
     if object.isCallable { return false }
     if case .wrapper(let wrapped) = object.content {
       return try write(wrapped.value, named: "", in: object)
@@ -250,7 +250,7 @@ private struct JSONText {
     guard !open.contains(ObjectIdentifier(object)) else {
       throw realm.typeError("Converting circular structure to JSON")
     }
-    try realm.take(bytes: 16)
+    try realm.charge(bytes: 16)
     open.insert(ObjectIdentifier(object))
     let outer = currentIndentation
     currentIndentation += indentation
@@ -283,7 +283,7 @@ private struct JSONText {
       }
     }
     end("}", isEmpty: count == 0, outer)
-    try realm.take(bytes: output.count - before)
+    try realm.charge(bytes: output.count - before)
     return true
   }
 

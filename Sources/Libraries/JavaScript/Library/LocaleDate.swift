@@ -24,8 +24,8 @@ struct LocaleDate {
   /// - Parameters:
   ///   - hasDate: whether the method shows the date by default.
   ///   - hasTime: whether the method shows the time by default.
-  init(_ call: Invocation, _ method: String, hasDate: Bool, hasTime: Bool) throws(ScriptFault) {
-    try LocaleOptions.read(call, of: method) { options throws(ScriptFault) in
+  init(_ call: Invocation, _ method: String, hasDate: Bool, hasTime: Bool) throws(ScriptError) {
+    try LocaleOptions.read(call, of: method) { options throws(ScriptError) in
       guard options.locale == "en-us" else { throw options.unsupportedLocale }
       if let name = try options.text("timeZone"), !["UTC", "GMT"].contains(name.uppercased()) {
         guard let found = TimeZone(region: name) else {
@@ -54,7 +54,7 @@ struct LocaleDate {
     }
   }
 
-  private mutating func readFields(_ options: inout LocaleOptions) throws(ScriptFault) {
+  private mutating func readFields(_ options: inout LocaleOptions) throws(ScriptError) {
     weekday = try options.choice("weekday", ["long", "short"])
     year = try options.choice("year", Self.numeric)
     month = try options.choice("month", Self.numeric + ["long", "short"])

@@ -14,8 +14,8 @@ struct LocaleNumber {
   private var integerMin = 1
   private var isGrouped = true
 
-  init(_ call: Invocation) throws(ScriptFault) {
-    try LocaleOptions.read(call, of: "toLocaleString") { options throws(ScriptFault) in
+  init(_ call: Invocation) throws(ScriptError) {
+    try LocaleOptions.read(call, of: "toLocaleString") { options throws(ScriptError) in
       let style = try options.choice("style", ["decimal", "percent", "currency"])
       let currency = try options.text("currency")?.uppercased()
       // These differ from en-US only in their currency signs.
@@ -53,7 +53,7 @@ struct LocaleNumber {
       return sign + prefix + "∞" + suffix
     }
     if suffix == "%" { number = number * BigDecimal(100) }
-    let parts = String(decoding: number.cut(toScale: fractionMax, .halfUp).text, as: UTF8.self)
+    let parts = String(decoding: number.rounded(toScale: fractionMax, .halfUp).text, as: UTF8.self)
       .split(separator: ".")
     var fraction = parts.count > 1 ? String(parts[1]) : ""
     while fraction.last == "0" { fraction.removeLast() }

@@ -7,9 +7,9 @@ struct LocaleOrder {
   private let rules: CollationRules
 
   /// Reads the locale and the options of a call.
-  init(_ call: Invocation) throws(ScriptFault) {
+  init(_ call: Invocation) throws(ScriptError) {
     rules = try LocaleOptions.read(call, of: "localeCompare", at: 1) {
-      options throws(ScriptFault) in
+      options throws(ScriptError) in
       guard var rules = CollationRules(locale: options.locale) else {
         throw options.unsupportedLocale
       }

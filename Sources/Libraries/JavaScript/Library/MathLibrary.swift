@@ -9,12 +9,12 @@ extension Realm {
       ("LN10", 2.302_585_092_994_046), ("LOG2E", 1.442_695_040_888_963_4),
       ("LOG10E", 0.434_294_481_903_251_8), ("SQRT2", 2.0.squareRoot()),
       ("SQRT1_2", 0.5.squareRoot()),
-    ] { math.define(.name(name), .number(value), [.isHidden, .isReadOnly]) }
+    ] { math.define(.name(name), .number(value), [.isNonEnumerable, .isReadOnly]) }
     for (name, compute) in Self.plainMath {
-      math.defineHidden(
+      math.defineNonEnumerable(
         name,
         .object(
-          function(name, 1) { call throws(ScriptFault) in
+          function(name, 1) { call throws(ScriptError) in
             .number(compute(try call.realm.number(of: call[0])))
           }))
     }
@@ -61,7 +61,7 @@ extension Realm {
 
   private static var otherMath: KeyValuePairs<String, NativeFunction> {
     [
-      "max": { call throws(ScriptFault) in
+      "max": { call throws(ScriptError) in
         var result = -Double.infinity
         for value in call.arguments {
           let number = try call.realm.number(of: value)
@@ -69,7 +69,7 @@ extension Realm {
         }
         return .number(result)
       },
-      "min": { call throws(ScriptFault) in
+      "min": { call throws(ScriptError) in
         var result = Double.infinity
         for value in call.arguments {
           let number = try call.realm.number(of: value)
@@ -77,11 +77,11 @@ extension Realm {
         }
         return .number(result)
       },
-      "pow": { call throws(ScriptFault) in
+      "pow": { call throws(ScriptError) in
         .number(power(try call.realm.number(of: call[0]), try call.realm.number(of: call[1])))
       },
       "random": { call in .number(Double(call.realm.nextRandom() >> 11) * 0x1p-53) },
-      "hypot": { call throws(ScriptFault) in
+      "hypot": { call throws(ScriptError) in
         var sum = 0.0
         for value in call.arguments {
           let number = try call.realm.number(of: value)
@@ -89,13 +89,13 @@ extension Realm {
         }
         return .number(sum.squareRoot())
       },
-      "atan2": { call throws(ScriptFault) in
+      "atan2": { call throws(ScriptError) in
         let (y, x) = (try call.realm.number(of: call[0]), try call.realm.number(of: call[1]))
         if x == 0 { return .number(y == 0 ? 0 : y > 0 ? .pi / 2 : -.pi / 2) }
         let angle = Math.atan(y / x)
         return .number(x > 0 ? angle : y >= 0 ? angle + .pi : angle - .pi)
       },
-      "imul": { call throws(ScriptFault) in
+      "imul": { call throws(ScriptError) in
         let (a, b) = (try call.realm.int32(of: call[0]), try call.realm.int32(of: call[1]))
         return .number(Double(a &* b))
       },

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Implements `Number`, `BigInt`, `Boolean`, `Symbol` and the error classes.
 extension Realm {
-  private static func subject(number call: Invocation) throws(ScriptFault) -> Double {
+  private static func receiver(number call: Invocation) throws(ScriptError) -> Double {
     if case .number(let number) = call.this { return number }
     guard case .wrapper(let wrapped)? = call.this.object?.content,
       case .number(let number) = wrapped.value
@@ -11,7 +11,7 @@ extension Realm {
   }
 
   private static func digits(_ call: Invocation, _ range: ClosedRange<Double>, _ method: String)
-    throws(ScriptFault) -> Int
+    throws(ScriptError) -> Int
   {
     let count = try call.realm.integer(of: call[0])
     guard range.contains(count) else {
@@ -26,7 +26,7 @@ extension Realm {
     addMethods(to: prototype, Self.numberMethods)
     addClass(
       "Number", 1, to: prototype,
-      { call throws(ScriptFault) in
+      { call throws(ScriptError) in
         var number = 0.0
         if call.count > 0 {
           let value = try call.realm.primitive(of: call[0], prefers: .number)
@@ -51,41 +51,41 @@ extension Realm {
         "isFinite": { call in .boolean(call[0].number?.isFinite ?? false) },
         "isNaN": { call in .boolean(call[0].number?.isNaN ?? false) },
       ])
-    guard case .object(let constructor)? = prototype.own("constructor") else { return }
+    guard case .object(let constructor)? = prototype.ownValue("constructor") else { return }
     for (name, value) in [
       ("MAX_SAFE_INTEGER", 9_007_199_254_740_991), ("MIN_SAFE_INTEGER", -9_007_199_254_740_991),
       ("MAX_VALUE", Double.greatestFiniteMagnitude), ("MIN_VALUE", Double.leastNonzeroMagnitude),
       ("EPSILON", Double.ulpOfOne), ("POSITIVE_INFINITY", .infinity),
       ("NEGATIVE_INFINITY", -.infinity), ("NaN", .nan),
-    ] { constructor.defineHidden(name, .number(value)) }
+    ] { constructor.defineNonEnumerable(name, .number(value)) }
     for name in ["parseInt", "parseFloat"] {
-      if let value = standardGlobal(name) { constructor.defineHidden(name, value) }
+      if let value = standardGlobal(name) { constructor.defineNonEnumerable(name, value) }
     }
   }
 
   private static var numberMethods: KeyValuePairs<String, NativeFunction> {
     [
-      "toFixed": { call throws(ScriptFault) in
-        let number = try subject(number: call)
+      "toFixed": { call throws(ScriptError) in
+        let number = try receiver(number: call)
         let count = try digits(call, 0...100, "toFixed")
         guard number.magnitude < 1e21 else { return .string(NumberText.text(of: number)) }
         return .string(NumberText.fixed(number, decimals: count))
       },
-      "toPrecision": { call throws(ScriptFault) in
-        let number = try subject(number: call)
-        guard !call[0].isNothing, number.isFinite else {
+      "toPrecision": { call throws(ScriptError) in
+        let number = try receiver(number: call)
+        guard !call[0].isNullish, number.isFinite else {
           return .string(NumberText.text(of: number))
         }
         return .string(NumberText.precise(number, try digits(call, 1...100, "toPrecision")))
       },
-      "toExponential": { call throws(ScriptFault) in
-        let number = try subject(number: call)
-        let count = call[0].isNothing ? nil : try digits(call, 0...100, "toExponential")
+      "toExponential": { call throws(ScriptError) in
+        let number = try receiver(number: call)
+        let count = call[0].isNullish ? nil : try digits(call, 0...100, "toExponential")
         return .string(NumberText.exponential(number, decimals: count))
       },
-      "toString": { call throws(ScriptFault) in
-        let number = try subject(number: call)
-        if call[0].isNothing { return .string(NumberText.text(of: number)) }
+      "toString": { call throws(ScriptError) in
+        let number = try receiver(number: call)
+        if call[0].isNullish { return .string(NumberText.text(of: number)) }
         let radix = try call.realm.integer(of: call[0])
         guard (2...36).contains(radix) else {
           throw call.realm.rangeError("toString() radix must be between 2 and 36")
@@ -94,11 +94,11 @@ extension Realm {
           radix == 10
             ? NumberText.text(of: number) : NumberText.text(of: number, radix: Int(radix)))
       },
-      "toLocaleString": { call throws(ScriptFault) in
-        let number = try subject(number: call)
+      "toLocaleString": { call throws(ScriptError) in
+        let number = try receiver(number: call)
         return .string(try LocaleNumber(call).text(of: number))
       },
-      "valueOf": { call throws(ScriptFault) in .number(try subject(number: call)) },
+      "valueOf": { call throws(ScriptError) in .number(try receiver(number: call)) },
     ]
   }
 
@@ -113,11 +113,11 @@ extension Realm {
     addMethods(
       to: prototype,
       [
-        "toString": { call throws(ScriptFault) in .string(try call.realm.text(of: subject(call))) },
+        "toString": { call throws(ScriptError) in .string(try call.realm.text(of: subject(call))) },
         "valueOf": { call in subject(call) },
       ])
-    addClass("Boolean", 1, to: prototype) { call throws(ScriptFault) in
-      let value = ScriptValue.boolean(call[0].isTrue)
+    addClass("Boolean", 1, to: prototype) { call throws(ScriptError) in
+      let value = ScriptValue.boolean(call[0].isTruthy)
       return call.newTarget == nil ? value : .object(try call.realm.object(from: value))
     }
   }
@@ -135,38 +135,38 @@ extension Realm {
       if case .symbol(let symbol) = call.this { .string(symbol.name) } else { .undefined }
     }
     prototype.defineAccessor(
-      .name("description"), description, isGetter: true, flags: .isHidden, in: self)
+      .name("description"), description, isGetter: true, flags: .isNonEnumerable, in: self)
     addClass(
       "Symbol", 0, to: prototype,
-      { call throws(ScriptFault) in
+      { call throws(ScriptError) in
         if call.newTarget != nil { throw call.realm.typeError("Symbol is not a constructor") }
-        return .symbol(ScriptSymbol(call[0].isNothing ? "" : try call.realm.text(of: call[0])))
+        return .symbol(ScriptSymbol(call[0].isNullish ? "" : try call.realm.text(of: call[0])))
       },
       statics: [
-        "for": { call throws(ScriptFault) in
+        "for": { call throws(ScriptError) in
           let name = try call.realm.text(of: call[0])
           let symbol = call.realm.symbols[name] ?? ScriptSymbol(name)
           call.realm.symbols[name] = symbol
           return .symbol(symbol)
         }
       ])
-    guard case .object(let constructor)? = prototype.own("constructor") else { return }
-    constructor.defineHidden("iterator", .symbol(iteratorSymbol))
-    constructor.defineHidden("asyncIterator", .symbol(asyncIteratorSymbol))
+    guard case .object(let constructor)? = prototype.ownValue("constructor") else { return }
+    constructor.defineNonEnumerable("iterator", .symbol(iteratorSymbol))
+    constructor.defineNonEnumerable("asyncIterator", .symbol(asyncIteratorSymbol))
   }
 
   func addBigIntegerMethods(to prototype: ScriptObject) {
     addMethods(
       to: prototype,
       [
-        "toString": { call throws(ScriptFault) in .string(try call.realm.text(of: call.this)) },
-        "toLocaleString": { call throws(ScriptFault) in
+        "toString": { call throws(ScriptError) in .string(try call.realm.text(of: call.this)) },
+        "toLocaleString": { call throws(ScriptError) in
           let text = try call.realm.text(of: call.this)
           let digits = String(text.drop { $0 == "-" })
           return .string(try LocaleNumber(call).text(ofDigits: digits, isNegative: digits != text))
         },
       ])
-    addClass("BigInt", 1, to: prototype) { call throws(ScriptFault) in
+    addClass("BigInt", 1, to: prototype) { call throws(ScriptError) in
       let value = try call.realm.primitive(of: call[0], prefers: .number)
       switch value {
       case .bigInteger: return value
@@ -182,7 +182,7 @@ extension Realm {
       default:
         let text = NumberText.trimmed(try call.realm.text(of: value))
         let digits =
-          text.isEmpty ? "0" : value.typeName == "boolean" ? (value.isTrue ? "1" : "0") : text
+          text.isEmpty ? "0" : value.typeName == "boolean" ? (value.isTruthy ? "1" : "0") : text
         guard !digits.lowercased().contains("e"), let whole = BigDecimal(digits.utf8),
           whole.isInteger
         else {
@@ -199,43 +199,43 @@ extension Realm {
   // Error classes.
 
   func addErrorMethods(to prototype: ScriptObject, name: String) {
-    prototype.defineHidden("name", .string(name))
-    prototype.defineHidden("message", .string(""))
+    prototype.defineNonEnumerable("name", .string(name))
+    prototype.defineNonEnumerable("message", .string(""))
     if name == "Error" {
       addMethods(
         to: prototype,
         [
-          "toString": { call throws(ScriptFault) in
+          "toString": { call throws(ScriptError) in
             .string(try call.realm.errorText(of: try call.realm.object(from: call.this)))
           }
         ])
     }
-    addClass(name, 1, to: prototype) { call throws(ScriptFault) in
+    addClass(name, 1, to: prototype) { call throws(ScriptError) in
       let realm = call.realm
       let error = ScriptObject(
         keys: realm.noKeys, prototype: try realm.prototype(of: call, default: prototype),
-        .error(ErrorOrigin(place: realm.place)))
-      let message = call[0].isNothing ? "" : try realm.text(of: call[0])
+        .error(ErrorOrigin(position: realm.position)))
+      let message = call[0].isNullish ? "" : try realm.text(of: call[0])
       let title = realm.className(of: error)
-      error.defineHidden(
+      error.defineNonEnumerable(
         "stack", .string("\(title)\(message.isEmpty ? "" : ": \(message)")\n    at <loupe>"))
-      if !call[0].isNothing { error.defineHidden("message", .string(message)) }
+      if !call[0].isNullish { error.defineNonEnumerable("message", .string(message)) }
       if case .object(let options) = call[1], realm.hasOwn(options, .name("cause")) {
-        error.defineHidden("cause", try realm.get(options, "cause"))
+        error.defineNonEnumerable("cause", try realm.get(options, "cause"))
       }
       return .object(error)
     }
-    if case .object(let constructor)? = prototype.own("constructor") {
+    if case .object(let constructor)? = prototype.ownValue("constructor") {
       addMethods(to: constructor, ["captureStackTrace": { _ in .undefined }])
     }
   }
 
   /// Formats an error as `toString` does: `TypeError: x is not a function`.
-  func errorText(of error: ScriptObject) throws(ScriptFault) -> String {
+  func errorText(of error: ScriptObject) throws(ScriptError) -> String {
     let name = try get(error, "name")
-    let title = name.isNothing ? "Error" : try text(of: name)
+    let title = name.isNullish ? "Error" : try text(of: name)
     let message = try get(error, "message")
-    let text = message.isNothing ? "" : try self.text(of: message)
+    let text = message.isNullish ? "" : try self.text(of: message)
     return text.isEmpty ? title : title.isEmpty ? text : "\(title): \(text)"
   }
 }
@@ -280,7 +280,7 @@ extension NumberText {
     var digits = ""
     // Rounding may carry into the next power of ten, so also try the adjacent exponents.
     for attempt in [exponent, exponent + 1, exponent - 1] {
-      let shifted = value.shifted(by: count - 1 - attempt).cut(toScale: 0, .halfUp)
+      let shifted = value.shifted(by: count - 1 - attempt).rounded(toScale: 0, .halfUp)
       digits = String(decoding: shifted.text, as: UTF8.self)
       exponent = attempt
       if digits.count == count, digits.first != "0" { break }

@@ -4,7 +4,7 @@ extension Realm {
     addMethods(
       to: objectPrototype,
       [
-        "hasOwnProperty": { call throws(ScriptFault) in
+        "hasOwnProperty": { call throws(ScriptError) in
           let object = try call.realm.object(from: call.this)
           return .boolean(call.realm.hasOwn(object, try call.realm.propertyKey(call[0])))
         },
@@ -16,16 +16,16 @@ extension Realm {
           }
           return .boolean(false)
         },
-        "propertyIsEnumerable": { call throws(ScriptFault) in
+        "propertyIsEnumerable": { call throws(ScriptError) in
           let object = try call.realm.object(from: call.this)
           let name = try call.realm.text(of: call[0])
           return .boolean(call.realm.ownNames(of: object).contains(name))
         },
         "toString": { call in .string(call.realm.objectText(call.this)) },
-        "toLocaleString": { call throws(ScriptFault) in
+        "toLocaleString": { call throws(ScriptError) in
           .string(try call.realm.text(of: call.this))
         },
-        "valueOf": { call throws(ScriptFault) in
+        "valueOf": { call throws(ScriptError) in
           if case .object(let object) = call.this, case .wrapper(let wrapped) = object.content {
             return wrapped.value
           }
@@ -34,18 +34,18 @@ extension Realm {
       ])
     addClass(
       "Object", 1, to: objectPrototype,
-      { call throws(ScriptFault) in
-        if call[0].isNothing { return .object(try call.realm.object()) }
+      { call throws(ScriptError) in
+        if call[0].isNullish { return .object(try call.realm.object()) }
         return .object(try call.realm.object(from: call[0]))
       }, statics: Self.objectStatics)
-    guard case .object(let constructor)? = objectPrototype.own("constructor") else { return }
+    guard case .object(let constructor)? = objectPrototype.ownValue("constructor") else { return }
     addMethods(to: constructor, Self.objectDefinitions)
     addMethods(to: constructor, Self.objectIntegrity)
   }
 
   private func objectText(_ value: ScriptValue) -> String {
     guard case .object(let object) = value else {
-      let name = value.isNothing ? Self.nothing(value) : value.typeName
+      let name = value.isNullish ? Self.nullishName(value) : value.typeName
       return "[object \(name.prefix(1).uppercased())\(name.dropFirst())]"
     }
     switch object.content {
@@ -64,38 +64,38 @@ extension Realm {
 
   private static var objectStatics: KeyValuePairs<String, NativeFunction> {
     [
-      "keys": { call throws(ScriptFault) in
+      "keys": { call throws(ScriptError) in
         let object = try call.realm.object(from: call[0])
         return .object(try call.realm.array(call.realm.ownNames(of: object).map { .string($0) }))
       },
-      "values": { call throws(ScriptFault) in
+      "values": { call throws(ScriptError) in
         let object = try call.realm.object(from: call[0])
         var values: [ScriptValue] = []
         try call.realm.forEachProperty(of: object) { _, value in values.append(value) }
         return .object(try call.realm.array(values))
       },
-      "entries": { call throws(ScriptFault) in
+      "entries": { call throws(ScriptError) in
         let object = try call.realm.object(from: call[0])
         var entries: [ScriptValue] = []
-        try call.realm.forEachProperty(of: object) { name, value throws(ScriptFault) in
+        try call.realm.forEachProperty(of: object) { name, value throws(ScriptError) in
           entries.append(.object(try call.realm.array([.string(name), value])))
         }
         return .object(try call.realm.array(entries))
       },
-      "fromEntries": { call throws(ScriptFault) in
+      "fromEntries": { call throws(ScriptError) in
         let object = try call.realm.object()
-        try call.realm.forEach(of: call[0]) { entry throws(ScriptFault) in
+        try call.realm.forEach(of: call[0]) { entry throws(ScriptError) in
           let key = try call.realm.propertyKey(try call.realm.get(entry, key: .number(0)))
           object.define(key, try call.realm.get(entry, key: .number(1)))
           return true
         }
         return .object(object)
       },
-      "assign": { call throws(ScriptFault) in
+      "assign": { call throws(ScriptError) in
         let target = try call.realm.object(from: call[0])
         for source in call.arguments.dropFirst() {
           guard case .object(let object) = source else { continue }
-          try call.realm.forEachProperty(of: object) { name, value throws(ScriptFault) in
+          try call.realm.forEachProperty(of: object) { name, value throws(ScriptError) in
             try call.realm.set(.object(target), .name(name), value)
           }
         }
@@ -105,15 +105,15 @@ extension Realm {
         if case .number(let x) = call[0], case .number(let y) = call[1], x == 0, y == 0 {
           return .boolean(x.sign == y.sign)
         }
-        return .boolean(ScriptValue.isSameValue(call[0], call[1]))
+        return .boolean(ScriptValue.isSameValueZero(call[0], call[1]))
       },
-      "hasOwn": { call throws(ScriptFault) in
+      "hasOwn": { call throws(ScriptError) in
         let object = try call.realm.object(from: call[0])
         return .boolean(call.realm.hasOwn(object, try call.realm.propertyKey(call[1])))
       },
-      "groupBy": { call throws(ScriptFault) in
+      "groupBy": { call throws(ScriptError) in
         let groups = try call.realm.object()
-        try call.realm.forEach(of: call[0]) { value throws(ScriptFault) in
+        try call.realm.forEach(of: call[0]) { value throws(ScriptError) in
           let key = try call.realm.propertyKey(
             try call.realm.call(call[1], this: .undefined, [value]))
           if case .object(let group)? = groups.stored(key)?.value {
@@ -130,7 +130,7 @@ extension Realm {
 
   private static var objectDefinitions: KeyValuePairs<String, NativeFunction> {
     [
-      "create": { call throws(ScriptFault) in
+      "create": { call throws(ScriptError) in
         let object = try call.realm.object()
         object.prototype = call[0].object
         if case .object(let members) = call[1] {
@@ -138,13 +138,13 @@ extension Realm {
         }
         return .object(object)
       },
-      "getPrototypeOf": { call throws(ScriptFault) in
+      "getPrototypeOf": { call throws(ScriptError) in
         guard case .object(let object) = call[0] else {
           return .object(try call.realm.prototype(of: call[0]))
         }
         return object.prototype.map { .object($0) } ?? .null
       },
-      "setPrototypeOf": { call throws(ScriptFault) in
+      "setPrototypeOf": { call throws(ScriptError) in
         var holder = call[1].object
         while let current = holder {
           if current === call[0].object { throw call.realm.typeError("Cyclic __proto__ value") }
@@ -153,32 +153,32 @@ extension Realm {
         call[0].object?.prototype = call[1].object
         return call[0]
       },
-      "getOwnPropertyNames": { call throws(ScriptFault) in
+      "getOwnPropertyNames": { call throws(ScriptError) in
         let object = try call.realm.object(from: call[0])
         let names = call.realm.ownNames(of: object, includesHidden: true)
         return .object(try call.realm.array(names.map { .string($0) }))
       },
-      "getOwnPropertySymbols": { call throws(ScriptFault) in
+      "getOwnPropertySymbols": { call throws(ScriptError) in
         let object = try call.realm.object(from: call[0])
-        let symbols = object.places { _ in true }.compactMap { place -> ScriptValue? in
-          if case .symbol(let symbol) = object.keys.keys[place] { .symbol(symbol) } else { nil }
+        let symbols = object.slots { _ in true }.compactMap { index -> ScriptValue? in
+          if case .symbol(let symbol) = object.keys.keys[index] { .symbol(symbol) } else { nil }
         }
         return .object(try call.realm.array(symbols))
       },
-      "defineProperty": { call throws(ScriptFault) in
+      "defineProperty": { call throws(ScriptError) in
         guard case .object(let object) = call[0], case .object(let description) = call[2] else {
           throw call.realm.typeError("Object.defineProperty called on non-object")
         }
         try call.realm.defineProperty(try call.realm.propertyKey(call[1]), of: object, description)
         return call[0]
       },
-      "defineProperties": { call throws(ScriptFault) in
+      "defineProperties": { call throws(ScriptError) in
         if case .object(let object) = call[0], case .object(let members) = call[1] {
           try call.realm.defineProperties(members, of: object)
         }
         return call[0]
       },
-      "getOwnPropertyDescriptor": { call throws(ScriptFault) in
+      "getOwnPropertyDescriptor": { call throws(ScriptError) in
         let object = try call.realm.object(from: call[0])
         return try call.realm.description(of: try call.realm.propertyKey(call[1]), in: object)
       },
@@ -186,9 +186,9 @@ extension Realm {
   }
 
   private func defineProperties(_ members: ScriptObject, of object: ScriptObject)
-    throws(ScriptFault)
+    throws(ScriptError)
   {
-    try forEachProperty(of: members) { name, value throws(ScriptFault) in
+    try forEachProperty(of: members) { name, value throws(ScriptError) in
       if case .object(let description) = value {
         try defineProperty(.name(name), of: object, description)
       }
@@ -197,20 +197,20 @@ extension Realm {
 
   private func defineProperty(
     _ key: PropertyKey, of object: ScriptObject, _ description: ScriptObject
-  ) throws(ScriptFault) {
+  ) throws(ScriptError) {
     let known = object.stored(key)
-    if let known, known.flags.contains(.isPermanent), known.flags.contains(.isReadOnly) {
+    if let known, known.flags.contains(.isNonConfigurable), known.flags.contains(.isReadOnly) {
       throw typeError("Cannot redefine property: \(Self.shown(key))")
     }
-    func says(_ name: String, _ flag: PropertyFlags) throws(ScriptFault) -> Bool {
+    func says(_ name: String, _ flag: PropertyFlags) throws(ScriptError) -> Bool {
       guard hasOwn(description, .name(name)) else {
         return known.map { !$0.flags.contains(flag) } ?? false
       }
-      return try get(description, name).isTrue
+      return try get(description, name).isTruthy
     }
     var flags: PropertyFlags = []
-    if try !says("enumerable", .isHidden) { flags.insert(.isHidden) }
-    if try !says("configurable", .isPermanent) { flags.insert(.isPermanent) }
+    if try !says("enumerable", .isNonEnumerable) { flags.insert(.isNonEnumerable) }
+    if try !says("configurable", .isNonConfigurable) { flags.insert(.isNonConfigurable) }
     let (getter, setter) = (try get(description, "get"), try get(description, "set"))
     if getter.object != nil || setter.object != nil {
       let accessor = Accessor(getter: getter.object, setter: setter.object)
@@ -227,7 +227,7 @@ extension Realm {
     object.define(key, hasValue ? value : known?.value ?? .undefined, flags)
   }
 
-  private func description(of key: PropertyKey, in object: ScriptObject) throws(ScriptFault)
+  private func description(of key: PropertyKey, in object: ScriptObject) throws(ScriptError)
     -> ScriptValue
   {
     guard hasOwn(object, key) else { return .undefined }
@@ -242,8 +242,8 @@ extension Realm {
       if case .name(let name) = key { result.define("value", try get(object, name)) }
       result.define("writable", .boolean(!flags.contains(.isReadOnly)))
     }
-    result.define("enumerable", .boolean(!flags.contains(.isHidden)))
-    result.define("configurable", .boolean(!flags.contains(.isPermanent)))
+    result.define("enumerable", .boolean(!flags.contains(.isNonEnumerable)))
+    result.define("configurable", .boolean(!flags.contains(.isNonConfigurable)))
     return .object(result)
   }
 
@@ -258,7 +258,7 @@ extension Realm {
         return call[0]
       },
       "preventExtensions": { call in
-        call[0].object?.restrict(to: .fixed)
+        call[0].object?.restrict(to: .nonExtensible)
         return call[0]
       },
       "isFrozen": { call in .boolean(call[0].object.map { $0.integrity >= .frozen } ?? true) },
@@ -273,17 +273,17 @@ extension Realm {
     addMethods(
       to: functionPrototype,
       [
-        "call": { call throws(ScriptFault) in
+        "call": { call throws(ScriptError) in
           try call.realm.call(call.this, this: call[0], Array(call.arguments.dropFirst()))
         },
-        "apply": { call throws(ScriptFault) in
-          let arguments = call[1].isNothing ? [] : try call.realm.elements(of: call[1])
+        "apply": { call throws(ScriptError) in
+          let arguments = call[1].isNullish ? [] : try call.realm.elements(of: call[1])
           return try call.realm.call(call.this, this: call[0], arguments)
         },
-        "bind": { call throws(ScriptFault) in
+        "bind": { call throws(ScriptError) in
           guard case .object(let target) = call.this, case .function(let function) = target.content
           else { throw call.realm.typeError("Bind must be called on a function") }
-          try call.realm.take(bytes: 192 + function.name.utf8.count)
+          try call.realm.charge(bytes: 192 + function.name.utf8.count)
           let bound = ScriptFunction(
             name: "bound \(function.name)",
             .bound(target, this: call[0], Array(call.arguments.dropFirst())),
@@ -298,7 +298,7 @@ extension Realm {
           return .string(function.source)
         },
       ])
-    addClass("Function", 1, to: functionPrototype) { call throws(ScriptFault) in
+    addClass("Function", 1, to: functionPrototype) { call throws(ScriptError) in
       throw call.realm.unsupported("Function() is not supported: use a function literal")
     }
   }
@@ -315,9 +315,9 @@ extension ScriptObject {
   func restrict(to integrity: Integrity) {
     self.integrity = max(self.integrity, integrity)
     guard integrity >= .sealed else { return }
-    keys = keys.changing { place, flags in
+    keys = keys.changing { index, flags in
       let isFixed = integrity == .frozen && !flags.contains(.isAccessor)
-      return flags.union(isFixed ? [.isPermanent, .isReadOnly] : .isPermanent)
+      return flags.union(isFixed ? [.isNonConfigurable, .isReadOnly] : .isNonConfigurable)
     }
   }
 }

@@ -24,7 +24,7 @@ extension Realm {
     case .symbol: addSymbolMethods(to: prototype)
     case .bigInteger: addBigIntegerMethods(to: prototype)
     case .date: addDateMethods(to: prototype)
-    case .regularExpression: addExpressionMethods(to: prototype)
+    case .regularExpression: addRegExpMethods(to: prototype)
     case .map: addMapMethods(to: prototype)
     case .set: addSetMethods(to: prototype)
     case .promise: addPromiseMethods(to: prototype)
@@ -43,8 +43,8 @@ extension Realm {
   ) -> ScriptObject {
     let constructor = function(name, parameterCount, isConstructor: true, construct)
     constructor.define(
-      .name("prototype"), .object(prototype), [.isHidden, .isReadOnly, .isPermanent])
-    prototype.defineHidden("constructor", .object(constructor))
+      .name("prototype"), .object(prototype), [.isNonEnumerable, .isReadOnly, .isNonConfigurable])
+    prototype.defineNonEnumerable("constructor", .object(constructor))
     addMethods(to: constructor, statics)
     return constructor
   }
@@ -68,12 +68,12 @@ extension Realm {
 
   /// Creates the value of a standard global; nil if the name is not one.
   func standardGlobal(_ name: String) -> ScriptValue? {
-    if let intrinsic = Self.classes[name] { return prototype(intrinsic).own("constructor") }
+    if let intrinsic = Self.classes[name] { return prototype(intrinsic).ownValue("constructor") }
     switch name {
-    case "Object": return objectPrototype.own("constructor")
-    case "Function": return functionPrototype.own("constructor")
-    case "WeakMap": return prototype(.map).own("constructor")
-    case "WeakSet": return prototype(.set).own("constructor")
+    case "Object": return objectPrototype.ownValue("constructor")
+    case "Function": return functionPrototype.ownValue("constructor")
+    case "WeakMap": return prototype(.map).ownValue("constructor")
+    case "WeakSet": return prototype(.set).ownValue("constructor")
     case "NaN": return .number(.nan)
     case "Infinity": return .number(.infinity)
     case "console": return .object(ConsoleLibrary().makeObject(in: self))
@@ -87,39 +87,39 @@ extension Realm {
   private func standardFunction(_ name: String) -> ScriptObject? {
     switch name {
     case "parseInt":
-      return function(name, 2) { call throws(ScriptFault) in
+      return function(name, 2) { call throws(ScriptError) in
         let radix = try call.realm.integer(of: call[1])
         return .number(
           NumberText.leadingInteger(
             try call.realm.text(of: call[0]), radix: Int(Self.int32(radix))))
       }
     case "parseFloat":
-      return function(name, 1) { call throws(ScriptFault) in
+      return function(name, 1) { call throws(ScriptError) in
         .number(NumberText.leadingNumber(try call.realm.text(of: call[0])))
       }
     case "isNaN":
-      return function(name, 1) { call throws(ScriptFault) in
+      return function(name, 1) { call throws(ScriptError) in
         .boolean(try call.realm.number(of: call[0]).isNaN)
       }
     case "isFinite":
-      return function(name, 1) { call throws(ScriptFault) in
+      return function(name, 1) { call throws(ScriptError) in
         .boolean(try call.realm.number(of: call[0]).isFinite)
       }
     case "encodeURIComponent", "encodeURI":
       let kept = name == "encodeURI" ? URIText.reserved : ""
-      return function(name, 1) { call throws(ScriptFault) in
+      return function(name, 1) { call throws(ScriptError) in
         .string(URIText.encoded(try call.realm.text(of: call[0]), keeping: kept))
       }
     case "decodeURIComponent", "decodeURI":
       let kept = name == "decodeURI" ? URIText.reserved : ""
-      return function(name, 1) { call throws(ScriptFault) in
+      return function(name, 1) { call throws(ScriptError) in
         guard let text = URIText.decoded(try call.realm.text(of: call[0]), keeping: kept) else {
           throw call.realm.throwing(.object(call.realm.error("URIError", "URI malformed")))
         }
         return .string(text)
       }
     case "structuredClone":
-      return function(name, 1) { call throws(ScriptFault) in try call.realm.cloned(call[0]) }
+      return function(name, 1) { call throws(ScriptError) in try call.realm.cloned(call[0]) }
     case "queueMicrotask":
       return function(name, 1) { call in
         call.realm.jobs.append(.call(call[0]))
@@ -130,7 +130,7 @@ extension Realm {
   }
 
   /// A deep copy of a value, for `structuredClone`.
-  private func cloned(_ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  private func cloned(_ value: ScriptValue) throws(ScriptError) -> ScriptValue {
     guard case .object(let object) = value else { return value }
     try checkDepth()
     switch object.content {
@@ -152,7 +152,7 @@ extension Realm {
       return .object(isMap ? self.object(.map(copy), .map) : self.object(.set(copy), .set))
     default:
       let copy = try self.object()
-      try forEachProperty(of: object) { name, member throws(ScriptFault) in
+      try forEachProperty(of: object) { name, member throws(ScriptError) in
         copy.define(name, try cloned(member))
       }
       return .object(copy)
@@ -164,7 +164,7 @@ extension Realm {
 private final class GlobalObject: HostObject {
   let className = "global"
 
-  func missingProperty(_ name: String, in realm: Realm) throws(ScriptFault) -> ScriptValue? {
+  func missingProperty(_ name: String, in realm: Realm) throws(ScriptError) -> ScriptValue? {
     try realm.variable(name)?.value
   }
 }

@@ -2,8 +2,8 @@
 extension Realm {
   static var stringPatterns: KeyValuePairs<String, NativeFunction> {
     [
-      "match": { call throws(ScriptFault) in
-        let text = SearchedText(try subject(call))
+      "match": { call throws(ScriptError) in
+        let text = SearchedText(try receiver(call))
         let expression = try pattern(call, flags: "")
         let compiled = expression.compiled
         let found = try call.realm.matches(compiled, text, isFirstOnly: !compiled.isGlobal)
@@ -12,8 +12,8 @@ extension Realm {
         return .object(
           try call.realm.array(found.map { .string(text.piece($0[0] ?? 0..<0)) }))
       },
-      "matchAll": { call throws(ScriptFault) in
-        let text = SearchedText(try subject(call))
+      "matchAll": { call throws(ScriptError) in
+        let text = SearchedText(try receiver(call))
         let compiled = try pattern(call, flags: "g").compiled
         guard compiled.isGlobal else {
           throw call.realm.typeError(
@@ -26,32 +26,32 @@ extension Realm {
         var rest = results[...]
         return call.realm.iterator { rest.popFirst() }
       },
-      "search": { call throws(ScriptFault) in
-        let text = SearchedText(try subject(call))
+      "search": { call throws(ScriptError) in
+        let text = SearchedText(try receiver(call))
         let compiled = try pattern(call, flags: "").compiled
         let match = try call.realm.matches(compiled, text, isFirstOnly: true).first
         return .number(match?[0].map { Double(text.unit(at: $0.lowerBound)) } ?? -1)
       },
-      "replace": { call throws(ScriptFault) in try replaced(call, isAll: false) },
-      "replaceAll": { call throws(ScriptFault) in try replaced(call, isAll: true) },
+      "replace": { call throws(ScriptError) in try replaced(call, isAll: false) },
+      "replaceAll": { call throws(ScriptError) in try replaced(call, isAll: true) },
     ]
   }
 
-  private static func pattern(_ call: Invocation, flags: String) throws(ScriptFault)
-    -> ScriptExpression
+  private static func pattern(_ call: Invocation, flags: String) throws(ScriptError)
+    -> ScriptRegExp
   {
     if case .regularExpression(let expression)? = call[0].object?.content { return expression }
-    let pattern = call[0].isNothing ? "(?:)" : try call.realm.text(of: call[0])
-    let made = try call.realm.newExpression(pattern, flags)
+    let pattern = call[0].isNullish ? "(?:)" : try call.realm.text(of: call[0])
+    let made = try call.realm.newRegExp(pattern, flags)
     guard case .regularExpression(let expression)? = made.object?.content else {
       throw call.realm.typeError("Invalid regular expression")
     }
     return expression
   }
 
-  private static func replaced(_ call: Invocation, isAll: Bool) throws(ScriptFault) -> ScriptValue {
+  private static func replaced(_ call: Invocation, isAll: Bool) throws(ScriptError) -> ScriptValue {
     let realm = call.realm
-    let subject = try subject(call)
+    let subject = try receiver(call)
     guard case .regularExpression(let expression)? = call[0].object?.content else {
       return try replacedText(call, subject, isAll: isAll)
     }
@@ -79,7 +79,7 @@ extension Realm {
   }
 
   private static func replacedText(_ call: Invocation, _ subject: String, isAll: Bool)
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     let wanted = try call.realm.text(of: call[0])
     let (text, pattern) = (Array(subject.utf8), Array(wanted.utf8))
@@ -118,7 +118,7 @@ extension Realm {
     var range: Range<Int>
   }
 
-  private func text(of match: Replacement, _ replacement: ScriptValue) throws(ScriptFault) -> String
+  private func text(of match: Replacement, _ replacement: ScriptValue) throws(ScriptError) -> String
   {
     if case .object(let function) = replacement, function.isCallable {
       var arguments = match.groups.map { $0.map { ScriptValue.string($0) } ?? .undefined }
@@ -134,11 +134,11 @@ extension Realm {
     }
     let template = try text(of: replacement)
     guard template.utf8.contains(UInt8(ascii: "$")) else { return template }
-    return try filled(template, match)
+    return try expanded(template, match)
   }
 
   /// Expands `$1`, `$&` and similar patterns in a replacement string.
-  private func filled(_ template: String, _ match: Replacement) throws(ScriptFault) -> String {
+  private func expanded(_ template: String, _ match: Replacement) throws(ScriptError) -> String {
     let signs = Array(template.unicodeScalars)
     var result = ""
     var index = 0

@@ -7,14 +7,14 @@ extension Realm {
     addMethods(to: prototype, Self.stringSearches)
     addMethods(to: prototype, Self.stringForms)
     addMethods(to: prototype, Self.stringPatterns)
-    let values = function("[Symbol.iterator]") { call throws(ScriptFault) in
-      var scalars = Array(try Self.subject(call).unicodeScalars)[...]
+    let values = function("[Symbol.iterator]") { call throws(ScriptError) in
+      var scalars = Array(try Self.receiver(call).unicodeScalars)[...]
       return call.realm.iterator { scalars.popFirst().map { .string(String(Character($0))) } }
     }
-    prototype.define(.symbol(iteratorSymbol), .object(values), .isHidden)
+    prototype.define(.symbol(iteratorSymbol), .object(values), .isNonEnumerable)
     addClass(
       "String", 1, to: prototype,
-      { call throws(ScriptFault) in
+      { call throws(ScriptError) in
         var text = ""
         if case .symbol(let symbol) = call[0] {
           text = "Symbol(\(symbol.name))"
@@ -25,14 +25,14 @@ extension Realm {
           ? .string(text) : .object(try call.realm.object(from: .string(text)))
       },
       statics: [
-        "fromCharCode": { call throws(ScriptFault) in
+        "fromCharCode": { call throws(ScriptError) in
           var units: [UInt16] = []
           for code in call.arguments {
             units.append(UInt16(truncatingIfNeeded: try call.realm.int32(of: code)))
           }
           return .string(String(decoding: units, as: UTF16.self))
         },
-        "fromCodePoint": { call throws(ScriptFault) in
+        "fromCodePoint": { call throws(ScriptError) in
           var text = ""
           for code in call.arguments {
             let number = try call.realm.number(of: code)
@@ -43,7 +43,7 @@ extension Realm {
           }
           return .string(text)
         },
-        "raw": { call throws(ScriptFault) in
+        "raw": { call throws(ScriptError) in
           var text = ""
           let pieces = try call.realm.elements(of: try call.realm.get(call[0], "raw"))
           for (index, piece) in pieces.enumerated() {
@@ -58,9 +58,9 @@ extension Realm {
   }
 
   /// A string method's `this` value, converted to a string.
-  static func subject(_ call: Invocation) throws(ScriptFault) -> String {
+  static func receiver(_ call: Invocation) throws(ScriptError) -> String {
     if case .string(let text) = call.this { return text }
-    if call.this.isNothing {
+    if call.this.isNullish {
       throw call.realm.typeError("String.prototype method called on null or undefined")
     }
     if case .object(let object) = call.this, case .wrapper(let wrapped) = object.content {
@@ -71,31 +71,31 @@ extension Realm {
 
   /// Like `receiver(_:)`, but avoids copying a shared string, for methods that read only part of
   /// it.
-  private static func indexed(_ call: Invocation) throws(ScriptFault) -> ScriptString {
+  private static func indexed(_ call: Invocation) throws(ScriptError) -> ScriptString {
     if let text = ScriptString(call.this) { return text }
-    return .flat(try subject(call))
+    return .flat(try receiver(call))
   }
 
   private static var stringParts: KeyValuePairs<String, NativeFunction> {
     [
-      "charAt": { call throws(ScriptFault) in
-        let place = try call.realm.integer(of: call[0])
-        let character = try indexed(call).character(at: Int(max(-1, min(place, 1e15))))
+      "charAt": { call throws(ScriptError) in
+        let index = try call.realm.integer(of: call[0])
+        let character = try indexed(call).character(at: Int(max(-1, min(index, 1e15))))
         if case .undefined = character { return .string("") }
         return character
       },
-      "at": { call throws(ScriptFault) in
+      "at": { call throws(ScriptError) in
         let text = try indexed(call)
-        let place = try call.realm.integer(of: call[0])
-        let index = place < 0 ? place + Double(text.unitCount) : place
+        let relativeIndex = try call.realm.integer(of: call[0])
+        let index = relativeIndex < 0 ? relativeIndex + Double(text.unitCount) : relativeIndex
         return text.character(at: Int(max(-1, min(index, 1e15))))
       },
-      "charCodeAt": { call throws(ScriptFault) in
+      "charCodeAt": { call throws(ScriptError) in
         let text = try indexed(call)
         let offset = Int(max(-1, min(try call.realm.integer(of: call[0]), 1e15)))
         return .number(text.codeUnit(at: offset).map { Double($0) } ?? .nan)
       },
-      "codePointAt": { call throws(ScriptFault) in
+      "codePointAt": { call throws(ScriptError) in
         let text = try indexed(call)
         let offset = Int(max(-1, min(try call.realm.integer(of: call[0]), 1e15)))
         guard let unit = text.codeUnit(at: offset) else { return .undefined }
@@ -104,135 +104,137 @@ extension Realm {
         }
         return .number(Double(0x10000 + Int(unit & 0x3FF) << 10 + Int(trail & 0x3FF)))
       },
-      "slice": { call throws(ScriptFault) in
+      "slice": { call throws(ScriptError) in
         let text = try indexed(call)
         let count = text.unitCount
-        let start = try call.realm.place(of: call[0], in: count, default: 0)
-        let end = try call.realm.place(of: call[1], in: count, default: count)
+        let start = try call.realm.clampedIndex(of: call[0], in: count, default: 0)
+        let end = try call.realm.clampedIndex(of: call[1], in: count, default: count)
         return try text.slice(start..<max(start, end), in: call.realm)
       },
-      "substring": { call throws(ScriptFault) in
+      "substring": { call throws(ScriptError) in
         let text = try indexed(call)
         let count = Double(text.unitCount)
         let start = min(max(0, try call.realm.integer(of: call[0])), count)
         var end = count
-        if !call[1].isNothing { end = min(max(0, try call.realm.integer(of: call[1])), count) }
+        if !call[1].isNullish { end = min(max(0, try call.realm.integer(of: call[1])), count) }
         return try text.slice(Int(min(start, end))..<Int(max(start, end)), in: call.realm)
       },
-      "substr": { call throws(ScriptFault) in
+      "substr": { call throws(ScriptError) in
         let text = try indexed(call)
         let count = text.unitCount
-        let start = try call.realm.place(of: call[0], in: count, default: 0)
+        let start = try call.realm.clampedIndex(of: call[0], in: count, default: 0)
         var length = Double(count - start)
-        if !call[1].isNothing { length = min(length, try call.realm.integer(of: call[1])) }
+        if !call[1].isNullish { length = min(length, try call.realm.integer(of: call[1])) }
         return try text.slice(start..<start + Int(max(0, length)), in: call.realm)
       },
-      "split": { call throws(ScriptFault) in try split(call) },
+      "split": { call throws(ScriptError) in try split(call) },
     ]
   }
 
-  private static func split(_ call: Invocation) throws(ScriptFault) -> ScriptValue {
-    let text = try subject(call)
+  private static func split(_ call: Invocation) throws(ScriptError) -> ScriptValue {
+    let text = try receiver(call)
     let limit =
-      call[1].isNothing ? Int.max : Int(max(0, min(try call.realm.integer(of: call[1]), 1e15)))
+      call[1].isNullish ? Int.max : Int(max(0, min(try call.realm.integer(of: call[1]), 1e15)))
     var pieces: [ScriptValue]
     if case .regularExpression(let expression)? = call[0].object?.content {
       pieces = try call.realm.split(text, by: expression)
-    } else if call[0].isNothing {
+    } else if call[0].isNullish {
       pieces = [.string(text)]
     } else {
       let separator = try call.realm.text(of: call[0])
-      if separator.isEmpty { try call.realm.take(bytes: text.utf8.count * 48) }
+      if separator.isEmpty { try call.realm.charge(bytes: text.utf8.count * 48) }
       pieces = text.pieces(between: separator).map { .string($0) }
     }
     if pieces.count > limit { pieces.removeLast(pieces.count - limit) }
     return .object(try call.realm.array(pieces))
   }
 
-  private static func searched(_ call: Invocation) throws(ScriptFault) -> (
+  private static func searched(_ call: Invocation) throws(ScriptError) -> (
     ScriptString, String, Int
   ) {
     let text = try indexed(call)
     if case .regularExpression? = call[0].object?.content {
       throw call.realm.typeError("First argument must not be a regular expression")
     }
-    let start = try call.realm.place(of: call[1], in: text.unitCount, default: 0)
+    let start = try call.realm.clampedIndex(of: call[1], in: text.unitCount, default: 0)
     return (text, try call.realm.text(of: call[0]), start)
   }
 
   private static var stringSearches: KeyValuePairs<String, NativeFunction> {
     [
-      "indexOf": { call throws(ScriptFault) in
+      "indexOf": { call throws(ScriptError) in
         let (text, wanted, start) = try searched(call)
         return .number(Double(text.firstIndex(of: wanted, from: start) ?? -1))
       },
-      "lastIndexOf": { call throws(ScriptFault) in
-        let text = try subject(call)
+      "lastIndexOf": { call throws(ScriptError) in
+        let text = try receiver(call)
         let wanted = try call.realm.text(of: call[0])
-        let start = try call.realm.place(of: call[1], in: text.unitCount, default: text.unitCount)
+        let start = try call.realm.clampedIndex(
+          of: call[1], in: text.unitCount, default: text.unitCount)
         return .number(Double(text.lastUnit(of: wanted, upTo: start) ?? -1))
       },
-      "includes": { call throws(ScriptFault) in
+      "includes": { call throws(ScriptError) in
         let (text, wanted, start) = try searched(call)
         return .boolean(text.firstIndex(of: wanted, from: start) != nil)
       },
-      "startsWith": { call throws(ScriptFault) in
+      "startsWith": { call throws(ScriptError) in
         let (text, wanted, start) = try searched(call)
         let part = text.text(start..<start + wanted.unitCount)
         return .boolean(part.utf8.starts(with: wanted.utf8))
       },
-      "endsWith": { call throws(ScriptFault) in
+      "endsWith": { call throws(ScriptError) in
         let text = try indexed(call)
-        let end = try call.realm.place(of: call[1], in: text.unitCount, default: text.unitCount)
+        let end = try call.realm.clampedIndex(
+          of: call[1], in: text.unitCount, default: text.unitCount)
         let wanted = try call.realm.text(of: call[0])
         let part = text.text(end - wanted.unitCount - 1..<end)
         return .boolean(part.utf8.reversed().starts(with: wanted.utf8.reversed()))
       },
-      "localeCompare": { call throws(ScriptFault) in
-        let (a, b) = (try subject(call), try call.realm.text(of: call[0]))
+      "localeCompare": { call throws(ScriptError) in
+        let (a, b) = (try receiver(call), try call.realm.text(of: call[0]))
         return .number(Double(try LocaleOrder(call).compare(a, b)))
       },
     ]
   }
 
   /// The receiver of a locale case conversion. Locales with their own case rules are rejected.
-  private static func localeSubject(_ call: Invocation, _ method: String) throws(ScriptFault)
+  private static func localeReceiver(_ call: Invocation, _ method: String) throws(ScriptError)
     -> String
   {
-    try LocaleOptions.read(call, of: method) { options throws(ScriptFault) in
+    try LocaleOptions.read(call, of: method) { options throws(ScriptError) in
       let language = options.locale.prefix { $0 != "-" }
       if ["tr", "az", "lt", "el"].contains(language) { throw options.unsupportedLocale }
     }
-    return try subject(call)
+    return try receiver(call)
   }
 
   private static var stringForms: KeyValuePairs<String, NativeFunction> {
     [
-      "toUpperCase": { call throws(ScriptFault) in .string(try subject(call).uppercased()) },
-      "toLowerCase": { call throws(ScriptFault) in .string(try subject(call).lowercased()) },
-      "toLocaleUpperCase": { call throws(ScriptFault) in
-        .string(try localeSubject(call, "toLocaleUpperCase").uppercased())
+      "toUpperCase": { call throws(ScriptError) in .string(try receiver(call).uppercased()) },
+      "toLowerCase": { call throws(ScriptError) in .string(try receiver(call).lowercased()) },
+      "toLocaleUpperCase": { call throws(ScriptError) in
+        .string(try localeReceiver(call, "toLocaleUpperCase").uppercased())
       },
-      "toLocaleLowerCase": { call throws(ScriptFault) in
-        .string(try localeSubject(call, "toLocaleLowerCase").lowercased())
+      "toLocaleLowerCase": { call throws(ScriptError) in
+        .string(try localeReceiver(call, "toLocaleLowerCase").lowercased())
       },
-      "trim": { call throws(ScriptFault) in .string(NumberText.trimmed(try subject(call))) },
-      "trimStart": { call throws(ScriptFault) in
-        .string(NumberText.trimmed(try subject(call), atEnd: false))
+      "trim": { call throws(ScriptError) in .string(NumberText.trimmed(try receiver(call))) },
+      "trimStart": { call throws(ScriptError) in
+        .string(NumberText.trimmed(try receiver(call), atEnd: false))
       },
-      "trimEnd": { call throws(ScriptFault) in
-        .string(NumberText.trimmed(try subject(call), atStart: false))
+      "trimEnd": { call throws(ScriptError) in
+        .string(NumberText.trimmed(try receiver(call), atStart: false))
       },
-      "padStart": { call throws(ScriptFault) in
+      "padStart": { call throws(ScriptError) in
         let (text, filling) = try padding(call)
         return .string(filling + text)
       },
-      "padEnd": { call throws(ScriptFault) in
+      "padEnd": { call throws(ScriptError) in
         let (text, filling) = try padding(call)
         return .string(text + filling)
       },
-      "repeat": { call throws(ScriptFault) in
-        let text = try subject(call)
+      "repeat": { call throws(ScriptError) in
+        let text = try receiver(call)
         let count = try call.realm.integer(of: call[0])
         guard count >= 0, count.isFinite else {
           throw call.realm.rangeError("Invalid count value: \(try call.realm.text(of: call[0]))")
@@ -241,35 +243,35 @@ extension Realm {
         try call.realm.checkTextLength(Int(min(Double(text.utf8.count) * count, 1e12)))
         return .string(String(repeating: text, count: Int(count)))
       },
-      "concat": { call throws(ScriptFault) in
+      "concat": { call throws(ScriptError) in
         var text = try indexed(call)
         for argument in call.arguments {
           text = try call.realm.concatenate(text, try call.realm.string(of: argument))
         }
         return text.value
       },
-      "normalize": { call throws(ScriptFault) in
-        let text = try subject(call)
+      "normalize": { call throws(ScriptError) in
+        let text = try receiver(call)
         let name = if case .undefined = call[0] { "NFC" } else { try call.realm.text(of: call[0]) }
         guard let form = NormalizationForm(rawValue: name) else {
           throw call.realm.rangeError(
             "The normalization form should be one of NFC, NFD, NFKC, NFKD.")
         }
-        try call.realm.take(bytes: form.workSizeBytes(for: text.utf8.count))
+        try call.realm.charge(bytes: form.workSizeBytes(for: text.utf8.count))
         let result = form.normalize(text)
         try call.realm.checkTextLength(result.utf8.count)
         return .string(result)
       },
-      "toString": { call throws(ScriptFault) in .string(try subject(call)) },
-      "valueOf": { call throws(ScriptFault) in .string(try subject(call)) },
+      "toString": { call throws(ScriptError) in .string(try receiver(call)) },
+      "valueOf": { call throws(ScriptError) in .string(try receiver(call)) },
     ]
   }
 
   /// The receiver of `padStart` or `padEnd`, and the padding needed to reach the target length.
-  private static func padding(_ call: Invocation) throws(ScriptFault) -> (String, String) {
-    let text = try subject(call)
+  private static func padding(_ call: Invocation) throws(ScriptError) -> (String, String) {
+    let text = try receiver(call)
     let missing = try call.realm.integer(of: call[0]) - Double(text.unitCount)
-    let filler = call[1].isNothing ? " " : try call.realm.text(of: call[1])
+    let filler = call[1].isNullish ? " " : try call.realm.text(of: call[1])
     guard missing > 0, !filler.isEmpty else { return (text, "") }
     try call.realm.checkTextLength(Int(min(missing, 1e12)))
     let count = Int(missing)

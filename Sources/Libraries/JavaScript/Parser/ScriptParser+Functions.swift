@@ -1,12 +1,12 @@
 /// Parses functions, object literals and classes.
 extension ScriptParser {
   /// Parses a `function` declaration or expression, including an `async` prefix.
-  mutating func parseFunction(isDeclaration: Bool) throws(Fault) -> FunctionSyntax {
+  mutating func parseFunction(isDeclaration: Bool) throws(ParseError) -> FunctionSyntax {
     let start = token.range.lowerBound
     let isAsynchronous = skipWord("async")
     advance()
     let isGenerator = skip(.times)
-    let name = isDeclaration || !isSign(.openParenthesis) ? try parseName() : ""
+    let name = isDeclaration || !isPunctuator(.openParenthesis) ? try parseName() : ""
     return try parseFunctionRest(
       name: name, form: .plain, isAsynchronous: isAsynchronous, isGenerator: isGenerator, start)
   }
@@ -15,10 +15,10 @@ extension ScriptParser {
   mutating func parseFunctionRest(
     name: String, form: FunctionSyntax.Form, isAsynchronous: Bool = false,
     isGenerator: Bool = false, _ start: Int
-  ) throws(Fault) -> FunctionSyntax {
-    let outer = around
-    defer { around = outer }
-    around = Surroundings(
+  ) throws(ParseError) -> FunctionSyntax {
+    let outer = context
+    defer { context = outer }
+    context = EnclosingContext(
       isFunction: true, isAsynchronous: isAsynchronous, isGenerator: isGenerator)
     let (parameters, rest) = try parseParameters()
     let allowedIn = allowsIn
@@ -31,20 +31,20 @@ extension ScriptParser {
       parameters: parameters, rest: rest, body: body, range: start..<previousEnd)
   }
 
-  mutating func parseParameters() throws(Fault) -> ([Pattern], rest: Pattern?) {
+  mutating func parseParameters() throws(ParseError) -> ([Pattern], rest: Pattern?) {
     try expect(.openParenthesis)
     var parameters: [Pattern] = []
     var rest: Pattern?
-    while !isSign(.closeParenthesis) {
+    while !isPunctuator(.closeParenthesis) {
       if skip(.spread) {
         rest = try parseBinding()
-        guard isSign(.closeParenthesis) else {
-          throw fault("Rest parameter must be last formal parameter", token.range)
+        guard isPunctuator(.closeParenthesis) else {
+          throw syntaxError("Rest parameter must be last formal parameter", token.range)
         }
         break
       }
       parameters.append(try parseDefaultedBinding())
-      if !isSign(.closeParenthesis) { try expect(.comma) }
+      if !isPunctuator(.closeParenthesis) { try expect(.comma) }
     }
     advance()
     return (parameters, rest)
@@ -53,16 +53,16 @@ extension ScriptParser {
   /// Parses the `=>` and the body of an arrow function.
   mutating func parseArrow(
     _ parameters: [Pattern], rest: Pattern?, _ start: Int, isAsynchronous: Bool
-  ) throws(Fault) -> Expression {
+  ) throws(ParseError) -> Expression {
     guard !token.startsLine else { throw unexpected() }
     try expect(.arrow)
-    let outer = around
-    defer { around = outer }
-    around = Surroundings(isFunction: true, isAsynchronous: isAsynchronous)
+    let outer = context
+    defer { context = outer }
+    context = EnclosingContext(isFunction: true, isAsynchronous: isAsynchronous)
     var body = Block(statements: [], hasFunctions: false)
     var result: Expression?
     let before = functionCount
-    if isSign(.openBrace) {
+    if isPunctuator(.openBrace) {
       let allowedIn = allowsIn
       allowsIn = true
       body = try parseBlock()
@@ -81,7 +81,7 @@ extension ScriptParser {
   // Object literals.
 
   /// Parses a property key, leaving its value unparsed.
-  mutating func parseKey() throws(Fault) -> ObjectPart.Key {
+  mutating func parseKey() throws(ParseError) -> ObjectPart.Key {
     let found = token
     let key: ObjectPart.Key
     switch found.kind {
@@ -90,10 +90,10 @@ extension ScriptParser {
     case .number: key = .name(NumberText.text(of: try numberValue(of: found)))
     case .bigInteger: key = .name(String(word(of: found).dropLast()))
     case .privateName: key = .privateName(word(of: found))
-    case .sign(.openBracket):
+    case .punctuator(.openBracket):
       advance()
       let name = try parseAssignment()
-      guard isSign(.closeBracket) else { throw unexpected() }
+      guard isPunctuator(.closeBracket) else { throw unexpected() }
       key = .computed(name)
     default: throw unexpected()
     }
@@ -101,27 +101,27 @@ extension ScriptParser {
     return key
   }
 
-  mutating func parseObject() throws(Fault) -> Expression {
+  mutating func parseObject() throws(ParseError) -> Expression {
     let start = token.range.lowerBound
     advance()
     let allowedIn = allowsIn
     allowsIn = true
     defer { allowsIn = allowedIn }
     var parts: [ObjectPart] = []
-    while !isSign(.closeBrace) {
+    while !isPunctuator(.closeBrace) {
       parts.append(try parseObjectPart())
-      if !isSign(.closeBrace) { try expect(.comma) }
+      if !isPunctuator(.closeBrace) { try expect(.comma) }
     }
     advance()
     return Expression(.object(parts), start..<previousEnd)
   }
 
-  private mutating func parseObjectPart() throws(Fault) -> ObjectPart {
+  private mutating func parseObjectPart() throws(ParseError) -> ObjectPart {
     let first = token
     if skip(.spread) { return ObjectPart(key: .name(""), value: .spread(try parseAssignment())) }
     let prefix = try parseMethodPrefix()
     let key = try parseKey()
-    if isSign(.openParenthesis) || prefix != nil {
+    if isPunctuator(.openParenthesis) || prefix != nil {
       let function = try parseMethod(prefix, key, first.range.lowerBound)
       let value = Expression(.function(function), function.range)
       switch prefix {
@@ -146,12 +146,12 @@ extension ScriptParser {
   enum MethodPrefix { case getter, setter, asynchronous, generator, asynchronousGenerator }
 
   /// Parses `get`, `set`, `async` or `*`, if a method name follows.
-  mutating func parseMethodPrefix() throws(Fault) -> MethodPrefix? {
+  mutating func parseMethodPrefix() throws(ParseError) -> MethodPrefix? {
     if skip(.times) { return .generator }
     guard isWord("get") || isWord("set") || isWord("async") else { return nil }
     switch peek().kind {
-    case .name, .string, .number, .privateName, .sign(.openBracket): break
-    case .sign(.times) where isWord("async"): break
+    case .name, .string, .number, .privateName, .punctuator(.openBracket): break
+    case .punctuator(.times) where isWord("async"): break
     default: return nil
     }
     let prefix: MethodPrefix =
@@ -163,7 +163,7 @@ extension ScriptParser {
   mutating func parseMethod(
     _ prefix: MethodPrefix?, _ key: ObjectPart.Key, _ start: Int,
     form: FunctionSyntax.Form = .method
-  ) throws(Fault) -> FunctionSyntax {
+  ) throws(ParseError) -> FunctionSyntax {
     let name: String
     switch key {
     case .name(let text), .privateName(let text): name = text
@@ -177,16 +177,16 @@ extension ScriptParser {
 
   // Class definitions.
 
-  mutating func parseClass(isDeclaration: Bool) throws(Fault) -> ClassSyntax {
+  mutating func parseClass(isDeclaration: Bool) throws(ParseError) -> ClassSyntax {
     let start = token.range.lowerBound
     advance()
-    let hasName = isDeclaration || !isSign(.openBrace) && !isWord("extends")
+    let hasName = isDeclaration || !isPunctuator(.openBrace) && !isWord("extends")
     let name = hasName ? try parseName() : nil
     let parent = skipWord("extends") ? try parseMembers() : nil
     try expect(.openBrace)
     var constructor: FunctionSyntax?
     var members: [ClassSyntax.Member] = []
-    while !isSign(.closeBrace) {
+    while !isPunctuator(.closeBrace) {
       if skip(.semicolon) { continue }
       if token.kind == .end { throw unexpected() }
       let member = try parseClassMember(isDerived: parent != nil, &constructor)
@@ -200,28 +200,30 @@ extension ScriptParser {
   }
 
   private mutating func parseClassMember(isDerived: Bool, _ constructor: inout FunctionSyntax?)
-    throws(Fault) -> ClassSyntax.Member?
+    throws(ParseError) -> ClassSyntax.Member?
   {
     let start = token.range.lowerBound
     var isStatic = false
     if isWord("static") {
       switch peek().kind {
-      case .sign(.openParenthesis), .sign(.assign), .sign(.semicolon), .sign(.closeBrace): break
+      case .punctuator(.openParenthesis), .punctuator(.assign), .punctuator(.semicolon),
+        .punctuator(.closeBrace):
+        break
       default:
         advance()
         isStatic = true
       }
     }
-    if isStatic, isSign(.openBrace) {
+    if isStatic, isPunctuator(.openBrace) {
       let function = try parseStaticBlock(start)
       return .init(isStatic: true, key: .name(""), value: .staticBlock(function))
     }
     let prefix = try parseMethodPrefix()
     let key = try parseKey()
-    if isSign(.openParenthesis) {
+    if isPunctuator(.openParenthesis) {
       if !isStatic, case .name("constructor") = key {
         guard constructor == nil else {
-          throw fault("A class may only have one constructor", token.range)
+          throw syntaxError("A class may only have one constructor", token.range)
         }
         constructor = try parseMethod(
           nil, key, start, form: .constructor(isDerived: isDerived))
@@ -241,10 +243,10 @@ extension ScriptParser {
     return .init(isStatic: isStatic, key: key, value: .field(field))
   }
 
-  private mutating func parseField(_ start: Int) throws(Fault) -> FunctionSyntax {
-    let outer = around
-    defer { around = outer }
-    around = Surroundings(isFunction: true, isAsynchronous: false)
+  private mutating func parseField(_ start: Int) throws(ParseError) -> FunctionSyntax {
+    let outer = context
+    defer { context = outer }
+    context = EnclosingContext(isFunction: true, isAsynchronous: false)
     let value = try parseAssignment()
     functionCount += 1
     return FunctionSyntax(
@@ -252,10 +254,10 @@ extension ScriptParser {
       range: start..<previousEnd)
   }
 
-  private mutating func parseStaticBlock(_ start: Int) throws(Fault) -> FunctionSyntax {
-    let outer = around
-    defer { around = outer }
-    around = Surroundings(isFunction: true, isAsynchronous: false)
+  private mutating func parseStaticBlock(_ start: Int) throws(ParseError) -> FunctionSyntax {
+    let outer = context
+    defer { context = outer }
+    context = EnclosingContext(isFunction: true, isAsynchronous: false)
     let body = try parseBlock()
     functionCount += 1
     return FunctionSyntax(name: "", form: .method, body: body, range: start..<previousEnd)

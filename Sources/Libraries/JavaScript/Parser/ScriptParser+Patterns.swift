@@ -2,19 +2,19 @@
 /// elsewhere.
 extension ScriptParser {
   /// Parses a binding identifier or pattern, without its default value.
-  mutating func parseBinding() throws(Fault) -> Pattern {
+  mutating func parseBinding() throws(ParseError) -> Pattern {
     try checkDepth()
     let start = token.range.lowerBound
     if skip(.openBracket) {
       var parts: [Pattern?] = []
       var rest: Pattern?
-      while !isSign(.closeBracket) {
+      while !isPunctuator(.closeBracket) {
         if skip(.spread) {
           rest = try parseBinding()
           break
         }
-        parts.append(isSign(.comma) ? nil : try parseDefaultedBinding())
-        if !isSign(.closeBracket) { try expect(.comma) }
+        parts.append(isPunctuator(.comma) ? nil : try parseDefaultedBinding())
+        if !isPunctuator(.closeBracket) { try expect(.comma) }
       }
       try expect(.closeBracket)
       return .array(parts, rest: rest, start..<previousEnd)
@@ -22,13 +22,13 @@ extension ScriptParser {
     if skip(.openBrace) {
       var parts: [(key: ObjectPart.Key, Pattern)] = []
       var rest: Pattern?
-      while !isSign(.closeBrace) {
+      while !isPunctuator(.closeBrace) {
         if skip(.spread) {
           rest = try parseBinding()
           break
         }
         parts.append(try parseBindingMember())
-        if !isSign(.closeBrace) { try expect(.comma) }
+        if !isPunctuator(.closeBrace) { try expect(.comma) }
       }
       try expect(.closeBrace)
       return .object(parts, rest: rest, start..<previousEnd)
@@ -37,7 +37,7 @@ extension ScriptParser {
     return .name(try parseName(), range)
   }
 
-  mutating func parseDefaultedBinding() throws(Fault) -> Pattern {
+  mutating func parseDefaultedBinding() throws(ParseError) -> Pattern {
     let pattern = try parseBinding()
     guard skip(.assign) else { return pattern }
     let allowedIn = allowsIn
@@ -46,7 +46,7 @@ extension ScriptParser {
     return .defaulted(pattern, try parseAssignment())
   }
 
-  private mutating func parseBindingMember() throws(Fault) -> (key: ObjectPart.Key, Pattern) {
+  private mutating func parseBindingMember() throws(ParseError) -> (key: ObjectPart.Key, Pattern) {
     let first = token
     let key = try parseKey()
     if skip(.colon) { return (key, try parseDefaultedBinding()) }
@@ -58,14 +58,14 @@ extension ScriptParser {
   }
 
   /// Converts an expression into the assignment pattern that it denotes.
-  func pattern(from expression: Expression) throws(Fault) -> Pattern {
+  func pattern(from expression: Expression) throws(ParseError) -> Pattern {
     switch expression.kind {
     case .name(let name): return .name(name, expression.range)
     case .member(_, _, isOptional: false), .element(_, _, isOptional: false), .privateMember,
       .superMember:
-      return .place(expression)
+      return .reference(expression)
     case .assign(let target, let value): return .defaulted(target, value)
-    case .enclosed(let inner):
+    case .parenthesized(let inner):
       switch inner.kind {
       case .name, .member, .element, .privateMember: return try pattern(from: inner)
       default: break
@@ -76,7 +76,7 @@ extension ScriptParser {
       for (index, element) in elements.enumerated() {
         if case .spread(let inner)? = element?.kind {
           guard index == elements.count - 1 else {
-            throw fault("Rest element must be last element", inner.range)
+            throw syntaxError("Rest element must be last element", inner.range)
           }
           rest = try pattern(from: inner)
         } else if let element {
@@ -96,10 +96,12 @@ extension ScriptParser {
       return try pattern(from: isArray ? parser.parseArray() : parser.parseObject())
     default: break
     }
-    throw fault("Invalid left-hand side in assignment", expression.range)
+    throw syntaxError("Invalid left-hand side in assignment", expression.range)
   }
 
-  private func pattern(from members: [ObjectPart], _ range: Range<Int>) throws(Fault) -> Pattern {
+  private func pattern(from members: [ObjectPart], _ range: Range<Int>) throws(ParseError)
+    -> Pattern
+  {
     var parts: [(key: ObjectPart.Key, Pattern)] = []
     var rest: Pattern?
     for member in members {
@@ -113,7 +115,7 @@ extension ScriptParser {
         }
       case .spread(let value): rest = try pattern(from: value)
       case .getter(let function), .setter(let function):
-        throw fault("Invalid destructuring assignment target", function.range)
+        throw syntaxError("Invalid destructuring assignment target", function.range)
       }
     }
     return .object(parts, rest: rest, range)

@@ -1,15 +1,15 @@
 /// Parses statements.
 extension ScriptParser {
-  mutating func parseStatement() throws(Fault) -> Statement {
+  mutating func parseStatement() throws(ParseError) -> Statement {
     try checkDepth()
     let start = token.range.lowerBound
     return Statement(kind: try parseStatementKind(), start: start)
   }
 
-  private mutating func parseStatementKind() throws(Fault) -> Statement.Kind {
+  private mutating func parseStatementKind() throws(ParseError) -> Statement.Kind {
     switch token.kind {
-    case .sign(.openBrace): return .block(try parseBlock())
-    case .sign(.semicolon):
+    case .punctuator(.openBrace): return .block(try parseBlock())
+    case .punctuator(.semicolon):
       advance()
       return .empty
     case .name: if let kind = try parseKeyword() { return kind }
@@ -21,13 +21,14 @@ extension ScriptParser {
   }
 
   /// Parses a statement that starts with a keyword; nil for any other.
-  private mutating func parseKeyword() throws(Fault) -> Statement.Kind? {
+  private mutating func parseKeyword() throws(ParseError) -> Statement.Kind? {
     switch word(of: token) {
     case "const": return try parseVariables(.constant)
     case "var": return try parseVariables(.hoisted)
     case "let":
       switch peek().kind {
-      case .name, .sign(.openBracket), .sign(.openBrace): return try parseVariables(.variable)
+      case .name, .punctuator(.openBracket), .punctuator(.openBrace):
+        return try parseVariables(.variable)
       default: return nil
       }
     case "function": return .function(try parseFunction(isDeclaration: true))
@@ -38,7 +39,7 @@ extension ScriptParser {
     case "class": return .classDefinition(try parseClass(isDeclaration: true))
     case "if": return try parseCondition()
     case "while", "do", "for": return try parseLoop()
-    case "return", "break", "continue", "throw": return try parseLeaving()
+    case "return", "break", "continue", "throw": return try parseJump()
     case "try": return try parseTry()
     case "switch": return try parseSwitch()
     case "debugger":
@@ -47,32 +48,33 @@ extension ScriptParser {
       return .empty
     case "import", "export":
       let next = peek()
-      if next.isSign(.openParenthesis) || next.isSign(.dot) { return nil }
+      if next.isPunctuator(.openParenthesis) || next.isPunctuator(.dot) { return nil }
       let isImport = word(of: token) == "import"
-      throw fault(
+      throw syntaxError(
         isImport ? "Cannot use import statement outside a module" : "Unexpected token 'export'",
         token.range)
-    case "with": throw fault("'with' is not supported: refer to the object explicitly", token.range)
+    case "with":
+      throw syntaxError("'with' is not supported: refer to the object explicitly", token.range)
     default: return try parseLabel()
     }
   }
 
-  private mutating func parseLabel() throws(Fault) -> Statement.Kind? {
+  private mutating func parseLabel() throws(ParseError) -> Statement.Kind? {
     let name = token
-    guard peek().isSign(.colon), !Self.reserved.contains(word(of: name)) else { return nil }
+    guard peek().isPunctuator(.colon), !Self.reserved.contains(word(of: name)) else { return nil }
     advance()
     advance()
     let label = word(of: name)
-    around.labels.append(label)
-    defer { around.labels.removeLast() }
+    context.labels.append(label)
+    defer { context.labels.removeLast() }
     return .labelled(label, try parseStatement())
   }
 
-  mutating func parseBlock() throws(Fault) -> Block {
+  mutating func parseBlock() throws(ParseError) -> Block {
     try expect(.openBrace)
     let before = functionCount
     var statements: [Statement] = []
-    while !isSign(.closeBrace) {
+    while !isPunctuator(.closeBrace) {
       if token.kind == .end { throw unexpected() }
       statements.append(try parseStatement())
     }
@@ -81,13 +83,13 @@ extension ScriptParser {
   }
 
   /// Parses a variable declaration such as `let a = 1, {b} = c;`.
-  private mutating func parseVariables(_ kind: VariableKind) throws(Fault) -> Statement.Kind {
+  private mutating func parseVariables(_ kind: VariableKind) throws(ParseError) -> Statement.Kind {
     let variables = try parseDeclarators(kind)
     try endStatement()
     return .variables(kind, variables)
   }
 
-  private mutating func parseDeclarators(_ kind: VariableKind) throws(Fault) -> [(
+  private mutating func parseDeclarators(_ kind: VariableKind) throws(ParseError) -> [(
     pattern: Pattern, value: Expression?
   )] {
     advance()
@@ -100,36 +102,36 @@ extension ScriptParser {
       guard value == nil, !isHeadOfLoop else { continue }
       if case .name = pattern {
         if kind == .constant {
-          throw fault("Missing initializer in const declaration", token.range)
+          throw syntaxError("Missing initializer in const declaration", token.range)
         }
       } else {
-        throw fault("Missing initializer in destructuring declaration", token.range)
+        throw syntaxError("Missing initializer in destructuring declaration", token.range)
       }
     } while skip(.comma)
     return variables
   }
 
-  private mutating func parseParenthesized() throws(Fault) -> Expression {
+  private mutating func parseParenthesized() throws(ParseError) -> Expression {
     try expect(.openParenthesis)
     let expression = try parseExpression()
     try expect(.closeParenthesis)
     return expression
   }
 
-  private mutating func parseCondition() throws(Fault) -> Statement.Kind {
+  private mutating func parseCondition() throws(ParseError) -> Statement.Kind {
     advance()
     let condition = try parseParenthesized()
     let body = try parseStatement()
     return .condition(condition, body, skipWord("else") ? try parseStatement() : nil)
   }
 
-  private mutating func parseBody() throws(Fault) -> Statement {
-    around.loopCount += 1
-    defer { around.loopCount -= 1 }
+  private mutating func parseBody() throws(ParseError) -> Statement {
+    context.loopCount += 1
+    defer { context.loopCount -= 1 }
     return try parseStatement()
   }
 
-  private mutating func parseLoop() throws(Fault) -> Statement.Kind {
+  private mutating func parseLoop() throws(ParseError) -> Statement.Kind {
     if skipWord("while") {
       let condition = try parseParenthesized()
       return .whileLoop(condition, try parseBody())
@@ -149,9 +151,9 @@ extension ScriptParser {
     let start = try parseLoopStart()
     if let start, isWord("of") || isWord("in") { return try parseForEach(start, before) }
     try expect(.semicolon)
-    let condition = isSign(.semicolon) ? nil : try parseExpression()
+    let condition = isPunctuator(.semicolon) ? nil : try parseExpression()
     try expect(.semicolon)
-    let step = isSign(.closeParenthesis) ? nil : try parseExpression()
+    let step = isPunctuator(.closeParenthesis) ? nil : try parseExpression()
     try expect(.closeParenthesis)
     let body = try parseBody()
     return .forLoop(
@@ -160,8 +162,8 @@ extension ScriptParser {
         hasFunctions: functionCount > before))
   }
 
-  private mutating func parseLoopStart() throws(Fault) -> Statement? {
-    if isSign(.semicolon) { return nil }
+  private mutating func parseLoopStart() throws(ParseError) -> Statement? {
+    if isPunctuator(.semicolon) { return nil }
     allowsIn = false
     defer { allowsIn = true }
     let start = token.range.lowerBound
@@ -173,7 +175,7 @@ extension ScriptParser {
     return Statement(kind: .expression(try parseExpression()), start: start)
   }
 
-  private mutating func parseForEach(_ start: Statement, _ functionsBefore: Int) throws(Fault)
+  private mutating func parseForEach(_ start: Statement, _ functionsBefore: Int) throws(ParseError)
     -> Statement.Kind
   {
     let isOf = isWord("of")
@@ -183,7 +185,7 @@ extension ScriptParser {
     switch start.kind {
     case .variables(let declared, let variables):
       guard variables.count == 1, variables[0].value == nil else {
-        throw fault("Invalid left-hand side in for-loop", token.range)
+        throw syntaxError("Invalid left-hand side in for-loop", token.range)
       }
       (kind, pattern) = (declared, variables[0].pattern)
     case .expression(let expression): pattern = try self.pattern(from: expression)
@@ -199,20 +201,21 @@ extension ScriptParser {
   }
 
   /// Parses `return`, `break`, `continue` or `throw`.
-  private mutating func parseLeaving() throws(Fault) -> Statement.Kind {
+  private mutating func parseJump() throws(ParseError) -> Statement.Kind {
     let word = word(of: token)
     let range = token.range
     advance()
     let isAlone =
-      token.startsLine || isSign(.semicolon) || isSign(.closeBrace) || token.kind == .end
+      token.startsLine || isPunctuator(.semicolon) || isPunctuator(.closeBrace)
+      || token.kind == .end
     switch word {
     case "return":
-      guard around.isFunction else { throw fault("Illegal return statement", range) }
+      guard context.isFunction else { throw syntaxError("Illegal return statement", range) }
       let value = isAlone ? nil : try parseExpression()
       try endStatement()
       return .returning(value)
     case "throw":
-      if isAlone { throw fault("Illegal newline after throw", range) }
+      if isAlone { throw syntaxError("Illegal newline after throw", range) }
       let value = try parseExpression()
       try endStatement()
       return .throwing(value)
@@ -220,11 +223,11 @@ extension ScriptParser {
       let isBreak = word == "break"
       let label = isAlone ? nil : try parseName()
       try endStatement()
-      if let label, !around.labels.contains(label) {
-        throw fault("Undefined label '\(label)'", range)
+      if let label, !context.labels.contains(label) {
+        throw syntaxError("Undefined label '\(label)'", range)
       }
-      if label == nil, around.loopCount + (isBreak ? around.switchCount : 0) == 0 {
-        throw fault(
+      if label == nil, context.loopCount + (isBreak ? context.switchCount : 0) == 0 {
+        throw syntaxError(
           isBreak
             ? "Illegal break statement"
             : "Illegal continue statement: no surrounding iteration statement", range)
@@ -233,7 +236,7 @@ extension ScriptParser {
     }
   }
 
-  private mutating func parseTry() throws(Fault) -> Statement.Kind {
+  private mutating func parseTry() throws(ParseError) -> Statement.Kind {
     advance()
     let block = try parseBlock()
     var handler: Catch?
@@ -247,17 +250,17 @@ extension ScriptParser {
     }
     let finally = skipWord("finally") ? try parseBlock() : nil
     if handler == nil, finally == nil {
-      throw fault("Missing catch or finally after try", token.range)
+      throw syntaxError("Missing catch or finally after try", token.range)
     }
     return .trying(block, handler, finally: finally)
   }
 
-  private mutating func parseSwitch() throws(Fault) -> Statement.Kind {
+  private mutating func parseSwitch() throws(ParseError) -> Statement.Kind {
     advance()
     let value = try parseParenthesized()
     try expect(.openBrace)
-    around.switchCount += 1
-    defer { around.switchCount -= 1 }
+    context.switchCount += 1
+    defer { context.switchCount -= 1 }
     let before = functionCount
     var cases: [SwitchCase] = []
     while !skip(.closeBrace) {
@@ -268,7 +271,7 @@ extension ScriptParser {
         throw unexpected()
       }
       try expect(.colon)
-      while !isWord("case"), !isWord("default"), !isSign(.closeBrace) {
+      while !isWord("case"), !isWord("default"), !isPunctuator(.closeBrace) {
         if token.kind == .end { throw unexpected() }
         entry.statements.append(try parseStatement())
       }

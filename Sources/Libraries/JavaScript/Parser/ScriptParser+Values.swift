@@ -1,7 +1,7 @@
 /// Parses primary expressions, member accesses and calls.
 extension ScriptParser {
   /// Parses a primary expression followed by any member accesses and calls.
-  mutating func parseMembers() throws(Fault) -> Expression {
+  mutating func parseMembers() throws(ParseError) -> Expression {
     let start = token.range.lowerBound
     var value = isWord("new") ? try parseNew() : try parseValue()
     var isChain = false
@@ -17,24 +17,24 @@ extension ScriptParser {
   /// Parses one member access, subscript or call after `value`; nil if none follows.
   private mutating func parseMember(
     of value: Expression, _ start: Int, allowsCalls: Bool, _ isChain: inout Bool
-  ) throws(Fault) -> Expression? {
+  ) throws(ParseError) -> Expression? {
     switch token.kind {
-    case .sign(.dot):
+    case .punctuator(.dot):
       advance()
       return try parseMemberName(of: value, start, isOptional: false)
-    case .sign(.optionalDot) where allowsCalls:
+    case .punctuator(.optionalDot) where allowsCalls:
       advance()
       isChain = true
-      if isSign(.openParenthesis) {
+      if isPunctuator(.openParenthesis) {
         let arguments = try parseArguments()
         return Expression(.call(value, arguments, isOptional: true), start..<previousEnd)
       }
       if skip(.openBracket) { return try parseElement(of: value, start, isOptional: true) }
       return try parseMemberName(of: value, start, isOptional: true)
-    case .sign(.openBracket):
+    case .punctuator(.openBracket):
       advance()
       return try parseElement(of: value, start, isOptional: false)
-    case .sign(.openParenthesis) where allowsCalls:
+    case .punctuator(.openParenthesis) where allowsCalls:
       let arguments = try parseArguments()
       return Expression(.call(value, arguments, isOptional: false), start..<previousEnd)
     // Only a backtick starts a tagged template; a `}` continues an enclosing template.
@@ -45,7 +45,7 @@ extension ScriptParser {
   }
 
   private mutating func parseMemberName(of value: Expression, _ start: Int, isOptional: Bool)
-    throws(Fault) -> Expression
+    throws(ParseError) -> Expression
   {
     let name = token
     if name.kind == .privateName {
@@ -59,7 +59,7 @@ extension ScriptParser {
   }
 
   private mutating func parseElement(of value: Expression, _ start: Int, isOptional: Bool)
-    throws(Fault) -> Expression
+    throws(ParseError) -> Expression
   {
     let allowedIn = allowsIn
     allowsIn = true
@@ -69,32 +69,32 @@ extension ScriptParser {
     return Expression(.element(value, index, isOptional: isOptional), start..<previousEnd)
   }
 
-  mutating func parseArguments() throws(Fault) -> [Expression] {
+  mutating func parseArguments() throws(ParseError) -> [Expression] {
     try expect(.openParenthesis)
     let allowedIn = allowsIn
     allowsIn = true
     defer { allowsIn = allowedIn }
     var arguments: [Expression] = []
-    while !isSign(.closeParenthesis) {
+    while !isPunctuator(.closeParenthesis) {
       arguments.append(try parseSpreadable())
-      if isSign(.closeParenthesis) { break }
+      if isPunctuator(.closeParenthesis) { break }
       guard skip(.comma) else {
         throw token.kind == .end || token.kind == .invalid
-          ? unexpected() : fault("missing ) after argument list", token.range)
+          ? unexpected() : syntaxError("missing ) after argument list", token.range)
       }
     }
     advance()
     return arguments
   }
 
-  private mutating func parseSpreadable() throws(Fault) -> Expression {
+  private mutating func parseSpreadable() throws(ParseError) -> Expression {
     let start = token.range.lowerBound
     guard skip(.spread) else { return try parseAssignment() }
     let value = try parseAssignment()
     return Expression(.spread(value), start..<previousEnd)
   }
 
-  private mutating func parseNew() throws(Fault) -> Expression {
+  private mutating func parseNew() throws(ParseError) -> Expression {
     try checkDepth()
     let start = token.range.lowerBound
     advance()
@@ -107,13 +107,13 @@ extension ScriptParser {
     while let next = try parseMember(of: callee, start, allowsCalls: false, &isChain) {
       callee = next
     }
-    let arguments = isSign(.openParenthesis) ? try parseArguments() : []
+    let arguments = isPunctuator(.openParenthesis) ? try parseArguments() : []
     return Expression(.new(callee, arguments), start..<previousEnd)
   }
 
   // Primary expressions.
 
-  private mutating func parseValue() throws(Fault) -> Expression {
+  private mutating func parseValue() throws(ParseError) -> Expression {
     let found = token
     func expression(_ kind: Expression.Kind) -> Expression { Expression(kind, found.range) }
     switch found.kind {
@@ -137,10 +137,10 @@ extension ScriptParser {
       let pattern = String(text[text.index(after: text.startIndex)..<end])
       return expression(
         .regularExpression(pattern: pattern, flags: String(text[text.index(after: end)...])))
-    case .sign(.openParenthesis): return try parseGroup()
-    case .sign(.openBracket), .sign(.openBrace):
-      if let data = parseData() { return data }
-      return isSign(.openBracket) ? try parseArray() : try parseObject()
+    case .punctuator(.openParenthesis): return try parseGroup()
+    case .punctuator(.openBracket), .punctuator(.openBrace):
+      if let data = parseConstantLiteral() { return data }
+      return isPunctuator(.openBracket) ? try parseArray() : try parseObject()
     case .privateName:
       advance()
       guard isWord("in") else { throw unexpected(found) }
@@ -149,7 +149,7 @@ extension ScriptParser {
     }
   }
 
-  private mutating func parseWord() throws(Fault) -> Expression {
+  private mutating func parseWord() throws(ParseError) -> Expression {
     let found = token
     func expression(_ kind: Expression.Kind) -> Expression { Expression(kind, found.range) }
     let word = try nameText(of: found)
@@ -161,7 +161,8 @@ extension ScriptParser {
     case "async": if let function = try parseAsynchronous() { return function }
     case "super": return try parseSuper()
     case "import":
-      throw fault("Cannot use import outside a module: modules are not supported", found.range)
+      throw syntaxError(
+        "Cannot use import outside a module: modules are not supported", found.range)
     case "true", "false", "null", "this":
       advance()
       let kind: Expression.Kind =
@@ -173,13 +174,13 @@ extension ScriptParser {
     return expression(.name(word))
   }
 
-  private mutating func parseFunctionValue() throws(Fault) -> Expression {
+  private mutating func parseFunctionValue() throws(ParseError) -> Expression {
     let function = try parseFunction(isDeclaration: false)
     return Expression(.function(function), function.range)
   }
 
   /// Parses `async function`, `async x =>` or `async (…) =>`; nil if `async` is an identifier.
-  private mutating func parseAsynchronous() throws(Fault) -> Expression? {
+  private mutating func parseAsynchronous() throws(ParseError) -> Expression? {
     let start = token.range.lowerBound
     let next = peek()
     guard !next.startsLine else { return nil }
@@ -190,7 +191,7 @@ extension ScriptParser {
       let name = try parseName()
       return try parseArrow([.name(name, range)], rest: nil, start, isAsynchronous: true)
     }
-    guard next.isSign(.openParenthesis) else { return nil }
+    guard next.isPunctuator(.openParenthesis) else { return nil }
     var ahead = lexer
     guard isArrowGroup(at: ahead.next().range.lowerBound, before: ahead) else { return nil }
     advance()
@@ -198,10 +199,10 @@ extension ScriptParser {
     return try parseArrow(parameters, rest: rest, start, isAsynchronous: true)
   }
 
-  private mutating func parseSuper() throws(Fault) -> Expression {
+  private mutating func parseSuper() throws(ParseError) -> Expression {
     let found = token
     advance()
-    if isSign(.openParenthesis) {
+    if isPunctuator(.openParenthesis) {
       let arguments = try parseArguments()
       return Expression(.superCall(arguments), found.range.lowerBound..<previousEnd)
     }
@@ -211,14 +212,16 @@ extension ScriptParser {
       advance()
       return Expression(.superMember(name), found.range.lowerBound..<previousEnd)
     }
-    guard skip(.openBracket) else { throw fault("'super' keyword unexpected here", found.range) }
+    guard skip(.openBracket) else {
+      throw syntaxError("'super' keyword unexpected here", found.range)
+    }
     let name = try parseExpression()
     try expect(.closeBracket)
     return Expression(.superMember(name), found.range.lowerBound..<previousEnd)
   }
 
   /// Parses a parenthesized expression or an arrow function with parenthesized parameters.
-  private mutating func parseGroup() throws(Fault) -> Expression {
+  private mutating func parseGroup() throws(ParseError) -> Expression {
     let start = token.range.lowerBound
     if isArrowGroup(at: start, before: lexer) {
       let (parameters, rest) = try parseParameters()
@@ -230,7 +233,7 @@ extension ScriptParser {
     defer { allowsIn = allowedIn }
     let value = try parseExpression()
     try expect(.closeParenthesis)
-    return Expression(.enclosed(value), start..<previousEnd)
+    return Expression(.parenthesized(value), start..<previousEnd)
   }
 
   /// Whether `=>` follows the parentheses that open at `start`. One lookahead also caches the
@@ -242,43 +245,45 @@ extension ScriptParser {
     var open = [start]
     var next = ahead.next()
     while !open.isEmpty, next.kind != .end {
-      if next.isSign(.openParenthesis) { open.append(next.range.lowerBound) }
-      let isClosing = next.isSign(.closeParenthesis)
+      if next.isPunctuator(.openParenthesis) { open.append(next.range.lowerBound) }
+      let isClosing = next.isPunctuator(.closeParenthesis)
       next = ahead.next()
-      if isClosing, let group = open.popLast() { arrowGroups[group] = next.isSign(.arrow) }
+      if isClosing, let group = open.popLast() { arrowGroups[group] = next.isPunctuator(.arrow) }
     }
     // Otherwise each group that is never closed would be read to the end of the text again.
     for group in open { arrowGroups[group] = false }
     return arrowGroups[start] ?? false
   }
 
-  mutating func parseArray() throws(Fault) -> Expression {
+  mutating func parseArray() throws(ParseError) -> Expression {
     let start = token.range.lowerBound
     advance()
     let allowedIn = allowsIn
     allowsIn = true
     defer { allowsIn = allowedIn }
     var elements: [Expression?] = []
-    while !isSign(.closeBracket) {
+    while !isPunctuator(.closeBracket) {
       if skip(.comma) {
         elements.append(nil)
         continue
       }
       elements.append(try parseSpreadable())
-      if !isSign(.closeBracket) { try expect(.comma) }
+      if !isPunctuator(.closeBracket) { try expect(.comma) }
     }
     advance()
     return Expression(.array(elements), start..<previousEnd)
   }
 
-  private mutating func parseTemplate(tag: Expression?, _ start: Int) throws(Fault) -> Expression {
+  private mutating func parseTemplate(tag: Expression?, _ start: Int) throws(ParseError)
+    -> Expression
+  {
     var texts: [String?] = []
     var raw: [String] = []
     var values: [Expression] = []
     while case .template(let isLast) = token.kind {
       let piece = try templatePiece(of: token)
       if tag == nil, piece.cooked == nil {
-        throw fault("Invalid escape sequence in template", token.range)
+        throw syntaxError("Invalid escape sequence in template", token.range)
       }
       texts.append(piece.cooked)
       raw.append(piece.raw)

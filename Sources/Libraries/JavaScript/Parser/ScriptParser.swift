@@ -18,7 +18,7 @@ public protocol LiteralReader: AnyObject {
 /// **Source:** ECMAScript 2024, chapters 13 to 16; error messages follow Node.js 20.
 struct ScriptParser {
   /// A syntax error and its source range.
-  struct Fault: Error {
+  struct ParseError: Error {
     var message: String
     var range: Range<Int>
     /// Whether the error is caused by nesting too deep for the stack.
@@ -26,7 +26,7 @@ struct ScriptParser {
   }
 
   /// The enclosing function, loops and labels, which determine the statements that are allowed.
-  struct Surroundings {
+  struct EnclosingContext {
     var isFunction = false
     var isAsynchronous = true
     var isGenerator = false
@@ -42,7 +42,7 @@ struct ScriptParser {
   var lexer: ScriptLexer
   private(set) var token: ScriptToken
   private(set) var previousEnd = 0
-  var around = Surroundings()
+  var context = EnclosingContext()
   /// The number of functions parsed so far, used to detect whether a block contains any.
   var functionCount = 0
   /// Whether `in` is parsed as an operator. It is not in the head of a `for`.
@@ -54,7 +54,7 @@ struct ScriptParser {
   /// The script's shape, which holds the literals that have already been parsed.
   private let shape: ScriptShape?
   /// The number of bytes that the literal reader scanned in failed attempts.
-  private var vainSizeBytes = 0
+  private var wastedSizeBytes = 0
 
   /// - Parameter text: must outlive the parser.
   init(
@@ -69,7 +69,7 @@ struct ScriptParser {
     token = lexer.next()
   }
 
-  mutating func parseScript() throws(Fault) -> Block {
+  mutating func parseScript() throws(ParseError) -> Block {
     var statements: [Statement] = []
     while token.kind != .end { statements.append(try parseStatement()) }
     return Block(statements: statements, hasFunctions: functionCount > 0)
@@ -82,15 +82,15 @@ struct ScriptParser {
     token = lexer.next()
   }
 
-  func isSign(_ sign: ScriptSign) -> Bool { token.kind == .sign(sign) }
+  func isPunctuator(_ sign: Punctuator) -> Bool { token.kind == .punctuator(sign) }
 
-  mutating func skip(_ sign: ScriptSign) -> Bool {
-    guard token.kind == .sign(sign) else { return false }
+  mutating func skip(_ sign: Punctuator) -> Bool {
+    guard token.kind == .punctuator(sign) else { return false }
     advance()
     return true
   }
 
-  mutating func expect(_ sign: ScriptSign) throws(Fault) {
+  mutating func expect(_ sign: Punctuator) throws(ParseError) {
     guard skip(sign) else { throw unexpected() }
   }
 
@@ -114,8 +114,10 @@ struct ScriptParser {
   }
 
   /// Consumes a statement's `;`, or applies automatic semicolon insertion.
-  mutating func endStatement() throws(Fault) {
-    if skip(.semicolon) || token.startsLine || token.kind == .end || isSign(.closeBrace) { return }
+  mutating func endStatement() throws(ParseError) {
+    if skip(.semicolon) || token.startsLine || token.kind == .end || isPunctuator(.closeBrace) {
+      return
+    }
     throw unexpected()
   }
 
@@ -126,24 +128,24 @@ struct ScriptParser {
   ///
   /// Literals in functions and loops are parsed normally, because they may run repeatedly and
   /// compiled literals have precomputed keys.
-  mutating func parseData() -> Expression? {
-    guard let literalReader, !around.isFunction, around.loopCount == 0,
-      vainSizeBytes <= 2 * text.count
+  mutating func parseConstantLiteral() -> Expression? {
+    guard let literalReader, !context.isFunction, context.loopCount == 0,
+      wastedSizeBytes <= 2 * text.count
     else { return nil }
     let start = token.range.lowerBound
     var end = start
     var data: (any DeferredProperties)?
     if let known = shape?.object(at: start) {
       (data, end) = (known.data, known.end)
-    } else if shape?.isVain(at: start) != true {
+    } else if shape?.isNonConstant(at: start) != true {
       data = literalReader.read(text, at: &end)
     }
     guard let data else {
       // Nested brackets would be rescanned after a failure, so count the wasted work to bound it.
-      vainSizeBytes += end - start
+      wastedSizeBytes += end - start
       return nil
     }
-    let isArray = isSign(.openBracket)
+    let isArray = isPunctuator(.openBracket)
     lexer.offset = end - 1
     advance()
     advance()
@@ -152,7 +154,7 @@ struct ScriptParser {
 
   // Syntax errors.
 
-  func unexpected(_ found: ScriptToken? = nil) -> Fault {
+  func unexpected(_ found: ScriptToken? = nil) -> ParseError {
     let found = found ?? token
     let message: String
     switch found.kind {
@@ -168,7 +170,7 @@ struct ScriptParser {
     case .invalid: message = invalidText(found)
     default: message = "Unexpected token '\(word(of: found))'"
     }
-    return Fault(message: message, range: found.range)
+    return ParseError(message: message, range: found.range)
   }
 
   private func invalidText(_ found: ScriptToken) -> String {
@@ -180,17 +182,17 @@ struct ScriptParser {
     }
   }
 
-  func fault(_ message: String, _ range: Range<Int>) -> Fault {
-    Fault(message: message, range: range)
+  func syntaxError(_ message: String, _ range: Range<Int>) -> ParseError {
+    ParseError(message: message, range: range)
   }
 
   /// Guards against stack overflow. Called at every nesting level.
-  func checkDepth() throws(Fault) {
+  func checkDepth() throws(ParseError) {
     if stack.isExhausted { throw tooDeep }
   }
 
-  var tooDeep: Fault {
-    Fault(message: "Maximum call stack size exceeded", range: token.range, isTooDeep: true)
+  var tooDeep: ParseError {
+    ParseError(message: "Maximum call stack size exceeded", range: token.range, isTooDeep: true)
   }
 
   // Identifiers.
@@ -203,7 +205,7 @@ struct ScriptParser {
   ]
 
   /// Parses a variable name, rejecting reserved words.
-  mutating func parseName() throws(Fault) -> String {
+  mutating func parseName() throws(ParseError) -> String {
     guard token.kind == .name else { throw unexpected() }
     let name = try nameText(of: token)
     if Self.reserved.contains(name) { throw unexpected() }
@@ -212,7 +214,7 @@ struct ScriptParser {
   }
 
   /// An identifier's text, with its escapes decoded.
-  func nameText(of token: ScriptToken) throws(Fault) -> String {
+  func nameText(of token: ScriptToken) throws(ParseError) -> String {
     let bytes = text[token.range]
     guard bytes.contains(UInt8(ascii: "\\")) else { return String(decoding: bytes, as: UTF8.self) }
     return try unescaped(token.range, isTemplate: false) ?? ""

@@ -29,17 +29,17 @@ final class Generator {
 
   init(_ body: Resumable, _ scope: Scope) {
     (self.body, self.scope, realm) = (body, scope, scope.realm)
-    scope.holderCount += 1
+    scope.referenceCount += 1
   }
 
   deinit { finish() }
 
   func finish() {
-    scope?.holderCount -= 1
+    scope?.referenceCount -= 1
     (state, scope, frames) = (.done, nil, [])
   }
 
-  func resume(_ kind: Request, _ value: ScriptValue) throws(ScriptFault)
+  func resume(_ kind: Request, _ value: ScriptValue) throws(ScriptError)
     -> (value: ScriptValue, isDone: Bool)
   {
     if state == .running { throw realm.typeError("Generator is already running") }
@@ -64,7 +64,7 @@ final class Generator {
   }
 
   /// - Returns: nil if the statement stopped at a `yield`.
-  private func run(_ statement: Resumable, _ scope: Scope) throws(ScriptFault) -> Completion? {
+  private func run(_ statement: Resumable, _ scope: Scope) throws(ScriptError) -> Completion? {
     try realm.checkDepth()
     let saved = frames.popLast()
     switch statement {
@@ -100,13 +100,13 @@ final class Generator {
   }
 
   /// Resumes after a `yield` according to the caller's request.
-  private func receive() throws(ScriptFault) -> Completion {
+  private func receive() throws(ScriptError) -> Completion {
     if request.kind == .raise { throw realm.throwing(request.value) }
     realm.returned = request.value
     return request.kind == .finish ? .returning : .normal
   }
 
-  private func delegate(to iterator: ScriptIterator) throws(ScriptFault) -> Completion? {
+  private func delegate(to iterator: ScriptIterator) throws(ScriptError) -> Completion? {
     if let inner = iterator.generator {
       let (value, isDone) = try inner.resume(request.kind, request.value)
       if isDone {
@@ -122,7 +122,7 @@ final class Generator {
     return suspend(Frame(iterator: iterator))
   }
 
-  private func run(_ parts: ArraySlice<Resumable>, _ scope: Scope) throws(ScriptFault)
+  private func run(_ parts: ArraySlice<Resumable>, _ scope: Scope) throws(ScriptError)
     -> Completion?
   {
     for position in parts.indices {
@@ -134,7 +134,7 @@ final class Generator {
     return .normal
   }
 
-  private func run(_ loop: Resumable.Loop, _ first: Scope, isResuming: Bool) throws(ScriptFault)
+  private func run(_ loop: Resumable.Loop, _ first: Scope, isResuming: Bool) throws(ScriptError)
     -> Completion?
   {
     var scope = first
@@ -142,8 +142,8 @@ final class Generator {
     repeat {
       try realm.step()
       guard let end = try run(loop.body, scope) else { return suspend(Frame(scope: scope)) }
-      let turn = Compiler.turn(after: end, loop.labels)
-      guard turn == .goOn else { return turn == .end ? .normal : end }
+      let turn = Compiler.action(after: end, loop.labels)
+      guard turn == .iterate else { return turn == .exit ? .normal : end }
       if loop.copiesScope { scope = scope.copy() }
       _ = try loop.step?(scope)
     } while try loop.test(scope)
@@ -153,7 +153,7 @@ final class Generator {
   private func run(
     _ body: Resumable, over iterator: ScriptIterator, _ labels: [Int], _ scope: Scope,
     isResuming: Bool
-  ) throws(ScriptFault) -> Completion? {
+  ) throws(ScriptError) -> Completion? {
     var hasValue = isResuming
     while true {
       try realm.step()
@@ -162,17 +162,17 @@ final class Generator {
         realm.returned = value
       }
       hasValue = false
-      let end = try realm.closing(iterator) { () throws(ScriptFault) in try run(body, scope) }
+      let end = try realm.closing(iterator) { () throws(ScriptError) in try run(body, scope) }
       guard let end else { return suspend(Frame(iterator: iterator)) }
-      let turn = Compiler.turn(after: end, labels)
-      if turn == .goOn { continue }
+      let turn = Compiler.action(after: end, labels)
+      if turn == .iterate { continue }
       try realm.close(iterator)
-      return turn == .end ? .normal : end
+      return turn == .exit ? .normal : end
     }
   }
 
   /// Runs the block, the handler and the `finally` block of a `try`, as far as each applies.
-  private func run(_ parts: [Resumable?], from start: Frame, _ scope: Scope) throws(ScriptFault)
+  private func run(_ parts: [Resumable?], from start: Frame, _ scope: Scope) throws(ScriptError)
     -> Completion?
   {
     var frame = start
@@ -181,7 +181,7 @@ final class Generator {
       guard let part = parts[position], position != 1 || frame.pending.end == nil else { continue }
       frame.position = position
       if frames.isEmpty { realm.returned = frame.pending.value }
-      do throws(ScriptFault) {
+      do throws(ScriptError) {
         guard let end = try run(part, scope) else { return suspend(frame) }
         if position == 2, case .normal = end { break }
         frame.pending = (end, realm.returned)

@@ -188,7 +188,7 @@ public enum NumberText {
   /// Implements `toFixed`. It rounds the exact decimal value, with ties away from zero.
   static func fixed(_ number: Double, decimals: Int) -> String {
     let exact = Math.format(number.magnitude, decimals: decimals + 30)
-    let rounded = BigDecimal(exact.utf8)?.cut(toScale: decimals, .halfUp) ?? .zero
+    let rounded = BigDecimal(exact.utf8)?.rounded(toScale: decimals, .halfUp) ?? .zero
     return (number < 0 ? "-" : "") + String(decoding: rounded.text, as: UTF8.self)
   }
 }

@@ -35,9 +35,9 @@ public enum PropertyKey: Hashable {
 struct PropertyFlags: OptionSet {
   let rawValue: UInt8
 
-  static let isHidden = PropertyFlags(rawValue: 1)
+  static let isNonEnumerable = PropertyFlags(rawValue: 1)
   static let isReadOnly = PropertyFlags(rawValue: 2)
-  static let isPermanent = PropertyFlags(rawValue: 4)
+  static let isNonConfigurable = PropertyFlags(rawValue: 4)
   /// The property's value is an ``Accessor``.
   static let isAccessor = PropertyFlags(rawValue: 8)
 }
@@ -59,10 +59,10 @@ final class KeyList {
 
   private(set) var keys: [PropertyKey]
   private(set) var flags: [PropertyFlags]
-  private var places: [PropertyKey: Int] = [:]
+  private var slots: [PropertyKey: Int] = [:]
   let isShared: Bool
   /// Whether any key is an array index. Such keys are enumerated first.
-  private(set) var hasNumbers: Bool
+  private(set) var hasIndexKeys: Bool
   /// Whether any property needs a check before it is assigned, because it is read-only or an
   /// accessor.
   private(set) var hasGuards: Bool
@@ -72,9 +72,9 @@ final class KeyList {
     self.keys = keys
     self.flags = flags.isEmpty ? Array(repeating: [], count: keys.count) : flags
     self.isShared = isShared
-    hasNumbers = keys.contains(where: Self.isNumber)
+    hasIndexKeys = keys.contains(where: Self.isNumber)
     hasGuards = self.flags.contains { !$0.isDisjoint(with: [.isReadOnly, .isAccessor]) }
-    if keys.count > Self.searchedCountMax { index() }
+    if keys.count > Self.searchedCountMax { buildIndex() }
   }
 
   var count: Int { keys.count }
@@ -83,23 +83,23 @@ final class KeyList {
     if case .name(let name) = key { PropertyKey.index(of: name) != nil } else { false }
   }
 
-  private func index() {
-    places.reserveCapacity(keys.count + 1)
+  private func buildIndex() {
+    slots.reserveCapacity(keys.count + 1)
     // A key that was deleted and added again maps to its latest slot.
-    for (place, key) in keys.enumerated() { places[key] = place }
+    for (slot, key) in keys.enumerated() { slots[key] = slot }
   }
 
-  func place(of key: PropertyKey) -> Int? {
-    if keys.count > Self.searchedCountMax { return places[key] }
+  func slot(of key: PropertyKey) -> Int? {
+    if keys.count > Self.searchedCountMax { return slots[key] }
     return keys.lastIndex(of: key)
   }
 
-  func place(of name: String) -> Int? {
-    if keys.count > Self.searchedCountMax { return places[.name(name)] }
-    var place = keys.count
-    while place > 0 {
-      place -= 1
-      if case .name(let known) = keys[place], known.isSame(as: name) { return place }
+  func slot(of name: String) -> Int? {
+    if keys.count > Self.searchedCountMax { return slots[.name(name)] }
+    var slot = keys.count
+    while slot > 0 {
+      slot -= 1
+      if case .name(let known) = keys[slot], known.isSame(as: name) { return slot }
     }
     return nil
   }
@@ -119,12 +119,12 @@ final class KeyList {
   private func append(_ key: PropertyKey, _ flag: PropertyFlags) {
     keys.append(key)
     flags.append(flag)
-    hasNumbers = hasNumbers || Self.isNumber(key)
+    hasIndexKeys = hasIndexKeys || Self.isNumber(key)
     hasGuards = hasGuards || !flag.isDisjoint(with: [.isReadOnly, .isAccessor])
     if keys.count > Self.searchedCountMax + 1 {
-      places[key] = keys.count - 1
+      slots[key] = keys.count - 1
     } else if keys.count > Self.searchedCountMax {
-      index()
+      buildIndex()
     }
   }
 

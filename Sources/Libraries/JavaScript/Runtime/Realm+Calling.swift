@@ -1,7 +1,7 @@
 /// Function calls and object construction.
 extension Realm {
   public func call(_ callee: ScriptValue, this: ScriptValue, _ arguments: [ScriptValue])
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     guard case .object(let object) = callee else {
       throw typeError("\(shortText(of: callee)) is not a function")
@@ -28,7 +28,7 @@ extension Realm {
   func enter(
     _ code: FunctionCode, _ function: ScriptFunction, _ object: ScriptObject, this: ScriptValue,
     _ arguments: [ScriptValue], newTarget: ScriptObject? = nil
-  ) throws(ScriptFault) -> Scope {
+  ) throws(ScriptError) -> Scope {
     if newTarget == nil, case .constructor = code.form { throw classCalled(function) }
     let scope = Scope(count: code.slotCount, parent: function.scope, realm: self)
     scope.values[0] = this
@@ -42,25 +42,25 @@ extension Realm {
   private func fillSpecialSlots(
     of scope: Scope, _ code: FunctionCode, _ object: ScriptObject, _ arguments: [ScriptValue],
     _ newTarget: ScriptObject?
-  ) throws(ScriptFault) {
+  ) throws(ScriptError) {
     if let slot = code.slots.callee { scope.values[slot] = .object(object) }
     if let slot = code.slots.newTarget, let newTarget { scope.values[slot] = .object(newTarget) }
     if let slot = code.slots.arguments { scope.values[slot] = .object(try array(arguments)) }
-    try code.prepare?(scope, arguments)
+    try code.prologue?(scope, arguments)
   }
 
-  func classCalled(_ function: ScriptFunction) -> ScriptFault {
+  func classCalled(_ function: ScriptFunction) -> ScriptError {
     typeError("Class constructor \(function.name) cannot be invoked without 'new'")
   }
 
   /// Runs a function's body in a scope whose arguments are already bound.
-  func run(_ code: FunctionCode, _ scope: Scope) throws(ScriptFault) -> ScriptValue {
+  func run(_ code: FunctionCode, _ scope: Scope) throws(ScriptError) -> ScriptValue {
     try step()
     try checkDepth()
     if code.isGenerator { return try result(of: code, scope) }
     defer { if code.hasFunctions { scope.releaseOwnFunctions() } }
     guard code.isAsynchronous else { return try result(of: code, scope) }
-    do throws(ScriptFault) {
+    do throws(ScriptError) {
       return .object(try resolvedPromise(try result(of: code, scope)))
     } catch {
       guard case .thrown = error else { throw error }
@@ -68,7 +68,7 @@ extension Realm {
     }
   }
 
-  private func result(of code: FunctionCode, _ scope: Scope) throws(ScriptFault) -> ScriptValue {
+  private func result(of code: FunctionCode, _ scope: Scope) throws(ScriptError) -> ScriptValue {
     switch code.body {
     case .value(let evaluate): return try evaluate(scope)
     case .generator(let body):
@@ -83,7 +83,7 @@ extension Realm {
   /// Evaluates `new callee(…)`.
   public func construct(
     _ callee: ScriptValue, _ arguments: [ScriptValue], newTarget: ScriptObject? = nil
-  ) throws(ScriptFault) -> ScriptValue {
+  ) throws(ScriptError) -> ScriptValue {
     guard case .object(let object) = callee, case .function(let function) = object.content,
       function.isConstructor
     else { throw typeError("\(shortText(of: callee)) is not a constructor") }
@@ -99,8 +99,8 @@ extension Realm {
       var this = ScriptValue.absent
       let isDerived = if case .constructor(isDerived: true) = code.form { true } else { false }
       if !isDerived {
-        let made = ScriptObject(keys: noKeys, prototype: try prototype(behind: target))
-        try take(bytes: 96)
+        let made = ScriptObject(keys: noKeys, prototype: try prototype(forConstructor: target))
+        try charge(bytes: 96)
         this = .object(made)
         try addFields(of: function, to: made)
       }
@@ -112,39 +112,39 @@ extension Realm {
     }
   }
 
-  func missingSuper() -> ScriptFault {
+  func missingSuper() -> ScriptError {
     referenceError(
       "Must call super constructor in derived class before accessing 'this' or returning from"
         + " derived constructor")
   }
 
   /// The prototype for a constructor's instances.
-  func prototype(behind constructor: ScriptObject) throws(ScriptFault) -> ScriptObject {
+  func prototype(forConstructor constructor: ScriptObject) throws(ScriptError) -> ScriptObject {
     if case .object(let prototype) = try get(constructor, "prototype") { return prototype }
     return objectPrototype
   }
 
   /// The prototype for an instance of a built-in class, or of the subclass given by `new.target`.
-  public func prototype(of call: Invocation, default usual: ScriptObject) throws(ScriptFault)
+  public func prototype(of call: Invocation, default usual: ScriptObject) throws(ScriptError)
     -> ScriptObject
   {
     guard let target = call.newTarget else { return usual }
-    return try prototype(behind: target)
+    return try prototype(forConstructor: target)
   }
 
-  func addFields(of function: ScriptFunction, to object: ScriptObject) throws(ScriptFault) {
+  func addFields(of function: ScriptFunction, to object: ScriptObject) throws(ScriptError) {
     for (key, value) in function.fields {
       var initial = ScriptValue.undefined
       if let value { initial = try call(.object(value), this: .object(object), []) }
       let isPrivate = if case .name(let name) = key { name.hasPrefix("#") } else { false }
-      object.define(key, initial, isPrivate ? .isHidden : [])
+      object.define(key, initial, isPrivate ? .isNonEnumerable : [])
     }
   }
 
   /// Evaluates `super(…)` in a constructor.
   func constructParent(
     of constructor: ScriptObject, _ arguments: [ScriptValue], newTarget: ScriptValue
-  ) throws(ScriptFault) -> ScriptValue {
+  ) throws(ScriptError) -> ScriptValue {
     guard let parent = constructor.prototype, case .object(let target) = newTarget else {
       throw typeError("Super constructor null of anonymous class is not a constructor")
     }

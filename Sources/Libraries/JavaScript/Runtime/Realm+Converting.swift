@@ -4,7 +4,7 @@ extension Realm {
   public enum Preference: Sendable { case number, string, none }
 
   /// Converts a value to a primitive (ECMAScript's ToPrimitive).
-  public func primitive(of value: ScriptValue, prefers preference: Preference) throws(ScriptFault)
+  public func primitive(of value: ScriptValue, prefers preference: Preference) throws(ScriptError)
     -> ScriptValue
   {
     guard case .object(let object) = value else { return try flattened(value.present) }
@@ -26,7 +26,7 @@ extension Realm {
   }
 
   /// Converts a value as `Number(value)` does.
-  public func number(of value: ScriptValue) throws(ScriptFault) -> Double {
+  public func number(of value: ScriptValue) throws(ScriptError) -> Double {
     switch value {
     case .number(let number): return number
     case .undefined, .absent: return .nan
@@ -41,20 +41,21 @@ extension Realm {
   }
 
   /// Converts a value to an integer by truncation; NaN becomes 0.
-  func integer(of value: ScriptValue) throws(ScriptFault) -> Double {
+  func integer(of value: ScriptValue) throws(ScriptError) -> Double {
     let number = try number(of: value)
     return number.isNaN ? 0 : number.rounded(.towardZero)
   }
 
   /// Converts an argument to an index clamped to `0...count`. Negative values count from the end.
-  func place(of value: ScriptValue, in count: Int, default missing: Int) throws(ScriptFault) -> Int
+  func clampedIndex(of value: ScriptValue, in count: Int, default missing: Int) throws(ScriptError)
+    -> Int
   {
     if case .undefined = value { return missing }
     let number = try integer(of: value)
     return number < 0 ? Int(max(0, Double(count) + number)) : Int(min(number, Double(count)))
   }
 
-  func int32(of value: ScriptValue) throws(ScriptFault) -> Int32 {
+  func int32(of value: ScriptValue) throws(ScriptError) -> Int32 {
     Self.int32(try number(of: value))
   }
 
@@ -67,11 +68,11 @@ extension Realm {
   }
 
   /// Converts a value as `String(value)` does.
-  public func text(of value: ScriptValue) throws(ScriptFault) -> String {
+  public func text(of value: ScriptValue) throws(ScriptError) -> String {
     switch value {
     case .string(let text): return text
     case .sharedString(let shared):
-      try take(bytes: shared.sizeBytes)
+      try charge(bytes: shared.sizeBytes)
       return shared.text
     case .number(let number): return NumberText.text(of: number)
     case .undefined, .absent: return "undefined"
@@ -85,7 +86,7 @@ extension Realm {
     }
   }
 
-  func object(from value: ScriptValue) throws(ScriptFault) -> ScriptObject {
+  func object(from value: ScriptValue) throws(ScriptError) -> ScriptObject {
     switch value {
     case .object(let object): return object
     case .undefined, .null, .absent:

@@ -1,22 +1,22 @@
 extension Realm {
   /// The object that a call of a generator function returns.
-  func generatorObject(_ body: Resumable, _ scope: Scope, isAsynchronous: Bool) throws(ScriptFault)
+  func generatorObject(_ body: Resumable, _ scope: Scope, isAsynchronous: Bool) throws(ScriptError)
     -> ScriptValue
   {
-    try take(bytes: 320)
+    try charge(bytes: 320)
     let generator = Generator(body, scope)
-    let iterator = ScriptIterator(over: nil) { () throws(ScriptFault) in
+    let iterator = ScriptIterator(over: nil) { () throws(ScriptError) in
       let (value, isDone) = try generator.resume(.next, .undefined)
       return isDone ? nil : value
     }
-    iterator.close = { () throws(ScriptFault) in _ = try generator.resume(.finish, .undefined) }
+    iterator.close = { () throws(ScriptError) in _ = try generator.resume(.finish, .undefined) }
     (iterator.generator, iterator.isAsynchronous) = (generator, isAsynchronous)
     return .object(object(.iterator(iterator), .generator))
   }
 
   func addGeneratorMethods(to prototype: ScriptObject) {
     func method(_ request: Generator.Request) -> NativeFunction {
-      { call throws(ScriptFault) in
+      { call throws(ScriptError) in
         guard case .iterator(let iterator)? = call.this.object?.content,
           let generator = iterator.generator
         else { throw call.realm.typeError("generator method called on incompatible receiver") }
@@ -31,7 +31,7 @@ extension Realm {
   }
 
   /// A lazy iterator over any iterable value.
-  func iterator(of subject: ScriptValue) throws(ScriptFault) -> ScriptIterator {
+  func iterator(of subject: ScriptValue) throws(ScriptError) -> ScriptIterator {
     switch subject.object?.content {
     case .iterator(let iterator)?: return iterator
     case .host(let host)?:
@@ -39,41 +39,41 @@ extension Realm {
     default: break
     }
     var method = ScriptValue.undefined
-    if !subject.isNothing { method = try get(subject, iteratorSymbol) }
-    if method.isNothing, case .object = subject { method = try get(subject, asyncIteratorSymbol) }
+    if !subject.isNullish { method = try get(subject, iteratorSymbol) }
+    if method.isNullish, case .object = subject { method = try get(subject, asyncIteratorSymbol) }
     guard method.object?.isCallable == true else {
       throw typeError("\(shownForLoop(subject)) is not iterable")
     }
     let source = try call(method, this: subject, [])
     if case .iterator(let native)? = source.object?.content { return native }
     let next = try get(source, "next")
-    let iterator = ScriptIterator(over: source.object) { [unowned self] () throws(ScriptFault) in
+    let iterator = ScriptIterator(over: source.object) { [unowned self] () throws(ScriptError) in
       try step()
       let result = try settled(try call(next, this: source, []))
       guard case .object = result else {
         throw typeError("Iterator result \(try inspected(result)) is not an object")
       }
-      return try get(result, "done").isTrue ? nil : try get(result, "value")
+      return try get(result, "done").isTruthy ? nil : try get(result, "value")
     }
-    iterator.close = { [unowned self] () throws(ScriptFault) in
+    iterator.close = { [unowned self] () throws(ScriptError) in
       let close = try get(source, "return")
-      if !close.isNothing { _ = try call(close, this: source, []) }
+      if !close.isNullish { _ = try call(close, this: source, []) }
     }
     return iterator
   }
 
   /// Closes an iterator when a loop exits early, so that its `finally` blocks run.
-  func close(_ iterator: ScriptIterator) throws(ScriptFault) {
+  func close(_ iterator: ScriptIterator) throws(ScriptError) {
     let saved = (returned, thrown)
     try iterator.close?()
     (returned, thrown) = saved
   }
 
   /// Runs a loop's body, and closes the iterator if the body throws.
-  func closing<Result>(_ iterator: ScriptIterator, _ body: () throws(ScriptFault) -> Result)
-    throws(ScriptFault) -> Result
+  func closing<Result>(_ iterator: ScriptIterator, _ body: () throws(ScriptError) -> Result)
+    throws(ScriptError) -> Result
   {
-    do throws(ScriptFault) { return try body() } catch {
+    do throws(ScriptError) { return try body() } catch {
       if case .thrown = error { try close(iterator) }
       throw error
     }

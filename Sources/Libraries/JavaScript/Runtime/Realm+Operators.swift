@@ -2,11 +2,11 @@ import EngineAPI
 
 /// The general implementations of binary operators, for operands that are not both numbers.
 extension Realm {
-  func add(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  func add(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptError) -> ScriptValue {
     if case .number(let x) = a, case .number(let y) = b { return .number(x + y) }
     // Converts an operand of `+`. When concatenated with a string, a host number keeps the digits
     // that a double would lose.
-    func operand(_ value: ScriptValue, beside other: ScriptValue) throws(ScriptFault) -> ScriptValue
+    func operand(_ value: ScriptValue, beside other: ScriptValue) throws(ScriptError) -> ScriptValue
     {
       guard let object = value.object else { return value }
       let isText = object.host != nil && ScriptString(other) != nil
@@ -18,12 +18,12 @@ extension Realm {
     return try arithmetic(.plus, left, right)
   }
 
-  func checkTextLength(_ count: Int) throws(ScriptFault) {
+  func checkTextLength(_ count: Int) throws(ScriptError) {
     if count > Self.textLengthMax { throw rangeError("Invalid string length") }
-    try take(bytes: count)
+    try charge(bytes: count)
   }
 
-  func arithmetic(_ sign: ScriptSign, _ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault)
+  func arithmetic(_ sign: Punctuator, _ a: ScriptValue, _ b: ScriptValue) throws(ScriptError)
     -> ScriptValue
   {
     let left = try numeric(a)
@@ -36,14 +36,14 @@ extension Realm {
     }
   }
 
-  private func numeric(_ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  private func numeric(_ value: ScriptValue) throws(ScriptError) -> ScriptValue {
     let primitive = try primitive(of: value, prefers: .number)
     if case .bigInteger = primitive { return primitive }
     return .number(try number(of: primitive))
   }
 
   @inline(__always)
-  static func apply(_ sign: ScriptSign, _ x: Double, _ y: Double) -> Double {
+  static func apply(_ sign: Punctuator, _ x: Double, _ y: Double) -> Double {
     switch sign {
     case .plus: x + y
     case .minus: x - y
@@ -74,11 +74,11 @@ extension Realm {
     return Math.pow(x, y)
   }
 
-  private func apply(_ sign: ScriptSign, _ x: BigDecimal, _ y: BigDecimal) throws(ScriptFault)
+  private func apply(_ sign: Punctuator, _ x: BigDecimal, _ y: BigDecimal) throws(ScriptError)
     -> ScriptValue
   {
     func result(_ value: BigDecimal) -> ScriptValue { .bigInteger(BigInteger(value)) }
-    try take(bytes: (x.digits.count + y.digits.count) * 4)
+    try charge(bytes: (x.digits.count + y.digits.count) * 4)
     switch sign {
     case .plus: return result(x + y)
     case .minus: return result(x - y)
@@ -108,7 +108,7 @@ extension Realm {
   }
 
   /// Multiplies in pieces, so that the budget is polled on the way.
-  private func product(_ x: BigDecimal, _ y: BigDecimal) throws(ScriptFault) -> BigDecimal {
+  private func product(_ x: BigDecimal, _ y: BigDecimal) throws(ScriptError) -> BigDecimal {
     guard x.leadingDecimalPosition + y.leadingDecimalPosition <= Self.bigIntegerDigitCountMax else {
       throw rangeError("Maximum BigInt size exceeded")
     }
@@ -116,7 +116,7 @@ extension Realm {
     guard x.digits.count > pieceCount else { return x * y }
     var sum = BigDecimal.zero
     for start in stride(from: 0, to: x.digits.count, by: pieceCount) {
-      try take(bytes: StatementBudget.batchSizeBytes)
+      try charge(bytes: StatementBudget.batchSizeBytes)
       var piece = x
       piece.digits = Array(x.digits[start...].prefix(pieceCount))
       piece.weight -= start
@@ -126,7 +126,7 @@ extension Realm {
     return sum
   }
 
-  private func bits(_ sign: ScriptSign, _ a: Int64, _ b: Int64) throws(ScriptFault) -> ScriptValue {
+  private func bits(_ sign: Punctuator, _ a: Int64, _ b: Int64) throws(ScriptError) -> ScriptValue {
     let value: Int64
     switch sign {
     case .bitAnd: value = a & b
@@ -144,7 +144,7 @@ extension Realm {
   // Comparison operators.
 
   /// Evaluates `<`, `<=`, `>` and `>=`.
-  func compare(_ sign: ScriptSign, _ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> Bool {
+  func compare(_ sign: Punctuator, _ a: ScriptValue, _ b: ScriptValue) throws(ScriptError) -> Bool {
     let left = try primitive(of: a, prefers: .number)
     let right = try primitive(of: b, prefers: .number)
     if case .string(let x) = left, case .string(let y) = right {
@@ -157,13 +157,13 @@ extension Realm {
     return Self.holds(sign, try real(left), try real(right))
   }
 
-  private func real(_ value: ScriptValue) throws(ScriptFault) -> Double {
+  private func real(_ value: ScriptValue) throws(ScriptError) -> Double {
     if case .bigInteger(let number) = value { return number.value.double }
     return try number(of: value)
   }
 
   @inline(__always)
-  static func holds(_ sign: ScriptSign, _ x: Double, _ y: Double) -> Bool {
+  static func holds(_ sign: Punctuator, _ x: Double, _ y: Double) -> Bool {
     switch sign {
     case .less: x < y
     case .greater: x > y
@@ -180,13 +180,13 @@ extension Realm {
   }
 
   /// Evaluates loose equality (`==`).
-  func isEqual(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptFault) -> Bool {
+  func isEqual(_ a: ScriptValue, _ b: ScriptValue) throws(ScriptError) -> Bool {
     switch (a, b) {
     case (.number, .number), (.string, .string), (.boolean, .boolean), (.object, .object),
       (.symbol, .symbol), (.bigInteger, .bigInteger), (.sharedString, .sharedString),
       (.sharedString, .string), (.string, .sharedString):
       return a === b
-    case _ where a.isNothing || b.isNothing: return a.isNothing && b.isNothing
+    case _ where a.isNullish || b.isNullish: return a.isNullish && b.isNullish
     case (.object, _): return try isEqual(try primitive(of: a, prefers: .none), b)
     case (_, .object): return try isEqual(a, try primitive(of: b, prefers: .none))
     case (.symbol, _), (_, .symbol): return false
@@ -194,7 +194,7 @@ extension Realm {
     }
   }
 
-  func isInstance(_ value: ScriptValue, of type: ScriptValue) throws(ScriptFault) -> Bool {
+  func isInstance(_ value: ScriptValue, of type: ScriptValue) throws(ScriptError) -> Bool {
     guard case .object(let constructor) = type, constructor.isCallable else {
       throw typeError("Right-hand side of 'instanceof' is not callable")
     }

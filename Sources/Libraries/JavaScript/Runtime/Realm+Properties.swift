@@ -1,7 +1,7 @@
 /// Property reads.
 extension Realm {
   /// Evaluates `base.name`.
-  public func get(_ base: ScriptValue, _ name: String) throws(ScriptFault) -> ScriptValue {
+  public func get(_ base: ScriptValue, _ name: String) throws(ScriptError) -> ScriptValue {
     switch base {
     case .object(let object): return try get(object, name, for: base)
     case .string, .sharedString:
@@ -10,16 +10,16 @@ extension Realm {
       if let index = PropertyKey.index(of: name) { return text.character(at: index) }
       return try get(prototype(.string), name, for: base)
     case .undefined, .null, .absent:
-      throw typeError("Cannot read properties of \(Self.nothing(base)) (reading '\(name)')")
+      throw typeError("Cannot read properties of \(Self.nullishName(base)) (reading '\(name)')")
     default: return try get(try prototype(of: base), name, for: base)
     }
   }
 
-  static func nothing(_ value: ScriptValue) -> String {
+  static func nullishName(_ value: ScriptValue) -> String {
     if case .null = value { "null" } else { "undefined" }
   }
 
-  func prototype(of value: ScriptValue) throws(ScriptFault) -> ScriptObject {
+  func prototype(of value: ScriptValue) throws(ScriptError) -> ScriptObject {
     switch value {
     case .object(let object): object.prototype ?? objectPrototype
     case .string, .sharedString: prototype(.string)
@@ -34,20 +34,20 @@ extension Realm {
 
   /// Looks up a property along the prototype chain. A getter is called with `receiver` as `this`.
   public func get(_ object: ScriptObject, _ name: String, for receiver: ScriptValue? = nil)
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     var holder = object
     while true {
-      if let place = holder.keys.place(of: name) {
-        let value = holder.values[place]
+      if let slot = holder.keys.slot(of: name) {
+        let value = holder.values[slot]
         if case .absent = value {
-        } else if !holder.keys.flags[place].contains(.isAccessor) {
+        } else if !holder.keys.flags[slot].contains(.isAccessor) {
           return value
         } else {
           return try callGetter(value, receiver ?? .object(object))
         }
       }
-      if let value = special(holder, name) { return value }
+      if let value = virtualProperty(holder, name) { return value }
       guard let next = holder.prototype else { break }
       holder = next
     }
@@ -57,7 +57,7 @@ extension Realm {
     return .undefined
   }
 
-  private func callGetter(_ value: ScriptValue, _ receiver: ScriptValue) throws(ScriptFault)
+  private func callGetter(_ value: ScriptValue, _ receiver: ScriptValue) throws(ScriptError)
     -> ScriptValue
   {
     guard case .object(let pair) = value, case .accessor(let accessor) = pair.content,
@@ -67,7 +67,7 @@ extension Realm {
   }
 
   /// Reads a virtual property that is not in the key list, such as an array's `length`.
-  func special(_ object: ScriptObject, _ name: String) -> ScriptValue? {
+  func virtualProperty(_ object: ScriptObject, _ name: String) -> ScriptValue? {
     switch object.content {
     case .array:
       if name == "length" { return .number(Double(object.elements.count)) }
@@ -82,8 +82,8 @@ extension Realm {
       case "length": return .number(Double(function.parameterCount))
       case "prototype" where function.isConstructor:
         let prototype = ScriptObject(keys: noKeys, prototype: objectPrototype)
-        prototype.defineHidden("constructor", .object(object))
-        object.defineHidden("prototype", .object(prototype))
+        prototype.defineNonEnumerable("constructor", .object(object))
+        object.defineNonEnumerable("prototype", .object(prototype))
         return .object(prototype)
       default: return nil
       }
@@ -98,7 +98,7 @@ extension Realm {
   }
 
   /// Evaluates `base[key]`.
-  public func get(_ base: ScriptValue, key: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  public func get(_ base: ScriptValue, key: ScriptValue) throws(ScriptError) -> ScriptValue {
     if case .number(let number) = key, let index = Self.index(of: number) {
       if case .object(let object) = base, index < object.elements.count {
         let element = object.elements[index]
@@ -106,9 +106,9 @@ extension Realm {
       }
       if let text = ScriptString(base) { return text.character(at: index) }
     }
-    if base.isNothing {
+    if base.isNullish {
       let name = try text(of: key)
-      throw typeError("Cannot read properties of \(Self.nothing(base)) (reading '\(name)')")
+      throw typeError("Cannot read properties of \(Self.nullishName(base)) (reading '\(name)')")
     }
     switch try propertyKey(key) {
     case .name(let name): return try get(base, name)
@@ -116,7 +116,7 @@ extension Realm {
     }
   }
 
-  func get(_ base: ScriptValue, _ symbol: ScriptSymbol) throws(ScriptFault) -> ScriptValue {
+  func get(_ base: ScriptValue, _ symbol: ScriptSymbol) throws(ScriptError) -> ScriptValue {
     var holder: ScriptObject? = base.object
     if holder == nil { holder = try prototype(of: base) }
     while let object = holder {
@@ -137,7 +137,7 @@ extension Realm {
   }
 
   /// Converts a value to a property key (ECMAScript's ToPropertyKey).
-  public func propertyKey(_ value: ScriptValue) throws(ScriptFault) -> PropertyKey {
+  public func propertyKey(_ value: ScriptValue) throws(ScriptError) -> PropertyKey {
     switch value {
     case .string(let name): return .name(name)
     case .symbol(let symbol): return .symbol(symbol)
@@ -149,7 +149,7 @@ extension Realm {
   }
 
   /// Whether an object or its prototypes have a property.
-  func has(_ object: ScriptObject, _ key: PropertyKey) throws(ScriptFault) -> Bool {
+  func has(_ object: ScriptObject, _ key: PropertyKey) throws(ScriptError) -> Bool {
     var holder: ScriptObject? = object
     while let current = holder {
       if hasOwn(current, key) { return true }
@@ -162,6 +162,6 @@ extension Realm {
   func hasOwn(_ object: ScriptObject, _ key: PropertyKey) -> Bool {
     if object.stored(key) != nil { return true }
     guard case .name(let name) = key else { return false }
-    return special(object, name) != nil
+    return virtualProperty(object, name) != nil
   }
 }

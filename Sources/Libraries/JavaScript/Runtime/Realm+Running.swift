@@ -11,7 +11,7 @@ extension Realm {
       (thrown, returned, completion) = (.undefined, .undefined, .undefined)
       dropJobs()
     }
-    do throws(ScriptFault) {
+    do throws(ScriptError) {
       let value = try settled(try evaluate(text))
       try runJobs()
       if let reason = takeRejection() { throw throwing(reason) }
@@ -28,22 +28,22 @@ extension Realm {
   public var hasReused: Bool { reuse != nil }
 
   /// Runs a script from within another one, as `load()` does.
-  public func evaluate(_ text: [UInt8]) throws(ScriptFault) -> ScriptValue {
+  public func evaluate(_ text: [UInt8]) throws(ScriptError) -> ScriptValue {
     let number = textCount
     textCount &+= 1
     let outer = (completion, shape)
     defer { (completion, shape) = outer }
     completion = .undefined
-    let compiled: Result<CompiledScript, ScriptParser.Fault> =
+    let compiled: Result<CompiledScript, ScriptParser.ParseError> =
       text.withUnsafeBufferPointer { text in
         let shape = literalReader.map { ScriptShape(text, $0) }
         self.shape = shape
-        if let shape, shape.isWhole, let known = scripts[shape.bytes] {
-          reuse = ScriptReuse(script: known, textNumber: number, dataRanges: shape.dataRanges)
+        if let shape, shape.isComplete, let known = scripts[shape.bytes] {
+          reuse = ScriptReuse(script: known, textNumber: number, literalRanges: shape.literalRanges)
           isStrict = false
           return .success(known)
         }
-        do throws(ScriptParser.Fault) { return .success(try compile(text, number)) } catch {
+        do throws(ScriptParser.ParseError) { return .success(try compile(text, number)) } catch {
           return .failure(error)
         }
       }
@@ -53,20 +53,21 @@ extension Realm {
       _ = try script.run(scope)
       scope.releaseOwnFunctions()
       return completion
-    case .failure(let fault):
-      place = ScriptPlace(textNumber: number, offset: Int32(clamping: fault.range.lowerBound))
-      if fault.isTooDeep { throw rangeError(fault.message) }
-      throw syntaxError(fault.message)
+    case .failure(let scriptError):
+      position = ScriptPosition(
+        textNumber: number, offset: Int32(clamping: scriptError.range.lowerBound))
+      if scriptError.isTooDeep { throw rangeError(scriptError.message) }
+      throw syntaxError(scriptError.message)
     }
   }
 
   private func compile(_ text: UnsafeBufferPointer<UInt8>, _ number: Int32)
-    throws(ScriptParser.Fault) -> CompiledScript
+    throws(ScriptParser.ParseError) -> CompiledScript
   {
     // Parse with half the stack, because running a nesting level may need as much as parsing it.
     let meter = StackMeter(sizeBytes: stackSizeBytes / 2)
     var parser = ScriptParser(text, stack: meter, literalReader, shape)
-    var block = try parser.parseObjectAlone()
+    var block = try parser.parseBareObject()
     if block == nil {
       parser = ScriptParser(text, stack: meter, literalReader, shape)
       block = try parser.parseScript()
@@ -78,12 +79,12 @@ extension Realm {
       { true } else { false }
     // Only scripts without declarations or functions can be reused for other source text.
     let isPlain = parser.functionCount == 0 && script.statements.allSatisfy(\.isExpression)
-    let places = isPlain ? shape?.dataRanges ?? [] : []
-    let compiler = Compiler(self, text, textNumber: number, stack: meter, dataRanges: places)
+    let ranges = isPlain ? shape?.literalRanges ?? [] : []
+    let compiler = Compiler(self, text, textNumber: number, stack: meter, literalRanges: ranges)
     let (run, slotCount) = try compiler.script(script)
     let made = CompiledScript(
-      run: run, slotCount: slotCount, textNumber: number, dataRanges: places)
-    if let shape, shape.isWhole, !places.isEmpty, compiler.usedData.count == places.count {
+      run: run, slotCount: slotCount, textNumber: number, literalRanges: ranges)
+    if let shape, shape.isComplete, !ranges.isEmpty, compiler.usedLiterals.count == ranges.count {
       if scripts.count == Self.scriptCountMax { scripts = [:] }
       scripts[shape.bytes] = made
     }
@@ -91,13 +92,13 @@ extension Realm {
   }
 
   /// Converts an exception raised outside ``run(_:)`` to an engine error.
-  public func uncaught(_ fault: ScriptFault) -> EngineError {
-    engineError(fault, textNumber: ScriptPlace.nowhere.textNumber)
+  public func uncaught(_ scriptError: ScriptError) -> EngineError {
+    engineError(scriptError, textNumber: ScriptPosition.unknown.textNumber)
   }
 
   /// Converts a script error to the engine error that the workbench displays.
-  private func engineError(_ fault: ScriptFault, textNumber: Int32) -> EngineError {
-    if case .ended(let error) = fault { return error }
+  private func engineError(_ scriptError: ScriptError, textNumber: Int32) -> EngineError {
+    if case .aborted(let error) = scriptError { return error }
     let value = thrown
     guard case .object(let object) = value, case .error(let origin) = object.content else {
       let text = (try? line(of: [value])) ?? "an object"
@@ -108,33 +109,34 @@ extension Realm {
     var error =
       origin.error ?? EngineError(name, name == "SyntaxError" ? .syntax : .usage, message)
     if !message.isEmpty { error.message = message }
-    if error.span == nil, textNumber >= 0, let offset = offset(of: origin.place, in: textNumber) {
+    if error.span == nil, textNumber >= 0, let offset = offset(of: origin.position, in: textNumber)
+    {
       error.span = SourceSpan(offset..<offset + 1)
     }
     return error
   }
 
   /// The offset of a position in the given script's text; nil if it belongs to another script.
-  private func offset(of place: ScriptPlace, in textNumber: Int32) -> Int? {
-    if place.textNumber == textNumber { return Int(place.offset) }
-    guard let reuse, reuse.textNumber == textNumber, reuse.script.textNumber == place.textNumber
+  private func offset(of position: ScriptPosition, in textNumber: Int32) -> Int? {
+    if position.textNumber == textNumber { return Int(position.offset) }
+    guard let reuse, reuse.textNumber == textNumber, reuse.script.textNumber == position.textNumber
     else { return nil }
-    return reuse.offset(of: Int(place.offset))
+    return reuse.offset(of: Int(position.offset))
   }
 
   /// Raises a host function's failure as an exception that scripts can catch. An interrupt cannot
   /// be caught.
-  public func throwing(_ error: EngineError, named name: String) -> ScriptFault {
-    if error.category == .interrupted { return .ended(error) }
+  public func throwing(_ error: EngineError, named name: String) -> ScriptError {
+    if error.category == .interrupted { return .aborted(error) }
     return throwing(.object(self.error(name, error.message, origin: error)))
   }
 }
 
 extension ScriptParser {
   /// Parses a script that is a single object literal, such as `{a: 1}` at a prompt; otherwise nil.
-  fileprivate mutating func parseObjectAlone() throws(Fault) -> Block? {
-    guard isSign(.openBrace) else { return nil }
-    do throws(Fault) {
+  fileprivate mutating func parseBareObject() throws(ParseError) -> Block? {
+    guard isPunctuator(.openBrace) else { return nil }
+    do throws(ParseError) {
       let start = token.range.lowerBound
       let value = try parseExpression()
       _ = skip(.semicolon)

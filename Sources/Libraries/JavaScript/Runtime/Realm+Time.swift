@@ -20,7 +20,7 @@ extension Realm {
     return elapsed
   }
 
-  public func sleep(milliseconds: Double) throws(ScriptFault) {
+  public func sleep(milliseconds: Double) throws(ScriptError) {
     // As in Node.js, a delay beyond 32 bits counts as 1.
     let delay = milliseconds >= 0 && milliseconds <= 2_147_483_647 ? Int64(milliseconds) : 1
     guard let start = readElapsed() else {

@@ -51,12 +51,12 @@ public final class Realm {
   /// The completion value: that of the last statement that produced one.
   var completion = ScriptValue.undefined
   /// The source position being executed, for error messages.
-  var place = ScriptPlace.nowhere
+  var position = ScriptPosition.unknown
   var textCount: Int32 = 0
 
   private var stepCount = 0
   /// The bytes allocated since the last poll.
-  var takenBytes = 0
+  var chargedBytes = 0
 
   var globals: [String: Variable] = [:]
   /// The cache of compiled scripts, keyed by shape.
@@ -70,7 +70,7 @@ public final class Realm {
   /// Parses constant literals directly into the host's own representation.
   public var literalReader: (any LiteralReader)?
   /// Creates a host-defined global on first use; returns nil for an unknown name.
-  public var makeGlobal: ((String) throws(ScriptFault) -> ScriptValue?)?
+  public var makeGlobal: ((String) throws(ScriptError) -> ScriptValue?)?
   /// The names of the host-defined globals, for completion and hints.
   public var hostNames: [String] = []
   /// The output written since the last call of `takeOutput()`.
@@ -137,16 +137,16 @@ public final class Realm {
 
   /// Counts one loop iteration or call, and periodically polls the budget.
   @inline(__always)
-  func step() throws(ScriptFault) {
+  func step() throws(ScriptError) {
     stepCount &+= 1
-    if stepCount & (Self.pollStepCount - 1) == 0 { try poll(taking: takenBytes) }
+    if stepCount & (Self.pollStepCount - 1) == 0 { try poll(taking: chargedBytes) }
   }
 
   /// Calls a built-in function. Its running time can grow with its arguments, so every call checks
   /// for an interrupt, and a returned string is charged to the memory budget.
   @inline(__always)
-  func run(native: NativeFunction, _ call: Invocation) throws(ScriptFault) -> ScriptValue {
-    if budget.interrupt.isSet { try poll(taking: takenBytes) }
+  func run(native: NativeFunction, _ call: Invocation) throws(ScriptError) -> ScriptValue {
+    if budget.interrupt.isSet { try poll(taking: chargedBytes) }
     try checkDepth()
     let result = try native(call)
     if case .string(let text) = result { try checkTextLength(text.utf8.count) }
@@ -155,24 +155,24 @@ public final class Realm {
 
   /// Charges for elements that are about to be appended. A full array doubles its capacity.
   @inline(__always)
-  func makeRoom(for count: Int, in elements: [ScriptValue]) throws(ScriptFault) {
+  func makeRoom(for count: Int, in elements: [ScriptValue]) throws(ScriptError) {
     try makeRoom(for: count, in: ElementList(elements))
   }
 
   @inline(__always)
-  func makeRoom(for count: Int, in elements: ElementList) throws(ScriptFault) {
+  func makeRoom(for count: Int, in elements: ElementList) throws(ScriptError) {
     let needed = elements.count + count
-    try take(bytes: 24 * (needed > elements.capacity ? 2 * needed : count))
+    try charge(bytes: 24 * (needed > elements.capacity ? 2 * needed : count))
   }
 
   /// Appends to a string that is being built.
-  func append(_ piece: String, to text: inout String) throws(ScriptFault) {
+  func append(_ piece: String, to text: inout String) throws(ScriptError) {
     try checkGrowth(from: text.utf8.count, by: piece.utf8.count)
     text += piece
   }
 
   /// Checks that a string that is being built may grow.
-  func checkGrowth(from count: Int, by added: Int) throws(ScriptFault) {
+  func checkGrowth(from count: Int, by added: Int) throws(ScriptError) {
     try step()
     // Growing a string may copy all of it, so check its length at every MiB boundary.
     if count >> 20 != (count + added) >> 20 { try checkTextLength(count + added) }
@@ -180,21 +180,21 @@ public final class Realm {
 
   /// Charges an upcoming allocation to the memory budget.
   @inline(__always)
-  public func take(bytes count: Int) throws(ScriptFault) {
-    takenBytes &+= count
-    if takenBytes >= StatementBudget.batchSizeBytes { try poll(taking: takenBytes) }
+  public func charge(bytes count: Int) throws(ScriptError) {
+    chargedBytes &+= count
+    if chargedBytes >= StatementBudget.batchSizeBytes { try poll(taking: chargedBytes) }
   }
 
-  func poll(taking sizeBytes: Int) throws(ScriptFault) {
-    takenBytes = 0
+  func poll(taking sizeBytes: Int) throws(ScriptError) {
+    chargedBytes = 0
     guard let stop = budget.poll(taking: sizeBytes) else { return }
     switch stop {
     case .interrupted(.statementTimeout):
-      throw .ended(
+      throw .aborted(
         EngineError("MaxTimeMSExpired", .interrupted, "operation exceeded time limit"))
-    case .interrupted: throw .ended(.interrupted())
+    case .interrupted: throw .aborted(.interrupted())
     case .memory(let wanted, let free):
-      throw .ended(
+      throw .aborted(
         EngineError(
           "ExceededMemoryLimit", .limit,
           "the script needs more memory than is available (\(wanted) bytes requested, \(free) free)"
@@ -204,13 +204,13 @@ public final class Realm {
 
   /// Guards against stack overflow. Call it before every recursion.
   @inline(__always)
-  public func checkDepth() throws(ScriptFault) {
+  public func checkDepth() throws(ScriptError) {
     if stack.isExhausted { throw rangeError("Maximum call stack size exceeded") }
   }
 
   // Global variables.
 
-  func variable(_ name: String) throws(ScriptFault) -> Variable? {
+  func variable(_ name: String) throws(ScriptError) -> Variable? {
     if let known = globals[name] { return known }
     var value = try makeGlobal?(name)
     if value == nil { value = standardGlobal(name) }
@@ -226,18 +226,18 @@ public final class Realm {
   }
 
   /// The value of a global variable; nil if it is not defined.
-  public func global(_ name: String) throws(ScriptFault) -> ScriptValue? {
+  public func global(_ name: String) throws(ScriptError) -> ScriptValue? {
     try variable(name)?.value
   }
 
   /// The globals that scripts have declared or assigned, sorted by name.
-  public var ownVariables: [(name: String, value: ScriptValue)] {
+  public var userVariables: [(name: String, value: ScriptValue)] {
     globals.filter { $0.value.textNumber >= 0 }.sorted { $0.key < $1.key }
       .map { ($0.key, $0.value.value) }
   }
 
   /// Sets a global as if a script had declared it.
-  public func setOwnVariable(_ name: String, _ value: ScriptValue) {
+  public func setUserVariable(_ name: String, _ value: ScriptValue) {
     setGlobal(name, value)
     globals[name]?.textNumber = 0
   }
@@ -245,8 +245,8 @@ public final class Realm {
   // Script output.
 
   /// Appends a line to the script's output.
-  public func write(line: String) throws(ScriptFault) {
-    try take(bytes: line.utf8.count + 1)
+  public func write(line: String) throws(ScriptError) {
+    try charge(bytes: line.utf8.count + 1)
     output += line
     output += "\n"
   }

@@ -11,7 +11,7 @@ final class Scope {
   private(set) var parent: Scope?
   unowned(unsafe) let realm: Realm
   /// The number of closures and child scopes that reference this scope.
-  var holderCount = 0
+  var referenceCount = 0
 
   init(count: Int, parent: Scope?, realm: Realm) {
     self.count = count
@@ -19,12 +19,12 @@ final class Scope {
     self.realm = realm
     values = .allocate(capacity: count)
     values.initialize(repeating: .undefined, count: count)
-    parent?.holderCount += 1
+    parent?.referenceCount += 1
   }
 
   deinit {
     if holdsObjects { Release.children(of: self) }
-    parent?.holderCount -= 1
+    parent?.referenceCount -= 1
     values.deinitialize(count: count)
     values.deallocate()
   }
@@ -37,7 +37,7 @@ final class Scope {
 
   /// Detaches and returns the parent scope. Used only during deallocation.
   func takeParent() -> Scope? {
-    parent?.holderCount -= 1
+    parent?.referenceCount -= 1
     defer { parent = nil }
     return parent
   }
@@ -59,10 +59,10 @@ final class Scope {
   /// Breaks reference cycles at the end of a call, by clearing closures that only this scope
   /// references, provided that nothing else references the scope.
   func releaseOwnFunctions() {
-    guard holderCount > 0 else { return }
+    guard referenceCount > 0 else { return }
     var ownCount = 0
     for index in 0..<count where isOwnFunction(index) { ownCount += 1 }
-    guard ownCount == holderCount else { return }
+    guard ownCount == referenceCount else { return }
     for index in 0..<count where isOwnFunction(index) { values[index] = .undefined }
   }
 

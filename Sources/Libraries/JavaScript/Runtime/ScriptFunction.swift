@@ -1,5 +1,5 @@
 /// The Swift implementation of a built-in or host function.
-public typealias NativeFunction = (Invocation) throws(ScriptFault) -> ScriptValue
+public typealias NativeFunction = (Invocation) throws(ScriptError) -> ScriptValue
 
 /// The receiver and arguments of a call to a native function.
 public struct Invocation {
@@ -22,7 +22,7 @@ public struct Invocation {
   public subscript(index: Int) -> ScriptValue {
     guard index < arguments.count else { return .undefined }
     guard case .sharedString(let text) = arguments[index] else { return arguments[index].present }
-    realm.takenBytes &+= text.sizeBytes
+    realm.chargedBytes &+= text.sizeBytes
     return .string(text.text)
   }
 
@@ -63,14 +63,14 @@ public final class ScriptFunction {
     self.kind = kind
     self.scope = scope
     self.isConstructor = isConstructor
-    scope?.holderCount += 1
+    scope?.referenceCount += 1
   }
 
-  deinit { scope?.holderCount -= 1 }
+  deinit { scope?.referenceCount -= 1 }
 
   /// Whether the function can be recreated from its source text alone, because it captures no
   /// variables.
-  public var isAlone: Bool {
+  public var isSelfContained: Bool {
     guard case .script(let code) = kind, scope?.parent == nil, scope?.count == 1 else {
       return false
     }
@@ -81,7 +81,7 @@ public final class ScriptFunction {
 
   /// Detaches and returns the captured scope. Used only during deallocation.
   func takeScope() -> Scope? {
-    scope?.holderCount -= 1
+    scope?.referenceCount -= 1
     defer { scope = nil }
     return scope
   }
@@ -97,9 +97,9 @@ struct SpecialSlots {
 
 /// The compiled code of a script-defined function.
 final class FunctionCode {
-  typealias Evaluation = (Scope) throws(ScriptFault) -> ScriptValue
-  typealias Execution = (Scope) throws(ScriptFault) -> Completion
-  typealias Preparation = (Scope, [ScriptValue]) throws(ScriptFault) -> Void
+  typealias Evaluation = (Scope) throws(ScriptError) -> ScriptValue
+  typealias Execution = (Scope) throws(ScriptError) -> Completion
+  typealias Prologue = (Scope, [ScriptValue]) throws(ScriptError) -> Void
 
   enum Body {
     /// An arrow function's expression body, as in `x => x + 1`.
@@ -118,7 +118,7 @@ final class FunctionCode {
   /// `this`.
   let plainCount: Int
   /// Binds the remaining parameters from the argument list; nil if all parameters are simple.
-  let prepare: Preparation?
+  let prologue: Prologue?
   let slots: SpecialSlots
   let body: Body
   let hasFunctions: Bool
@@ -128,7 +128,7 @@ final class FunctionCode {
   let takesPlainArguments: Bool
 
   init(
-    _ syntax: FunctionSyntax, slotCount: Int, plainCount: Int, prepare: Preparation?,
+    _ syntax: FunctionSyntax, slotCount: Int, plainCount: Int, prologue: Prologue?,
     slots: SpecialSlots, body: Body, source: String
   ) {
     name = syntax.name
@@ -140,14 +140,14 @@ final class FunctionCode {
       ?? syntax.parameters.count
     self.slotCount = slotCount
     self.plainCount = plainCount
-    self.prepare = prepare
+    self.prologue = prologue
     self.slots = slots
     self.body = body
     hasFunctions = syntax.body.hasFunctions
     self.source = source
     let isClass = if case .constructor = syntax.form { true } else { false }
     takesPlainArguments =
-      prepare == nil && slots.callee == nil && slots.arguments == nil && !isClass
+      prologue == nil && slots.callee == nil && slots.arguments == nil && !isClass
   }
 }
 

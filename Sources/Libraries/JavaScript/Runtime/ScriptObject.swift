@@ -15,7 +15,7 @@ public final class ScriptObject {
     case wrapper(WrappedValue)
     /// A `Date`, in milliseconds since 1970. NaN is an invalid date.
     case date(Double)
-    case regularExpression(ScriptExpression)
+    case regularExpression(ScriptRegExp)
     case map(ScriptTable)
     case set(ScriptTable)
     case promise(ScriptPromise)
@@ -25,7 +25,7 @@ public final class ScriptObject {
   }
 
   /// An object's integrity level, as set by `Object.preventExtensions`, `seal` or `freeze`.
-  public enum Integrity: Comparable, Sendable { case open, fixed, sealed, frozen }
+  public enum Integrity: Comparable, Sendable { case open, nonExtensible, sealed, frozen }
 
   /// The source from which properties are materialized on first access; nil after that.
   public private(set) var deferred: (any DeferredProperties)?
@@ -55,22 +55,22 @@ public final class ScriptObject {
 
   var keys: KeyList {
     @inline(__always) get {
-      if deferred != nil { makeProperties() }
+      if deferred != nil { materialize() }
       return ownKeys
     }
     @inline(__always) set {
-      if deferred != nil { makeProperties() }
+      if deferred != nil { materialize() }
       ownKeys = newValue
     }
   }
 
   var values: [ScriptValue] {
     @inline(__always) get {
-      if deferred != nil { makeProperties() }
+      if deferred != nil { materialize() }
       return ownValues
     }
     @inline(__always) _modify {
-      if deferred != nil { makeProperties() }
+      if deferred != nil { materialize() }
       yield &ownValues
     }
   }
@@ -78,17 +78,17 @@ public final class ScriptObject {
   /// An array's elements. ``ScriptValue/absent`` marks a hole.
   public internal(set) var elements: ElementList {
     @inline(__always) get {
-      if deferred != nil { makeProperties() }
+      if deferred != nil { materialize() }
       return ownElements
     }
     @inline(__always) _modify {
-      if deferred != nil { makeProperties() }
+      if deferred != nil { materialize() }
       yield &ownElements
     }
   }
 
   @inline(never)
-  private func makeProperties() {
+  private func materialize() {
     guard let source = deferred else { return }
     deferred = nil
     source.fill(self)
@@ -121,26 +121,26 @@ public final class ScriptObject {
 
   /// An own property's stored value and flags.
   func stored(_ key: PropertyKey) -> (value: ScriptValue, flags: PropertyFlags)? {
-    guard let place = keys.place(of: key) else { return nil }
-    if case .absent = values[place] { return nil }
-    return (values[place], keys.flags[place])
+    guard let slot = keys.slot(of: key) else { return nil }
+    if case .absent = values[slot] { return nil }
+    return (values[slot], keys.flags[slot])
   }
 
   /// The value of an own data property; nil if it is missing or an accessor.
-  public func own(_ name: String) -> ScriptValue? {
-    guard let place = keys.place(of: name) else { return nil }
-    if case .absent = values[place] { return nil }
-    return keys.flags[place].contains(.isAccessor) ? nil : values[place]
+  public func ownValue(_ name: String) -> ScriptValue? {
+    guard let slot = keys.slot(of: name) else { return nil }
+    if case .absent = values[slot] { return nil }
+    return keys.flags[slot].contains(.isAccessor) ? nil : values[slot]
   }
 
   /// Defines or overwrites a property, ignoring its current flags.
   func define(_ key: PropertyKey, _ value: ScriptValue, _ flags: PropertyFlags = []) {
-    if let place = keys.place(of: key) {
-      if case .absent = values[place] {
+    if let slot = keys.slot(of: key) {
+      if case .absent = values[slot] {
       } else {
-        values[place] = value
-        if keys.flags[place] != flags {
-          keys = keys.changing { $0 == place ? flags : $1 }
+        values[slot] = value
+        if keys.flags[slot] != flags {
+          keys = keys.changing { $0 == slot ? flags : $1 }
         }
         return
       }
@@ -159,38 +159,38 @@ public final class ScriptObject {
   public func define(elements: [ScriptValue]) { self.elements = ElementList(elements) }
 
   /// Defines or overwrites a non-enumerable property.
-  public func defineHidden(_ name: String, _ value: ScriptValue) {
-    define(.name(name), value, .isHidden)
+  public func defineNonEnumerable(_ name: String, _ value: ScriptValue) {
+    define(.name(name), value, .isNonEnumerable)
   }
 
   /// - Returns: false if the property did not exist.
   func remove(_ key: PropertyKey) -> Bool {
-    guard let place = keys.place(of: key) else { return false }
-    if case .absent = values[place] { return false }
-    values[place] = .absent
+    guard let slot = keys.slot(of: key) else { return false }
+    if case .absent = values[slot] { return false }
+    values[slot] = .absent
     gapCount += 1
     guard gapCount > 8, gapCount * 2 > values.count else { return true }
-    let places = values.indices.filter { if case .absent = values[$0] { false } else { true } }
-    keys = KeyList(places.map { keys.keys[$0] }, places.map { keys.flags[$0] }, isShared: false)
-    values = places.map { values[$0] }
+    let slots = values.indices.filter { if case .absent = values[$0] { false } else { true } }
+    keys = KeyList(slots.map { keys.keys[$0] }, slots.map { keys.flags[$0] }, isShared: false)
+    values = slots.map { values[$0] }
     gapCount = 0
     return true
   }
 
   /// The slots of the existing properties in enumeration order: integer keys ascending, then other
   /// keys in insertion order.
-  func places(where isWanted: (PropertyFlags) -> Bool) -> [Int] {
+  func slots(where isWanted: (PropertyFlags) -> Bool) -> [Int] {
     var result: [Int] = []
     result.reserveCapacity(values.count)
-    for place in values.indices where isWanted(keys.flags[place]) {
-      if case .absent = values[place] { continue }
-      result.append(place)
+    for slot in values.indices where isWanted(keys.flags[slot]) {
+      if case .absent = values[slot] { continue }
+      result.append(slot)
     }
-    guard keys.hasNumbers else { return result }
-    func number(_ place: Int) -> Int? {
-      if case .name(let name) = keys.keys[place] { PropertyKey.index(of: name) } else { nil }
+    guard keys.hasIndexKeys else { return result }
+    func number(_ slot: Int) -> Int? {
+      if case .name(let name) = keys.keys[slot] { PropertyKey.index(of: name) } else { nil }
     }
-    let numbers = result.compactMap { place in number(place).map { ($0, place) } }
+    let numbers = result.compactMap { slot in number(slot).map { ($0, slot) } }
       .sorted { $0.0 < $1.0 }
     return numbers.map(\.1) + result.filter { number($0) == nil }
   }
@@ -221,23 +221,23 @@ public final class Accessor {
 /// The origin of an error object.
 public final class ErrorOrigin {
   /// The source position at which the error was created.
-  let place: ScriptPlace
+  let position: ScriptPosition
   /// The underlying host error; nil if the error originated in the script.
   public let error: EngineError?
 
-  init(place: ScriptPlace, error: EngineError? = nil) {
-    self.place = place
+  init(position: ScriptPosition, error: EngineError? = nil) {
+    self.position = position
     self.error = error
   }
 }
 
 /// A position in one of the scripts that a realm has run.
-struct ScriptPlace: Equatable {
+struct ScriptPosition: Equatable {
   var textNumber: Int32
   /// The offset in the script's text, in UTF-8 bytes.
   var offset: Int32
 
-  static let nowhere = ScriptPlace(textNumber: -1, offset: 0)
+  static let unknown = ScriptPosition(textNumber: -1, offset: 0)
 }
 
 /// The primitive value inside a wrapper object.
@@ -254,32 +254,32 @@ public protocol HostObject: AnyObject {
   /// The class name used by `Object.prototype.toString` and in error messages.
   var className: String { get }
   /// Resolves a property that neither the object nor its prototypes have, such as `db.users`.
-  func missingProperty(_ name: String, in realm: Realm) throws(ScriptFault) -> ScriptValue?
+  func missingProperty(_ name: String, in realm: Realm) throws(ScriptError) -> ScriptValue?
   /// The text that `print` shows for the object; nil to format it as an ordinary object.
-  func inspected(in realm: Realm) throws(ScriptFault) -> String?
+  func inspected(in realm: Realm) throws(ScriptError) -> String?
   /// The primitive value used by operators and key comparisons; nil for an ordinary object.
   func primitive(in realm: Realm) -> ScriptValue?
   /// A function that yields the object's successive values; nil if the object is not iterable.
-  func iterator(in realm: Realm) -> (() throws(ScriptFault) -> ScriptValue?)?
+  func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)?
   /// Whether the object can be called as a function.
   var isCallable: Bool { get }
-  func call(_ call: Invocation) throws(ScriptFault) -> ScriptValue
+  func call(_ call: Invocation) throws(ScriptError) -> ScriptValue
 }
 
 extension HostObject {
-  public func missingProperty(_ name: String, in realm: Realm) throws(ScriptFault) -> ScriptValue? {
+  public func missingProperty(_ name: String, in realm: Realm) throws(ScriptError) -> ScriptValue? {
     nil
   }
 
-  public func inspected(in realm: Realm) throws(ScriptFault) -> String? { nil }
+  public func inspected(in realm: Realm) throws(ScriptError) -> String? { nil }
 
   public func primitive(in realm: Realm) -> ScriptValue? { nil }
 
-  public func iterator(in realm: Realm) -> (() throws(ScriptFault) -> ScriptValue?)? { nil }
+  public func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)? { nil }
 
   public var isCallable: Bool { false }
 
-  public func call(_ call: Invocation) throws(ScriptFault) -> ScriptValue {
+  public func call(_ call: Invocation) throws(ScriptError) -> ScriptValue {
     throw call.realm.typeError("\(className) is not a function")
   }
 }

@@ -6,13 +6,13 @@ public final class ScriptPromise {
     case rejected(ScriptValue)
   }
 
-  typealias Reaction = (State) throws(ScriptFault) -> Void
+  typealias Reaction = (State) throws(ScriptError) -> Void
 
   fileprivate(set) var state = State.pending
   fileprivate var reactions: [Reaction] = []
   /// Whether the promise has a handler or has been awaited, so that its rejection counts as
   /// handled.
-  fileprivate(set) var isObserved = false
+  fileprivate(set) var isHandled = false
 
   /// The promises that its reactions hold.
   fileprivate var dependents: [ScriptPromise] = []
@@ -43,7 +43,7 @@ enum Job {
   case react(ScriptPromise.Reaction, ScriptPromise.State)
   case call(ScriptValue)
 
-  func run(in realm: Realm) throws(ScriptFault) {
+  func run(in realm: Realm) throws(ScriptError) {
     switch self {
     case .react(let reaction, let state): try reaction(state)
     case .call(let function): _ = try realm.call(function, this: .undefined, [])
@@ -58,7 +58,7 @@ extension Realm {
   }
 
   /// Implements `Promise.resolve`: wraps a value in a promise, unless it is one already.
-  func resolvedPromise(_ value: ScriptValue) throws(ScriptFault) -> ScriptObject {
+  func resolvedPromise(_ value: ScriptValue) throws(ScriptError) -> ScriptObject {
     if case .object(let object) = value, case .promise = object.content { return object }
     let (object, promise) = newPromise()
     try resolve(promise, value)
@@ -72,7 +72,7 @@ extension Realm {
   }
 
   /// Resolves a promise with a value, adopting the state of another promise or thenable.
-  func resolve(_ promise: ScriptPromise, _ value: ScriptValue) throws(ScriptFault) {
+  func resolve(_ promise: ScriptPromise, _ value: ScriptValue) throws(ScriptError) {
     guard case .pending = promise.state else { return }
     guard case .object(let object) = value else { return settle(promise, .fulfilled(value)) }
     if case .promise(let inner) = object.content {
@@ -81,7 +81,7 @@ extension Realm {
     guard case .plain = object.content, case .object(let then) = try get(object, "then"),
       then.isCallable
     else { return settle(promise, .fulfilled(value)) }
-    let (fulfil, reject) = settlers(of: promise)
+    let (fulfil, reject) = resolvingFunctions(of: promise)
     _ = try call(.object(then), this: value, [fulfil, reject])
   }
 
@@ -91,14 +91,14 @@ extension Realm {
     let reactions = promise.reactions
     (promise.reactions, promise.dependents) = ([], [])
     for reaction in reactions { jobs.append(.react(reaction, state)) }
-    if case .rejected(let reason) = state, !promise.isObserved {
+    if case .rejected(let reason) = state, !promise.isHandled {
       rejections.append((promise, reason))
     }
   }
 
   /// The `resolve` and `reject` functions that are passed to a promise's executor.
-  func settlers(of promise: ScriptPromise) -> (fulfil: ScriptValue, reject: ScriptValue) {
-    let fulfil = function("resolve", 1) { call throws(ScriptFault) in
+  func resolvingFunctions(of promise: ScriptPromise) -> (fulfil: ScriptValue, reject: ScriptValue) {
+    let fulfil = function("resolve", 1) { call throws(ScriptError) in
       try call.realm.resolve(promise, call[0])
       return .undefined
     }
@@ -115,7 +115,7 @@ extension Realm {
     _ promise: ScriptPromise, for dependent: ScriptPromise? = nil,
     _ reaction: @escaping ScriptPromise.Reaction
   ) {
-    promise.isObserved = true
+    promise.isHandled = true
     if case .pending = promise.state {
       promise.reactions.append(reaction)
       if let dependent { promise.dependents.append(dependent) }
@@ -125,12 +125,12 @@ extension Realm {
   }
 
   /// Drains the microtask queue.
-  func runJobs() throws(ScriptFault) {
+  func runJobs() throws(ScriptError) {
     while jobsDone < jobs.count {
       let job = jobs[jobsDone]
       jobsDone += 1
       // Finished jobs stay in the list until it is drained, so charge for their memory.
-      try take(bytes: 256)
+      try charge(bytes: 256)
       try step()
       try job.run(in: self)
     }
@@ -140,11 +140,11 @@ extension Realm {
   func dropJobs() { (jobs, jobsDone) = ([], 0) }
 
   /// Implements `await`: returns a promise's value, or throws its rejection reason.
-  public func settled(_ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  public func settled(_ value: ScriptValue) throws(ScriptError) -> ScriptValue {
     guard case .object(let object) = value, case .promise(let promise) = object.content else {
       return value
     }
-    promise.isObserved = true
+    promise.isHandled = true
     if case .pending = promise.state { try runJobs() }
     switch promise.state {
     case .fulfilled(let value): return value
@@ -158,6 +158,6 @@ extension Realm {
   /// The reason of the first unhandled rejection, checked at the end of a statement.
   func takeRejection() -> ScriptValue? {
     defer { rejections = [] }
-    return rejections.first { !$0.promise.isObserved }?.reason
+    return rejections.first { !$0.promise.isHandled }?.reason
   }
 }

@@ -25,20 +25,20 @@ final class ScriptShape {
   /// The maximum number of digits that a `Double` represents exactly.
   private static let digitCountMax = 15
   /// The placeholder for a literal. This byte never occurs in valid UTF-8.
-  private static let mark: UInt8 = 0xFF
+  private static let placeholder: UInt8 = 0xFF
 
   /// The script's text with placeholders for its literals, used as the cache key.
   private(set) var bytes: [UInt8] = []
   private(set) var literals: [Literal] = []
   /// The offsets of opening brackets whose contents are not constant.
-  private var vainStarts: [Int] = []
+  private var nonConstantStarts: [Int] = []
   /// Whether the whole text was scanned. Only then can the shape be used as a cache key.
-  private(set) var isWhole = false
+  private(set) var isComplete = false
 
   init(_ text: UnsafeBufferPointer<UInt8>, _ reader: any LiteralReader) {
     bytes.reserveCapacity(min(text.count, Self.sizeBytesMax))
     var offset = 0
-    var vainSizeBytes = 0
+    var wastedSizeBytes = 0
     while offset < text.count, bytes.count < Self.sizeBytesMax {
       let byte = text[offset]
       switch byte {
@@ -46,12 +46,12 @@ final class ScriptShape {
         let start = offset
         if let data = reader.read(text, at: &offset) {
           literals.append(Literal(data: .object(data), range: start..<offset))
-          bytes.append(Self.mark)
+          bytes.append(Self.placeholder)
         } else {
-          vainStarts.append(start)
-          vainSizeBytes += offset - start
+          nonConstantStarts.append(start)
+          wastedSizeBytes += offset - start
           // Nested brackets are rescanned after a failure, so bound the wasted work.
-          if vainSizeBytes > 2 * Self.sizeBytesMax { return }
+          if wastedSizeBytes > 2 * Self.sizeBytesMax { return }
           offset = start + 1
         }
         bytes.append(byte)
@@ -67,7 +67,7 @@ final class ScriptShape {
       case UInt8(ascii: "0")...UInt8(ascii: "9"):
         if let (number, end) = Self.number(in: text, at: offset) {
           literals.append(Literal(data: .number(number), range: offset..<end))
-          bytes.append(Self.mark)
+          bytes.append(Self.placeholder)
           bytes.append(UInt8(ascii: "0"))
           offset = end
         } else {
@@ -76,13 +76,13 @@ final class ScriptShape {
         }
       // Give up: comments, regular expressions and templates may contain brackets that are not
       // syntax.
-      case UInt8(ascii: "/"), UInt8(ascii: "`"), Self.mark: return
+      case UInt8(ascii: "/"), UInt8(ascii: "`"), Self.placeholder: return
       default:
         bytes.append(byte)
         offset += 1
       }
     }
-    isWhole = offset == text.count
+    isComplete = offset == text.count
   }
 
   /// Scans a plain decimal number that is not part of an identifier or another token.
@@ -113,7 +113,7 @@ final class ScriptShape {
     return (Double(mantissa) / Double(scale), end)
   }
 
-  var dataRanges: [Range<Int>] { literals.map(\.range) }
+  var literalRanges: [Range<Int>] { literals.map(\.range) }
 
   /// The constant object or array literal at an offset, if there is one.
   func object(at offset: Int) -> (data: any DeferredProperties, end: Int)? {
@@ -124,7 +124,7 @@ final class ScriptShape {
   }
 
   /// Whether the brackets at an offset are known not to hold a constant literal.
-  func isVain(at offset: Int) -> Bool { vainStarts.contains(offset) }
+  func isNonConstant(at offset: Int) -> Bool { nonConstantStarts.contains(offset) }
 }
 
 /// A compiled script, which can run with the literals of any script of the same shape.
@@ -133,7 +133,7 @@ struct CompiledScript {
   let slotCount: Int
   /// The number of the script that was compiled, and the ranges of its literals.
   let textNumber: Int32
-  let dataRanges: [Range<Int>]
+  let literalRanges: [Range<Int>]
 }
 
 /// The reuse of a compiled script for other source text with the same shape.
@@ -141,14 +141,14 @@ struct ScriptReuse {
   let script: CompiledScript
   let textNumber: Int32
   /// The ranges of the literals in the new text.
-  let dataRanges: [Range<Int>]
+  let literalRanges: [Range<Int>]
 
   /// Maps an offset in the originally compiled text to the new text.
   func offset(of offset: Int) -> Int {
-    guard let index = script.dataRanges.lastIndex(where: { $0.lowerBound <= offset }) else {
+    guard let index = script.literalRanges.lastIndex(where: { $0.lowerBound <= offset }) else {
       return offset
     }
-    let (old, new) = (script.dataRanges[index], dataRanges[index])
+    let (old, new) = (script.literalRanges[index], literalRanges[index])
     return offset < old.upperBound ? new.lowerBound : offset - old.upperBound + new.upperBound
   }
 }

@@ -57,14 +57,14 @@ enum ScriptString {
   }
 
   /// The string between two offsets. A long one is shared, so that slicing it again is cheap.
-  func slice(_ range: Range<Int>, in realm: Realm) throws(ScriptFault) -> ScriptValue {
+  func slice(_ range: Range<Int>, in realm: Realm) throws(ScriptError) -> ScriptValue {
     switch self {
     case .shared(let text): return text.slice(range)
     case .flat(let text):
       guard range.count >= SharedString.sizeBytesMin, range.count > text.unitCount / 2 else {
         return .string(text.units(range))
       }
-      try realm.take(bytes: 2 * text.utf8.count)
+      try realm.charge(bytes: 2 * text.utf8.count)
       return .sharedString(.copy(of: text.units(range)))
     }
   }
@@ -95,7 +95,7 @@ enum ScriptString {
 /// String concatenation and conversion.
 extension Realm {
   /// `a + b`, at a cost that is proportional to the shorter string when it is repeated.
-  func concatenate(_ a: ScriptString, _ b: ScriptString) throws(ScriptFault) -> ScriptString {
+  func concatenate(_ a: ScriptString, _ b: ScriptString) throws(ScriptError) -> ScriptString {
     let sizeBytes = a.sizeBytes + b.sizeBytes
     let atEnd = a.sizeBytes >= b.sizeBytes
     let (long, short) = atEnd ? (a, b) : (b, a)
@@ -105,30 +105,33 @@ extension Realm {
       return .flat(a.text + b.text)
     }
     if sizeBytes > Self.textLengthMax { throw rangeError("Invalid string length") }
-    try take(bytes: 64 + short.sizeBytes)
+    try charge(bytes: 64 + short.sizeBytes)
     let piece = short.text
     switch long {
     case .shared(let text):
-      if let result = text.extendedInPlace(by: piece, atEnd: atEnd) { return .shared(result) }
-      try take(bytes: sizeBytes)
+      if let result = text.extendedWithoutCopying(by: piece, atEnd: atEnd) {
+        return .shared(result)
+      }
+      try charge(bytes: sizeBytes)
       return .shared(text.copy(adding: piece, atEnd: atEnd))
     case .flat(let text):
-      try take(bytes: sizeBytes)
+      try charge(bytes: sizeBytes)
       let copy = SharedString.copy(of: text)
       return .shared(
-        copy.extendedInPlace(by: piece, atEnd: atEnd) ?? copy.copy(adding: piece, atEnd: atEnd))
+        copy.extendedWithoutCopying(by: piece, atEnd: atEnd)
+          ?? copy.copy(adding: piece, atEnd: atEnd))
     }
   }
 
   /// `String(value)`, without copying a shared string.
-  func string(of value: ScriptValue) throws(ScriptFault) -> ScriptString {
+  func string(of value: ScriptValue) throws(ScriptError) -> ScriptString {
     if let string = ScriptString(value) { return string }
     return .flat(try text(of: value))
   }
 
   /// A value in which a shared string is replaced by a copy.
   @inline(__always)
-  func flattened(_ value: ScriptValue) throws(ScriptFault) -> ScriptValue {
+  func flattened(_ value: ScriptValue) throws(ScriptError) -> ScriptValue {
     guard case .sharedString = value else { return value }
     return .string(try text(of: value))
   }

@@ -35,53 +35,53 @@ public final class ScriptTable {
   /// The entries, ordered by `number`. A removed entry stays as a tombstone until half are
   /// tombstones.
   private var entries: [Entry] = []
-  private var places: [Key: Int] = [:]
+  private var indexByKey: [Key: Int] = [:]
   private var addedCount = 0
   /// The entries before this position are tombstones.
-  private var firstPlace = 0
+  private var firstLiveIndex = 0
 
-  var count: Int { places.count }
+  var count: Int { indexByKey.count }
 
-  func value(of key: ScriptValue) -> ScriptValue? { places[Key(key)].map { entries[$0].value } }
+  func value(of key: ScriptValue) -> ScriptValue? { indexByKey[Key(key)].map { entries[$0].value } }
 
-  func contains(_ key: ScriptValue) -> Bool { places[Key(key)] != nil }
+  func contains(_ key: ScriptValue) -> Bool { indexByKey[Key(key)] != nil }
 
   func set(_ key: ScriptValue, _ value: ScriptValue) {
     let found = Key(key)
-    if let place = places[found] {
-      entries[place].value = value
+    if let index = indexByKey[found] {
+      entries[index].value = value
       return
     }
-    places[found] = entries.count
+    indexByKey[found] = entries.count
     entries.append(Entry(key: key, value: value, number: addedCount))
     addedCount += 1
   }
 
   func remove(_ key: ScriptValue) -> Bool {
-    guard let place = places.removeValue(forKey: Key(key)) else { return false }
-    entries[place].key = .absent
-    entries[place].value = .absent
-    while firstPlace < entries.count, entries[firstPlace].isRemoved { firstPlace += 1 }
+    guard let index = indexByKey.removeValue(forKey: Key(key)) else { return false }
+    entries[index].key = .absent
+    entries[index].value = .absent
+    while firstLiveIndex < entries.count, entries[firstLiveIndex].isRemoved { firstLiveIndex += 1 }
     if entries.count > 2 * count + 8 { compact() }
     return true
   }
 
   private func compact() {
     entries.removeAll(where: \.isRemoved)
-    firstPlace = 0
-    places = Dictionary(minimumCapacity: entries.count)
-    for (place, entry) in entries.enumerated() { places[Key(entry.key)] = place }
+    firstLiveIndex = 0
+    indexByKey = Dictionary(minimumCapacity: entries.count)
+    for (index, entry) in entries.enumerated() { indexByKey[Key(entry.key)] = index }
   }
 
-  func removeAll() { (entries, places, firstPlace) = ([], [:], 0) }
+  func removeAll() { (entries, indexByKey, firstLiveIndex) = ([], [:], 0) }
 
   /// Returns the first entry whose sequence number is at least `number`, and advances `number` past
   /// it.
   func entry(from number: inout Int) -> Entry? {
-    guard firstPlace < entries.count else { return nil }
+    guard firstLiveIndex < entries.count else { return nil }
     // Numbers rise by at least one for each position, so without gaps the bounds meet at once.
-    var low = max(firstPlace, entries.count - (addedCount - number))
-    var high = min(entries.count, firstPlace + max(0, number - entries[firstPlace].number))
+    var low = max(firstLiveIndex, entries.count - (addedCount - number))
+    var high = min(entries.count, firstLiveIndex + max(0, number - entries[firstLiveIndex].number))
     while low < high {
       let middle = (low + high) / 2
       if entries[middle].number < number { low = middle + 1 } else { high = middle }

@@ -20,7 +20,7 @@ public enum ScriptValue {
   case absent
 
   /// Whether the value is `null` or `undefined`.
-  public var isNothing: Bool {
+  public var isNullish: Bool {
     switch self {
     case .undefined, .null, .absent: true
     default: false
@@ -28,7 +28,7 @@ public enum ScriptValue {
   }
 
   /// Whether the value is truthy.
-  public var isTrue: Bool {
+  public var isTruthy: Bool {
     switch self {
     case .undefined, .null, .absent: false
     case .boolean(let flag): flag
@@ -82,7 +82,7 @@ public enum ScriptValue {
 
   /// Like ``===(_:_:)``, except that `NaN` equals itself (SameValueZero). Used by maps, sets and
   /// `includes`.
-  static func isSameValue(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
+  static func isSameValueZero(_ a: ScriptValue, _ b: ScriptValue) -> Bool {
     if case .number(let x) = a, case .number(let y) = b { return x == y || x.isNaN && y.isNaN }
     return a === b
   }

@@ -114,7 +114,7 @@ public final class SharedString {
   }
 
   /// Appends or prepends `piece` without copying; nil if the buffer cannot hold the result.
-  func extendedInPlace(by piece: String, atEnd: Bool) -> SharedString? {
+  func extendedWithoutCopying(by piece: String, atEnd: Bool) -> SharedString? {
     var piece = piece
     var (first, last) = (start, end)
     let count = piece.utf8.count

@@ -29,7 +29,7 @@ final class Expression {
     case data(any DeferredProperties, isArray: Bool)
     case function(FunctionSyntax)
     case classDefinition(ClassSyntax)
-    case prefix(ScriptSign, Expression)
+    case prefix(Punctuator, Expression)
     case typeOf(Expression)
     case void(Expression)
     case delete(Expression)
@@ -37,9 +37,9 @@ final class Expression {
     case step(Double, isPrefix: Bool, Expression)
     /// Operators of equal precedence, left to right. The list is flat to limit tree depth.
     case infix(Expression, [(sign: Operator, Expression)])
-    case logical(Expression, [(sign: ScriptSign, Expression)])
+    case logical(Expression, [(sign: Punctuator, Expression)])
     case assign(Pattern, Expression)
-    case update(ScriptSign, Expression, Expression)
+    case update(Punctuator, Expression, Expression)
     case conditional(Expression, Expression, Expression)
     case call(Expression, [Expression], isOptional: Bool)
     case superCall([Expression])
@@ -57,12 +57,12 @@ final class Expression {
     /// `a = 1` in `{a = 1}`: a default value in a destructuring pattern, an error elsewhere.
     case defaulted(String, Expression)
     /// A parenthesized expression, which cannot be a destructuring pattern.
-    case enclosed(Expression)
+    case parenthesized(Expression)
   }
 
   /// A binary operator.
   enum Operator {
-    case sign(ScriptSign)
+    case sign(Punctuator)
     case isInstance, isIn
   }
 }
@@ -92,7 +92,7 @@ struct ObjectPart {
 indirect enum Pattern {
   case name(String, Range<Int>)
   /// A reference to an object member or array element.
-  case place(Expression)
+  case reference(Expression)
   case array([Pattern?], rest: Pattern?, Range<Int>)
   case object([(key: ObjectPart.Key, Pattern)], rest: Pattern?, Range<Int>)
   case defaulted(Pattern, Expression)
@@ -101,7 +101,7 @@ indirect enum Pattern {
   func collectNames(into names: inout [String]) {
     switch self {
     case .name(let name, _): names.append(name)
-    case .place: break
+    case .reference: break
     case .array(let parts, let rest, _):
       for case .some(let part) in parts { part.collectNames(into: &names) }
       rest?.collectNames(into: &names)

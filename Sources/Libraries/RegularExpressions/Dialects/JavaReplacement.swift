@@ -4,7 +4,7 @@ public struct JavaReplacement: Sendable {
   /// Literal text, each followed by a group.
   private var parts: [(text: [UInt8], group: Int?)] = [([], nil)]
 
-  public init(_ template: String, for pattern: PCREPattern) throws(RegularExpressionFault) {
+  public init(_ template: String, for pattern: PCREPattern) throws(RegularExpressionError) {
     var reader = PatternReader(template)
     while reader.peek != nil {
       if reader.skip("$") {
@@ -19,7 +19,7 @@ public struct JavaReplacement: Sendable {
   }
 
   private static func group(_ reader: inout PatternReader, _ pattern: PCREPattern)
-    throws(RegularExpressionFault) -> Int
+    throws(RegularExpressionError) -> Int
   {
     if reader.skip("{") {
       let name = try reader.text(until: "}")

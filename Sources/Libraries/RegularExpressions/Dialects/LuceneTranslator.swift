@@ -13,14 +13,14 @@ struct LuceneTranslator {
   /// How many `&` and `~` have been read.
   private var lookaheadCount = 0
 
-  private static let misplacedOperator = RegularExpressionFault.unsupported(
+  private static let misplacedOperator = RegularExpressionError.unsupported(
     "the operators & and ~ are supported only on parts that extend to the end of the term")
 
   init(_ source: String, _ operators: String, ignoresCase: Bool) {
     (reader, self.operators, self.ignoresCase) = (PatternReader(source), operators, ignoresCase)
   }
 
-  mutating func translate(matchesWhole: Bool) throws(RegularExpressionFault) -> String {
+  mutating func translate(matchesWhole: Bool) throws(RegularExpressionError) -> String {
     let text = reader.peek == nil ? "" : try union()
     guard reader.peek == nil else {
       throw .invalid("end-of-string expected at position \(reader.offset)")
@@ -33,7 +33,7 @@ struct LuceneTranslator {
     operators.contains(sign) && reader.isAt(String(sign))
   }
 
-  private mutating func union() throws(RegularExpressionFault) -> String {
+  private mutating func union() throws(RegularExpressionError) -> String {
     var branches: [String] = []
     repeat {
       var (conditions, last) = ("", try concatenation())
@@ -47,7 +47,7 @@ struct LuceneTranslator {
     return branches.joined(separator: "|")
   }
 
-  private mutating func concatenation() throws(RegularExpressionFault) -> String {
+  private mutating func concatenation() throws(RegularExpressionError) -> String {
     let before = lookaheadCount
     var text = ""
     repeat {
@@ -66,7 +66,7 @@ struct LuceneTranslator {
     return text
   }
 
-  private mutating func quantifier() throws(RegularExpressionFault) -> (UInt32, UInt32?)? {
+  private mutating func quantifier() throws(RegularExpressionError) -> (UInt32, UInt32?)? {
     if reader.skip("?") { return (0, 1) }
     if reader.skip("*") { return (0, nil) }
     if reader.skip("+") { return (1, nil) }
@@ -79,7 +79,7 @@ struct LuceneTranslator {
     return (lower, upper)
   }
 
-  private mutating func atom() throws(RegularExpressionFault) -> String {
+  private mutating func atom() throws(RegularExpressionError) -> String {
     depth += 1
     defer { depth -= 1 }
     guard depth <= 100 else { throw .invalid("the pattern is nested too deeply") }
@@ -107,14 +107,14 @@ struct LuceneTranslator {
   }
 
   /// Reads `\d` and similar. No other letter may be escaped, so `\p{L}` is an error.
-  private mutating func shorthand() throws(RegularExpressionFault) -> String? {
+  private mutating func shorthand() throws(RegularExpressionError) -> String? {
     for letter in "dDsSwW" where reader.skip("\\\(letter)") { return "\\\(letter)" }
     let next = reader.scalars[reader.offset...].dropFirst().first
     guard reader.isAt("\\"), let next, next.isASCII, Character(next).isLetter else { return nil }
     throw .invalid("invalid character class \\\(next)")
   }
 
-  private mutating func character() throws(RegularExpressionFault) -> Unicode.Scalar {
+  private mutating func character() throws(RegularExpressionError) -> Unicode.Scalar {
     _ = reader.skip("\\")
     return try reader.next(or: "unexpected end-of-string")
   }
@@ -130,7 +130,7 @@ struct LuceneTranslator {
   }
 
   /// As in Lucene, ignoring case does not extend a range.
-  private mutating func characterClass() throws(RegularExpressionFault) -> String {
+  private mutating func characterClass() throws(RegularExpressionError) -> String {
     var text = reader.skip("^") ? "[^" : "["
     repeat {
       if let shorthand = try shorthand() {
@@ -147,7 +147,7 @@ struct LuceneTranslator {
   }
 
   /// If both bounds have the same length, so must the number. Otherwise it may have leading zeros.
-  private func interval(_ text: String) throws(RegularExpressionFault) -> String {
+  private func interval(_ text: String) throws(RegularExpressionError) -> String {
     let sides = text.split(separator: "-", omittingEmptySubsequences: false)
     let bounds = sides.compactMap { Int32($0).map(Int.init) }.sorted()
     guard sides.count == 2, bounds.count == 2 else { throw .invalid("invalid interval <\(text)>") }

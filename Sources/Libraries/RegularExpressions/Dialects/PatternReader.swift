@@ -16,7 +16,7 @@ struct PatternReader {
   }
 
   mutating func next(or reason: String = "unexpected end of pattern")
-    throws(RegularExpressionFault) -> Unicode.Scalar
+    throws(RegularExpressionError) -> Unicode.Scalar
   {
     guard let scalar = peek else { throw .invalid(reason) }
     offset += 1
@@ -24,7 +24,7 @@ struct PatternReader {
   }
 
   /// Reads up to a delimiter, and skips the delimiter.
-  mutating func text(until end: Unicode.Scalar) throws(RegularExpressionFault) -> String {
+  mutating func text(until end: Unicode.Scalar) throws(RegularExpressionError) -> String {
     guard let last = scalars[offset...].firstIndex(of: end) else {
       throw .invalid("missing '\(end)'")
     }

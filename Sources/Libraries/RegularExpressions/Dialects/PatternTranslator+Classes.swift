@@ -23,7 +23,7 @@ extension PatternTranslator {
   }
 
   /// Reads a class after its opening bracket.
-  mutating func characterClass() throws(RegularExpressionFault) -> String {
+  mutating func characterClass() throws(RegularExpressionError) -> String {
     try descend()
     defer { ascend() }
     let isNegated = reader.skip("^")
@@ -60,7 +60,7 @@ extension PatternTranslator {
   }
 
   private mutating func addItem(to set: inout CharacterSet, allowsNesting: Bool)
-    throws(RegularExpressionFault)
+    throws(RegularExpressionError)
   {
     if dialect == .oniguruma, reader.skip("[:") {
       let isNegated = reader.skip("^")
@@ -89,7 +89,7 @@ extension PatternTranslator {
 
   /// Reads one character, or adds an escape such as `\d` to the set and returns nil.
   private mutating func classCharacter(orAddTo set: inout CharacterSet)
-    throws(RegularExpressionFault) -> UInt32?
+    throws(RegularExpressionError) -> UInt32?
   {
     let scalar = try reader.next(or: "Unterminated character class")
     guard scalar == "\\", !isQuoting else { return scalar.value }
@@ -102,7 +102,7 @@ extension PatternTranslator {
   }
 
   /// Reads a class escape such as `\d`, after its backslash; nil for any other escape.
-  mutating func classEscape() throws(RegularExpressionFault) -> CharacterSet? {
+  mutating func classEscape() throws(RegularExpressionError) -> CharacterSet? {
     guard let letter = reader.peek, letter.isASCII, Character(letter).isLetter else { return nil }
     let isUnicode = flags.contains("U")
     var set = CharacterSet()
@@ -140,7 +140,7 @@ extension PatternTranslator {
   }
 
   /// Like `members(_:)`, for a range that may include surrogates, which UTF-8 never contains.
-  func members(checking range: ClosedRange<UInt32>) throws(RegularExpressionFault) -> String {
+  func members(checking range: ClosedRange<UInt32>) throws(RegularExpressionError) -> String {
     guard range.overlaps(0xD800...0xDFFF) else { return members(range) }
     var text = range.lowerBound < 0xD800 ? members(range.lowerBound...0xD7FF) : ""
     if range.upperBound > 0xDFFF { text += members(0xE000...range.upperBound) }
@@ -152,7 +152,7 @@ extension PatternTranslator {
     return text + members(0x10000...0x10FFFF)
   }
 
-  private func property(_ name: String) throws(RegularExpressionFault) -> String {
+  private func property(_ name: String) throws(RegularExpressionError) -> String {
     var members =
       dialect == .java
       ? try UnicodeProperties.java(name, isUnicode: flags.contains("U"))

@@ -39,7 +39,7 @@ extension PatternTranslator {
   }
 
   /// Reads what follows a backslash outside a class.
-  mutating func escape() throws(RegularExpressionFault) -> Fragment {
+  mutating func escape() throws(RegularExpressionError) -> Fragment {
     if let set = try classEscape() { return .symmetric(set.pattern) }
     if let reference = try reference() { return reference }
     let letter = try reader.next(or: #"\ at end of pattern"#)
@@ -62,7 +62,7 @@ extension PatternTranslator {
     }
   }
 
-  private mutating func reference() throws(RegularExpressionFault) -> Fragment? {
+  private mutating func reference() throws(RegularExpressionError) -> Fragment? {
     let start = reader.offset
     let index: Int
     if !reader.isAt("0"), let number = reader.groupNumber(upTo: isScript ? 9999 : groupCount) {
@@ -89,7 +89,7 @@ extension PatternTranslator {
 
   /// The code point of an escape whose first character has been read.
   mutating func escapedCharacter(_ letter: Unicode.Scalar, isInClass: Bool)
-    throws(RegularExpressionFault) -> UInt32
+    throws(RegularExpressionError) -> UInt32
   {
     let start = reader.offset
     if let value = numericEscape(letter), value <= 0x10FFFF { return value }

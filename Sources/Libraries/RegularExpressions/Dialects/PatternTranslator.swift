@@ -52,7 +52,7 @@ struct PatternTranslator {
   }
 
   static func translate(_ source: String, _ dialect: PCREPattern.Dialect, flags: String)
-    throws(RegularExpressionFault) -> Translation
+    throws(RegularExpressionError) -> Translation
   {
     var first = PatternTranslator(source, dialect, flags)
     try first.parse()
@@ -63,13 +63,13 @@ struct PatternTranslator {
     return second.result
   }
 
-  private mutating func parse() throws(RegularExpressionFault) {
+  private mutating func parse() throws(RegularExpressionError) {
     result.text = try alternatives().forward
     result.groupCount = groupCount
     guard reader.peek == nil else { throw .invalid("Unmatched ')'") }
   }
 
-  mutating func descend() throws(RegularExpressionFault) {
+  mutating func descend() throws(RegularExpressionError) {
     depth += 1
     guard depth <= 100 else { throw .invalid("Regular expression too large") }
   }
@@ -93,7 +93,7 @@ struct PatternTranslator {
     }
   }
 
-  private mutating func alternatives() throws(RegularExpressionFault) -> Fragment {
+  private mutating func alternatives() throws(RegularExpressionError) -> Fragment {
     try descend()
     defer { ascend() }
     var branches: [Fragment] = []
@@ -116,7 +116,7 @@ struct PatternTranslator {
       backward: backward.count == parts.count ? backward.joined(separator: separator) : nil)
   }
 
-  private mutating func term() throws(RegularExpressionFault) -> Fragment {
+  private mutating func term() throws(RegularExpressionError) -> Fragment {
     let firstGroup = groupCount + 1
     let isGroup = !isQuoting && reader.isAt("(")
     let isAssertion =
@@ -152,7 +152,7 @@ struct PatternTranslator {
     return fragment.wrapped(foldsUnicodeCase ? "(?i:" : "(?-i:", ")")
   }
 
-  private mutating func quantifier() throws(RegularExpressionFault) -> String? {
+  private mutating func quantifier() throws(RegularExpressionError) -> String? {
     var text = ["*", "+", "?"].first { reader.skip($0) }
     if text == nil { text = try bounds() }
     guard let text else { return nil }
@@ -160,7 +160,7 @@ struct PatternTranslator {
     return !isScript && reader.skip("+") ? text + "+" : text
   }
 
-  private mutating func bounds() throws(RegularExpressionFault) -> String? {
+  private mutating func bounds() throws(RegularExpressionError) -> String? {
     let start = reader.offset
     guard reader.skip("{") else { return nil }
     let lower = reader.number() ?? (dialect == .oniguruma && reader.isAt(",") ? 0 : nil)
@@ -171,7 +171,7 @@ struct PatternTranslator {
     return nil
   }
 
-  private mutating func atom() throws(RegularExpressionFault) -> Fragment {
+  private mutating func atom() throws(RegularExpressionError) -> Fragment {
     if isQuoting { return literal(try reader.next().value) }
     guard try quantifier() == nil else { throw .invalid("Nothing to repeat") }
     let scalar = try reader.next()
@@ -187,7 +187,7 @@ struct PatternTranslator {
     }
   }
 
-  private mutating func group() throws(RegularExpressionFault) -> Fragment {
+  private mutating func group() throws(RegularExpressionError) -> Fragment {
     guard reader.skip("?") else { return try capture(name: nil) }
     if reader.skip(":") { return try groupBody().wrapped("(?:", ")") }
     for sign in ["=", "!"] {
@@ -220,7 +220,7 @@ struct PatternTranslator {
     }
   }
 
-  private mutating func groupBody() throws(RegularExpressionFault) -> Fragment {
+  private mutating func groupBody() throws(RegularExpressionError) -> Fragment {
     let outer = flags
     defer { flags = outer }
     let body = try alternatives()
@@ -228,7 +228,7 @@ struct PatternTranslator {
     return body
   }
 
-  private mutating func capture(name: String?) throws(RegularExpressionFault) -> Fragment {
+  private mutating func capture(name: String?) throws(RegularExpressionError) -> Fragment {
     groupCount += 1
     guard groupCount < 5000 else { throw .invalid("Too many captures") }
     let index = groupCount
@@ -249,7 +249,7 @@ struct PatternTranslator {
   }
 
   /// PCRE2 needs a fixed length. Any other lookbehind runs in a callout, on the reversed subject.
-  private mutating func lookbehind(_ sign: String) throws(RegularExpressionFault) -> Fragment {
+  private mutating func lookbehind(_ sign: String) throws(RegularExpressionError) -> Fragment {
     let body = try groupBody()
     let native = "(?<\(sign)\(body.forward))"
     let mirrored = body.backward.map { "(?\(sign)\($0))" }

@@ -52,7 +52,7 @@ enum UnicodeProperties {
       ? category(parts[1]) : known(name)
   }
 
-  static func java(_ name: String, isUnicode: Bool) throws(RegularExpressionFault) -> String? {
+  static func java(_ name: String, isUnicode: Bool) throws(RegularExpressionError) -> String? {
     if name.hasPrefix("In") || name.hasPrefix("blk=") || name.hasPrefix("block=") {
       throw .unsupported(
         #"Unicode blocks (\p{\#(name)}) are not supported; use a script, such as \p{IsGreek}"#)

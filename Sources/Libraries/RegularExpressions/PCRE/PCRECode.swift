@@ -10,7 +10,7 @@ final class PCRECode: Sendable {
   var pointer: OpaquePointer? { OpaquePointer(bitPattern: address) }
 
   /// Compiles with a callout before each item, from which ``PCRESearch`` polls the budget.
-  init(_ text: String, _ options: UInt32 = 0) throws(RegularExpressionFault) {
+  init(_ text: String, _ options: UInt32 = 0) throws(RegularExpressionError) {
     (self.text, self.options) = (text, options)
     var (code, status) = Self.compile(text, options | PCRE2_AUTO_CALLOUT)
     if status == PCRE2_ERROR_PATTERN_TOO_LARGE {

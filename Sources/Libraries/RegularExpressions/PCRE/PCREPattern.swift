@@ -46,7 +46,7 @@ public struct PCREPattern: Sendable {
   /// - Parameter matchesWhole: a match must span the whole subject. Not for the PCRE dialect.
   public init(
     _ source: String, _ dialect: Dialect, flags: String = "", matchesWhole: Bool = false
-  ) throws(RegularExpressionFault) {
+  ) throws(RegularExpressionError) {
     guard source.utf8.count <= 1 << 20 else { throw .invalid("regular expression is too large") }
     var translation = Translation(text: source)
     switch dialect {
@@ -80,10 +80,10 @@ public struct PCREPattern: Sendable {
   public func matches(
     in subject: String, from start: Int = 0, limit: Int = .max, isSticky: Bool = false,
     budget: StatementBudget?
-  ) throws(RegularExpressionFault) -> [Match] {
+  ) throws(RegularExpressionError) -> [Match] {
     var subject = subject
     return try subject.withUTF8 { bytes in
-      Result { () throws(RegularExpressionFault) in
+      Result { () throws(RegularExpressionError) in
         try PCRESearch(self, bytes, budget).matches(from: start, limit: limit, isSticky: isSticky)
       }
     }.get()
@@ -91,15 +91,15 @@ public struct PCREPattern: Sendable {
 
   /// Finds non-overlapping matches in bytes. Invalid UTF-8 matches as U+001A (substitute).
   public func matches(in subject: [UInt8], limit: Int = .max, budget: StatementBudget?)
-    throws(RegularExpressionFault) -> [Match]
+    throws(RegularExpressionError) -> [Match]
   {
-    try subject.withUnsafeBufferPointer { (bytes) throws(RegularExpressionFault) in
+    try subject.withUnsafeBufferPointer { (bytes) throws(RegularExpressionError) in
       try matches(in: UnsafeRawBufferPointer(bytes), limit: limit, budget: budget)
     }
   }
 
   public func matches(in subject: UnsafeRawBufferPointer, limit: Int, budget: StatementBudget?)
-    throws(RegularExpressionFault) -> [Match]
+    throws(RegularExpressionError) -> [Match]
   {
     let bytes = subject.assumingMemoryBound(to: UInt8.self)
     guard (try? UTF8Span(validating: bytes.span)) != nil else {
@@ -110,7 +110,7 @@ public struct PCREPattern: Sendable {
 
   /// Whether the pattern matches anywhere in the subject.
   public func hasMatch(in subject: String, budget: StatementBudget?)
-    throws(RegularExpressionFault) -> Bool
+    throws(RegularExpressionError) -> Bool
   { try !matches(in: subject, limit: 1, budget: budget).isEmpty }
 
   private static func repaired(_ bytes: UnsafeBufferPointer<UInt8>) -> [UInt8] {

@@ -24,13 +24,13 @@ final class PCRESearch {
   private var workSincePoll = 0
   private var lastOffset = 0
   /// Why a callout or the allocator ended the match.
-  private var fault: RegularExpressionFault?
+  private var abortError: RegularExpressionError?
 
   init(_ pattern: PCREPattern, _ subject: UnsafeBufferPointer<UInt8>, _ budget: StatementBudget?) {
     (self.pattern, self.subject, self.budget) = (pattern, subject, budget)
   }
 
-  func matches(from start: Int, limit: Int, isSticky: Bool) throws(RegularExpressionFault)
+  func matches(from start: Int, limit: Int, isSticky: Bool) throws(RegularExpressionError)
     -> [PCREPattern.Match]
   {
     let allocator = makeContexts()
@@ -44,7 +44,7 @@ final class PCRESearch {
       pcre2_match_context_free_8(context)
       pcre2_general_context_free_8(allocator)
     }
-    guard let data else { throw fault ?? .tooMuchMemory }
+    guard let data else { throw abortError ?? .tooMuchMemory }
     var (code, offset) = (pattern.code, start)
     var found: [PCREPattern.Match] = []
     while found.count < limit, offset <= subject.count {
@@ -65,7 +65,7 @@ final class PCRESearch {
   }
 
   /// Runs each reversed lookbehind again where it last matched, to get its groups.
-  private func readMatch(_ offsets: UnsafeMutablePointer<Int>) throws(RegularExpressionFault)
+  private func readMatch(_ offsets: UnsafeMutablePointer<Int>) throws(RegularExpressionError)
     -> PCREPattern.Match
   {
     var match = pattern.match(from: offsets)
@@ -91,7 +91,7 @@ final class PCRESearch {
     let allocator = pcre2_general_context_create_8(
       { size, this in
         // Small blocks are contexts and the first stack frames.
-        if size > 1 << 16, PCRESearch.at(this)?.poll(taking: size) != true { return nil }
+        if size > 1 << 16, PCRESearch.at(this)?.poll(allocating: size) != true { return nil }
         return .allocate(byteCount: size, alignment: 16)
       }, { block, _ in block?.deallocate() }, this)
     context = pcre2_match_context_create_8(allocator)
@@ -113,7 +113,7 @@ final class PCRESearch {
   private func run(
     _ code: PCRECode, _ text: UnsafeBufferPointer<UInt8>, from offset: Int, isAnchored: Bool,
     _ data: OpaquePointer?
-  ) throws(RegularExpressionFault) -> Bool {
+  ) throws(RegularExpressionError) -> Bool {
     let options = PCRE2_NO_UTF_CHECK | (isAnchored ? PCRE2_ANCHORED : 0)
     // An empty buffer may have no address, which PCRE2 rejects.
     let start = text.baseAddress ?? ("" as StaticString).utf8Start
@@ -123,7 +123,7 @@ final class PCRESearch {
         pcre2_dfa_match_8(
           code.pointer, start, text.count, offset, options, data, context, $0.baseAddress, $0.count)
       } : pcre2_match_8(code.pointer, start, text.count, offset, options, data, context)
-    if let fault { throw fault }
+    if let abortError { throw abortError }
     switch status {
     case 0...: return true
     case PCRE2_ERROR_NOMATCH: return false
@@ -145,28 +145,28 @@ final class PCRESearch {
     lastOffset = offset
     if workSincePoll > 1 << 16 {
       workSincePoll = 0
-      if remainingSteps < 0 { fault = .tooManySteps }
+      if remainingSteps < 0 { abortError = .tooManySteps }
       // A nominal size, so that a long search also notices when memory runs out.
-      guard poll(taking: 4096) else { return PCRE2_ERROR_CALLOUT }
+      guard poll(allocating: 4096) else { return PCRE2_ERROR_CALLOUT }
     }
     if number == Translation.emptyIterationCallout, block.pointee.capture_last > 0 {
       return block.pointee.offset_vector[2 * Int(block.pointee.capture_last)] == offset ? 1 : 0
     }
     guard number > 0, number <= pattern.lookbehinds.count else { return 0 }
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       return try matchesBackward(pattern.lookbehinds[number - 1], from: offset) ? 0 : 1
     } catch {
-      fault = error
+      abortError = error
       return PCRE2_ERROR_CALLOUT
     }
   }
 
-  private func poll(taking sizeBytes: Int) -> Bool {
-    if let stop = budget?.poll(taking: sizeBytes) { fault = .stopped(stop) }
-    return fault == nil
+  private func poll(allocating sizeBytes: Int) -> Bool {
+    if let stop = budget?.poll(taking: sizeBytes) { abortError = .stopped(stop) }
+    return abortError == nil
   }
 
-  private func matchesBackward(_ code: PCRECode, from offset: Int) throws(RegularExpressionFault)
+  private func matchesBackward(_ code: PCRECode, from offset: Int) throws(RegularExpressionError)
     -> Bool
   {
     if reversedSubject.isEmpty {
@@ -177,7 +177,7 @@ final class PCRESearch {
       }
     }
     let reversed = reversedSubject
-    return try reversed.withUnsafeBufferPointer { (text) throws(RegularExpressionFault) in
+    return try reversed.withUnsafeBufferPointer { (text) throws(RegularExpressionError) in
       try run(code, text, from: text.count - offset, isAnchored: true, lookbehindData)
     }
   }

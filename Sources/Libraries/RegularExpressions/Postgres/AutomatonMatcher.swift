@@ -9,7 +9,7 @@ struct AutomatonMatcher {
   let options: RegularExpression.Options
   var stepCount = 0
   /// The work stack for epsilon closures, reused to avoid allocations.
-  private var open: [Int32] = []
+  private var pendingStates: [Int32] = []
   private let budget: StatementBudget?
 
   init(text: [UInt32], options: RegularExpression.Options, budget: StatementBudget?) {
@@ -48,7 +48,7 @@ struct AutomatonMatcher {
     }
   }
 
-  private mutating func count(_ steps: Int) throws(RegularExpressionFault) {
+  private mutating func countSteps(_ steps: Int) throws(RegularExpressionError) {
     let before = stepCount
     stepCount += steps
     if before >> 16 != stepCount >> 16, let stop = budget?.poll() { throw .stopped(stop) }
@@ -64,17 +64,17 @@ struct AutomatonMatcher {
     /// One flag per text offset, starting at `base`.
     case flagged([Bool], base: Int)
 
-    func contains(_ place: Int) -> Bool {
+    func contains(_ offset: Int) -> Bool {
       switch self {
       case .everywhere: true
       case .none: false
-      case .once(let start): place == start
-      case .flagged(let flags, let base): flags[place - base]
+      case .once(let start): offset == start
+      case .flagged(let flags, let base): flags[offset - base]
       }
     }
 
     /// Whether the pass ends once no state is active, because no later match can start.
-    var isSingle: Bool {
+    var stopsWhenEmpty: Bool {
       switch self {
       case .once, .none: true
       case .everywhere, .flagged: false
@@ -82,7 +82,7 @@ struct AutomatonMatcher {
     }
 
     /// Whether only the leftmost match is kept when there are several.
-    var isFirstOnly: Bool {
+    var keepsLeftmostOnly: Bool {
       switch self {
       case .everywhere, .none: true
       case .once, .flagged: false
@@ -92,7 +92,7 @@ struct AutomatonMatcher {
 
   /// Whether a match starts at or after `start`.
   mutating func hasMatch(_ program: AutomatonProgram, from start: Int)
-    throws(RegularExpressionFault) -> Bool
+    throws(RegularExpressionError) -> Bool
   {
     var found = false
     try run(program, from: start, limit: text.count, .everywhere) { _, _ in
@@ -104,7 +104,7 @@ struct AutomatonMatcher {
 
   /// The start offset of the leftmost match at or after `start`.
   mutating func firstStart(_ program: AutomatonProgram, from start: Int)
-    throws(RegularExpressionFault) -> Int?
+    throws(RegularExpressionError) -> Int?
   {
     var first: Int?
     try run(program, from: start, limit: text.count, .everywhere) { _, origin in
@@ -116,11 +116,11 @@ struct AutomatonMatcher {
 
   /// The end offset of the longest or shortest match that begins at `start`.
   mutating func end(_ program: AutomatonProgram, from start: Int, isShortest: Bool)
-    throws(RegularExpressionFault) -> Int?
+    throws(RegularExpressionError) -> Int?
   {
     var end: Int?
-    try run(program, from: start, limit: text.count, .once(start)) { place, _ in
-      end = place
+    try run(program, from: start, limit: text.count, .once(start)) { offset, _ in
+      end = offset
       return !isShortest
     }
     return end
@@ -128,11 +128,11 @@ struct AutomatonMatcher {
 
   /// The end offsets of all matches that begin at `start`, in ascending order.
   mutating func ends(_ program: AutomatonProgram, from start: Int, limit: Int)
-    throws(RegularExpressionFault) -> [Int]
+    throws(RegularExpressionError) -> [Int]
   {
     var result: [Int] = []
-    try run(program, from: start, limit: limit, .once(start)) { place, _ in
-      result.append(place)
+    try run(program, from: start, limit: limit, .once(start)) { offset, _ in
+      result.append(offset)
       return true
     }
     return result
@@ -141,12 +141,12 @@ struct AutomatonMatcher {
   /// Flags each offset at which a match can start and then end at an offset flagged in `ends`.
   /// - Parameter base: the offset of the first flag, which is also the leftmost allowed start.
   mutating func starts(_ reversed: AutomatonProgram, before ends: [Bool], base: Int)
-    throws(RegularExpressionFault) -> [Bool]
+    throws(RegularExpressionError) -> [Bool]
   {
     var result = [Bool](repeating: false, count: ends.count)
     let last = base + ends.count - 1
-    try run(reversed, from: last, limit: base, .flagged(ends, base: base)) { place, _ in
-      result[place - base] = true
+    try run(reversed, from: last, limit: base, .flagged(ends, base: base)) { offset, _ in
+      result[offset - base] = true
       return true
     }
     return result
@@ -159,31 +159,31 @@ struct AutomatonMatcher {
   private mutating func run(
     _ program: AutomatonProgram, from start: Int, limit: Int, _ starts: Starts,
     accepted: (_ end: Int, _ origin: Int) -> Bool
-  ) throws(RegularExpressionFault) {
+  ) throws(RegularExpressionError) {
     var current = StateList(count: program.instructions.count)
     var next = current
-    var place = start
+    var offset = start
     var starts = starts
     while true {
-      if starts.contains(place) { try add(0, from: place, to: &current, program, place) }
+      if starts.contains(offset) { try add(0, from: offset, to: &current, program, offset) }
       let hasAccepted =
         current.marks[program.instructions.count - 1] == current.generation
       if hasAccepted {
-        guard accepted(place, current.acceptedOrigin) else { return }
-        if starts.isFirstOnly {
+        guard accepted(offset, current.acceptedOrigin) else { return }
+        if starts.keepsLeftmostOnly {
           current.removeOrigins(from: current.acceptedOrigin)
           starts = .none
         }
       }
-      if place == limit || current.states.isEmpty && starts.isSingle { return }
-      let scalar = text[program.isReversed ? place - 1 : place]
-      place += program.isReversed ? -1 : 1
-      try count(current.states.count + 1)
+      if offset == limit || current.states.isEmpty && starts.stopsWhenEmpty { return }
+      let scalar = text[program.isReversed ? offset - 1 : offset]
+      offset += program.isReversed ? -1 : 1
+      try countSteps(current.states.count + 1)
       for (state, origin) in zip(current.states, current.origins) {
         if case .set(let index) = program.instructions[Int(state)],
           program.sets[index].contains(scalar)
         {
-          try add(state + 1, from: origin, to: &next, program, place)
+          try add(state + 1, from: origin, to: &next, program, offset)
         }
       }
       swap(&current, &next)
@@ -194,12 +194,12 @@ struct AutomatonMatcher {
   /// Adds a state and its epsilon closure to `list`.
   private mutating func add(
     _ first: Int32, from origin: Int, to list: inout StateList, _ program: AutomatonProgram,
-    _ place: Int
-  ) throws(RegularExpressionFault) {
+    _ offset: Int
+  ) throws(RegularExpressionError) {
     // Lookarounds reenter this function, so only stack entries above `base` belong to this call.
-    let base = open.count
-    open.append(first)
-    while open.count > base, let state = open.popLast() {
+    let base = pendingStates.count
+    pendingStates.append(first)
+    while pendingStates.count > base, let state = pendingStates.popLast() {
       if list.marks[Int(state)] == list.generation { continue }
       list.marks[Int(state)] = list.generation
       stepCount += 1
@@ -208,23 +208,24 @@ struct AutomatonMatcher {
         list.states.append(state)
         list.origins.append(origin)
       case .split(let a, let b):
-        open.append(Int32(b))
-        open.append(Int32(a))
-      case .jump(let target): open.append(Int32(target))
-      case .condition(let condition): if holds(condition, place) { open.append(state + 1) }
-      case .look(let index):
-        if try holds(program.looks[index], place) { open.append(state + 1) }
+        pendingStates.append(Int32(b))
+        pendingStates.append(Int32(a))
+      case .jump(let target): pendingStates.append(Int32(target))
+      case .condition(let condition):
+        if holds(condition, offset) { pendingStates.append(state + 1) }
+      case .lookaround(let index):
+        if try holds(program.lookarounds[index], offset) { pendingStates.append(state + 1) }
       case .accept: list.acceptedOrigin = origin
       }
     }
   }
 
-  private mutating func holds(_ look: AutomatonProgram.Look, _ place: Int)
-    throws(RegularExpressionFault) -> Bool
+  private mutating func holds(_ look: AutomatonProgram.Lookaround, _ offset: Int)
+    throws(RegularExpressionError) -> Bool
   {
     var found = false
     try run(
-      look.program, from: place, limit: look.isBehind ? 0 : text.count, .once(place)
+      look.program, from: offset, limit: look.isLookbehind ? 0 : text.count, .once(offset)
     ) { _, _ in
       found = true
       return false
@@ -232,23 +233,23 @@ struct AutomatonMatcher {
     return found != look.isNegated
   }
 
-  private func isWord(_ place: Int) -> Bool {
-    guard text.indices.contains(place) else { return false }
-    return (options.isUnicode ? .wordCharacters : Self.wordSet).contains(text[place])
+  private func isWord(_ offset: Int) -> Bool {
+    guard text.indices.contains(offset) else { return false }
+    return (options.isUnicode ? .wordCharacters : Self.wordSet).contains(text[offset])
   }
 
   private static let wordSet = ScalarSet([48...57, 65...90, 97...122, 95...95])
 
-  private func holds(_ condition: RegularExpressionNode.Condition, _ place: Int) -> Bool {
+  private func holds(_ condition: RegularExpressionNode.Condition, _ offset: Int) -> Bool {
     switch condition {
-    case .textStart: place == 0
-    case .textEnd: place == text.count
-    case .lineStart: place == 0 || text[place - 1] == ScalarSet.newline
-    case .lineEnd: place == text.count || text[place] == ScalarSet.newline
-    case .wordStart: !isWord(place - 1) && isWord(place)
-    case .wordEnd: isWord(place - 1) && !isWord(place)
-    case .wordBoundary: isWord(place - 1) != isWord(place)
-    case .notWordBoundary: isWord(place - 1) == isWord(place)
+    case .textStart: offset == 0
+    case .textEnd: offset == text.count
+    case .lineStart: offset == 0 || text[offset - 1] == ScalarSet.newline
+    case .lineEnd: offset == text.count || text[offset] == ScalarSet.newline
+    case .wordStart: !isWord(offset - 1) && isWord(offset)
+    case .wordEnd: isWord(offset - 1) && !isWord(offset)
+    case .wordBoundary: isWord(offset - 1) != isWord(offset)
+    case .notWordBoundary: isWord(offset - 1) == isWord(offset)
     }
   }
 }

@@ -10,13 +10,13 @@ struct AutomatonProgram: Sendable {
     case jump(Int)
     case condition(RegularExpressionNode.Condition)
     /// Tests a lookahead or lookbehind with a separate automaton.
-    case look(Int)
+    case lookaround(Int)
     case accept
   }
 
-  struct Look: Sendable {
+  struct Lookaround: Sendable {
     var program: AutomatonProgram
-    var isBehind: Bool
+    var isLookbehind: Bool
     var isNegated: Bool
   }
 
@@ -27,7 +27,7 @@ struct AutomatonProgram: Sendable {
 
   private(set) var instructions: [Instruction] = []
   private(set) var sets: [ScalarSet] = []
-  private(set) var looks: [Look] = []
+  private(set) var lookarounds: [Lookaround] = []
   /// Whether the program scans the text backward, as a lookbehind does.
   let isReversed: Bool
   /// The possible first characters of a match; nil if unknown or if the match can be empty.
@@ -42,7 +42,7 @@ struct AutomatonProgram: Sendable {
   init(
     _ node: RegularExpressionNode, groups: [Int: RegularExpressionNode], isReversed: Bool = false,
     partCount: Int = 0
-  ) throws(RegularExpressionFault) {
+  ) throws(RegularExpressionError) {
     self.partCount = partCount
     self.groups = groups
     self.isReversed = isReversed
@@ -56,15 +56,15 @@ struct AutomatonProgram: Sendable {
     return scalar.map { firstSet.contains($0) } ?? false
   }
 
-  private static let tooComplex = RegularExpressionFault.invalid(
+  private static let tooComplex = RegularExpressionError.invalid(
     "regular expression is too complex")
 
-  private mutating func emit(_ instruction: Instruction) throws(RegularExpressionFault) {
+  private mutating func emit(_ instruction: Instruction) throws(RegularExpressionError) {
     if instructions.count >= Self.instructionCountMax { throw Self.tooComplex }
     instructions.append(instruction)
   }
 
-  private mutating func add(_ node: RegularExpressionNode) throws(RegularExpressionFault) {
+  private mutating func add(_ node: RegularExpressionNode) throws(RegularExpressionError) {
     partCount += 1
     if partCount > Self.partCountMax { throw Self.tooComplex }
     switch node {
@@ -81,16 +81,16 @@ struct AutomatonProgram: Sendable {
     case .group(let inner, _): try add(inner)
     case .reference(let index): if let group = groups[index] { try add(group) }
     case .condition(let condition): try emit(.condition(condition))
-    case .look(let inner, let isBehind, let isNegated):
+    case .lookaround(let inner, let isBehind, let isNegated):
       let program = try AutomatonProgram(
         inner, groups: groups, isReversed: isBehind, partCount: partCount)
       partCount = program.partCount
-      looks.append(Look(program: program, isBehind: isBehind, isNegated: isNegated))
-      try emit(.look(looks.count - 1))
+      lookarounds.append(Lookaround(program: program, isLookbehind: isBehind, isNegated: isNegated))
+      try emit(.lookaround(lookarounds.count - 1))
     }
   }
 
-  private mutating func addChoice(_ parts: [RegularExpressionNode]) throws(RegularExpressionFault) {
+  private mutating func addChoice(_ parts: [RegularExpressionNode]) throws(RegularExpressionError) {
     var jumps: [Int] = []
     for (index, part) in parts.enumerated() {
       if index == parts.count - 1 {
@@ -108,7 +108,7 @@ struct AutomatonProgram: Sendable {
   }
 
   private mutating func addRepetition(_ inner: RegularExpressionNode, _ min: Int, _ max: Int)
-    throws(RegularExpressionFault)
+    throws(RegularExpressionError)
   {
     for _ in 0..<min { try add(inner) }
     if max == RegularExpressionNode.unlimited {
@@ -140,7 +140,7 @@ struct AutomatonProgram: Sendable {
       case .set(let index): ranges += sets[index].ranges
       case .split(let a, let b): open += [a, b]
       case .jump(let target): open.append(target)
-      case .condition, .look: open.append(state + 1)
+      case .condition, .lookaround: open.append(state + 1)
       case .accept: return nil
       }
     }

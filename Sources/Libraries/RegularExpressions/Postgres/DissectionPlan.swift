@@ -24,11 +24,11 @@ struct DissectionPlan: Sendable {
   let root: Part
 
   init(_ node: RegularExpressionNode, groups: [Int: RegularExpressionNode])
-    throws(RegularExpressionFault)
+    throws(RegularExpressionError)
   { root = try Self.part(node, groups) }
 
   private static func part(_ node: RegularExpressionNode, _ groups: [Int: RegularExpressionNode])
-    throws(RegularExpressionFault) -> Part
+    throws(RegularExpressionError) -> Part
   {
     if !node.hasGroups, !node.hasReferences { return .opaque }
     switch node {
@@ -66,7 +66,7 @@ struct DissectionPlan: Sendable {
 
   private static func element(
     _ node: RegularExpressionNode, _ groups: [Int: RegularExpressionNode]
-  ) throws(RegularExpressionFault) -> Element {
+  ) throws(RegularExpressionError) -> Element {
     var element = try opaque(node, groups)
     element.part = try part(node, groups)
     return element
@@ -75,7 +75,7 @@ struct DissectionPlan: Sendable {
   /// Builds an element whose groups are not captured.
   private static func opaque(
     _ node: RegularExpressionNode, _ groups: [Int: RegularExpressionNode]
-  ) throws(RegularExpressionFault) -> Element {
+  ) throws(RegularExpressionError) -> Element {
     var inside: [Int: RegularExpressionNode] = [:]
     node.collectGroups(into: &inside)
     return Element(

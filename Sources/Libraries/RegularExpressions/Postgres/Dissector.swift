@@ -17,7 +17,7 @@ struct Dissector {
 
   /// - Parameter range: the text matched by the whole part, as found by its automaton.
   mutating func dissect(_ part: DissectionPlan.Part, _ range: Range<Int>)
-    throws(RegularExpressionFault) -> Bool
+    throws(RegularExpressionError) -> Bool
   {
     switch part {
     case .opaque: return true
@@ -60,12 +60,12 @@ struct Dissector {
   ///   - isDone: whether `count` elements ending at `end` complete the match.
   private mutating func search(
     _ range: Range<Int>, element: (Int) -> DissectionPlan.Element,
-    next: (inout AutomatonMatcher, _ index: Int, _ start: Int) throws(RegularExpressionFault) ->
+    next: (inout AutomatonMatcher, _ index: Int, _ start: Int) throws(RegularExpressionError) ->
       [Int],
     isDone: (_ count: Int, _ end: Int) -> Bool
-  ) throws(RegularExpressionFault) -> Bool {
+  ) throws(RegularExpressionError) -> Bool {
     var stack: [Attempt] = []
-    func attempt(_ start: Int) throws(RegularExpressionFault) -> Attempt {
+    func attempt(_ start: Int) throws(RegularExpressionError) -> Attempt {
       Attempt(
         start: start, ends: try next(&matcher, stack.count, start)[...], groups: groups)
     }
@@ -84,7 +84,7 @@ struct Dissector {
   }
 
   private mutating func dissect(_ elements: [DissectionPlan.Element], _ range: Range<Int>)
-    throws(RegularExpressionFault) -> Bool
+    throws(RegularExpressionError) -> Bool
   {
     let base = range.lowerBound
     /// `reaching[i]` flags the offsets from which elements `i...` match up to the end of `range`.
@@ -98,7 +98,7 @@ struct Dissector {
     }
     return try search(
       range, element: { elements[$0] },
-      next: { matcher, index, start throws(RegularExpressionFault) in
+      next: { matcher, index, start throws(RegularExpressionError) in
         guard index < elements.count else { return [] }
         let element = elements[index]
         let ends = try matcher.ends(element.forward, from: start, limit: range.upperBound)
@@ -110,7 +110,7 @@ struct Dissector {
   private mutating func dissect(
     _ element: DissectionPlan.Element, tail: AutomatonProgram?, _ min: Int, _ max: Int,
     _ range: Range<Int>
-  ) throws(RegularExpressionFault) -> Bool {
+  ) throws(RegularExpressionError) -> Bool {
     let base = range.lowerBound
     var atEnd = [Bool](repeating: false, count: range.count + 1)
     atEnd[range.count] = true
@@ -124,14 +124,14 @@ struct Dissector {
         try matcher.starts(element.reversed, before: reaching[reaching.count - 1], base: base))
     }
     let isUnlimited = tail != nil
-    func canFinish(_ done: Int, _ place: Int) -> Bool {
-      if isUnlimited { return reaching[Swift.max(0, min - done)][place - base] }
+    func canFinish(_ done: Int, _ offset: Int) -> Bool {
+      if isUnlimited { return reaching[Swift.max(0, min - done)][offset - base] }
       guard done <= max else { return false }
-      return (Swift.max(0, min - done)...(max - done)).contains { reaching[$0][place - base] }
+      return (Swift.max(0, min - done)...(max - done)).contains { reaching[$0][offset - base] }
     }
     return try search(
       range, element: { _ in element },
-      next: { matcher, index, start throws(RegularExpressionFault) in
+      next: { matcher, index, start throws(RegularExpressionError) in
         if index >= max { return [] }
         let ends = try matcher.ends(element.forward, from: start, limit: range.upperBound)
           .filter { canFinish(index + 1, $0) }

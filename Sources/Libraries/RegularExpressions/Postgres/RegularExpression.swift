@@ -55,7 +55,7 @@ public struct RegularExpression: Sendable {
   let dissection: DissectionPlan?
 
   /// Parses and compiles a pattern.
-  public init(_ pattern: [UInt8], _ options: Options = Options()) throws(RegularExpressionFault) {
+  public init(_ pattern: [UInt8], _ options: Options = Options()) throws(RegularExpressionError) {
     var parser = RegularExpressionParser(
       Array(String(decoding: pattern, as: UTF8.self).unicodeScalars), options)
     root = try parser.parse()
@@ -77,7 +77,7 @@ public struct RegularExpression: Sendable {
 
   /// Whether the pattern matches anywhere in the text.
   public func matches(_ text: [Unicode.Scalar], budget: StatementBudget? = nil)
-    throws(RegularExpressionFault) -> Bool
+    throws(RegularExpressionError) -> Bool
   {
     if root.hasReferences {
       return try firstMatch(in: text, from: 0, budget: budget) != nil
@@ -89,13 +89,13 @@ public struct RegularExpression: Sendable {
   /// The first match at or after the character offset `start`.
   public func firstMatch(
     in text: [Unicode.Scalar], from start: Int, budget: StatementBudget? = nil
-  ) throws(RegularExpressionFault) -> Match? {
+  ) throws(RegularExpressionError) -> Match? {
     var matcher = matcher(text, budget)
     return try firstMatch(&matcher, from: start)
   }
 
   private func firstMatch(_ matcher: inout AutomatonMatcher, from start: Int)
-    throws(RegularExpressionFault) -> Match?
+    throws(RegularExpressionError) -> Match?
   {
     let count = matcher.text.count
     guard start <= count, let first = try matcher.firstStart(forward, from: start) else {
@@ -118,7 +118,7 @@ public struct RegularExpression: Sendable {
   }
 
   private func dissected(_ matcher: inout AutomatonMatcher, _ range: Range<Int>)
-    throws(RegularExpressionFault) -> Match?
+    throws(RegularExpressionError) -> Match?
   {
     guard let dissection else { return [Range<Int>?](repeating: nil, count: groupCount) }
     var dissector = Dissector(matcher, groupCount: groupCount)
@@ -131,16 +131,16 @@ public struct RegularExpression: Sendable {
   public func matches(
     in text: [Unicode.Scalar], from start: Int = 0, limit: Int = .max,
     budget: StatementBudget? = nil
-  ) throws(RegularExpressionFault) -> [Match] {
+  ) throws(RegularExpressionError) -> [Match] {
     var matcher = matcher(text, budget)
     var result: [Match] = []
-    var place = start
-    while place <= text.count, result.count < limit,
-      let match = try firstMatch(&matcher, from: place)
+    var offset = start
+    while offset <= text.count, result.count < limit,
+      let match = try firstMatch(&matcher, from: offset)
     {
       result.append(match)
       guard let whole = match[0] else { break }
-      place = whole.isEmpty ? whole.upperBound + 1 : whole.upperBound
+      offset = whole.isEmpty ? whole.upperBound + 1 : whole.upperBound
     }
     return result
   }

@@ -19,7 +19,7 @@ public struct RegularExpressionCache {
 
   /// Returns the cached expression for a pattern, compiling it on a miss.
   public mutating func expression(_ pattern: [UInt8], _ options: RegularExpression.Options)
-    throws(RegularExpressionFault) -> RegularExpression
+    throws(RegularExpressionError) -> RegularExpression
   {
     var options = options
     options.isUnicode = isUnicode

@@ -12,7 +12,7 @@ indirect enum RegularExpressionNode: Sendable {
   case group(Node, index: Int)
   case reference(Int)
   case condition(Condition)
-  case look(Node, isBehind: Bool, isNegated: Bool)
+  case lookaround(Node, isLookbehind: Bool, isNegated: Bool)
 
   static let unlimited = Int.max
 
@@ -29,7 +29,7 @@ indirect enum RegularExpressionNode: Sendable {
 
   var preference: Preference? {
     switch self {
-    case .empty, .set, .reference, .condition, .look: nil
+    case .empty, .set, .reference, .condition, .lookaround: nil
     case .group(let inner, _): inner.preference
     case .sequence(let parts): parts.lazy.compactMap(\.preference).first
     case .choice: .longest

@@ -2,10 +2,10 @@ import EngineAPI
 
 /// Parsing of bracket expressions and escapes.
 extension RegularExpressionParser {
-  private static let unbalancedBrackets = RegularExpressionFault.invalid("brackets [] not balanced")
+  private static let unbalancedBrackets = RegularExpressionError.invalid("brackets [] not balanced")
 
   /// Parses a bracket expression after its opening `[`.
-  mutating func parseBrackets() throws(RegularExpressionFault) -> ScalarSet {
+  mutating func parseBrackets() throws(RegularExpressionError) -> ScalarSet {
     let isNegated = skip("^")
     var ranges: [ClosedRange<UInt32>] = []
     var isFirst = true
@@ -38,7 +38,7 @@ extension RegularExpressionParser {
   /// Parses one character, which may begin a range. For a class, adds it to `ranges` and returns
   /// nil.
   private mutating func parseBracketItem(_ ranges: inout [ClosedRange<UInt32>])
-    throws(RegularExpressionFault) -> UInt32?
+    throws(RegularExpressionError) -> UInt32?
   {
     guard let scalar = peek else { throw Self.unbalancedBrackets }
     offset += 1
@@ -65,7 +65,7 @@ extension RegularExpressionParser {
   /// Parses `[:alpha:]`, `[.x.]` or `[=x=]`.
   private mutating func parseNamed(
     _ kind: Unicode.Scalar, _ ranges: inout [ClosedRange<UInt32>]
-  ) throws(RegularExpressionFault) -> UInt32? {
+  ) throws(RegularExpressionError) -> UInt32? {
     var name = ""
     while let scalar = peek, !(scalar == kind && isFollowed(by: "]")) {
       name.unicodeScalars.append(scalar)
@@ -111,8 +111,8 @@ extension RegularExpressionParser {
   ]
 
   /// Parses an escape sequence after its backslash.
-  mutating func parseEscape() throws(RegularExpressionFault) -> Node {
-    let invalid = RegularExpressionFault.invalid("invalid escape \\ sequence")
+  mutating func parseEscape() throws(RegularExpressionError) -> Node {
+    let invalid = RegularExpressionError.invalid("invalid escape \\ sequence")
     guard let scalar = peek else { throw invalid }
     offset += 1
     guard options.flavor == .advanced, scalar.isASCII,
@@ -160,7 +160,7 @@ extension RegularExpressionParser {
   ]
 
   /// Parses a back reference or an octal escape.
-  mutating func parseNumberEscape() throws(RegularExpressionFault) -> Node {
+  mutating func parseNumberEscape() throws(RegularExpressionError) -> Node {
     let start = offset
     var value = 0
     while let digit = peek, Self.isDigit(digit) {
@@ -184,9 +184,9 @@ extension RegularExpressionParser {
   }
 
   mutating func code(radix: UInt32, _ count: ClosedRange<Int>)
-    throws(RegularExpressionFault) -> Unicode.Scalar
+    throws(RegularExpressionError) -> Unicode.Scalar
   {
-    let invalid = RegularExpressionFault.invalid("invalid escape \\ sequence")
+    let invalid = RegularExpressionError.invalid("invalid escape \\ sequence")
     var value: UInt32 = 0
     var length = 0
     while length < count.upperBound, let scalar = peek, scalar.isASCII,

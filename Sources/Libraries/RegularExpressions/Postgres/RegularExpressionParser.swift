@@ -18,17 +18,17 @@ struct RegularExpressionParser {
   private var depth = 0
   /// The lookaround nesting depth. Inside one, groups do not capture and back references are
   /// errors.
-  private var lookDepth = 0
+  private var lookaroundDepth = 0
 
   init(_ pattern: [Unicode.Scalar], _ options: RegularExpression.Options) {
     self.pattern = pattern
     self.options = options
   }
 
-  static let badQuantifier = RegularExpressionFault.invalid("quantifier operand invalid")
-  static let unbalanced = RegularExpressionFault.invalid("parentheses () not balanced")
+  static let badQuantifier = RegularExpressionError.invalid("quantifier operand invalid")
+  static let unbalanced = RegularExpressionError.invalid("parentheses () not balanced")
 
-  mutating func parse() throws(RegularExpressionFault) -> Node {
+  mutating func parse() throws(RegularExpressionError) -> Node {
     if options.flavor == .advanced { try parsePrefix() }
     switch options.flavor {
     case .literal:
@@ -64,7 +64,7 @@ struct RegularExpressionParser {
   }
 
   /// Parses a leading `***=` or `***:` director and `(?xyz)` embedded options.
-  private mutating func parsePrefix() throws(RegularExpressionFault) {
+  private mutating func parsePrefix() throws(RegularExpressionError) {
     if isNext("***") {
       offset += 3
       switch peek {
@@ -109,7 +109,7 @@ struct RegularExpressionParser {
     }
   }
 
-  private mutating func parseChoice() throws(RegularExpressionFault) -> Node {
+  private mutating func parseChoice() throws(RegularExpressionError) -> Node {
     depth += 1
     defer { depth -= 1 }
     if depth > Self.depthMax { throw .invalid("regular expression is too complex") }
@@ -118,7 +118,7 @@ struct RegularExpressionParser {
     return branches.count == 1 ? branches[0] : .choice(branches)
   }
 
-  private mutating func parseBranch() throws(RegularExpressionFault) -> Node {
+  private mutating func parseBranch() throws(RegularExpressionError) -> Node {
     var nodes: [Node] = []
     skipIgnored()
     while let scalar = peek, scalar != "|", scalar != ")" {
@@ -131,7 +131,7 @@ struct RegularExpressionParser {
     return nodes.count == 1 ? nodes[0] : .sequence(nodes)
   }
 
-  private mutating func parseQuantifier(_ atom: Node) throws(RegularExpressionFault) -> Node {
+  private mutating func parseQuantifier(_ atom: Node) throws(RegularExpressionError) -> Node {
     guard let scalar = peek else { return atom }
     var (min, max) = (0, Node.unlimited)
     var isExact = false
@@ -151,7 +151,7 @@ struct RegularExpressionParser {
     }
     // Zero-width assertions cannot be quantified.
     switch atom {
-    case .condition, .look: throw Self.badQuantifier
+    case .condition, .lookaround: throw Self.badQuantifier
     default: break
     }
     let isLazy = options.flavor == .advanced && skip("?")
@@ -169,7 +169,7 @@ struct RegularExpressionParser {
 
   static func isDigit(_ scalar: Unicode.Scalar) -> Bool { (48...57).contains(scalar.value) }
 
-  private mutating func parseBounds() throws(RegularExpressionFault) -> (Int, Int, isExact: Bool) {
+  private mutating func parseBounds() throws(RegularExpressionError) -> (Int, Int, isExact: Bool) {
     let min = number()
     var max = min
     let isExact = !skip(",")
@@ -192,7 +192,7 @@ struct RegularExpressionParser {
     return value
   }
 
-  private mutating func parseAtom() throws(RegularExpressionFault) -> Node {
+  private mutating func parseAtom() throws(RegularExpressionError) -> Node {
     guard let scalar = peek else { throw Self.badQuantifier }
     offset += 1
     switch scalar {
@@ -218,41 +218,41 @@ struct RegularExpressionParser {
     }
   }
 
-  private mutating func parseGroup() throws(RegularExpressionFault) -> Node {
-    guard options.flavor == .advanced, skip("?") else { return try parseCounted() }
+  private mutating func parseGroup() throws(RegularExpressionError) -> Node {
+    guard options.flavor == .advanced, skip("?") else { return try parseCaptureGroup() }
     let isBehind = skip("<")
     switch peek {
     case ":" where !isBehind:
       offset += 1
-      return try parseInside()
+      return try parseGroupBody()
     case "=", "!":
       let isNegated = peek == "!"
       offset += 1
-      lookDepth += 1
-      defer { lookDepth -= 1 }
-      return .look(try parseInside(), isBehind: isBehind, isNegated: isNegated)
+      lookaroundDepth += 1
+      defer { lookaroundDepth -= 1 }
+      return .lookaround(try parseGroupBody(), isLookbehind: isBehind, isNegated: isNegated)
     default: throw Self.badQuantifier
     }
   }
 
   /// Parses a capture group after its opening parenthesis.
-  mutating func parseCounted() throws(RegularExpressionFault) -> Node {
-    if lookDepth > 0 { return try parseInside() }
+  mutating func parseCaptureGroup() throws(RegularExpressionError) -> Node {
+    if lookaroundDepth > 0 { return try parseGroupBody() }
     groupCount += 1
     let index = groupCount
-    let inner = try parseInside()
+    let inner = try parseGroupBody()
     closedGroups.insert(index)
     return .group(inner, index: index)
   }
 
-  mutating func parseInside() throws(RegularExpressionFault) -> Node {
+  mutating func parseGroupBody() throws(RegularExpressionError) -> Node {
     let inner = try parseChoice()
     guard skip(")") else { throw Self.unbalanced }
     return inner
   }
 
-  func reference(_ index: Int) throws(RegularExpressionFault) -> Node {
-    guard lookDepth == 0, closedGroups.contains(index) else {
+  func reference(_ index: Int) throws(RegularExpressionError) -> Node {
+    guard lookaroundDepth == 0, closedGroups.contains(index) else {
       throw .invalid("invalid backreference number")
     }
     return .reference(index)

@@ -85,5 +85,5 @@ struct RawBuffer {
   mutating func removeAll() { count = 0 }
 
   /// Truncates the buffer to `size` bytes.
-  mutating func cut(to size: Int) { count = size }
+  mutating func truncate(to size: Int) { count = size }
 }

@@ -30,7 +30,7 @@ public struct CheckpointFormat: Sendable {
   public let name: String
   let magic: [UInt8]
   /// The readable format versions, as values of the magic's last character.
-  private let readableNumbers: ClosedRange<UInt8>
+  private let readableVersions: ClosedRange<UInt8>
 
   /// Creates a checkpoint format.
   /// - Parameters:
@@ -42,7 +42,7 @@ public struct CheckpointFormat: Sendable {
     self.name = name
     self.magic = Array(magic.utf8)
     let own = self.magic[7]
-    readableNumbers = (earliest.map { UInt8(ascii: "0") + UInt8($0) } ?? own)...own
+    readableVersions = (earliest.map { UInt8(ascii: "0") + UInt8($0) } ?? own)...own
   }
 
   var temporaryName: String { "temporary-" + name }
@@ -64,15 +64,15 @@ public struct CheckpointFormat: Sendable {
   }
 
   /// Whether `header` belongs to a checkpoint at `lsn` in a readable format version.
-  func reads(_ header: [UInt8], lsn: UInt64) -> Bool {
+  func isReadable(_ header: [UInt8], lsn: UInt64) -> Bool {
     var expected = self.header(lsn: lsn)
-    guard header.count == expected.count, readableNumbers.contains(header[7]) else { return false }
+    guard header.count == expected.count, readableVersions.contains(header[7]) else { return false }
     expected[7] = header[7]
     return header == expected
   }
 
   /// The format version in the header's magic if it is newer than this release's; otherwise nil.
-  func laterVersion(in header: [UInt8]) -> Int? {
+  func newerVersion(in header: [UInt8]) -> Int? {
     guard header.count > 8, header.prefix(7) == magic.prefix(7), let own = magic.last,
       header[7] > own, header[7] <= UInt8(ascii: "9")
     else { return nil }

@@ -16,9 +16,9 @@ struct CheckpointReader {
       let file = try disk.open(name, create: false)
       return (file, try file.read(at: 0, count: headerSize))
     }
-    guard format.reads(header, lsn: lsn) else {
-      if let version = format.laterVersion(in: header) {
-        throw .later(file: name, format: version)
+    guard format.isReadable(header, lsn: lsn) else {
+      if let version = format.newerVersion(in: header) {
+        throw .newerFormat(file: name, format: version)
       }
       throw .damaged(
         file: name, offset: 0, reason: "the header does not match this \(format.name)")
@@ -36,8 +36,8 @@ struct CheckpointReader {
   mutating func next() throws(StorageError) -> [UInt8]? {
     let head = try read(8, at: offset)
     guard head.count == 8 else { throw damage("the file ends before its last chunk", at: offset) }
-    let number = { (place: Int) in
-      head[place..<place + 4].reversed().reduce(0) { $0 << 8 | Int($1) }
+    let number = { (start: Int) in
+      head[start..<start + 4].reversed().reduce(0) { $0 << 8 | Int($1) }
     }
     bodyOffset = offset + 8
     let body = try read(number(0), at: bodyOffset)

@@ -69,7 +69,7 @@ extension LSMTree {
     plannedCompaction = nil
     guard let work = compactionJob else { return }
     compactionJob = nil
-    giveUp(work.job, nil)
+    abandon(work.job, nil)
   }
 
   /// The next compaction to start; nil if none is needed.
@@ -94,7 +94,7 @@ extension LSMTree {
       try install(work.job, removing: work.job.inputs) { _ in }
     } catch {
       compactionJob = nil
-      giveUp(work.job, error)
+      abandon(work.job, error)
       throw error
     }
     compactionJob = nil

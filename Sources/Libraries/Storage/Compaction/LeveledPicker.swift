@@ -14,12 +14,12 @@ extension CompactionPicker {
   /// Compacts the level with the highest score. From level 1 down, it picks the table with the
   /// least overlap relative to its size.
   static func leveled(_ levels: [[TableSummary]], _ options: LeveledOptions) -> CompactionPlan? {
-    guard let level = fullest(levels, options) else { return nil }
+    guard let level = fullestLevel(levels, options) else { return nil }
     return level == 0 ? intoLevel1(levels, options) : intoNext(levels, level, options)
   }
 
   /// The level with the highest score of at least 1; nil if there is none.
-  private static func fullest(_ levels: [[TableSummary]], _ options: LeveledOptions) -> Int? {
+  private static func fullestLevel(_ levels: [[TableSummary]], _ options: LeveledOptions) -> Int? {
     var best: (level: Int, score: Double)?
     for (level, tables) in levels.enumerated().prefix(options.levelCount - 1) {
       let score =
@@ -38,7 +38,7 @@ extension CompactionPicker {
   ) -> CompactionPlan {
     let upper = levels[0]
     let lower = overlapping(upper, in: levels.count > 1 ? levels[1] : [])
-    let isMove = lower.isEmpty && areApart(upper)
+    let isMove = lower.isEmpty && areDisjoint(upper)
     return CompactionPlan(
       inputs: upper + lower, outputLevel: 1, tableSizeBytesMax: options.tableSizeBytesMax,
       isMove: isMove, reason: .level0Count(upper.count))
@@ -82,7 +82,7 @@ extension CompactionPicker {
   }
 
   /// Whether the tables' key ranges are pairwise disjoint.
-  private static func areApart(_ tables: [TableSummary]) -> Bool {
+  private static func areDisjoint(_ tables: [TableSummary]) -> Bool {
     let ordered = tables.sorted { compareBytes($0.properties.smallest, $1.properties.smallest) < 0 }
     return !zip(ordered, ordered.dropFirst()).contains { $0.properties.overlaps($1.properties) }
   }

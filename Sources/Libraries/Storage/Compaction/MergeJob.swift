@@ -131,7 +131,7 @@ final class MergeJob {
     try splitIfFull(makeFile)
     retention.retain(&candidates, values: valueBuffer.base)
     if isSampling {
-      try placeAndSample(makeFile)
+      try emitAndSample(makeFile)
       return count
     }
     for index in candidates.indices {
@@ -140,7 +140,7 @@ final class MergeJob {
         progress.droppedVersionCount += 1
         continue
       }
-      try place(candidate, valueBuffer.base + candidate.offset, makeFile)
+      try emit(candidate, valueBuffer.base + candidate.offset, makeFile)
     }
     return count
   }
@@ -148,21 +148,21 @@ final class MergeJob {
   private var isSampling: Bool { samples.count < MergeRecord.sampleCountMax }
 
   /// Emits the versions of the current key and records the outcome for each.
-  private func placeAndSample(
+  private func emitAndSample(
     _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
   ) throws(StorageError) {
     var sample = MergeRecord.Sample(key: Array(keyBuffer.bytes), versionCount: candidates.count)
     for candidate in candidates {
       let before = progress
       if candidate.isKept {
-        try place(candidate, valueBuffer.base + candidate.offset, makeFile)
+        try emit(candidate, valueBuffer.base + candidate.offset, makeFile)
       } else {
         progress.droppedVersionCount += 1
       }
       sample.add(
         UnsafeRawBufferPointer(start: valueBuffer.base + candidate.offset, count: candidate.count),
         from: sampledSources[candidate.trailer] ?? .flushing,
-        candidate.isKept ? MergeRecord.Fate(from: before, to: progress) : .overwritten)
+        candidate.isKept ? MergeRecord.Disposition(from: before, to: progress) : .overwritten)
     }
     samples.append(sample)
     sampledSources = [:]
@@ -192,7 +192,7 @@ final class MergeJob {
   }
 
   /// Writes one version, unless a range tombstone covers it or it is a purgeable tombstone.
-  private func place(
+  private func emit(
     _ candidate: RetentionRule.Candidate, _ value: UnsafeRawPointer,
     _ makeFile: () throws(StorageError) -> (UInt64, any DiskFile)
   ) throws(StorageError) {
@@ -202,7 +202,7 @@ final class MergeJob {
       progress.droppedVersionCount += 1
       return
     }
-    guard EntryFate.isDead(trailer, bytes, retention.rule, retention.nowMilliseconds) else {
+    guard EntryVisibility.isDead(trailer, bytes, retention.rule, retention.nowMilliseconds) else {
       return try add(trailer, value, candidate.count, makeFile)
     }
     if mayPurge(candidate, bytes) {
@@ -241,7 +241,7 @@ final class MergeJob {
   private func isHidden(_ candidate: RetentionRule.Candidate, _ value: UnsafeRawBufferPointer)
     -> Bool
   {
-    let rank = EntryFate.rank(candidate.trailer, value, retention.rule)
+    let rank = EntryVisibility.rank(candidate.trailer, value, retention.rule)
     return tombstones.marks(over: keyBuffer.bytes).contains {
       retention.isHidden(rank: rank, sequence: candidate.sequence, by: $0)
     }

@@ -3,7 +3,7 @@ struct MergeRecord: Equatable, Sendable {
   static let sampleCountMax = 10
 
   /// What happened to one version of a key.
-  enum Fate: Equatable, Sendable {
+  enum Disposition: Equatable, Sendable {
     case written, overwritten, deleted, purged, expired
 
     /// Derives the outcome for a version that was not overwritten from the counters that emitting
@@ -23,7 +23,7 @@ struct MergeRecord: Equatable, Sendable {
     /// The stored value; nil if it is too large to keep.
     var value: [UInt8]?
     var source: EntrySource
-    var fate: Fate
+    var disposition: Disposition
   }
 
   /// One key of the input.
@@ -37,17 +37,19 @@ struct MergeRecord: Equatable, Sendable {
     var versions: [SampledVersion] = []
     var writtenCount = 0
 
-    mutating func add(_ value: UnsafeRawBufferPointer, from source: EntrySource, _ fate: Fate) {
-      let isWritten = fate == .written || fate == .expired
+    mutating func add(
+      _ value: UnsafeRawBufferPointer, from source: EntrySource, _ disposition: Disposition
+    ) {
+      let isWritten = disposition == .written || disposition == .expired
       if isWritten { writtenCount += 1 }
       guard isWritten || versions.count < Self.versionCountMax else { return }
       let bytes = value.count <= Self.valueSizeBytesMax ? Array(value) : nil
-      versions.append(SampledVersion(value: bytes, source: source, fate: fate))
+      versions.append(SampledVersion(value: bytes, source: source, disposition: disposition))
     }
   }
 
   /// The input of a flush.
-  var memtable: LSMTreeSnapshot.MemtableState?
+  var memtable: LSMTreeViewModel.MemtableState?
   /// The input of a compaction.
   var plan: CompactionPlan?
   var outputs: [TableSummary]
@@ -55,8 +57,9 @@ struct MergeRecord: Equatable, Sendable {
   /// The first keys, in key order.
   var samples: [Sample]
 
-  init(_ job: MergeJob, memtable: LSMTreeSnapshot.MemtableState? = nil, plan: CompactionPlan? = nil)
-  {
+  init(
+    _ job: MergeJob, memtable: LSMTreeViewModel.MemtableState? = nil, plan: CompactionPlan? = nil
+  ) {
     (self.memtable, self.plan, progress, samples) = (memtable, plan, job.progress, job.samples)
     outputs = job.outputs.map {
       TableSummary(

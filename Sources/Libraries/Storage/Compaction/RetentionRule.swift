@@ -85,7 +85,7 @@ struct RetentionRule {
 
   /// Whether a range tombstone covers an entry in every read view that could see the entry.
   func isHidden(rank: UInt64, sequence: UInt64, by mark: RangeMark) -> Bool {
-    EntryFate.isCovered(rank, by: mark.rank(rule), rule)
+    EntryVisibility.isCovered(rank, by: mark.rank(rule), rule)
       && stripe(of: mark.sequence) <= stripe(of: sequence)
   }
 
@@ -98,10 +98,10 @@ struct RetentionRule {
     for (index, mark) in marks.enumerated().reversed() {
       if let highest, mark.rank(rule) <= highest { continue }
       // A newer mark in the same stripe with an equal or higher rank makes this one redundant.
-      let isOutdone = marks[..<index].contains {
+      let isSuperseded = marks[..<index].contains {
         stripe(of: $0.sequence) == stripe(of: mark.sequence) && $0.rank(rule) >= mark.rank(rule)
       }
-      guard !isOutdone else { continue }
+      guard !isSuperseded else { continue }
       highest = mark.rank(rule)
       kept.append(mark)
     }

@@ -7,7 +7,7 @@ extension CompactionPicker {
   static func sizeTiered(
     _ runs: [TableSummary], _ options: SizeTieredOptions, _ rule: MergeRule
   ) -> CompactionPlan? {
-    let groups = rule == .newest ? neighbours(runs, options) : buckets(runs, options)
+    let groups = rule == .newest ? adjacentGroups(runs, options) : buckets(runs, options)
     // Among the eligible groups, the one with the smallest runs is the cheapest to merge.
     let due = groups.filter { $0.count >= max(2, options.runCountMin) }
       .min { average($0) < average($1) }
@@ -19,12 +19,12 @@ extension CompactionPicker {
   }
 
   /// Groups adjacent runs of similar size.
-  private static func neighbours(
+  private static func adjacentGroups(
     _ runs: [TableSummary], _ options: SizeTieredOptions
   ) -> [[TableSummary]] {
     var groups: [[TableSummary]] = []
     for run in runs {
-      if let last = groups.last, isAlike(run, last, options) {
+      if let last = groups.last, isSimilarInSize(run, last, options) {
         groups[groups.count - 1].append(run)
       } else {
         groups.append([run])
@@ -39,7 +39,7 @@ extension CompactionPicker {
     let bySize = runs.sorted { ($0.sizeBytes, $0.number) < ($1.sizeBytes, $1.number) }
     var buckets: [[TableSummary]] = []
     for run in bySize {
-      if let index = buckets.firstIndex(where: { isAlike(run, $0, options) }) {
+      if let index = buckets.firstIndex(where: { isSimilarInSize(run, $0, options) }) {
         buckets[index].append(run)
       } else {
         buckets.append([run])
@@ -48,7 +48,7 @@ extension CompactionPicker {
     return buckets
   }
 
-  private static func isAlike(
+  private static func isSimilarInSize(
     _ run: TableSummary, _ group: [TableSummary], _ options: SizeTieredOptions
   ) -> Bool {
     let mean = average(group)
@@ -88,12 +88,12 @@ extension CompactionPicker {
     var groups: [(window: Int64, tables: [TableSummary])] = []
     for run in runs {
       let window = window(of: run, options, rule)
-      let place =
+      let groupIndex =
         rule == .newest
         ? (groups.last?.window == window ? groups.count - 1 : nil)
         : groups.firstIndex { $0.window == window }
-      if let place {
-        groups[place].tables.append(run)
+      if let groupIndex {
+        groups[groupIndex].tables.append(run)
       } else {
         groups.append((window, [run]))
       }

@@ -9,23 +9,23 @@ public final class PrefixDisk: Disk {
   private let disk: any Disk
   private let prefix: String
   /// The cached file names under the prefix; nil after a failure that leaves them uncertain.
-  private var known: Set<String>?
+  private var cachedNames: Set<String>?
 
   /// Creates a disk for the files under `prefix`.
   /// - Parameter names: the existing names under the prefix; nil to list them from the disk.
   public init(_ disk: any Disk, prefix: String, names: [String]?) {
     self.disk = disk
     self.prefix = prefix
-    known = names.map { Set($0) }
+    cachedNames = names.map { Set($0) }
   }
 
   public func names() throws(DiskError) -> [String] {
     let names: Set<String>
-    if let known {
-      names = known
+    if let cachedNames {
+      names = cachedNames
     } else {
       names = Set(try disk.names().filter { $0.hasPrefix(prefix) })
-      known = names
+      cachedNames = names
     }
     return names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
   }
@@ -33,26 +33,26 @@ public final class PrefixDisk: Disk {
   public func open(_ name: String, create: Bool) throws(DiskError) -> any DiskFile {
     guard create else { return try disk.open(name, create: false) }
     let file = try changingNames { () throws(DiskError) in try disk.open(name, create: true) }
-    known?.insert(name)
+    cachedNames?.insert(name)
     return file
   }
 
   public func rename(_ name: String, to newName: String) throws(DiskError) {
     try changingNames { () throws(DiskError) in try disk.rename(name, to: newName) }
-    known?.remove(name)
-    known?.insert(newName)
+    cachedNames?.remove(name)
+    cachedNames?.insert(newName)
   }
 
   public func remove(_ name: String) throws(DiskError) {
     try changingNames { () throws(DiskError) in try disk.remove(name) }
-    known?.remove(name)
+    cachedNames?.remove(name)
   }
 
   private func changingNames<Result>(
     _ change: () throws(DiskError) -> Result
   ) throws(DiskError) -> Result {
     do throws(DiskError) { return try change() } catch {
-      known = nil
+      cachedNames = nil
       throw error
     }
   }

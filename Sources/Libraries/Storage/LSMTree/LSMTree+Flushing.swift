@@ -3,7 +3,7 @@ import EngineAPI
 extension LSMTree {
   /// Flushes the memtable to an SSTable and waits for completion. Does nothing if it is empty.
   public func flush() throws(StorageError) {
-    if logHealth == .flushDue { return try flushWithNewLog() }
+    if logHealth == .needsFlush { return try flushWithNewLog() }
     try finishFlush()
     try startFlush()
     try finishFlush()
@@ -13,19 +13,19 @@ extension LSMTree {
   /// empty or a flush is already running.
   public func startFlush() throws(StorageError) {
     guard flushing == nil, !memtable.isEmpty else { return }
-    try heal()
+    try repairLog()
     guard flushing == nil, !memtable.isEmpty else { return }
     if let log {
       do throws(StorageError) { try log.startSegment() } catch {
-        if log.durableLSN < log.endLSN { logHealth = .flushDue }
+        if log.durableLSN < log.endLSN { logHealth = .needsFlush }
         throw error
       }
       flushingLogEnd = log.segmentBase
     }
-    moveMemtable()
+    switchMemtable()
   }
 
-  private func moveMemtable() {
+  private func switchMemtable() {
     events.append(
       .memtableFull(entryCount: memtable.entryCount, sizeBytes: memtable.sizeBytes))
     flushing = memtable
@@ -41,7 +41,7 @@ extension LSMTree {
     let start = log.nextBase()
     if !memtable.isEmpty {
       flushingLogEnd = start
-      moveMemtable()
+      switchMemtable()
       try finishFlush()
     } else {
       try manifest.commit { edit in
@@ -50,7 +50,7 @@ extension LSMTree {
       }
     }
     try log.abandonSegment()
-    logHealth = .sound
+    logHealth = .healthy
     try log.removeSegments(before: start)
   }
 
@@ -81,7 +81,7 @@ extension LSMTree {
       }
     } catch {
       flushJob = nil
-      giveUp(job, error)
+      abandon(job, error)
       throw error
     }
     didFlush(job, flushing)
@@ -128,7 +128,7 @@ extension LSMTree {
 
   /// Creates the file for a new table.
   func makeTableFile() throws(StorageError) -> (UInt64, any DiskFile) {
-    try manifest.establish()
+    try manifest.createIfNeeded()
     let number = takeNumber()
     let name = TableFormat.fileName(options.name, number: number)
     let file = try onDisk { () throws(DiskError) in
@@ -166,7 +166,7 @@ extension LSMTree {
   }
 
   /// Deletes a failed job's output files, unless a manifest edit might refer to them.
-  func giveUp(_ job: MergeJob, _ error: StorageError?) {
+  func abandon(_ job: MergeJob, _ error: StorageError?) {
     if let error { events.append(.failed(reason: error.description)) }
     guard !manifest.isUncertain else { return }
     for number in job.numbers { remove(table: number) }

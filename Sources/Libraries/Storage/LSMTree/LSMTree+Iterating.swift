@@ -56,12 +56,12 @@ extension LSMTree {
       let first = found.count
       for tombstone in tombstones.clipped(from: lower, to: upper).all {
         let mark = tombstone.mark
-        let place = found[first...].firstIndex {
+        let previousIndex = found[first...].firstIndex {
           $0.end == tombstone.start && $0.sequence == mark.sequence
             && $0.timestamp == mark.timestamp
         }
-        if let place {
-          found[place].end = tombstone.end
+        if let previousIndex {
+          found[previousIndex].end = tombstone.end
         } else {
           found.append(
             RangeDelete(

@@ -89,7 +89,7 @@ extension LSMTree {
 
   /// Rebuilds the memtable by replaying the log.
   private func recover() throws(StorageError) {
-    guard options.log == .own else { return }
+    guard options.log == .tree else { return }
     let start = manifest.state.logStart
     let prefix = Self.logPrefix(options.name)
     var fault: String?

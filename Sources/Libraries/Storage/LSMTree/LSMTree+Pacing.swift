@@ -5,7 +5,7 @@ extension LSMTree {
   /// - Returns: the write stall that occurred, if any.
   func makeRoom(for entryCount: Int) throws(StorageError) -> WriteStall? {
     if case .paced(let entriesPerWrite) = options.backgroundWork {
-      pay(maxEntries: entriesPerWrite * entryCount)
+      runBackgroundWork(maxEntries: entriesPerWrite * entryCount)
     }
     guard memtable.sizeBytes >= options.memtableSizeBytesMax else { return nil }
     var stall: WriteStall?
@@ -35,7 +35,7 @@ extension LSMTree {
 
   /// Runs one increment of pending background work. A failed flush is retried by the next write, or
   /// when the memtable is full.
-  private func pay(maxEntries: Int) {
+  private func runBackgroundWork(maxEntries: Int) {
     if flushing != nil {
       do throws(StorageError) { try advanceFlush(maxEntries: maxEntries) } catch { return }
     } else if compactionJob != nil || dueCompaction != nil {

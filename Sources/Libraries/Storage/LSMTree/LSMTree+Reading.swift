@@ -61,7 +61,7 @@ extension LSMTree {
       search.keyCopy.free()
       throw error
     }
-    settle(&search)
+    resolve(&search)
     return search
   }
 
@@ -108,7 +108,7 @@ extension LSMTree {
   ) throws(StorageError) -> Bool {
     guard table.properties.covers(search.key) else { return false }
     if !table.rangeTombstones.isEmpty { cover(&search, table.rangeTombstones) }
-    if isOutdone(table, search) {
+    if isSuperseded(table, search) {
       lastReadPath.add(table: table.number, level: level, .skippedByTime)
       return false
     }
@@ -124,14 +124,14 @@ extension LSMTree {
   }
 
   /// Whether a table can be skipped because none of its entries can win.
-  private func isOutdone(_ table: SortedTable, _ search: PointSearch) -> Bool {
+  private func isSuperseded(_ table: SortedTable, _ search: PointSearch) -> Bool {
     if options.mergeRule == .newest {
       return search.cover.map { table.properties.sequenceMax < $0 } ?? false
     }
     let rank = UInt64(bitPattern: table.properties.timestampMax) ^ 1 << 63
     if let cover = search.cover, rank <= cover { return true }
     guard let found = search.found else { return false }
-    return rank < EntryFate.rank(found.trailer, found.value, .cell)
+    return rank < EntryVisibility.rank(found.trailer, found.value, .cell)
   }
 
   private func read(
@@ -173,7 +173,7 @@ extension LSMTree {
   private func cover(_ search: inout PointSearch, _ tombstones: RangeTombstones) {
     guard
       let rank = tombstones.rank(
-        over: search.key, seenFrom: search.sequence, options.mergeRule)
+        over: search.key, visibleAt: search.sequence, options.mergeRule)
     else { return }
     search.cover = max(search.cover ?? 0, rank)
   }
@@ -198,15 +198,16 @@ extension LSMTree {
   }
 
   /// Applies range tombstones, deletion and expiry to the winning version.
-  private func settle(_ search: inout PointSearch) {
+  private func resolve(_ search: inout PointSearch) {
     guard let found = search.found else { return }
     let rule = options.mergeRule
     if let cover = search.cover,
-      EntryFate.isCovered(EntryFate.rank(found.trailer, found.value, rule), by: cover, rule)
+      EntryVisibility.isCovered(
+        EntryVisibility.rank(found.trailer, found.value, rule), by: cover, rule)
     {
       meter.counters.pointee.coveredSteppedOver &+= 1
       search.found = nil
-    } else if EntryFate.isDead(found.trailer, found.value, rule, nowMilliseconds) {
+    } else if EntryVisibility.isDead(found.trailer, found.value, rule, nowMilliseconds) {
       meter.counters.pointee.tombstonesSteppedOver &+= 1
       search.found?.isDead = true
     }

@@ -35,10 +35,10 @@ extension LSMTree {
 
   /// Makes every write so far durable.
   public func sync() throws(StorageError) {
-    try heal()
+    try repairLog()
     guard let log else { return }
     do throws(StorageError) { try log.sync() } catch {
-      logHealth = .flushDue
+      logHealth = .needsFlush
       throw error
     }
   }
@@ -74,10 +74,10 @@ extension LSMTree {
       return WriteReceipt(sequence: lastSequence, isDurable: false, stall: nil)
     }
     precondition(
-      options.log == .own || position >= memtablePosition, "positions in a log never go back")
+      options.log == .tree || position >= memtablePosition, "positions in a log never go back")
     let stall = try makeRoom(for: batch.count)
     let first = lastSequence + 1
-    batch.number(from: first)
+    batch.assignSequenceNumbers(from: first)
     if log != nil { try logBatch(batch) }
     if let fault = apply(batch.bytes, from: first, count: batch.count) {
       preconditionFailure("a batch suits the tree's merge rule: \(fault)")
@@ -92,7 +92,7 @@ extension LSMTree {
   }
 
   private func logBatch(_ batch: WriteBatch) throws(StorageError) {
-    try heal()
+    try repairLog()
     guard let log else { return }
     let lsn = log.append(batch.bytes)
     do throws(StorageError) {
@@ -102,30 +102,30 @@ extension LSMTree {
       case .none: if log.bufferedSizeBytes >= 64 << 10 { try log.write() }
       }
     } catch {
-      takeBack(from: lsn, log)
+      rollBack(from: lsn, log)
       throw error
     }
     writeCounters.logSizeBytes += LogFormat.recordHeaderSize + batch.bytes.count
   }
 
   /// Ensures that a record whose write or sync failed is not recovered later.
-  private func takeBack(from lsn: UInt64, _ log: WriteAheadLog) {
+  private func rollBack(from lsn: UInt64, _ log: WriteAheadLog) {
     if lsn >= log.writtenLSN {
       log.removeBuffered(from: lsn)
     } else {
-      logHealth = .rollBackDue
+      logHealth = .needsRollback
     }
   }
 
   /// Repairs the log after a failed write or sync.
-  func heal() throws(StorageError) {
+  func repairLog() throws(StorageError) {
     switch logHealth {
-    case .sound: return
-    case .rollBackDue:
+    case .healthy: return
+    case .needsRollback:
       // This happens only if every batch is synced, so everything in the memtable is durable.
       try log?.rollBackToDurable()
-      logHealth = .sound
-    case .flushDue:
+      logHealth = .healthy
+    case .needsFlush:
       try flush()
     }
   }
@@ -145,7 +145,7 @@ extension LSMTree {
             start: entry.key, value: entry.value, sequence: sequence)
           {
             memtable.insert(tombstone, keeping: retentionRule())
-            if options.mergeRule == .cell { memtable.note(timestamp: tombstone.mark.timestamp) }
+            if options.mergeRule == .cell { memtable.record(timestamp: tombstone.mark.timestamp) }
           }
         } else {
           insert(entry, sequence)
@@ -160,7 +160,7 @@ extension LSMTree {
   private func insert(_ entry: BatchReader.Entry, _ sequence: UInt64) {
     var isTombstone = entry.kind == .delete
     if options.mergeRule == .cell, let header = StoredCell.Header(entry.value) {
-      memtable.note(timestamp: header.timestamp, sequence: sequence)
+      memtable.record(timestamp: header.timestamp, sequence: sequence)
       if case .tombstone = header.kind { isTombstone = true }
     }
     memtable.insert(

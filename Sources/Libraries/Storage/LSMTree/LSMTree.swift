@@ -61,7 +61,7 @@ public final class LSMTree {
   let views = ReadViewRegistry()
   let pointReader: UnsafeMutablePointer<RunCursor>
   var log: WriteAheadLog?
-  var logHealth = LogHealth.sound
+  var logHealth = LogHealth.healthy
   var compaction: CompactionStrategy
   var version: Version
   var memtable: Memtable
@@ -84,11 +84,11 @@ public final class LSMTree {
 
   /// Whether the log can be written to.
   enum LogHealth: Equatable {
-    case sound
+    case healthy
     /// A failed write or sync must be rolled back first.
-    case rollBackDue
+    case needsRollback
     /// The log's contents are uncertain, so the memtable must be flushed and a new log started.
-    case flushDue
+    case needsFlush
   }
 
   init(

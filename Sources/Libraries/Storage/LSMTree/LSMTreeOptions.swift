@@ -21,12 +21,12 @@ public enum WriteDurability: Equatable, Sendable {
 }
 
 /// Whether the tree or its caller keeps the write-ahead log.
-public enum LogUse: Equatable, Sendable {
+public enum WALOwner: Equatable, Sendable {
   /// The tree keeps its own write-ahead log.
-  case own
+  case tree
   /// The caller keeps one log for several trees. It logs each write first and passes the record's
   /// end position. After opening, it replays its log from ``LSMTree/flushedPosition``.
-  case owner
+  case caller
 }
 
 /// When flushes and compactions run.
@@ -55,7 +55,7 @@ public struct LSMTreeOptions: Equatable, Sendable {
   public var name: String
   public var mergeRule: MergeRule = .newest
   public var durability: WriteDurability = .everyBatch
-  public var log: LogUse = .own
+  public var log: WALOwner = .tree
   public var compaction: CompactionStrategy = .leveled(LeveledOptions())
   public var backgroundWork: BackgroundWork = .immediate
   /// The size at which a memtable is flushed.

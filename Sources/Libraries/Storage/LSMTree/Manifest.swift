@@ -37,7 +37,7 @@ final class Manifest {
     /// Applies an edit to the state.
     /// - Returns: a description of the problem, or nil if the edit was applied.
     mutating func apply(_ edit: VersionEdit) -> String? {
-      if edit.isWhole { tables = [:] }
+      if edit.isFull { tables = [:] }
       for number in edit.removed where tables.removeValue(forKey: number) == nil {
         return "an edit removes table \(number), which does not exist"
       }
@@ -56,9 +56,9 @@ final class Manifest {
     }
 
     /// A full edit that recreates this state from scratch.
-    var whole: VersionEdit {
+    var fullEdit: VersionEdit {
       var edit = VersionEdit()
-      edit.isWhole = true
+      edit.isFull = true
       edit.mergeRule = mergeRule
       edit.logStart = logStart
       edit.lastSequence = lastSequence
@@ -106,7 +106,7 @@ final class Manifest {
     }
     let (log, _) = try WriteAheadLog.open(on: disk, prefix: logPrefix(name), from: base) {
       (lsn, payload) throws(StorageError) in
-      guard let edit = VersionEdit(payload), !isFirst || edit.isWhole else {
+      guard let edit = VersionEdit(payload), !isFirst || edit.isFull else {
         throw .damaged(file: file, offset: Int(lsn - base), reason: "an edit is not readable")
       }
       isFirst = false
@@ -129,7 +129,7 @@ final class Manifest {
   }
 
   /// Writes the manifest to disk if it is not there yet. It must exist before any table is created.
-  func establish() throws(StorageError) {
+  func createIfNeeded() throws(StorageError) {
     guard log == nil else { return }
     // Clean up after a failed attempt. Delete `current` first, since it makes the other files
     // valid.
@@ -145,7 +145,7 @@ final class Manifest {
       }
     }
     let (log, _) = try WriteAheadLog.open(on: disk, prefix: prefix, from: 0) { _, _ in }
-    log.append(state.whole.bytes)
+    log.append(state.fullEdit.bytes)
     try log.mark()
     try Self.writeCurrent(on: disk, name: name, base: 0)
     self.log = log
@@ -153,8 +153,8 @@ final class Manifest {
 
   /// Makes an edit durable, then applies it in memory. After an error, nothing has changed.
   func commit(_ change: (inout VersionEdit) -> Void) throws(StorageError) {
-    try establish()
-    try settle()
+    try createIfNeeded()
+    try rollBackFailedEdit()
     guard let log else { return }
     var edit = VersionEdit()
     edit.mergeRule = state.mergeRule
@@ -165,7 +165,7 @@ final class Manifest {
     change(&edit)
     var next = state
     if let fault = next.apply(edit) { preconditionFailure("a tree makes sound edits: \(fault)") }
-    if log.segmentSizeBytes > Self.logSizeBytesMax { try startAnew(log) }
+    if log.segmentSizeBytes > Self.logSizeBytesMax { try rotate(log) }
     do throws(StorageError) {
       log.append(edit.bytes)
       try log.sync()
@@ -184,18 +184,18 @@ final class Manifest {
   func close() throws(StorageError) { if editCount > 0 { try log?.close() } }
 
   /// Rolls back anything that a failed edit may have left on disk.
-  private func settle() throws(StorageError) {
+  private func rollBackFailedEdit() throws(StorageError) {
     guard isUncertain else { return }
     try log?.rollBackToDurable()
     isUncertain = false
   }
 
   /// Starts a new segment with a full edit.
-  private func startAnew(_ log: WriteAheadLog) throws(StorageError) {
+  private func rotate(_ log: WriteAheadLog) throws(StorageError) {
     isUncertain = true
     try log.startSegment()
     let base = log.segmentBase
-    log.append(state.whole.bytes)
+    log.append(state.fullEdit.bytes)
     try log.mark()
     try Self.writeCurrent(on: disk, name: name, base: base)
     isUncertain = false

@@ -67,7 +67,7 @@ struct MergingCursor: HeapOrder {
       count = 0
       throw error
     }
-    settleTop(top)
+    fixTop(top)
   }
 
   mutating func previous() throws(StorageError) {
@@ -76,11 +76,11 @@ struct MergingCursor: HeapOrder {
       count = 0
       throw error
     }
-    settleTop(top)
+    fixTop(top)
   }
 
   @inline(__always)
-  private mutating func settleTop(_ top: Int) {
+  private mutating func fixTop(_ top: Int) {
     if !entries[top].pointee.isValid {
       count &-= 1
       if count == 0 { return }
@@ -95,7 +95,7 @@ struct MergingCursor: HeapOrder {
       heap[count] = index
       count += 1
     }
-    for place in stride(from: count / 2 - 1, through: 0, by: -1) { sink(place) }
+    for index in stride(from: count / 2 - 1, through: 0, by: -1) { sink(index) }
   }
 
   @inline(__always)

@@ -134,7 +134,7 @@ struct RangeTombstones: Equatable, Sendable {
   /// The highest rank among the marks that cover `key` and are visible at `sequence`; nil if there
   /// are none.
   func rank(
-    over key: UnsafeRawBufferPointer, seenFrom sequence: UInt64, _ rule: MergeRule
+    over key: UnsafeRawBufferPointer, visibleAt sequence: UInt64, _ rule: MergeRule
   ) -> UInt64? {
     if pieces.isEmpty { return nil }
     var highest: UInt64?
@@ -193,10 +193,10 @@ struct RangeTombstones: Equatable, Sendable {
   }
 
   private static func marks(_ marks: [RangeMark], adding mark: RangeMark) -> [RangeMark] {
-    let place = marks.firstIndex { $0.sequence <= mark.sequence } ?? marks.count
-    if place < marks.count, marks[place] == mark { return marks }
+    let index = marks.firstIndex { $0.sequence <= mark.sequence } ?? marks.count
+    if index < marks.count, marks[index] == mark { return marks }
     var marks = marks
-    marks.insert(mark, at: place)
+    marks.insert(mark, at: index)
     return marks
   }
 }

@@ -1,22 +1,22 @@
 import EngineAPI
 
-extension ReadPath: Snapshot {
+extension ReadPath: ViewModel {
   /// The read path on one line: `mem ✗ → #18 bloom ✗ → #17 bloom ✓ 1 block … not there (false
   /// positive)`.
-  public var words: String {
-    "\(ByteText.key(key))  " + steps.map(Self.words).joined(separator: " → ") + "  \(verdict)"
+  public var summary: String {
+    "\(ByteText.key(key))  " + steps.map(Self.summary).joined(separator: " → ") + "  \(verdict)"
   }
 
-  private static func words(_ step: Step) -> String {
+  private static func summary(_ step: Step) -> String {
     switch step {
     case .memtable(let isFound): return "mem \(isFound ? "✓" : "✗")"
     case .flushing(let isFound): return "flushing \(isFound ? "✓" : "✗")"
     case .table(let number, let level, let outcome):
-      return "L\(level)#\(number) \(words(outcome))"
+      return "L\(level)#\(number) \(summary(outcome))"
     }
   }
 
-  private static func words(_ outcome: Outcome) -> String {
+  private static func summary(_ outcome: Outcome) -> String {
     switch outcome {
     case .bloomNegative: "bloom ✗"
     case .skippedByTime: "skipped: too old"
@@ -42,7 +42,7 @@ extension ReadPath: Snapshot {
       case .flushing(let isFound):
         row("memtable being flushed", "", isFound ? "found" : "not found", isFound)
       case .table(let number, let level, let outcome):
-        row("table \(number)", "\(level)", Self.words(outcome), Self.isFound(outcome))
+        row("table \(number)", "\(level)", Self.summary(outcome), Self.isFound(outcome))
       }
     }
     return .panel(
@@ -56,9 +56,9 @@ extension ReadPath: Snapshot {
   }
 
   private func row(
-    _ name: String, _ level: String, _ answer: String, _ isFound: Bool
+    _ name: String, _ level: String, _ outcomeText: String, _ isFound: Bool
   ) -> FigureTable.Row {
-    FigureTable.Row([name, level, answer], role: isFound ? .good : .plain)
+    FigureTable.Row([name, level, outcomeText], role: isFound ? .good : .plain)
   }
 
   private static func isFound(_ outcome: Outcome) -> Bool {

@@ -31,10 +31,10 @@ struct ResolvingCursor {
   /// After this many versions of one key, a seek past the others is cheaper than reading them.
   private static let sequentialSkipCountMax = 16
 
-  enum Standing {
-    case nowhere
+  enum EntryLocation {
+    case invalid
     /// The current entry is the merge's current entry.
-    case inPlace
+    case inMerge
     /// The current entry is in the buffers, and the merge is at the next key in its direction.
     case buffered
   }
@@ -42,7 +42,7 @@ struct ResolvingCursor {
   var merge: MergingCursor
   let scope: Scope
   let meter: ReadMeter
-  var standing = Standing.nowhere
+  var entryLocation = EntryLocation.invalid
   var isForward = true
   var keyBuffer = RawBuffer(capacity: 64)
   var valueBuffer = RawBuffer(capacity: 256)
@@ -62,16 +62,16 @@ struct ResolvingCursor {
     valueBuffer.free()
   }
 
-  var isValid: Bool { standing != .nowhere }
+  var isValid: Bool { entryLocation != .invalid }
 
   var key: UnsafeRawBufferPointer {
-    guard standing == .inPlace else { return keyBuffer.bytes }
+    guard entryLocation == .inMerge else { return keyBuffer.bytes }
     return UnsafeRawBufferPointer(
       start: merge.entry.pointee.key, count: merge.entry.pointee.keyCount)
   }
 
   var value: UnsafeRawBufferPointer {
-    guard standing == .inPlace else {
+    guard entryLocation == .inMerge else {
       return Self.payload(valueBuffer.bytes, winner.trailer, scope.rule)
     }
     let entry = merge.entry.pointee
@@ -79,9 +79,9 @@ struct ResolvingCursor {
     return Self.payload(bytes, entry.trailer, scope.rule)
   }
 
-  var trailer: UInt64 { standing == .inPlace ? merge.entry.pointee.trailer : winner.trailer }
+  var trailer: UInt64 { entryLocation == .inMerge ? merge.entry.pointee.trailer : winner.trailer }
 
-  var source: EntrySource { standing == .inPlace ? merge.source : winner.source }
+  var source: EntrySource { entryLocation == .inMerge ? merge.source : winner.source }
 
   var tableNumbers: [UInt64] {
     merge.sources.flatMap { $0.tableNumbers }
@@ -126,7 +126,7 @@ struct ResolvingCursor {
   }
 
   private mutating func begin(isForward: Bool) {
-    standing = .nowhere
+    entryLocation = .invalid
     self.isForward = isForward
   }
 
@@ -138,7 +138,7 @@ struct ResolvingCursor {
     // Allow one byte beyond the lower bound: it separates static cells from rows, and a seek to the
     // first of them still starts at the beginning.
     let isFromStart = key.count <= (scope.lowerBound?.count ?? 0) + 1
-    for source in merge.sources { source.proveFilter(isFromStart: isFromStart, meter) }
+    for source in merge.sources { source.recordFilterResult(isFromStart: isFromStart, meter) }
     try findForward(skippingKey: false)
   }
 
@@ -166,23 +166,23 @@ struct ResolvingCursor {
 
   @inline(__always)
   mutating func next() throws(StorageError) {
-    if isForward, standing == .inPlace {
+    if isForward, entryLocation == .inMerge {
       let entry = merge.entry
       keyBuffer.removeAll()
       keyBuffer.append(entry.pointee.key, entry.pointee.keyCount)
-      standing = .nowhere
+      entryLocation = .invalid
       try merge.next()
       return try findForward(skippingKey: true)
     }
     let wasForward = isForward
     begin(isForward: true)
-    if !wasForward { try turn() }
+    if !wasForward { try reverseDirection() }
     try findForward(skippingKey: false)
   }
 
   mutating func previous() throws(StorageError) {
     if isForward {
-      if standing == .inPlace {
+      if entryLocation == .inMerge {
         let entry = merge.entry.pointee
         keyBuffer.removeAll()
         keyBuffer.append(entry.key, entry.keyCount)
@@ -191,13 +191,13 @@ struct ResolvingCursor {
       try merge.seek(
         before: MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: .max))
     } else {
-      standing = .nowhere
+      entryLocation = .invalid
     }
     try findBackward()
   }
 
   /// Reverses direction by moving the merge from before the current key to after it.
-  private mutating func turn() throws(StorageError) {
+  private mutating func reverseDirection() throws(StorageError) {
     try merge.seek(MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: 0))
   }
 
@@ -206,7 +206,7 @@ struct ResolvingCursor {
   private mutating func stepOver() throws(StorageError) {
     steppedOverCount &+= 1
     if steppedOverCount % Self.pollEntryCount == 0, scope.interrupt?.isSet == true {
-      standing = .nowhere
+      entryLocation = .invalid
       throw .interrupted
     }
   }
@@ -235,11 +235,11 @@ struct ResolvingCursor {
         try stepOver()
         continue
       }
-      if settle(
+      if resolve(
         entry.pointee.trailer, entry.pointee.key, entry.pointee.keyCount, entry.pointee.value,
         entry.pointee.valueCount)
       {
-        standing = .inPlace
+        entryLocation = .inMerge
         return
       }
       keyBuffer.removeAll()

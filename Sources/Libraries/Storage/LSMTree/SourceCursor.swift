@@ -12,11 +12,11 @@ final class SourceCursor {
   }
 
   private enum Kind {
-    case memtable(Memtable, UnsafeMutablePointer<MemtablePlace>)
+    case memtable(Memtable, UnsafeMutablePointer<MemtablePosition>)
     case run(UnsafeMutablePointer<RunCursor>)
   }
 
-  private struct MemtablePlace {
+  private struct MemtablePosition {
     var leaf: MemtableNode
     var index: Int
     var generation: Int
@@ -25,16 +25,16 @@ final class SourceCursor {
   let entry: UnsafeMutablePointer<Entry>
   private let kind: Kind
   /// The source of the cursor's entries. For a run, `source` fills in the current table number.
-  private let place: EntrySource
+  private let origin: EntrySource
   /// A prefix that passed a Bloom filter and is not yet known to be a true or false positive.
-  private var unprovenPrefix: [UInt8]?
+  private var unverifiedPrefix: [UInt8]?
 
   init(_ memtable: Memtable, isFlushing: Bool) {
-    let start = UnsafeMutablePointer<MemtablePlace>.allocate(capacity: 1)
+    let start = UnsafeMutablePointer<MemtablePosition>.allocate(capacity: 1)
     start.initialize(
-      to: MemtablePlace(leaf: memtable.tree.pointee.firstLeaf, index: 0, generation: 0))
+      to: MemtablePosition(leaf: memtable.tree.pointee.firstLeaf, index: 0, generation: 0))
     kind = .memtable(memtable, start)
-    place = isFlushing ? .flushing : .memtable
+    origin = isFlushing ? .flushing : .memtable
     entry = .allocate(capacity: 1)
     entry.initialize(to: Entry(key: UnsafeRawPointer(entry), value: UnsafeRawPointer(entry)))
   }
@@ -47,11 +47,11 @@ final class SourceCursor {
     _ tables: [SortedTable], level: Int, meter: ReadMeter, fillsCache: Bool,
     filterPrefix: [UInt8]? = nil
   ) {
-    unprovenPrefix = filterPrefix
+    unverifiedPrefix = filterPrefix
     let cursor = UnsafeMutablePointer<RunCursor>.allocate(capacity: 1)
     cursor.initialize(to: RunCursor(tables, meter: meter, fillsCache: fillsCache))
     kind = .run(cursor)
-    place = .table(number: 0, level: level)
+    origin = .table(number: 0, level: level)
     entry = .allocate(capacity: 1)
     entry.initialize(to: Entry(key: UnsafeRawPointer(entry), value: UnsafeRawPointer(entry)))
   }
@@ -59,7 +59,7 @@ final class SourceCursor {
   deinit {
     entry.deallocate()
     switch kind {
-    case .memtable(_, let place): place.deallocate()
+    case .memtable(_, let position): position.deallocate()
     case .run(let cursor):
       cursor.pointee.free()
       cursor.deinitialize(count: 1)
@@ -68,7 +68,7 @@ final class SourceCursor {
   }
 
   var source: EntrySource {
-    guard case .table(_, let level) = place, case .run(let cursor) = kind else { return place }
+    guard case .table(_, let level) = origin, case .run(let cursor) = kind else { return origin }
     return .table(number: cursor.pointee.table?.number ?? 0, level: level)
   }
 
@@ -80,8 +80,8 @@ final class SourceCursor {
 
   /// After a forward seek, counts the Bloom filter match as a true or false positive.
   /// - Parameter isFromStart: whether the seek targeted the first possible key with the prefix.
-  func proveFilter(isFromStart: Bool, _ meter: ReadMeter) {
-    guard let prefix = unprovenPrefix else { return }
+  func recordFilterResult(isFromStart: Bool, _ meter: ReadMeter) {
+    guard let prefix = unverifiedPrefix else { return }
     let found = entry.pointee
     if found.isValid, found.keyCount >= prefix.count,
       prefix.elementsEqual(UnsafeRawBufferPointer(start: found.key, count: prefix.count))
@@ -92,14 +92,14 @@ final class SourceCursor {
     } else {
       return
     }
-    unprovenPrefix = nil
+    unverifiedPrefix = nil
   }
 
   func seek(_ target: MemtableTarget) throws(StorageError) {
     switch kind {
-    case .memtable(let memtable, let place):
+    case .memtable(let memtable, let position):
       let (leaf, index) = memtable.tree.pointee.seek(target)
-      stand(memtable, place, leaf, index)
+      move(memtable, position, leaf, index)
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.seek(target)
@@ -115,8 +115,8 @@ final class SourceCursor {
 
   func seekToFirst() throws(StorageError) {
     switch kind {
-    case .memtable(let memtable, let place):
-      stand(memtable, place, memtable.tree.pointee.firstLeaf, 0)
+    case .memtable(let memtable, let position):
+      move(memtable, position, memtable.tree.pointee.firstLeaf, 0)
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.seekToFirst()
@@ -126,9 +126,9 @@ final class SourceCursor {
 
   func seekToLast() throws(StorageError) {
     switch kind {
-    case .memtable(let memtable, let place):
+    case .memtable(let memtable, let position):
       let leaf = memtable.tree.pointee.lastLeaf
-      standBefore(memtable, place, leaf, leaf.count)
+      moveBefore(memtable, position, leaf, leaf.count)
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.seekToLast()
@@ -139,9 +139,9 @@ final class SourceCursor {
   @inline(__always)
   func next() throws(StorageError) {
     switch kind {
-    case .memtable(let memtable, let place):
-      refresh(memtable, place)
-      stand(memtable, place, place.pointee.leaf, place.pointee.index &+ 1)
+    case .memtable(let memtable, let position):
+      refresh(memtable, position)
+      move(memtable, position, position.pointee.leaf, position.pointee.index &+ 1)
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.next()
@@ -151,9 +151,9 @@ final class SourceCursor {
 
   func previous() throws(StorageError) {
     switch kind {
-    case .memtable(let memtable, let place):
-      refresh(memtable, place)
-      standBefore(memtable, place, place.pointee.leaf, place.pointee.index)
+    case .memtable(let memtable, let position):
+      refresh(memtable, position)
+      moveBefore(memtable, position, position.pointee.leaf, position.pointee.index)
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.previous()
@@ -174,38 +174,38 @@ final class SourceCursor {
 
   /// Finds the current entry's position again if the memtable has changed.
   @inline(__always)
-  private func refresh(_ memtable: Memtable, _ place: UnsafeMutablePointer<MemtablePlace>) {
-    guard place.pointee.generation != memtable.tree.pointee.generation else { return }
+  private func refresh(_ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>) {
+    guard position.pointee.generation != memtable.tree.pointee.generation else { return }
     let current = entry.pointee
     let target = MemtableTarget(current.key, current.keyCount, trailer: current.trailer)
     let (leaf, index) = memtable.tree.pointee.seek(target)
-    place.pointee.leaf = leaf
-    place.pointee.index = index
+    position.pointee.leaf = leaf
+    position.pointee.index = index
   }
 
   @inline(__always)
-  private func stand(
-    _ memtable: Memtable, _ place: UnsafeMutablePointer<MemtablePlace>, _ leaf: MemtableNode,
+  private func move(
+    _ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>, _ leaf: MemtableNode,
     _ index: Int
   ) {
     if index < leaf.count {
-      take(memtable, place, leaf, index)
+      take(memtable, position, leaf, index)
     } else if let next = leaf.next, next.count > 0 {
-      take(memtable, place, next, 0)
+      take(memtable, position, next, 0)
     } else {
       entry.pointee.isValid = false
     }
   }
 
   /// Positions the cursor on the entry before `index` in `leaf`.
-  private func standBefore(
-    _ memtable: Memtable, _ place: UnsafeMutablePointer<MemtablePlace>, _ leaf: MemtableNode,
+  private func moveBefore(
+    _ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>, _ leaf: MemtableNode,
     _ index: Int
   ) {
     if index > 0 {
-      take(memtable, place, leaf, index - 1)
+      take(memtable, position, leaf, index - 1)
     } else if let previous = leaf.previous {
-      take(memtable, place, previous, previous.count - 1)
+      take(memtable, position, previous, previous.count - 1)
     } else {
       entry.pointee.isValid = false
     }
@@ -213,11 +213,11 @@ final class SourceCursor {
 
   @inline(__always)
   private func take(
-    _ memtable: Memtable, _ place: UnsafeMutablePointer<MemtablePlace>, _ leaf: MemtableNode,
+    _ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>, _ leaf: MemtableNode,
     _ index: Int
   ) {
     let found = leaf.entries[index]
-    place.pointee = MemtablePlace(
+    position.pointee = MemtablePosition(
       leaf: leaf, index: index, generation: memtable.tree.pointee.generation)
     entry.pointee = Entry(
       isValid: true, key: found.key, keyCount: found.keyCount, prefix: leaf.prefixes[index],

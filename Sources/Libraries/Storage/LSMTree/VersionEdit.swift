@@ -19,7 +19,7 @@ struct VersionEdit: Equatable {
 
   static let levelCountMax = 64
 
-  var isWhole = false
+  var isFull = false
   var mergeRule = MergeRule.newest
   var logStart: UInt64 = 0
   var lastSequence: UInt64 = 0
@@ -33,7 +33,7 @@ struct VersionEdit: Equatable {
   var bytes: [UInt8] {
     var buffer = RawBuffer(capacity: 128)
     defer { buffer.free() }
-    buffer.append(byte: isWhole ? 1 : 0)
+    buffer.append(byte: isFull ? 1 : 0)
     buffer.append(byte: mergeRule.rawValue)
     for number in [logStart, lastSequence, nextNumber, flushedPosition] {
       buffer.append(fixed64: number)
@@ -66,7 +66,7 @@ struct VersionEdit: Equatable {
       lastSequence <= EntryLimits.sequenceMax, nextNumber < UInt64(Int.max),
       let removedCount = reader.size(atMost: reader.bytes.count)
     else { return nil }
-    isWhole = whole == 1
+    isFull = whole == 1
     mergeRule = rule
     self.logStart = logStart
     self.lastSequence = lastSequence

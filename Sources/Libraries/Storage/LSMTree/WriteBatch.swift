@@ -84,7 +84,7 @@ public struct WriteBatch: Sendable {
   }
 
   /// Writes the first sequence number and the entry count to the header.
-  mutating func number(from sequence: UInt64) {
+  mutating func assignSequenceNumbers(from sequence: UInt64) {
     bytes.withUnsafeMutableBytes {
       $0.storeBytes(of: sequence.littleEndian, toByteOffset: 0, as: UInt64.self)
       $0.storeBytes(of: UInt32(count).littleEndian, toByteOffset: 8, as: UInt32.self)

@@ -57,19 +57,19 @@ enum LogFormat {
 
   /// The name of the file that records the log's end LSN at the last clean close. The LSN is stored
   /// in the name of an empty file because a rename is atomic.
-  static func reachName(prefix: String, lsn: UInt64) -> String {
+  static func closeMarkerName(prefix: String, lsn: UInt64) -> String {
     fileName(prefix: prefix + "-reaches", base: lsn)
   }
 
   /// Parses the LSN from a name built by ``closeMarkerName(prefix:lsn:)``; nil for any other name.
-  static func reach(ofFile name: String, prefix: String) -> UInt64? {
+  static func closedLSN(ofFile name: String, prefix: String) -> UInt64? {
     base(ofFile: name, prefix: prefix + "-reaches")
   }
 
   /// Whether a file belongs to the log with the given file name prefix.
   static func isFile(_ name: String, ofLog prefix: String) -> Bool {
     base(ofFile: name, prefix: prefix) != nil || name == spareName(prefix: prefix)
-      || reach(ofFile: name, prefix: prefix) != nil
+      || closedLSN(ofFile: name, prefix: prefix) != nil
   }
 
   static func segmentHeader(base: UInt64, version: UInt32 = version) -> [UInt8] {
@@ -83,7 +83,7 @@ enum LogFormat {
 
   /// - Returns: the reason that the header is invalid for a segment with this base LSN, or nil if
   ///   it is valid.
-  static func fault(inSegmentHeader bytes: [UInt8], base: UInt64) -> String? {
+  static func validationError(inSegmentHeader bytes: [UInt8], base: UInt64) -> String? {
     if bytes.count < segmentHeaderSize { return "the segment's header is truncated" }
     if bytes != segmentHeader(base: base) {
       return "the segment's header does not match its name"
@@ -105,9 +105,9 @@ enum LogFormat {
 
   /// Computes a record's checksum from its fields, before the record is encoded.
   static func checksum(
-    lsn: UInt64, size: UInt32, undurable: UInt32, payload: UnsafeRawBufferPointer
+    lsn: UInt64, size: UInt32, unsyncedSize: UInt32, payload: UnsafeRawBufferPointer
   ) -> UInt32 {
-    let head = (lsn.littleEndian, (UInt64(size) | UInt64(undurable) << 32).littleEndian)
+    let head = (lsn.littleEndian, (UInt64(size) | UInt64(unsyncedSize) << 32).littleEndian)
     return CRC32C.checksum(payload, after: withUnsafeBytes(of: head) { CRC32C.checksum($0) })
   }
 

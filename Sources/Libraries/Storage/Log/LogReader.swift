@@ -5,7 +5,7 @@ struct LogReader {
   /// The state of a segment after its last readable record.
   enum End: Equatable {
     /// The last record is followed by the end of the file, or only by zeros.
-    case whole
+    case clean
     /// A torn tail: a record is truncated or unreadable, and no later record shows that it was
     /// synced.
     case torn(offset: Int, reason: String)
@@ -43,7 +43,9 @@ struct LogReader {
 
   var lsn: UInt64 { lsn(at: offset) }
 
-  private func lsn(at place: Int) -> UInt64 { base + UInt64(place - LogFormat.segmentHeaderSize) }
+  private func lsn(at position: Int) -> UInt64 {
+    base + UInt64(position - LogFormat.segmentHeaderSize)
+  }
 
   /// Returns the next record, skipping sync markers; nil at the end or at an unreadable record.
   mutating func next() throws(StorageError) -> (lsn: UInt64, payload: [UInt8])? {
@@ -59,85 +61,85 @@ struct LogReader {
   /// Classifies the tail of the segment after ``next()`` has returned nil.
   /// - Complexity: may read the rest of the file.
   mutating func end() throws(StorageError) -> End {
-    guard offset < sizeBytes else { return .whole }
-    guard case .unreadable(let reason) = try record(at: offset) else { return .whole }
-    if try isBlank(from: offset) { return .whole }
-    var isVouchedFor = try isVouchedForByNext()
-    if !isVouchedFor { isVouchedFor = try isVouchedForNearby() }
-    return isVouchedFor
+    guard offset < sizeBytes else { return .clean }
+    guard case .unreadable(let reason) = try record(at: offset) else { return .clean }
+    if try isZeroFilled(from: offset) { return .clean }
+    var wasSynced = try isSyncProvenByNextRecords()
+    if !wasSynced { wasSynced = try isSyncProvenByScan() }
+    return wasSynced
       ? .damaged(offset: offset, reason: reason) : .torn(offset: offset, reason: reason)
   }
 
   /// Whether the file contains only zeros from `start` to its end.
-  private mutating func isBlank(from start: Int) throws(StorageError) -> Bool {
-    var place = start
-    while place < sizeBytes {
-      let count = min(Self.windowSizeBytes, sizeBytes - place)
-      try fill(from: place, count: count)
-      let first = place - windowStart
+  private mutating func isZeroFilled(from start: Int) throws(StorageError) -> Bool {
+    var position = start
+    while position < sizeBytes {
+      let count = min(Self.windowSizeBytes, sizeBytes - position)
+      try fill(from: position, count: count)
+      let first = position - windowStart
       guard window[first..<first + count].allSatisfy({ $0 == 0 }) else { return false }
-      place += count
+      position += count
     }
     return true
   }
 
   /// Whether a later record shows that the unreadable record was synced. Later records are located
   /// by trusting the unreadable record's size field.
-  private mutating func isVouchedForByNext() throws(StorageError) -> Bool {
+  private mutating func isSyncProvenByNextRecords() throws(StorageError) -> Bool {
     guard offset + LogFormat.recordHeaderSize <= sizeBytes else { return false }
     try fill(from: offset, count: LogFormat.recordHeaderSize)
     let header = RecordHeader(window, at: offset - windowStart)
     guard header.size <= LogFormat.payloadSizeMax else { return false }
-    var place = offset + LogFormat.recordHeaderSize + header.size
-    while case .record(let header) = try record(at: place) {
-      if place - header.undurable > offset { return true }
-      place += LogFormat.recordHeaderSize + header.size
+    var position = offset + LogFormat.recordHeaderSize + header.size
+    while case .record(let header) = try record(at: position) {
+      if position - header.unsyncedSize > offset { return true }
+      position += LogFormat.recordHeaderSize + header.size
     }
     return false
   }
 
   /// Like ``isSyncProvenByNextRecords()``, but tries every byte offset because the size field may
   /// be corrupt.
-  private func isVouchedForNearby() throws(StorageError) -> Bool {
+  private func isSyncProvenByScan() throws(StorageError) -> Bool {
     let count = min(sizeBytes - offset, Self.searchSizeBytesMax)
     let bytes = try onDisk { () throws(DiskError) in try file.read(at: offset, count: count) }
     return bytes.withUnsafeBytes { bytes in
       let index = ChecksumIndex(bytes)
-      var place = 1
-      while place + LogFormat.recordHeaderSize <= bytes.count {
-        let header = RecordHeader(bytes, at: place)
-        let end = place + LogFormat.recordHeaderSize + header.size
-        if header.undurable < place, end <= bytes.count {
-          let lsn = LogFormat.checksum(lsn: lsn(at: offset + place))
-          if index.checksum(place + 4, end, after: lsn) == header.checksum { return true }
+      var position = 1
+      while position + LogFormat.recordHeaderSize <= bytes.count {
+        let header = RecordHeader(bytes, at: position)
+        let end = position + LogFormat.recordHeaderSize + header.size
+        if header.unsyncedSize < position, end <= bytes.count {
+          let lsn = LogFormat.checksum(lsn: lsn(at: offset + position))
+          if index.checksum(position + 4, end, after: lsn) == header.checksum { return true }
         }
-        place += 1
+        position += 1
       }
       return false
     }
   }
 
-  private enum Found {
+  private enum ReadResult {
     case record(RecordHeader)
     case unreadable(reason: String)
   }
 
   /// Reads a record into the window.
-  private mutating func record(at place: Int) throws(StorageError) -> Found {
-    guard place + LogFormat.recordHeaderSize <= sizeBytes else {
+  private mutating func record(at position: Int) throws(StorageError) -> ReadResult {
+    guard position + LogFormat.recordHeaderSize <= sizeBytes else {
       return .unreadable(reason: "a record's header is truncated")
     }
-    try fill(from: place, count: LogFormat.recordHeaderSize)
-    let header = RecordHeader(window, at: place - windowStart)
+    try fill(from: position, count: LogFormat.recordHeaderSize)
+    let header = RecordHeader(window, at: position - windowStart)
     let size = LogFormat.recordHeaderSize + header.size
-    guard header.size <= LogFormat.payloadSizeMax, place + size <= sizeBytes else {
+    guard header.size <= LogFormat.payloadSizeMax, position + size <= sizeBytes else {
       return .unreadable(reason: "a record extends past the end of the file")
     }
-    try fill(from: place, count: size)
-    let start = place - windowStart
+    try fill(from: position, count: size)
+    let start = position - windowStart
     let found = window.withUnsafeBytes { bytes in
       LogFormat.checksum(
-        lsn: lsn(at: place),
+        lsn: lsn(at: position),
         body: UnsafeRawBufferPointer(rebasing: bytes[start + 4..<start + size]))
     }
     guard found == header.checksum else {
@@ -147,14 +149,14 @@ struct LogReader {
   }
 
   /// Ensures that the window holds the `count` bytes that start at `position`.
-  private mutating func fill(from place: Int, count: Int) throws(StorageError) {
-    if place >= windowStart, place + count <= windowStart + window.count { return }
-    let wanted = min(max(count, Self.windowSizeBytes), sizeBytes - place)
-    window = try onDisk { () throws(DiskError) in try file.read(at: place, count: wanted) }
-    windowStart = place
+  private mutating func fill(from position: Int, count: Int) throws(StorageError) {
+    if position >= windowStart, position + count <= windowStart + window.count { return }
+    let wanted = min(max(count, Self.windowSizeBytes), sizeBytes - position)
+    window = try onDisk { () throws(DiskError) in try file.read(at: position, count: wanted) }
+    windowStart = position
     guard window.count >= count else {
       throw .damaged(
-        file: "log", offset: place, reason: "the file is shorter than its reported size")
+        file: "log", offset: position, reason: "the file is shorter than its reported size")
     }
   }
 }
@@ -164,7 +166,7 @@ struct RecordHeader {
   let checksum: UInt32
   /// The payload size in bytes; 0 for a sync marker.
   let size: Int
-  let undurable: Int
+  let unsyncedSize: Int
   let isMark: Bool
 
   init(_ bytes: UnsafeRawBufferPointer, at start: Int) {
@@ -174,7 +176,7 @@ struct RecordHeader {
     checksum = number(0)
     isMark = number(4) == LogFormat.markSize
     size = isMark ? 0 : Int(number(4))
-    undurable = Int(number(8))
+    unsyncedSize = Int(number(8))
   }
 
   init(_ bytes: [UInt8], at start: Int) {

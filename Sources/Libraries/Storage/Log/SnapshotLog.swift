@@ -3,13 +3,13 @@ import EngineAPI
 /// An in-memory store that a ``SnapshotLog`` persists. Every change to it is a log record.
 public protocol LoggedStore: AnyObject {
   /// Applies a log record or a chunk of a snapshot.
-  func apply(record: [UInt8]) throws(RecordFault)
+  func apply(record: [UInt8]) throws(RecordError)
   /// Writes the entire store as records, in an order that ``apply(record:)`` can replay.
   func write(to snapshot: inout CheckpointRecordWriter) throws(StorageError)
   /// A summary of the store's size, such as `3 nodes`.
   var contents: String { get }
   /// A short description of a record, for views.
-  static func words(of record: [UInt8]) -> String
+  static func recordSummary(of record: [UInt8]) -> String
 }
 
 /// Persists an in-memory store as a snapshot plus a WAL of the commits since that snapshot.
@@ -49,7 +49,7 @@ public final class SnapshotLog {
       if newest.count > SnapshotLogRecovery.shownCountMax { newest.removeFirst() }
     }
     recovery.records = newest.map {
-      .init(lsn: $0.lsn, words: type(of: store).words(of: $0.record))
+      .init(lsn: $0.lsn, words: type(of: store).recordSummary(of: $0.record))
     }
     recovery.contents = store.contents
     self.recovery = recovery
@@ -74,10 +74,10 @@ public final class SnapshotLog {
 
 /// Log operations that implement an engine's requirements.
 extension SnapshotLog {
-  public var exposure: Exposure { log.exposure }
+  public var unsyncedWrites: UnsyncedWrites { log.unsyncedWrites }
 
   /// Writes buffered records to the operating system without syncing.
-  public func settle() throws(EngineError) {
+  public func flushBuffers() throws(EngineError) {
     do throws(StorageError) { try log.write() } catch { throw error.engineError }
   }
 
@@ -87,11 +87,11 @@ extension SnapshotLog {
 
   /// Builds a view of the log's current state.
   /// - Parameter policy: a label for the sync policy, such as `sync=every commit`.
-  public func snapshot(policy: String) throws(EngineError) -> LogSnapshot {
+  public func viewModel(policy: String) throws(EngineError) -> LogViewModel {
     do throws(StorageError) {
-      return try log.snapshot(
+      return try log.viewModel(
         subject: recovery.subject, policy: policy, countMax: 8, cut: recovery.log.cut,
-        words: type(of: store).words)
+        describe: type(of: store).recordSummary)
     } catch { throw error.engineError }
   }
 }

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// The recovery report of a ``SnapshotLog``.
-public struct SnapshotLogRecovery: Snapshot {
+public struct SnapshotLogRecovery: ViewModel {
   /// The maximum number of replayed records that the report lists.
   static let shownCountMax = 8
 

@@ -87,7 +87,7 @@ extension WriteAheadLog {
     try startSegment()
     let lsn = endLSN
     if try format.newest(on: disk) != lsn || rewrites {
-      checkpointSizeBytes = try makingRoom { () throws(StorageError) in
+      checkpointSizeBytes = try retryingIfDiskFull { () throws(StorageError) in
         try format.write(lsn: lsn, on: disk, contents)
       }
       published()
@@ -103,7 +103,7 @@ extension StorageError {
   init(replaying error: any Error, _ damage: (_ offset: Int, _ reason: String) -> StorageError) {
     switch error {
     case let error as StorageError: self = error
-    case let fault as RecordFault: self = damage(fault.offset, fault.reason)
+    case let fault as RecordError: self = damage(fault.offset, fault.reason)
     default: self = damage(0, "\(error)")
     }
   }

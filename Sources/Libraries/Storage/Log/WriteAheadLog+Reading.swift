@@ -15,20 +15,20 @@ extension WriteAheadLog {
   public func visitDurable(
     from start: LSN, _ visit: (Entry) throws(StorageError) -> Void
   ) throws(StorageError) {
-    var place = start
-    while place < durableLSN {
-      let (base, file) = try segment(holding: place)
+    var position = start
+    while position < durableLSN {
+      let (base, file) = try segment(holding: position)
       let end = base == segmentBase ? durableLSN : try self.end(ofSegment: base)
-      var reader = try LogReader(file: file, base: base, range: place..<max(place, end))
+      var reader = try LogReader(file: file, base: base, range: position..<max(position, end))
       while let (lsn, payload) = try reader.next() {
         try visit(Entry(lsn: lsn, endLSN: reader.lsn, payload: payload))
       }
-      guard reader.lsn == end, end > place else {
+      guard reader.lsn == end, end > position else {
         throw .damaged(
           file: LogFormat.fileName(prefix: prefix, base: base), offset: reader.offset,
           reason: "a durable record cannot be read")
       }
-      place = end
+      position = end
     }
   }
 

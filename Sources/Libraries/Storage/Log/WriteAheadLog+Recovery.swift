@@ -32,14 +32,14 @@ extension WriteAheadLog {
     on disk: any Disk, prefix: String, from lsn: LSN,
     visit: (LSN, [UInt8]) throws(StorageError) -> Void
   ) throws(StorageError) -> (WriteAheadLog, LogRecovery) {
-    var opening = try LogOpening(disk, prefix: prefix, from: lsn)
+    var opening = try LogReplayer(disk, prefix: prefix, from: lsn)
     let log = try opening.run(from: lsn, visit)
     return (log, opening.recovery)
   }
 }
 
 /// One recovery pass over a log's segments.
-private struct LogOpening {
+private struct LogReplayer {
   private typealias LSN = WriteAheadLog.LSN
 
   private let disk: any Disk
@@ -47,7 +47,7 @@ private struct LogOpening {
   /// The base LSNs of the segments, ascending.
   private let bases: [LSN]
   /// The end LSN at the last clean close. The log must not end before it.
-  private let reach: LSN
+  private let closedLSN: LSN
   private(set) var recovery = LogRecovery()
 
   init(_ disk: any Disk, prefix: String, from lsn: UInt64) throws(StorageError) {
@@ -56,14 +56,14 @@ private struct LogOpening {
     let names = try onDisk { () throws(DiskError) in try disk.names() }
     bases = names.compactMap { LogFormat.base(ofFile: $0, prefix: prefix) }.sorted()
       .filter { $0 >= lsn }
-    reach = names.compactMap { LogFormat.reach(ofFile: $0, prefix: prefix) }.max() ?? 0
+    closedLSN = names.compactMap { LogFormat.closedLSN(ofFile: $0, prefix: prefix) }.max() ?? 0
   }
 
   mutating func run(
     from lsn: UInt64, _ visit: (UInt64, [UInt8]) throws(StorageError) -> Void
   ) throws(StorageError) -> WriteAheadLog {
     guard let first = bases.first else {
-      try checkReach(lsn, file: LogFormat.fileName(prefix: prefix, base: lsn), offset: 0)
+      try checkNotTruncated(lsn, file: LogFormat.fileName(prefix: prefix, base: lsn), offset: 0)
       return try create(lsn)
     }
     guard first == lsn else {
@@ -95,14 +95,15 @@ private struct LogOpening {
       try file.read(at: 0, count: LogFormat.segmentHeaderSize)
     }
     if let version = LogFormat.laterVersion(inSegmentHeader: header, base: base) {
-      throw .later(file: name, format: version)
+      throw .newerFormat(file: name, format: version)
     }
-    if let fault = LogFormat.fault(inSegmentHeader: header, base: base) {
+    if let fault = LogFormat.validationError(inSegmentHeader: header, base: base) {
       // Only the newest segment can have a header torn by a crash during its creation. It has no
       // records yet.
-      guard base == bases.last, header.count < LogFormat.segmentHeaderSize || Self.isBlank(header)
+      guard base == bases.last,
+        header.count < LogFormat.segmentHeaderSize || Self.isZeroFilled(header)
       else { throw .damaged(file: name, offset: 0, reason: fault) }
-      try checkReach(base, file: name, offset: 0)
+      try checkNotTruncated(base, file: name, offset: 0)
       recovery.cut = LogRecovery.Cut(
         file: name, offset: 0, sizeBytes: header.count, reason: fault)
       return try create(base)
@@ -140,7 +141,7 @@ private struct LogOpening {
       }
       var reader = try LogReader(file: file, base: next)
       guard try reader.next() == nil else { return next }
-      guard try reader.end() == .whole else { return next }
+      guard try reader.end() == .clean else { return next }
     }
     return nil
   }
@@ -161,7 +162,7 @@ private struct LogOpening {
       throw .damaged(
         file: name, offset: offset, reason: "\(reason), but later records show that it was durable")
     }
-    try checkReach(reader.lsn, file: name, offset: reader.offset)
+    try checkNotTruncated(reader.lsn, file: name, offset: reader.offset)
     guard case .torn(let offset, let reason) = end else { return }
     recovery.cut = LogRecovery.Cut(
       file: name, offset: offset, sizeBytes: reader.sizeBytes - offset, reason: reason)
@@ -174,16 +175,16 @@ private struct LogOpening {
 
   /// Throws if the log is shorter than at the last clean close, before new records can hide the
   /// loss.
-  private func checkReach(_ end: LSN, file: String, offset: Int) throws(StorageError) {
-    guard end < reach else { return }
-    let note = LogFormat.reachName(prefix: prefix, lsn: reach)
+  private func checkNotTruncated(_ end: LSN, file: String, offset: Int) throws(StorageError) {
+    guard end < closedLSN else { return }
+    let note = LogFormat.closeMarkerName(prefix: prefix, lsn: closedLSN)
     throw .damaged(
       file: file, offset: offset,
       reason:
-        "the log ends here, but it was \(counted(reach - end, "byte")) longer when it was "
+        "the log ends here, but it was \(counted(closedLSN - end, "byte")) longer when it was "
         + "closed. Restore the missing part, or remove the file '\(note)' to continue without "
         + "it")
   }
 
-  private static func isBlank(_ bytes: [UInt8]) -> Bool { bytes.allSatisfy { $0 == 0 } }
+  private static func isZeroFilled(_ bytes: [UInt8]) -> Bool { bytes.allSatisfy { $0 == 0 } }
 }

@@ -13,7 +13,7 @@ extension WriteAheadLog {
   static let spareSizeBytesMax = 16 << 20
 
   /// Runs `work`. If the disk is full, deletes the spare segment and retries once.
-  public func makingRoom<Result>(
+  public func retryingIfDiskFull<Result>(
     _ work: () throws(StorageError) -> Result
   ) throws(StorageError) -> Result {
     do throws(StorageError) { return try work() } catch {

@@ -82,8 +82,8 @@ public final class WriteAheadLog {
   public var bufferedSizeBytes: Int { buffer.count }
 
   /// The records that a power failure would lose.
-  public var exposure: Exposure {
-    Exposure(recordCount: unsyncedRecordCount, sizeBytes: unsyncedSizeBytes)
+  public var unsyncedWrites: UnsyncedWrites {
+    UnsyncedWrites(recordCount: unsyncedRecordCount, sizeBytes: unsyncedSizeBytes)
   }
 
   /// Adds a record to the buffer.
@@ -106,7 +106,7 @@ public final class WriteAheadLog {
     let lsn = endLSN
     let undurable = UInt32(min(lsn - durableLSN, LSN(UInt32.max)))
     let checksum = LogFormat.checksum(
-      lsn: lsn, size: size, undurable: undurable, payload: UnsafeRawBufferPointer(payload))
+      lsn: lsn, size: size, unsyncedSize: undurable, payload: UnsafeRawBufferPointer(payload))
     buffer.append(atMost: LogFormat.recordHeaderSize) { header in
       header.put(littleEndian: checksum)
       header.put(littleEndian: size)
@@ -170,9 +170,9 @@ public final class WriteAheadLog {
   public func close() throws(StorageError) {
     try sync()
     let reached = try onDisk { () throws(DiskError) in
-      try disk.names().filter { LogFormat.reach(ofFile: $0, prefix: prefix) != nil }
+      try disk.names().filter { LogFormat.closedLSN(ofFile: $0, prefix: prefix) != nil }
     }
-    let name = LogFormat.reachName(prefix: prefix, lsn: durableLSN)
+    let name = LogFormat.closeMarkerName(prefix: prefix, lsn: durableLSN)
     guard durableLSN > 0, reached.last != name else { return }
     try onDisk { () throws(DiskError) in
       if let old = reached.last {

@@ -33,9 +33,9 @@ struct Arena {
   mutating func allocate(_ size: Int) -> UnsafeMutableRawPointer {
     let rounded = (size &+ 7) & ~7
     if end - next >= rounded {
-      let place = next
+      let pointer = next
       next += rounded
-      return place
+      return pointer
     }
     return allocateChunk(rounded)
   }

@@ -20,7 +20,7 @@
 /// versus 1620 ns.
 final class Memtable {
   /// The arena's chunk size is the memtable's flush threshold divided by this number.
-  private static let chunkPart = 16
+  private static let chunkSizeDivisor = 16
 
   let tree: UnsafeMutablePointer<MemtableTree>
   private(set) var rangeTombstones = RangeTombstones()
@@ -37,7 +37,7 @@ final class Memtable {
   private(set) var ascendingSequence: UInt64 = .max
   /// Creates an empty memtable that will be flushed at `sizeBytesMax`.
   init(sizeBytesMax: Int) {
-    let chunk = min(max(sizeBytesMax / Self.chunkPart, 16 << 10), 1 << 20)
+    let chunk = min(max(sizeBytesMax / Self.chunkSizeDivisor, 16 << 10), 1 << 20)
     tree = .allocate(capacity: 1)
     tree.initialize(to: MemtableTree(chunkSizeBytesMax: chunk))
   }
@@ -58,11 +58,11 @@ final class Memtable {
     isTombstone: Bool
   ) {
     // An empty buffer may have no address. The tree needs a non-nil pointer but never reads it.
-    let anywhere = UnsafeRawPointer(tree)
+    let placeholder = UnsafeRawPointer(tree)
     tree.pointee.insert(
-      key: key.baseAddress ?? anywhere, keyCount: key.count,
+      key: key.baseAddress ?? placeholder, keyCount: key.count,
       trailer: entryTrailer(sequence, kind),
-      value: value.baseAddress ?? anywhere, valueCount: value.count)
+      value: value.baseAddress ?? placeholder, valueCount: value.count)
     count(sequence, sizeBytes: key.count &+ value.count, isTombstone)
   }
 
@@ -75,11 +75,11 @@ final class Memtable {
 
   /// Tracks the lowest cell timestamp, which compaction uses to decide whether a tombstone may
   /// still shadow data here.
-  func note(timestamp: Int64) { timestampMin = min(timestampMin, timestamp) }
+  func record(timestamp: Int64) { timestampMin = min(timestampMin, timestamp) }
 
   /// Records the timestamp of a cell that is about to be inserted.
-  func note(timestamp: Int64, sequence: UInt64) {
-    note(timestamp: timestamp)
+  func record(timestamp: Int64, sequence: UInt64) {
+    record(timestamp: timestamp)
     if timestamp < lastTimestamp || ascendingSequence == .max { ascendingSequence = sequence }
     lastTimestamp = timestamp
   }

@@ -1,7 +1,7 @@
 extension MemtableTree {
   /// - Returns: a description of the first violated invariant, or nil if all hold.
   func checkInvariants() -> String? {
-    if let complaint = checkLeaves() { return complaint }
+    if let violation = checkLeaves() { return violation }
     return check(root, level: height, from: nil, to: nil)
   }
 
@@ -43,8 +43,8 @@ extension MemtableTree {
     for index in 0...node.count {
       let left = index > 0 ? node.entries[index - 1] : lower
       let right = index < node.count ? node.entries[index] : upper
-      if let complaint = check(node.children[index], level: level - 1, from: left, to: right) {
-        return complaint
+      if let violation = check(node.children[index], level: level - 1, from: left, to: right) {
+        return violation
       }
     }
     return nil

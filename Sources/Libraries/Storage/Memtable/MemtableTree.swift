@@ -28,14 +28,14 @@ struct MemtableTree {
     let target = MemtableTarget(key, keyCount, trailer: trailer)
     let leaf = leafForInsert(target)
     let index = leaf.lowerBound(target)
-    let place = arena.allocate(MemtableEntry.headerSizeBytes + keyCount + valueCount)
-    place.storeBytes(of: trailer, as: UInt64.self)
-    place.storeBytes(of: UInt32(keyCount), toByteOffset: 8, as: UInt32.self)
-    place.storeBytes(of: UInt32(valueCount), toByteOffset: 12, as: UInt32.self)
-    (place + MemtableEntry.headerSizeBytes).copyMemory(from: key, byteCount: keyCount)
-    (place + MemtableEntry.headerSizeBytes + keyCount).copyMemory(
+    let pointer = arena.allocate(MemtableEntry.headerSizeBytes + keyCount + valueCount)
+    pointer.storeBytes(of: trailer, as: UInt64.self)
+    pointer.storeBytes(of: UInt32(keyCount), toByteOffset: 8, as: UInt32.self)
+    pointer.storeBytes(of: UInt32(valueCount), toByteOffset: 12, as: UInt32.self)
+    (pointer + MemtableEntry.headerSizeBytes).copyMemory(from: key, byteCount: keyCount)
+    (pointer + MemtableEntry.headerSizeBytes + keyCount).copyMemory(
       from: value, byteCount: valueCount)
-    leaf.insert(MemtableEntry(base: place), prefix: target.prefix, at: index)
+    leaf.insert(MemtableEntry(base: pointer), prefix: target.prefix, at: index)
     count &+= 1
     generation &+= 1
   }

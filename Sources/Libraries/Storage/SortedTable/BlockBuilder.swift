@@ -23,7 +23,7 @@ struct BlockBuilder {
   private var restarts: [UInt32] = []
   private var lastKey = RawBuffer(capacity: 64)
   private let restartInterval: Int
-  private var sinceRestart = 0
+  private var entriesSinceRestart = 0
   private(set) var entryCount = 0
 
   init(restartInterval: Int) { self.restartInterval = max(1, restartInterval) }
@@ -47,9 +47,9 @@ struct BlockBuilder {
     _ valueCount: Int
   ) {
     var shared = 0
-    if sinceRestart == restartInterval || entryCount == 0 {
+    if entriesSinceRestart == restartInterval || entryCount == 0 {
       restarts.append(UInt32(buffer.count))
-      sinceRestart = 0
+      entriesSinceRestart = 0
     } else {
       shared = commonPrefix(key, keyCount)
     }
@@ -61,9 +61,9 @@ struct BlockBuilder {
     buffer.append(fixed64: trailer)
     buffer.append(key + shared, rest)
     buffer.append(value, valueCount)
-    lastKey.cut(to: shared)
+    lastKey.truncate(to: shared)
     lastKey.append(key + shared, rest)
-    sinceRestart &+= 1
+    entriesSinceRestart &+= 1
     entryCount &+= 1
   }
 
@@ -77,7 +77,7 @@ struct BlockBuilder {
     buffer.removeAll()
     restarts.removeAll(keepingCapacity: true)
     lastKey.removeAll()
-    sinceRestart = 0
+    entriesSinceRestart = 0
     entryCount = 0
   }
 

@@ -12,9 +12,9 @@
 ///
 /// **Source:** Corbató, "A Paging Experiment with the Multics System", 1968 (clock).
 final class BlockCache {
-  typealias Home = UnsafeMutablePointer<Block?>
+  typealias TableSlot = UnsafeMutablePointer<Block?>
 
-  private var ring: [(block: Block, home: Home)?] = []
+  private var ring: [(block: Block, home: TableSlot)?] = []
   private var freeSlots: [Int] = []
   private var hand = 0
   let sizeBytesMax: Int
@@ -25,18 +25,18 @@ final class BlockCache {
   init(sizeBytesMax: Int) { self.sizeBytesMax = sizeBytesMax }
 
   /// Caches a block and stores it in its table's slot, evicting other blocks to make space.
-  func insert(_ block: Block, home: Home) {
+  func insert(_ block: Block, tableSlot: TableSlot) {
     guard block.sizeBytes <= sizeBytesMax else { return }
     while sizeBytes + block.sizeBytes > sizeBytesMax { evictOne() }
-    home.pointee = block
+    tableSlot.pointee = block
     sizeBytes += block.sizeBytes
     blockCount += 1
     if let slot = freeSlots.popLast() {
-      ring[slot] = (block, home)
+      ring[slot] = (block, tableSlot)
       block.cacheSlot = slot
     } else {
       block.cacheSlot = ring.count
-      ring.append((block, home))
+      ring.append((block, tableSlot))
     }
   }
 
@@ -61,7 +61,7 @@ final class BlockCache {
     }
   }
 
-  private func drop(_ block: Block, _ home: Home) {
+  private func drop(_ block: Block, _ home: TableSlot) {
     ring[block.cacheSlot] = nil
     freeSlots.append(block.cacheSlot)
     block.cacheSlot = -1
@@ -72,8 +72,8 @@ final class BlockCache {
 
   func checkInvariants() -> String? {
     var sum = 0
-    for (slot, place) in ring.enumerated() {
-      guard let (block, home) = place else { continue }
+    for (slot, entry) in ring.enumerated() {
+      guard let (block, home) = entry else { continue }
       sum += block.sizeBytes
       if block.cacheSlot != slot { return "a cached block does not know its place" }
       if home.pointee !== block { return "a cached block is not in its table's slot" }

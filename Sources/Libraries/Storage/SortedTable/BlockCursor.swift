@@ -110,27 +110,28 @@ struct BlockCursor {
   /// Whether the entry at a restart point sorts before `target`; nil if the entry is corrupt.
   @inline(__always)
   private func isRestart(_ start: Int, before target: MemtableTarget) -> Bool? {
-    var place = start
-    guard let shared = varint(&place), shared == 0, let rest = varint(&place),
-      varint(&place) != nil, rest <= entriesEnd &- place &- 8
+    var position = start
+    guard let shared = varint(&position), shared == 0, let rest = varint(&position),
+      varint(&position) != nil, rest <= entriesEnd &- position &- 8
     else { return nil }
-    let order = compareBytes(base + place + 8, rest, target.key, target.keyCount)
-    return order != 0 ? order < 0 : loadLittleEndian(base, place) > target.trailer
+    let order = compareBytes(base + position + 8, rest, target.key, target.keyCount)
+    return order != 0 ? order < 0 : loadLittleEndian(base, position) > target.trailer
   }
 
   @inline(__always)
   private mutating func decode() -> Bool {
-    var place = offset
-    guard let shared = varint(&place), let rest = varint(&place), let valueSize = varint(&place),
+    var position = offset
+    guard let shared = varint(&position), let rest = varint(&position),
+      let valueSize = varint(&position),
       shared <= keyCount, rest <= EntryLimits.keySizeBytesMax,
-      rest &+ valueSize <= entriesEnd &- place &- 8
+      rest &+ valueSize <= entriesEnd &- position &- 8
     else { return false }
-    trailer = loadLittleEndian(base, place)
-    place &+= 8
+    trailer = loadLittleEndian(base, position)
+    position &+= 8
     if shared &+ rest > keyCapacity { growKey(to: shared &+ rest) }
-    (key + shared).copyMemory(from: base + place, byteCount: rest)
+    (key + shared).copyMemory(from: base + position, byteCount: rest)
     keyCount = shared &+ rest
-    valueOffset = place &+ rest
+    valueOffset = position &+ rest
     valueCount = valueSize
     nextOffset = valueOffset &+ valueSize
     return true
@@ -146,20 +147,20 @@ struct BlockCursor {
 
   /// Decodes a varint of at most 2^35; nil if it is truncated or too large.
   @inline(__always)
-  private func varint(_ place: inout Int) -> Int? {
-    guard place < entriesEnd else { return nil }
-    let first = base.load(fromByteOffset: place, as: UInt8.self)
-    place &+= 1
+  private func varint(_ position: inout Int) -> Int? {
+    guard position < entriesEnd else { return nil }
+    let first = base.load(fromByteOffset: position, as: UInt8.self)
+    position &+= 1
     if first < 0x80 { return Int(first) }
-    return longVarint(first, &place)
+    return longVarint(first, &position)
   }
 
-  private func longVarint(_ first: UInt8, _ place: inout Int) -> Int? {
+  private func longVarint(_ first: UInt8, _ position: inout Int) -> Int? {
     var value = Int(first & 0x7F)
     var shift = 7
-    while place < entriesEnd, shift < 35 {
-      let byte = base.load(fromByteOffset: place, as: UInt8.self)
-      place &+= 1
+    while position < entriesEnd, shift < 35 {
+      let byte = base.load(fromByteOffset: position, as: UInt8.self)
+      position &+= 1
       value |= Int(byte & 0x7F) << shift
       if byte < 0x80 { return value }
       shift += 7

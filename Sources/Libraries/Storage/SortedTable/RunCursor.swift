@@ -49,23 +49,23 @@ struct RunCursor {
 
   mutating func seekToFirst() throws(StorageError) {
     guard openTable(0) else { return }
-    try enterFirstBlock()
+    try loadFirstBlock()
   }
 
   mutating func seekToLast() throws(StorageError) {
     guard openTable(tables.count - 1) else { return }
-    try enterLastBlock()
+    try loadLastBlock()
   }
 
   @inline(__always)
   mutating func next() throws(StorageError) {
-    guard entries.next() else { throw damage() }
-    if !entries.isValid { try enterNextBlock() }
+    guard entries.next() else { throw corruptionError() }
+    if !entries.isValid { try loadNextBlock() }
   }
 
   mutating func previous() throws(StorageError) {
-    guard entries.previous() else { throw damage() }
-    if !entries.isValid { try enterPreviousBlock() }
+    guard entries.previous() else { throw corruptionError() }
+    if !entries.isValid { try loadPreviousBlock() }
   }
 
   /// - Returns: false, leaving the cursor invalid, if `index` is out of range.
@@ -85,17 +85,17 @@ struct RunCursor {
   ) throws(StorageError) {
     // The versions of one key may continue in the next block.
     for index in table.index.blockIndex(for: target)..<table.index.count {
-      try enter(index)
-      guard entries.seek(target) else { throw damage() }
+      try loadBlock(index)
+      guard entries.seek(target) else { throw corruptionError() }
       if entries.isValid { return }
     }
     blockIndex = table.index.count - 1
     entries.close()
-    try enterNextBlock()
+    try loadNextBlock()
   }
 
   @inline(__always)
-  private mutating func enter(_ index: Int) throws(StorageError) {
+  private mutating func loadBlock(_ index: Int) throws(StorageError) {
     guard let table else { return }
     blockIndex = index
     do throws(StorageError) {
@@ -106,11 +106,11 @@ struct RunCursor {
     }
   }
 
-  private mutating func enterNextBlock() throws(StorageError) {
+  private mutating func loadNextBlock() throws(StorageError) {
     while let table {
       if blockIndex + 1 < table.index.count {
-        try enter(blockIndex + 1)
-        guard entries.first() else { throw damage() }
+        try loadBlock(blockIndex + 1)
+        guard entries.first() else { throw corruptionError() }
         if entries.isValid { return }
         continue
       }
@@ -119,16 +119,16 @@ struct RunCursor {
     }
   }
 
-  private mutating func enterFirstBlock() throws(StorageError) {
+  private mutating func loadFirstBlock() throws(StorageError) {
     blockIndex = -1
-    try enterNextBlock()
+    try loadNextBlock()
   }
 
-  private mutating func enterPreviousBlock() throws(StorageError) {
+  private mutating func loadPreviousBlock() throws(StorageError) {
     while let table {
       if blockIndex > 0, blockIndex <= table.index.count {
-        try enter(blockIndex - 1)
-        guard entries.last() else { throw damage() }
+        try loadBlock(blockIndex - 1)
+        guard entries.last() else { throw corruptionError() }
         if entries.isValid { return }
         continue
       }
@@ -137,16 +137,16 @@ struct RunCursor {
     }
   }
 
-  private mutating func enterLastBlock() throws(StorageError) {
+  private mutating func loadLastBlock() throws(StorageError) {
     blockIndex = table?.index.count ?? 0
-    try enterPreviousBlock()
+    try loadPreviousBlock()
   }
 
-  private mutating func damage() -> StorageError {
+  private mutating func corruptionError() -> StorageError {
     defer { entries.close() }
     guard let table else {
       return .damaged(file: "table", offset: 0, reason: "an entry is not readable")
     }
-    return table.damage(block: blockIndex, "an entry of a block is not readable")
+    return table.corruptionError(block: blockIndex, "an entry of a block is not readable")
   }
 }

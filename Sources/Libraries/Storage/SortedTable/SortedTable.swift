@@ -74,13 +74,13 @@ final class SortedTable {
 
   @inline(never)
   private func readBlock(
-    _ place: Int, fillsCache: Bool, _ meter: ReadMeter
+    _ blockIndex: Int, fillsCache: Bool, _ meter: ReadMeter
   ) throws(StorageError) -> Block {
-    let handle = index.handles[place]
+    let handle = index.handles[blockIndex]
     let reader = TableReader(file: file, fileName: fileName, number: number, sizeBytes: sizeBytes)
     let block = try reader.readBlock(handle)
     meter.counters.pointee.blocksFromDisk &+= 1
-    if fillsCache { cache.insert(block, home: slots + place) }
+    if fillsCache { cache.insert(block, tableSlot: slots + blockIndex) }
     return block
   }
 
@@ -91,7 +91,7 @@ final class SortedTable {
   func mayContain(hash: UInt64) -> Bool { filter?.mayContain(hash) ?? true }
 
   /// Builds the error for a corrupt data block.
-  func damage(block index: Int, _ reason: String) -> StorageError {
+  func corruptionError(block index: Int, _ reason: String) -> StorageError {
     .damaged(file: fileName, offset: self.index.handles[index].offset, reason: reason)
   }
 }

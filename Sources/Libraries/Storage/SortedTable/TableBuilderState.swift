@@ -57,14 +57,16 @@ struct TableBuilderState {
     let sequence = trailer >> 8
     properties.sequenceMin = min(properties.sequenceMin, sequence)
     properties.sequenceMax = max(properties.sequenceMax, sequence)
-    note(UInt8(truncatingIfNeeded: trailer), value, valueCount)
+    updateProperties(UInt8(truncatingIfNeeded: trailer), value, valueCount)
   }
 
   /// Updates the tombstone count and timestamp bounds in the table's properties.
   @inline(__always)
-  private mutating func note(_ kind: UInt8, _ value: UnsafeRawPointer, _ valueCount: Int) {
+  private mutating func updateProperties(
+    _ kind: UInt8, _ value: UnsafeRawPointer, _ valueCount: Int
+  ) {
     if settings.mergeRule == .cell {
-      noteCell(UnsafeRawBufferPointer(start: value, count: valueCount))
+      updateCellProperties(UnsafeRawBufferPointer(start: value, count: valueCount))
     } else if kind == EntryKind.delete.rawValue {
       properties.tombstoneCount &+= 1
     } else if kind == EntryKind.expiringPut.rawValue, valueCount >= 8 {
@@ -73,7 +75,7 @@ struct TableBuilderState {
     }
   }
 
-  private mutating func noteCell(_ value: UnsafeRawBufferPointer) {
+  private mutating func updateCellProperties(_ value: UnsafeRawBufferPointer) {
     guard let header = StoredCell.Header(value) else { return }
     properties.timestampMin = min(properties.timestampMin, header.timestamp)
     properties.timestampMax = max(properties.timestampMax, header.timestamp)
@@ -165,12 +167,12 @@ struct TableBuilderState {
       scratch.append(fixed64: UInt64(bitPattern: tombstone.mark.timestamp))
       scratch.append(fixed64: UInt64(bitPattern: tombstone.mark.deletedAtMilliseconds))
       scratch.append(tombstone.end)
-      note(tombstone)
+      updateProperties(tombstone)
     }
     return append(scratch.bytes)
   }
 
-  private mutating func note(_ tombstone: RangeTombstone) {
+  private mutating func updateProperties(_ tombstone: RangeTombstone) {
     let isFirst = properties.entryCount == 0 && properties.rangeTombstoneCount == 0
     if isFirst || compareBytes(tombstone.start, properties.smallest) < 0 {
       properties.smallest = tombstone.start

@@ -64,10 +64,10 @@ enum TableFormat {
 
   static func checksum(table number: UInt64, offset: Int, _ part: UnsafeRawBufferPointer) -> UInt32
   {
-    let place = withUnsafeBytes(of: (number.littleEndian, UInt64(offset).littleEndian)) {
+    let seed = withUnsafeBytes(of: (number.littleEndian, UInt64(offset).littleEndian)) {
       CRC32C.checksum($0)
     }
-    return CRC32C.checksum(part, after: place)
+    return CRC32C.checksum(part, after: seed)
   }
 
   static func footerChecksum(table number: UInt64, _ bytes: UnsafeRawBufferPointer) -> UInt32 {

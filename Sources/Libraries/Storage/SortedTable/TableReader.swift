@@ -22,25 +22,25 @@ struct TableReader {
 
   func readFooter() throws(StorageError) -> TableParts {
     let start = sizeBytes - TableFormat.footerSizeBytes
-    guard start >= 0 else { throw damage(at: 0, "the file is too short for a table") }
+    guard start >= 0 else { throw corruptionError(at: 0, "the file is too short for a table") }
     let bytes = try read(at: start, count: TableFormat.footerSizeBytes)
     guard bytes.suffix(8).elementsEqual(TableFormat.magic) else {
-      throw damage(at: start + 56, "the file has no SSTable footer")
+      throw corruptionError(at: start + 56, "the file has no SSTable footer")
     }
     let checksum = bytes[0..<52].withUnsafeBytes {
       TableFormat.footerChecksum(table: number, $0)
     }
     let parts = bytes.withUnsafeBytes { Self.parse(footer: $0, checksum: checksum) }
-    guard let parts else { throw damage(at: start, "the footer's checksum is wrong") }
+    guard let parts else { throw corruptionError(at: start, "the footer's checksum is wrong") }
     var end = start
     for part in [parts.properties, parts.index, parts.rangeTombstones, parts.filter]
     where !part.isNone {
       guard part.offset >= 0, part.size <= TableFormat.partSizeBytesMax, part.end == end else {
-        throw damage(at: start, "the footer's offsets are inconsistent")
+        throw corruptionError(at: start, "the footer's offsets are inconsistent")
       }
       end = part.offset
     }
-    guard !parts.properties.isNone else { throw damage(at: start, "it has no properties") }
+    guard !parts.properties.isNone else { throw corruptionError(at: start, "it has no properties") }
     return parts
   }
 
@@ -69,7 +69,7 @@ struct TableReader {
       return TableProperties(&reader)
     }
     guard let properties else {
-      throw damage(at: parts.properties.offset, "the properties are not readable")
+      throw corruptionError(at: parts.properties.offset, "the properties are not readable")
     }
     return properties
   }
@@ -78,7 +78,7 @@ struct TableReader {
     guard !parts.filter.isNone else { return nil }
     let bytes = try readPart(parts.filter)
     guard let filter = bytes.withUnsafeBytes({ BloomFilter($0) }) else {
-      throw damage(at: parts.filter.offset, "the filter is not readable")
+      throw corruptionError(at: parts.filter.offset, "the filter is not readable")
     }
     return filter
   }
@@ -99,7 +99,8 @@ struct TableReader {
       return true
     }
     guard isWhole else {
-      throw damage(at: parts.rangeTombstones.offset, "the range tombstones are not readable")
+      throw corruptionError(
+        at: parts.rangeTombstones.offset, "the range tombstones are not readable")
     }
     return tombstones
   }
@@ -108,7 +109,7 @@ struct TableReader {
     let bytes = parts.index.isNone ? [] : try readPart(parts.index)
     let dataEnd = parts.index.isNone ? 0 : parts.dataEnd
     guard let index = bytes.withUnsafeBytes({ TableIndex($0, count: count, dataEnd: dataEnd) })
-    else { throw damage(at: parts.index.offset, "the index is not readable") }
+    else { throw corruptionError(at: parts.index.offset, "the index is not readable") }
     return index
   }
 
@@ -123,9 +124,9 @@ struct TableReader {
       }
     case TableFormat.lz4:
       block = try decompressed(stored, handle).withUnsafeBytes { Block(copying: $0) }
-    default: throw damage(at: handle.offset, "a block uses an unknown compression method")
+    default: throw corruptionError(at: handle.offset, "a block uses an unknown compression method")
     }
-    guard let block else { throw damage(at: handle.offset, "a block is not readable") }
+    guard let block else { throw corruptionError(at: handle.offset, "a block is not readable") }
     return block
   }
 
@@ -143,31 +144,35 @@ struct TableReader {
     let bytes = stored.withUnsafeBytes {
       TableFormat.decompress(UnsafeRawBufferPointer(rebasing: $0[..<handle.size]))
     }
-    guard let bytes else { throw damage(at: handle.offset, "a block cannot be decompressed") }
+    guard let bytes else {
+      throw corruptionError(at: handle.offset, "a block cannot be decompressed")
+    }
     return bytes
   }
 
   /// Reads a block as stored, including its trailer, and verifies its checksum.
   func readStored(_ handle: BlockHandle) throws(StorageError) -> [UInt8] {
     let bytes = try read(at: handle.offset, count: handle.size + TableFormat.trailerSizeBytes)
-    let isSound = bytes.withUnsafeBytes { all in
+    let isChecksumValid = bytes.withUnsafeBytes { all in
       let covered = UnsafeRawBufferPointer(rebasing: all[..<(handle.size + 1)])
       let checksum = TableFormat.checksum(table: number, offset: handle.offset, covered)
       return all.baseAddress.map { loadLittleEndian32($0, handle.size + 1) } == Int(checksum)
     }
-    guard isSound else { throw damage(at: handle.offset, "a block's checksum is wrong") }
+    guard isChecksumValid else {
+      throw corruptionError(at: handle.offset, "a block's checksum is wrong")
+    }
     return bytes
   }
 
   private func read(at offset: Int, count: Int) throws(StorageError) -> [UInt8] {
     let bytes = try onDisk { () throws(DiskError) in try file.read(at: offset, count: count) }
     guard bytes.count == count else {
-      throw damage(at: offset + bytes.count, "the file is truncated")
+      throw corruptionError(at: offset + bytes.count, "the file is truncated")
     }
     return bytes
   }
 
-  private func damage(at offset: Int, _ reason: String) -> StorageError {
+  private func corruptionError(at offset: Int, _ reason: String) -> StorageError {
     .damaged(file: fileName, offset: offset, reason: reason)
   }
 }

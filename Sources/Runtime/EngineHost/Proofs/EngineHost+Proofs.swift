@@ -6,18 +6,18 @@ extension EngineHost {
   ///
   /// - Parameter position: the journal position to copy; nil for the current state.
   /// - Throws: a `history` error if the journal cannot reproduce the state.
-  public func copied(as recipe: Recipe, at position: UndoHistory.Position? = nil)
+  public func copied(as configuration: Configuration, at position: UndoHistory.Position? = nil)
     throws(EngineError) -> EngineHost
   {
     if awaitsJournalRestart { takeImage() }
     guard journal.isRecording else {
-      let reason = journal.unavailable ?? "nothing has been recorded"
+      let reason = journal.unavailableReason ?? "nothing has been recorded"
       throw EngineError("history", .limit, "can't copy the \(family.name) family: \(reason)")
     }
-    var recipe = recipe
-    recipe.hasCheapImages = true
+    var configuration = configuration
+    configuration.hasCheapImages = true
     let copy = try EngineHost(
-      replaying: journal, upTo: position ?? journal.end, of: recipe, disk: MemoryDisk())
+      replaying: journal, upTo: position ?? journal.end, of: configuration, disk: MemoryDisk())
     copy.seedCount = seedCount
     return copy
   }
@@ -35,45 +35,46 @@ extension EngineHost {
     _ experiment: Experiment, for words: String, isolating isolate: Isolation? = nil,
     brief: @escaping (Outcome) throws(EngineError) -> String
   ) throws(EngineError) -> Proof {
-    let clock = VirtualClock(startMilliseconds: recipe.clock.nowMilliseconds)
-    var own = recipe
-    own.clock = WorkbenchClock(virtual: clock)
-    own.steps = StepNumbers()
+    let clock = VirtualClock(startMilliseconds: configuration.clock.nowMilliseconds)
+    var copyConfiguration = configuration
+    copyConfiguration.clock = WorkbenchClock(virtual: clock)
+    copyConfiguration.steps = StepNumbers()
     let whole: EngineHost
     switch experiment.start {
-    case .copy: whole = try copied(as: own)
-    case .beforeLast: whole = try copied(as: own, at: journal.beforeLastStatement)
+    case .copy: whole = try copied(as: copyConfiguration)
+    case .beforeLast: whole = try copied(as: copyConfiguration, at: journal.beforeLastStatement)
     case .powerCut where isolate != nil: whole = self
     case .powerCut:
       let left: DiskImage
       do throws(DiskError) { left = try disk.imageAfterCrash() } catch { throw .device(error) }
-      whole = try EngineHost(own, disk: MemoryDisk(left))
+      whole = try EngineHost(copyConfiguration, disk: MemoryDisk(left))
     }
-    defer { if whole !== self { whole.forgetSessions() } }
+    defer { if whole !== self { whole.dropSessions() } }
     var copy = whole
     if let isolate {
       var names: [String] = []
-      own.journalRefusal = "an experiment has no undo history"
-      copy = try EngineHost(own, disk: MemoryDisk()) { (environment) throws(EngineError) in
+      copyConfiguration.journalDisabledReason = "an experiment has no undo history"
+      copy = try EngineHost(copyConfiguration, disk: MemoryDisk()) {
+        (environment) throws(EngineError) in
         let part = try isolate(whole.engine, environment)
         names = part.sessionNames
         return part.engine
       }
       for name in names { _ = try copy.hostedSession(named: name) }
     }
-    defer { copy.forgetSessions() }
-    let laboratory = Laboratory(host: copy, clock: clock, brief: brief)
+    defer { copy.dropSessions() }
+    let runner = ExperimentRunner(host: copy, clock: clock, brief: brief)
     let lines = try experiment.steps.map { (step) throws(EngineError) in
-      try laboratory.line(step)
+      try runner.line(step)
     }
     return Proof(
-      family: family.name, words: words, lines: Self.beginning(of: experiment) + lines)
+      family: family.name, words: words, lines: Self.setupLines(of: experiment) + lines)
   }
 }
 
 extension EngineHost {
   /// The setup that precedes the first step.
-  private static func beginning(of experiment: Experiment) -> [Proof.Line] {
+  private static func setupLines(of experiment: Experiment) -> [Proof.Line] {
     let (step, found) =
       switch experiment.start {
       case .copy: ("", "")
@@ -102,7 +103,7 @@ extension UndoHistory {
 }
 
 /// The environment in which an experiment's steps run.
-private struct Laboratory {
+private struct ExperimentRunner {
   let host: EngineHost
   let clock: VirtualClock
   let brief: (Outcome) throws(EngineError) -> String
@@ -113,11 +114,11 @@ private struct Laboratory {
     switch step.action {
     case .run(let statement, let name):
       (session, text) = (name, statement)
-      found = answer(to: statement, in: name)
+      found = response(to: statement, in: name)
     case .look(let topic, let arguments, let value):
       text = (["\\view", topic] + arguments).joined(separator: " ") + ": \(value)"
       found = self.value(at: value) { () throws(EngineError) in
-        try host.engine.snapshot(of: topic, arguments: arguments)
+        try host.engine.viewModel(of: topic, arguments: arguments)
       }
     case .why(let name, let value):
       (session, text) = (name, "\\why: \(value)")
@@ -150,13 +151,13 @@ private struct Laboratory {
     }
   }
 
-  private func answer(to statement: String, in session: String) -> String {
+  private func response(to statement: String, in session: String) -> String {
     result { () throws(EngineError) in
-      let conversation = try host.hostedSession(named: session)
+      let hosted = try host.hostedSession(named: session)
       // Flush as the prompt does, because engines collect more statistics in interactive use.
-      try host.settle()
+      try host.flushBuffers()
       let bytes = Array(statement.utf8)
-      return try text(of: try host.execute(bytes.span, in: conversation))
+      return try text(of: try host.execute(bytes.span, in: hosted))
     }
   }
 
@@ -170,23 +171,23 @@ private struct Laboratory {
     do throws(EngineError) { return try work() } catch { return "error \(error.code)" }
   }
 
-  private func value(at path: String, of snapshot: () throws(EngineError) -> (any Snapshot)?)
+  private func value(at path: String, of viewModel: () throws(EngineError) -> (any ViewModel)?)
     -> String
   {
     result { () throws(EngineError) in
-      guard let snapshot = try snapshot() else { return "nothing" }
-      return JSON(reflecting: snapshot).value(at: path) ?? "no \(path)"
+      guard let viewModel = try viewModel() else { return "nothing" }
+      return JSON(reflecting: viewModel).value(at: path) ?? "no \(path)"
     }
   }
 
   private func describe(_ event: HostEvent) -> String {
     switch event {
-    case .finished(let conversation, .success): "\(conversation.name) resumes"
-    case .finished(let conversation, .failure(let error)):
-      "\(conversation.name) fails with \(error.code)"
-    case .pushed(let conversation, _): "\(conversation.name) gets a message"
-    case .dropped(let conversation, let count):
-      "\(conversation.name) misses \(counted(count, "message"))"
+    case .finished(let hosted, .success): "\(hosted.name) resumes"
+    case .finished(let hosted, .failure(let error)):
+      "\(hosted.name) fails with \(error.code)"
+    case .pushed(let hosted, _): "\(hosted.name) gets a message"
+    case .dropped(let hosted, let count):
+      "\(hosted.name) misses \(counted(count, "message"))"
     }
   }
 }
@@ -195,23 +196,23 @@ extension JSON {
   /// The value at a path, as text; nil if there is none. A path has member names, element indexes,
   /// and `count` for the number of elements.
   fileprivate func value(at path: String) -> String? {
-    var place = self
+    var node = self
     for part in path.split(separator: ".") {
-      switch place {
+      switch node {
       case .array(let elements):
         if part == "count" { return "\(elements.count)" }
         guard let index = Int(part), elements.indices.contains(index) else { return nil }
-        place = elements[index]
+        node = elements[index]
       case .object(let members):
         guard let member = members.first(where: { $0.name == part }) else { return nil }
-        place = member.value
+        node = member.value
       default: return nil
       }
     }
-    switch place {
+    switch node {
     case .string(let text): return text
     case .null: return "none"
-    default: return place.serialized()
+    default: return node.serialized()
     }
   }
 }

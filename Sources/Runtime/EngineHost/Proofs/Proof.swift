@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// A completed experiment, with the actual and the expected result of each step.
-public struct Proof: Snapshot {
+public struct Proof: ViewModel {
   /// One step of the experiment and its result.
   public struct Line: Equatable, Sendable {
     /// Empty for a step that belongs to no session.
@@ -12,7 +12,7 @@ public struct Proof: Snapshot {
     public var due: String?
     public var found: String
 
-    public var isAsDue: Bool { due == nil || due == found }
+    public var isAsExpected: Bool { due == nil || due == found }
   }
 
   public var family: String
@@ -20,11 +20,11 @@ public struct Proof: Snapshot {
   public var lines: [Line]
 
   /// Whether every result matches the claim.
-  public var isShown: Bool { lines.allSatisfy(\.isAsDue) }
+  public var isConfirmed: Bool { lines.allSatisfy(\.isAsExpected) }
 
   public var claim: Claim? {
     Claim(
-      isShown
+      isConfirmed
         ? "Confirmed: the experiment shows that it is so."
         : "Not confirmed. The lines marked ✗ contradict the claim.", .observation)
   }
@@ -33,7 +33,7 @@ public struct Proof: Snapshot {
     let rows = lines.map { line in
       FigureTable.Row(
         [line.session, line.step, Self.verdict(on: line)],
-        role: line.due == nil ? .dim : line.isAsDue ? .good : .bad)
+        role: line.due == nil ? .dim : line.isAsExpected ? .good : .bad)
     }
     let table = FigureTable([.init("session"), .init("step"), .init("result")], rows: rows)
     return .panel(
@@ -45,6 +45,6 @@ public struct Proof: Snapshot {
 
   private static func verdict(on line: Line) -> String {
     guard let due = line.due else { return line.found }
-    return line.isAsDue ? "✓ \(line.found)" : "✗ \(line.found), expected \(due)"
+    return line.isAsExpected ? "✓ \(line.found)" : "✗ \(line.found), expected \(due)"
   }
 }

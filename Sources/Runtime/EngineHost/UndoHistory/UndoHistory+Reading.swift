@@ -19,7 +19,7 @@ extension UndoHistory {
     var skipsTimers: Bool
     public var session: Int
     public var step: UInt64
-    public var millisecondsPassed: Int64
+    public var elapsedMilliseconds: Int64
     public var payload: Payload
 
     /// A short, human-readable description of the event.
@@ -72,7 +72,7 @@ extension UndoHistory {
       kind: kind, isStep: head & stepFlag != 0, isIdle: head & idleFlag != 0,
       wasInterrupted: head & interruptedFlag != 0, skipsTimers: head & skipsTimersFlag != 0,
       session: Int(session), step: step,
-      millisecondsPassed: milliseconds, payload: payload)
+      elapsedMilliseconds: milliseconds, payload: payload)
   }
 
   private static func readBytes(_ bytes: UnsafeRawBufferPointer, _ offset: inout Int) -> [UInt8]? {
@@ -110,7 +110,7 @@ extension UndoHistory {
       position.segment -= 1
       if position.segment >= 0 { position.event = segments[position.segment].offsets.count }
     }
-    return forgottenStep > 0 ? forgottenStep : nil
+    return lastDiscardedStep > 0 ? lastDiscardedStep : nil
   }
 
   /// A human-readable description of a step's first statement or command.
@@ -141,36 +141,37 @@ extension UndoHistory {
   /// - Returns: nil if the journal does not go back that far.
   public func undoPath(stepCount: Int, skipsIdle: Bool) -> UndoPath? {
     guard isRecording else { return nil }
-    var way = UndoPath(position: end, undone: [])
+    var path = UndoPath(position: end, undone: [])
     var position = end
     while true {
       while position.event > 0 {
         position.event -= 1
         guard let event = event(at: position) else { return nil }
         let isCounted = event.isStep && !(skipsIdle && event.isIdle)
-        let isOver = way.undone.count == stepCount && way.undone.last?.step != event.step
-        if isOver { return way }
-        way.goBack(to: position, event.step, isStep: event.isStep, isCounted: isCounted)
+        let isOver = path.undone.count == stepCount && path.undone.last?.step != event.step
+        if isOver { return path }
+        path.extend(to: position, event.step, isStep: event.isStep, isCounted: isCounted)
       }
       guard position.segment > 0 else { break }
       let cause = segments[position.segment].cause
       position = Position(
         segment: position.segment - 1, event: segments[position.segment - 1].offsets.count)
       guard let cause else { continue }
-      if way.undone.count == stepCount, way.undone.last?.step != cause.step { return way }
+      if path.undone.count == stepCount, path.undone.last?.step != cause.step { return path }
       let isCounted = !(skipsIdle && cause.isIdle)
-      way.goBack(to: position, cause.step, isStep: true, isCounted: isCounted)
+      path.extend(to: position, cause.step, isStep: true, isCounted: isCounted)
     }
-    guard way.undone.count == stepCount, let first = way.undone.last, first.step > forgottenStep
+    guard path.undone.count == stepCount, let first = path.undone.last,
+      first.step > lastDiscardedStep
     else { return nil }
-    return way
+    return path
   }
 }
 
 extension UndoHistory.UndoPath {
   /// Extends the path back by one event. Preceding events of the same step, such as a statement's
   /// parameters, are included.
-  fileprivate mutating func goBack(
+  fileprivate mutating func extend(
     to position: UndoHistory.Position, _ step: UInt64, isStep: Bool, isCounted: Bool
   ) {
     if let last = undone.indices.last, undone[last].step == step {

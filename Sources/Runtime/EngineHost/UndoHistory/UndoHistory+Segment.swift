@@ -14,8 +14,8 @@ extension UndoHistory {
     /// Nil once the image has been dropped. A replay then starts at the previous image.
     var image: DiskImage?
     var seed: UInt64
-    var enginePreamble: [String] = []
-    var sessions: [SessionRecipe] = []
+    var engineStatements: [String] = []
+    var sessions: [RestorableSession] = []
     var nowMilliseconds: Int64
     /// The user action that began the segment; nil for a periodic image.
     var cause: Cause?
@@ -43,42 +43,42 @@ extension UndoHistory {
 }
 
 extension UndoHistory.Segment {
-  private static let headSizeBytesMax = 1 + 4 * Varint.sizeBytesMax
+  private static let headerSizeBytesMax = 1 + 4 * Varint.sizeBytesMax
 
   /// Appends an event header. Many events have no payload after it.
   /// - Parameter count: the number of payload bytes or words that follow.
   mutating func begin(
     _ kind: UndoHistory.Kind, isStep: Bool, by origin: UndoHistory.Origin,
-    millisecondsPassed: Int64,
+    elapsedMilliseconds: Int64,
     count: Int? = nil
   ) {
     offsets.append(UInt32(bytes.count))
-    bytes.append(atMost: Self.headSizeBytesMax) { head in
+    bytes.append(atMost: Self.headerSizeBytesMax) { head in
       head.put(
         head: kind.rawValue | (isStep ? UndoHistory.stepFlag : 0), session: origin.session,
-        step: origin.step, millisecondsPassed: millisecondsPassed)
+        step: origin.step, elapsedMilliseconds: elapsedMilliseconds)
       if let count { head.put(varint: UInt64(count)) }
     }
     newestStep = origin.step
   }
 
   mutating func append(
-    statement: Span<UInt8>, by origin: UndoHistory.Origin, millisecondsPassed: Int64
+    statement: Span<UInt8>, by origin: UndoHistory.Origin, elapsedMilliseconds: Int64
   ) {
     begin(
-      .statement, isStep: true, by: origin, millisecondsPassed: millisecondsPassed,
+      .statement, isStep: true, by: origin, elapsedMilliseconds: elapsedMilliseconds,
       count: statement.count)
     statement.withUnsafeBufferPointer { bytes.append(contentsOf: $0) }
   }
 
   mutating func append(
     _ statements: [PipelineResults.Statement], of input: Span<UInt8>, session: Int,
-    _ steps: StepNumbers, millisecondsPassed: Int64
+    _ steps: StepNumbers, elapsedMilliseconds: Int64
   ) {
-    let room = statements.count * Self.headSizeBytesMax + (statements.last?.end ?? 0)
+    let room = statements.count * Self.headerSizeBytesMax + (statements.last?.end ?? 0)
     let base = bytes.count
     input.withUnsafeBytes { input in
-      ByteWriter.with(room: room) { events in
+      ByteWriter.with(capacity: room) { events in
         var start = 0
         for statement in statements {
           offsets.append(UInt32(base + events.written.count))
@@ -88,7 +88,7 @@ extension UndoHistory.Segment {
           events.put(
             head: UndoHistory.Kind.statement.rawValue | UndoHistory.stepFlag | flags,
             session: session, step: steps.next(),
-            millisecondsPassed: start == 0 ? millisecondsPassed : 0)
+            elapsedMilliseconds: start == 0 ? elapsedMilliseconds : 0)
           events.put(sized: UnsafeRawBufferPointer(rebasing: input[start..<statement.end]))
           start = statement.end
         }
@@ -98,14 +98,17 @@ extension UndoHistory.Segment {
     newestStep = steps.last
   }
 
-  mutating func append(words: [[UInt8]], by origin: UndoHistory.Origin, millisecondsPassed: Int64) {
+  mutating func append(words: [[UInt8]], by origin: UndoHistory.Origin, elapsedMilliseconds: Int64)
+  {
     begin(
-      .words, isStep: true, by: origin, millisecondsPassed: millisecondsPassed, count: words.count)
+      .words, isStep: true, by: origin, elapsedMilliseconds: elapsedMilliseconds, count: words.count
+    )
     for word in words { append(text: word) }
   }
 
-  mutating func append(parameters: JSON, by origin: UndoHistory.Origin, millisecondsPassed: Int64) {
-    begin(.parameters, isStep: false, by: origin, millisecondsPassed: millisecondsPassed)
+  mutating func append(parameters: JSON, by origin: UndoHistory.Origin, elapsedMilliseconds: Int64)
+  {
+    begin(.parameters, isStep: false, by: origin, elapsedMilliseconds: elapsedMilliseconds)
     var text: [UInt8] = []
     parameters.write(to: &text)
     append(text: text)
@@ -119,11 +122,11 @@ extension UndoHistory.Segment {
 
 extension ByteWriter {
   @inline(__always)
-  fileprivate mutating func put(head: UInt8, session: Int, step: UInt64, millisecondsPassed: Int64)
+  fileprivate mutating func put(head: UInt8, session: Int, step: UInt64, elapsedMilliseconds: Int64)
   {
     put(head)
     put(varint: UInt64(session))
     put(varint: step)
-    put(signed: millisecondsPassed)
+    put(signed: elapsedMilliseconds)
   }
 }

@@ -22,7 +22,9 @@ extension UndoHistory {
   }
 
   /// The newest step that can no longer be undone; 0 if all can.
-  package var lastUnreachableStep: UInt64 { max(forgottenStep, segments.first?.cause?.step ?? 0) }
+  package var lastUnreachableStep: UInt64 {
+    max(lastDiscardedStep, segments.first?.cause?.step ?? 0)
+  }
 
   /// The position to rewind to in order to undo a step. If its session was opened just for it, that
   /// is undone too, because opening a session on a cluster can wait for an election.

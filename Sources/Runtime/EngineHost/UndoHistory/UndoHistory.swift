@@ -43,9 +43,9 @@ public struct UndoHistory {
   }
 
   /// The information needed to restore a session.
-  public struct SessionRecipe: Equatable, Sendable {
+  public struct RestorableSession: Equatable, Sendable {
     public var name: String
-    public var preamble: [String]
+    public var restoreStatements: [String]
     /// The session's opaque state; see ``Session/savedState``.
     public var savedState: [UInt8] = []
   }
@@ -81,9 +81,9 @@ public struct UndoHistory {
   private var sessionNumbers: [String: Int] = [:]
   private var nextSessionNumber = 0
   /// The reason that nothing is being recorded; nil while recording.
-  public private(set) var unavailable: String?
+  public private(set) var unavailableReason: String?
   /// The newest step whose history has been partly or fully discarded.
-  private(set) var forgottenStep: UInt64 = 0
+  private(set) var lastDiscardedStep: UInt64 = 0
   private var lastMilliseconds: Int64 = 0
   /// Whether recording is suspended, because an image will follow.
   var isPaused = false
@@ -93,7 +93,7 @@ public struct UndoHistory {
 
   public init() {}
 
-  public init(unavailable reason: String) { unavailable = reason }
+  public init(unavailable reason: String) { unavailableReason = reason }
 
   public var isRecording: Bool { !segments.isEmpty }
 
@@ -108,10 +108,10 @@ public struct UndoHistory {
   public var imageCount: Int { segments.count { $0.image != nil } }
 
   /// The size of the newest image.
-  var imageSizeBytes: Int { segments.isEmpty ? 0 : beginning(before: end).image.sizeBytes }
+  var imageSizeBytes: Int { segments.isEmpty ? 0 : baseImage(before: end).image.sizeBytes }
 
   /// The latest image at or before `position`, from which a replay starts, and its segment index.
-  func beginning(before position: Position) -> (segment: Int, image: DiskImage) {
+  func baseImage(before position: Position) -> (segment: Int, image: DiskImage) {
     for index in (0...position.segment).reversed() {
       if let image = segments[index].image { return (index, image) }
     }
@@ -122,10 +122,10 @@ public struct UndoHistory {
   var isAtImage: Bool { segments.last?.offsets.isEmpty ?? false }
 
   /// Notes that a step changed data while recording was off.
-  mutating func noteUnrecorded(_ step: UInt64) { forgottenStep = step }
+  mutating func noteUnrecorded(_ step: UInt64) { lastDiscardedStep = step }
 
   /// Whether the last segment is full, so that a new image is due.
-  var wantsImage: Bool {
+  var needsImage: Bool {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return false }
     return segments[last].offsets.count >= Self.eventCountPerImage
@@ -160,15 +160,15 @@ public struct UndoHistory {
   mutating func record(_ kind: Kind, isStep: Bool, by origin: Origin) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return }
-    let passed = pass(to: origin.clock)
-    segments[last].begin(kind, isStep: isStep, by: origin, millisecondsPassed: passed)
+    let passed = advanceTime(to: origin.clock)
+    segments[last].begin(kind, isStep: isStep, by: origin, elapsedMilliseconds: passed)
   }
 
   mutating func record(statement: Span<UInt8>, by origin: Origin) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return }
-    let passed = pass(to: origin.clock)
-    segments[last].append(statement: statement, by: origin, millisecondsPassed: passed)
+    let passed = advanceTime(to: origin.clock)
+    segments[last].append(statement: statement, by: origin, elapsedMilliseconds: passed)
   }
 
   /// Records the statements of a pipeline, each as a step.
@@ -178,24 +178,24 @@ public struct UndoHistory {
   ) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return statements.forEach { _ in _ = steps.next() } }
-    let passed = pass(to: clock)
+    let passed = advanceTime(to: clock)
     segments[last].append(
-      statements, of: input, session: session, steps, millisecondsPassed: passed)
+      statements, of: input, session: session, steps, elapsedMilliseconds: passed)
   }
 
   mutating func record(words: [[UInt8]], by origin: Origin) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return }
-    let passed = pass(to: origin.clock)
-    segments[last].append(words: words, by: origin, millisecondsPassed: passed)
+    let passed = advanceTime(to: origin.clock)
+    segments[last].append(words: words, by: origin, elapsedMilliseconds: passed)
   }
 
   /// Records the bound parameters for the statement in the next event.
   mutating func record(parameters: JSON, by origin: Origin) {
     let last = segments.count - 1
     guard last >= 0, !isPaused else { return }
-    let passed = pass(to: origin.clock)
-    segments[last].append(parameters: parameters, by: origin, millisecondsPassed: passed)
+    let passed = advanceTime(to: origin.clock)
+    segments[last].append(parameters: parameters, by: origin, elapsedMilliseconds: passed)
   }
 
   /// Adds the readings that the last event's statement made.
@@ -209,7 +209,7 @@ public struct UndoHistory {
 
   /// Advances the journal's time to the clock's reading.
   /// - Returns: the milliseconds elapsed since the previous event.
-  private mutating func pass(to clock: StatementClock) -> Int64 {
+  private mutating func advanceTime(to clock: StatementClock) -> Int64 {
     let now = clock.nowMilliseconds
     defer { lastMilliseconds = now }
     return now &- lastMilliseconds
@@ -256,13 +256,13 @@ public struct UndoHistory {
 
   /// Starts a new segment with a freshly taken image.
   mutating func begin(
-    image: DiskImage, seed: UInt64, enginePreamble: [String], sessions: [SessionRecipe],
+    image: DiskImage, seed: UInt64, engineStatements: [String], sessions: [RestorableSession],
     clock: StatementClock, cause: Cause?
   ) {
-    unavailable = nil
+    unavailableReason = nil
     lastMilliseconds = clock.nowMilliseconds
     var segment = Segment(
-      image: image, seed: seed, enginePreamble: enginePreamble, sessions: sessions,
+      image: image, seed: seed, engineStatements: engineStatements, sessions: sessions,
       nowMilliseconds: lastMilliseconds, cause: cause, newestStep: cause?.step)
     swap(&segment.bytes, &spareBytes)
     segment.bytes.removeAll(keepingCapacity: segment.bytes.count <= 2 * Self.sizeBytesPerImage)
@@ -272,26 +272,26 @@ public struct UndoHistory {
       segment.offsets.reserveCapacity(min(last.offsets.count, Self.eventCountPerImage))
     }
     segments.append(segment)
-    forgetOldest()
+    trimHistory()
   }
 
   /// Sets the sessions that the newest segment starts with. It must have no events yet.
-  mutating func setInitialSessions(_ sessions: [SessionRecipe]) {
+  mutating func setInitialSessions(_ sessions: [RestorableSession]) {
     guard !segments.isEmpty else { return }
     segments[segments.count - 1].sessions = sessions
     segments[segments.count - 1].opensSessionsAfterSeed = true
   }
 
   /// Discards the whole history. Nothing is recorded until the next segment begins.
-  mutating func giveUp(_ reason: String) {
-    forgottenStep = newestStep ?? forgottenStep
+  mutating func discard(_ reason: String) {
+    lastDiscardedStep = newestStep ?? lastDiscardedStep
     for number in segments.flatMap(\.closedSessions) { sessionNames[number] = nil }
     segments = []
-    unavailable = reason
+    unavailableReason = reason
   }
 
   /// Discards the undone events after a position.
-  mutating func cut(at position: Position) {
+  mutating func truncate(at position: Position) {
     let closed = segments[(position.segment + 1)...].flatMap(\.closedSessions)
     segments.removeSubrange((position.segment + 1)...)
     segments[position.segment].closedSessions += closed
@@ -310,9 +310,9 @@ public struct UndoHistory {
     lastMilliseconds = milliseconds
   }
 
-  private mutating func forgetOldest() {
+  private mutating func trimHistory() {
     let isLarge = imageSizeBytes > Self.largeImageSizeBytes
-    while imageCount > (isLarge ? Self.largeImageCountMax : Self.imageCountMax) { giveUpImage() }
+    while imageCount > (isLarge ? Self.largeImageCountMax : Self.imageCountMax) { dropImage() }
     while imageCount > 1, sizeBytes(of: segments.indices) > Self.sizeBytesMax { dropFirst() }
   }
 
@@ -321,12 +321,12 @@ public struct UndoHistory {
     repeat {
       let first = segments.removeFirst()
       for number in first.closedSessions { sessionNames[number] = nil }
-      (forgottenStep, spareBytes) = (first.newestStep ?? forgottenStep, first.bytes)
+      (lastDiscardedStep, spareBytes) = (first.newestStep ?? lastDiscardedStep, first.bytes)
     } while segments[0].image == nil
   }
 
   /// Drops the image in the older half whose loss leaves the shortest replay.
-  private mutating func giveUpImage() {
+  private mutating func dropImage() {
     let held = segments.indices.filter { segments[$0].image != nil }
     let dispensable = (1...held.count / 2).filter {
       segments[held[$0]].cause == nil && segments[held[$0] - 1].isReplayable

@@ -115,14 +115,14 @@ public final class Client {
   /// Notes that a response is valid only if a host's next log write succeeds.
   func noteReportedChange(at host: EngineHost) {
     guard !reportedChanges.contains(where: { $0.host === host }) else { return }
-    reportedChanges.append((host, host.failedSettleCount))
+    reportedChanges.append((host, host.failedFlushCount))
   }
 
   /// Called before its responses are sent, and after the logs have been written.
   /// - Returns: false if they report a change that may not be on the disk.
   package func confirmReportedChanges() -> Bool {
     defer { reportedChanges.removeAll(keepingCapacity: true) }
-    return reportedChanges.allSatisfy { $0.host.failedSettleCount == $0.failedSettleCount }
+    return reportedChanges.allSatisfy { $0.host.failedFlushCount == $0.failedSettleCount }
   }
 
   /// Continues the statements that this client has unblocked.
@@ -167,10 +167,10 @@ public final class Client {
   /// Whether the family's own data, rather than a copy, has a database of exactly this name.
   public func hasDatabase(named name: String) throws(EngineError) -> Bool {
     let host = try workbench.host(of: familyIndex, copy: nil)
-    let conversation = try workbench.hostedSession(named: sessionName(".lookup"), at: host)
-    defer { workbench.closeHostedSession(conversation) }
+    let hosted = try workbench.hostedSession(named: sessionName(".lookup"), at: host)
+    defer { workbench.closeHostedSession(hosted) }
     let words = ["has", "database", name].map { Array($0.utf8) }
-    guard case .value(.boolean(true))? = try conversation.session.peek(words: words) else {
+    guard case .value(.boolean(true))? = try hosted.session.peek(words: words) else {
       return false
     }
     return true
@@ -191,7 +191,7 @@ public final class Client {
   }
 
   /// Rebinds the client's sessions, which an undo may have replaced.
-  func keepUp() { for session in sessions { session.keepUp() } }
+  func refreshSessions() { for session in sessions { session.reattach() } }
 
   /// Records a statement in the client's statistics.
   /// - Parameter count: the number of statements, of which this was the last.
@@ -224,7 +224,7 @@ public final class Client {
   }
 
   /// The execution path of the first session's last statement, for `\why`.
-  package func why() throws(EngineError) -> (any Snapshot)? {
+  package func why() throws(EngineError) -> (any ViewModel)? {
     if let host = sessions.first?.host { try workbench.waitUntilFree(host) }
     return sessions.first?.session.why()
   }
@@ -232,6 +232,6 @@ public final class Client {
   /// The `\fault` action for the statement that was just noted.
   func takeFault() -> ClientFault.Action? {
     guard !workbench.clientFaults.isEmpty else { return nil }
-    return workbench.fault(of: familyIndex) { $0.concerns(lastStatement) }
+    return workbench.fault(of: familyIndex) { $0.matches(lastStatement) }
   }
 }

@@ -26,11 +26,11 @@ package struct ClientFault: Equatable {
     (self.familyIndex, self.event, self.number, self.action) = (familyIndex, event, number, action)
   }
 
-  package var hasHappened: Bool { seenCount >= number }
+  package var hasFired: Bool { seenCount >= number }
 
   /// Whether a request matches this fault's event.
   /// - Parameter request: the first bytes of the request.
-  func concerns(_ request: [UInt8]) -> Bool {
+  func matches(_ request: [UInt8]) -> Bool {
     event == Self.any || Self.words(of: request).contains(event)
   }
 
@@ -52,11 +52,11 @@ extension Workbench {
     var found: ClientFault.Action?
     for index in clientFaults.indices {
       let fault = clientFaults[index]
-      guard fault.familyIndex == familyIndex, !fault.hasHappened, isConcerned(fault) else {
+      guard fault.familyIndex == familyIndex, !fault.hasFired, isConcerned(fault) else {
         continue
       }
       clientFaults[index].seenCount += 1
-      if clientFaults[index].hasHappened, found == nil { found = fault.action }
+      if clientFaults[index].hasFired, found == nil { found = fault.action }
     }
     return found
   }

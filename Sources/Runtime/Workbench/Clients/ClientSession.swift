@@ -7,40 +7,40 @@ import EngineHost
 /// waiting. A protocol handler therefore needs only one code path for both cases.
 public final class ClientSession {
   /// The result of a statement.
-  public typealias Answer = Result<Outcome, EngineError>
+  public typealias StatementResult = Result<Outcome, EngineError>
 
   public let name: String
   /// The name of the data copy that the session uses; nil for the original data.
   let copyName: String?
   private let client: Client
   let host: EngineHost
-  private var conversation: HostedSession
-  private var takeAnswer: ((Answer) -> Void)?
+  private var hosted: HostedSession
+  private var pendingCompletion: ((StatementResult) -> Void)?
 
   init(named name: String, of client: Client, at host: EngineHost) throws(EngineError) {
     (self.name, self.client, self.host) = (name, client, host)
     copyName = client.copyName
-    conversation = try client.workbench.hostedSession(named: name, at: host)
+    hosted = try client.workbench.hostedSession(named: name, at: host)
     listen()
   }
 
-  deinit { conversation.listener = nil }
+  deinit { hosted.listener = nil }
 
   /// Whether one of the session's statements is blocked.
-  public var isWaiting: Bool { takeAnswer != nil }
+  public var isWaiting: Bool { pendingCompletion != nil }
 
-  var isRunning: Bool { conversation.pausedMilliseconds != nil }
+  var isRunning: Bool { hosted.pausedMilliseconds != nil }
 
-  var isQueued: Bool { host.queue.statement(of: conversation.session) != nil }
+  var isQueued: Bool { host.queue.statement(of: hosted.session) != nil }
 
   /// Interrupts the session's running statement. It can be used from any thread.
-  public var interrupt: InterruptFlag.Holder { conversation.interrupt }
+  public var interrupt: InterruptFlag.Holder { hosted.interrupt }
 
   /// The engine's session, for information that needs no execution.
   public var session: any Session {
     waitForSessions()
-    _ = try? present()
-    return conversation.session
+    _ = try? currentSession()
+    return hosted.session
   }
 
   private func waitForSessions() {
@@ -48,21 +48,21 @@ public final class ClientSession {
   }
 
   private func waitUntilFree() {
-    client.workbench.admitUninterrupted(.exclusive, in: conversation)
+    client.workbench.admitUninterrupted(.exclusive, in: hosted)
     // The wait above returns early if the session has been closed.
-    client.workbench.turns?.waitUninterrupted { !host.isBusy }
+    client.workbench.fiberScheduler?.waitUninterrupted { !host.isBusy }
   }
 
   /// Runs one statement as typed.
   public func run(
     _ statement: Span<UInt8>, parameters: Parameters = .none,
-    then take: @escaping (Answer) -> Void
+    then take: @escaping (StatementResult) -> Void
   ) {
     client.note(statement)
     record { ClientRecording.line(of: statement.withUnsafeBufferPointer { Array($0) }) }
     let text = mustQueue ? statement.withUnsafeBufferPointer { Array($0) } : []
-    answer(take, asking: { .text(text, $0) }) { (conversation) throws(EngineError) in
-      try host.execute(statement, parameters: parameters, in: conversation)
+    perform(take, work: { .text(text, $0) }) { (hosted) throws(EngineError) in
+      try host.execute(statement, parameters: parameters, in: hosted)
     }
   }
 
@@ -70,11 +70,11 @@ public final class ClientSession {
   /// nothing needs to see each statement first. Otherwise `results` stays empty.
   public func run(pipeline input: Span<UInt8>, into results: inout PipelineResults) {
     let workbench = client.workbench
-    guard conversation.isOpen, !mustQueue, workbench.flows.isEmpty,
+    guard hosted.isOpen, !mustQueue, workbench.flows.isEmpty,
       workbench.clientFaults.isEmpty, workbench.recordClient == nil
     else { return }
     workbench.interrupt.clear()
-    host.execute(pipeline: input, in: conversation, into: &results)
+    host.execute(pipeline: input, in: hosted, into: &results)
     let count = results.statements.count
     guard count > 0 else { return }
     if results.statements.contains(where: \.hasChangedData) { client.noteReportedChange(at: host) }
@@ -88,17 +88,18 @@ public final class ClientSession {
     /// Recorded as this text, which is what a user would type.
     case text([UInt8])
     /// Not recorded, because the command has no effect by itself.
-    case nothing
+    case omitted
   }
 
   /// Runs one command whose words are already split.
   public func run(
-    words: [[UInt8]], recordedAs form: RecordedForm = .words, then take: @escaping (Answer) -> Void
+    words: [[UInt8]], recordedAs form: RecordedForm = .words,
+    then take: @escaping (StatementResult) -> Void
   ) {
     client.note(words)
     record(form, words: words)
-    answer(take, asking: { .words(words, $0) }) { (conversation) throws(EngineError) in
-      try host.execute(words: words, in: conversation)
+    perform(take, work: { .words(words, $0) }) { (hosted) throws(EngineError) in
+      try host.execute(words: words, in: hosted)
     }
   }
 
@@ -106,12 +107,12 @@ public final class ClientSession {
   /// - Parameter form: evaluated only while `\record` is on.
   public func run(
     request: any Request, recordedAs form: @autoclosure () -> RecordedForm = .words,
-    then take: @escaping (Answer) -> Void
+    then take: @escaping (StatementResult) -> Void
   ) {
     client.note(request.summary)
     if client.workbench.recordClient != nil { record(form(), words: request.storedWords) }
-    answer(take, asking: { .request(request, $0) }) { (conversation) throws(EngineError) in
-      try host.execute(request: request, in: conversation)
+    perform(take, work: { .request(request, $0) }) { (hosted) throws(EngineError) in
+      try host.execute(request: request, in: hosted)
     }
   }
 
@@ -119,7 +120,7 @@ public final class ClientSession {
     switch form {
     case .words: record { ClientRecording.line(of: words) }
     case .text(let text): record { ClientRecording.line(of: text) }
-    case .nothing: break
+    case .omitted: break
     }
   }
 
@@ -128,27 +129,27 @@ public final class ClientSession {
   public func runUnlisted(words: [String]) throws(EngineError) -> Outcome {
     let words = words.map { Array($0.utf8) }
     client.workbench.interrupt.clear()
-    if mustQueue, let answer = try admit({ .words(words, $0) }) { return answer }
-    let conversation = try present()
-    defer { conversation.interrupt.end() }
-    return try host.execute(words: words, in: conversation)
+    if mustQueue, let outcome = try admit({ .words(words, $0) }) { return outcome }
+    let hosted = try currentSession()
+    defer { hosted.interrupt.end() }
+    return try host.execute(words: words, in: hosted)
   }
 
-  private var mustQueue: Bool { host.isContended(for: conversation) }
+  private var mustQueue: Bool { host.isContended(for: hosted) }
 
   /// Waits until the busy engine admits some work of this session.
   /// - Returns: the result that the engine supplies instead of running it, if any.
   private func admit(_ work: (any Session) -> PendingWork) throws(EngineError) -> Outcome? {
     let workbench = client.workbench
     // A cancel request is for a statement, not for a request that ends or fails its transaction.
-    if case .request = work(conversation.session), !client.isCanceledByDisconnect() {
-      workbench.turns?.context.client = nil
+    if case .request = work(hosted.session), !client.isCanceledByDisconnect() {
+      workbench.fiberScheduler?.context.client = nil
     } else {
-      workbench.turns?.context.client = client
+      workbench.fiberScheduler?.context.client = client
     }
-    defer { workbench.turns?.context.client = nil }
+    defer { workbench.fiberScheduler?.context.client = nil }
     return try workbench.admit(
-      { () throws(EngineError) in work(try present().session) }, to: host, in: conversation)
+      { () throws(EngineError) in work(try currentSession().session) }, to: host, in: hosted)
   }
 
   /// Records a request if `\record` is on.
@@ -156,67 +157,67 @@ public final class ClientSession {
     guard let record = client.workbench.recordClient else { return }
     waitForSessions()
     let label = host.family.name + HostedSession.suffix(of: name)
-    record(label, line().map(closed))
+    record(label, line().map(terminated))
   }
 
   /// Appends the terminator that a script needs and that drivers omit.
-  private func closed(_ text: String) -> String {
+  private func terminated(_ text: String) -> String {
     // A newline may be enough. After a trailing comment, the semicolon needs its own line.
     let endings = ["", ";", "\n;"]
     let ending = endings.first { ending in
       let line = Array("\(text)\(ending)\n".utf8)
-      return conversation.session.extent(of: line.span, isAtEnd: false) != .incomplete
+      return hosted.session.extent(of: line.span, isAtEnd: false) != .incomplete
     }
     return text + (ending ?? "")
   }
 
-  private func answer(
-    _ take: @escaping (Answer) -> Void, asking pending: (any Session) -> PendingWork,
+  private func perform(
+    _ take: @escaping (StatementResult) -> Void, work pending: (any Session) -> PendingWork,
     _ work: (HostedSession) throws(EngineError) -> Outcome
   ) {
     let workbench = client.workbench
     do throws(EngineError) {
       workbench.interrupt.clear()
-      if mustQueue, let answer = try admit(pending) { return take(.success(answer)) }
-      if client.isCancelRequested, case .text = pending(conversation.session) {
+      if mustQueue, let outcome = try admit(pending) { return take(.success(outcome)) }
+      if client.isCancelRequested, case .text = pending(hosted.session) {
         client.isCancelRequested = false
         throw .interrupted()
       }
-      let conversation = try present()
+      let hosted = try currentSession()
       switch client.takeFault() {
       case .drop?:
         client.isLost = true
         return
       case .delay(let milliseconds)?: client.delayMilliseconds = milliseconds
-      case .error(let code, let message)?: try fail(conversation, code, message)
+      case .error(let code, let message)?: try fail(hosted, code, message)
       case nil: break
       }
       if !workbench.flows.isEmpty { workbench.advanceFlows(before: host) }
-      defer { conversation.interrupt.end() }
-      let outcome = try workbench.pausable(conversation, for: client) { () throws(EngineError) in
-        try work(conversation)
+      defer { hosted.interrupt.end() }
+      let outcome = try workbench.pausable(hosted, for: client) { () throws(EngineError) in
+        try work(hosted)
       }
-      if conversation.hasChangedData { client.noteReportedChange(at: host) }
+      if hosted.hasChangedData { client.noteReportedChange(at: host) }
       guard case .blocked = outcome else { return deliver(.success(outcome), to: take) }
-      takeAnswer = take
+      pendingCompletion = take
     } catch {
       deliver(.failure(error), to: take)
     }
   }
 
   /// A node that has died sends no error. Its client sees only the closed connection.
-  private func deliver(_ answer: Answer, to take: (Answer) -> Void) {
-    switch answer {
+  private func deliver(_ result: StatementResult, to take: (StatementResult) -> Void) {
+    switch result {
     case .failure where client.hasLostNode: client.isLost = true
     case .success(.rows(let rows)) where rows.isStreaming:
-      take(.success(.rows(host.tracked(rows, of: conversation))))
-    default: take(answer)
+      take(.success(.rows(host.tracked(rows, of: hosted))))
+    default: take(result)
     }
   }
 
   /// Raises the injected error inside the engine if possible, so that an open transaction is
   /// aborted too.
-  private func fail(_ conversation: HostedSession, _ code: String, _ message: String)
+  private func fail(_ hosted: HostedSession, _ code: String, _ message: String)
     throws(EngineError)
   {
     if host.isBusy { waitUntilFree() }
@@ -224,9 +225,9 @@ public final class ClientSession {
     let support = host.family.support(FaultSupport.self)
     if let (failing, cleanup) = support?.statements?(injected, client.lastStatementText) {
       do throws(EngineError) {
-        _ = try host.execute(Array(failing.utf8).span, in: conversation)
+        _ = try host.execute(Array(failing.utf8).span, in: hosted)
       } catch {
-        if let cleanup { _ = try host.execute(Array(cleanup.utf8).span, in: conversation) }
+        if let cleanup { _ = try host.execute(Array(cleanup.utf8).span, in: hosted) }
         throw error
       }
     }
@@ -234,8 +235,8 @@ public final class ClientSession {
   }
 
   /// Returns the current hosted session, which an undo may have replaced.
-  private func present() throws(EngineError) -> HostedSession {
-    if conversation.isOpen { return conversation }
+  private func currentSession() throws(EngineError) -> HostedSession {
+    if hosted.isOpen { return hosted }
     guard let other = host.existingSession(named: name) else {
       client.isLost = true
       throw EngineError("connection", .device, "the server was restarted")
@@ -252,9 +253,9 @@ public final class ClientSession {
 
   /// Reattaches the session after time travel, so that pushed messages and the end of any remaining
   /// wait arrive here.
-  func keepUp() {
-    guard !conversation.isOpen else { return }
-    guard let take = takeAnswer else {
+  func reattach() {
+    guard !hosted.isOpen else { return }
+    guard let take = pendingCompletion else {
       // If the session no longer exists, the next statement reports that.
       guard let other = host.existingSession(named: name) else { return }
       move(to: other)
@@ -263,33 +264,33 @@ public final class ClientSession {
       return
     }
     do throws(EngineError) {
-      if try present().isWaiting { return }
+      if try currentSession().isWaiting { return }
       throw .interrupted()
     } catch {
-      takeAnswer = nil
+      pendingCompletion = nil
       deliver(.failure(error), to: take)
       client.resume()
     }
   }
 
   private func move(to other: HostedSession) {
-    conversation.listener = nil
-    conversation = other
+    hosted.listener = nil
+    hosted = other
     listen()
   }
 
   private func listen() {
     // A weak reference would slow down every retain and release of this session.
-    conversation.listener = { [unowned self] event in receive(event) }
+    hosted.listener = { [unowned self] event in receive(event) }
   }
 
   private func receive(_ event: HostEvent) {
     switch event {
-    case .finished(_, let answer):
-      guard let take = takeAnswer else { return }
-      takeAnswer = nil
-      if case .success = answer { client.noteReportedChange(at: host) }
-      deliver(answer, to: take)
+    case .finished(_, let result):
+      guard let take = pendingCompletion else { return }
+      pendingCompletion = nil
+      if case .success = result { client.noteReportedChange(at: host) }
+      deliver(result, to: take)
       client.resume()
     case .pushed(_, let push): client.takePush(push, self)
     case .dropped: client.isLost = true
@@ -305,23 +306,23 @@ public final class ClientSession {
     guard rows.isStreaming else { return try rows.nextBatch() }
     client.workbench.interrupt.clear()
     if let rows = rows as? ClientRows {
-      client.workbench.turns?.waitUninterrupted { rows.hasBatch || !rows.isReadingAhead }
+      client.workbench.fiberScheduler?.waitUninterrupted { rows.hasBatch || !rows.isReadingAhead }
       if rows.hasBatch { return try rows.nextBatch() }
     }
     if client.hasLeft { throw .interrupted() }
     if mustQueue { _ = try admit { .read($0) } }
     if let rows = rows as? ClientRows, rows.hasBatch { return try rows.nextBatch() }
-    conversation.interrupt.begin()
-    defer { conversation.interrupt.end() }
-    return try client.workbench.pausable(conversation, for: client, rows.nextBatch)
+    hosted.interrupt.begin()
+    defer { hosted.interrupt.end() }
+    return try client.workbench.pausable(hosted, for: client, rows.nextBatch)
   }
 
   /// Cancels the wait and responds with an error, unless the statement has finished meanwhile.
   public func endWait(_ error: EngineError) {
     guard isWaiting else { return }
-    client.workbench.prepareToCancelWait(of: conversation)
+    client.workbench.prepareToCancelWait(of: hosted)
     host.notifyListeners()
-    guard let take = takeAnswer else { return }
+    guard let take = pendingCompletion else { return }
     cancelWait()
     take(.failure(error))
     client.resume()
@@ -329,14 +330,14 @@ public final class ClientSession {
 
   /// Cancels the wait without a response.
   public func cancelWait() {
-    guard takeAnswer != nil else { return }
-    takeAnswer = nil
-    if conversation.isOpen { client.workbench.cancelWait(of: conversation) }
+    guard pendingCompletion != nil else { return }
+    pendingCompletion = nil
+    if hosted.isOpen { client.workbench.cancelWait(of: hosted) }
   }
 
   /// Closes the session, which rolls back its transaction, unsubscribes it and frees its name.
   public func close() {
     cancelWait()
-    if conversation.isOpen { client.workbench.closeHostedSession(conversation) }
+    if hosted.isOpen { client.workbench.closeHostedSession(hosted) }
   }
 }

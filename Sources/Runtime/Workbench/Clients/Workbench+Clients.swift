@@ -17,7 +17,7 @@ extension Workbench {
       return
     }
     guard slots[familyIndex].current?.isBusy != true else {
-      _ = try ownHost(familyIndex)
+      _ = try localHost(familyIndex)
       // Another client may have made the copy during that wait.
       return try joinCopy(named: name, of: familyIndex)
     }
@@ -27,9 +27,9 @@ extension Workbench {
   }
 
   private func copyOfData(_ familyIndex: Int) throws(EngineError) -> EngineHost {
-    let source = try ownHost(familyIndex)
+    let source = try localHost(familyIndex)
     if let image = try source.image() {
-      return try EngineHost(image, as: recipe(for: source.family, on: disks))
+      return try EngineHost(image, as: hostConfiguration(for: source.family, on: disks))
     }
     let replayed = try copyOfHost(familyIndex)
     replayed.closeSessions()
@@ -40,7 +40,7 @@ extension Workbench {
   func leaveCopy(named name: String, of familyIndex: Int) {
     guard let index = copyIndex(name, familyIndex) else { return }
     copies[index].clientCount -= 1
-    if copies[index].clientCount == 0 { copies.remove(at: index).host.forgetSessions() }
+    if copies[index].clientCount == 0 { copies.remove(at: index).host.dropSessions() }
   }
 
   private func copyIndex(_ name: String, _ familyIndex: Int) -> Int? {
@@ -66,13 +66,13 @@ extension Workbench {
   /// swallow messages, and continue blocked statements that no client is waiting for.
   public func closeAbandonedSessions() {
     guard lastClientNumber > 0 else { return }
-    for client in clients { client.keepUp() }
+    for client in clients { client.refreshSessions() }
     for host in liveHosts where !host.isBusy {
-      for conversation in host.hostedSessions where conversation.listener == nil {
-        guard let number = Client.number(ofSession: conversation.name), number > 0,
+      for hosted in host.hostedSessions where hosted.listener == nil {
+        guard let number = Client.number(ofSession: hosted.name), number > 0,
           number <= lastClientNumber
         else { continue }
-        host.close(conversation)
+        host.close(hosted)
       }
     }
   }

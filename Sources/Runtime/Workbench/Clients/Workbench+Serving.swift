@@ -22,7 +22,7 @@ extension Workbench {
   {
     guard !host.isBusy else { return }
     let command = ServedCluster.command(addresses: addresses, followsClock: followsClock)
-    let conversation = try host.hostedSession(named: ClusterCommand.sessionName)
-    _ = try host.continueStep(with: Array("\\\(command)".utf8).span, in: conversation)
+    let hosted = try host.hostedSession(named: ClusterCommand.sessionName)
+    _ = try host.continueStep(with: Array("\\\(command)".utf8).span, in: hosted)
   }
 }

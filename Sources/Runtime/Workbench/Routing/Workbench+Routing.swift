@@ -34,7 +34,7 @@ extension Workbench {
   /// Whether a statement of the current session can start with a word. Uses completion, which
   /// covers both keywords and variables.
   private func isDefinedInCurrentSession(_ word: String) -> Bool {
-    guard let prompting = currentSessionIfOpen?.session.prompting else { return false }
+    guard let prompting = currentSessionIfOpen?.session.promptSupport else { return false }
     let prefix = String(word.dropLast())
     return prompting.completions(in: prefix, at: prefix.utf8.count).candidates
       .contains { $0.text == word }

@@ -5,7 +5,7 @@ public protocol RemoteEngine: Engine {
   /// Details of the most recently opened connection.
   var connection: RemoteConnection { get }
   /// Removes and returns the connection notices collected since the last call.
-  func takeRemarks() -> [String]
+  func takeNotices() -> [String]
   /// A result line from the built-in engine, without the details that a server does not report.
   func comparable(_ line: String) -> String
 }
@@ -15,12 +15,12 @@ public struct RemoteConnection: Equatable, Sendable {
   /// The server's product and version, such as `PostgreSQL 15.4`.
   public var product: String
   /// The server's host and port, such as `127.0.0.1:5432`.
-  public var place: String
+  public var endpoint: String
   public var isEncrypted: Bool
 
-  public init(product: String = "", place: String = "", isEncrypted: Bool = false) {
-    (self.product, self.place, self.isEncrypted) = (product, place, isEncrypted)
+  public init(product: String = "", endpoint: String = "", isEncrypted: Bool = false) {
+    (self.product, self.endpoint, self.isEncrypted) = (product, endpoint, isEncrypted)
   }
 
-  package var words: String { "\(product) at \(place)" + (isEncrypted ? ", over TLS" : "") }
+  package var summary: String { "\(product) at \(endpoint)" + (isEncrypted ? ", over TLS" : "") }
 }

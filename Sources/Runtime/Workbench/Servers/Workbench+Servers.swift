@@ -18,10 +18,10 @@ extension Workbench {
     guard let findServer else { throw .usage("cannot connect to a server from a lesson or a copy") }
     let family = try findServer(address)
     let index = try familyIndex(named: family.name)
-    var recipe = recipe(for: family, on: .memory)
-    recipe.journalRefusal = "a real server has no undo history"
-    let host = try EngineHost(recipe, disk: MemoryDisk())
-    guard let engine = host.engine as? any RemoteEngine else { throw .onlyHere("this family") }
+    var configuration = hostConfiguration(for: family, on: .memory)
+    configuration.journalDisabledReason = "a real server has no undo history"
+    let host = try EngineHost(configuration, disk: MemoryDisk())
+    guard let engine = host.engine as? any RemoteEngine else { throw .builtInOnly("this family") }
     _ = try host.hostedSession(named: Self.mainSession)
     disconnect(index)
     servers.append(ConnectedServer(familyIndex: index, host: host, engine: engine))
@@ -31,19 +31,19 @@ extension Workbench {
 
   /// Closes a family's server connections, which rolls back their transactions.
   package func disconnect(_ familyIndex: Int) {
-    guard let place = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else { return }
-    let host = servers.remove(at: place).host
-    for conversation in host.hostedSessions { host.close(conversation) }
-    forgetPlaces()
+    guard let index = servers.firstIndex(where: { $0.familyIndex == familyIndex }) else { return }
+    let host = servers.remove(at: index).host
+    for hosted in host.hostedSessions { host.close(hosted) }
+    clearCachedState()
   }
 
   /// Routes the current family's statements to its server or to its built-in engine.
   package func choose(server isChosen: Bool) throws(EngineError) {
-    guard let place = servers.firstIndex(where: { $0.familyIndex == currentFamilyIndex }) else {
+    guard let index = servers.firstIndex(where: { $0.familyIndex == currentFamilyIndex }) else {
       throw .notConnected(currentFamily?.name ?? "")
     }
-    servers[place].isChosen = isChosen
-    forgetPlaces()
+    servers[index].isChosen = isChosen
+    clearCachedState()
   }
 
   package func server(of familyIndex: Int) -> ConnectedServer? {
@@ -55,17 +55,17 @@ extension Workbench {
     servers.first { $0.familyIndex == familyIndex && $0.isChosen }
   }
 
-  package func isAtServer(_ conversation: HostedSession) -> Bool {
-    servers.contains { $0.host === conversation.host }
+  package func isAtServer(_ hosted: HostedSession) -> Bool {
+    servers.contains { $0.host === hosted.host }
   }
 
   /// Checks that the family is using its local engine.
   /// - Throws: `unsupported` if its statements go to a server.
-  package func expectOwnEngine(_ familyIndex: Int) throws(EngineError) {
+  package func expectLocalEngine(_ familyIndex: Int) throws(EngineError) {
     guard let server = chosenServer(of: familyIndex) else { return }
-    var error = EngineError.onlyHere("this")
+    var error = EngineError.builtInOnly("this")
     error.detail =
-      "\(families[familyIndex].name) is connected to \(server.engine.connection.words)."
+      "\(families[familyIndex].name) is connected to \(server.engine.connection.summary)."
     throw error
   }
 }

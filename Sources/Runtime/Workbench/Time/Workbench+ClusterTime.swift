@@ -13,7 +13,7 @@ extension Workbench {
   /// Runs a cluster command as a part of the cluster's last step, so that both are undone together.
   package func continueClusterCommand(_ command: String) throws(EngineError) -> Outcome {
     let host = try clusterHost()
-    let conversation = try host.hostedSession(named: ClusterCommand.sessionName)
-    return try host.continueStep(with: Array("\\\(command)".utf8).span, in: conversation)
+    let hosted = try host.hostedSession(named: ClusterCommand.sessionName)
+    return try host.continueStep(with: Array("\\\(command)".utf8).span, in: hosted)
   }
 }

@@ -31,8 +31,8 @@ extension Workbench {
 
   /// The steps that one `\undo`, or one run of `\back`, reverted in all families.
   private struct Future {
-    var departure: EngineHost.Departure
-    var parts: [(familyIndex: Int, host: EngineHost, undone: EngineHost.Undone)]
+    var undoStart: EngineHost.UndoStart
+    var parts: [(familyIndex: Int, host: EngineHost, undone: EngineHost.RedoEntry)]
 
     var nextStep: UInt64 { parts.map(\.undone.nextStep).min() ?? .max }
   }
@@ -98,14 +98,14 @@ extension Workbench {
     let hosts = openHostsByFamily
     var earlier = hosts.map(\.host.journal)
     var futures: [Future] = []
-    for number in Set(hosts.flatMap { $0.host.undone.map(\.number) }).sorted(by: >) {
+    for number in Set(hosts.flatMap { $0.host.redoStack.map(\.number) }).sorted(by: >) {
       let parts = hosts.compactMap { familyIndex, host in
-        host.undone.last { $0.number == number }.map { (familyIndex, host, $0) }
+        host.redoStack.last { $0.number == number }.map { (familyIndex, host, $0) }
       }
-      guard let departure = parts.first?.2.departure,
+      guard let departure = parts.first?.2.undoStart,
         !earlier.contains(where: { $0.hasStep(from: departure.lastStep + 1, skipsIdle: true) })
       else { break }
-      futures.append(Future(departure: departure, parts: parts))
+      futures.append(Future(undoStart: departure, parts: parts))
       earlier += parts.map(\.2.journal)
     }
     return futures
@@ -135,20 +135,20 @@ extension Workbench {
   /// Restores all families and the clock to their state before the last steps.
   /// - Returns: the steps, the newest first; fewer than `count` at the start of the timeline.
   package func goBack(stepCount count: Int) throws(EngineError) -> [Step] {
-    try expectOwnEngine(currentFamilyIndex)
+    try expectLocalEngine(currentFamilyIndex)
     let past = pastSteps(countMax: count).steps
     guard let newest = past.first?.number, let target = past.last?.number else {
-      let reason = openHosts.compactMap(\.journal.unavailable).first
+      let reason = openHosts.compactMap(\.journal.unavailableReason).first
       throw .noHistory(reason ?? "this is the start of the timeline", verb: "go back")
     }
-    let departure: EngineHost.Departure
+    let departure: EngineHost.UndoStart
     if let future = futures.first, newest < future.nextStep {
-      departure = future.departure
+      departure = future.undoStart
     } else {
-      travelCount += 1
-      departure = .init(number: travelCount, steps: steps, clock: clock)
+      undoCount += 1
+      departure = .init(number: undoCount, steps: steps, clock: clock)
     }
-    for host in hosts(affectedFrom: target) { try host.goBack(before: target, departure) }
+    for host in hosts(affectedFrom: target) { try host.rewind(before: target, departure) }
     setClock(moved: clockMoves.total(before: target))
     return past
   }
@@ -156,7 +156,7 @@ extension Workbench {
   /// Reapplies undone steps.
   /// - Returns: the steps, the oldest first; fewer than `count` at the end of the timeline.
   package func goForward(stepCount count: Int) throws(EngineError) -> [Step] {
-    try expectOwnEngine(currentFamilyIndex)
+    try expectLocalEngine(currentFamilyIndex)
     var applied: [Step] = []
     while applied.count < count, let future = futures.first {
       let remaining = count - applied.count
@@ -178,15 +178,15 @@ extension Workbench {
       return first < target ?? .max
     }
     var moved = clock.movedMilliseconds
-    if let last = pastSteps(countMax: 1).steps.first, last.number > future.departure.lastStep {
-      let detour = firstStep(after: future.departure.lastStep)
+    if let last = pastSteps(countMax: 1).steps.first, last.number > future.undoStart.lastStep {
+      let detour = firstStep(after: future.undoStart.lastStep)
       for host in hosts(affectedFrom: detour) where !moving.contains(where: { $0.host === host }) {
         try host.dropSteps(from: detour)
       }
       moved = clockMoves.total(before: detour)
     }
-    for part in moving { try part.host.goForward(before: target ?? .max) }
-    setClock(moved: max(moved, target.map(clockMoves.total) ?? future.departure.clockMilliseconds))
+    for part in moving { try part.host.fastForward(before: target ?? .max) }
+    setClock(moved: max(moved, target.map(clockMoves.total) ?? future.undoStart.clockMilliseconds))
   }
 
   private func firstStep(after step: UInt64) -> UInt64 {

@@ -4,7 +4,7 @@ import Topologies
 
 extension Workbench {
   /// The view that was shown last.
-  package enum Sight {
+  package enum ShownView {
     case topic(String, arguments: [String], familyIndex: Int)
     case why
   }
@@ -18,9 +18,9 @@ extension Workbench {
   /// The topics of `\view`: those of the current family, then those of the other open families.
   package func topics() throws(EngineError) -> [Topic] {
     guard !families.isEmpty else { return [] }
-    var topics = try ownHost(currentFamilyIndex).engine.topics
+    var topics = try localHost(currentFamilyIndex).engine.topics
     for index in families.indices where isOpen(index) && index != currentFamilyIndex {
-      topics += try ownHost(index).engine.topics
+      topics += try localHost(index).engine.topics
     }
     return topics
   }
@@ -49,18 +49,18 @@ extension Workbench {
     topic.hasPrefix("\(family).") ? String(topic.dropFirst(family.count + 1)) : topic
   }
 
-  package func snapshot(of topic: String, arguments: [String], family familyIndex: Int)
-    throws(EngineError) -> any Snapshot
+  package func viewModel(of topic: String, arguments: [String], family familyIndex: Int)
+    throws(EngineError) -> any ViewModel
   {
     let host = try host(familyIndex)
     // Run the timers first, so that the view shows the current time rather than that of the last
     // statement.
     try host.advance()
-    let snapshot = try host.engine.snapshot(of: topic, arguments: arguments)
+    let viewModel = try host.engine.viewModel(of: topic, arguments: arguments)
     guard isNodeView(topic, of: familyIndex), let node = NodeViews.nodeName(in: arguments) else {
-      return snapshot
+      return viewModel
     }
-    return NodeSnapshot(snapshot, of: node)
+    return NodeViewModel(viewModel, of: node)
   }
 
   /// Whether a family runs as a cluster, and a topic is one that the engine of each node has.

@@ -59,7 +59,7 @@ import Testing
     return encoder.bytes
   }
 
-  @Test func `keys have the order of their values`() {
+  @Test func `encoded keys sort like their values`() {
     var random = SeededRandom(seed: 1)
     for _ in 0..<20_000 {
       let (a, b) = (Self.value(&random), Self.value(&random))
@@ -81,7 +81,7 @@ import Testing
     }
   }
 
-  @Test func `Extended JSON gives back what was written`() throws {
+  @Test func `Extended JSON round-trips`() throws {
     var random = SeededRandom(seed: 2)
     for _ in 0..<5_000 {
       let document: BSONDocument = ["v": Self.value(&random)]
@@ -95,7 +95,7 @@ import Testing
     }
   }
 
-  @Test func `texts of decimals are those of the specification`() {
+  @Test func `decimals are formatted according to the specification`() {
     let rows: [(String, String)] = [
       ("1.50", "1.50"), ("1E+3", "1E+3"), ("1000", "1000"), ("0.001", "0.001"), ("1e-7", "1E-7"),
       ("-0", "-0"),
@@ -110,7 +110,7 @@ import Testing
     expect(Decimal128("0.1")?.double == 0.1, "0.1")
   }
 
-  @Test func `parts of documents are found and changed`() throws {
+  @Test func `document fields can be looked up and modified`() throws {
     var document: BSONDocument = ["a": 1, "b": ["c": [1, 2], "d": "x"]]
     document.append("e", nil ?? .null)
     expect(document["a"] == 1, "a")

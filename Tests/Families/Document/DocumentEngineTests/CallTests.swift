@@ -58,7 +58,7 @@ import Testing
     "Math.random()",
   ]
 
-  private func answer(to statement: String, _ session: any Session) throws -> String {
+  private func output(to statement: String, _ session: any Session) throws -> String {
     let output = TextBuffer()
     for presentation in [Presentation(), Presentation(format: .json)] {
       do throws(EngineError) {
@@ -72,22 +72,22 @@ import Testing
     return output.text
   }
 
-  @Test func `calls are the same with and without a script`() throws {
+  @Test func `calls give the same results with and without the interpreter`() throws {
     let (direct, scripted) = (try DocumentEngine.inMemory(), try DocumentEngine.inMemory())
     let sessions = (direct.openSession(named: "main"), scripted.openSession(named: "main"))
     for statement in Self.statements {
       // Appending a comment forces the statement through the interpreter.
       let isCommand = !statement.contains("(") && !statement.contains("=")
-      let found = try answer(to: statement, sessions.0)
-      let due = try answer(to: isCommand ? statement : statement + " // …", sessions.1)
-      #expect(found == due, "\(statement)")
+      let found = try output(to: statement, sessions.0)
+      let expected = try output(to: isCommand ? statement : statement + " // …", sessions.1)
+      #expect(found == expected, "\(statement)")
     }
     #expect(direct.commandCounts == scripted.commandCounts)
     #expect(direct.changeCount == scripted.changeCount)
   }
 
   /// The fast path and the script scanner must agree on where a statement ends.
-  @Test func `ends of statements are the same by both ways`() throws {
+  @Test func `the fast path finds the same statement ends as the script scanner`() throws {
     let starts = [
       "db.c.find({a: 1})", "db.c.find({a: 1}).limit(5)", "db.c.find({'a b': [1, 2]}, {a: 1})",
       "db.c.drop()", "db.c.find({a: x})", "db.c.find('a;b')", "print({a: 1})", "if({a: 1})",
@@ -103,13 +103,13 @@ import Testing
       for end in ends {
         for isAtEnd in [true, false] {
           let text = Array((start + end).utf8)
-          let (found, due) = text.withUnsafeBufferPointer {
+          let (found, expected) = text.withUnsafeBufferPointer {
             (
               shell.statement.extent(of: $0, isAtEnd: isAtEnd),
               ScriptExtent.extent(of: $0, isAtEnd: isAtEnd)
             )
           }
-          #expect(found == nil || found == due, "\(start + end), at the end: \(isAtEnd)")
+          #expect(found == nil || found == expected, "\(start + end), at the end: \(isAtEnd)")
         }
       }
     }

@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test func `a collection keeps exactly the documents that were written`() {
-    forAll(seeds: 4, generate: Self.steps, holds: Self.complaint)
+    forAll(seeds: 4, generate: Self.steps, holds: Self.mismatch)
   }
 
   private static func steps(_ random: inout SeededRandom) -> [Step] {
@@ -35,7 +35,7 @@ import Testing
     }
   }
 
-  private static func complaint(_ steps: [Step]) throws -> String? {
+  private static func mismatch(_ steps: [Step]) throws -> String? {
     let harness = try FamilyHarness(documentEngineFamily)
     _ = harness.run("db.c.createIndex({u: 1}, {unique: true})")
     _ = harness.run("db.c.createIndex({tags: 1, size: -1})")

@@ -18,20 +18,20 @@ final class CommandEngine: Engine {
   func openSession(named name: String) -> any Session { CommandSession(name, documents) }
   func advance() throws(EngineError) { try documents.advance() }
   var nextDeadlineMilliseconds: Int64? { documents.nextDeadlineMilliseconds }
-  func settle() throws(EngineError) { try documents.settle() }
+  func flushBuffers() throws(EngineError) { try documents.flushBuffers() }
   var events: EventQueue {
     get { documents.events }
     set { documents.events = newValue }
   }
   var topics: [Topic] { documents.topics }
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
-    try documents.snapshot(of: topic, arguments: arguments)
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
+    try documents.viewModel(of: topic, arguments: arguments)
   }
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     try documents.perform(task)
   }
-  var exposure: Exposure { documents.exposure }
-  var recovery: any Snapshot { documents.recovery }
+  var unsyncedWrites: UnsyncedWrites { documents.unsyncedWrites }
+  var recovery: any ViewModel { documents.recovery }
   func close() throws(EngineError) { try documents.close() }
   func reseed(_ seed: UInt64) { documents.reseed(seed) }
   var changeCount: Int? { documents.changeCount }
@@ -66,7 +66,7 @@ final class CommandSession: Session {
 
   func close() { engine.close(client) }
 
-  var preamble: [String]? { client.transaction == nil ? [] : nil }
+  var restoreStatements: [String]? { client.transaction == nil ? [] : nil }
 
-  func why() -> (any Snapshot)? { engine.why(client) }
+  func why() -> (any ViewModel)? { engine.why(client) }
 }

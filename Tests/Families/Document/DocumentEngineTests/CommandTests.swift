@@ -7,17 +7,17 @@ import Testing
 @Suite struct CommandTests {
   /// Every block starts from an empty engine.
   @Test(arguments: try GoldenScript.all(in: "Scripts/Commands"))
-  func `commands answer as the server does`(script: GoldenScript) throws {
+  func `commands return the same replies as MongoDB`(script: GoldenScript) throws {
     let harness = try FamilyHarness(commandFamily)
     try script.check(beforeBlock: { try harness.reset() }, harness.run)
   }
 
-  @Test func `a disk that refuses takes nothing that was acknowledged`() throws {
+  @Test func `disk faults lose no acknowledged write`() throws {
     let count = try FamilyHarness.checkFaults(commandFamily, .commands, oneIn: 4)
     #expect(count > Effort.size(short: 20, long: 100))
   }
 
-  @Test func `the same commands over the same image give the same state`() {
+  @Test func `replaying commands on the same disk image gives the same state`() {
     FamilyHarness.checkReplays(commandFamily, .commands, seeds: 10)
   }
 }
@@ -30,14 +30,14 @@ extension Workload {
       #"{"createIndexes": "a", "indexes": [{"key": {"n": 1}, "name": "n"}]}"#,
       #"{"createIndexes": "a", "indexes": [{"key": {"tags": 1, "n": -1}, "name": "tags"}]}"#,
     ],
-    questions: [
+    queries: [
       #"{"find": "a", "sort": {"_id": 1}, "batchSize": 1000}"#,
       #"{"find": "a", "sort": {"n": 1, "_id": 1}, "hint": "n", "batchSize": 1000}"#,
       #"{"find": "b", "batchSize": 1000}"#, #"{"validate": "a"}"#,
       #"{"aggregate": "a", "pipeline": [{"$group": {"_id": "$n", "c": {"$sum": 1}}}], "cursor": {}}"#,
       #"{"listCollections": 1, "nameOnly": true}"#,
     ],
-    chance: { random in
+    nondeterministic: { random in
       #"{"insert": "b", "documents": [{"at": \#(random.below(100))}]}"#
     },
     statement: { random in

@@ -59,15 +59,18 @@ import Testing
         let statement = Gen.oneOf(&random, Statement.allCases + [.deleteMany, .updateMany])
         _ = try session.execute(statement.text(filter))
         let after = Self.documents(of: collection)
-        let due = before.keys.sorted().filter { NaiveFilter.matches(before[$0] ?? [:], filter) }
+        let expected = before.keys.sorted().filter {
+          NaiveFilter.matches(before[$0] ?? [:], filter)
+        }
         let changed = Set(before.keys).union(after.keys).sorted().filter { before[$0] != after[$0] }
         let isRight =
           statement.isMany
-          ? changed == due : changed.count == min(1, due.count) && changed.allSatisfy(due.contains)
+          ? changed == expected
+          : changed.count == min(1, expected.count) && changed.allSatisfy(expected.contains)
         guard isRight, changed.allSatisfy({ after[$0] == before[$0].flatMap(statement.result) })
         else {
           let all = ExtendedJSONWriter.text(of: .array(documents.map { .document($0) }))
-          return "\(statement.text(filter)) changed \(changed); \(due) match, of \(all)"
+          return "\(statement.text(filter)) changed \(changed); \(expected) match, of \(all)"
         }
         guard try run(["validate": "c"])["valid"] == true else { return statement.text(filter) }
         collection.restore(saved)

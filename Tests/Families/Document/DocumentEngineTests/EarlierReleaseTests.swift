@@ -22,7 +22,7 @@ import Testing
     let namespace = Namespace(database: "test", collection: "c")
     let context = old.context(for: "test", old.catalog)
     let writer = DocumentWriter(old, nil, context)
-    let creation = Defining.creation(of: namespace, options: options, old).removing("idIndex")
+    let creation = DDLCommands.creation(of: namespace, options: options, old).removing("idIndex")
     try writer.define(creation, in: "test")
     try writer.finish(isDurable: true)
     let client = old.openClient(named: "a")

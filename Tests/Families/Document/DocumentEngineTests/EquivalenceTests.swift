@@ -6,16 +6,16 @@ import Testing
 
 /// A query returns the same documents regardless of its plan.
 @Suite struct EquivalenceTests {
-  @Test func `indexes change nothing but the way`() throws {
+  @Test func `indexes change the plan but not the results`() throws {
     for seed in Effort.seeds(4, from: 1) {
-      if let complaint = try complaint(seed: seed) {
+      if let complaint = try mismatch(seed: seed) {
         Issue.record(Comment(rawValue: "seed \(seed): \(complaint)"))
         return
       }
     }
   }
 
-  private func complaint(seed: UInt64) throws -> String? {
+  private func mismatch(seed: UInt64) throws -> String? {
     var source = RandomDocuments(seed: seed)
     let engine = try DocumentEngine.inMemory()
     let client = engine.openClient(named: "main")
@@ -46,9 +46,9 @@ import Testing
     if valid["valid"] != true { return ExtendedJSONWriter.text(of: valid) }
     for _ in 0..<25 {
       let trial = Trial(query: source.query(), order: source.sort(), run: run)
-      if let complaint = try trial.complaint() {
-        let way = client.trace.map { PlanSnapshot($0) }
-        return "\(complaint), by \(way?.index ?? "a scan") \(way?.bounds ?? [])"
+      if let complaint = try trial.mismatch() {
+        let plan = client.trace.map { PlanViewModel($0) }
+        return "\(complaint), by \(plan?.index ?? "a scan") \(plan?.bounds ?? [])"
       }
     }
     return nil
@@ -80,17 +80,19 @@ private struct Trial {
     }
   }
 
-  func complaint() throws -> String? {
+  func mismatch() throws -> String? {
     let words = ExtendedJSONWriter.text(of: query)
-    let due = try find(["hint": ["$natural": 1]])
+    let expected = try find(["hint": ["$natural": 1]])
     let hints: [BSONDocument] =
       [[:]] + ["a", "b", "ab", "bac", "inner", "mixed", "first"].map { ["hint": .string($0)] }
     for hint in hints {
       let found = try find(hint)
-      if ids(found) != ids(due) { return "\(words) finds \(ids(found)), a scan \(ids(due))" }
+      if ids(found) != ids(expected) {
+        return "\(words) finds \(ids(found)), a scan \(ids(expected))"
+      }
     }
     let sorted = try find(["sort": .document(order)])
-    let isSorted = try keys(sorted) == keys(due).sorted { $0.lexicographicallyPrecedes($1) }
+    let isSorted = try keys(sorted) == keys(expected).sorted { $0.lexicographicallyPrecedes($1) }
     return isSorted
       ? nil : "\(words) is not sorted by \(ExtendedJSONWriter.text(of: order)): \(ids(sorted))"
   }

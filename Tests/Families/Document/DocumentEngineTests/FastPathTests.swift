@@ -128,13 +128,13 @@ import Testing
   @Test(arguments: ["2dsphere", "2d"])
   func `a geospatial index finds what a scan finds`(kind: String) throws {
     var random = SeededRandom(seed: 3)
-    let places = try (0..<120).map { number -> BSONValue in
+    let locations = try (0..<120).map { number -> BSONValue in
       let (x, y) = (random.below(36) * 10 - 180, random.below(17) * 10 - 80)
       let line = "{'type': 'LineString', 'coordinates': [[\(x), \(y)], [\(x + number % 9), 85]]}"
       let other = kind == "2d" ? "[[\(x), \(y)], [\(x + 3), \(y)]]" : line
       return try json("{'p': \(number % 4 == 0 ? other : "[\(x), \(y)]")}")
     }
-    try insert(places, index: ["p": .string(kind)])
+    try insert(locations, index: ["p": .string(kind)])
     let near = "{'p': {'$nearSphere': [179, 60], '$minDistance': 0.2}}"
     let shapes = [
       "'$geoWithin': {'$centerSphere': [[-175, 70], 0.6]}",

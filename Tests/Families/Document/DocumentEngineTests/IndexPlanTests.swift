@@ -12,7 +12,7 @@ import Testing
       var trial = try IndexTrial(seed: random.next())
       for _ in 0..<3 {
         for _ in 0..<Effort.size(short: 15, long: 45) {
-          if let complaint = try trial.checkQuery() { return complaint }
+          if let mismatch = try trial.checkQuery() { return mismatch }
         }
         try trial.write()
       }
@@ -160,7 +160,7 @@ private struct IndexTrial {
     let expectedKeys = try keys(of: expected, sort, common["collation"])
     for command in [find, hinted, BSONDocument(Array(aggregate) + common)] {
       let found = try documents(command)
-      if client.trace?.way?.needsSort == false { orderedPlanCount += 1 }
+      if client.trace?.plan?.needsSort == false { orderedPlanCount += 1 }
       // Documents with equal sort keys may come in any order.
       let isSame =
         try keys(of: found[...], sort, common["collation"]) == expectedKeys

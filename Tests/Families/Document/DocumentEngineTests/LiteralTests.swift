@@ -60,20 +60,20 @@ import Testing
     Shell(engine, engine.openClient(named: "main"))
   }
 
-  private func answer(to text: String, _ shell: Shell) -> String {
+  private func output(to text: String, _ shell: Shell) -> String {
     do throws(EngineError) {
       let value = try shell.realm.run(Array(text.utf8))
-      do throws(ScriptFault) {
+      do throws(ScriptError) {
         let stored = ExtendedJSONWriter.text(of: try shell.bson(value), .canonical)
         return "\(stored) \(try shell.realm.inspected(value)) \(shell.realm.takeOutput())"
       } catch { throw shell.realm.uncaught(error) }
     } catch {
-      let place = error.span.map { "\($0.start)" } ?? ""
-      return "\(error.code): \(error.message) \(place) \(shell.realm.takeOutput())"
+      let offset = error.span.map { "\($0.start)" } ?? ""
+      return "\(error.code): \(error.message) \(offset) \(shell.realm.takeOutput())"
     }
   }
 
-  @Test func `data is the same by both ways`() throws {
+  @Test func `literals evaluate the same with and without the fast path`() throws {
     let engine = try DocumentEngine.inMemory()
     var (deferredCount, reusedCount) = (0, 0)
     var (shell, parsing) = (Self.shell(engine), Self.shell(engine))
@@ -90,10 +90,10 @@ import Testing
       for _ in 0..<2 {
         text = String(parts[0])
         for part in parts.dropFirst() { text += Self.literal(&random) + part }
-        let (found, due) = (answer(to: text, shell), answer(to: text, parsing))
+        let (found, expected) = (output(to: text, shell), output(to: text, parsing))
         reusedCount += shell.realm.hasReused ? 1 : 0
-        if found != due {
-          Issue.record(Comment(rawValue: "seed \(seed): \(text)\nis  \(found)\nnot \(due)"))
+        if found != expected {
+          Issue.record(Comment(rawValue: "seed \(seed): \(text)\nis  \(found)\nnot \(expected)"))
           return
         }
       }
@@ -106,7 +106,7 @@ import Testing
   }
 
   /// Rendering an encoded document directly gives the same text as rendering its decoded fields.
-  @Test func `documents are shown the same with and without their parts`() throws {
+  @Test func `encoded and decoded documents render identically`() throws {
     let renderer = Renderer(Presentation(format: .json))
     func text(_ value: EngineAPI.Value) throws -> String {
       let output = TextBuffer()
@@ -116,9 +116,9 @@ import Testing
     for seed in Effort.seeds(200, from: 1) {
       var source = RandomDocuments(seed: seed)
       let document = source.document()
-      let (found, due) = (try text(.encoded(.init(document))), try text(document.decoded))
-      if found != due {
-        Issue.record(Comment(rawValue: "seed \(seed): \(found)\nnot \(due)"))
+      let (found, expected) = (try text(.encoded(.init(document))), try text(document.decoded))
+      if found != expected {
+        Issue.record(Comment(rawValue: "seed \(seed): \(found)\nnot \(expected)"))
         return
       }
     }

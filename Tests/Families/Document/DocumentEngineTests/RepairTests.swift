@@ -14,7 +14,7 @@ private final class LegacyFolder {
   init(index: BSONValue = ["key": ["u": 1], "name": "u", "unique": true]) throws {
     engine = try Self.open(disk)
     try define(
-      Defining.creation(of: Namespace(database: "test", collection: "c"), options: [:], engine))
+      DDLCommands.creation(of: Namespace(database: "test", collection: "c"), options: [:], engine))
     try define(["createIndexes": "c", "indexes": [index]])
     for id in 1...2 { try insert(["_id": .integer(id), "u": .integer(id)]) }
     try insert(["_id": 3, "u": 3, "text": .string(String(repeating: "x", count: 30_000))])
@@ -110,7 +110,7 @@ private final class LegacyFolder {
 }
 
 @Suite struct RepairTests {
-  @Test(arguments: [false, true]) func `a lost document comes back`(checkpoints: Bool) throws {
+  @Test(arguments: [false, true]) func `a lost document is restored`(checkpoints: Bool) throws {
     let folder = try LegacyFolder()
     try folder.set("u", 30, of: 3)
     try folder.lose(checkpoints: checkpoints)
@@ -120,7 +120,7 @@ private final class LegacyFolder {
   }
 
   @Test(arguments: [false, true], [["_id": 3, "u": 9], ["_id": 9, "u": 3]] as [BSONDocument])
-  func `a later write of the same key stands`(checkpoints: Bool, later: BSONDocument) throws {
+  func `repair keeps a later write of the same key`(checkpoints: Bool, later: BSONDocument) throws {
     let folder = try LegacyFolder()
     try folder.lose(checkpoints: checkpoints)
     try folder.insert(later)
@@ -129,7 +129,7 @@ private final class LegacyFolder {
       documents: [.document(later)], moved: [["_id": 3, "u": 3]])
   }
 
-  @Test(arguments: [false, true]) func `a later delete stands`(checkpoints: Bool) throws {
+  @Test(arguments: [false, true]) func `repair keeps a later delete`(checkpoints: Bool) throws {
     let folder = try LegacyFolder()
     try folder.lose(checkpoints: checkpoints)
     try folder.insert(["_id": 3, "u": 9])

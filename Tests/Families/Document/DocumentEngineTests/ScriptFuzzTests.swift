@@ -127,7 +127,7 @@ import Testing
     ).replacingOccurrences(of: "@", with: whole)
   }
 
-  @Test func `any script has an answer before long`() {
+  @Test func `every script finishes promptly`() {
     Fuzzing.run("scripts", seeds: 2) { random, count in
       let engine = try documentEngineFamily.open(
         Environment(

@@ -11,7 +11,7 @@ import Testing
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
-  @Test func `the manual's examples are true`() throws {
+  @Test func `the manual's examples produce the documented output`() throws {
     try FamilyHarness(documentEngineFamily).checkManual()
   }
 }

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test func `a record store holds what was put into it`() {
-    forAll(seeds: 4, generate: Self.storeSteps, holds: Self.storeComplaint)
+    forAll(seeds: 4, generate: Self.storeSteps, holds: Self.storeMismatch)
   }
 
   private static func storeSteps(_ random: inout SeededRandom) -> [StoreStep] {
@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  private static func storeComplaint(_ steps: [StoreStep]) -> String? {
+  private static func storeMismatch(_ steps: [StoreStep]) -> String? {
     var (store, model) = (RecordStore(), [Int: BSONDocument]())
     var saved = (store, model)
     for (number, step) in steps.enumerated() {
@@ -103,8 +103,8 @@ import Testing
           model.insert(entry, at: model.firstIndex { entry < $0 } ?? model.count)
         } else if !isInserting, !model.isEmpty {
           // Removing at one end empties whole leaves.
-          let gone = model.remove(at: random.chance(1, in: 2) ? 0 : random.below(model.count))
-          guard gone.with({ tree.remove($0) }) else { return "step \(step): a key is missing" }
+          let removed = model.remove(at: random.chance(1, in: 2) ? 0 : random.below(model.count))
+          guard removed.with({ tree.remove($0) }) else { return "step \(step): a key is missing" }
         }
         if let broken = tree.checkInvariants() { return "step \(step): \(broken)" }
         let found = entry.key.withUnsafeBytes { tree.record(of: $0) }
@@ -162,7 +162,7 @@ import Testing
 
   // MARK: - The hash table of groups and joins
 
-  @Test func `a key table numbers keys in the order of their arrival`() {
+  @Test func `a key table numbers keys in insertion order`() {
     forAll(seeds: 4) { random in
       var (table, model) = (KeyTable(), [[UInt8]: Int]())
       for _ in 0..<1000 {
@@ -192,11 +192,11 @@ import Testing
         model.append((timestamp, size))
         total += size
         while total > OperationLog.sizeBytesMax { total -= model.removeFirst().sizeBytes }
-        let place = random.below(model.count)
-        let before = BSONTimestamp(model[place].timestamp.word - 1)
+        let index = random.below(model.count)
+        let before = BSONTimestamp(model[index].timestamp.word - 1)
         guard log.sizeBytes == total, log.live.count == model.count,
-          log.forgotten < model[0].timestamp, log.last >= timestamp,
-          log.entries(after: before).count == model.count - place
+          log.truncatedThrough < model[0].timestamp, log.last >= timestamp,
+          log.entries(after: before).count == model.count - index
         else { return "step \(step): the oplog differs from its model" }
       }
       return nil

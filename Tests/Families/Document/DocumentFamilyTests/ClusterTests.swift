@@ -7,13 +7,13 @@ import Testing
 /// Tests the doc family on several nodes.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
-  func `a cluster responds as the script says`(script: GoldenScript) throws {
+  func `cluster responses match the golden scripts`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: [documentFamily])
   }
 
   private static let replication = ReplicationModel(
     family: documentFamily,
-    questions: ["db.t.find().sort({_id: 1})", "db.t.countDocuments()"],
+    queries: ["db.t.find().sort({_id: 1})", "db.t.countDocuments()"],
     statements: { random in
       let (key, value) = (random.below(8), random.below(100))
       return [
@@ -31,7 +31,7 @@ struct ClusterTests {
 
   private static let sharding = ShardingModel(
     family: documentFamily,
-    questions: ["db.t.find().sort({_id: 1})", "db.t.countDocuments()"],
+    queries: ["db.t.find().sort({_id: 1})", "db.t.countDocuments()"],
     statements: { random in
       let (key, value) = (random.below(8), random.below(100))
       return [

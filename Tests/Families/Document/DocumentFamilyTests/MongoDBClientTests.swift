@@ -14,7 +14,7 @@ struct MongoDBClientTests {
     ("insertOne({})", 11602, "interrupted", 1), ("distinct('a')", 11602, "interrupted", 2),
     ("aggregate([{$out: 'd'}])", 11602, "interrupted", 1), ("distinct('a')", 13, "denied", 1),
   ])
-  func `a MongoDB command is repeated only if that is safe`(
+  func `a MongoDB command is retried only if that is safe`(
     call: String, code: Int, message: String, count: Int
   ) {
     var commandCount = 0
@@ -32,7 +32,7 @@ struct MongoDBClientTests {
     ("[{bad: 1}, {}, {}], {ordered: false}", [2, 1]),
     ("[{a: 'x'.repeat(600)}, {a: 'x'.repeat(600)}, {}]", [1, 2]),
   ])
-  func `insertMany keeps to the server's limits`(arguments: String, counts: [Int]) {
+  func `insertMany respects the server's limits`(arguments: String, counts: [Int]) {
     var batchCounts: [Int] = []
     connectToMongoDB { command in
       let documents = (command["documents"]?.array ?? []).compactMap(\.document)
@@ -50,7 +50,7 @@ struct MongoDBClientTests {
 
   /// - Parameter respond: returns the reply to each command on the collection `c`.
   private func connectToMongoDB(respond: @escaping (BSONDocument) -> BSONDocument) {
-    prompt.network.others[1] = { request in
+    prompt.network.mockPorts[1] = { request in
       guard let command = try? BSONDocument(checking: Array(request.dropFirst(21))) else {
         return []
       }

@@ -34,35 +34,37 @@ import Testing
   }
 
   private func run(_ command: BSONDocument, from socket: Int) -> String {
-    let answers = Self.documents(in: harness.send(Self.message(command), from: socket))
-    return answers.map { ExtendedJSONWriter.text(of: $0.removing("ok")) }.joined(separator: "\n")
+    let replies = Self.documents(in: harness.send(Self.message(command), from: socket))
+    return replies.map { ExtendedJSONWriter.text(of: $0.removing("ok")) }.joined(separator: "\n")
   }
 
-  @Test func `a recorded driver gets what MongoDB would answer`() {
+  @Test func `recorded driver requests get the replies that MongoDB would send`() {
     let socket = harness.connect()
     var cursor = Recordings.pymongoCursor
-    var answers: [String] = []
+    var replies: [String] = []
     for recorded in Recordings.pymongo {
       var message = Recordings.bytes(of: recorded)
-      for place in message.indices.dropLast(8) {
-        let found = message[place..<place + 8].reversed().reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+      for offset in message.indices.dropLast(8) {
+        let found = message[offset..<offset + 8].reversed().reduce(UInt64(0)) {
+          $0 << 8 | UInt64($1)
+        }
         guard found == UInt64(bitPattern: Recordings.pymongoCursor) else { continue }
         for index in 0..<8 {
-          message[place + index] = UInt8(truncatingIfNeeded: cursor >> (8 * Int64(index)))
+          message[offset + index] = UInt8(truncatingIfNeeded: cursor >> (8 * Int64(index)))
         }
       }
-      for var answer in Self.documents(in: harness.send(message, from: socket)) {
-        if let open = answer["cursor"]?.document, case .int64(let id)? = open["id"], id != 0 {
+      for var reply in Self.documents(in: harness.send(message, from: socket)) {
+        if let open = reply["cursor"]?.document, case .int64(let id)? = open["id"], id != 0 {
           cursor = id
-          answer = answer.setting("cursor", .document(open.setting("id", "open")))
+          reply = reply.setting("cursor", .document(open.setting("id", "open")))
         }
-        answers.append(ExtendedJSONWriter.text(of: answer.removing("ok")))
+        replies.append(ExtendedJSONWriter.text(of: reply.removing("ok")))
       }
     }
-    #expect(answers.first?.contains(#""hosts":["127.0.0.1:27017"],"setName":"rs0""#) == true)
+    #expect(replies.first?.contains(#""hosts":["127.0.0.1:27017"],"setName":"rs0""#) == true)
     let duplicate =
       "E11000 duplicate key error collection: shop.pens index: _id_ dup key: { _id: 1 }"
-    let due = [
+    let expected = [
       #"{"n":3}"#,
       #"{"cursor":{"firstBatch":[{"_id":1,"colour":"red"}],"id":"open","ns":"shop.pens"}}"#,
       #"{"cursor":{"nextBatch":[{"_id":2,"colour":"red"}],"id":"open","ns":"shop.pens"}}"#,
@@ -71,12 +73,12 @@ import Testing
         + #""keyPattern":{"_id":1},"keyValue":{"_id":1}}]}"#,
       "{}",
     ]
-    #expect(Array(answers.dropFirst()) == due)
-    #expect(harness.reception.workbench.clients.first?.program == "books")
+    #expect(Array(replies.dropFirst()) == expected)
+    #expect(harness.connections.workbench.clients.first?.program == "books")
   }
 
   /// Malformed messages, each with a substring of the expected final reply.
-  private static let broken: [(bytes: [UInt8], answer: String)] = [
+  private static let broken: [(bytes: [UInt8], response: String)] = [
     (Array("GET / HTTP/1.1\r\n".utf8), "over HTTP on the native driver port"),
     ([0, 0, 0, 7] + [UInt8](repeating: 0, count: 12), "48000000 bytes"),
     ([16, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 9, 0, 0, 0], "operation 9 is not supported"),
@@ -89,15 +91,15 @@ import Testing
   ]
 
   @Test(arguments: broken.indices)
-  func `a broken message ends its connection with a reason`(index: Int) {
+  func `a malformed message closes its connection with a reason`(index: Int) {
     let (socket, other) = (harness.connect(), harness.connect())
-    let answer = harness.send(Self.broken[index].bytes, from: socket)
-    #expect(String(decoding: answer, as: UTF8.self).contains(Self.broken[index].answer))
-    #expect(harness.ended == [socket])
+    let reply = harness.send(Self.broken[index].bytes, from: socket)
+    #expect(String(decoding: reply, as: UTF8.self).contains(Self.broken[index].response))
+    #expect(harness.closedClients == [socket])
     #expect(run(["ping": 1, "$db": "admin"], from: other) == "{}")
   }
 
-  @Test func `documents that are none are refused, and the connection goes on`() {
+  @Test func `invalid documents are rejected and the connection stays open`() {
     let socket = harness.connect()
     var deep: BSONDocument = ["a": 1]
     for _ in 0..<300 { deep = ["a": .document(deep)] }
@@ -145,7 +147,7 @@ import Testing
     #expect(run(delete, from: socket).contains(#""errmsg":"delete""#))
   }
 
-  @Test func `answers wait until there is news, or time is over`() throws {
+  @Test func `awaitable commands block until there is a change or a timeout`() throws {
     let (monitor, reader, writer) = (harness.connect(), harness.connect(), harness.connect())
     let hello = Self.documents(
       in: harness.send(Self.message(["hello": 1, "$db": "admin"]), from: monitor))[0]
@@ -166,8 +168,8 @@ import Testing
     _ = run(["insert": "other", "documents": [["_id": 1]], "$db": "t"], from: writer)
     #expect(harness.take(reader).isEmpty)
     _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t"], from: writer)
-    let news = Self.documents(in: harness.take(reader))
-    #expect(news.first?.value(at: "cursor.nextBatch")?.array?.count == 1)
+    let events = Self.documents(in: harness.take(reader))
+    #expect(events.first?.value(at: "cursor.nextBatch")?.array?.count == 1)
     #expect(harness.send(Self.message(more), from: reader).isEmpty)
     harness.wait(milliseconds: 1000)
     #expect(Self.documents(in: harness.take(reader)).count == 1)
@@ -188,7 +190,7 @@ import Testing
     return command
   }
 
-  @Test func `a transaction belongs to its session, over all connections`() {
+  @Test func `a transaction belongs to its session across connections`() {
     let (first, second) = (harness.connect(), harness.connect())
     let insert: BSONDocument = ["insert": "c", "documents": [["_id": 1]], "$db": "t"]
     let count: BSONDocument = ["count": "c", "$db": "t"]
@@ -197,19 +199,19 @@ import Testing
     let distinct: BSONDocument = ["distinct": "c", "key": "_id", "$db": "t"]
     #expect(run(Self.inTransaction(distinct), from: second) == #"{"values":[1]}"#)
     // The session stays alive while any connection that has used it is open.
-    harness.reception.close(first)
+    harness.connections.close(first)
     let commit = Self.inTransaction(["commitTransaction": 1, "$db": "admin"])
     #expect(run(commit, from: second) == "{}")
     #expect(run(count, from: second) == #"{"n":1}"#)
     let more: BSONDocument = ["insert": "c", "documents": [["_id": 2]], "$db": "t"]
     _ = run(Self.inTransaction(more, isFirst: true), from: second)
-    harness.reception.close(second)
+    harness.connections.close(second)
     let third = harness.connect()
     #expect(run(commit, from: third).contains("NoSuchTransaction"))
     #expect(run(count, from: third) == #"{"n":1}"#)
   }
 
-  @Test func `a write that comes again is done once, and so it is after going back`() throws {
+  @Test func `a retried write is applied once, and undo reverts it`() throws {
     let socket = harness.connect()
     _ = run(["insert": "c", "documents": [["_id": 1, "n": 0]], "$db": "t"], from: socket)
     let update: BSONDocument = [
@@ -229,7 +231,7 @@ import Testing
     _ = try prompt.execute("db.getSiblingDB('t@x').c.insertOne({})")
     let socket = harness.connect()
     _ = run(["insert": "c", "documents": [["_id": 1]], "$db": "t@x"], from: socket)
-    harness.leave(socket)
+    harness.disconnect(socket)
     #expect(run(["count": "c", "$db": "t@x"], from: harness.connect()) == #"{"n":2}"#)
     #expect(run(["count": "c", "$db": "t"], from: harness.connect()) == #"{"n":0}"#)
   }

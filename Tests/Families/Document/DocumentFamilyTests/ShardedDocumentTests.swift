@@ -50,8 +50,10 @@ import Testing
       if reply != expected { return "\(command)\n sharded: \(reply)\n one node: \(expected)" }
       guard command.contains("date") || command.contains("delete") || isRefused else { continue }
       let all = "{'find': 't', 'sort': {'_id': 1}}"
-      let (found, due) = (try run(all, on: sharded), try run(all, on: single))
-      if found != due { return "after \(command)\n sharded: \(found)\n one node: \(due)" }
+      let (found, singleResult) = (try run(all, on: sharded), try run(all, on: single))
+      if found != singleResult {
+        return "after \(command)\n sharded: \(found)\n one node: \(singleResult)"
+      }
     }
     // Every document must be on the shard that its key selects.
     let misplaced =

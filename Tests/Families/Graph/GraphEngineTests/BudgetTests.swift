@@ -64,7 +64,7 @@ import Testing
     #expect(error?.category == .interrupted)
   }
 
-  @Test func `a value that many clauses nest is refused`() throws {
+  @Test func `a value nested too deeply by many clauses is rejected`() throws {
     let wrapping =
       "WITH " + String(repeating: "[", count: 10) + "a" + String(repeating: "]", count: 10)
       + " AS a "

@@ -10,7 +10,7 @@ import Testing
 @Suite struct ClauseOrderTests {
   /// Generates random queries. Node IDs differ when clauses run one at a time, so no query may
   /// depend on row order: values are incremented instead of being set from a row.
-  private struct Author {
+  private struct ClauseGenerator {
     var random: SeededRandom
     private var (nodes, links, count): ([String], [String], Int) = ([], [], 0)
     private var hasWritten = false
@@ -147,7 +147,7 @@ import Testing
   }
 
   /// Queries that dump the graph's contents, without node IDs.
-  private static let questions = [
+  private static let stateQueries = [
     "MATCH (n) RETURN labels(n), n.x, n.y, n.z;",
     "MATCH (a)-[r]->(b) RETURN type(r), labels(a), a.x, a.y, labels(b), b.x, b.y;",
     // Read the same nodes through the index.
@@ -173,10 +173,10 @@ import Testing
   }
 
   private static func state(of database: GraphDatabase) throws -> [[String]] {
-    try questions.map { try Rows.sorted($0, in: database) }
+    try stateQueries.map { try Rows.sorted($0, in: database) }
   }
 
-  private static func answer(_ query: String, in database: GraphDatabase) throws -> [String] {
+  private static func result(_ query: String, in database: GraphDatabase) throws -> [String] {
     do throws(EngineError) { return try Rows.sorted(query, in: database) } catch {
       return [error.code]
     }
@@ -193,10 +193,10 @@ import Testing
     return database
   }
 
-  @Test func `queries that read and write answer as if clauses took turns`() {
+  @Test func `read-write queries behave as if clauses ran one at a time`() {
     var runawayCount = 0
     forAll(seeds: 10) { random in
-      var author = Author(random.split())
+      var author = ClauseGenerator(random.split())
       for _ in 0..<4 {
         let query = author.query()
         let (disk, limit) = (MemoryDisk(), GrowthLimit())
@@ -205,7 +205,7 @@ import Testing
         )
         inTurns.choices.separatesClauses = true
         let (found, expected) = (
-          try Self.answer(query, in: database), try Self.answer(query, in: inTurns)
+          try Self.result(query, in: database), try Self.result(query, in: inTurns)
         )
         if limit.interrupt.isSet {
           runawayCount += 1
@@ -227,7 +227,7 @@ import Testing
     #expect(runawayCount <= Effort.times(1))
   }
 
-  @Test func `a function whose value changes with the graph says so`() throws {
+  @Test func `every function that depends on the graph declares it`() throws {
     let database = try GraphDatabase(Self.environment(MemoryDisk()))
     let session = GraphSession(name: "main", database)
     _ = try session.execute("CREATE (:N {x: 1})-[:R {x: 1}]->(:N {x: 5});")

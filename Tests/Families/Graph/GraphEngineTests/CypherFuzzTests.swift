@@ -56,7 +56,7 @@ import Testing
   ]
 
   /// Reports little free memory, and interrupts a statement after a fixed number of polls.
-  private final class Patience: MemoryGauge {
+  private final class InterruptingGauge: MemoryGauge {
     let interrupt = InterruptFlag()
     var pollCount = 0
 
@@ -100,20 +100,20 @@ import Testing
     return text
   }
 
-  @Test func `a statement that is nested too deeply is refused`() throws {
+  @Test func `a statement that is nested too deeply is rejected`() throws {
     let value = String(repeating: "[", count: 20_000) + String(repeating: "]", count: 20_000)
-    let answer = try FamilyHarness(graphEngineFamily).run("RETURN \(value);")
-    #expect(answer.hasPrefix("ERROR StackOverflow"), "\(answer.prefix(200))")
+    let output = try FamilyHarness(graphEngineFamily).run("RETURN \(value);")
+    #expect(output.hasPrefix("ERROR StackOverflow"), "\(output.prefix(200))")
   }
 
-  @Test func `any query has an answer`() {
+  @Test func `random queries terminate with a result or an error`() {
     Fuzzing.run("cypher queries", seeds: 1) { random, count in
-      let patience = Patience()
+      let gauge = InterruptingGauge()
       let database = try GraphDatabase(
         Environment(
           time: VirtualClock(), disk: MemoryDisk(),
           budget: StatementBudget(
-            interrupt: patience.interrupt, memory: patience, intervalBytes: 0),
+            interrupt: gauge.interrupt, memory: gauge, intervalBytes: 0),
           seed: random.next()))
       let session = GraphSession(name: "main", database)
       for line in [
@@ -126,8 +126,8 @@ import Testing
       for _ in 0..<40 {
         let text = Self.statement(&random)
         count += 1
-        patience.pollCount = 0
-        patience.interrupt.clear()
+        gauge.pollCount = 0
+        gauge.interrupt.clear()
         do throws(EngineError) {
           if case .rows(let rows) = try session.execute(text) {
             while try rows.nextBatch() != nil {}
@@ -139,8 +139,8 @@ import Testing
           }
         }
       }
-      patience.pollCount = 0
-      patience.interrupt.clear()
+      gauge.pollCount = 0
+      gauge.interrupt.clear()
       guard case .rows = try session.execute("MATCH (n:N) RETURN count(n);") else {
         return "the graph does not answer"
       }

@@ -137,7 +137,7 @@ import Testing
     return nodes
   }
 
-  @Test func `a statement changes what its filter selects`() {
+  @Test func `a statement changes exactly the nodes that its filter selects`() {
     forAll(seeds: 100) { random in
       let database = try GraphDatabase(
         Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))

@@ -11,12 +11,12 @@ import Testing
       "CREATE INDEX FOR (a:A) ON (a.v);", "CREATE CONSTRAINT FOR (t:T) REQUIRE t.k IS UNIQUE;",
       "UNWIND range(0, 3) AS v CREATE (:A {v: v});",
     ],
-    questions: [
+    queries: [
       "MATCH (n) RETURN id(n), labels(n), properties(n) ORDER BY id(n);",
       "MATCH (a)-[r]->(b) RETURN id(r), type(r), id(a), id(b), properties(r) ORDER BY id(r);",
       "MATCH (a:A {v: 2}) RETURN count(a) AS count;", "SHOW INDEXES;", "SHOW CONSTRAINTS;",
     ],
-    chance: { _ in "CREATE (:Draw {v: rand()});" },
+    nondeterministic: { _ in "CREATE (:Draw {v: rand()});" },
     statement: { random in
       let (a, b) = (random.below(4), random.below(4))
       return Gen.oneOf(
@@ -33,7 +33,7 @@ import Testing
         ])
     })
 
-  @Test func `nothing acknowledged is lost, and nothing is half there`() throws {
+  @Test func `no acknowledged write is lost, and none is partially applied`() throws {
     let count = try FamilyHarness.checkFaults(graphEngineFamily, Self.workload, oneIn: 5)
     #expect(count > Effort.size(short: 18, long: 100))
   }

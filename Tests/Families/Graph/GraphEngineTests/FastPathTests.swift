@@ -104,7 +104,7 @@ import Testing
     #expect(rows[0] == rows[1])
   }
 
-  @Test func `deleted entities give their pages back, and a rollback restores them`() throws {
+  @Test func `deleting entities frees their pages, and a rollback restores them`() throws {
     let session = try Self.session("CREATE (:Kept);")
     let store = session.database.store
     for round in 1...3 {
@@ -158,7 +158,7 @@ import Testing
           let number = round % 4 == 3 ? step * 2 : UInt32(random.below(1400))
           if round % 4 < 2, model.insert(number).inserted {
             column.insert(
-              .init(relationship: number, type: 0, neighbour: 0), at: 0, isNewest: false)
+              .init(relationship: number, type: 0, neighbor: 0), at: 0, isNewest: false)
             list.insert(number)
           } else if round % 4 >= 2, model.remove(number) != nil {
             column.remove(relationship: number, at: 0)

@@ -38,7 +38,7 @@ import Testing
     return content
   }
 
-  @Test func `a graph comes back from GraphML as it was`() throws {
+  @Test func `a graph round-trips through GraphML`() throws {
     let source = try Self.filled()
     let content = try Self.written("graphml", by: source)
     let target = try Self.session()
@@ -47,7 +47,7 @@ import Testing
     #expect(try Rows.all(Self.summary, in: target) == Rows.all(Self.summary, in: source))
   }
 
-  @Test func `a graph comes back from a script as it was`() throws {
+  @Test func `a graph round-trips through a Cypher script`() throws {
     let source = try Self.filled()
     _ = try source.execute("MATCH (c:C) SET c.on = date('2024-02-29'), c.list = [1, 2];")
     _ = try source.execute("CREATE INDEX FOR (a:A) ON (a.name);")
@@ -64,7 +64,7 @@ import Testing
     "LOAD CSV FROM 's3://bucket/a.csv' AS r RETURN r;",
     "CALL apoc.load.json('HTTP://example.org/a.json');",
   ])
-  func `a remote URL is refused`(query: String) throws {
+  func `a remote URL is rejected`(query: String) throws {
     let database = try GraphDatabase(
       Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))
     let error = #expect(throws: EngineError.self) { try Rows.sorted(query, in: database) }
@@ -82,20 +82,23 @@ import Testing
     ),
     ("CALL apoc.load.json($where);", ["d.json"]), ("RETURN 'LOAD CSV';", []), ("LOAD CSV FROM", []),
   ])
-  func `files that a statement names are found`(statement: String, files: [String]) throws {
+  func `filesRead lists the files that a statement reads`(statement: String, files: [String]) throws
+  {
     let session = try Self.session()
     _ = try session.execute(":param where => 'd.json'")
     #expect(session.filesRead(by: Array(statement.utf8).span) == files)
   }
 
-  @Test func `files of Neo4j's import tool find each other's nodes`() throws {
+  @Test func `neo4j-admin import files resolve node IDs across files`() throws {
     let session = try Self.session()
     func take(_ name: String, _ columns: [String], _ rows: [[String]]) throws {
       let shape = TableShape(name: name, columns: columns.map { .init($0, .text) })
       let intake = try #require(try session.bulkLoader(for: shape))
       var batch = RowBatch(columnCount: columns.count)
       for cell in rows.joined() { batch.append(cell) }
-      for statement in intake.opening + (try intake.statements(adding: batch)) + intake.closing {
+      for statement in intake.setupStatements + (try intake.statements(adding: batch))
+        + intake.finishStatements
+      {
         if case .text(let text) = statement {
           _ = try session.execute(text.span, parameters: .none)
         }
@@ -117,7 +120,7 @@ import Testing
     #expect(try Rows.all("MATCH (o:Other) RETURN o.size;", in: session) == ["1.5", "'tall'"])
   }
 
-  @Test func `a name in a list of edges stays as it is written`() throws {
+  @Test func `an edge list import preserves node names as written`() throws {
     let session = try Self.session()
     let names = ["007", "7", "9f8e7d6c5b4a39281706", "12345678901234567890", "0x1F", "1e5", "nan"]
     let lines = names.map { "\($0) end 0.50" }.joined(separator: "\n")
@@ -155,7 +158,7 @@ import Testing
     ),
     ("'/catalog/*[title=\"X < Y\"]/note/.'", "{_type: 'note'}"), ("'//price'", ""),
   ])
-  func `elements of XML are maps`(arguments: String, expected: String) throws {
+  func `XML elements load as maps`(arguments: String, expected: String) throws {
     let session = try Self.session()
     let whole = AttachedFiles.joined(
       Array("CALL apoc.load.xml('x.xml', \(arguments));".utf8),
@@ -169,7 +172,7 @@ import Testing
   }
 
   @Test(arguments: ["<a><b></a>", "<a>", "", "<a x=1/>", "</a>", "<a", "<!--", "<a></a></b>"])
-  func `what is no XML is refused`(text: String) throws {
+  func `malformed XML is rejected`(text: String) throws {
     let session = try Self.session()
     let statement = Array("CALL apoc.load.xml('x.xml');".utf8)
     let whole = AttachedFiles.joined(statement, [("x.xml", Array(text.utf8))])

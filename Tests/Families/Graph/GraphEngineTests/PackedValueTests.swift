@@ -27,7 +27,7 @@ import Testing
   ]
 
   @Test(arguments: [PackStreamWriter.Form(), .init(hasElementIDs: false, usesUTC: false)])
-  func `values come back as they were, in the smallest form`(form: PackStreamWriter.Form) throws {
+  func `values round-trip and use the shortest encoding`(form: PackStreamWriter.Form) throws {
     for (value, sizeBytes) in Self.values {
       var writer = PackStreamWriter(nil, form)
       writer.beginMap(1)

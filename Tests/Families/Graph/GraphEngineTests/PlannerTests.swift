@@ -51,7 +51,7 @@ import Testing
     "(" + name + Gen.oneOf(&random, ["", ":A", ":B", ":A {v: \(random.below(4))}"]) + ")"
   }
 
-  @Test func `every plan finds the same, with and without indexes`() {
+  @Test func `every plan returns the same rows, with and without indexes`() {
     forAll(seeds: 15) { random in
       let database = try GraphDatabase(
         Environment(

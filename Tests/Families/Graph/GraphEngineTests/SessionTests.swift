@@ -11,7 +11,7 @@ import Testing
       Environment(time: VirtualClock(), disk: MemoryDisk(), interrupt: interrupt, seed: 1))
   }
 
-  @Test func `a graph that is closed is let go of`() throws {
+  @Test func `a closed graph is deallocated`() throws {
     weak var store: GraphStore?
     do {
       let database = try Self.database()
@@ -31,7 +31,7 @@ import Testing
     "RETURN apoc.text.distance('abc', 'abd');",
     "MATCH (a {i: 0}), (b {i: 9}), p = allShortestPaths((a)-[:R*]->(b)) RETURN p;",
   ])
-  func `what may take long can be ended`(query: String) throws {
+  func `long-running operations can be interrupted`(query: String) throws {
     let interrupt = InterruptFlag()
     let session = GraphSession(name: "main", try Self.database(interrupt))
     _ = try session.execute("UNWIND range(0, 9) AS i CREATE (:N {i: i});")
@@ -48,14 +48,14 @@ import Testing
     "MATCH (a:N) RETURN a.i LIMIT 3", "RETURN 1 / ($i - 4) AS q",
     "MATCH (a:N {i: $i}) SET a.k = a.k + 1 RETURN a.k",
   ])
-  func `a query that runs again begins anew`(query: String) throws {
+  func `a cached plan keeps no state between executions`(query: String) throws {
     let sessions = try [Self.database(), Self.database()].map { GraphSession(name: "main", $0) }
     for session in sessions {
       _ = try session.execute("UNWIND range(0, 9) AS i CREATE (:N {i: i, k: i % 3});")
       _ = try session.execute("MATCH (a:N), (b:N) WHERE a.i + 1 = b.i CREATE (a)-[:R]->(b);")
     }
     for (round, value) in [3, 9, 4, 3, 3].enumerated() {
-      let answers = try sessions.enumerated().map { index, session in
+      let results = try sessions.enumerated().map { index, session in
         _ = try session.execute(":param i => \(value)")
         // Trailing spaces make the query text unique, so it misses the plan cache.
         let blanks = String(repeating: " ", count: index == 0 ? 0 : round)
@@ -63,7 +63,7 @@ import Testing
           return [error.code]
         }
       }
-      #expect(answers[0] == answers[1])
+      #expect(results[0] == results[1])
     }
   }
 }

@@ -111,11 +111,11 @@ import Testing
   }
 
   private static func nodes(of store: GraphStore) -> [UInt32] {
-    (0..<UInt32(store.nextNode)).filter { store.isThere(NodeID(number: $0)) }
+    (0..<UInt32(store.nextNode)).filter { store.contains(NodeID(number: $0)) }
   }
 
   private static func relationships(of store: GraphStore) -> [UInt32] {
-    (0..<UInt32(store.nextRelationship)).filter { store.isThere(RelationshipID(number: $0)) }
+    (0..<UInt32(store.nextRelationship)).filter { store.contains(RelationshipID(number: $0)) }
   }
 
   /// - Returns: the first invariant that does not hold.
@@ -132,7 +132,7 @@ import Testing
     }
     for node in 0..<store.nextNode {
       for (lists, expected) in [(store.outgoing, outgoing), (store.incoming, incoming)]
-      where lists[node].links.map({ [$0.relationship, $0.type, $0.neighbour] }) != expected[
+      where lists[node].links.map({ [$0.relationship, $0.type, $0.neighbor] }) != expected[
         UInt32(node)] ?? []
       {
         return "the adjacency lists of node \(node)"
@@ -161,7 +161,7 @@ import Testing
     return nil
   }
 
-  @Test func `the store holds what a model holds`() {
+  @Test func `the store matches its model`() {
     forAll(seeds: 2) { random in
       let harness = try FamilyHarness(graphEngineFamily)
       for target in [

@@ -18,7 +18,7 @@ struct BoltClientTests {
   ])
   func `only neo4j addresses route to the leader`(scheme: String, leaders: [String], writes: Bool) {
     var leaders = leaders[...]
-    prompt.network.others[1] = { request in
+    prompt.network.mockPorts[1] = { request in
       guard request.count > 3 else { return [] }
       if request[0] == 0x60 { return [0, 0, 4, 5] }
       var (response, fields): (BoltResponse, Value) = (.success, [:])

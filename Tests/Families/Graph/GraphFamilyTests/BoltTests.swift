@@ -38,8 +38,8 @@ import Workbench
   }
 
   /// Decodes responses into text. Nested structures are shown as null.
-  private static func answers(in output: [UInt8]) throws -> [String] {
-    var (answers, rest) = ([String](), output[...])
+  private static func responses(in output: [UInt8]) throws -> [String] {
+    var (responses, rest) = ([String](), output[...])
     while rest.count > 2 {
       var message: [UInt8] = []
       while let high = rest.popFirst(), let low = rest.popFirst(), high | low != 0 {
@@ -50,9 +50,9 @@ import Workbench
       var reader = PackStreamReader(message)
       let tag = try reader.messageTag()
       let name = BoltResponse(rawValue: tag).map { "\($0)" } ?? "?"
-      answers.append(name + (reader.isAtEnd ? "" : " \(text(of: try reader.metadata()))"))
+      responses.append(name + (reader.isAtEnd ? "" : " \(text(of: try reader.metadata()))"))
     }
-    return answers
+    return responses
   }
 
   private func connect() -> Int {
@@ -65,18 +65,18 @@ import Workbench
   private func run(_ query: String, _ options: Value = [:], from socket: Int) throws -> [String] {
     let bytes =
       Self.request(0x10, [.text(query), [:], options]) + Self.request(0x3F, [["n": .int64(-1)]])
-    return try Self.answers(in: harness.send(bytes, from: socket))
+    return try Self.responses(in: harness.send(bytes, from: socket))
   }
 
-  @Test func `a recorded driver gets what Neo4j would answer`() throws {
+  @Test func `a recorded driver session gets the same responses as from Neo4j`() throws {
     let socket = harness.connect()
-    var answers: [String] = []
+    var responses: [String] = []
     for (index, write) in Recordings.neo4j.enumerated() {
       let output = harness.send(Recordings.bytes(of: write), from: socket)
       if index == 0 {
         #expect(output == [0, 0, 4, 5])
       } else {
-        answers += try Self.answers(in: output)
+        responses += try Self.responses(in: output)
       }
       let node: [UInt8] = [0xB1, 0x71, 0x91, 0xB4, 0x4E, 0, 0x91, 0x86] + Array("Person".utf8)
       if index == 2 { #expect(output.indices.contains { output[$0...].starts(with: node) }) }
@@ -85,7 +85,7 @@ import Workbench
     let message =
       "Invalid input 'RETRUN': expected a clause, such as MATCH or RETURN (line 1, column 1"
       + " (offset: 0))\n\"RETRUN 1\"\n ^"
-    let due = [
+    let expected = [
       "success {server: 'Neo4j/5.24.0', connection_id: 'bolt-1', hints: {}}", "success {}",
       "success {fields: ['a'], t_first: 0}", "record [null]",
       "success {type: 'rw', stats: {nodes-created: 2, relationships-created: 1, properties-set: 1,"
@@ -99,12 +99,12 @@ import Workbench
       "failure {code: 'Neo.ClientError.Statement.SyntaxError', message: '\(message)'}", "ignored",
       "success {}",
     ]
-    #expect(answers == due)
-    #expect(harness.ended == [socket])
+    #expect(responses == expected)
+    #expect(harness.closedClients == [socket])
   }
 
   /// Invalid handshakes and requests, each with a substring of the expected last response.
-  private static let broken: [(bytes: [UInt8], answer: String)] = [
+  private static let broken: [(bytes: [UInt8], response: String)] = [
     (Array("GET / HTTP/1.1\r\n".utf8), "This is the Bolt port"),
     ([0x60, 0x60, 0xB0, 0x17] + [UInt8](repeating: 9, count: 16), "\0\0\0\0"),
     (greeting + request(0x10, ["RETURN 1", [:], [:]]), "the first message must be HELLO"),
@@ -121,15 +121,15 @@ import Workbench
   ]
 
   @Test(arguments: broken.indices)
-  func `a broken message ends its connection with a reason`(index: Int) {
+  func `a malformed message closes the connection with an error`(index: Int) {
     let (socket, other) = (harness.connect(), harness.connect())
-    let answer = harness.send(Self.broken[index].bytes, from: socket)
-    #expect(String(decoding: answer, as: UTF8.self).contains(Self.broken[index].answer))
-    #expect(harness.ended == [socket])
+    let response = harness.send(Self.broken[index].bytes, from: socket)
+    #expect(String(decoding: response, as: UTF8.self).contains(Self.broken[index].response))
+    #expect(harness.closedClients == [socket])
     #expect(harness.send(Self.greeting, from: other) == [0, 0, 4, 5])
   }
 
-  @Test func `who waits for another transaction too long is told`() throws {
+  @Test func `waiting too long for another transaction gives LockAcquisitionTimeout`() throws {
     let (writer, other) = (connect(), connect())
     _ = harness.send(Self.request(0x11, [[:]]), from: writer)
     _ = try run("CREATE (:A)", from: writer)
@@ -137,13 +137,14 @@ import Workbench
     harness.wait(milliseconds: 9_999)
     #expect(harness.take(other).isEmpty)
     harness.wait(milliseconds: 1)
-    let told = try Self.answers(in: harness.take(other))
-    #expect(told.first?.contains("Neo.TransientError.Transaction.LockAcquisitionTimeout") == true)
-    #expect(told.last == "ignored")
+    let responses = try Self.responses(in: harness.take(other))
+    #expect(
+      responses.first?.contains("Neo.TransientError.Transaction.LockAcquisitionTimeout") == true)
+    #expect(responses.last == "ignored")
     _ = harness.send(Self.request(0x0F, []), from: other)
     #expect(try run("CREATE (:A)", from: other).isEmpty)
     _ = harness.send(Self.request(0x12, []), from: writer)
-    #expect(try Self.answers(in: harness.take(other)).count == 2)
+    #expect(try Self.responses(in: harness.take(other)).count == 2)
     #expect(try run("MATCH (a:A) RETURN count(a)", from: other)[1] == "record [2]")
   }
 
@@ -151,16 +152,16 @@ import Workbench
     let socket = connect()
     // RUN "x" {p: <a structure with the unknown tag Z>} {}
     let bytes: [UInt8] = [0, 10, 0xB3, 0x10, 0x81, 0x78, 0xA1, 0x81, 0x70, 0xB0, 0x5A, 0xA0, 0, 0]
-    let answers = try Self.answers(in: harness.send(bytes, from: socket))
-    #expect(answers.first?.contains("Neo.ClientError.Request.Invalid") == true)
+    let responses = try Self.responses(in: harness.send(bytes, from: socket))
+    #expect(responses.first?.contains("Neo.ClientError.Request.Invalid") == true)
     _ = harness.send(Self.request(0x0F, []), from: socket)
     #expect(try run("RETURN 1", from: socket)[1] == "record [1]")
   }
 
-  @Test func `ROUTE checks the fields that it knows and accepts others`() throws {
+  @Test func `ROUTE validates known fields and accepts unknown ones`() throws {
     func route(_ context: Value, _ extra: Value) throws -> String {
       let request = Self.request(0x66, [context, [], extra])
-      return try Self.answers(in: harness.send(request, from: connect())).joined()
+      return try Self.responses(in: harness.send(request, from: connect())).joined()
     }
     #expect(try route(["address": "a:1", "region": "x"], ["new": 1]).contains("['a:1']"))
     #expect(try route(["address": 1], [:]).hasPrefix("failure"))
@@ -184,10 +185,10 @@ import Workbench
     ]
     #expect(try run("RETURN 1", from: socket)[1] == "record [1]")
     #expect(try run("CREATE (:A)", from: socket).isEmpty)
-    #expect(harness.ended == [socket])
+    #expect(harness.closedClients == [socket])
   }
 
-  @Test func `databases are one, its copies, and no others`() throws {
+  @Test func `only the default database and its copies can be selected`() throws {
     let socket = connect()
     _ = try run("CREATE (:A)", ["db": "shop@x"], from: socket)
     let count = "MATCH (a:A) RETURN count(a)"

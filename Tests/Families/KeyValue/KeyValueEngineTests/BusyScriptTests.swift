@@ -28,12 +28,12 @@ import Testing
     pause.work = {
       replies = others.map { line in
         let work = PendingWork.text(Array(line.utf8), harness.session("B"))
-        switch engine.admission(of: work, beside: [paused]) {
+        switch engine.admission(of: work, alongside: [paused]) {
         case .wait: return "waits"
         case .run: return harness.run("B: \(line)")
-        case .answer(.failure(let error)): return "(error) \(error.message)"
-        case .answer(.success(.reply(.status(let text)))): return text
-        case .answer: return "other reply"
+        case .respond(.failure(let error)): return "(error) \(error.message)"
+        case .respond(.success(.reply(.status(let text)))): return text
+        case .respond: return "other reply"
         }
       }
     }

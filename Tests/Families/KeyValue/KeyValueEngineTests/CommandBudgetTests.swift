@@ -25,7 +25,7 @@ import Testing
     "XREAD STREAMS" + times("x") + times("0"),
     #"EVAL "local v = redis.call('get', 'a') while true do redis.call('rpush', 'new', v) end" 0"#,
   ])
-  func `a command without memory fails and changes nothing`(command: String) throws {
+  func `a command that runs out of memory fails and changes nothing`(command: String) throws {
     let gauge = Gauge()
     let engine = try KeyValueEngine(
       environment: Environment(

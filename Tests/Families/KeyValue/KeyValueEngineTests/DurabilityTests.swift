@@ -32,21 +32,21 @@ import Testing
     }
   }
 
-  @Test func `every disk operation fails once, and nothing acknowledged is lost`() throws {
+  @Test func `no acknowledged write is lost when any one disk operation fails`() throws {
     let report = try Self.loop.failEveryOperation(oneIn: 6)
-    #expect(report.complaint == nil)
+    #expect(report.failure == nil)
     #expect(report.trialCount > 0)
     print(
       "faults: \(report.trialCount) faults in \(report.operationCount) disk operations")
   }
 
-  @Test func `every crash point recovers to what was acknowledged`() throws {
+  @Test func `recovery from every crash point restores the acknowledged writes`() throws {
     let report = try Self.loop.crashEverywhere(tearCount: 12, oneIn: 8)
-    #expect(report.complaint == nil)
+    #expect(report.failure == nil)
     print("crashes: \(report.trialCount) crash points recovered, nothing acknowledged was lost")
   }
 
-  @Test func `under everysec a crash loses a suffix, never a part from the middle`() throws {
+  @Test func `under everysec a crash loses only a suffix of the writes`() throws {
     forAll(seeds: 50) { random in
       let memory = MemoryDisk()
       let harness = try Harness(disk: memory)
@@ -54,7 +54,7 @@ import Testing
       for number in 0..<count {
         _ = harness.run("SET k\(number) v")
         if random.chance(1, in: 8) { _ = harness.run("advance 400") }
-        if random.chance(1, in: 30) { try harness.engine.settle() }
+        if random.chance(1, in: 30) { try harness.engine.flushBuffers() }
       }
       memory.crash(tearing: &random)
       let recovered = try Harness(disk: memory)
@@ -67,7 +67,7 @@ import Testing
   }
 
   /// Injects a single or lasting failure at each disk operation of a run under `everysec`.
-  @Test func `a full disk takes back nothing that was acknowledged`() throws {
+  @Test func `a full disk never rolls back an acknowledged write`() throws {
     let counting = FaultyDisk(MemoryDisk())
     _ = try Self.keysAcknowledged(on: counting)
     for number in Effort.sample(4..<counting.operationCount, oneIn: 3) {
@@ -75,16 +75,16 @@ import Testing
         let memory = MemoryDisk()
         let faulty = FaultyDisk(memory, fault: fault)
         guard let (harness, keys) = try? Self.keysAcknowledged(on: faulty) else { continue }
-        let place = "\(fault), \(counting.operations[number])"
-        #expect(Self.missing(keys, in: harness) == [], "in the running engine: \(place)")
+        let context = "\(fault), \(counting.operations[number])"
+        #expect(Self.missing(keys, in: harness) == [], "in the running engine: \(context)")
         // The disk has free space again.
         faulty.fault = nil
         harness.clock.advance(byMilliseconds: 5000)
-        #expect(harness.run("SET late 1") == "OK", "changes go on: \(place)")
+        #expect(harness.run("SET late 1") == "OK", "changes go on: \(context)")
         try harness.engine.close()
         try memory.crash()
         let reopened = try Harness(disk: memory)
-        #expect(Self.missing(keys + ["late"], in: reopened) == [], "on the disk: \(place)")
+        #expect(Self.missing(keys + ["late"], in: reopened) == [], "on the disk: \(context)")
       }
     }
   }
@@ -99,7 +99,7 @@ import Testing
       }
       if number % 5 == 4 { _ = harness.run("advance 1000") }
       if number == 12 { _ = harness.run("checkpoint") }
-      if number % 7 == 6 { _ = try? harness.engine.settle() }
+      if number % 7 == 6 { _ = try? harness.engine.flushBuffers() }
     }
     return (harness, keys)
   }
@@ -108,36 +108,36 @@ import Testing
     keys.filter { harness.run("EXISTS \($0)") != "(integer) 1" }
   }
 
-  @Test func `a flipped byte is refused by name or cut off, never believed`() throws {
+  @Test func `a flipped byte is reported as corruption or truncated away, never accepted`() throws {
     let memory = MemoryDisk()
     let harness = try Harness(disk: memory)
     for line in Self.workload { _ = harness.run(line) }
     try harness.engine.close()
     let report = try Self.loop.flipEveryByte(of: try memory.image(), oneIn: 20)
-    #expect(report.complaint == nil)
-    #expect(report.refusedCount > 0)
+    #expect(report.failure == nil)
+    #expect(report.rejectedCount > 0)
   }
 
-  @Test func `a folder that lost a file, or the end of one, is refused`() throws {
+  @Test func `a data directory with a missing or truncated file is rejected`() throws {
     let memory = MemoryDisk()
     let harness = try Harness(disk: memory)
     for line in Self.workload { _ = harness.run(line) }
     try harness.engine.close()
-    let complaint = try complaint(aboutLostEndsOf: memory.image()) { disk in
+    let violation = try undetectedTruncation(in: memory.image()) { disk in
       try Harness(disk: disk).contents
     }
-    #expect(complaint == nil)
+    #expect(violation == nil)
   }
 
   /// Snapshot format 1 stores no hash table seeds.
-  @Test func `a snapshot of an earlier format is read, and a later one is called so`() throws {
+  @Test func `an older snapshot format loads, and a newer one is reported as newer`() throws {
     let disk = MemoryDisk()
     let harness = try Harness(disk: disk)
     _ = harness.run("SET k v")
     _ = harness.run("checkpoint")
     let lsn = try #require(try SnapshotFile.format.newest(on: disk))
     let set: [UInt8] = [0, 0, 1, 115, Entry.Kind.tableSet.rawValue, 2, 1, 97, 1, 98]
-    for (number, answer) in [(1, "1) \"a\"\n2) \"b\""), (9, nil)] {
+    for (number, expected) in [(1, "1) \"a\"\n2) \"b\""), (9, nil)] {
       let format = CheckpointFormat(name: "snapshot", magic: "LOUPEKV\(number)")
       try format.write(lsn: lsn, on: disk) { (writer) throws(StorageError) in
         for part in [[1] + [UInt8](repeating: 0, count: Keyspace.databaseCount - 1), set] {
@@ -145,9 +145,9 @@ import Testing
           try writer.endChunk()
         }
       }
-      if let answer {
+      if let expected {
         try harness.reopen()
-        #expect(harness.run("SORT s ALPHA") == answer)
+        #expect(harness.run("SORT s ALPHA") == expected)
       } else {
         let error = #expect(throws: EngineError.self) { try harness.reopen() }
         #expect(error?.message.contains("format 9") == true, "\(error?.message ?? "")")

@@ -47,7 +47,7 @@ import Workbench
     }
   }
 
-  @Test func `any sequence of commands is answered`() throws {
+  @Test func `every command in a random sequence gets a reply`() throws {
     let commands = CommandTable.shared.commands.map { Array($0.name.utf8) }
     let unsafe: Set<String> = ["debug", "save", "bgsave", "bgrewriteaof"]
     let usable = commands.filter { !unsafe.contains(String(decoding: $0, as: UTF8.self)) }
@@ -71,7 +71,7 @@ import Workbench
     }
   }
 
-  @Test func `what a sequence of commands leaves behind is what its log replays`() throws {
+  @Test func `replaying the log reproduces the state after random commands`() throws {
     let commands = CommandTable.shared.commands.filter { $0.flags.contains(.write) }
       .map { Array($0.name.utf8) }
     Self.fuzz("replayed sequences", seeds: 50) { random in
@@ -103,7 +103,7 @@ import Workbench
     Set(a.keys).union(b.keys).filter { a[$0] != b[$0] }.sorted()
   }
 
-  @Test func `any text is split into statements and answered`() throws {
+  @Test func `arbitrary text is split into statements that each get a reply`() throws {
     let pieces = [
       "SET a 1\n", "GET \"a\\x0", "'", "\"", "*2\r\n", "$3\r\nGET\r\n", "$-1\r\n", "*-5\r\n",
       "#c\n", "\r\n",
@@ -128,7 +128,7 @@ import Workbench
     }
   }
 
-  @Test func `any line at the prompt is answered`() throws {
+  @Test func `any line at the prompt gets a response`() throws {
     let heads =
       MetaCommand.all.map { "\\" + $0.name }.filter { $0 != "\\quit" } + ["kv", "kv/B", "cql"]
     Self.fuzz("prompt lines", seeds: 4) { (random) throws in
@@ -150,7 +150,7 @@ import Workbench
     }
   }
 
-  @Test func `any bytes are read as a log or refused`() throws {
+  @Test func `arbitrary bytes are either read as a log or rejected`() throws {
     let clean = MemoryDisk()
     let source = try Harness(disk: clean)
     for line in DurabilityTests.workload.prefix(60) { _ = source.run(line) }

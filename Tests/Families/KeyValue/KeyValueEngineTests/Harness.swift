@@ -49,18 +49,18 @@ final class Harness {
   /// `why` (for session `main`) and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
     do throws(EngineError) {
-      return try answer(to: line)
+      return try output(for: line)
     } catch {
       return rendered(error)
     }
   }
 
-  private func answer(to line: String) throws(EngineError) -> String {
+  private func output(for line: String) throws(EngineError) -> String {
     let words = line.split(separator: " ", maxSplits: 1)
     if words.first == "advance", let duration = words.last.flatMap({ Int64($0) }) {
       clock.advance(byMilliseconds: duration)
       try engine.advance()
-      return news().joined(separator: "\n")
+      return takeEvents().joined(separator: "\n")
     }
     if line == "checkpoint" {
       try engine.checkpoint()
@@ -74,7 +74,7 @@ final class Harness {
     if line == "why" { return session().why().map { rendered($0.figure()) } ?? "nothing" }
     if words.first == "view", let topic = line.split(separator: " ").dropFirst().first {
       let arguments = line.split(separator: " ").dropFirst(2).map(String.init)
-      return rendered(try engine.snapshot(of: String(topic), arguments: arguments).figure())
+      return rendered(try engine.viewModel(of: String(topic), arguments: arguments).figure())
     }
     var name = "main"
     var command = line
@@ -88,11 +88,11 @@ final class Harness {
     } catch {
       lines.append(rendered(error))
     }
-    return (lines + news()).joined(separator: "\n")
+    return (lines + takeEvents()).joined(separator: "\n")
   }
 
   /// Returns the results of completed waits and the pushed messages, labeled by session.
-  private func news() -> [String] {
+  private func takeEvents() -> [String] {
     let events = engine.events.take()
     let waits = events.compactMap { event -> String? in
       guard case .finished(let wait) = event else { return nil }

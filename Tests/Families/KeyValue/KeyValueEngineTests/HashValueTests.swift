@@ -12,13 +12,14 @@ import Testing
   }
 
   @Test(arguments: [0, 8, 512])
-  func `a hash becomes a table when it grows or a word is long`(packedCountMax: Int) {
+  func `a hash converts to a hash table when it grows or stores a long string`(packedCountMax: Int)
+  {
     forAll(
       seeds: 50, generate: { Gen.array(&$0, countMax: 300, Self.operation) },
       holds: { Self.run($0, packedCountMax: packedCountMax) })
   }
 
-  @Test func `a value of every kind comes back from its bytes`() {
+  @Test func `values of every kind round-trip through their encoding`() {
     forAll(
       seeds: 25, generate: { Gen.array(&$0, countMax: 60, Self.operation) },
       holds: Self.roundTrip)

@@ -12,14 +12,15 @@ import Testing
     case insertWord([UInt8])
   }
 
-  @Test func `a set of integers is sorted, and as wide as its widest`() {
+  @Test func `an intset is sorted and as wide as its widest member`() {
     forAll(
       seeds: 50, generate: { Gen.array(&$0, countMax: 300, Self.integerOperation) },
       holds: Self.runIntegers)
   }
 
   @Test(arguments: [0, 4, 512])
-  func `a set becomes a table when it grows or a member is no integer`(integersMax: Int) {
+  func `a set converts to a hash table when it grows or gets a non-integer member`(integersMax: Int)
+  {
     forAll(
       seeds: 50, generate: { Gen.array(&$0, countMax: 300, Self.operation) },
       holds: { Self.run($0, integersMax: integersMax) })

@@ -16,7 +16,7 @@ import Testing
     return lines
   }
 
-  @Test func `a dump makes the same again`() throws {
+  @Test func `loading a dump recreates the keyspace`() throws {
     let harness = try Harness()
     for line in [
       "SET text \"two words\"", "SET bytes \"\\x00\\xff\\n\"", "SET number 12", "APPEND empty \"\"",
@@ -35,24 +35,24 @@ import Testing
   }
 
   /// A message stays pending for its consumer until it is acknowledged, even if it is deleted.
-  @Test func `a deleted message stays with its consumer`() throws {
+  @Test func `a deleted message stays in its consumer's pending list`() throws {
     let harness = try Harness()
     for line in [
       "XADD s 1-1 f v", "XADD s 2-1 f v", "XADD s 3-1 f v", "XGROUP CREATE s g 0",
       "XREADGROUP GROUP g c COUNT 2 STREAMS s >", "XDEL s 1-1",
     ] { _ = harness.run(line) }
     let questions = ["XPENDING s g - + 9", "XRANGE s - +", "XINFO GROUPS s", "XINFO STREAM s"]
-    let due = questions.map(harness.run)
-    #expect(due[0].contains("1-1"))
+    let expected = questions.map(harness.run)
+    #expect(expected[0].contains("1-1"))
     guard case .reply(.bulk(let payload)) = try harness.session().execute("DUMP s") else {
       Issue.record("DUMP returned no payload")
       return
     }
     let lines = try dump(harness)
     _ = harness.run("RESTORE s 0 \(QuotedBytes.text(of: payload)) REPLACE")
-    #expect(questions.map(harness.run) == due)
+    #expect(questions.map(harness.run) == expected)
     _ = harness.run("FLUSHALL")
     for line in lines { _ = harness.run(line) }
-    #expect(questions.map(harness.run) == due)
+    #expect(questions.map(harness.run) == expected)
   }
 }

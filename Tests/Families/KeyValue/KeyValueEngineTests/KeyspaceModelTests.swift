@@ -5,7 +5,7 @@ import Testing
 @testable import KeyValueEngine
 
 @Suite struct KeyspaceModelTests {
-  @Test func `every structure holds its model through growth, deletes, restarts and undo`() {
+  @Test func `every structure matches its model through growth, deletes, restarts and undo`() {
     FamilyHarness.checkModel(keyValueEngineFamily, KeyspaceModel(), seeds: 1, steps: 120)
   }
 }
@@ -131,7 +131,7 @@ private struct KeyspaceModel: UndoableModel {
     (Int(member.prefix { $0 != "x" }) ?? 0) * 37 % 101
   }
 
-  func complaint(about harness: FamilyHarness) throws -> String? {
+  func violation(in harness: FamilyHarness) throws -> String? {
     func read(_ command: String) throws -> [String] {
       guard case .reply(let reply) = try harness.outcome(of: command) else { return [] }
       return reply.strings
@@ -155,10 +155,10 @@ private struct KeyspaceModel: UndoableModel {
       }
     }
     if try read("KEYS *").sorted() != keys.keys.sorted() { return "the keys differ" }
-    return try structureComplaint(try #require(harness.runningEngine as? KeyValueEngine).keyspace)
+    return try structureViolation(try #require(harness.runningEngine as? KeyValueEngine).keyspace)
   }
 
-  private func structureComplaint(_ keyspace: Keyspace) throws -> String? {
+  private func structureViolation(_ keyspace: Keyspace) throws -> String? {
     let database = keyspace.databases[0]
     database.pointee.table.checkInvariants()
     database.pointee.expiries.checkInvariants()

@@ -6,7 +6,7 @@ import Testing
 
 /// Edge cases of numeric ranges, time and memory.
 @Suite struct LimitTests {
-  @Test func `greatest numbers end nothing`() throws {
+  @Test func `maximum integer arguments do not crash the engine`() throws {
     let harness = try Harness()
     _ = harness.run("SET a 1 PXAT 9223372036854775807")
     _ = harness.run("SET b 1 PXAT 9223372036854775807")
@@ -31,7 +31,7 @@ import Testing
 
   /// Runs `line` in a new engine opened on the same disk, and returns the reply.
   private func reopened(_ engine: KeyValueEngine, _ line: String) throws -> String {
-    try engine.settle()
+    try engine.flushBuffers()
     let other = try KeyValueEngine(environment: engine.environment)
     let session = other.openSession(named: "main")
     guard case .reply(let reply) = try session.execute(line) else { return "no reply" }
@@ -40,7 +40,7 @@ import Testing
 
   /// Their log records share one timestamp, so a key that expired midway would differ after
   /// recovery.
-  @Test func `time stands still in scripts and transactions`() throws {
+  @Test func `time is frozen during scripts and transactions`() throws {
     let clock = StepClock()
     clock.step = 1
     let engine = try KeyValueEngine(
@@ -53,12 +53,12 @@ import Testing
     ] + Array(repeating: "INCR b", count: 200) + ["PERSIST b", "EXEC"] {
       _ = try session.execute(line)
     }
-    let due = "\(Reply.array([.text("205"), .text("205")]))"
-    #expect(try reopened(engine, "MGET a b") == due)
+    let expected = "\(Reply.array([.text("205"), .text("205")]))"
+    #expect(try reopened(engine, "MGET a b") == expected)
   }
 
   /// Going by the log's timestamps, the old value would not have expired yet.
-  @Test func `a clock that is set back brings nothing back`() throws {
+  @Test func `setting the clock back does not resurrect expired keys`() throws {
     let clock = StepClock()
     let engine = try KeyValueEngine(
       environment: Environment(
@@ -73,13 +73,13 @@ import Testing
   }
 
   /// The payload has a valid checksum, but one of its scores is NaN.
-  @Test func `a damaged payload replaces nothing`() throws {
+  @Test func `RESTORE REPLACE with a corrupt payload keeps the old value`() throws {
     let harness = try Harness()
     var payload: [UInt8] = [5, 2, 1, 0x61]
     DumpWriter.append(littleEndian: 1.0.bitPattern, to: &payload)
     payload += [1, 0x62]
     DumpWriter.append(littleEndian: Double.nan.bitPattern, to: &payload)
-    DumpWriter.close(&payload)
+    DumpWriter.appendFooter(&payload)
     let dump = QuotedBytes.text(of: payload)
     for line in ["RPUSH k a b", "PEXPIRE k 5000", "SET other 1"] { _ = harness.run(line) }
     #expect(harness.run("RESTORE k 0 \(dump) REPLACE") == "(error) ERR Bad data format")
@@ -87,7 +87,7 @@ import Testing
       #expect(harness.run("LRANGE k 0 -1") == "1) \"a\"\n2) \"b\"")
       #expect(harness.run("PTTL k") == "(integer) 5000")
       #expect(harness.run("DBSIZE") == "(integer) 2")
-      try harness.engine.settle()
+      try harness.engine.flushBuffers()
       try harness.reopen()
     }
     #expect(harness.run("RESTORE k 0 \(try harness.payload(of: "other")) REPLACE") == "OK")
@@ -102,7 +102,7 @@ import Testing
     "local t = {1} for i = 1, 60 do t = {t, t} end while true do pcall(cjson.encode, t) end",
     "cjson.encode_sparse_array(false, 0) return cjson.encode({[2^40] = 1})",
   ])
-  func `what a script hands over ends with it`(body: String) throws {
+  func `an interrupt also cancels the conversion of a script's result`(body: String) throws {
     let harness = try Harness()
     harness.engine.environment.interrupt.set()
     #expect(harness.run("EVAL \"\(body)\" 0") == "(error) the statement was cancelled")
@@ -111,7 +111,7 @@ import Testing
   }
 
   /// Lua never collects a function that still has a registry reference.
-  @Test func `functions go with their library`() throws {
+  @Test func `replacing a library releases its functions`() throws {
     let harness = try Harness()
     let text = """
       "#!lua name=a\\nredis.register_function('f', function() return 1 end)"

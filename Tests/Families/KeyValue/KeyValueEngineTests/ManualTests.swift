@@ -10,7 +10,7 @@ import Testing
   /// Command groups that are not implemented yet.
   private static let groupsToCome: Set<String> = []
 
-  @Test func `every command has a page, but for those that only say that they are left out`() {
+  @Test func `every command has a manual page, except unsupported stubs`() {
     for command in CommandTable.shared.commands
     where KeyValueManual.page(named: command.name) == nil {
       let words = [command.name] + [String](repeating: "x", count: abs(command.arity) - 1)
@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func `every page is about a command that exists`() {
+  @Test func `every page documents an existing command`() {
     let absent = pages.filter { !Self.exists($0.name) }
     let unexpected = absent.filter { !Self.groupsToCome.contains($0.group) }
     #expect(unexpected.map(\.name) == [])
@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func `pages are well formed and no two have one name`() {
+  @Test func `pages are well formed and have unique names`() {
     #expect(Set(pages.map(\.name)).count == pages.count)
     for page in pages {
       let isContainer = pages.contains { $0.name.hasPrefix(page.name + " ") }
@@ -46,7 +46,7 @@ import Testing
     }
   }
 
-  @Test func `every example answers as the page says`() {
+  @Test func `every example produces its documented output`() {
     var skipped: [String] = []
     for page in pages {
       guard page.examples.allSatisfy({ Self.exists($0.statement) }) else {
@@ -55,8 +55,8 @@ import Testing
       }
       let run = ExampleRun()
       for example in page.examples {
-        let answer = run.answer(to: example.statement)
-        #expect(answer == example.answer, "\(page.name): \(example.statement)")
+        let output = run.output(for: example.statement)
+        #expect(output == example.output, "\(page.name): \(example.statement)")
       }
     }
     if !skipped.isEmpty { print("pages whose examples were not run:", skipped.count, skipped) }
@@ -71,7 +71,7 @@ import Testing
 
 /// An empty database with one session, whose replies are formatted as in redis-cli.
 struct ExampleRun {
-  let session: (any Session & Prompting)?
+  let session: (any Session & PromptSupport)?
   let clock = VirtualClock()
   private let renderer = Renderer(Presentation(format: .aligned, isTerminal: true))
   /// Retained here because a session does not retain its engine.
@@ -83,7 +83,7 @@ struct ExampleRun {
     do throws(EngineError) {
       let engine = try KeyValueEngine(environment: environment)
       self.engine = engine
-      session = engine.openSession(named: "A") as? any Session & Prompting
+      session = engine.openSession(named: "A") as? any Session & PromptSupport
     } catch {
       engine = nil
       session = nil
@@ -92,7 +92,7 @@ struct ExampleRun {
   }
 
   /// Returns the statement's terminal output without the trailing newline.
-  func answer(to statement: String) -> String {
+  func output(for statement: String) -> String {
     let output = TextBuffer()
     do throws(EngineError) {
       guard let outcome = try session?.execute(statement) else { return "no session" }

@@ -6,7 +6,7 @@ import Testing
 
 /// Compares the data structures that store values with simple models.
 @Suite struct MemoryTests {
-  @Test func `an entry table holds what a dictionary holds, through every resize`() {
+  @Test func `an entry table matches a dictionary through every resize`() {
     forAll(seeds: 100) { random in
       let heap = Heap()
       var table = EntryTable(heap: heap, seed: random.next())
@@ -41,7 +41,7 @@ import Testing
     }
   }
 
-  @Test func `a scan visits every key that stays, whatever else happens`() {
+  @Test func `a scan visits every key that is present for the whole scan`() {
     forAll(seeds: 80) { random in
       let heap = Heap()
       var table = EntryTable(heap: heap, seed: random.next())
@@ -82,7 +82,7 @@ import Testing
     }
   }
 
-  @Test func `an expiry queue gives its entries in order`() {
+  @Test func `an expiry queue returns its entries in order`() {
     forAll(seeds: 80) { random in
       let heap = Heap()
       var queue = ExpiryQueue()
@@ -117,7 +117,7 @@ import Testing
     }
   }
 
-  @Test func `a listpack holds what an array holds`() {
+  @Test func `a listpack matches an array`() {
     forAll(seeds: 100) { random in
       let heap = Heap()
       var pack = Listpack(heap: heap)

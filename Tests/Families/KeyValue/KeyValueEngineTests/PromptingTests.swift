@@ -47,13 +47,13 @@ import Testing
     ("*1\r\n$4\r\nget|", "", ""),
   ]
 
-  @Test func `a word is completed by what may stand there`() {
+  @Test func `completion offers the candidates that are valid at the cursor`() {
     let run = ExampleRun()
     for statement in [
       "set color red", "set 'two words' 2", "setbit bits:1 1 1", "setbit bits:2 1 1",
       "hset user age 30 'full name' Ann",
     ] {
-      _ = run.answer(to: statement)
+      _ = run.output(for: statement)
     }
     for row in Self.completions {
       let parts = row.text.split(separator: "|", omittingEmptySubsequences: false)
@@ -65,20 +65,20 @@ import Testing
     }
   }
 
-  @Test func `no more keys are offered than a person can read`() {
+  @Test func `completion offers at most 50 keys`() {
     let run = ExampleRun()
-    for index in 0..<60 { _ = run.answer(to: "set key:\(index) \(index)") }
+    for index in 0..<60 { _ = run.output(for: "set key:\(index) \(index)") }
     let list = run.session?.completions(in: "get key:", at: 8)
     #expect(list?.candidates.count == 50)
-    #expect(list?.isCut == true)
-    #expect(run.session?.completions(in: "get key:1", at: 9).isCut == false)
-    for index in 60..<3_000 { _ = run.answer(to: "set key:\(index) \(index)") }
-    #expect(run.session?.completions(in: "get key:2999", at: 12).isCut == true)
+    #expect(list?.isTruncated == true)
+    #expect(run.session?.completions(in: "get key:1", at: 9).isTruncated == false)
+    for index in 60..<3_000 { _ = run.output(for: "set key:\(index) \(index)") }
+    #expect(run.session?.completions(in: "get key:2999", at: 12).isTruncated == true)
   }
 
-  @Test func `a key that has expired is not offered`() {
+  @Test func `completion does not offer expired keys`() {
     let run = ExampleRun()
-    _ = run.answer(to: "set gone 1 pxat 1704067200001")
+    _ = run.output(for: "set gone 1 pxat 1704067200001")
     #expect(run.session?.completions(in: "get g", at: 5).candidates.count == 1)
     run.clock.advance(byMilliseconds: 1)
     #expect(run.session?.completions(in: "get g", at: 5).candidates == [])
@@ -157,7 +157,7 @@ import Testing
     ),
   ]
 
-  @Test func `a hint is what is left of the syntax`() {
+  @Test func `a hint shows the remaining syntax`() {
     let run = ExampleRun()
     for row in Self.hints {
       #expect(run.session?.hint(after: row.text) == row.hint, "\(row.text)")
@@ -190,7 +190,7 @@ import Testing
     ("*1\r\n$4\r\nPING\r\n", ""),
   ]
 
-  @Test func `words are coloured by what they are`() {
+  @Test func `words are highlighted by token kind`() {
     let run = ExampleRun()
     for row in Self.tokens {
       let text = Array(row.text.utf8)
@@ -201,7 +201,7 @@ import Testing
     }
   }
 
-  @Test func `a megabyte of text does not hold up the prompt`() {
+  @Test func `a megabyte of input does not stall the prompt`() {
     let run = ExampleRun()
     let texts = [
       String(repeating: "set some:key:123 \"a value\" EX 100\n", count: 30_000),
@@ -220,7 +220,7 @@ import Testing
 
   // MARK: - Manual examples
 
-  @Test func `every example fits the syntax of its command`() {
+  @Test func `every example matches its command's syntax`() {
     let commands = PromptCommands.shared
     for example in commands.pages.flatMap(\.examples) {
       Array(example.statement.utf8).withUnsafeBytes { text in
@@ -238,7 +238,7 @@ import Testing
     }
   }
 
-  @Test func `at every key press of every example the tokens are in order`() {
+  @Test func `tokens are in order for every prefix of every example`() {
     let run = ExampleRun()
     for example in Effort.sample(KeyValueManual.manual.pages.flatMap(\.examples), oneIn: 5) {
       let text = Array(example.statement.utf8)

@@ -19,23 +19,23 @@ import Testing
   }
 
   @Test(arguments: [-2, -1, 1, 3, 128])
-  func `a list does what an array does, whatever its nodes may hold`(setting: Int) {
+  func `a list matches an array for any node size limit`(setting: Int) {
     forAll(
       seeds: 25, generate: { Gen.array(&$0, countMax: 400, Self.operation) },
       holds: { Self.run($0, limit: QuickList.NodeLimit(setting: setting)) })
   }
 
   private static func operation(_ random: inout SeededRandom) -> Operation {
-    let place = random.below(1 << 20)
+    let offset = random.below(1 << 20)
     switch random.below(16) {
     case 0...3: return .append(word(&random))
     case 4...6: return .prepend(word(&random))
-    case 7, 8: return .insertBefore(place, word(&random))
-    case 9, 10: return .insertAfter(place, word(&random))
-    case 11, 12: return .replace(place, word(&random))
-    case 13: return .remove(place)
+    case 7, 8: return .insertBefore(offset, word(&random))
+    case 9, 10: return .insertAfter(offset, word(&random))
+    case 11, 12: return .replace(offset, word(&random))
+    case 13: return .remove(offset)
     case 14: return .removeBackwards(word(&random))
-    default: return .removeRange(place, random.below(random.chance(1, in: 5) ? 300 : 4))
+    default: return .removeRange(offset, random.below(random.chance(1, in: 5) ? 300 : 4))
     }
   }
 
@@ -71,9 +71,9 @@ import Testing
     _ operation: Operation, to list: QuickList, and model: inout [[UInt8]],
     _ limit: QuickList.NodeLimit, _ heap: Heap
   ) {
-    func position(_ place: Int) -> (index: Int, position: QuickList.Position)? {
+    func position(_ offset: Int) -> (index: Int, position: QuickList.Position)? {
       guard !model.isEmpty else { return nil }
-      return list.position(ofIndex: place % model.count).map { (place % model.count, $0) }
+      return list.position(ofIndex: offset % model.count).map { (offset % model.count, $0) }
     }
     switch operation {
     case .append(let word):
@@ -82,24 +82,24 @@ import Testing
     case .prepend(let word):
       withWord(word) { list.prepend($0, limit: limit, heap: heap) }
       model.insert(word, at: 0)
-    case .insertBefore(let place, let word):
-      guard let (index, position) = position(place) else { return }
+    case .insertBefore(let offset, let word):
+      guard let (index, position) = position(offset) else { return }
       withWord(word) { list.insert($0, before: position, limit: limit, heap: heap) }
       model.insert(word, at: index)
-    case .insertAfter(let place, let word):
-      guard let (index, position) = position(place) else { return }
+    case .insertAfter(let offset, let word):
+      guard let (index, position) = position(offset) else { return }
       withWord(word) { list.insert($0, after: position, limit: limit, heap: heap) }
       model.insert(word, at: index + 1)
-    case .replace(let place, let word):
-      guard let (index, position) = position(place) else { return }
+    case .replace(let offset, let word):
+      guard let (index, position) = position(offset) else { return }
       withWord(word) { list.replace(at: position, with: $0, limit: limit, heap: heap) }
       model[index] = word
-    case .remove(let place):
-      guard let (index, position) = position(place) else { return }
+    case .remove(let offset):
+      guard let (index, position) = position(offset) else { return }
       list.remove(position, heap: heap)
       model.remove(at: index)
-    case .removeRange(let place, let count):
-      let start = model.isEmpty ? 0 : place % model.count
+    case .removeRange(let offset, let count):
+      let start = model.isEmpty ? 0 : offset % model.count
       let end = min(start + count, model.count)
       list.removeRange(from: start, count: end - start, heap: heap)
       model.removeSubrange(start..<end)
@@ -111,9 +111,9 @@ import Testing
 
   /// Removes matches from the tail to the head, like LREM with a negative count.
   private static func removeBackwards(_ word: [UInt8], from list: QuickList, _ heap: Heap) {
-    var place = list.lastPosition
-    while let position = place {
-      place = list.position(from: position, .backwards)
+    var cursor = list.lastPosition
+    while let position = cursor {
+      cursor = list.position(from: position, .backwards)
       if list.element(at: position).copied == word { list.remove(position, heap: heap) }
     }
   }

@@ -48,23 +48,23 @@ import Testing
   ]
 
   @Test(arguments: settings)
-  func `a replay over an image goes the same way`(settings: [String]) {
+  func `replay from a disk image is deterministic`(settings: [String]) {
     forAll(seeds: 6) { random in
       let disk = MemoryDisk()
       let live = try Harness(disk: disk, seed: random.next())
       for line in settings { _ = live.run(line) }
       for _ in 0..<random.below(300) { _ = live.run(Self.line(&random)) }
-      try live.engine.settle()
+      try live.engine.flushBuffers()
       let image = try disk.image()
       let seed = random.next()
       live.engine.reseed(seed)
 
       let replayed = try Harness(disk: MemoryDisk(image), seed: seed, clock: live.clock.copy)
-      for statement in live.engine.preamble ?? [] { _ = replayed.run(statement) }
+      for statement in live.engine.restoreStatements ?? [] { _ = replayed.run(statement) }
       for _ in 0..<random.below(200) {
         let line = Self.line(&random)
-        let answers = [live.run(line), replayed.run(line)]
-        if answers[0] != answers[1] { return "\(line): \(answers)" }
+        let replies = [live.run(line), replayed.run(line)]
+        if replies[0] != replies[1] { return "\(line): \(replies)" }
       }
       return live.contents == replayed.contents ? nil : "the keys differ"
     }

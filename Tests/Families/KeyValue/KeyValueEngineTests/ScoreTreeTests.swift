@@ -25,7 +25,7 @@ import Testing
   }
 
   @Test(arguments: [4, 400, 3000])
-  func `a tree does what a sorted array does`(memberCount: Int) {
+  func `a score tree matches a sorted array`(memberCount: Int) {
     forAll(
       seeds: 16,
       generate: { random in
@@ -73,8 +73,8 @@ import Testing
     case .remove(let member):
       guard let index = model.firstIndex(where: { $0.member == member }) else { return }
       remove(at: index, from: set, and: &model)
-    case .removeAt(let place):
-      if !model.isEmpty { remove(at: place % model.count, from: set, and: &model) }
+    case .removeAt(let offset):
+      if !model.isEmpty { remove(at: offset % model.count, from: set, and: &model) }
     case .append(let count):
       for number in 0..<count {
         put(Array("new\(number)".utf8), 1e6 + Double(number), in: set, and: &model)

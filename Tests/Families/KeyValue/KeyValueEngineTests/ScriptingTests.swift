@@ -9,7 +9,7 @@ import Testing
     "redis.call('SET', 'a', 2) redis.call('SADD', 's', 'x') while true do end"
 
   @Test(arguments: ["", "always"])
-  func `a script that is ended takes back what it has changed`(sync: String) throws {
+  func `a canceled script rolls back its changes`(sync: String) throws {
     let harness = try Harness()
     if !sync.isEmpty { _ = harness.run("CONFIG SET appendfsync \(sync)") }
     _ = harness.run("SET a 1")
@@ -22,7 +22,7 @@ import Testing
     #expect(harness.run("EVAL \"return redis.call('GET', 'a')\" 0") == "\"2\"")
   }
 
-  @Test func `a transaction goes with the script that is ended in it`() throws {
+  @Test func `canceling a script rolls back the enclosing transaction`() throws {
     let harness = try Harness()
     for line in ["SET a 1", "MULTI", "SET b 1", "EVAL \"\(Self.endless)\" 0", "SET c 1"] {
       _ = harness.run(line)
@@ -34,7 +34,7 @@ import Testing
   }
 
   /// These scripts catch every error, but must not be able to catch a cancellation.
-  @Test func `no script holds up its end`() throws {
+  @Test func `a script cannot block its cancellation`() throws {
     let harness = try Harness()
     harness.engine.environment.interrupt.set()
     for body in [
@@ -51,7 +51,7 @@ import Testing
     func freeBytes(wanted: Int) -> Int { 0 }
   }
 
-  @Test func `a script gets no more memory than there is`() throws {
+  @Test func `a script cannot allocate more than the free memory`() throws {
     let budget = StatementBudget(
       interrupt: InterruptFlag(), memory: NoMemory(), intervalBytes: 8 << 20)
     let engine = try KeyValueEngine(
@@ -64,7 +64,7 @@ import Testing
   }
 
   /// Logs written by earlier releases contain payloads in this format.
-  @Test func `what DUMP once gave is still restored`() throws {
+  @Test func `RESTORE accepts the DUMP format of earlier releases`() throws {
     let harness = try Harness()
     _ = harness.run("SADD s a b c")
     let entry = try #require(
@@ -89,14 +89,14 @@ import Testing
     "return loadstring(string.rep('(', 100000))", "return unpack({}, 1, 1e8)",
     "return setmetatable({}, {__index = function(t, k) return t[k] end}).x",
   ])
-  func `depth is refused`(body: String) throws {
+  func `excessive nesting is rejected`(body: String) throws {
     let harness = try Harness()
     _ = harness.run("EVAL \"\(body)\" 0")
     #expect(harness.run("EVAL 'return 1' 0") == "(integer) 1")
   }
 
   /// A client that interpolates values into its scripts sends a new script each time.
-  @Test func `scripts that were only run are forgotten when there are many`() throws {
+  @Test func `scripts cached by EVAL are evicted when the cache is full`() throws {
     let harness = try Harness()
     let first = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db"
     _ = harness.run("EVAL 'return 1' 0")
@@ -107,7 +107,7 @@ import Testing
     #expect(harness.engine.scripts.count == ScriptCache.evaluatedCountMax)
   }
 
-  @Test func `what scripts draw is drawn again over an image`() throws {
+  @Test func `random values in scripts are reproduced on replay from an image`() throws {
     let disk = MemoryDisk()
     let live = try Harness(disk: disk)
     let lines = [
@@ -117,11 +117,11 @@ import Testing
       "EVALSHA \(SHA1.text(of: Array("return math.random(1000)".utf8))) 0",
     ]
     for line in lines { _ = live.run(line) }
-    try live.engine.settle()
+    try live.engine.flushBuffers()
     let image = try disk.image()
     live.engine.reseed(7)
     let replayed = try Harness(disk: MemoryDisk(image), seed: 7, clock: live.clock.copy)
-    for statement in live.engine.preamble ?? [] { _ = replayed.run(statement) }
+    for statement in live.engine.restoreStatements ?? [] { _ = replayed.run(statement) }
     for line in lines.reversed() + lines { #expect(live.run(line) == replayed.run(line)) }
   }
 }

@@ -29,7 +29,7 @@ import Testing
     }
   }
 
-  @Test func `the two encodings answer alike, and copies and snapshots are equal`() throws {
+  @Test func `both encodings give the same replies, and copies and snapshots are equal`() throws {
     let packed = try Harness()
     let treed = try Harness()
     _ = packed.run("CONFIG SET zset-max-listpack-entries 1000")
@@ -42,14 +42,14 @@ import Testing
       }
       for _ in 0..<60 {
         let line = Self.command(&random).joined(separator: " ")
-        let answers = (packed.run(line), treed.run(line))
-        guard answers.0 == answers.1 else { return "\(line): \(answers)" }
+        let replies = (packed.run(line), treed.run(line))
+        guard replies.0 == replies.1 else { return "\(line): \(replies)" }
       }
-      return try Self.complaint(packed, .packedSortedSet) ?? Self.complaint(treed, .treeSortedSet)
+      return try Self.mismatch(packed, .packedSortedSet) ?? Self.mismatch(treed, .treeSortedSet)
     }
   }
 
-  private static func complaint(_ harness: Harness, _ kind: Entry.Kind) throws -> String? {
+  private static func mismatch(_ harness: Harness, _ kind: Entry.Kind) throws -> String? {
     let table = harness.engine.keyspace.databases[0].pointee.table
     guard let entry = withWord(Array("z".utf8), table.find) else { return nil }
     entry.checkSortedSetInvariants()
@@ -115,11 +115,11 @@ import Testing
     ("123456789012345678", 123_456_789_012_345_680),
     ("0.30000000000000004", 0.30000000000000004), ("9007199254740993", 9_007_199_254_740_992),
   ])
-  func `scores read as strtod reads them`(text: String, value: Double) {
+  func `scores are parsed like strtod`(text: String, value: Double) {
     #expect(withWord(Array(text.utf8), NumberText.double) == value)
   }
 
-  @Test func `scores print as printf prints them`() {
+  @Test func `scores are formatted like printf`() {
     forAll(seeds: 300) { random in
       for _ in 0..<100 {
         let magnitude = Math.pow(10, Double(random.below(24)) - 6)
@@ -131,9 +131,9 @@ import Testing
             (magnitude.nextDown), magnitude.nextUp, Double(random.below(1 << 30)) + 0.5,
           ])
         guard let text = NumberText.plainText(value) else { continue }
-        let due = Math.format(value, significantDigits: 17)
-        guard text == Array(due.utf8) else {
-          return "\(due), not \(String(decoding: text, as: UTF8.self))"
+        let expected = Math.format(value, significantDigits: 17)
+        guard text == Array(expected.utf8) else {
+          return "\(expected), not \(String(decoding: text, as: UTF8.self))"
         }
       }
       return nil
@@ -141,7 +141,7 @@ import Testing
   }
 
   @Test(arguments: ["", " 1", "1 ", "nan", "1e400", "1e-400", "abc", "1.2.3", "-", ".", "0x"])
-  func `what is no number is refused`(text: String) {
+  func `invalid numbers are rejected`(text: String) {
     #expect(withWord(Array(text.utf8), NumberText.double) == nil)
   }
 }

@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: [(4096, 100), (120, 0), (4096, 3), (0, 0)])
-  func `a stream does what an array does, whatever its nodes may hold`(bytes: Int, entries: Int) {
+  func `a stream matches an array for any node size limit`(bytes: Int, entries: Int) {
     var settings = Settings()
     settings.streamNodeBytesMax = bytes
     settings.streamNodeEntriesMax = entries
@@ -40,12 +40,12 @@ import Testing
     }
   }
 
-  private static func pairs(_ number: Int, _ place: Int) -> [[UInt8]] {
+  private static func pairs(_ number: Int, _ serial: Int) -> [[UInt8]] {
     switch number {
-    case 0...2: [Array("f".utf8), Array("\(place)".utf8)]
+    case 0...2: [Array("f".utf8), Array("\(serial)".utf8)]
     case 3: [Array("f".utf8), [UInt8](repeating: 0x61, count: 150)]
     case 4: [Array("a".utf8), [], Array("b".utf8), Array("-7".utf8)]
-    default: [Array("f\(place)".utf8), Array("v".utf8)]
+    default: [Array("f\(serial)".utf8), Array("v".utf8)]
     }
   }
 
@@ -56,13 +56,13 @@ import Testing
     var model: [Item] = []
     var splitter = WordSplitter()
     defer { splitter.destroy() }
-    for (place, operation) in operations.enumerated() {
+    for (serial, operation) in operations.enumerated() {
       switch operation {
       case .append(let step, let number):
         let last = stream.pointee.lastID
         let id = StreamID(
           milliseconds: last.milliseconds + step, sequence: step == 0 ? last.sequence + 1 : 0)
-        let item = Item(id: id, pairs: pairs(number, place))
+        let item = Item(id: id, pairs: pairs(number, serial))
         stream.pointee.append(id, splitter.copy(item.pairs), settings)
         model.append(item)
       case .delete(let index):
@@ -83,7 +83,7 @@ import Testing
       }
       stream.pointee.checkInvariants()
     }
-    let fault = difference(stream.pointee, model) ?? copyFault(stream, model, heap)
+    let fault = difference(stream.pointee, model) ?? copyMismatch(stream, model, heap)
     Stream.free(stream)
     return fault ?? (heap.usedBytes == 0 ? nil : "\(heap.usedBytes) bytes are left")
   }
@@ -107,11 +107,11 @@ import Testing
       + stride(from: 0, to: model.count, by: max(1, model.count / 4)).map { model[$0].id }
     for start in bounds {
       for end in bounds {
-        let due = model.filter { $0.id >= start && $0.id <= end }
-        guard items(stream, from: start, to: end, reversed: false) == due else {
+        let expected = model.filter { $0.id >= start && $0.id <= end }
+        guard items(stream, from: start, to: end, reversed: false) == expected else {
           return "from \(start) to \(end)"
         }
-        guard items(stream, from: start, to: end, reversed: true) == due.reversed() else {
+        guard items(stream, from: start, to: end, reversed: true) == expected.reversed() else {
           return "from \(end) back to \(start)"
         }
       }
@@ -119,7 +119,7 @@ import Testing
     return stream.length == model.count ? nil : "the length is \(stream.length)"
   }
 
-  private static func copyFault(
+  private static func copyMismatch(
     _ stream: UnsafeMutablePointer<Stream>, _ model: [Item], _ heap: Heap
   ) -> String? {
     let key = Array("s".utf8)
@@ -134,7 +134,7 @@ import Testing
 
   // MARK: - Pending lists
 
-  @Test func `a pending list does what a sorted dictionary does`() {
+  @Test func `a pending list matches a sorted dictionary`() {
     forAll(seeds: 60) { random in
       let heap = Heap()
       defer { heap.destroy() }

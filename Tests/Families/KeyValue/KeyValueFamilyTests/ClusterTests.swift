@@ -7,13 +7,13 @@ import Testing
 /// Tests of the kv engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
-  func `a cluster responds as the script says`(script: GoldenScript) throws {
+  func `cluster output matches the golden scripts`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: [keyValueFamily])
   }
 
   private static let replication = ReplicationModel(
     family: keyValueFamily,
-    questions: (0..<3).flatMap { ["GET s\($0)", "LRANGE l\($0) 0 -1", "SORT u\($0) ALPHA"] },
+    queries: (0..<3).flatMap { ["GET s\($0)", "LRANGE l\($0) 0 -1", "SORT u\($0) ALPHA"] },
     statements: { random in
       let (key, value) = (random.below(3), random.below(100))
       return [
@@ -24,13 +24,13 @@ struct ClusterTests {
     }, transaction: ("MULTI", ["EXEC", "EXEC", "DISCARD"]))
 
   @Test(arguments: ["raft", "raft nodes=5", "quorum"])
-  func `a cluster gives the results of one engine`(topology: String) {
+  func `a cluster gives the same results as a single engine`(topology: String) {
     Self.replication.check(on: topology)
   }
 
   private static let sharding = ShardingModel(
     family: keyValueFamily,
-    questions: (0..<6).map { "GET s\($0)" } + ["DBSIZE"],
+    queries: (0..<6).map { "GET s\($0)" } + ["DBSIZE"],
     statements: { random in
       let (key, value) = (random.below(6), random.below(100))
       return [
@@ -40,7 +40,7 @@ struct ClusterTests {
     })
 
   @Test(arguments: ["sharded"])
-  func `shards give the results of one engine`(topology: String) {
+  func `shards give the same results as a single engine`(topology: String) {
     Self.sharding.check(on: topology)
   }
 

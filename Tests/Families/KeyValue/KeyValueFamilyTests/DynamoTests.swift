@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test(arguments: mergings)
-  func `strict quorums give the results of one engine`(merging: String) {
+  func `strict quorums give the same results as a single engine`(merging: String) {
     forAll(seeds: 1) { random in
       let ring = try ClusterBench(keyValueFamily, "quorum nodes=5 n=3 hints=off merge=\(merging)")
       let single = try ClusterBench(keyValueFamily, nil)

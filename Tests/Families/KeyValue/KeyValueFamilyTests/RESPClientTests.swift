@@ -11,11 +11,11 @@ struct RESPClientTests {
 
   @Test func `redirections of a Redis Cluster are followed`() {
     var asked: [String] = []
-    func node(_ port: Int, _ answers: [String: String]) {
-      prompt.network.others[port] = { bytes in
+    func node(_ port: Int, _ replies: [String: String]) {
+      prompt.network.mockPorts[port] = { bytes in
         guard let word = bytes.text.split(separator: "\r\n").last else { return [] }
         asked.append("\(port) \(word)")
-        return Array("\(answers[String(word)] ?? "-ERR no")\r\n".utf8)
+        return Array("\(replies[String(word)] ?? "-ERR no")\r\n".utf8)
       }
     }
     node(1, ["moved": "-MOVED 7 :2", "moving": "-ASK 8 h:2", "own": ":1", "loop": "-MOVED 9 :1"])
@@ -28,7 +28,7 @@ struct RESPClientTests {
     #expect(prompt.reply("GET loop").hasSuffix("too many cluster redirects"))
   }
 
-  @Test func `a dump of Redis has its functions`() {
+  @Test func `a dump of a Redis server includes its functions`() {
     let code = ##""#!lua name=l\nredis.register_function('f', function() return 7 end)""##
     for line in [
       "\\connect redis://localhost", "FUNCTION LOAD \(code)", "\\dump all.kv", "\\connect here",

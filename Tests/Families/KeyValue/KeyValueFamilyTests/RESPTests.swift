@@ -12,11 +12,11 @@ struct RESPTests {
     ("*0\r\n*-1\r\nPING\r\n", "+PONG\r\n"),
     ("NOPE\r\n", "-ERR unknown command 'NOPE'"), ("CLIENT REPLY OFF\r\nPING\r\n", ""),
   ])
-  func answers(_ sent: String, _ beginning: String) {
+  func repliesToRequests(_ sent: String, _ beginning: String) {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
-    let answer = harness.send(sent, from: 1)
-    #expect(answer.hasPrefix(beginning) && answer.isEmpty == beginning.isEmpty, "\(answer)")
+    let reply = harness.send(sent, from: 1)
+    #expect(reply.hasPrefix(beginning) && reply.isEmpty == beginning.isEmpty, "\(reply)")
   }
 
   /// The replies are those of Redis 7.0 in cluster mode, except that DBSIZE counts all shards.
@@ -40,8 +40,8 @@ struct RESPTests {
       let words = command.split(separator: "|")
       return "*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()
     }
-    let answer = harness.send(arrays.joined(), from: harness.connect())
-    #expect(answer.hasSuffix(ending), "\(answer)")
+    let reply = harness.send(arrays.joined(), from: harness.connect())
+    #expect(reply.hasSuffix(ending), "\(reply)")
   }
 
   @Test func `a message that a script publishes at another shard is delivered`() throws {
@@ -56,7 +56,7 @@ struct RESPTests {
 
   /// Above a few thousand keys, the session looks ahead at a pipeline's requests before running
   /// them.
-  @Test func answersAPipelineOverManyKeys() {
+  @Test func repliesToAPipelineOverManyKeys() {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     func request(_ words: String...) -> String {
@@ -66,19 +66,19 @@ struct RESPTests {
     #expect(harness.send(sets.joined(), from: 1) == String(repeating: "+OK\r\n", count: 6000))
     let mixed =
       request("GET", "k17") + "*0\r\n" + request("PING") + "GET k5\r\n" + request("GET", "x")
-    let answers = "$1\r\n7\r\n+PONG\r\n$1\r\n5\r\n$-1\r\n"
+    let replies = "$1\r\n7\r\n+PONG\r\n$1\r\n5\r\n$-1\r\n"
     #expect(
-      harness.send(mixed + mixed + "*2\r\n$3\r\nGET\r\n$2\r\nk", from: 1) == answers + answers)
+      harness.send(mixed + mixed + "*2\r\n$3\r\nGET\r\n$2\r\nk", from: 1) == replies + replies)
     #expect(harness.send("9\r\n", from: 1) == "$1\r\n9\r\n")
   }
 
-  @Test func takesMessagesInPieces() {
+  @Test func acceptsFragmentedRequests() {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     let sent = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$5\r\nhello\r\n*2\r\n$3\r\nGET\r\n$1\r\na\r\n"
-    let answers = sent.map { harness.send(String($0), from: 1) }
+    let replies = sent.map { harness.send(String($0), from: 1) }
     // Swift treats CRLF as a single `Character`.
-    #expect(answers.joined() == "+OK\r\n$5\r\nhello\r\n")
+    #expect(replies.joined() == "+OK\r\n$5\r\nhello\r\n")
   }
 
   @Test(arguments: [
@@ -88,14 +88,14 @@ struct RESPTests {
     ("*9999999999\r\n", "-ERR Protocol error: invalid multibulk length\r\n"),
     ("POST / HTTP/1.1\r\nHost: a\r\n\r\nFLUSHALL\r\n", ""),
   ])
-  func endsWithWhatCannotBeRead(_ sent: String, _ answer: String) {
+  func disconnectsOnProtocolError(_ sent: String, _ reply: String) {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
-    #expect(harness.send(sent, from: 1) == answer)
-    #expect(harness.ended == [1])
+    #expect(harness.send(sent, from: 1) == reply)
+    #expect(harness.closedClients == [1])
   }
 
-  @Test func answersWhenAWaitIsOver() {
+  @Test func repliesWhenABlockedCommandCompletes() {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     harness.open(2, "kv")
@@ -106,7 +106,7 @@ struct RESPTests {
         == "*2\r\n$1\r\nq\r\n$1\r\nx\r\n+PONG\r\n")
   }
 
-  @Test func tellsSubscribersOfWhatOthersPublish() {
+  @Test func deliversPublishedMessagesToSubscribers() {
     let harness = Harness([keyValueFamily])
     harness.open(1, "kv")
     harness.open(2, "kv")
@@ -115,7 +115,7 @@ struct RESPTests {
     #expect(
       String(decoding: harness.take(1), as: UTF8.self)
         == "*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$2\r\nhi\r\n")
-    harness.leave(1)
+    harness.disconnect(1)
     #expect(harness.send("PUBLISH news hi\r\n", from: 2) == ":0\r\n")
   }
 }

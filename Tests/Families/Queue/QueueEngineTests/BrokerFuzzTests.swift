@@ -62,28 +62,28 @@ import Testing
     return (random.chance(1, in: 4) ? "B: " : "") + words.joined(separator: " ")
   }
 
-  @Test func `any line has an answer`() {
+  @Test func `every random line gets a response`() {
     Fuzzing.run("broker commands", seeds: 8) { random, count in
       let harness = try FamilyHarness(queueEngineFamily)
       _ = harness.run("queue.declare a durable")
       for _ in 0..<100 {
         let line = Self.line(&random)
-        let answer = harness.run(line)
+        let output = harness.run(line)
         count += 1
-        if Self.failures.contains(where: answer.contains) { return "\(line): \(answer)" }
+        if Self.failures.contains(where: output.contains) { return "\(line): \(output)" }
         let session = try harness.host.hostedSession(named: "main").session
-        guard let prompting = session.prompting else { return "there is no prompting" }
+        guard let prompting = session.promptSupport else { return "there is no prompting" }
         let end = line.utf8.count
         _ = prompting.tokens(in: line)
         _ = prompting.hint(after: line)
         for offset in [end, end / 2] { _ = prompting.completions(in: line, at: offset) }
       }
-      return Self.complaintAboutRestart(of: harness)
+      return Self.restartFailure(of: harness)
     }
   }
 
   /// Checks that the broker still responds, and that a restart keeps its virtual hosts and users.
-  private static func complaintAboutRestart(of harness: FamilyHarness) -> String? {
+  private static func restartFailure(of harness: FamilyHarness) -> String? {
     func definitions() -> [Substring] {
       // Lines with a prompt are events of other sessions.
       ["list_vhosts", "list_users"].flatMap { command in

@@ -26,10 +26,10 @@ import Testing
     let connection = Connection(name: "c", user: User(name: "", passwordHash: []), host: host)
     let channel = Channel(session: "c", number: 1, connection: connection)
     let settings = QueueSettings(arguments: [], policy: PolicyValues(), kind: .classic)
-    let queue = Queue(QueuePlan(name: "q"), number: 1, host: host, settings: settings, now: 0)
+    let queue = Queue(QueueSpec(name: "q"), number: 1, host: host, settings: settings, now: 0)
     let consumers = (0..<9).map { number in
       Consumer(
-        tag: "\(number)", channel: channel, queue: queue, isAutomatic: false, isExclusive: false,
+        tag: "\(number)", channel: channel, queue: queue, isAutoAck: false, isExclusive: false,
         prefetchCount: 0, arguments: [TableField("x-priority", .number(Int64(number % 3)))],
         isBrief: false)
     }

@@ -11,10 +11,10 @@ import Testing
       "queue.declare b durable x-max-length=4 x-dead-letter-exchange=x",
       "queue.declare p durable x-max-priority=3", "queue.bind a x routing_key=#",
     ],
-    questions: ["a", "b", "p"].flatMap { queue in
+    queries: ["a", "b", "p"].flatMap { queue in
       ["queue.declare \(queue) passive", "peek \(queue) count=100"]
     } + ["rabbitmqctl list_bindings", "rabbitmqctl list_queues name durable"],
-    chance: { _ in "get a" },
+    nondeterministic: { _ in "get a" },
     statement: { random in
       let number = random.below(100)
       return Gen.oneOf(
@@ -30,7 +30,7 @@ import Testing
         ])
     })
 
-  @Test func `nothing acknowledged is lost, whatever fails and wherever the power goes`() throws {
+  @Test func `no acknowledged write is lost after any disk fault or crash`() throws {
     let count = try FamilyHarness.checkFaults(queueEngineFamily, Self.workload, oneIn: 4)
     #expect(count > Effort.size(short: 20, long: 100))
     print("queue: \(count) faults and crash points")

@@ -20,7 +20,7 @@ import Testing
     #expect(harness.host.engine.nextDeadlineMilliseconds == nil)
   }
 
-  @Test func `a dead-letter cycle of expiring queues ends after one lap`() throws {
+  @Test func `a dead-letter cycle of expiring queues stops after one round`() throws {
     let harness = try FamilyHarness(queueEngineFamily)
     for (name, next) in [("a", "b"), ("b", "a")] {
       let arguments =
@@ -35,10 +35,10 @@ import Testing
 
   @Test func `interrupted expiry loses no dead letter, and resumes`() throws {
     let (clock, interrupt) = (VirtualClock(), InterruptFlag())
-    let recipe = EngineHost.Recipe(
+    let configuration = EngineHost.Configuration(
       family: queueEngineFamily, clock: WorkbenchClock(virtual: clock),
       budget: StatementBudget(interrupt: interrupt), seed: 1)
-    let host = try EngineHost(recipe, disk: MemoryDisk())
+    let host = try EngineHost(configuration, disk: MemoryDisk())
     let session = try host.hostedSession(named: "main").session
     for line in [
       "queue.declare dead", "queue.bind dead amq.fanout",

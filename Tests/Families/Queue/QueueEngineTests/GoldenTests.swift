@@ -6,13 +6,13 @@ import Testing
 @Suite struct GoldenTests {
   /// Every block starts from an empty broker.
   @Test(arguments: try GoldenScript.all())
-  func `commands answer as a broker does`(script: GoldenScript) throws {
+  func `command output matches the golden scripts`(script: GoldenScript) throws {
     let harness = try FamilyHarness(queueEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
   @Test(arguments: [20, 70])
-  func `a truncated result is a flaw unless the block sets the width`(width: Int) throws {
+  func `a truncated result fails a golden block unless it sets the width`(width: Int) throws {
     let harness = try FamilyHarness(queueEngineFamily)
     let (setWidth, get) = ("\\width \(width)", "basic.get q")
     let setup = ["queue.declare q", "publish q " + String(repeating: "x", count: 500)]
@@ -24,11 +24,11 @@ import Testing
     #expect(whole.contains(String(repeating: "x", count: 500)))
   }
 
-  @Test func `every example of the manual answers as its page says`() throws {
+  @Test func `the manual's examples produce their documented output`() throws {
     try FamilyHarness(queueEngineFamily).checkManual()
   }
 
-  @Test func `every command has a page`() {
+  @Test func `every command has a manual page`() {
     let pages = Set(queueEngineFamily.manual().pages.map(\.name))
     #expect(pages.count == queueEngineFamily.manual().pages.count)
     for page in queueEngineFamily.manual().pages {

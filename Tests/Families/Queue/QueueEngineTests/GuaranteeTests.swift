@@ -6,11 +6,11 @@ import Testing
 
 /// Checks RabbitMQ's delivery guarantees across broker crashes.
 @Suite struct GuaranteeTests {
-  @Test func `messages come as often as was promised, and in order`() throws {
+  @Test func `messages are delivered in order and as often as guaranteed`() throws {
     var totals = Run.Totals()
     forAll(seeds: 20) { random in
       let run = try Run(isStrict: random.chance(1, in: 2), seed: random.next())
-      return try run.complaint(&random, &totals)
+      return try run.violation(&random, &totals)
     }
     #expect(totals.crashCount > 0 && totals.redeliveredCount > 0)
     print("queue: \(totals)")
@@ -45,15 +45,15 @@ private final class Run {
   private var newest = ["work": 0, "auto": 0]
   /// Messages whose acknowledgment is durable.
   private var settled: Set<Int> = []
-  private var fault: String?
+  private var firstViolation: String?
 
   /// - Parameter isStrict: whether every change is synced to disk before it returns.
   init(isStrict: Bool, seed: UInt64) throws {
     self.isStrict = isStrict
     self.seed = seed
     engine = try Self.open(disk, clock, seed)
-    if isStrict { try ask("main", "journal.sync always") }
-    for queue in ["work", "auto"] { try ask("main", "queue.declare \(queue) durable") }
+    if isStrict { try execute("main", "journal.sync always") }
+    for queue in ["work", "auto"] { try execute("main", "queue.declare \(queue) durable") }
   }
 
   private static func open(_ disk: MemoryDisk, _ clock: VirtualClock, _ seed: UInt64) throws
@@ -63,16 +63,16 @@ private final class Run {
   }
 
   @discardableResult
-  private func ask(_ name: String, _ line: String) throws -> Outcome {
+  private func execute(_ name: String, _ line: String) throws -> Outcome {
     let session = sessions[name] ?? engine.openSession(named: name)
     sessions[name] = session
     try engine.advance()
     return try session.execute(line)
   }
 
-  func complaint(_ random: inout SeededRandom, _ totals: inout Totals) throws -> String? {
+  func violation(_ random: inout SeededRandom, _ totals: inout Totals) throws -> String? {
     try connect(&random)
-    for _ in 0..<80 where fault == nil {
+    for _ in 0..<80 where firstViolation == nil {
       switch random.below(20) {
       case 0...8: try publish(random.chance(1, in: 3) ? "auto" : "work", &totals)
       case 9...15: try settle(&random)
@@ -90,11 +90,11 @@ private final class Run {
       read(&totals)
     }
     // Finally, process all outstanding deliveries.
-    while fault == nil, !held.isEmpty {
+    while firstViolation == nil, !held.isEmpty {
       try settle(&random)
       read(&totals)
     }
-    return fault ?? missing()
+    return firstViolation ?? missing()
   }
 
   private func missing() -> String? {
@@ -113,19 +113,19 @@ private final class Run {
   }
 
   private func connect(_ random: inout SeededRandom) throws {
-    try ask("publisher", "confirm.select")
+    try execute("publisher", "confirm.select")
     guard sessions["worker"] == nil else { return }
-    try ask("worker", "basic.qos prefetch_count=\(1 + random.below(4))")
-    try ask("worker", "basic.consume work consumer_tag=work")
-    try ask("worker", "basic.consume auto consumer_tag=auto no_ack")
+    try execute("worker", "basic.qos prefetch_count=\(1 + random.below(4))")
+    try execute("worker", "basic.consume work consumer_tag=work")
+    try execute("worker", "basic.consume auto consumer_tag=auto no_ack")
   }
 
   private func publish(_ queue: String, _ totals: inout Totals) throws {
     lastNumber += 1
-    let outcome = try ask("publisher", "publish \(queue) \(lastNumber) persistent")
+    let outcome = try execute("publisher", "publish \(queue) \(lastNumber) persistent")
     guard case .records(let records) = outcome, records.first?.fields.first?.value == .text("ack")
     else {
-      fault = "no confirm for \(lastNumber)"
+      firstViolation = "no confirm for \(lastNumber)"
       return
     }
     confirmed[queue]?.insert(lastNumber)
@@ -136,9 +136,9 @@ private final class Run {
     guard !held.isEmpty else { return }
     let (tag, number) = held.remove(at: random.below(held.count))
     if random.chance(1, in: 5) {
-      try ask("worker", "basic.nack \(tag)")
+      try execute("worker", "basic.nack \(tag)")
     } else {
-      try ask("worker", "basic.ack \(tag)")
+      try execute("worker", "basic.ack \(tag)")
       if isStrict { settled.insert(number) }
     }
   }
@@ -158,13 +158,13 @@ private final class Run {
       if isAgain {
         totals.redeliveredCount += 1
       } else if number < newest[queue] ?? 0, isStrict {
-        fault = "\(number) came for the first time behind \(newest[queue] ?? 0)"
+        firstViolation = "\(number) came for the first time behind \(newest[queue] ?? 0)"
       }
       newest[queue] = max(newest[queue] ?? 0, isAgain ? 0 : number)
       guard isStrict, count > 0 else { continue }
-      if queue == "auto" { fault = "\(number) came twice, and at most once was promised" }
-      if !isAgain { fault = "\(number) came again and is not marked as redelivered" }
-      if settled.contains(number) { fault = "\(number) was acknowledged and came again" }
+      if queue == "auto" { firstViolation = "\(number) came twice, and at most once was promised" }
+      if !isAgain { firstViolation = "\(number) came again and is not marked as redelivered" }
+      if settled.contains(number) { firstViolation = "\(number) was acknowledged and came again" }
     }
   }
 }

@@ -13,7 +13,7 @@ import Testing
       case .append(let count): "append \(count)"
       case .take: "take"
       case .putBack: "put back"
-      case .remove(let place): "remove \(place)"
+      case .remove(let offset): "remove \(offset)"
       }
     }
   }
@@ -27,7 +27,7 @@ import Testing
     return QueuedMessage(message: message, sequence: sequence, expiry: QueuedMessage.never)
   }
 
-  @Test func `a list with its middle on the disk is as one in memory`() {
+  @Test func `a list paged to disk behaves like one in memory`() {
     forAll(
       seeds: 400,
       generate: { random in
@@ -39,10 +39,10 @@ import Testing
           default: .remove(random.below(30))
           }
         }
-      }, holds: Self.complaint)
+      }, holds: Self.mismatch)
   }
 
-  private static func complaint(_ operations: [Operation]) throws -> String? {
+  private static func mismatch(_ operations: [Operation]) throws -> String? {
     let store = PageStore(MemoryDisk())
     var list = MessageList()
     var model: [UInt64] = []
@@ -55,7 +55,7 @@ import Testing
           last += 1
           model.append(last)
           list.append(entry(last))
-          if list.isLong(limits) { try list.writePages(limits, to: store) }
+          if list.needsPaging(limits) { try list.writePages(limits, to: store) }
         }
       case .take:
         let found = try list.popFirst(store)
@@ -64,11 +64,11 @@ import Testing
         if !model.isEmpty { model.removeFirst() }
       case .putBack:
         guard let entry = taken.popLast() else { continue }
-        list.putBack(entry)
+        list.reinsert(entry)
         model.append(entry.sequence)
         model.sort()
-      case .remove(let place):
-        let sequence = place < model.count ? model.remove(at: place) : last + 1
+      case .remove(let offset):
+        let sequence = offset < model.count ? model.remove(at: offset) : last + 1
         let found = try list.remove(sequence, store)
         if (found != nil) != (sequence <= last) { return "removing \(sequence)" }
       }

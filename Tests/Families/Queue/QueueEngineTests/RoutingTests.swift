@@ -20,7 +20,7 @@ import Testing
       ? [] : text.split(separator: ".", omittingEmptySubsequences: false).map(String.init)[...]
   }
 
-  @Test func `the trie finds what patterns say, and forgets what is removed`() {
+  @Test func `the topic trie agrees with naive matching as bindings are added and removed`() {
     forAll(seeds: 500) { random in
       let exchange = Exchange(name: "x", kind: .topic, isDurable: false)
       let target = Exchange(name: "y", kind: .fanout, isDurable: false)
@@ -44,8 +44,8 @@ import Testing
         exchange: "x", routingKey: key, properties: MessageProperties(), body: [])
       var found: [String] = []
       exchange.visitMatches(of: message) { found.append($0.routingKey) }
-      let due = patterns.filter { Self.matches(Self.words($0), Self.words(key)) }
-      return found.sorted() == due.sorted() ? nil : "'\(key)': \(found), not \(due)"
+      let expected = patterns.filter { Self.matches(Self.words($0), Self.words(key)) }
+      return found.sorted() == expected.sorted() ? nil : "'\(key)': \(found), not \(expected)"
     }
   }
 }

@@ -41,7 +41,7 @@ import Testing
         let run = try ModelRun()
         for operation in operations {
           try run.apply(operation)
-          if let complaint = try run.complaint() { return "after \(operation): \(complaint)" }
+          if let violation = try run.violation() { return "after \(operation): \(violation)" }
           if try run.broker.wal.pages.livePageCount > 0 { pagedStepCount += 1 }
         }
         return nil
@@ -49,7 +49,7 @@ import Testing
     #expect(pagedStepCount > Effort.size(short: 0, long: 100))
   }
 
-  @Test func `a checkpoint keeps held messages ahead of the pages`() throws {
+  @Test func `a checkpoint keeps unacknowledged messages ahead of the paged ones`() throws {
     let run = try ModelRun()
     let large = Operation.publish(
       sizes: [800_000, 800_000, 800_000], priority: 0, isPersistent: true)
@@ -57,7 +57,7 @@ import Testing
       large, large, large, large, .get(count: 5, isHeld: true), .checkpoint, .crash,
     ] {
       try run.apply(operation)
-      #expect(try run.complaint() == nil)
+      #expect(try run.violation() == nil)
     }
   }
 
@@ -68,9 +68,9 @@ import Testing
     // Quorum queues are never lazy; this makes one page as early as a lazy queue does.
     queue.settings.isLazy = true
     let body = [UInt8](repeating: 0x61, count: 1 << 20)
-    let conversation = try harness.host.hostedSession(named: "main")
+    let session = try harness.host.hostedSession(named: "main")
     for _ in 0..<3 {
-      _ = try harness.host.execute(words: [Array("publish".utf8), [0x71], body], in: conversation)
+      _ = try harness.host.execute(words: [Array("publish".utf8), [0x71], body], in: session)
     }
     #expect(!queue.levels[0].pages.isEmpty)
     for line in ["\\checkpoint", "\\restart"] { _ = harness.run(line) }
@@ -172,7 +172,7 @@ private final class ModelRun {
   }
 
   /// Returns the first violated invariant. Reads pages without changing the lists.
-  func complaint() throws -> String? {
+  func violation() throws -> String? {
     let broker = try broker
     let queue = try #require(broker.hosts["/"]?.queues["q"])
     var found: [QueuedMessage] = []

@@ -6,7 +6,7 @@ import Testing
 @Suite struct StreamTests {
   /// Each message is 100 kB, so three of them fill a page and four fill a segment.
   @Test(arguments: [["\\crash"], ["\\checkpoint", "\\crash"], ["\\restart"]])
-  func `a stream with pages and deleted segments is reopened whole`(steps: [String]) throws {
+  func `a stream with pages and deleted segments reopens intact`(steps: [String]) throws {
     let harness = try FamilyHarness(queueEngineFamily)
     let limits = "x-max-length-bytes=900000 x-stream-max-segment-size-bytes=400000"
     _ = harness.run("queue.declare s durable x-queue-type=stream \(limits)")

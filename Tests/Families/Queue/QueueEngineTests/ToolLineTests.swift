@@ -15,7 +15,7 @@ import Testing
     publish jobs 'one
     """
 
-  @Test func `a line for a tool ends where a shell ends it`() throws {
+  @Test func `a tool's command line ends where a shell would end it`() throws {
     let harness = try FamilyHarness(queueEngineFamily)
     let session = try harness.host.hostedSession(named: "main").session
     let text = Array(Self.pasted.utf8)
@@ -45,10 +45,10 @@ import Testing
      "parameters": [{"component": "shovel", "name": "mover", "vhost": "sda", "value": {}}]}
     """
 
-  @Test func `what a file defines is taken up, and what can't be is told`() throws {
+  @Test func `import_definitions imports supported objects and reports skipped ones`() throws {
     let harness = try FamilyHarness(queueEngineFamily)
-    let answer = harness.run("rabbitmqctl import_definitions\n" + Self.definitions)
-    #expect(answer.contains("imported: 1 vhost, 1 exchange, 2 queues, 2 bindings"))
-    #expect(answer.contains("skipped: shovel mover: "), "\(answer)")
+    let output = harness.run("rabbitmqctl import_definitions\n" + Self.definitions)
+    #expect(output.contains("imported: 1 vhost, 1 exchange, 2 queues, 2 bindings"))
+    #expect(output.contains("skipped: shovel mover: "), "\(output)")
   }
 }

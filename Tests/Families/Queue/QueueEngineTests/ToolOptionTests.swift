@@ -36,7 +36,7 @@ import Testing
     ("rabbitmqadmin publish routing_key=jobs payload=YQ== payload_encoding=base64", "encoding"),
     ("rabbitmqadmin declare queue name=other durabel=false", "durabel"),
   ])
-  func `a line that cannot be honored changes nothing`(line: String, reason: String) {
+  func `a rejected command changes nothing`(line: String, reason: String) {
     let state = { ["rabbitmqctl export_definitions", "peek jobs"].map(harness.run) }
     let before = state()
     let message = harness.run(line).prefix { $0 != "\n" }

@@ -20,8 +20,8 @@ struct AMQPConnectionTests {
 
   private func admin(_ line: String) throws {
     let family = try harness.workbench.familyIndex(named: "queue")
-    let conversation = try harness.workbench.hostedSession(family: family, session: "main")
-    _ = try harness.workbench.execute(Array(line.utf8).span, in: conversation)
+    let session = try harness.workbench.hostedSession(family: family, session: "main")
+    _ = try harness.workbench.execute(Array(line.utf8).span, in: session)
   }
 
   private func frame(_ channel: UInt8, _ payload: [UInt8], type: UInt8 = 1) -> [UInt8] {
@@ -116,7 +116,7 @@ struct AMQPConnectionTests {
     if isClosedCleanly {
       #expect(send(disconnect, from: id) == ["10.51"])
     } else {
-      harness.leave(id)
+      harness.disconnect(id)
     }
     #expect(send(get("ann.q"), from: connect()) == ["channel 404"])
   }
@@ -126,16 +126,16 @@ struct AMQPConnectionTests {
     _ = send(declare("ann.q") + publish("held", to: "ann.q") + get("ann.q") + open(2), from: id)
     let consume = frame(2, [0, 60, 0, 20, 0, 0] + text("ann.q") + text("c") + [2, 0, 0, 0, 0])
     #expect(send(consume, from: id) == ["60.21"])
-    harness.leave(id)
+    harness.disconnect(id)
     #expect(send(get("ann.q"), from: connect()) == ["60.71", "held"])
   }
 
   @Test(arguments: ["close_connection client1 maintenance", "delete_user ann", "delete_vhost shop"])
-  func `a client is told when the broker closes its connection`(command: String) throws {
+  func `a client is notified when the broker closes its connection`(command: String) throws {
     let id = connect()
     try admin("rabbitmqctl \(command)")
     #expect(send([], from: id) == ["connection 320"])
-    #expect(harness.ended == [id])
+    #expect(harness.closedClients == [id])
   }
 
   @Test func `nothing runs without a login`() throws {
@@ -149,7 +149,7 @@ struct AMQPConnectionTests {
     #expect(send(login("guest", "guest") + open(1), from: greet()) == ["10.30", "connection 530"])
     let old = greet()
     #expect(send(login("ann", "wrong", capability: "other") + open(1), from: old) == [])
-    #expect(harness.ended.contains(old))
+    #expect(harness.closedClients.contains(old))
   }
 
   @Test(arguments: ["raft", "replicas", "cluster"])
@@ -168,23 +168,23 @@ struct AMQPConnectionTests {
     for second in 1...5 {
       harness.wait(milliseconds: 1000)
       _ = isSending ? harness.send(frame(0, [], type: 8), from: id) : harness.take(id)
-      #expect(harness.ended.contains(id) == (!isSending && second == 5))
+      #expect(harness.closedClients.contains(id) == (!isSending && second == 5))
     }
     #expect(send(get("ann.q"), from: connect()) == (isSending ? ["60.72"] : ["60.71", "job"]))
   }
 
-  @Test func `a busy server does not blame its clients for the silence`() {
+  @Test func `a busy server does not count its own delay as missed heartbeats`() {
     let id = greet()
     _ = send(login("ann", "secret", heartbeatSeconds: 2), from: id)
     for _ in 0..<2 {
       harness.wait(milliseconds: 60_000)
       #expect(harness.take(id) == frame(0, [], type: 8))
     }
-    #expect(harness.ended.isEmpty)
+    #expect(harness.closedClients.isEmpty)
   }
 
   /// The codes are those of RabbitMQ 3.10.8.
-  @Test func `a frame that is out of place gets an error instead of silence`() {
+  @Test func `an unexpected frame gets an error instead of being ignored`() {
     let start = frame(1, [0, 60, 0, 40, 0, 0, 0, 0, 0])
     let cases: [([UInt8], String)] = [
       (declare("ann.q", on: 2), "connection 504"), (declare("ann.q", on: 0), "connection 504"),
@@ -229,10 +229,10 @@ struct AMQPConnectionTests {
     #expect(shown == ["connection.open shop ann"])
   }
 
-  @Test func `undo does not bring back a client that has left`() throws {
+  @Test func `undo does not restore a disconnected client`() throws {
     let id = connect()
     _ = send(declare("ann.q", isExclusive: true) + publish("one", to: "ann.q"), from: id)
-    harness.leave(id)
+    harness.disconnect(id)
     _ = try harness.workbench.undo(in: nil)
     #expect(send(declare("ann.q", isExclusive: true), from: connect()) == ["50.11"])
   }

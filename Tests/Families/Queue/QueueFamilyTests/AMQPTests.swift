@@ -57,7 +57,7 @@ struct AMQPTests {
       + frame(1, Array(body.utf8), type: 3)
   }
 
-  @Test func deliversWhatIsPublished() {
+  @Test func deliversPublishedMessages() {
     let harness = harness()
     #expect(names(harness.send(declare("jobs"), from: 1)) == ["50.11"])
     let consume = frame(1, [0, 60, 0, 20, 0, 0] + text("jobs") + text("me") + [2, 0, 0, 0, 0])
@@ -95,17 +95,17 @@ struct AMQPTests {
     #expect(returned == frame(1, [0, 60, 0, 50, 1, 56] + text("NO_ROUTE") + route) + content)
   }
 
-  @Test func refusesAQueueNameThatIsNotUTF8() {
+  @Test func rejectsAQueueNameThatIsNotUTF8() {
     let declare = frame(1, [0, 50, 0, 10, 0, 0, 1, 0xFF, 0, 0, 0, 0, 0])
     #expect(
       Array(harness().send(declare, from: 1).dropFirst(7).prefix(6)) == [0, 10, 0, 50, 1, 245])
   }
 
-  @Test func answersUpdateSecret() {
+  @Test func repliesToUpdateSecret() {
     #expect(names(harness().send(frame(0, [0, 10, 0, 70, 0, 0, 0, 0, 0]), from: 1)) == ["10.71"])
   }
 
-  @Test func closesTheChannelThatWasRefused() {
+  @Test func closesTheChannelAfterAChannelError() {
     let harness = harness()
     let look = frame(1, [0, 50, 0, 10, 0, 0] + text("nope") + [1, 0, 0, 0, 0])
     #expect(names(harness.send(look, from: 1)) == ["20.40"])
@@ -113,14 +113,14 @@ struct AMQPTests {
     #expect(names(harness.send(declare("jobs"), from: 1)) == [])
     let again = frame(1, [0, 20, 0, 41]) + frame(1, [0, 20, 0, 10, 0])
     #expect(names(harness.send(again + declare("jobs"), from: 1)) == ["20.11", "50.11"])
-    #expect(harness.ended.isEmpty)
+    #expect(harness.closedClients.isEmpty)
   }
 
-  @Test func endsWithFramesThatAreNone() {
+  @Test func disconnectsOnInvalidFrames() {
     for bytes in [[1, 0, 0, 255, 0, 0, 0], [9, 0, 0, 0, 0, 0, 0, 0]] as [[UInt8]] {
       let harness = harness()
       #expect(names(harness.send(bytes, from: 1)) == ["10.50"])
-      #expect(harness.ended == [1])
+      #expect(harness.closedClients == [1])
     }
   }
 }

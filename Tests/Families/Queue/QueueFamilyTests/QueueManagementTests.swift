@@ -28,8 +28,9 @@ struct QueueManagementTests {
       "Content-Length: \(body.utf8.count)",
     ]
     if let login { head.append("Authorization: Basic " + Base64.text(of: Array(login.utf8))) }
-    harness.reception.open(1, managementService.service, address: "", serverAddress: "127.0.0.1:1")
-    defer { harness.leave(1) }
+    harness.connections.open(
+      1, managementService.service, address: "", serverAddress: "127.0.0.1:1")
+    defer { harness.disconnect(1) }
     return harness.send(head.joined(separator: "\r\n") + "\r\n\r\n" + body, from: 1)
   }
 

@@ -7,7 +7,9 @@ import Testing
 /// Batch fast paths give the same results as row-by-row evaluation.
 @Suite struct BatchTests {
   @Test(arguments: [(columnCount: 1, letterCount: 3), (2, 3), (2, 11), (2, 26), (4, 2), (5, 2)])
-  func `flags are numbered in the order of their appearance`(columnCount: Int, letterCount: Int) {
+  func `single-character keys are numbered in order of first appearance`(
+    columnCount: Int, letterCount: Int
+  ) {
     var random = SeededRandom(seed: UInt64(columnCount * letterCount))
     var (whole, single) = (
       KeyTable(types: Array(repeating: .bpchar, count: columnCount)),
@@ -47,7 +49,7 @@ import Testing
     Int64(random.next() >> UInt64(64 - bits)) % Numeric.smallMagnitudeMax
   }
 
-  @Test func `arithmetic on columns has the results of single values`() throws {
+  @Test func `column arithmetic matches value-by-value arithmetic`() throws {
     let harness = try Harness()
     _ = harness.rows("CREATE TABLE t (a numeric(18, 2), b numeric(18, 4))")
     var random = SeededRandom(seed: 1)

@@ -70,7 +70,7 @@ import Testing
   ]
 
   @Test(arguments: rows)
-  func `values are written and read as by PostgreSQL`(type: String, text: String, bytes: String)
+  func `binary send and receive formats match PostgreSQL`(type: String, text: String, bytes: String)
     throws
   {
     var context = EvaluationContext()
@@ -89,7 +89,7 @@ import Testing
     return type.hasSuffix("[]") ? "_" + name : name
   }
 
-  @Test func `bytes that are no value are refused`() throws {
+  @Test func `invalid binary input is rejected`() throws {
     let types = [
       "bool", "int4", "numeric", "interval", "_int4", "int4range", "jsonb", "bit", "inet",
     ]

@@ -60,7 +60,7 @@ import Testing
     "CREATE RULE count AS ON UPDATE TO s.more DO ALSO SELECT twice(b) FROM s.kids",
   ]
 
-  static let questions = [
+  static let queries = [
     "SELECT * FROM parents ORDER BY id", "SELECT * FROM s.kids ORDER BY a",
     "SELECT * FROM seen ORDER BY id", "SELECT * FROM narrow ORDER BY id",
     "SELECT * FROM kept ORDER BY 1", "SELECT twice(4), half(9), (rows()).*",
@@ -80,9 +80,9 @@ import Testing
   static func harness(_ disk: any Disk = MemoryDisk()) throws -> Harness {
     let harness = try Harness(disk: disk)
     for line in definitions {
-      let answer = harness.run(line)
-      let isError = answer.prefix(5).allSatisfy { $0.isNumber || $0.isUppercase }
-      if isError, answer.dropFirst(5).hasPrefix(":") { Issue.record("\(line): \(answer)") }
+      let output = harness.run(line)
+      let isError = output.prefix(5).allSatisfy { $0.isNumber || $0.isUppercase }
+      if isError, output.dropFirst(5).hasPrefix(":") { Issue.record("\(line): \(output)") }
     }
     return harness
   }
@@ -102,7 +102,9 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `objects are what they were, and do what they did`(hasCheckpoint: Bool) throws {
+  func `catalog objects keep their definition and behavior after recovery`(hasCheckpoint: Bool)
+    throws
+  {
     let memory = MemoryDisk()
     let before = try Self.harness(memory)
     if hasCheckpoint { _ = before.run("checkpoint") }
@@ -117,13 +119,13 @@ import Testing
       #expect(left.count == right.count, "\(a.name)")
     }
     #expect(before.engine.database.counters.nextObject == after.engine.database.counters.nextObject)
-    for question in Self.questions {
-      let answers = [before, after].map { $0.rows(question) }
-      #expect(answers[0] == answers[1], "\(question)")
+    for question in Self.queries {
+      let results = [before, after].map { $0.rows(question) }
+      #expect(results[0] == results[1], "\(question)")
     }
   }
 
-  @Test func `what was only begun is not there, nor what is temporary`() throws {
+  @Test func `uncommitted DDL and temporary objects do not survive recovery`() throws {
     let memory = MemoryDisk()
     let harness = try Self.harness(memory)
     for line in [

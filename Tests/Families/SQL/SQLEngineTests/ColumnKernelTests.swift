@@ -15,7 +15,7 @@ import Testing
 
   /// Covers every key representation, with values that force a switch to the next one.
   @Test(arguments: seeds)
-  func `equal keys have one number, in the order in which they came`(seed: UInt64) {
+  func `equal keys get the same number, in order of first appearance`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     for types in Self.types {
       var table = KeyTable(types: types)
@@ -25,8 +25,8 @@ import Testing
         let rows = (0..<(1 + random.below(90))).map { _ in
           types.map { Self.value($0, &random, isOdd: isOdd) }
         }
-        let columns = types.indices.map { place in
-          ColumnVector(rows.map { $0[place] }, type: SQLType(types[place]))
+        let columns = types.indices.map { column in
+          ColumnVector(rows.map { $0[column] }, type: SQLType(types[column]))
         }
         let known = model
         if batch % 2 == 1 { table.prepareForSearches() }
@@ -35,10 +35,10 @@ import Testing
         for (row, values) in rows.enumerated() {
           let key = Self.key(values, types)
           let hasNull = values.contains(where: \.isNull)
-          let place = "seed \(seed), \(types), batch \(batch), row \(row): \(values)"
-          #expect(found[row] == (hasNull ? -1 : known[key] ?? -1), "\(place)")
+          let context = "seed \(seed), \(types), batch \(batch), row \(row): \(values)"
+          #expect(found[row] == (hasNull ? -1 : known[key] ?? -1), "\(context)")
           if model[key] == nil { model[key] = model.count }
-          #expect(numbers[row] == model[key], "\(place)")
+          #expect(numbers[row] == model[key], "\(context)")
         }
       }
       #expect(table.count == model.count)
@@ -71,16 +71,16 @@ import Testing
   }
 
   @Test(arguments: [[5, 69, -3], [.max, .max - 70], [.min, .min + 64], [0]] as [[Int64]])
-  func `bits tell the integers that are there, up to the ends of their type`(values: [Int64]) {
+  func `an integer bitmap tests membership correctly at the limits of Int64`(values: [Int64]) {
     let asked = values.flatMap { [$0, $0 &+ 1, $0 &- 1, $0 &+ 64, ~$0] } + [.min, .max, 0]
-    let due = asked.indices.filter { values.contains(asked[$0]) }
-    #expect(IntegerBits(values)?.rows(in: asked) == due)
-    #expect(IntegerBits(values + [.min, .max]) == nil)
+    let expected = asked.indices.filter { values.contains(asked[$0]) }
+    #expect(IntegerBitmap(values)?.rows(in: asked) == expected)
+    #expect(IntegerBitmap(values + [.min, .max]) == nil)
   }
 
   /// In the select list, the condition is evaluated for every row instead of as a filter.
   @Test(arguments: seeds)
-  func `a condition picks the rows in which it is true`(seed: UInt64) throws {
+  func `a filter selects the rows for which it is true`(seed: UInt64) throws {
     var random = SeededRandom(seed: seed)
     func word() -> String {
       let letters = (0..<random.below(4)).map { _ in ["a", "b", "aaaaaaa", " "][random.below(4)] }
@@ -108,15 +108,16 @@ import Testing
       let text = condition(0)
       // The equivalent regular expression uses a different code path from LIKE.
       let byRow = text.replacing("LIKE", with: "~").replacing("%", with: ".*")
-      let due = harness.rows("SELECT id, \(byRow) FROM w").filter { $0.hasSuffix("|t") }
-      #expect(harness.rows("SELECT id, true FROM w WHERE \(text)") == due, "seed \(seed): \(text)")
+      let expected = harness.rows("SELECT id, \(byRow) FROM w").filter { $0.hasSuffix("|t") }
+      #expect(
+        harness.rows("SELECT id, true FROM w WHERE \(text)") == expected, "seed \(seed): \(text)")
     }
   }
 
   /// Compares columns whose bounds do or do not rule out overflow with arbitrary-precision
   /// arithmetic.
   @Test(arguments: [0, 1_000, 2_199_023_255_551, 2_199_023_255_552, 499_999_999_999_999_999])
-  func `sums and products of columns are those of their values`(largest: Int) throws {
+  func `column sums and products match arbitrary-precision results`(largest: Int) throws {
     let harness = try Harness()
     _ = harness.run(
       "CREATE TABLE n AS SELECT i % 3 AS g, \(largest)::numeric * (1 - i % 2 * (i % 3))"
@@ -130,18 +131,18 @@ import Testing
   }
 
   @Test(arguments: [["a", " ", "a", "b"], ["", "ab", "a", "b"]])
-  func `texts with as many bytes as rows are keys as all others`(texts: [String]) {
+  func `text keys that average one byte per row are looked up correctly`(texts: [String]) {
     for type in [TypeID.text, .bpchar] {
       var table = KeyTable(types: [type])
       let known = ["a", "b", "ab", "", "longer"]
       _ = table.insert([ColumnVector(known.map { .text($0) }, type: SQLType(type))], count: 5)
-      let due = texts.map { known.firstIndex(of: $0) ?? (type == .bpchar ? 3 : -1) }
+      let expected = texts.map { known.firstIndex(of: $0) ?? (type == .bpchar ? 3 : -1) }
       let wanted = ColumnVector(texts.map { .text($0) }, type: SQLType(type))
-      #expect(table.find([wanted], count: texts.count) == due)
+      #expect(table.find([wanted], count: texts.count) == expected)
     }
   }
 
-  @Test func `a value that COPY can't read is named with its line`() throws {
+  @Test func `a COPY error reports the line of the invalid value`() throws {
     let harness = try Harness()
     _ = harness.run("CREATE TABLE t (id int, day date)")
     let error = #expect(throws: EngineError.self) {
@@ -170,13 +171,13 @@ import Testing
     ("(FORMAT csv, NULL 'x')", "1,x\n2,\"x\"\n3,\n", ["1|-", "2|x", "3|"]),
   ]
 
-  @Test func `cells of COPY are read where they lie or written anew, and say the same`() throws {
+  @Test func `COPY fields parse correctly whether read in place or unescaped`() throws {
     let harness = try Harness()
     _ = harness.run("CREATE TABLE t (id int, t text)")
     for copy in Self.copies {
       _ = harness.run("TRUNCATE t")
-      let answer = harness.run("COPY t FROM STDIN \(copy.options);\n\(copy.data)")
-      #expect(answer.hasPrefix("COPY"), "\(copy): \(answer)")
+      let output = harness.run("COPY t FROM STDIN \(copy.options);\n\(copy.data)")
+      #expect(output.hasPrefix("COPY"), "\(copy): \(output)")
       let rows = harness.rows("SELECT * FROM t WHERE id IS NOT NULL ORDER BY id")
       #expect(rows == copy.rows, "\(copy)")
     }
@@ -195,7 +196,7 @@ import Testing
     "SELECT * FROM few, many WHERE few.k = many.k AND (few.v = 50 AND many.v < 40 OR many.v > 95)",
   ]
 
-  @Test func `the smaller side of a join says what of the larger is read, and no row is missed`()
+  @Test func `filtering a join's larger side by the smaller side's keys misses no row`()
     throws
   {
     let harness = try Harness()

@@ -32,7 +32,7 @@ import Testing
     let template = try CatalogDurabilityTests.harness()
     for line in Self.moreDefinitions + ["CREATE DATABASE copy"] { _ = template.run(line) }
     for harness in [copy, recovered] { _ = harness.run("probe: \\connect \"copy\"") }
-    for question in CatalogDurabilityTests.questions where !question.contains("key") {
+    for question in CatalogDurabilityTests.queries where !question.contains("key") {
       let expected = template.rows(question)
       #expect(copy.rows(question) == expected, "\(question)")
       #expect(recovered.rows(question) == expected, "\(question)")

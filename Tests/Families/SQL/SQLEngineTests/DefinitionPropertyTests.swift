@@ -113,7 +113,7 @@ import Testing
   }
 
   /// Returns the committed state, as seen by a separate session.
-  private static func picture(of harness: Harness) -> [String] {
+  private static func committedState(of harness: Harness) -> [String] {
     var lines = harness.rows(
       "SELECT relname, relkind, relnatts FROM pg_class WHERE relnamespace = 2200 ORDER BY 1, 2")
     lines += harness.rows(
@@ -136,12 +136,12 @@ import Testing
       let isCrash = operation == "crash" || operation == "reopen"
       // Close the sessions first, since their locks would block `committedState`.
       if isCrash { for name in ["A", "B", "C"] { harness.closeSession(name) } }
-      let before = isCrash ? picture(of: harness) : []
-      let answer = harness.run(operation)
-      if answer.contains("XX000") { return "\(operation): \(answer)" }
+      let before = isCrash ? committedState(of: harness) : []
+      let output = harness.run(operation)
+      if output.contains("XX000") { return "\(operation): \(output)" }
       if let broken = try harness.engine.checkInvariants() { return "\(operation): \(broken)" }
       guard isCrash else { continue }
-      let after = picture(of: harness)
+      let after = committedState(of: harness)
       if before != after {
         let lost = Set(before).symmetricDifference(after).sorted()
         return "\(operation): differs in \(lost.prefix(5))"
@@ -150,18 +150,18 @@ import Testing
     return nil
   }
 
-  @Test func `definitions keep what the engine keeps in order`() {
+  @Test func `random DDL preserves the engine's invariants`() {
     Fuzzing.run("definitions", seeds: 2) { random, count in
       let operations = (0..<80).map { _ in Self.operation(&random) }
-      guard Self.complaint(operations, &count) != nil else { return nil }
+      guard Self.violation(operations, &count) != nil else { return nil }
       var triedCount = 0
-      let shortest = shrinking(operations) { part in Self.complaint(part, &triedCount) != nil }
-      let reason = Self.complaint(shortest, &triedCount) ?? "not with the shortest list"
+      let shortest = shrinking(operations) { part in Self.violation(part, &triedCount) != nil }
+      let reason = Self.violation(shortest, &triedCount) ?? "not with the shortest list"
       return "\(reason)\n\(shortest.joined(separator: "\n"))"
     }
   }
 
-  private static func complaint(_ operations: [String], _ count: inout Int) -> String? {
+  private static func violation(_ operations: [String], _ count: inout Int) -> String? {
     do { return try check(operations, &count) } catch { return "threw \(error)" }
   }
 }

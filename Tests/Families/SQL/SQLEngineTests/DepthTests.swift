@@ -43,7 +43,7 @@ import Testing
   ]
 
   @Test(arguments: shapes.indices)
-  func `a statement is answered or refused at any depth`(index: Int) throws {
+  func `a statement of any depth succeeds or is rejected`(index: Int) throws {
     let harness = try Harness()
     var random = SeededRandom(seed: UInt64(index))
     let depths = [10, 100, 1000, 1000 + random.below(4000), 20_000]
@@ -78,7 +78,7 @@ import Testing
   }
 
   @Test(arguments: definitions.indices)
-  func `what could be defined can be read again`(index: Int) throws {
+  func `any accepted definition can be read back`(index: Int) throws {
     for depth in Effort.size(short: [90, 400, 3000], long: [10, 90, 400, 1000, 3000, 20_000]) {
       let harness = try Harness()
       for statement in Self.definitions[index](depth).components(separatedBy: "; ") {

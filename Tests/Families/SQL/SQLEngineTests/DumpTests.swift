@@ -38,7 +38,7 @@ import Testing
     return errors
   }
 
-  @Test func `a dump is loaded without an error, and all of it is there`() throws {
+  @Test func `a dump loads completely and without errors`() throws {
     let harness = try Harness()
     let session = harness.session("loader")
     #expect(Self.errors(try Self.dump(), session) == [])
@@ -60,7 +60,7 @@ import Testing
   }
 
   /// Creates one of each object that needs special syntax in a dump.
-  private static let things = """
+  private static let objects = """
     CREATE ROLE ada;
     CREATE TABLE "none" ();
     INSERT INTO "none" DEFAULT VALUES;
@@ -101,8 +101,8 @@ import Testing
     """
 
   private static func dump(of session: any Session) throws -> String {
-    let answer = try session.prompting?.listing("dump", pattern: nil, isLong: false)
-    guard case .rows(let source)? = answer else { return "" }
+    let listing = try session.promptSupport?.listing("dump", pattern: nil, isLong: false)
+    guard case .rows(let source)? = listing else { return "" }
     var lines: [String] = []
     while let batch = try source.nextBatch() {
       for row in 0..<batch.rowCount {
@@ -112,9 +112,9 @@ import Testing
     return lines.joined(separator: "\n") + "\n"
   }
 
-  @Test func `what a dump makes is dumped the same`() throws {
+  @Test func `restoring a dump and dumping again gives the same text`() throws {
     let origin = try Harness()
-    #expect(Self.errors(Array(Self.things.utf8), origin.session()) == [])
+    #expect(Self.errors(Array(Self.objects.utf8), origin.session()) == [])
     let text = try Self.dump(of: origin.session())
     for part in [
       "EXCLUDE USING gist (room WITH &&)", "CREATE CAST", "ALTER TYPE public.mood OWNER TO ada",

@@ -53,7 +53,7 @@ import Testing
     }
   }
 
-  private static func sumFault(_ contents: [String]) -> String? {
+  private static func sumViolation(_ contents: [String]) -> String? {
     ["800", "-", ""].contains(contents[1])
       ? nil : "the sum of the balances is \(contents[1])"
   }
@@ -67,36 +67,36 @@ import Testing
     }
   }
 
-  @Test func `the workload does what it should when nothing fails`() throws {
+  @Test func `the workload gives the expected results without faults`() throws {
     let states = try Self.loop.states()
-    for state in states { #expect(Self.sumFault(state) == nil) }
+    for state in states { #expect(Self.sumViolation(state) == nil) }
     #expect(states.last?[0].split(separator: ";").count == 8)
     #expect(Set(states.map { $0.joined() }).count > 15)
   }
 
-  @Test func `every disk operation fails once, and nothing acknowledged is lost`() throws {
+  @Test func `no acknowledged write is lost when any one disk operation fails`() throws {
     let report = try Self.loop.failEveryOperation(oneIn: 20)
-    #expect(report.complaint == nil)
+    #expect(report.failure == nil)
     #expect(report.trialCount > 0)
     print(
       "sql faults: \(report.trialCount) faults in \(report.operationCount) disk operations")
   }
 
-  @Test func `after a refused operation the engine goes on with what the disk holds`() throws {
-    let report = try Self.loop.goOnAfterEveryFault(oneIn: 50, Self.sumFault)
-    #expect(report.complaint == nil)
+  @Test func `after a failed disk operation the engine continues from the on-disk state`() throws {
+    let report = try Self.loop.continueAfterEveryFault(oneIn: 50, Self.sumViolation)
+    #expect(report.failure == nil)
     #expect(report.trialCount > 0)
   }
 
-  @Test func `every crash point recovers to what was acknowledged`() throws {
+  @Test func `recovery from every crash point restores the acknowledged writes`() throws {
     let report = try Self.loop.crashEverywhere(tearCount: 4, oneIn: 20)
-    #expect(report.complaint == nil)
+    #expect(report.failure == nil)
     print("sql crashes: \(report.trialCount) crash points recovered")
   }
 
   /// A two-phase commit workload. One prepared transaction runs DDL, one is rolled back, and one is
   /// still in doubt at the end.
-  static let preparing = [
+  static let twoPhaseWorkload = [
     "CREATE TABLE stock (id int PRIMARY KEY, n int)",
     "INSERT INTO stock SELECT n, 10 FROM generate_series(1, 4) AS n", "A: BEGIN",
     "A: UPDATE stock SET n = n - 1 WHERE id = 1", "A: CREATE TABLE made (x int PRIMARY KEY)",
@@ -111,7 +111,7 @@ import Testing
 
   /// Covers disk faults and crashes at any point between PREPARE and COMMIT PREPARED.
   @Test
-  func `what is prepared stays so until it is decided, and then all of it holds or nothing`()
+  func `a prepared transaction survives until it commits or rolls back atomically`()
     throws
   {
     let queries = [
@@ -121,7 +121,7 @@ import Testing
       "SELECT count(*) FROM pg_class WHERE relname = 'made'",
     ]
     let loop = FaultLoop(
-      Self.preparing, isRefusal: { $0.contains("58030") || $0.contains("device") }
+      Self.twoPhaseWorkload, isRefusal: { $0.contains("58030") || $0.contains("device") }
     ) { disk in
       let harness = try Harness(disk: disk)
       return FaultLoop.Trial(
@@ -134,14 +134,14 @@ import Testing
     #expect(Set(states.map { $0[1] }).count == 7)
     for report in [
       try loop.failEveryOperation(oneIn: 10), try loop.crashEverywhere(tearCount: 3, oneIn: 10),
-      try loop.goOnAfterEveryFault(oneIn: 10) { _ in nil },
+      try loop.continueAfterEveryFault(oneIn: 10) { _ in nil },
     ] {
-      #expect(report.complaint == nil)
+      #expect(report.failure == nil)
       #expect(report.trialCount > Effort.size(short: 1, long: 20))
     }
   }
 
-  @Test func `a flipped byte is refused by name or cut off, never believed`() throws {
+  @Test func `a flipped byte is reported as corruption or truncated away, never accepted`() throws {
     let loop = FaultLoop(Self.small, isRefusal: { $0.contains("58030") }) { disk in
       let harness = try Harness(disk: disk)
       return FaultLoop.Trial(
@@ -152,20 +152,20 @@ import Testing
     for line in Self.small { _ = harness.run(line) }
     try harness.engine.close()
     let report = try loop.flipEveryByte(of: try memory.image(), oneIn: 16)
-    #expect(report.complaint == nil)
-    #expect(report.refusedCount > 0)
+    #expect(report.failure == nil)
+    #expect(report.rejectedCount > 0)
   }
 
-  @Test func `a folder that lost a file, or the end of one, is refused`() throws {
+  @Test func `a data directory with a missing or truncated file is rejected`() throws {
     let memory = MemoryDisk()
     let harness = try Harness(disk: memory)
     for line in Self.small { _ = harness.run(line) }
     try harness.engine.close()
-    let complaint = try complaint(aboutLostEndsOf: memory.image()) { disk in
+    let violation = try undetectedTruncation(in: memory.image()) { disk in
       let harness = try Harness(disk: disk)
       return ["a", "b"].map { harness.rows("SELECT * FROM \($0)") }
     }
-    #expect(complaint == nil)
+    #expect(violation == nil)
   }
 
   /// A workload that produces a checkpoint and a log of a few hundred bytes each.
@@ -175,7 +175,7 @@ import Testing
     "INSERT INTO b DEFAULT VALUES", "DELETE FROM a WHERE x = 2",
   ]
 
-  @Test func `under group a crash loses a suffix of the commits, never a part`() throws {
+  @Test func `under group commit a crash loses only a suffix of whole commits`() throws {
     forAll(seeds: 15) { random in
       let memory = MemoryDisk()
       let harness = try Harness(disk: memory)

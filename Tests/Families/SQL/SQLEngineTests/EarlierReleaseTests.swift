@@ -19,7 +19,7 @@ import Testing
     _ = harness.run("reopen")
   }
 
-  @Test func `a privilege that somebody without grant option has given can be taken back`() throws {
+  @Test func `a privilege whose stored grantor lacks the grant option can be revoked`() throws {
     let harness = try Harness()
     for line in [
       "CREATE ROLE ann", "CREATE ROLE bob", "CREATE ROLE cat", "CREATE ROLE dan",
@@ -42,7 +42,7 @@ import Testing
     #expect(harness.rows("SELECT has_table_privilege('cat', 't', 'select')") == ["f"])
   }
 
-  @Test func `a policy knows which columns it names`() throws {
+  @Test func `a policy stored without column dependencies still protects its columns`() throws {
     let harness = try Harness()
     for line in [
       "CREATE TABLE t (owner text, body text)", "CREATE POLICY p ON t USING (owner = current_user)",

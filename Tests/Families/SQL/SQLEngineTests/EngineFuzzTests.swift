@@ -37,12 +37,12 @@ import Testing
 
   private static let scripts = SQLCorpus.scripts ?? [seeds]
 
-  @Test func `mutated statements leave the engine in order`() {
+  @Test func `mutated statements preserve the engine's invariants`() {
     Fuzzing.run("statements run", seeds: 2) { random, count in
       let script = Self.scripts[random.below(Self.scripts.count)]
       guard !script.isEmpty else { return nil }
       let harness = try Harness()
-      let watch = Watch(harness.interrupt)
+      let watch = Watchdog(harness.interrupt)
       defer { watch.stop() }
       let start = random.chance(1, in: 2) ? 0 : random.below(script.count)
       for statement in script[start...].prefix(60) {
@@ -90,26 +90,26 @@ import Testing
   ) -> String {
     var words = Self.words(of: statement)
     for _ in 0..<[1, 1, 1, 2, 3][random.below(5)] where !words.isEmpty {
-      let place = random.below(words.count)
+      let index = random.below(words.count)
       switch random.below(7) {
-      case 0: words.remove(at: place)
-      case 1: words.insert(words[random.below(words.count)], at: place)
+      case 0: words.remove(at: index)
+      case 1: words.insert(words[random.below(words.count)], at: index)
       case 2:
         let other = Self.words(of: script[random.below(script.count)])
-        if !other.isEmpty { words[place] = other[random.below(other.count)] }
+        if !other.isEmpty { words[index] = other[random.below(other.count)] }
       case 3:
         let constants = words.indices.filter {
           words[$0].first?.isNumber == true || words[$0].first == "'"
         }
-        let chosen = constants.isEmpty ? place : constants[random.below(constants.count)]
+        let chosen = constants.isEmpty ? index : constants[random.below(constants.count)]
         words[chosen] = values[random.below(values.count)]
-      case 4: words.swapAt(place, random.below(words.count))
+      case 4: words.swapAt(index, random.below(words.count))
       case 5:
         let other = Self.words(of: script[random.below(script.count)])
         guard !other.isEmpty else { continue }
         let start = random.below(other.count)
-        words.insert(contentsOf: other[start...].prefix(1 + random.below(7)), at: place)
-      default: words.removeSubrange(place..<min(words.count, place + 1 + random.below(5)))
+        words.insert(contentsOf: other[start...].prefix(1 + random.below(7)), at: index)
+      default: words.removeSubrange(index..<min(words.count, index + 1 + random.below(5)))
       }
     }
     return words.joined(separator: " ")
@@ -124,7 +124,7 @@ import Testing
 
 /// Interrupts a long-running statement, and terminates the process if the statement ignores the
 /// interrupt.
-private final class Watch: Sendable {
+private final class Watchdog: Sendable {
   private struct State {
     var text = ""
     var start = Date()

@@ -9,7 +9,7 @@ import Testing
   private static let block =
     "INSERT INTO big SELECT n, repeat('x', 1000) FROM generate_series(1, 20) AS n"
 
-  @Test func `a full disk takes back the statement that it refused, and no more`() throws {
+  @Test func `a full disk rolls back only the statement that failed`() throws {
     let disk = LimitedDisk(sizeBytesMax: 400_000)
     let harness = try Harness(disk: disk)
     for line in [

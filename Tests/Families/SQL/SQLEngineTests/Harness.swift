@@ -52,23 +52,23 @@ final class Harness {
 
   /// Runs one line and returns its terminal output, followed by the results of completed waits. `B:
   /// SELECT 1` runs in session B, and `advance 500` advances the clock by 500 ms. `crash`,
-  /// `reopen`, `checkpoint`, `settle`, `recovery`, `why [SESSION]` and `view TOPIC …` act on the
+  /// `reopen`, `checkpoint`, `flushBuffers`, `recovery`, `why [SESSION]` and `view TOPIC …` act on the
   /// engine.
   func run(_ line: String) -> String {
     do throws(EngineError) {
-      return try answer(to: line)
+      return try output(for: line)
     } catch {
       return "\(error.code): \(error.message)"
     }
   }
 
-  private func answer(to line: String) throws(EngineError) -> String {
+  private func output(for line: String) throws(EngineError) -> String {
     let words = line.split(separator: " ").map(String.init)
     switch words.first {
     case "advance":
       clock.advance(byMilliseconds: words.last.flatMap { Int64($0) } ?? 0)
       try engine.advance()
-      return news().joined(separator: "\n")
+      return takeEvents().joined(separator: "\n")
     case "crash":
       do throws(DiskError) { try disk.crash() } catch { throw .device(error) }
       try reopen()
@@ -79,15 +79,15 @@ final class Harness {
       return ""
     case "checkpoint": return rendered(try engine.perform(.checkpoint))
     case "settle":
-      try engine.settle()
+      try engine.flushBuffers()
       return ""
     case "recovery": return rendered(engine.recovery.figure())
     case "why":
       let name = words.count > 1 ? words[1] : "main"
       return session(name).why().map { rendered($0.figure()) } ?? "nothing has been run"
     case "view":
-      let snapshot = try engine.snapshot(of: words[1], arguments: Array(words.dropFirst(2)))
-      return rendered(snapshot.figure())
+      let viewModel = try engine.viewModel(of: words[1], arguments: Array(words.dropFirst(2)))
+      return rendered(viewModel.figure())
     default: return try statement(line)
     }
   }
@@ -106,7 +106,7 @@ final class Harness {
     } catch {
       lines.append(rendered(error))
     }
-    return (lines + news()).joined(separator: "\n")
+    return (lines + takeEvents()).joined(separator: "\n")
   }
 
   /// Returns the statement's rows, one line each, or its error.
@@ -130,7 +130,7 @@ final class Harness {
   }
 
   /// Returns the results of completed waits, labeled by session.
-  private func news() -> [String] {
+  private func takeEvents() -> [String] {
     engine.events.take().compactMap { event in
       guard case .finished(let wait) = event else { return nil }
       return switch wait.result {

@@ -23,7 +23,7 @@ import Testing
     ])
   }
 
-  @Test func `ranges find the same rows in every direction of the keys`() {
+  @Test func `range scans find the same rows for every key sort direction`() {
     forAll(seeds: 3) { random in
       let harness = try Harness()
       let shared = Self.directions[random.below(4)]
@@ -54,7 +54,7 @@ import Testing
     }
   }
 
-  @Test func `a page or a lookup reads only its own rows`() throws {
+  @Test func `pagination and point lookups read only the rows they return`() throws {
     let harness = try Harness()
     for statement in [
       "CREATE TABLE t (id int PRIMARY KEY, a int, b text, c int)",
@@ -83,7 +83,7 @@ import Testing
     }
   }
 
-  @Test func `a page of a partitioned table merges the partitions' indexes`() throws {
+  @Test func `paginating a partitioned table merges the partitions' indexes`() throws {
     let harness = try Harness()
     for statement in [
       "CREATE TABLE plain AS SELECT n id, nullif(n * 7 % 50, 0)::text a FROM generate_series(1, 3000) n",

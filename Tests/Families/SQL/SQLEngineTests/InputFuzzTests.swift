@@ -22,14 +22,14 @@ import Testing
   private func mutated(_ text: String, _ random: inout SeededRandom) -> [UInt8] {
     var bytes = Array(text.utf8)
     for _ in 0..<(1 + random.below(4)) {
-      let place = random.below(bytes.count + 1)
+      let index = random.below(bytes.count + 1)
       switch random.below(5) {
-      case 0 where place < bytes.count: bytes.remove(at: place)
-      case 1 where place < bytes.count:
-        bytes.insert(contentsOf: bytes[place...].prefix(1 + random.below(6)), at: place)
-      case 2: bytes.insert(contentsOf: Array("99999999999".utf8), at: place)
+      case 0 where index < bytes.count: bytes.remove(at: index)
+      case 1 where index < bytes.count:
+        bytes.insert(contentsOf: bytes[index...].prefix(1 + random.below(6)), at: index)
+      case 2: bytes.insert(contentsOf: Array("99999999999".utf8), at: index)
       default:
-        bytes.insert(Self.alphabet[random.below(Self.alphabet.count)], at: place)
+        bytes.insert(Self.alphabet[random.below(Self.alphabet.count)], at: index)
       }
     }
     return bytes
@@ -37,7 +37,7 @@ import Testing
 
   private static let types = BuiltinTypes.byID.keys.sorted()
 
-  @Test func `what a type reads it prints so that it reads the same`() {
+  @Test func `the output of every type parses back to the same value`() {
     forAll(seeds: 4000) { random in
       var context = EvaluationContext()
       let type = SQLType(Self.types[random.below(Self.types.count)])
@@ -58,7 +58,7 @@ import Testing
     }
   }
 
-  @Test func `any cast of any value ends`() {
+  @Test func `casting any value to any type terminates`() {
     forAll(seeds: 2000) { random in
       var context = EvaluationContext()
       let source = SQLType(Self.types[random.below(Self.types.count)])
@@ -82,8 +82,8 @@ import Testing
     return Array(parts.joined().utf8)
   }
 
-  @Test func `any template writes any value, and reads any text, or is refused`() {
-    let moments: [Int64] = [
+  @Test func `formatting and parsing with any template succeeds or raises an error`() {
+    let timestamps: [Int64] = [
       0, DateTimeRange.timestampMin, DateTimeRange.timestampEnd - 1, 700_000_000_000_001,
     ]
     let intervals = [
@@ -93,7 +93,7 @@ import Testing
     let numbers: [Double] = [0, -1.5, 123_456.789, 1e300, -.infinity, .nan, .leastNonzeroMagnitude]
     forAll(seeds: 2000) { random in
       let text = template(&random)
-      let fields = DateTimeFormat.Fields(local: moments[random.below(moments.count)])
+      let fields = DateTimeFormat.Fields(local: timestamps[random.below(timestamps.count)])
       _ = try? DateTimeFormat.format(fields, text)
       let span = intervals[random.below(intervals.count)]
       _ = try? DateTimeFormat.format(DateTimeFormat.Fields(span), text)
@@ -115,7 +115,7 @@ import Testing
     "\"x\"", "$v", " is unknown", " starts with \"a\"",
   ]
 
-  @Test func `a jsonpath prints what reads the same, and ends on any value`() {
+  @Test func `a jsonpath round-trips through text, and its evaluation terminates`() {
     let root = Array("{\"a\":[1,{\"b\":\"2020-01-01\"},[2,3]],\"b\":{\"a\":null}}".utf8)
     forAll(seeds: 2000) { random in
       var context = EvaluationContext()

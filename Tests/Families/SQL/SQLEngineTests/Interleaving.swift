@@ -46,7 +46,7 @@ final class Interleaving {
     var name: String
     var steps: [Step]
     var next = 0
-    var answers: [String] = []
+    var results: [String] = []
     var isBlocked = false
     var outcome: String?
   }
@@ -103,8 +103,8 @@ final class Interleaving {
         : actors[index].next > actors[index].steps.count
           ? "COMMIT" : actors[index].steps[actors[index].next - 1].sql
       do throws(EngineError) {
-        if let answer = try execute(actors[index].name, sql) {
-          note(answer, of: index)
+        if let result = try execute(actors[index].name, sql) {
+          record(result, of: index)
         } else {
           actors[index].isBlocked = true
         }
@@ -115,18 +115,18 @@ final class Interleaving {
         guard let index = actors.firstIndex(where: { $0.name == wait.session }) else { continue }
         actors[index].isBlocked = false
         switch wait.result {
-        case .success(let outcome): note(try text(of: outcome) ?? "?", of: index)
+        case .success(let outcome): record(try text(of: outcome) ?? "?", of: index)
         case .failure(let error): end(index, error)
         }
       }
     }
   }
 
-  private func note(_ answer: String, of index: Int) {
+  private func record(_ result: String, of index: Int) {
     if actors[index].next > actors[index].steps.count {
-      actors[index].outcome = answer
+      actors[index].outcome = result
     } else if actors[index].next > 0 {
-      actors[index].answers.append(answer)
+      actors[index].results.append(result)
     }
     actors[index].next += 1
   }

@@ -28,8 +28,8 @@ import Testing
       if left.isEmpty { return table == end }
       return left.indices.contains { index in
         var after = table
-        for (step, answer) in zip(left[index].steps, left[index].answers)
-        where step.apply(to: &after) != answer {
+        for (step, result) in zip(left[index].steps, left[index].results)
+        where step.apply(to: &after) != result {
           return false
         }
         var rest = left
@@ -40,7 +40,7 @@ import Testing
     return search(actors, Self.start)
   }
 
-  @Test func `serializable transactions answer as if they ran one after the other`() throws {
+  @Test func `serializable transactions are equivalent to a serial order`() throws {
     for seed in Effort.seeds(40) {
       var random = SeededRandom(seed: seed)
       let run = try Interleaving("SERIALIZABLE", transactions(2 + random.below(3), &random))
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(arguments: ["REPEATABLE READ", "READ COMMITTED", "SERIALIZABLE"])
-  func `no increment is lost, and nobody waits for ever`(level: String) throws {
+  func `no increment is lost, and no transaction waits forever`(level: String) throws {
     for seed in Effort.seeds(15) {
       var random = SeededRandom(seed: seed)
       let count = 2 + random.below(4)
@@ -64,22 +64,22 @@ import Testing
       }
       let run = try Interleaving(level, steps)
       let isOver = try run.run(&random)
-      var due = Self.start
-      for actor in run.committed { for step in actor.steps { _ = step.apply(to: &due) } }
+      var expected = Self.start
+      for actor in run.committed { for step in actor.steps { _ = step.apply(to: &expected) } }
       let table = try run.table()
-      #expect(isOver && table == due, "\(level), seed \(seed): \(run.actors)")
-      if !isOver || table != due { return }
+      #expect(isOver && table == expected, "\(level), seed \(seed): \(run.actors)")
+      if !isOver || table != expected { return }
     }
   }
 
   @Test(arguments: ["REPEATABLE READ", "SERIALIZABLE"])
-  func `a transaction with one view reads the same twice`(level: String) throws {
+  func `a transaction with a single snapshot has repeatable reads`(level: String) throws {
     for seed in Effort.seeds(15) {
       var random = SeededRandom(seed: seed)
       let writers = transactions(3, &random)
       let run = try Interleaving(level, [[.sum, .sum, .sum]] + writers)
       let isOver = try run.run(&random)
-      let sums = Set(run.actors[0].answers)
+      let sums = Set(run.actors[0].results)
       #expect(isOver && sums.count <= 1, "\(level), seed \(seed): \(run.actors)")
     }
   }

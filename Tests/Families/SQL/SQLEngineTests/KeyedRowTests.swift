@@ -20,12 +20,12 @@ import Testing
     { _ in "BEGIN" }, { _ in "COMMIT" }, { _ in "COMMIT" }, { _ in "ROLLBACK" },
   ]
 
-  private static let upheavals = [
+  private static let disruptions = [
     "ALTER TABLE t ADD COLUMN late int", "ALTER TABLE t DROP COLUMN late", "VACUUM t", "crash",
     "ALTER TABLE t DROP COLUMN spare",
   ]
 
-  @Test func `the shorter way answers as the plan does, also after a wait`() throws {
+  @Test func `the fast path gives the same results as the plan, even after a lock wait`() throws {
     let counts = try Effort.seeds(1, from: 1).map(compareRuns)
     #expect(counts.map(\.waits).reduce(0, +) > counts.count * Effort.size(short: 5, long: 20))
     #expect(counts.map(\.keyed).reduce(0, +) > counts.count * Effort.size(short: 0, long: 5))
@@ -38,17 +38,17 @@ import Testing
     let names = ["main", "B", "C"]
     var (waitCount, unmeasuredCount) = (0, 0)
     func compare(_ line: String) {
-      for name in names { (planned.session(name) as? SQLSession)?.plans.isOff = true }
+      for name in names { (planned.session(name) as? SQLSession)?.plans.isDisabled = true }
       for name in names { _ = keyed.session(name) }
-      let answer = keyed.run(line)
-      if answer.contains("(blocked)") { waitCount += 1 }
+      let output = keyed.run(line)
+      if output.contains("(blocked)") { waitCount += 1 }
       // Only plan execution has a meter, so a run without one took the fast path.
       if let last = (keyed.session() as? SQLSession)?.recorder.lastPlan, last.meter == nil,
-        line.hasPrefix("UPDATE"), answer == "UPDATE 1"
+        line.hasPrefix("UPDATE"), output == "UPDATE 1"
       {
         unmeasuredCount += 1
       }
-      #expect(answer == planned.run(line), "seed \(seed): \(line)")
+      #expect(output == planned.run(line), "seed \(seed): \(line)")
     }
     compare("CREATE SEQUENCE s")
     compare(
@@ -60,7 +60,7 @@ import Testing
       compare(prefix + Self.statements[random.below(Self.statements.count)](&random))
       guard step % 200 == 0 else { continue }
       for prefix in ["", "B: ", "C: "] { compare(prefix + "COMMIT") }
-      compare(Self.upheavals[(step / 200 - 1) % Self.upheavals.count])
+      compare(Self.disruptions[(step / 200 - 1) % Self.disruptions.count])
       compare("SELECT * FROM t ORDER BY id")
     }
     return (waitCount, unmeasuredCount)

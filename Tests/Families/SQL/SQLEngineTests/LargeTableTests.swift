@@ -41,7 +41,7 @@ import Testing
     return harness
   }
 
-  @Test func `a scan that is told a join's keys misses no row`() throws {
+  @Test func `a scan filtered by pushed-down join keys misses no row`() throws {
     let harness = try filled()
     for (query, isSieved) in Self.joins {
       let found = harness.rows(query).sorted()
@@ -53,14 +53,14 @@ import Testing
     }
   }
 
-  @Test func `what is read ahead fails only if it is asked for`() throws {
+  @Test func `an error in prefetched rows is raised only if those rows are needed`() throws {
     let harness = try filled()
     let query = "SELECT id FROM many WHERE 1000 / (id - 42000) < 5000 AND id % 1000 = 1"
     #expect(harness.rows("\(query) LIMIT 41").last == "40001")
     #expect(harness.run(query).hasPrefix("22012"))
   }
 
-  @Test func `work of a query in a condition is not its node's`() throws {
+  @Test func `a subquery's removed rows are not counted in the parent node`() throws {
     let harness = try filled()
     let plan = harness.rows(
       "EXPLAIN ANALYZE SELECT * FROM middle WHERE j > (SELECT min(j) FROM many WHERE j > 9)")
@@ -70,7 +70,7 @@ import Testing
   /// Covers integer keys that become dense and then sparse, and long keys that an integer column
   /// identifies until an exception appears.
   @Test(arguments: Effort.seeds(6))
-  func `keys keep their numbers from one form to the next`(seed: UInt64) {
+  func `keys keep their numbers when the key table changes representation`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let types: [TypeID] = seed % 2 == 0 ? [.int8] : [.text, .int8, .text]
     var (table, model) = (KeyTable(types: types), [String: Int]())
@@ -89,15 +89,15 @@ import Testing
       let keys = numbers.indices.map {
         "\(numbers[$0].map(String.init) ?? "null") \(types.count > 1 ? texts[$0] : "")"
       }
-      let due = keys.indices.map { numbers[$0] == nil ? -1 : model[keys[$0]] ?? -1 }
-      #expect(table.find(columns, count: keys.count) == due, "seed \(seed), batch \(batch)")
+      let expected = keys.indices.map { numbers[$0] == nil ? -1 : model[keys[$0]] ?? -1 }
+      #expect(table.find(columns, count: keys.count) == expected, "seed \(seed), batch \(batch)")
       for key in keys where model[key] == nil { model[key] = model.count }
       #expect(table.insert(columns, count: keys.count) == keys.map { model[$0] ?? -1 })
     }
     #expect(table.columns.allSatisfy { $0.count == model.count })
   }
 
-  @Test func `texts are picked in runs, and versions page by page`() {
+  @Test func `gathering text by runs and row versions by page returns the right values`() {
     var random = SeededRandom(seed: 1)
     let texts = ColumnVector(
       (0..<300).map { .text(String(repeating: "x", count: $0 % 19) + "\($0)") }, type: .text)
@@ -116,7 +116,7 @@ import Testing
     #expect(reader.columns(at: [0], of: versions)[0].integers == versions.map { -Int64($0) })
   }
 
-  @Test func `rows are logged from columns as they are from values`() {
+  @Test func `rows are encoded identically from columns and from values`() {
     let rows: [[SQLValue]] = (0..<40).map { (row: Int) in
       [
         .int(row % 2 == 0 ? Int64.min + Int64(row) : Int64(row)),
@@ -132,7 +132,7 @@ import Testing
     #expect(byColumns == byValues)
   }
 
-  @Test func `keys in any order are written together, and one that comes twice is found`() throws {
+  @Test func `a bulk insert of unordered keys detects duplicates`() throws {
     let harness = try Harness()
     _ = harness.run("CREATE TABLE t (id int PRIMARY KEY)")
     let insert = "INSERT INTO t SELECT i * 37 % 1009"
@@ -142,7 +142,7 @@ import Testing
     #expect(try harness.engine.checkInvariants() == nil)
   }
 
-  @Test func `every table of the system is found by its name and its number`() {
+  @Test func `every system table can be found by name and by OID`() {
     let catalog = Catalog()
     for table in SystemTables.all {
       #expect(catalog.find(.relation, table.name, in: table.schema)?.id == table.id)

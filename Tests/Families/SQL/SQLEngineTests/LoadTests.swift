@@ -7,7 +7,7 @@ import Testing
 
 /// Engine behavior under load: many rows, statements and concurrent writers.
 @Suite struct LoadTests {
-  @Test func `entries are sorted alike by counting and by comparing`() {
+  @Test func `counting sort and comparison sort order index entries identically`() {
     forAll(seeds: 400) { random in
       let length = 1 + random.below(28)
       let spreads = (0..<length).map { _ in random.chance(1, in: 4) ? 1 + random.below(256) : 1 }
@@ -32,7 +32,7 @@ import Testing
     #expect(harness.rows("SELECT id FROM t ORDER BY id") == ["1", "2", "3"])
   }
 
-  @Test func `a table that always has a writer is vacuumed all the same`() throws {
+  @Test func `a table that always has an active writer is still vacuumed`() throws {
     let harness = try Harness()
     for line in [
       "CREATE TABLE t (id int PRIMARY KEY, n int)", "INSERT INTO t VALUES (1, 0), (2, 0)",
@@ -49,7 +49,7 @@ import Testing
     #expect(harness.rows("SELECT n FROM t ORDER BY id") == ["400", "400"])
   }
 
-  @Test func `a checkpoint is due for loaded rows when they are gone`() throws {
+  @Test func `bulk-loaded rows trigger a checkpoint only after they are removed`() throws {
     let harness = try Harness()
     var hasCheckpoint: Bool { harness.engine.database.log.log?.checkpointSizeBytes != 0 }
     _ = harness.run("CREATE TABLE t (a text)")
@@ -60,7 +60,7 @@ import Testing
     #expect(hasCheckpoint)
   }
 
-  @Test func `a dear statement is planned for its own literals`() throws {
+  @Test func `an expensive statement gets a custom plan for its literals`() throws {
     let harness = try Harness()
     _ = harness.run("CREATE TABLE t AS SELECT n FROM generate_series(1, 1000) AS n")
     var hitCount: Int? { (harness.session("probe") as? SQLSession)?.plans.hitCount }
@@ -70,13 +70,13 @@ import Testing
     #expect(hitCount == 2)
   }
 
-  @Test func `a pause ends a relentless pace, and a clock that stands makes none`() {
+  @Test func `a pause resets a sustained statement rate, and a stopped clock never sets one`() {
     var pace = StatementPace()
-    for _ in 0..<5_000 { pace.note(atMicroseconds: 1) }
-    #expect(!pace.isRelentless)
-    for step in 1...Int64(5_000) { pace.note(atMicroseconds: step * 50) }
-    #expect(pace.isRelentless)
-    pace.note(atMicroseconds: 1_000_000)
-    #expect(!pace.isRelentless)
+    for _ in 0..<5_000 { pace.record(atMicroseconds: 1) }
+    #expect(!pace.isTightLoop)
+    for step in 1...Int64(5_000) { pace.record(atMicroseconds: step * 50) }
+    #expect(pace.isTightLoop)
+    pace.record(atMicroseconds: 1_000_000)
+    #expect(!pace.isTightLoop)
   }
 }

@@ -95,7 +95,7 @@ import Testing
     }
   }
 
-  @Test func `every value reads as what was written`() {
+  @Test func `every value round-trips`() {
     forAll(seeds: 3000) { random in
       let value = Self.value(&random)
       let bytes = Self.encoded(value)
@@ -104,7 +104,7 @@ import Testing
     }
   }
 
-  @Test func `rows in columns are written as their values are`() {
+  @Test func `rows are encoded identically from columns and from values`() {
     forAll(seeds: 300) { random in
       let makers: [(inout SeededRandom) -> SQLValue] = [
         { .int(Int64(bitPattern: $0.next()) >> $0.below(64)) },
@@ -112,7 +112,8 @@ import Testing
         { .text(Array(repeating: 97, count: $0.below(200))) }, { Self.value(&$0) },
       ]
       let rows = (0..<8).map { _ in makers.map { random.chance(1, in: 9) ? .null : $0(&random) } }
-      let columns = makers.indices.map { place in ColumnVector(rows.map { $0[place] }, type: .text)
+      let columns = makers.indices.map { column in
+        ColumnVector(rows.map { $0[column] }, type: .text)
       }
       var bytes: [UInt8] = []
       ValueCodec.append(rows: 1..<8, of: columns, to: &bytes)
@@ -120,7 +121,7 @@ import Testing
     }
   }
 
-  @Test func `bytes that were cut or changed never crash the reader`() {
+  @Test func `truncated or corrupted bytes never crash the reader`() {
     forAll(seeds: 5000) { random in
       var bytes = Self.encoded(Self.value(&random))
       if random.chance(1, in: 4) { bytes = (0..<20).map { _ in UInt8(random.below(256)) } }
@@ -133,7 +134,7 @@ import Testing
     }
   }
 
-  @Test func `records that were changed never crash recovery`() throws {
+  @Test func `corrupted records never crash recovery`() throws {
     let records = try Self.records()
     #expect(records.count > 20)
     for record in records { #expect(throws: Never.self) { try LogRecord(record) } }
@@ -148,7 +149,7 @@ import Testing
     }
   }
 
-  @Test func `objects that were changed never crash the reader`() throws {
+  @Test func `corrupted catalog objects never crash the reader`() throws {
     let harness = try CatalogDurabilityTests.harness()
     let objects = CatalogDurabilityTests.objects(harness).map(ObjectCodec.encoded)
     let session = SQLSession(name: "fuzz", number: 9, engine: harness.engine)
@@ -172,7 +173,7 @@ import Testing
       "CLUSTER followed USING followed_pkey", "TRUNCATE followed",
       "SELECT pg_logical_slot_get_changes('s', NULL, NULL)", "SELECT pg_drop_replication_slot('s')",
     ]
-    let lines = DurabilityTests.workload + following + DurabilityTests.preparing
+    let lines = DurabilityTests.workload + following + DurabilityTests.twoPhaseWorkload
     for line in lines where line != "checkpoint" { _ = harness.run(line) }
     try harness.engine.close()
     var records: [[UInt8]] = []

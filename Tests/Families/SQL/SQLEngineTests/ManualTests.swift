@@ -6,19 +6,19 @@ import Testing
 @Suite struct ManualTests {
   private let pages = SQLManual.pages
 
-  @Test func `every example answers as the page says`() throws {
+  @Test func `every example produces its documented output`() throws {
     let harness = try Harness()
     for page in pages {
       try harness.reset()
       for line in SQLManual.setup { _ = harness.run(line) }
       for example in page.examples {
-        let answer = harness.run(example.statement)
-        #expect(answer == example.answer, "\(page.name): \(example.statement)")
+        let output = harness.run(example.statement)
+        #expect(output == example.output, "\(page.name): \(example.statement)")
       }
     }
   }
 
-  @Test func `every page has an example, ends in a full stop and has a name of its own`() {
+  @Test func `every page has an example, a final period and a unique name`() {
     #expect(Set(pages.map(\.name)).count == pages.count)
     for page in pages {
       #expect(
@@ -27,7 +27,7 @@ import Testing
     }
   }
 
-  @Test func `names behind a view's topic are completed`() throws {
+  @Test func `names are completed after a view's topic`() throws {
     let harness = try Harness()
     for line in SQLManual.setup { _ = harness.run(line) }
     let rows: [(String, [String], [String])] = [

@@ -28,18 +28,18 @@ import Testing
   private func mutated(_ random: inout SeededRandom) -> String {
     var words = Self.bodies[random.below(Self.bodies.count)].split(separator: " ").map(String.init)
     for _ in 0..<(1 + random.below(5)) {
-      let place = random.below(words.count)
+      let index = random.below(words.count)
       switch random.below(4) {
-      case 0 where words.count > 1: words.remove(at: place)
-      case 1: words.insert(words[random.below(words.count)], at: place)
-      case 2: words.insert(Self.words[random.below(Self.words.count)], at: place)
-      default: words[place] = Self.words[random.below(Self.words.count)]
+      case 0 where words.count > 1: words.remove(at: index)
+      case 1: words.insert(words[random.below(words.count)], at: index)
+      case 2: words.insert(Self.words[random.below(Self.words.count)], at: index)
+      default: words[index] = Self.words[random.below(Self.words.count)]
       }
     }
     return words.joined(separator: " ")
   }
 
-  @Test func `any body is read or refused`() {
+  @Test func `any function body is parsed or rejected`() {
     forAll(seeds: 1000) { random in
       let body = mutated(&random)
       do throws(EngineError) { _ = try PLpgSQLParser.parse(body) } catch {
@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  @Test func `a body that is read nests no deeper than it may`() {
+  @Test func `an accepted function body stays within the nesting limit`() {
     let deep = String(repeating: "BEGIN ", count: 5_000) + String(repeating: "END; ", count: 5_000)
     #expect(throws: EngineError.self) { try PLpgSQLParser.parse(deep) }
     let loops = "BEGIN " + String(repeating: "LOOP ", count: 5_000)

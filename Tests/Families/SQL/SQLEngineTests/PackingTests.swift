@@ -55,7 +55,7 @@ import Testing
     #expect(packedCount > 90)
   }
 
-  @Test func `filters find the same rows in codes as in values`() {
+  @Test func `filters match the same rows on encoded columns as on plain values`() {
     var comparedCount = 0
     forAll(seeds: 150) { random in
       let plain = Self.column(&random, count: 24)
@@ -70,12 +70,12 @@ import Testing
         let type: TypeID = scale == nil ? .int8 : .numeric
         let loops = ComparisonLoops(test: test, operandType: type, constantType: type)
         let value = scale.map { SQLValue.numeric(.small(bound, scale: $0)) } ?? .int(bound)
-        let expected = loops.rows(in: plain, among: plain.rowsWithValues(among: rows), value)
+        let expected = loops.rows(in: plain, among: plain.nonNullRows(among: rows), value)
         guard expected != nil, loops.rows(in: packed, among: rows, value) == expected else {
           return "\(plain) \(test) \(bound)"
         }
       }
-      guard case .ints(let values) = plain.storage, let bits = IntegerBits([own]) else {
+      guard case .ints(let values) = plain.storage, let bits = IntegerBitmap([own]) else {
         return nil
       }
       return bits.rows(in: packed, among: rows) == bits.rows(in: values, among: rows)
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [256, 257])
-  func `a dictionary has at most 256 texts`(count: Int) {
+  func `a dictionary has at most 256 strings`(count: Int) {
     let plain = ColumnVector((0..<600).map { .text("\($0 % count)") }, type: .text)
     let unpacked = PackedColumn(plain).map { Self.bytes($0.unpacked) }
     #expect(unpacked == (count == 256 ? Self.bytes(plain) : nil))
@@ -125,7 +125,7 @@ import Testing
     tree.collectAll(beginningWith: KeyEncoding.encode([key[0]], tree.order), into: &found[0])
     _ = tree.collect(from: entry, to: .above([]), limit: 3, into: &found[1])
     _ = tree.collectDescending(below: entry, downTo: .below([]), limit: 3, into: &found[2])
-    found[3] = tree.isBelow(entry) ? [] : [0]
+    found[3] = tree.isEntirelyBelow(entry) ? [] : [0]
     return found + [tree.versions(of: entry), tree.versions(equalTo: [key[0]])]
   }
 

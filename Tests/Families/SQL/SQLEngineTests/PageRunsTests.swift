@@ -48,7 +48,7 @@ import Testing
     return harness
   }
 
-  @Test func `neither rows nor counts tell of a second core`() throws {
+  @Test func `a second core changes neither the rows nor the work counts`() throws {
     let core = EagerCore()
     let harness = try filled(core)
     var work: WorkCounts? { harness.engine.sessions.compactMap(\.recorder.lastPlan).last?.work }
@@ -66,7 +66,7 @@ import Testing
     }
   }
 
-  @Test func `runs that were read ahead keep the statement's own view`() throws {
+  @Test func `prefetched runs use the statement's snapshot`() throws {
     let narrow = [
       "CREATE TABLE many AS SELECT i AS id, i % 37 AS j FROM generate_series(1, 84000) i",
       "DELETE FROM many WHERE id % 4099 = 0 OR id BETWEEN 70000 AND 72500",

@@ -78,7 +78,9 @@ import Testing
   }
 
   @Test(arguments: [RowCheck.Property.sorted, .unique])
-  func `a debug build detects a false claim`(property: RowCheck.Property) throws {
+  func `a debug build detects rows that are wrongly assumed sorted or unique`(
+    property: RowCheck.Property
+  ) throws {
     let harness = try Harness()
     let session = try #require(harness.session() as? SQLSession)
     let planner = session.plainPlanner()

@@ -20,12 +20,12 @@ import Testing
     ["seqscan", "sort"],
   ]
 
-  @Test func switchesChangeNoAnswer() {
+  @Test func plannerSettingsDoNotChangeResults() {
     forAll(seeds: 1) { random in
       let harness = try Harness(seed: 7)
       Self.fill(harness, &random)
       for _ in 0..<Effort.size(short: 12, long: 25) {
-        var maker = QueryMaker(random: random)
+        var maker = RandomQueryBuilder(random: random)
         let query = maker.query()
         _ = random.next()
         let expected = Self.rows(harness, query)
@@ -43,8 +43,8 @@ import Testing
   }
 
   private static func rows(_ harness: Harness, _ query: String) -> [String] {
-    let answer = harness.run(query)
-    let lines = answer.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+    let output = harness.run(query)
+    let lines = output.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     return query.contains("ORDER BY") ? lines : lines.sorted()
   }
 
@@ -79,7 +79,7 @@ import Testing
 }
 
 /// Generates queries over the tables of ``PlannerSwitchTests``.
-private struct QueryMaker {
+private struct RandomQueryBuilder {
   var random: SeededRandom
 
   private mutating func pick(_ items: [String]) -> String { items[random.below(items.count)] }

@@ -35,8 +35,8 @@ import Testing
   ]
 
   @Test(arguments: seeds)
-  func indexesChangeNoAnswer(seed: UInt64) throws {
-    var answers: [[String]] = []
+  func indexesDoNotChangeResults(seed: UInt64) throws {
+    var results: [[String]] = []
     for indexed in [false, true] {
       var random = SeededRandom(seed: seed)
       let harness = try Harness(seed: seed)
@@ -45,26 +45,26 @@ import Testing
         _ = harness.run("CREATE INDEX ON a (k)")
         _ = harness.run("CREATE INDEX ON b (k)")
       }
-      answers.append(Self.queries.map { harness.run($0) })
+      results.append(Self.queries.map { harness.run($0) })
     }
     for (number, query) in Self.queries.enumerated() {
-      #expect(answers[0][number] == answers[1][number], "seed \(seed): \(query)")
+      #expect(results[0][number] == results[1][number], "seed \(seed): \(query)")
     }
   }
 
   @Test(arguments: ["-", "- ", "- - -", "+", "- -"])
-  func `a plan made for zero keeps the sign of later numbers`(sign: String) throws {
+  func `a plan cached for a zero literal keeps the sign of later literals`(sign: String) throws {
     let (cached, fresh) = (try Harness(seed: 1), try Harness(seed: 1))
     for _ in 0..<3 { _ = cached.run("SELECT \(sign)0") }
     #expect(cached.run("SELECT \(sign)5") == fresh.run("SELECT \(sign)5"))
   }
 
   @Test(arguments: seeds)
-  func sharedPlansChangeNoAnswer(seed: UInt64) throws {
+  func cachedPlansDoNotChangeResults(seed: UInt64) throws {
     var random = SeededRandom(seed: seed)
     let first = try Harness(seed: seed)
     let second = try Harness(seed: seed)
-    (second.session() as? SQLSession)?.plans.isOff = true
+    (second.session() as? SQLSession)?.plans.isDisabled = true
     let shapes: [(inout SeededRandom) -> String] = [
       { "INSERT INTO p VALUES (\($0.below(200)), 'n\($0.below(20))', \($0.below(99)).5)" },
       { "SELECT * FROM p WHERE id = \($0.below(200))" },

@@ -33,7 +33,9 @@ import Testing
     "DELETE FROM t", "B: DELETE FROM t", "TRUNCATE t", "DROP TABLE t", "UPDATE t SET g = 0",
     "VACUUM t", "checkpoint", "settle", "SET statement_timeout = 1", "SELECT count(*) FROM t",
   ])
-  func `whatever runs in between, the rows are those of the statement`(between: String) throws {
+  func `a streamed result is unaffected by statements that run while it is read`(between: String)
+    throws
+  {
     let harness = try Self.harness()
     let rows = try Self.begin(harness)
     _ = harness.run(between)
@@ -41,16 +43,16 @@ import Testing
     #expect(rows.tag == "SELECT \(Self.count)")
   }
 
-  @Test func `VACUUM leaves what is still being read`() throws {
+  @Test func `VACUUM keeps the rows that a streamed result still needs`() throws {
     let harness = try Self.harness()
     let rows = try Self.begin(harness)
-    #expect(harness.engine.views.count == 1)
+    #expect(harness.engine.activeSnapshots.count == 1)
     _ = try harness.engine.perform(.compact(oneStep: false))
     #expect(try Self.rest(rows) == Self.count)
-    #expect(harness.engine.views.isEmpty)
+    #expect(harness.engine.activeSnapshots.isEmpty)
   }
 
-  @Test func `an error on the way fails the transaction`() throws {
+  @Test func `an error in the middle of a streamed result aborts the transaction`() throws {
     let harness = try Self.harness()
     _ = harness.run("BEGIN")
     let query = "SELECT 1 / (39999 - g) FROM t"
@@ -61,7 +63,7 @@ import Testing
     #expect(harness.run("SELECT 1").hasPrefix("25P02"))
   }
 
-  @Test func `a query that does more than read runs to its end`() throws {
+  @Test func `a query with side effects runs to completion instead of streaming`() throws {
     let harness = try Self.harness()
     _ = harness.run("CREATE SEQUENCE s")
     for query in ["SELECT nextval('s') FROM t", "SELECT g FROM t FOR UPDATE"] {

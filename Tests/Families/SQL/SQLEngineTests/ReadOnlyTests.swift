@@ -62,7 +62,7 @@ import Testing
     ["BEGIN", "SELECT set_config('transaction_read_only', 'on', true)"],
     ["SET default_transaction_read_only = on", "BEGIN"],
   ])
-  func `every write is refused, however the mode was set`(opening: [String]) {
+  func `every write is rejected, however the mode was set`(opening: [String]) {
     for (statement, command) in Self.refused {
       for line in opening { #expect(errorOf(line) == nil) }
       #expect(errorOf(statement) == "25006: cannot execute \(command) in a read-only transaction")
@@ -99,7 +99,7 @@ import Testing
         ], nil
       ),
     ] as [([String], String?)])
-  func `the mode changes only where PostgreSQL lets it`(statements: [String], code: String?) {
+  func `the mode can change only where PostgreSQL allows it`(statements: [String], code: String?) {
     for statement in statements.dropLast() { #expect(errorOf(statement) == nil) }
     #expect(statements.last.flatMap(errorOf).map { String($0.prefix(5)) } == code)
   }

@@ -100,7 +100,7 @@ import Testing
   }
 
   /// Returns the observable state, including each row's ctid, in physical order.
-  private static func picture(of harness: Harness) -> [String] {
+  private static func observableState(of harness: Harness) -> [String] {
     var lines = harness.rows(
       "SELECT oid, relname, relnamespace, relfilenode, reltuples FROM pg_class ORDER BY oid")
     lines += harness.rows("SELECT * FROM pg_sequences ORDER BY 1, 2")
@@ -116,25 +116,25 @@ import Testing
     let first = try Harness()
     for line in preparation + before { _ = first.run(line) }
     for session in first.engine.sessions { _ = first.run("\(session.name): ROLLBACK") }
-    let sessions = first.engine.sessions.map { ($0.name, $0.preamble, $0.savedState) }
+    let sessions = first.engine.sessions.map { ($0.name, $0.restoreStatements, $0.savedState) }
     if sessions.contains(where: { $0.1 == nil }) { return nil }
-    try first.engine.settle()
+    try first.engine.flushBuffers()
     let second = try Harness(disk: MemoryDisk(try first.disk.image()), seed: 7)
     first.engine.reseed(7)
-    for (name, preamble, state) in sessions {
-      for line in preamble ?? [] { _ = second.run("\(name): \(line)") }
+    for (name, restoreStatements, state) in sessions {
+      for line in restoreStatements ?? [] { _ = second.run("\(name): \(line)") }
       try second.session(name).restore(state)
     }
     for line in after {
       count += 1
-      let answers = [first.run(line), second.run(line)]
-      if answers[0] != answers[1] { return "\(line): \(answers[0]), replayed \(answers[1])" }
+      let outputs = [first.run(line), second.run(line)]
+      if outputs[0] != outputs[1] { return "\(line): \(outputs[0]), replayed \(outputs[1])" }
     }
     for session in first.engine.sessions {
       for harness in [first, second] { _ = harness.run("\(session.name): ROLLBACK") }
     }
     if let broken = try second.engine.checkInvariants() { return broken }
-    let pictures = [picture(of: first), picture(of: second)]
+    let pictures = [observableState(of: first), observableState(of: second)]
     if pictures[0] == pictures[1] { return nil }
     let difference = Set(pictures[0]).symmetricDifference(pictures[1]).sorted()
     return "the state differs: \(difference.prefix(4)), \(pictures.map(\.count)) lines"
@@ -144,30 +144,30 @@ import Testing
   /// statement.
   private static let image = "image"
 
-  private static func complaint(_ lines: [String], _ count: inout Int) -> String? {
-    let place = lines.firstIndex(of: image) ?? 0
+  private static func mismatch(_ lines: [String], _ count: inout Int) -> String? {
+    let imageIndex = lines.firstIndex(of: image) ?? 0
     do {
-      return try check(lines[..<place], lines[min(place + 1, lines.count)...], &count)
+      return try check(lines[..<imageIndex], lines[min(imageIndex + 1, lines.count)...], &count)
     } catch { return "threw \(error)" }
   }
 
-  @Test func `statements over an image give what they gave the first time`() {
+  @Test func `replaying statements on an image reproduces their results`() {
     Fuzzing.run("replay", seeds: 3) { random, count in
       var lines = (0..<50).map { _ in
         (random.chance(1, in: 5) ? "B: " : "A: ") + Self.statement(&random)
       }
       lines.insert(Self.image, at: random.below(lines.count))
-      guard let reason = Self.complaint(lines, &count) else { return nil }
+      guard let reason = Self.mismatch(lines, &count) else { return nil }
       var triedCount = 0
       let shortest = shrinking(lines) { part in
-        part.contains(Self.image) && Self.complaint(part, &triedCount) != nil
+        part.contains(Self.image) && Self.mismatch(part, &triedCount) != nil
       }
-      return "\(Self.complaint(shortest, &triedCount) ?? reason)\n"
+      return "\(Self.mismatch(shortest, &triedCount) ?? reason)\n"
         + shortest.joined(separator: "\n")
     }
   }
 
-  @Test func `a replay after VACUUM plans as the first run did`() throws {
+  @Test func `a replay after VACUUM chooses the same plans as the first run`() throws {
     let merge =
       "MERGE INTO b USING a ON a.id = b.id WHEN MATCHED THEN UPDATE SET x = a.x "
       + "WHEN NOT MATCHED AND a.x = 3 THEN INSERT VALUES (a.id, 0, nextval('s'))"
@@ -178,15 +178,15 @@ import Testing
       "B: SET enable_hashjoin = off", "B: EXPLAIN \(merge)", "B: \(merge)",
     ]
     var count = 0
-    #expect(Self.complaint(lines, &count) == nil)
+    #expect(Self.mismatch(lines, &count) == nil)
   }
 
-  @Test func `a session that is taken up acts as the same role`() throws {
+  @Test func `a restored session keeps its role`() throws {
     let first = try Harness()
     for line in ["CREATE ROLE ann", "SET ROLE ann"] { _ = first.run(line) }
     let session = first.session()
-    #expect(session.preamble == [])
-    try first.engine.settle()
+    #expect(session.restoreStatements == [])
+    try first.engine.flushBuffers()
     let second = try Harness(disk: MemoryDisk(try first.disk.image()))
     try second.session().restore(session.savedState)
     #expect(second.rows("SELECT current_user", in: "main") == ["ann"])
@@ -210,7 +210,7 @@ import Testing
     #expect(harness.rows("EXECUTE q", in: "main") == ["7"])
   }
 
-  @Test func `an engine that nobody holds any more is gone, with all its sessions`() throws {
+  @Test func `an unreferenced engine is deallocated with all its sessions`() throws {
     weak var engine: SQLEngine?
     weak var session: SQLSession?
     do {

@@ -8,7 +8,7 @@ import Testing
 @Suite struct StorageModelTests {
 
   @Test(arguments: Effort.seeds(1, from: 1))
-  func aHeapKeepsWhatIsWritten(seed: UInt64) {
+  func aHeapMatchesItsModel(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let heap = Heap(id: 1)
     var model: [(row: [SQLValue], isRemoved: Bool, xmax: TransactionID)] = []
@@ -16,7 +16,7 @@ import Testing
       switch random.below(20) {
       case 0 where !model.isEmpty:
         let index = random.below(model.count)
-        heap.end(index, by: 9, command: 0)
+        heap.markDeleted(index, by: 9, command: 0)
         if !model[index].isRemoved { model[index].xmax = 9 }
       case 1 where !model.isEmpty:
         let index = random.below(model.count)
@@ -61,7 +61,7 @@ import Testing
 
   /// Three seeds cover both directions and both positions of nulls.
   @Test(arguments: Effort.seeds(3, from: 1))
-  func anIndexIsASortedList(seed: UInt64) {
+  func anIndexMatchesASortedList(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     let order = KeyOrder(
       terms: [
@@ -100,14 +100,14 @@ import Testing
     #expect(backwards == model.map(\.version).reversed(), "seed \(seed), backwards")
     for _ in 0..<50 {
       let key = model[random.below(model.count)].key
-      let due = model.filter { order.comparePrefix($0.key, [key[0]]) == 0 }.map(\.version)
-      #expect(index.versions(equalTo: [key[0]]) == due, "seed \(seed)")
+      let expected = model.filter { order.comparePrefix($0.key, [key[0]]) == 0 }.map(\.version)
+      #expect(index.versions(equalTo: [key[0]]) == expected, "seed \(seed)")
     }
   }
 
   /// Encoded keys compare bytewise in the same order as their values.
   @Test(arguments: Effort.seeds(1, from: 1))
-  func encodedKeysKeepTheOrder(seed: UInt64) {
+  func keyEncodingPreservesOrder(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     var values: [(SQLValue, TypeID)] = []
     for _ in 0..<400 {
@@ -123,13 +123,13 @@ import Testing
         var y: [UInt8] = []
         KeyEncoding.append(a, as: type, to: &x)
         KeyEncoding.append(b, as: type, to: &y)
-        let due = ValueOrder.compare(a, b, as: type).signum()
-        #expect(ValueOrder.compareBytes(x, y).signum() == due, "seed \(seed): \(a) and \(b)")
+        let expected = ValueOrder.compare(a, b, as: type).signum()
+        #expect(ValueOrder.compareBytes(x, y).signum() == expected, "seed \(seed): \(a) and \(b)")
       }
     }
   }
 
-  @Test func `transactions that nobody asks about any more are forgotten`() throws {
+  @Test func `the status of old transactions is discarded once it is no longer needed`() throws {
     let harness = try Harness()
     for line in [
       "CREATE TABLE t (x int PRIMARY KEY)", "INSERT INTO t VALUES (1)", "BEGIN",
@@ -137,14 +137,14 @@ import Testing
     ] { _ = harness.run(line) }
     let transactions = harness.engine.database.transactions
     let firstID = transactions.nextID
-    for _ in 0..<TransactionManager.rememberedCountMax {
+    for _ in 0..<TransactionManager.statusCountMax {
       transactions.end([transactions.begin()], as: .committed)
     }
     _ = harness.run("B: BEGIN ISOLATION LEVEL REPEATABLE READ")
     _ = harness.run("B: SELECT * FROM t")
     for _ in 0..<1000 { #expect(harness.run("SELECT 1").hasSuffix("(1 row)")) }
-    #expect(transactions.rememberedCount < 10)
-    #expect(Int(transactions.nextID - firstID) < TransactionManager.rememberedCountMax + 10)
+    #expect(transactions.statusCount < 10)
+    #expect(Int(transactions.nextID - firstID) < TransactionManager.statusCountMax + 10)
     #expect(harness.rows("SELECT * FROM t") == ["1"])
     #expect(harness.run("UPDATE t SET x = 4") == "UPDATE 1")
     #expect(harness.run("B: SELECT * FROM t").contains(" 1"))

@@ -5,7 +5,7 @@ import Testing
 @testable import SQLEngine
 
 @Suite struct TableModelTests {
-  @Test func `heap and indexes hold their model through growth, deletes, restarts and undo`() {
+  @Test func `heap and indexes match their model through growth, deletes, restarts and undo`() {
     FamilyHarness.checkModel(
       sqlEngineFamily, TableModel(), seeds: 1, steps: Effort.size(short: 18, long: 50))
   }
@@ -64,7 +64,7 @@ private struct TableModel: UndoableModel {
     }
   }
 
-  func complaint(about harness: FamilyHarness) throws -> String? {
+  func violation(in harness: FamilyHarness) throws -> String? {
     let sorted = rows.sorted { $0.key < $1.key }
     let wanted = sorted.map {
       ["\($0.key)", String(repeating: $0.value.letter, count: $0.value.size)]

@@ -6,13 +6,13 @@ import Testing
 @Suite struct TypesFunctionsTests {
   /// One test case: an input and PostgreSQL 15's result for it.
   private struct Row {
-    var question: String
-    var answer: String
+    var input: String
+    var expected: String
 
     init?(_ line: Substring) {
       guard let arrow = line.firstIndex(of: "→") else { return nil }
-      question = String(line[..<arrow].dropLast())
-      answer = String(line[arrow...].dropFirst(2))
+      input = String(line[..<arrow].dropLast())
+      expected = String(line[arrow...].dropFirst(2))
     }
   }
 
@@ -37,7 +37,7 @@ import Testing
   }
 
   /// Returns the printed result, or `!` followed by the SQLSTATE and error message.
-  private static func answer(_ body: () throws(EngineError) -> [UInt8]) -> String {
+  private static func output(_ body: () throws(EngineError) -> [UInt8]) -> String {
     do throws(EngineError) { return String(decoding: try body(), as: UTF8.self) } catch {
       return "!\(error.code) \(error.message)"
     }
@@ -113,31 +113,31 @@ import Testing
     return try TextForm.printed(result, as: calls.result, &context)
   }
 
-  @Test func `texts are read and printed as PostgreSQL does`() {
+  @Test func `values are parsed and printed as in PostgreSQL`() {
     var wrong: [String] = []
     for row in Self.rows(typeRows) {
       var context = EvaluationContext()
-      let parts = row.question.split(separator: "|", maxSplits: 1, omittingEmptySubsequences: false)
+      let parts = row.input.split(separator: "|", maxSplits: 1, omittingEmptySubsequences: false)
       let type = Self.type(parts[0])
-      let answer = Self.answer { () throws(EngineError) in
+      let actual = Self.output { () throws(EngineError) in
         try TextForm.printed(Self.read(parts[1], type, &context), as: type, &context)
       }
-      if answer != row.answer { wrong.append("\(row.question) → \(answer), not \(row.answer)") }
+      if actual != row.expected { wrong.append("\(row.input) → \(actual), not \(row.expected)") }
     }
     #expect(wrong == [])
   }
 
-  @Test func `functions and operators answer as PostgreSQL does`() {
+  @Test func `functions and operators return the same results as in PostgreSQL`() {
     var wrong: [String] = []
     for row in Self.rows(functionRows + "\n" + formattingRows) {
       var context = EvaluationContext()
-      let answer = Self.answer { () throws(EngineError) in try Self.call(row.question, &context) }
-      if answer != row.answer { wrong.append("\(row.question) → \(answer), not \(row.answer)") }
+      let actual = Self.output { () throws(EngineError) in try Self.call(row.input, &context) }
+      if actual != row.expected { wrong.append("\(row.input) → \(actual), not \(row.expected)") }
     }
     #expect(wrong == [])
   }
 
-  @Test func `no two functions of the library can be meant by one call`() {
+  @Test func `no two overloads of a built-in function have the same argument types`() {
     for name in FunctionRegistry.names {
       let lists = FunctionRegistry.overloads(of: name).map(\.arguments)
       let doubles = lists.indices.filter { lists[..<$0].contains(lists[$0]) }
@@ -145,7 +145,7 @@ import Testing
     }
   }
 
-  @Test func `numeric agrees with integers of 128 bits`() throws {
+  @Test func `numeric agrees with 128-bit integer arithmetic`() throws {
     var random = SeededRandom(seed: 7)
     for _ in 0..<2_000 {
       let a = Int64(bitPattern: random.next()) >> Int64(random.next() % 60)

@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: Effort.seeds(1))
-  func `a moving frame gives what its rows give`(seed: UInt64) throws {
+  func `a moving aggregate matches recomputation over the frame`(seed: UInt64) throws {
     var random = SeededRandom(seed: seed)
     let harness = try Harness()
     _ = harness.run("CREATE TABLE t (p int, k int, a int, n numeric, b bool)")

@@ -7,14 +7,14 @@ import Testing
 /// Tests of the sql engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
-  func `a cluster responds as the script says`(script: GoldenScript) throws {
+  func `cluster output matches the golden scripts`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: [sqlFamily])
   }
 
   private static let replication = ReplicationModel(
     family: sqlFamily,
     setup: ["CREATE TABLE t (a integer PRIMARY KEY, b integer);", "CREATE INDEX ON t (b);"],
-    questions: ["SELECT * FROM t ORDER BY a;", "SELECT count(*) FROM t;"],
+    queries: ["SELECT * FROM t ORDER BY a;", "SELECT count(*) FROM t;"],
     statements: { random in
       let (key, value) = (random.below(8), random.below(100))
       return [
@@ -25,7 +25,7 @@ struct ClusterTests {
     }, transaction: ("BEGIN;", ["COMMIT;", "COMMIT;", "ROLLBACK;"]))
 
   @Test(arguments: ["raft"])
-  func `a cluster gives the results of one engine`(topology: String) {
+  func `a cluster gives the same results as a single engine`(topology: String) {
     Self.replication.check(on: topology)
   }
 
@@ -36,7 +36,7 @@ struct ClusterTests {
       "CREATE TABLE u (a integer REFERENCES t ON DELETE CASCADE, n integer, PRIMARY KEY (a, n));",
       "CREATE TABLE w (id integer PRIMARY KEY, b integer);",
     ],
-    questions: [
+    queries: [
       "SELECT * FROM t ORDER BY a;", "SELECT * FROM u ORDER BY a, n;",
       "SELECT count(*), sum(b) FROM t WHERE b > 20;", "SELECT * FROM w ORDER BY id;",
       "SELECT t.a, count(u.n) FROM t LEFT JOIN u ON u.a = t.a GROUP BY 1 ORDER BY 1;",
@@ -58,11 +58,11 @@ struct ClusterTests {
     }, hasTransactions: true)
 
   @Test(arguments: ["sharded by=a", "sharded by=a range=3,6"])
-  func `shards give the results of one engine`(topology: String) {
+  func `shards give the same results as a single engine`(topology: String) {
     Self.sharding.check(on: topology)
   }
 
-  @Test func `rows of COPY go to their shards`() throws {
+  @Test func `COPY routes rows to their shards`() throws {
     let bench = try ClusterBench(sqlFamily, "sharded by=city")
     _ = bench.run("CREATE TABLE t (id serial, city text, n integer DEFAULT 7);")
     let filled = bench.run("COPY t (city) FROM STDIN;\nRome\n\\N\nOslo\nRome\n\\.\n")

@@ -19,12 +19,12 @@ struct PostgreSQLClientTests {
   /// - Returns: the connection's key for cancel requests.
   private func open(_ id: Int) -> [UInt8] {
     harness.open(id, "sql")
-    let answer = harness.send(PostgreSQLMessages.bytes(of: "Startup user anna") ?? [], from: id)
+    let response = harness.send(PostgreSQLMessages.bytes(of: "Startup user anna") ?? [], from: id)
     // The response ends with BackendKeyData, whose payload is 8 bytes, and a 6-byte ReadyForQuery.
-    return Array(answer.dropLast(6).suffix(8))
+    return Array(response.dropLast(6).suffix(8))
   }
 
-  @Test func `a statement that waits can be stopped from another connection`() {
+  @Test func `a blocked statement can be canceled from another connection`() {
     _ = open(1)
     let key = open(2)
     _ = send(1, "Query create table t (a int)", "Query begin; lock table t")
@@ -44,19 +44,19 @@ struct PostgreSQLClientTests {
     _ = send(1, "Query create table t (a int)", "Query begin; lock table t")
     harness.open(3, "sql")
     #expect(harness.handleEarly(at: [0, 0, 0, 16, 4, 0xD2, 0x16, 0x2E] + key) == [])
-    harness.leave(3)
+    harness.disconnect(3)
     #expect(send(2, "Query delete from t").isEmpty)
     _ = send(1, "Query commit")
     #expect(PostgreSQLMessages.lines(of: harness.take(2)) == ["C DELETE 0", "Z I"])
   }
 
-  @Test func `who asks for encryption hears at once that there is none`() {
+  @Test func `SSLRequest and GSSENCRequest are declined immediately`() {
     #expect(harness.handleEarly(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x2F]) == [UInt8(ascii: "N")])
     #expect(harness.handleEarly(at: [0, 0, 0, 8, 4, 0xD2, 0x16, 0x30]) == [UInt8(ascii: "N")])
     #expect(harness.handleEarly(at: Array("PING\r\n\r\n".utf8)) == nil)
   }
 
-  @Test func `a client keeps its prepared statements when somebody goes back in time`() throws {
+  @Test func `a client keeps its prepared statements across an undo`() throws {
     _ = open(1)
     _ = send(1, "Query create table t (a int)", "Query insert into t values (1)")
     #expect(send(1, "Parse s - insert into t values ($1)", "Sync") == ["1", "Z I"])
@@ -66,7 +66,7 @@ struct PostgreSQLClientTests {
     #expect(send(1, "Query table t") == ["T a:23", "D 5", "C SELECT 1", "Z I"])
   }
 
-  @Test func `messages that were changed on their way never crash the server`() throws {
+  @Test func `corrupted messages never crash the server`() throws {
     let path = "Scripts/PostgreSQL"
     let lines = try GoldenScript.all(in: path).flatMap(\.blocks).flatMap(\.commandLines)
     let messages = lines.compactMap { line in
@@ -81,12 +81,12 @@ struct PostgreSQLClientTests {
       for _ in 0..<5 {
         var message = messages[Int(random.next() % UInt64(messages.count))]
         for _ in 0..<Int(random.next() % 4) where !message.isEmpty {
-          let place = Int(random.next() % UInt64(message.count))
-          message[place] = UInt8(truncatingIfNeeded: random.next())
+          let index = Int(random.next() % UInt64(message.count))
+          message[index] = UInt8(truncatingIfNeeded: random.next())
         }
         _ = harness.send(message, from: round)
       }
-      harness.leave(round)
+      harness.disconnect(round)
     }
     #expect(send(1, "Query select 1").last == "Z I")
   }

@@ -19,8 +19,8 @@ struct PostgreSQLLoginTests {
   @discardableResult private func run(_ statements: String...) throws -> [String] {
     var notices: [String] = []
     for statement in statements {
-      let conversation = try harness.workbench.hostedSession(family: 0, session: "main")
-      let outcome = try harness.workbench.execute(Array(statement.utf8).span, in: conversation)
+      let session = try harness.workbench.hostedSession(family: 0, session: "main")
+      let outcome = try harness.workbench.execute(Array(statement.utf8).span, in: session)
       if case .tag(_, let given) = outcome { notices = given }
     }
     return notices
@@ -51,13 +51,13 @@ struct PostgreSQLLoginTests {
     case "R 10":
       var scram = SCRAM(.sha256, user: "", password: password, nonce: "nonce")
       var first = Array("SCRAM-SHA-256\0".utf8)
-      first.append(scram.opening, sizedBy: Int32.self)
+      first.append(scram.firstMessage, sizedBy: Int32.self)
       (reply, method) = (respond(try scram.proof(for: Array(respond(first).dropFirst(9)))), "scram")
       if reply.first == UInt8(ascii: "R") { try scram.check(Array(reply[9...Int(reply[4])])) }
     default: break
     }
     let last = PostgreSQLMessages.lines(of: reply).last ?? ""
-    #expect(harness.ended.contains(id) == (last != "Z I"))
+    #expect(harness.closedClients.contains(id) == (last != "Z I"))
     return last == "Z I" ? method : String(last.dropFirst("E S=FATAL C=".count).prefix(5))
   }
 
@@ -109,8 +109,9 @@ struct PostgreSQLLoginTests {
   }
 
   @Test(arguments: [true, false])
-  func `the superuser's password survives a crash, and closes the port`(isCheckpointed: Bool) throws
-  {
+  func `the superuser's password survives a crash, and disables passwordless login`(
+    isCheckpointed: Bool
+  ) throws {
     let password = String(repeating: "longer than a block ", count: 4)
     try run("CREATE USER ann", "ALTER USER postgres PASSWORD '\(password)'")
     if isCheckpointed { try run("CHECKPOINT") }
@@ -141,7 +142,7 @@ struct PostgreSQLLoginTests {
       let id = harness.connect()
       #expect(try logIn(user, database: database, id: id) == "trust")
       #expect(harness.workbench.copies.isEmpty)
-      harness.leave(id)
+      harness.disconnect(id)
     }
   }
 }

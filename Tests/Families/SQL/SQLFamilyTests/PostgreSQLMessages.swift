@@ -69,16 +69,16 @@ enum PostgreSQLMessages {
   static func unescaped(_ text: String) -> [UInt8] {
     let bytes = Array(text.utf8)
     var result: [UInt8] = []
-    var place = 0
-    while place < bytes.count {
-      if bytes[place] == UInt8(ascii: "\\"), place + 3 < bytes.count,
-        let value = Hexadecimal.bytes(of: bytes[(place + 2)..<(place + 4)])
+    var offset = 0
+    while offset < bytes.count {
+      if bytes[offset] == UInt8(ascii: "\\"), offset + 3 < bytes.count,
+        let value = Hexadecimal.bytes(of: bytes[(offset + 2)..<(offset + 4)])
       {
         result += value
-        place += 4
+        offset += 4
       } else {
-        result.append(bytes[place])
-        place += 1
+        result.append(bytes[offset])
+        offset += 1
       }
     }
     return result
@@ -97,26 +97,27 @@ enum PostgreSQLMessages {
   /// Formats each backend message as one line.
   static func lines(of bytes: [UInt8]) -> [String] {
     var lines: [String] = []
-    var place = 0
-    while place < bytes.count {
-      guard place + 5 <= bytes.count, bytes[place] != UInt8(ascii: "N") || place + 1 < bytes.count
+    var offset = 0
+    while offset < bytes.count {
+      guard offset + 5 <= bytes.count,
+        bytes[offset] != UInt8(ascii: "N") || offset + 1 < bytes.count
       else {
-        lines.append(escaped(bytes[place...]))
+        lines.append(escaped(bytes[offset...]))
         break
       }
-      let size = (1..<5).reduce(0) { $0 << 8 | Int(bytes[place + $1]) }
-      let end = min(place + 1 + size, bytes.count)
-      var reader = Reader(bytes: Array(bytes[(place + 5)..<end]))
-      let letter = String(Unicode.Scalar(bytes[place]))
+      let size = (1..<5).reduce(0) { $0 << 8 | Int(bytes[offset + $1]) }
+      let end = min(offset + 1 + size, bytes.count)
+      var reader = Reader(bytes: Array(bytes[(offset + 5)..<end]))
+      let letter = String(Unicode.Scalar(bytes[offset]))
       lines.append(([letter] + reader.words(letter)).joined(separator: " "))
-      place = end
+      offset = end
     }
     return lines
   }
 
   private struct Reader {
     let bytes: [UInt8]
-    var place = 0
+    var offset = 0
 
     mutating func number(_ size: Int) -> Int {
       let value = take(size).reduce(0) { $0 << 8 | Int($1) }
@@ -125,13 +126,13 @@ enum PostgreSQLMessages {
     }
 
     mutating func take(_ count: Int) -> ArraySlice<UInt8> {
-      defer { place = min(place + max(0, count), bytes.count) }
-      return bytes[place..<min(place + max(0, count), bytes.count)]
+      defer { offset = min(offset + max(0, count), bytes.count) }
+      return bytes[offset..<min(offset + max(0, count), bytes.count)]
     }
 
     mutating func text() -> String {
-      defer { place += 1 }
-      return escaped(take((bytes[place...].firstIndex(of: 0) ?? bytes.count) - place))
+      defer { offset += 1 }
+      return escaped(take((bytes[offset...].firstIndex(of: 0) ?? bytes.count) - offset))
     }
 
     mutating func words(_ letter: String) -> [String] {
@@ -152,7 +153,7 @@ enum PostgreSQLMessages {
         }
       case "E", "N":
         var words: [String] = []
-        while place < bytes.count, bytes[place] != 0 {
+        while offset < bytes.count, bytes[offset] != 0 {
           let field = String(Unicode.Scalar(take(1).first ?? 0))
           let value = text()
           if !["V", "F", "L"].contains(field) { words.append("\(field)=\(value)") }
@@ -166,9 +167,9 @@ enum PostgreSQLMessages {
         return ["\(version >> 16).\(version & 0xFFFF)"] + (0..<number(4)).map { _ in text() }
       case "G", "H": return ["\(number(1))", "\(number(2))"]
       case "C", "S", "Z":
-        return escaped(bytes[place...]).replacing("\\x00", with: " ").split(separator: " ")
+        return escaped(bytes[offset...]).replacing("\\x00", with: " ").split(separator: " ")
           .map(String.init)
-      default: return [escaped(bytes[place...])].filter { !$0.isEmpty }
+      default: return [escaped(bytes[offset...])].filter { !$0.isEmpty }
       }
     }
   }

@@ -8,7 +8,7 @@ import Testing
 /// are raw bytes recorded from drivers. A line prefixed with `b: ` belongs to a second client.
 struct PostgreSQLTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/PostgreSQL"))
-  func `messages are answered as PostgreSQL answers them`(script: GoldenScript) {
+  func `responses to messages match PostgreSQL's`(script: GoldenScript) {
     let harness = Harness([sqlFamily])
     var clients: [String: Int] = [:]
     var clientCount = 0
@@ -27,19 +27,20 @@ struct PostgreSQLTests {
         return PostgreSQLMessages.lines(of: harness.take(id)).joined(separator: "\n")
       }
       if message == "(leaves)" {
-        harness.leave(id)
+        harness.disconnect(id)
         clients[name] = nil
         return ""
       }
       guard let bytes = PostgreSQLMessages.bytes(of: message) else {
         return "no message: \(message)"
       }
-      let answer = PostgreSQLMessages.lines(of: harness.send(bytes, from: id))
-      return (answer + (harness.ended.contains(id) ? ["(closed)"] : [])).joined(separator: "\n")
+      let response = PostgreSQLMessages.lines(of: harness.send(bytes, from: id))
+      return (response + (harness.closedClients.contains(id) ? ["(closed)"] : [])).joined(
+        separator: "\n")
     }
   }
 
-  @Test func `messages may come byte by byte`() throws {
+  @Test func `messages may arrive one byte at a time`() throws {
     let lines = [
       "Startup user anna", "Parse - - select $1 + 1", "Bind - - 41", "Execute -", "Sync",
     ]
@@ -48,12 +49,12 @@ struct PostgreSQLTests {
     whole.open(1, "sql")
     let pieces = Harness([sqlFamily])
     pieces.open(1, "sql")
-    let answer = bytes.flatMap { pieces.send([$0], from: 1) }
-    #expect(answer == whole.send(bytes, from: 1))
-    #expect(PostgreSQLMessages.lines(of: answer).suffix(3) == ["D 42", "C SELECT 1", "Z I"])
+    let response = bytes.flatMap { pieces.send([$0], from: 1) }
+    #expect(response == whole.send(bytes, from: 1))
+    #expect(PostgreSQLMessages.lines(of: response).suffix(3) == ["D 42", "C SELECT 1", "Z I"])
   }
 
-  @Test func `a client that does not read is not sent more than it can hold`() {
+  @Test func `a client that does not read gets backpressure`() {
     let harness = Harness([sqlFamily])
     harness.open(1, "sql")
     _ = harness.send(PostgreSQLMessages.bytes(of: "Startup user anna") ?? [], from: 1)

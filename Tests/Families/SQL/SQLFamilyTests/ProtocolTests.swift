@@ -6,7 +6,7 @@ import Testing
 /// `\connect` against Loupe's own server.
 struct ProtocolTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Connect"))
-  func `the server responds as the script says`(script: GoldenScript) {
+  func `server responses match the golden scripts`(script: GoldenScript) {
     ConnectedPrompt.check(script, among: [sqlFamily])
   }
 

@@ -12,7 +12,7 @@ struct RandomStatements {
     "INSERT INTO w VALUES (1, 1), (2, 3), (3, NULL), (5, 9);",
   ]
   /// Queries that together return the whole state.
-  static let questions = ["SELECT * FROM t;", "SELECT * FROM u;", "SELECT * FROM w;"]
+  static let stateQueries = ["SELECT * FROM t;", "SELECT * FROM u;", "SELECT * FROM w;"]
   private static let columns = ["t": ["a", "b"], "u": ["a", "n", "b"], "w": ["id", "b"]]
 
   /// A FROM item.

@@ -11,7 +11,7 @@ struct ServerDumpTests {
     return prompt
   }
 
-  @Test func `values do not depend on the session's settings, which stay as they were`() {
+  @Test func `dumped values neither depend on nor change the session's settings`() {
     Fuzzing.onLargeStack {
       let prompt = Self.prompt(after: [
         "\\connect postgresql://localhost", "CREATE TABLE t (d date, f float8, b bytea);",

@@ -124,13 +124,13 @@ struct ShardedPostgreSQLTests {
         bytes[4] += 2
         bytes.replaceSubrange((bytes.count - 2)..., with: [0, 1, 0, 1])
       }
-      let answers = PostgreSQLMessages.lines(of: harness.send(bytes, from: socket))
-      return ["> \(line)"] + answers.filter { !$0.hasPrefix("N ") && !$0.hasPrefix("K") }
+      let responses = PostgreSQLMessages.lines(of: harness.send(bytes, from: socket))
+      return ["> \(line)"] + responses.filter { !$0.hasPrefix("N ") && !$0.hasPrefix("K") }
     }
   }
 
   @Test(arguments: scripts.keys.sorted())
-  func `shards answer as one node does`(name: String) throws {
+  func `shards send the same responses as a single node`(name: String) throws {
     let script = try #require(Self.scripts[name])
     let sharded = Harness([sqlFamily])
     try sharded.shard()

@@ -10,13 +10,13 @@ import Testing
 /// A sharded cluster returns the same rows as a single engine for any statement.
 @Suite struct ShardedStatementTests {
   @Test(arguments: zip(["sharded by=a", "sharded by=a range=3,6"], [UInt64(0), 10_000]))
-  func `random statements have the same rows on shards`(topology: String, first: UInt64) throws {
+  func `random statements return the same rows on shards`(topology: String, first: UInt64) throws {
     Fuzzing.onLargeStack {
       forAll(
         seeds: 1, from: first, generate: { RandomStatements.lines(&$0, count: 20) },
         holds: { lines in
           var comparison = try StatementComparison(topology)
-          return comparison.complaint(about: lines)
+          return comparison.mismatch(in: lines)
         })
     }
   }
@@ -25,56 +25,56 @@ import Testing
 /// Runs the same statements on a sharded cluster and a standalone engine, and compares the results.
 private struct StatementComparison {
   private let cluster: ClusterBench
-  private let alone: ClusterBench
+  private let standalone: ClusterBench
   private var isInTransaction = false
 
   init(_ topology: String) throws(EngineError) {
     cluster = try ClusterBench(sqlFamily, topology)
-    alone = try ClusterBench(sqlFamily, nil)
+    standalone = try ClusterBench(sqlFamily, nil)
     for line in RandomStatements.setup {
       _ = cluster.run(line)
-      _ = alone.run(line)
+      _ = standalone.run(line)
     }
   }
 
-  mutating func complaint(about lines: [String]) -> String? {
+  mutating func mismatch(in lines: [String]) -> String? {
     for line in lines {
-      if let complaint = complaint(about: line) { return complaint }
+      if let mismatch = mismatch(in: line) { return mismatch }
     }
-    for line in ["COMMIT;"] + RandomStatements.questions {
-      if let complaint = complaint(about: line) { return complaint }
+    for line in ["COMMIT;"] + RandomStatements.stateQueries {
+      if let mismatch = mismatch(in: line) { return mismatch }
     }
     return nil
   }
 
-  private mutating func complaint(about line: String) -> String? {
-    let answer = cluster.run(line)
+  private mutating func mismatch(in line: String) -> String? {
+    let output = cluster.run(line)
     if line.hasPrefix("\\") {
-      if line == "\\crash" { lose() }
+      if line == "\\crash" { loseTransaction() }
       return nil
     }
-    if answer.hasPrefix("error 0A000") {
+    if output.hasPrefix("error 0A000") {
       // An unsupported statement has no effect, but aborts the transaction like any other error.
-      if isInTransaction { _ = alone.run("SELECT 1 / 0;") }
+      if isInTransaction { _ = standalone.run("SELECT 1 / 0;") }
       return nil
     }
-    let due = alone.run(line)
+    let expected = standalone.run(line)
     if line == "BEGIN;" { isInTransaction = true }
     if line == "COMMIT;" || line == "ROLLBACK;" { isInTransaction = false }
-    if Self.rows(answer) == Self.rows(due) { return nil }
-    return "\(line) answers \(answer), and one engine \(due)"
+    if Self.rows(output) == Self.rows(expected) { return nil }
+    return "\(line) answers \(output), and one engine \(expected)"
   }
 
   /// Mirrors a crash on the standalone engine by rolling back its open transaction.
-  private mutating func lose() {
-    _ = alone.run("ROLLBACK;")
+  private mutating func loseTransaction() {
+    _ = standalone.run("ROLLBACK;")
     isInTransaction = false
   }
 
   /// Returns the sorted rows without the trailing shard statistics, or only the code of an error.
-  private static func rows(_ answer: String) -> [String] {
-    if answer.hasPrefix("error ") { return [String(answer.prefix { $0 != ":" })] }
-    let end = answer.range(of: " (")?.lowerBound ?? answer.endIndex
-    return answer[..<end].components(separatedBy: "; ").sorted()
+  private static func rows(_ output: String) -> [String] {
+    if output.hasPrefix("error ") { return [String(output.prefix { $0 != ":" })] }
+    let end = output.range(of: " (")?.lowerBound ?? output.endIndex
+    return output[..<end].components(separatedBy: "; ").sorted()
   }
 }

@@ -18,23 +18,23 @@ struct CorpusTests {
   }
 
   /// Whether the error comes from PostgreSQL's grammar. Parse analysis also uses SQLSTATE 42601.
-  private static func isGrammatical(_ record: SQLCorpus.Record) -> Bool {
+  private static func isGrammarError(_ record: SQLCorpus.Record) -> Bool {
     record.header.contains("42601")
       && (record.message.contains("at or near") || record.message.contains("at end of input"))
   }
 
-  @Test func `all statements parse, and those with syntax errors fail with their texts`() throws {
+  @Test func `valid statements parse, and syntax errors have PostgreSQL's messages`() throws {
     let records = try #require(SQLCorpus.records)
     var problems: [String] = []
     for record in records {
       let error = CorpusTests.error(record.sql)
       let isExpected: Bool
-      if CorpusTests.isGrammatical(record) {
+      if CorpusTests.isGrammarError(record) {
         isExpected = error.map { record.message.contains($0.message) } ?? false
       } else {
         isExpected = error.map { record.header.contains($0.code) } ?? true
       }
-      if !isExpected { problems.append("\(record.place): \(error?.message ?? "parses")") }
+      if !isExpected { problems.append("\(record.location): \(error?.message ?? "parses")") }
     }
     print(
       "sql corpus: \(records.count - problems.count) of \(records.count) statements as expected")
@@ -42,7 +42,7 @@ struct CorpusTests {
   }
 
   @Test(arguments: [Deparser.Style.catalog, .pretty])
-  func `what is deparsed parses to the same tree`(style: Deparser.Style) throws {
+  func `deparsed statements parse to the same tree`(style: Deparser.Style) throws {
     let records = try #require(SQLCorpus.records)
     var problems: [String] = []
     var count = 0
@@ -53,7 +53,7 @@ struct CorpusTests {
       count += 1
       let again = try? SQLParser.parse(text)
       if again?.count != 1 || again?.first?.statement != first.statement {
-        problems.append("\(record.place): \(text)")
+        problems.append("\(record.location): \(text)")
       }
     }
     print("sql corpus: \(count - problems.count) of \(count) round trips, \(style)")

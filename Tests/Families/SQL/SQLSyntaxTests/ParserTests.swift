@@ -63,7 +63,7 @@ import Testing
   ]
 
   @Test(arguments: precedences)
-  func `operators bind as PostgreSQL's do`(text: String, expected: String) throws {
+  func `operator precedence matches PostgreSQL`(text: String, expected: String) throws {
     let written = try catalog(text)
     #expect(written == expected)
     #expect(try SQLParser.parseExpression(written) == SQLParser.parseExpression(text))
@@ -88,7 +88,7 @@ import Testing
   ]
 
   @Test(arguments: failures)
-  func `errors have PostgreSQL's text and place, and a hint where a keyword is near`(
+  func `errors have PostgreSQL's message and position, and a hint for misspellings`(
     text: String, message: String, offset: Int, hint: String?
   ) throws {
     let error = try #require(failure(text))
@@ -109,7 +109,7 @@ import Testing
   ]
 
   @Test(arguments: deep.indices)
-  func `what nests too deeply is refused and never overflows the stack`(index: Int) {
+  func `excessive nesting is rejected without overflowing the stack`(index: Int) {
     #expect(failure(ParserTests.deep[index])?.code == "54001")
   }
 
@@ -122,7 +122,7 @@ import Testing
     #expect(operands.count == 50_001)
   }
 
-  @Test func `keywords stand in the order of their spellings and classes`() {
+  @Test func `keyword numbers follow the order of the spelling table`() {
     let words = Keyword.spellings.split { $0 == " " || $0 == "\n" }
     #expect(words.count == 460)
     for (index, word) in words.enumerated() {
@@ -137,7 +137,7 @@ import Testing
   }
 
   /// View definitions as PostgreSQL 15 prints them, with and without pretty-printing.
-  @Test func `queries are laid out as pg_get_viewdef lays them out`() throws {
+  @Test func `queries are formatted like pg_get_viewdef`() throws {
     let text = """
       select a.id, a.x + 1 as z from a join b on a.id = b.id where a.x > 1 and not a.y = 2
       order by a.id limit 3

@@ -26,20 +26,21 @@ import Testing
   ]
 
   @Test(arguments: extents)
-  func `statements end at semicolons that nothing hides`(text: String, count: Int) {
+  func `statements end at semicolons outside quotes, comments and blocks`(text: String, count: Int)
+  {
     let expected: StatementExtent =
       count < 0 ? .incomplete : count == 0 ? .blank : .statement(byteCount: count)
     let bytes = Array(text.utf8)
     #expect(SQLStatementScanner.extent(of: bytes.span, isAtEnd: false) == expected)
   }
 
-  @Test func `at the end of the input, what is there is the statement`() {
+  @Test func `at the end of input the remaining text is the statement`() {
     let bytes = Array("select 'a".utf8)
     #expect(
       SQLStatementScanner.extent(of: bytes.span, isAtEnd: true) == .statement(byteCount: 9))
   }
 
-  @Test func `tokens are coloured by what they are`() {
+  @Test func `tokens are highlighted by kind`() {
     let tokens = SQLHighlighter.tokens(in: "select count(*), 'x' -- c\nfrom t.left where a > $1")
     let kinds = tokens.map(\.kind)
     #expect(
@@ -50,13 +51,13 @@ import Testing
       ])
   }
 
-  @Test func `completion knows what may stand at the cursor`() {
+  @Test func `completion offers the candidates that are valid at the cursor`() {
     let start = SQLCompletion.at(3, in: "sel")
     #expect(start.keywords.contains("select") && start.replaced == 0..<3)
     let table = SQLCompletion.at(14, in: "select * from ")
-    #expect(table.places.contains(.relation))
+    #expect(table.kinds.contains(.relation))
     let column = SQLCompletion.at(9, in: "select o.  from orders o join users u on true")
-    #expect(column.qualifier == ["o"] && column.places.contains(.column))
+    #expect(column.qualifier == ["o"] && column.kinds.contains(.column))
     #expect(column.tables.map(\.name.name.text) == ["orders", "users"])
     #expect(column.tables.map(\.alias) == ["o", "u"])
     let clause = SQLCompletion.at(19, in: "select 1; from t wh")
@@ -64,11 +65,11 @@ import Testing
     let second = SQLCompletion.at(21, in: "select * from t where")
     #expect(second.keywords.contains("where"))
     for text in ["analyze ", "vacuum full ", "select * from information_schema.", "table \"Or"] {
-      #expect(SQLCompletion.at(text.utf8.count, in: text).places.contains(.relation), "\(text)")
+      #expect(SQLCompletion.at(text.utf8.count, in: text).kinds.contains(.relation), "\(text)")
     }
     #expect(SQLCompletion.at(9, in: "table \"Or").prefix == "\"or")
-    #expect(!SQLCompletion.at(16, in: "explain analyze ").places.contains(.relation))
+    #expect(!SQLCompletion.at(16, in: "explain analyze ").kinds.contains(.relation))
     let set = SQLCompletion.at(11, in: "drop table ")
-    #expect(set.places.contains(.relation) && set.keywords.contains("if"))
+    #expect(set.kinds.contains(.relation) && set.keywords.contains("if"))
   }
 }

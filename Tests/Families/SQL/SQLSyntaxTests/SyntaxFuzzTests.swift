@@ -19,7 +19,7 @@ import Testing
 
   private static let statements = SQLCorpus.records?.map(\.sql) ?? seeds
 
-  @Test func `mutated statements are parsed or refused`() {
+  @Test func `mutated statements are parsed or rejected`() {
     let statements = Self.statements
     Fuzzing.run("statements parsed", seeds: 10) { random, count in
       for _ in 0..<100 {
@@ -35,19 +35,19 @@ import Testing
 
   private func mutate(_ bytes: inout [UInt8], with other: [UInt8], _ random: inout SeededRandom) {
     for _ in 0...random.below(3) where !bytes.isEmpty {
-      let place = random.below(bytes.count)
+      let index = random.below(bytes.count)
       switch random.below(5) {
-      case 0: bytes.removeSubrange(place..<min(bytes.count, place + 1 + random.below(8)))
-      case 1: bytes[place] = UInt8(truncatingIfNeeded: random.next())
+      case 0: bytes.removeSubrange(index..<min(bytes.count, index + 1 + random.below(8)))
+      case 1: bytes[index] = UInt8(truncatingIfNeeded: random.next())
       case 2:
         let marks = Array("()[]'\"$;:.,*-+\\/eEuU&x0 \n".utf8)
-        bytes.insert(marks[random.below(marks.count)], at: place)
-      case 3: bytes.removeSubrange(place...)
+        bytes.insert(marks[random.below(marks.count)], at: index)
+      case 3: bytes.removeSubrange(index...)
       default:
         guard !other.isEmpty else { continue }
         let start = random.below(other.count)
         let end = min(other.count, start + random.below(30))
-        bytes.insert(contentsOf: other[start..<end], at: place)
+        bytes.insert(contentsOf: other[start..<end], at: index)
       }
     }
   }
@@ -61,7 +61,7 @@ import Testing
     }
     let statements: [ParsedStatement]
     do throws(EngineError) { statements = try SQLParser.parse(bytes.span) } catch {
-      return Self.complaint(error, text)
+      return Self.failure(error, text)
     }
     for statement in statements {
       guard let written = Deparser.text(statement.statement) else { continue }
@@ -77,7 +77,7 @@ import Testing
 
   /// Returns a failure message unless the error has a regular SQLSTATE. Class XX means an internal
   /// error.
-  private static func complaint(_ error: EngineError, _ text: String) -> String? {
+  private static func failure(_ error: EngineError, _ text: String) -> String? {
     error.code.utf8.count == 5 && !error.code.hasPrefix("XX")
       ? nil : "\(text)\n\(error.code): \(error.message)"
   }
@@ -94,7 +94,7 @@ import Testing
     "OPERATOR(pg_catalog.+)", "ISNULL", "NOTNULL", "UNKNOWN", "DOCUMENT", "current_date", ";",
   ]
 
-  @Test func `any row of words is an expression or refused`() {
+  @Test func `any sequence of words parses as an expression or is rejected`() {
     Fuzzing.run("expressions parsed", seeds: 20) { random, count in
       for _ in 0..<200 {
         let length = 1 + random.below(random.chance(1, in: 10) ? 200 : 14)
@@ -103,7 +103,7 @@ import Testing
         count += 1
         let expression: Expression
         do throws(EngineError) { expression = try SQLParser.parseExpression(text) } catch {
-          if let broken = Self.complaint(error, text) { return broken }
+          if let broken = Self.failure(error, text) { return broken }
           continue
         }
         let written = Deparser.text(expression)
@@ -115,7 +115,7 @@ import Testing
     }
   }
 
-  @Test func `nesting is refused before it is too deep`() {
+  @Test func `nesting is rejected before it overflows the stack`() {
     for (open, close) in [
       ("(", ")"), ("-", ""), ("NOT ", ""), ("ARRAY[", "]"), ("CASE WHEN ", " THEN 1 END"),
       ("f(", ")"), ("(SELECT ", ")"), ("1 + (", ")"), ("a[", "]"), ("ROW(", ")"),

@@ -10,41 +10,43 @@ import Testing
     "GET /a/_search?size=0&filter_path=aggregations.x {\"aggs\": {\"x\": \(json)}}"
   }
 
-  private static let cases: [Asking.Case] = [
+  private static let cases: [SearchTestClient.Case] = [
     (
-      Asking.days + [aggregation("{\"auto_date_histogram\": {\"field\": \"t\", \"buckets\": 6}}")],
+      SearchTestClient.days + [
+        aggregation("{\"auto_date_histogram\": {\"field\": \"t\", \"buckets\": 6}}")
+      ],
       "\"interval\":\"3M\""
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         aggregation(
           "{\"composite\": {\"sources\": [{\"d\": {\"date_histogram\": {\"field\": \"t\", "
             + "\"calendar_interval\": \"1M\", \"format\": \"yyyy-MM\"}}}]}}")
       ], "{\"key\":{\"d\":\"2020-03\"},\"doc_count\":1}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         aggregation(
           "{\"histogram\": {\"field\": \"n\", \"interval\": 10, \"hard_bounds\": {\"min\": 10, "
             + "\"max\": 20}}}")
       ], "{\"buckets\":[{\"key\":10.0,\"doc_count\":1}]}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         aggregation(
           "{\"date_histogram\": {\"field\": \"t\", \"calendar_interval\": \"1y\", \"format\": "
             + "\"yyyy\", \"extended_bounds\": {\"min\": \"2018\", \"max\": \"2022\"}}}")
       ], "\"key_as_string\":\"2018\",\"key\":1514764800000,\"doc_count\":0}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         aggregation(
           "{\"date_histogram\": {\"field\": \"t\", \"calendar_interval\": \"1y\", \"format\": "
             + "\"yyyy\", \"hard_bounds\": {\"min\": \"2021\"}}}")
       ], "{\"buckets\":[{\"key_as_string\":\"2021\",\"key\":1609459200000,\"doc_count\":1}]}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         aggregation(
           "{\"date_histogram\": {\"field\": \"t\", \"calendar_interval\": \"year\"}, \"aggs\": {"
             + "\"s\": {\"sum\": {\"field\": \"n\"}}, \"m\": {\"moving_fn\": {\"buckets_path\": \"s\","
@@ -52,20 +54,20 @@ import Testing
       ], "\"m\":{\"value\":70.0}"
     ),
     (
-      Asking.days + [aggregation(#"{"max": {"field": "t"}}"#)],
+      SearchTestClient.days + [aggregation(#"{"max": {"field": "t"}}"#)],
       #"{"value":1.6133472E12,"value_as_string":"2021-02-15T00:00:00.000Z"}"#
     ),
     (
-      Asking.days + [aggregation(#"{"stats": {"field": "t", "format": "yyyy-MM"}}"#)],
+      SearchTestClient.days + [aggregation(#"{"stats": {"field": "t", "format": "yyyy-MM"}}"#)],
       #""min_as_string":"2020-01","max_as_string":"2021-02","avg_as_string":"2020-06""#
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         aggregation(#"{"percentiles": {"field": "n", "percents": [50, 99], "hdr": {}}}"#)
       ], #"{"values":{"50.0":12.0068359375,"99.0":35.0302734375}}"#
     ),
     (
-      Asking.days + [aggregation(#"{"extended_stats": {"field": "n"}}"#)],
+      SearchTestClient.days + [aggregation(#"{"extended_stats": {"field": "n"}}"#)],
       #""std_deviation_sampling":17.349"#
     ),
     (
@@ -74,9 +76,11 @@ import Testing
     ),
   ]
 
-  @Test func `aggregations give what they must`() throws { try Asking.check(Self.cases) }
+  @Test func `aggregations return the expected results`() throws {
+    try SearchTestClient.check(Self.cases)
+  }
 
-  @Test func `samples are of the best documents`() throws {
+  @Test func `samplers keep the top-scoring documents`() throws {
     let documents = [
       #"PUT /a {"mappings": {"properties": {"k": {"type": "keyword"}}}}"#,
       #"PUT /a/_doc/1 {"t": "fox and many other animals", "k": "long"}"#,
@@ -90,7 +94,7 @@ import Testing
           + #"{"field": "k"}}}}}}"#
       ]
     }
-    try Asking.check([
+    try SearchTestClient.check([
       (sampled(#""sampler": {"shard_size": 1}"#), #"[{"key":"short","doc_count":1}]"#),
       (
         sampled(#""diversified_sampler": {"shard_size": 2, "field": "k"}"#),
@@ -104,23 +108,25 @@ import Testing
     ("jlh", "1.0"), ("chi_square", "6.0"), ("mutual_information", "1.0"), ("percentage", "1.0"),
     ("gnd", "1.0"),
   ])
-  func `what is unusual is measured as one likes`(measure: String, due: String) throws {
+  func `significant_terms supports each significance heuristic`(measure: String, expected: String)
+    throws
+  {
     let documents = (0..<9).map { number in
       let letter = ["a", "b", "c"][number / 3]
       return "PUT /a/_doc/\(number)?refresh {\"k\": \"\(letter)\", \"v\": \"of \(letter)\"}"
     }
-    try Asking.check([
+    try SearchTestClient.check([
       (
         documents + [
           #"GET /a/_search?size=0 {"query": {"term": {"k": "a"}}, "aggs": {"x": "#
             + #"{"significant_terms": {"field": "v.keyword", "\#(measure)": {}, "#
             + #""background_filter": {"terms": {"k": ["a", "b"]}}}}}}"#
-        ], #""key":"of a","doc_count":3,"score":\#(due),"bg_count":3}"#
+        ], #""key":"of a","doc_count":3,"score":\#(expected),"bg_count":3}"#
       )
     ])
   }
 
-  @Test func `copied texts count once`() throws {
+  @Test func `filter_duplicate_text counts duplicated text once`() throws {
     let documents = (0..<4).map {
       "PUT /a/_doc/\($0)?refresh {\"t\": \"bad news\($0) of one two three four five six\"}"
     }
@@ -131,24 +137,24 @@ import Testing
           + #"{"x": {"significant_text": {"field": "t", "include": "(bad|six)"\#(options)}}}}"#,
       ]
     }
-    try Asking.check([
+    try SearchTestClient.check([
       (words(""), #"[{"key":"bad"},{"key":"six"}]"#),
       (words(#", "filter_duplicate_text": true"#), #"[{"key":"bad"}]"#),
     ])
   }
 
-  @Test func `buckets ask a segment for the same only once`() throws {
-    let asking = try Asking()
-    for line in Asking.days { asking.ask(line) }
+  @Test func `buckets reuse a segment's matches instead of recomputing them`() throws {
+    let client = try SearchTestClient()
+    for line in SearchTestClient.days { client.send(line) }
     let aggregations = try JSON(
       parsing: #"""
         {"x": {"terms": {"field": "n"}, "aggs": {"best": {"sampler": {}}, "few": {"filter":
         {"range": {"n": {"gt": 5}}}}, "hits": {"top_hits": {"size": 1}}}}}
         """#)
     let context = SearchContext(
-      asking.engine.catalog, time: VirtualClock(),
+      client.engine.catalog, time: VirtualClock(),
       budget: StatementBudget(interrupt: InterruptFlag()))
-    let indices = asking.engine.catalog.indices.values.map { ResolvedIndex(index: $0) }
+    let indices = client.engine.catalog.indices.values.map { ResolvedIndex(index: $0) }
     let runner = try SearchRunner(
       try SearchRequest(["query": ["match_all": [:]]]), indices, context)
     let aggregator = Aggregator(context: context, runner: runner, hasTypedNames: false)
@@ -156,7 +162,7 @@ import Testing
     #expect(result[0].value["buckets"]?.list.count == 3)
     #expect(
       result[0].value["buckets"]?.list.compactMap { $0["few"]?["doc_count"]?.int } == [0, 1, 1])
-    #expect(runner.known.count == 2)
-    #expect(runner.known.values.allSatisfy { $0.matches.count == 1 })
+    #expect(runner.cachedMatches.count == 2)
+    #expect(runner.cachedMatches.values.allSatisfy { $0.matches.count == 1 })
   }
 }

@@ -6,9 +6,9 @@ import Testing
 @testable import SearchEngine
 
 @Suite struct AnalysisTests {
-  @Test func `analyzers know their languages`() throws {
-    let asking = try Asking()
-    for (language, text, due) in [
+  @Test func `language analyzers produce the expected tokens`() throws {
+    let client = try SearchTestClient()
+    for (language, text, expected) in [
       ("latvian", "tirgiem", "tirg"), ("estonian", "teadaolevalt", "teadaole"),
       ("sorani", "پیاوە", "پیاو"), ("bengali", "বাড়ী", "বার"), ("thai", "๑๒๓๔", "1234"),
       ("czech", "Pokud mluvime o volnem", "mluvim voln"), ("bulgarian", "градове", "град"),
@@ -16,13 +16,13 @@ import Testing
       ("portuguese", "quilométricas", "quilometric"), ("greek", "Μία", "μια"),
       ("hindi", "हिन्दी", "हिंद"), ("spanish", "luces", "luz"),
     ] {
-      let answer = asking.ask(
+      let response = client.send(
         "GET /_analyze {\"analyzer\": \"\(language)\", \"text\": \"\(text)\"}")
-      let tokens = (try JSON(parsing: answer))["tokens"]?.list.compactMap { $0["token"]?.text }
-      #expect(tokens?.joined(separator: " ") == due, "\(language)")
+      let tokens = (try JSON(parsing: response))["tokens"]?.list.compactMap { $0["token"]?.text }
+      #expect(tokens?.joined(separator: " ") == expected, "\(language)")
     }
     #expect(
-      asking.ask(
+      client.send(
         "GET /_analyze?filter_path=tokens.token {\"tokenizer\": \"thai\", \"text\": \"ภาษาไทย\"}")
         == "{\"tokens\":[{\"token\":\"ภาษา\"},{\"token\":\"ไทย\"}]}")
   }
@@ -45,7 +45,7 @@ import Testing
         Environment(time: VirtualClock(), disk: disk, interrupt: InterruptFlag(), seed: 1))
     }
     func ask(_ request: String) throws -> String {
-      String(decoding: try open().answer(RESTRequest(Array(request.utf8))).body, as: UTF8.self)
+      String(decoding: try open().respond(RESTRequest(Array(request.utf8))).body, as: UTF8.self)
     }
     #expect(try ask("PUT /a " + body.serialized()).contains("[synonyms_path] in [file] is not"))
     var record: [UInt8] = []
@@ -61,7 +61,7 @@ import Testing
 
   /// Shingles are indexed alongside single words, so a two-word query still matches a text with
   /// only one of them.
-  @Test func `pairs of words hide none`() throws {
+  @Test func `shingles do not hide single-word matches`() throws {
     let index =
       #"PUT /a {"settings": {"analysis": {"analyzer": {"pairs": {"tokenizer": "standard", "#
       + #""filter": ["shingle"]}}}}, "mappings": {"properties": {"t": {"type": "text", "#
@@ -74,7 +74,7 @@ import Testing
       documents + ["GET /a/_search?filter_path=hits.hits._id&sort=_doc {\"query\": \(query)}"]
     }
     let both = #"[{"_id":"1"},{"_id":"2"}]"#
-    try Asking.check([
+    try SearchTestClient.check([
       (found(#"{"match": {"t": "quick dog"}}"#), both),
       (found(#"{"match_phrase": {"t": "quick fox"}}"#), #"[{"_id":"1"}]"#),
       (found(#"{"match_bool_prefix": {"s._2gram": "brown fox jumps o"}}"#), both),

@@ -22,13 +22,13 @@ import Testing
     #""tokenizer": "standard", "filter": ["same", "grams"]"#,
     #""tokenizer": "keyword", "char_filter": ["more", "more", "more", "more"]"#,
   ])
-  func `a document with too many tokens is refused whole`(analyzer: String) throws {
+  func `a document with too many tokens is rejected as a whole`(analyzer: String) throws {
     let disk = MemoryDisk()
     let engine = try SearchEngine(
       Environment(time: VirtualClock(), disk: disk, budget: Self.budget(), seed: 1))
     func ask(_ request: String, of engine: SearchEngine) throws -> String {
       String(
-        decoding: try engine.answer(try RESTRequest(Array(request.utf8))).body, as: UTF8.self)
+        decoding: try engine.respond(try RESTRequest(Array(request.utf8))).body, as: UTF8.self)
     }
     let grams = #""grams": {"type": "ngram", "min_gram": 1, "max_gram": 30}"#
     let created = try ask(
@@ -65,19 +65,19 @@ import Testing
     #"POST /a/_update/1 {"script": "def b = new StringBuilder('a'); while (true) { b.append(b) }"}"#,
     #"POST /a/_update/1 {"script": "def l = [1]; for (int i = 0; i < 15; i++) { l = [l, l] } ctx._source.l = l"}"#,
   ])
-  func `a request without enough memory is refused`(request: String) throws {
-    let asking = try Asking(Self.budget())
-    for line in Asking.days { asking.ask(line) }
-    #expect(asking.ask(request).contains("circuit_breaking_exception"))
+  func `a request that exceeds free memory is rejected`(request: String) throws {
+    let client = try SearchTestClient(Self.budget())
+    for line in SearchTestClient.days { client.send(line) }
+    #expect(client.send(request).contains("circuit_breaking_exception"))
   }
 
-  @Test func `a folder opens with less memory than it was written with`() throws {
+  @Test func `a data directory opens with less memory than it was written with`() throws {
     let disk = MemoryDisk()
     let engine = try SearchEngine(
       Environment(time: VirtualClock(), disk: disk, interrupt: InterruptFlag(), seed: 1))
     for id in 0..<4 {
       let text = (0..<7000).map { "w\(id)x\($0)" }.joined(separator: " ")
-      _ = try engine.answer(
+      _ = try engine.respond(
         try RESTRequest(Array(#"PUT /a/_doc/\#(id) {"t": "\#(text)"}"#.utf8)))
     }
     let reopened = try SearchEngine(
@@ -85,20 +85,22 @@ import Testing
     #expect(reopened.catalog.indices["a"]?.readers.map(\.rootCount) == [2, 2])
   }
 
-  @Test func `a percentile out of range is refused`() throws {
+  @Test func `a percentile out of range is rejected`() throws {
     let request =
       #"GET /a/_search {"aggs": {"h": {"terms": {"field": "n"}}, "#
       + #""p": {"percentiles_bucket": {"buckets_path": "h>_count", "percents": [1e30]}}}}"#
-    try Asking.check([(Asking.days + [request], "percent must be in [0,100]")])
+    try SearchTestClient.check([(SearchTestClient.days + [request], "percent must be in [0,100]")])
   }
 
   @Test func `a deeply nested value of a script is freed without recursion`() throws {
     let script = "def l = []; for (int i = 0; i < 30000; i++) { l = [['k': l]] } ctx._source.l = l"
-    try Asking.check([(Asking.days + [#"POST /a/_update/1 {"script": "\#(script)"}"#], "too large")]
+    try SearchTestClient.check([
+      (SearchTestClient.days + [#"POST /a/_update/1 {"script": "\#(script)"}"#], "too large")
+    ]
     )
   }
 
-  @Test func `a century passes in a few lifecycle polls`() throws {
+  @Test func `advancing the clock by a century takes only a few lifecycle polls`() throws {
     let clock = VirtualClock()
     let engine = try SearchEngine(
       Environment(time: clock, disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))
@@ -107,15 +109,15 @@ import Testing
       #"PUT /_ilm/policy/p {"policy": {"phases": {"delete": {"min_age": "3650d", "actions": {"delete": {}}}}}}"#,
       #"PUT /a {"settings": {"index.lifecycle.name": "p", "index.refresh_interval": "1s"}}"#,
       #"PUT /a/_doc/1 {"n": 1}"#,
-    ] { _ = try engine.answer(try RESTRequest(Array(request.utf8))) }
+    ] { _ = try engine.respond(try RESTRequest(Array(request.utf8))) }
     var (pollCount, ageAtDeletion): (Int, Int64?) = (0, nil)
-    while let due = engine.nextDeadlineMilliseconds, due < start + 36_500 * 86_400_000,
+    while let expected = engine.nextDeadlineMilliseconds, expected < start + 36_500 * 86_400_000,
       pollCount < 100
     {
-      clock.advance(byMilliseconds: due - clock.nowMilliseconds)
+      clock.advance(byMilliseconds: expected - clock.nowMilliseconds)
       try engine.advance()
       pollCount += 1
-      if engine.catalog.indices.isEmpty { ageAtDeletion = ageAtDeletion ?? due - start }
+      if engine.catalog.indices.isEmpty { ageAtDeletion = ageAtDeletion ?? expected - start }
     }
     #expect(pollCount < 10)
     #expect(0..<600_000 ~= (ageAtDeletion ?? 0) - 3650 * 86_400_000)

@@ -21,13 +21,13 @@ import Testing
           "PUT \(index)/_alias/\(alias)", "DELETE \(index)/_alias/\(alias)",
           "PUT \(index)/_settings {\"refresh_interval\": \"\(1 + random.below(3))s\"}",
         ]
-        _ = try engine.answer(RESTRequest(Array(requests[random.below(requests.count)].utf8)))
+        _ = try engine.respond(RESTRequest(Array(requests[random.below(requests.count)].utf8)))
         clock.advance(byMilliseconds: Int64(random.below(500)))
         try engine.advance()
         let indices = engine.catalog.indices.values.sorted { $0.name < $1.name }
-        let due = indices.compactMap(\.unaskedRefreshMilliseconds).min()
-        if engine.nextDeadlineMilliseconds != due { return "the next refresh differs" }
-        if due.map({ $0 <= engine.now }) == true { return "a refresh was missed" }
+        let expected = indices.compactMap(\.backgroundRefreshMilliseconds).min()
+        if engine.nextDeadlineMilliseconds != expected { return "the next refresh differs" }
+        if expected.map({ $0 <= engine.now }) == true { return "a refresh was missed" }
         let owners = indices.filter { $0.aliases[alias] != nil }
         let writers = owners.filter { $0.aliases[alias]?["is_write_index"] == true }
         let table = engine.catalog.aliasTable
@@ -54,7 +54,7 @@ import Testing
     #expect(table.candidates(for: "gone") == ["*"])
   }
 
-  @Test func `a mapping that grows equals one that is read whole`() throws {
+  @Test func `an incrementally built mapping equals one parsed all at once`() throws {
     var mapping = try Mapping()
     for (properties, newCount) in [
       (#"{"m": {"type": "text", "fields": {"k": {"type": "keyword"}}}}"#, 2),
@@ -69,7 +69,7 @@ import Testing
     ] {
       let before = mapping
       try mapping.merge(["properties": try JSON(parsing: properties)])
-      let whole = try Mapping(kept: mapping.description)
+      let whole = try Mapping(stored: mapping.description)
       #expect(mapping.changedFields(since: before).count == newCount, "\(properties)")
       #expect(mapping.description == whole.description)
       #expect(mapping.fields.mapValues(\.parameters) == whole.fields.mapValues(\.parameters))
@@ -81,17 +81,17 @@ import Testing
     }
   }
 
-  @Test func `overwriting without a pause does not postpone the refresh forever`() throws {
-    let asking = try Asking()
-    asking.ask("PUT /a/_doc/1 {}")
-    let index = try #require(asking.engine.catalog.indices["a"])
-    let (start, source) = (asking.engine.now, [UInt8](repeating: 32, count: 1 << 20))
+  @Test func `continuous overwrites do not postpone the refresh forever`() throws {
+    let client = try SearchTestClient()
+    client.send("PUT /a/_doc/1 {}")
+    let index = try #require(client.engine.catalog.indices["a"])
+    let (start, source) = (client.engine.now, [UInt8](repeating: 32, count: 1 << 20))
     for step in 1...Int64(9) {
-      #expect(index.unaskedRefreshMilliseconds == start + (step - 1) * 10 + 1000)
+      #expect(index.backgroundRefreshMilliseconds == start + (step - 1) * 10 + 1000)
       let document = StoredDocument(
         id: "1", source: source, routing: nil, version: step + 1, sequenceNumber: step, ignored: [])
       index.put(document, try index.analyze([ParsedDocument()], nil), now: start + step * 10)
     }
-    #expect(index.unaskedRefreshMilliseconds == start + 1000)
+    #expect(index.backgroundRefreshMilliseconds == start + 1000)
   }
 }

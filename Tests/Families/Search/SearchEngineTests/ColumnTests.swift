@@ -8,9 +8,9 @@ import Testing
 /// reading every document, and do no work for hits that they do not return.
 @Suite struct ColumnTests {
   /// Three segments with deleted documents. `n` and `k` have any number of values in a document.
-  private static func sample(_ random: inout SeededRandom) throws -> Asking {
-    let asking = try Asking()
-    asking.ask(
+  private static func sample(_ random: inout SeededRandom) throws -> SearchTestClient {
+    let client = try SearchTestClient()
+    client.send(
       #"PUT /a {"mappings": {"properties": {"i": {"type": "long"}, "n": {"type": "long"}, "#
         + #""d": {"type": "double"}, "t": {"type": "date"}, "k": {"type": "keyword"}}}}"#)
     for _ in 0..<3 {
@@ -26,13 +26,13 @@ import Testing
 
           """
       }
-      asking.ask("POST /a/_bulk?refresh\n" + lines.joined())
+      client.send("POST /a/_bulk?refresh\n" + lines.joined())
     }
-    return asking
+    return client
   }
 
-  private static func search(_ asking: Asking, _ members: String) throws -> JSON {
-    try JSON(parsing: asking.ask("GET /a/_search {\(members)}"))
+  private static func search(_ client: SearchTestClient, _ members: String) throws -> JSON {
+    try JSON(parsing: client.send("GET /a/_search {\(members)}"))
   }
 
   private static func hits(_ response: JSON) -> [JSON] { response["hits"]?["hits"]?.list ?? [] }
@@ -48,14 +48,14 @@ import Testing
     #"{"k": {"missing": "_first", "mode": "max"}}, "_score""#, #""_score", {"d": "desc"}"#,
     #"{"n": {"mode": "avg", "missing": 2}}"#, #"{"d": {"numeric_type": "long"}}"#, #""_doc""#,
   ])
-  func `pages are parts of the whole sorted result`(sort: String) throws {
+  func `each page is a slice of the fully sorted result`(sort: String) throws {
     var random = SeededRandom(seed: UInt64(sort.utf8.count))
-    let asking = try Self.sample(&random)
+    let client = try Self.sample(&random)
     for query in Self.queries {
       func page(_ size: Int, _ sort: String, _ more: String = "") throws -> [JSON] {
         Self.hits(
           try Self.search(
-            asking,
+            client,
             #""_source": false, "query": \#(query), "size": \#(size), "sort": [\#(sort)]"#
               + more))
       }
@@ -73,32 +73,32 @@ import Testing
   @Test(arguments: ["", #", "sort": ["k", {"d": "desc"}]"#, #", "sort": ["_doc"]"#])
   func `a scroll returns each hit once, also among ties`(sort: String) throws {
     var random = SeededRandom(seed: 1)
-    let asking = try Self.sample(&random)
+    let client = try Self.sample(&random)
     for query in Self.queries {
       let members = #""_source": false, "query": \#(query)\#(sort)"#
       var response = try JSON(
-        parsing: asking.ask(#"GET /a/_search?scroll=1m {"size": 7, \#(members)}"#))
+        parsing: client.send(#"GET /a/_search?scroll=1m {"size": 7, \#(members)}"#))
       var all: [JSON] = []
       while !Self.hits(response).isEmpty, all.count < 100 {
         all += Self.hits(response)
         let id = response["_scroll_id"]?.serialized() ?? ""
-        response = try JSON(parsing: asking.ask(#"GET /_search/scroll {"scroll_id": \#(id)}"#))
+        response = try JSON(parsing: client.send(#"GET /_search/scroll {"scroll_id": \#(id)}"#))
       }
-      #expect(try all == Self.hits(Self.search(asking, #""size": 100, "# + members)))
+      #expect(try all == Self.hits(Self.search(client, #""size": 100, "# + members)))
     }
   }
 
   @Test func `collapse finds groups far down the list of hits`() throws {
-    let asking = try Asking()
+    let client = try SearchTestClient()
     let lines = (0..<60).map { "{\"index\": {}}\n{\"n\": \($0), \"g\": \($0 / 50)}\n" }
-    asking.ask("POST /a/_bulk?refresh\n" + lines.joined())
+    client.send("POST /a/_bulk?refresh\n" + lines.joined())
     let members = #""sort": "n", "collapse": {"field": "g"}, "size": "#
     for size in ["2", "3"] {
-      let hits = Self.hits(try Self.search(asking, members + size))
+      let hits = Self.hits(try Self.search(client, members + size))
       #expect(hits.map { $0["_source"]?["n"]?.int } == [0, 50])
     }
-    asking.ask(#"PUT /a/_doc/1?refresh {"n": 99, "g": [1, 2]}"#)
-    #expect(try Self.search(asking, members + "1").serialized().contains("must be single valued"))
+    client.send(#"PUT /a/_doc/1?refresh {"n": 99, "g": [1, 2]}"#)
+    #expect(try Self.search(client, members + "1").serialized().contains("must be single valued"))
   }
 
   /// `@` marks where a script that changes no value forces the path without ordinals.
@@ -118,19 +118,19 @@ import Testing
   ])
   func `aggregations over ordinals equal those over values`(aggregation: String) throws {
     var random = SeededRandom(seed: UInt64(aggregation.utf8.count))
-    let asking = try Self.sample(&random)
+    let client = try Self.sample(&random)
     let request =
       #""size": 0, "query": \#(Self.queries[1]), "aggs": {"x": {\#(aggregation), "aggs": {"#
       + #""s": {"stats": {"field": "n", "missing": 7@}}, "v": {"value_count": {"field": "n"@}}, "#
       + #""c": {"cardinality": {"field": "k", "missing": "k0"@}}}}}"#
     let results = try ["", #", "script": "_value""#].map { script in
-      try Self.search(asking, request.split(separator: "@").joined(separator: script))
+      try Self.search(client, request.split(separator: "@").joined(separator: script))
     }
     #expect(results[0]["aggregations"] != nil)
     #expect(results[0]["aggregations"] == results[1]["aggregations"])
   }
 
-  @Test func `a number index finds what a scan finds`() {
+  @Test func `a numeric index finds the same documents as a scan`() {
     forAll(seeds: 6) { random in
       let isSingle = random.chance(1, in: 2)
       func number() -> Int64 {
@@ -144,8 +144,8 @@ import Testing
       for _ in 0..<10 {
         let (a, b) = (number(), number())
         for range in [min(a, b)...max(a, b), a...a, a...Int64.max] {
-          let due = lists.indices.filter { lists[$0].contains(where: range.contains) }
-          if index.documents(in: range) != due.map({ UInt32($0) }) { return "\(range)" }
+          let expected = lists.indices.filter { lists[$0].contains(where: range.contains) }
+          if index.documents(in: range) != expected.map({ UInt32($0) }) { return "\(range)" }
         }
       }
       return nil
@@ -153,9 +153,9 @@ import Testing
   }
 
   @Test func `the work for a page does not depend on the number of matches`() throws {
-    let asking = try Asking()
+    let client = try SearchTestClient()
     let lines = (0..<600).map { "{\"index\": {}}\n{\"n\": \($0), \"g\": \($0 % 2)}\n" }
-    asking.ask("POST /a/_bulk?refresh\n" + lines.joined())
+    client.send("POST /a/_bulk?refresh\n" + lines.joined())
     for body in [
       #"{"query": {"range": {"n": {"lt": 400}}}, "sort": {"n": "desc"}}"#,
       #"{"sort": ["g", {"n": "desc"}], "search_after": [1, 300]}"#,
@@ -164,11 +164,11 @@ import Testing
         + #""sources": [{"n": {"terms": {"field": "n"}}}]}}}}"#,
     ] {
       let context = SearchContext(
-        asking.engine.catalog, time: VirtualClock(),
+        client.engine.catalog, time: VirtualClock(),
         budget: StatementBudget(interrupt: InterruptFlag()))
       let request = try SearchRequest(JSON(parsing: body))
       let runner = try SearchRunner(
-        request, asking.engine.catalog.indices.values.map { ResolvedIndex(index: $0) }, context)
+        request, client.engine.catalog.indices.values.map { ResolvedIndex(index: $0) }, context)
       let found = try runner.run(countMax: request.size).found
       _ = try Aggregator(context: context, runner: runner, hasTypedNames: false)
         .run(request.aggregations ?? .object([]), found)

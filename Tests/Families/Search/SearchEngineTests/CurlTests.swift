@@ -12,20 +12,20 @@ import Testing
     "curl -X POST 'localhost:9200/a/_search?pretty' -H 'Content-Type: application/json' -d '{}'",
     "curl -sXPOST -u elastic:secret http://localhost:9200/a/_search?pretty -d'{}' | jq '.hits'",
     "curl -k -sS \"https://localhost:9200/a/_search\" --json \"{}\" > hits.json",
-  ]) func `options may stand apart or together`(_ line: String) throws {
+  ]) func `options may be separate or combined`(_ line: String) throws {
     let request = try request(line)
     #expect(request.method == "POST")
     #expect(request.path == ["a", "_search"])
     #expect(request.body == Array("{}".utf8))
   }
 
-  @Test func `inside of double quotes a backslash protects what a shell would read`() throws {
+  @Test func `a backslash in double quotes escapes shell metacharacters`() throws {
     let request = try request(
       #"curl localhost:9200/a/_bulk -d "{\"index\": {}}\n{\"a\": \"\\\"\"}""#)
     #expect(String(decoding: request.body, as: UTF8.self) == #"{"index": {}}\n{"a": "\""}"#)
   }
 
-  @Test func `lines of curl mean what a shell makes of them`() throws {
+  @Test func `curl commands are split into words as a shell would split them`() throws {
     for (line, method, path, query) in [
       ("curl localhost:9200/a/_count 2>/dev/null", "GET", "a/_count", nil),
       ("curl -s localhost:9200/a/_count >/dev/null 2>&1 &", "GET", "a/_count", nil),

@@ -81,8 +81,10 @@ import Testing
   }
 
   /// Writes documents into several segments, with older versions and deletions among them.
-  private static func load(_ random: inout SeededRandom, _ asking: Asking) -> [String: Document] {
-    asking.ask(
+  private static func load(_ random: inout SeededRandom, _ client: SearchTestClient) -> [String:
+    Document]
+  {
+    client.send(
       #"PUT /a {"mappings": {"properties": {"n": {"type": "long"}, "k": {"type": "keyword"}, "t": {"type": "text"}}}, "aliases": {"view-bee": {"filter": {"term": {"k": "bee"}}}}}"#
     )
     var documents: [String: Document] = [:]
@@ -93,27 +95,27 @@ import Testing
         tags: Gen.array(&random, countMax: 2) { Gen.oneOf(&$0, words) },
         words: Gen.array(&random, countMax: 4) { Gen.oneOf(&$0, words) })
       documents[id] = random.chance(1, in: 8) ? nil : document
-      asking.ask(
+      client.send(
         documents[id] == nil
           ? "DELETE /a/_doc/\(id)" : "PUT /a/_doc/\(id) \(document.json().serialized())")
-      if random.chance(1, in: 4) { asking.ask("POST /a/_refresh") }
+      if random.chance(1, in: 4) { client.send("POST /a/_refresh") }
     }
-    asking.ask("POST /a/_refresh")
+    client.send("POST /a/_refresh")
     return documents
   }
 
-  private static func sources(of index: String, _ asking: Asking) -> [String: String] {
-    guard let table = asking.engine.catalog.indices[index]?.documents else { return [:] }
+  private static func sources(of index: String, _ client: SearchTestClient) -> [String: String] {
+    guard let table = client.engine.catalog.indices[index]?.documents else { return [:] }
     return Dictionary(
       uniqueKeysWithValues: table.ids.map {
         ($0, (try? JSON(parsing: table[$0]?.source ?? []))?.serialized() ?? "")
       })
   }
 
-  @Test func `a request changes what its query selects`() {
+  @Test func `a request changes exactly the documents that its query selects`() {
     forAll(seeds: 50) { random in
-      let asking = try Asking()
-      let documents = Self.load(&random, asking)
+      let client = try SearchTestClient()
+      let documents = Self.load(&random, client)
       let query = Self.query(&random)
       let target = Gen.oneOf(&random, ["a", "a", "a*", "view-bee", "view-*"])
       let selected = documents.filter {
@@ -135,9 +137,9 @@ import Testing
         request = #"POST /\#(target)/_delete_by_query {"query": \#(query.text)}"#
         for id in selected.keys { expected[id] = nil }
       }
-      let response = asking.ask(request)
+      let response = client.send(request)
       let isRight =
-        Self.sources(of: "a", asking) == expected && Self.sources(of: "b", asking) == copies
+        Self.sources(of: "a", client) == expected && Self.sources(of: "b", client) == copies
       return isRight && response.contains("\"total\":\(selected.count),")
         ? nil : "\(request)\n\(response)"
     }

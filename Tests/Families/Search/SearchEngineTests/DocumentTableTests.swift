@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct DocumentTableTests {
   @Test(arguments: Effort.seeds(3, from: 1))
-  func `it has what a dictionary has`(seed: UInt64) {
+  func `the document table matches a dictionary`(seed: UInt64) {
     var random = SeededRandom(seed: seed)
     var table = DocumentTable()
     var model: [String: StoredDocument] = [:]

@@ -63,7 +63,7 @@ import Testing
   )] {
     var body: [UInt8] = []
     (["size": 200, "query": query] as JSON).write(to: &body)
-    let response = try engine.answer(
+    let response = try engine.respond(
       RESTRequest(method: "GET", address: "/a/_search", body: body))
     let json = try JSON(parsing: response.body)
     return (json["hits"]?["hits"]?.list ?? []).map {
@@ -71,7 +71,7 @@ import Testing
     }
   }
 
-  @Test func `a search finds what is there, and a merge changes no score`() {
+  @Test func `a search matches a brute-force scan, and merging changes no score`() {
     forAll(seeds: 15) { random in
       let engine = try SearchEngine(
         Environment(
@@ -81,7 +81,7 @@ import Testing
       for _ in 0..<(20 + random.below(60)) {
         let id = "\(random.below(40))"
         if random.chance(1, in: 6) {
-          _ = try engine.answer(
+          _ = try engine.respond(
             RESTRequest(method: "DELETE", address: "/a/_doc/\(id)", body: []))
           documents[id] = nil
         } else {
@@ -89,20 +89,20 @@ import Testing
           let number = random.below(25)
           documents[id] = (text, number)
           let body = "{\"text\": \"\(text.joined(separator: " "))\", \"n\": \(number)}"
-          _ = try engine.answer(
+          _ = try engine.respond(
             RESTRequest(method: "PUT", address: "/a/_doc/\(id)", body: Array(body.utf8)))
         }
         if random.chance(1, in: 8) {
-          _ = try engine.answer(RESTRequest(method: "POST", address: "/a/_refresh", body: []))
+          _ = try engine.respond(RESTRequest(method: "POST", address: "/a/_refresh", body: []))
         }
       }
-      _ = try engine.answer(RESTRequest(method: "POST", address: "/a/_refresh", body: []))
+      _ = try engine.respond(RESTRequest(method: "POST", address: "/a/_refresh", body: []))
       let queries = (0..<6).map { _ in Self.query(&random, depth: 2) }
       let before = try queries.map { try Self.hits($0.json, engine) }
       for (query, found) in zip(queries, before) {
-        let due = documents.filter { query.isTrue($0.value.0, $0.value.1) }.keys.sorted()
-        if found.map(\.id).sorted() != due {
-          return "\(query.json.serialized()) finds \(found.map(\.id).sorted()), not \(due)"
+        let expected = documents.filter { query.isTrue($0.value.0, $0.value.1) }.keys.sorted()
+        if found.map(\.id).sorted() != expected {
+          return "\(query.json.serialized()) finds \(found.map(\.id).sorted()), not \(expected)"
         }
       }
       _ = try engine.perform(.compact(oneStep: false))

@@ -9,7 +9,7 @@ import Testing
       time: VirtualClock(), disk: MemoryDisk(), budget: StatementBudget(interrupt: InterruptFlag()),
       seed: 1)
     func ask(_ engine: SearchEngine, _ request: String) throws -> [UInt8] {
-      try engine.answer(RESTRequest(Array(request.utf8))).body
+      try engine.respond(RESTRequest(Array(request.utf8))).body
     }
     let engine = try SearchEngine(environment)
     var sizes: [Int] = []

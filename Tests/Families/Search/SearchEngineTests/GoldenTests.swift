@@ -5,10 +5,12 @@ import Testing
 
 @Suite struct GoldenTests {
   @Test(arguments: try GoldenScript.all())
-  func `requests answer as their scripts say`(script: GoldenScript) throws {
+  func `responses match the golden scripts`(script: GoldenScript) throws {
     let harness = try FamilyHarness(searchEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
-  @Test func `the manual is true`() throws { try FamilyHarness(searchEngineFamily).checkManual() }
+  @Test func `the manual's examples produce their documented output`() throws {
+    try FamilyHarness(searchEngineFamily).checkManual()
+  }
 }

@@ -73,15 +73,15 @@ import Testing
 
   @Test(arguments: scripts)
   func `a script uses its arguments`(script: String, expected: String?) throws {
-    let asking = try Asking()
-    asking.ask(#"PUT /a {"mappings": {"dynamic": false}}"#)
-    asking.ask(
+    let client = try SearchTestClient()
+    client.send(#"PUT /a {"mappings": {"dynamic": false}}"#)
+    client.send(
       #"PUT /a/_doc/1 {"tags": ["b", "a", "b"], "m": {"z": 1, "a": 2}, "#
         + #""kind": "String", "big": 9007199254740993}"#)
     let body: JSON = ["script": .string("def s = ctx._source; def r; \(script); s.r = r")]
-    let response = asking.ask("POST /a/_update/1 " + body.serialized())
+    let response = client.send("POST /a/_update/1 " + body.serialized())
     #expect(response.contains("script_exception") == (expected == nil), "\(response)")
-    #expect(try JSON(parsing: asking.ask("GET /a/_source/1"))["r"]?.serialized() == expected)
+    #expect(try JSON(parsing: client.send("GET /a/_source/1"))["r"]?.serialized() == expected)
   }
 
   /// Each case has requests, whether the last one is rejected, and each document's index and `n`
@@ -221,15 +221,15 @@ import Testing
   ]
 
   @Test(arguments: requests)
-  func `a write changes only what it asks for`(
+  func `a write changes only what the request specifies`(
     requests: [String], isRefused: Bool, expected: String
   ) throws {
-    let asking = try Asking()
-    for number in 1...3 { asking.ask("PUT /a/_doc/\(number)?refresh {\"n\": \(number)}") }
-    let response = requests.map { asking.ask($0) }.last ?? ""
+    let client = try SearchTestClient()
+    for number in 1...3 { client.send("PUT /a/_doc/\(number)?refresh {\"n\": \(number)}") }
+    let response = requests.map { client.send($0) }.last ?? ""
     #expect(response.hasPrefix("{\"error\"") == isRefused, "\(response)")
-    asking.ask("POST /_refresh")
-    let hits = try JSON(parsing: asking.ask("GET /_search"))["hits"]?["hits"]?.list ?? []
+    client.send("POST /_refresh")
+    let hits = try JSON(parsing: client.send("GET /_search"))["hits"]?["hits"]?.list ?? []
     let found = hits.map { "\($0["_index"]?.text ?? ""):\($0["_source"]?["n"]?.text ?? "")" }
     #expect(found.sorted().joined(separator: " ") == expected)
   }

@@ -83,7 +83,7 @@ import Testing
         guard own == document.words else { return "the postings of \(stored.id)" }
         guard segment.fields["n"]?.numbers.map({ Array($0[number]) }) == [Int64(document.number)]
         else { return "the column of \(stored.id)" }
-        guard stored.place?.segment == segment.number, stored.place?.document == number,
+        guard stored.location?.segment == segment.number, stored.location?.document == number,
           segment.roots.count(where: { $0 == number }) == document.partCount + 1
         else { return "the position of \(stored.id)" }
         seen.append(stored.id)
@@ -98,7 +98,7 @@ import Testing
     return seen.sorted() == visible.keys.sorted() ? nil : "each document is live exactly once"
   }
 
-  @Test func `an index holds what a model holds`() {
+  @Test func `an index matches its model`() {
     var mergeCount = 0
     forAll(seeds: 2) { random in
       let disk = MemoryDisk()
@@ -116,7 +116,7 @@ import Testing
         case 1: lines += ["\\checkpoint", "\\crash"]
         case 2: lines.append("POST /a/_forcemerge")
         case 3:
-          try engine?.catalog.saveSegments(on: disk, least: 0)
+          try engine?.catalog.saveSegments(on: disk, threshold: 0)
           lines.append("\\restart")
         case 4, 5: lines += ["\\undo", "POST /a/_refresh"]
         case 6..<10: break

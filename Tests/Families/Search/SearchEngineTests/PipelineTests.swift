@@ -11,7 +11,7 @@ import Testing
       + "[{\"_source\": \(source)}]}"
   }
 
-  private static let cases: [Asking.Case] = [
+  private static let cases: [SearchTestClient.Case] = [
     // Templates.
     (
       [
@@ -124,11 +124,11 @@ import Testing
     ),
   ]
 
-  @Test func `documents become what processors make of them`() throws {
-    try Asking.check(Self.cases)
+  @Test func `processors transform documents as expected`() throws {
+    try SearchTestClient.check(Self.cases)
   }
 
-  @Test func `a policy that fails midway keeps what it has copied`() throws {
+  @Test func `a policy that fails midway keeps the documents already copied`() throws {
     let harness = try FamilyHarness(searchEngineFamily)
     for request in [
       "PUT /a {\"mappings\": {\"enabled\": false}}", "PUT /a/_doc/1 {\"e\": \"x\", \"n\": 1}",

@@ -36,11 +36,11 @@ import Testing
     ("true == \"true\"", "true"), ("1 IN (2, 1.0)", "true"), ("[1, 2] == 1", "null"),
   ]
 
-  @Test func `expressions have their values`() throws {
-    let asking = try Asking()
-    for (expression, due) in Self.expressions {
-      let found = asking.value(of: "ROW x = " + expression)
-      #expect(found == due, "\(expression)")
+  @Test func `expressions evaluate to the expected values`() throws {
+    let client = try SearchTestClient()
+    for (expression, expected) in Self.expressions {
+      let found = client.value(of: "ROW x = " + expression)
+      #expect(found == expected, "\(expression)")
     }
   }
 
@@ -58,26 +58,26 @@ import Testing
     ("ROW x = DATE_TRUNC(0 days, NOW())", "Zero or negative time interval"),
   ]
 
-  @Test func `what has no value says why`() throws {
-    let asking = try Asking()
-    asking.ask("PUT /a/_doc/1?refresh {\"n\": 1}")
+  @Test func `an invalid query reports the reason`() throws {
+    let client = try SearchTestClient()
+    client.send("PUT /a/_doc/1?refresh {\"n\": 1}")
     for (query, words) in Self.refusals {
-      let found = asking.value(of: query)
+      let found = client.value(of: query)
       #expect(found.contains(words), "\(query.prefix(60)): \(found.prefix(200))")
     }
   }
 
-  @Test func `sources have the columns that queries ask for`() throws {
-    let asking = try Asking()
-    asking.ask(
+  @Test func `source commands provide the columns that a query references`() throws {
+    let client = try SearchTestClient()
+    client.send(
       """
       PUT /a
       {"mappings": {"runtime": {"twice": {"type": "long", "script": "emit(doc['n'].value * 2)"}},
        "properties": {"title": {"type": "text", "fields": {"words": {"type": "text"}}}}}}
       """)
-    asking.ask("PUT /a/_doc/1 {\"n\": 1, \"title\": \"a fox\"}")
-    asking.ask("PUT /a/_doc/1?refresh {\"n\": 2, \"title\": \"a fox\"}")
-    for (query, due) in [
+    client.send("PUT /a/_doc/1 {\"n\": 1, \"title\": \"a fox\"}")
+    client.send("PUT /a/_doc/1?refresh {\"n\": 2, \"title\": \"a fox\"}")
+    for (query, expected) in [
       ("FROM a METADATA _version | KEEP _version", "2"), ("FROM a | KEEP twice", "4"),
       ("FROM a METADATA _source, _id | KEEP _source", "{\"n\":2,\"title\":\"a fox\"}"),
       ("FROM a [METADATA _index] | KEEP _index", "\"a\""),
@@ -90,20 +90,20 @@ import Testing
         "1"
       ),
     ] {
-      #expect(asking.value(of: query) == due, "\(query.prefix(80))")
+      #expect(client.value(of: query) == expected, "\(query.prefix(80))")
     }
   }
 
-  private static let statements: [Asking.Case] = [
+  private static let statements: [SearchTestClient.Case] = [
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "POST /_sql?format=csv {\"query\": \"SELECT YEAR(t) y, COUNT(*) AS c, MAX(n) FROM a "
           + "WHERE n "
           + "BETWEEN 1 AND 40 GROUP BY y HAVING COUNT(*) > 0 ORDER BY SUM(n) DESC, 1 LIMIT 5\"}"
       ], "y,c,MAX(n)\n2021,1,35\n2020,2,12\n"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "POST /_sql {\"query\": \"SELECT n * 2 AS \\\"twice as much\\\", t FROM a WHERE n <> "
           + "1 AND NOT n = "
           + "35\"}"
@@ -112,16 +112,18 @@ import Testing
         + "\"datetime\"}],\"rows\":[[24,\"2020-03-15T00:00:00.000Z\"]]}"
     ),
     (
-      Asking.days + ["POST /_sql {\"query\": \"SELECT n, COUNT(*) FROM a\"}"],
+      SearchTestClient.days + ["POST /_sql {\"query\": \"SELECT n, COUNT(*) FROM a\"}"],
       "Cannot use non-grouped column [n]"
     ),
     (
-      Asking.days + ["POST /_sql {\"query\": \"SELECT n FROM a JOIN b\"}"],
+      SearchTestClient.days + ["POST /_sql {\"query\": \"SELECT n FROM a JOIN b\"}"],
       "[JOIN] in [_sql] is not supported"
     ),
   ]
 
-  @Test func `SQL answers as it must`() throws { try Asking.check(Self.statements) }
+  @Test func `SQL queries return the expected results`() throws {
+    try SearchTestClient.check(Self.statements)
+  }
 
   // Edge-case values to substitute for function arguments.
 
@@ -151,8 +153,8 @@ import Testing
       return "(\(left) \(sign) \(sign == "IN" ? "(" + inner(&random) + ")" : inner(&random)))"
     }
     let name = Gen.oneOf(&random, scalars)
-    let least = ESQLFunction.all[name]?.counts.least ?? 1
-    let most = min(4, ESQLFunction.all[name]?.counts.most ?? 1)
+    let least = ESQLFunction.all[name]?.arity.least ?? 1
+    let most = min(4, ESQLFunction.all[name]?.arity.most ?? 1)
     let arguments = (0..<(least + random.below(most - least + 1))).map { _ in inner(&random) }
     return "\(name)(\(arguments.joined(separator: ", ")))"
   }
@@ -176,22 +178,23 @@ import Testing
     }
   }
 
-  @Test func `any query has an answer`() {
+  @Test func `every random query gets a response`() {
     Fuzzing.run("queries of the query language", seeds: 6) { random, count in
-      let asking = try Asking()
-      asking.ask("PUT /a/_doc/1 {\"n\": 4, \"t\": \"a fox\", \"d\": \"2020-02-29\", \"m\": [1, 2]}")
-      asking.ask(
+      let client = try SearchTestClient()
+      client.send(
+        "PUT /a/_doc/1 {\"n\": 4, \"t\": \"a fox\", \"d\": \"2020-02-29\", \"m\": [1, 2]}")
+      client.send(
         "PUT /a/_doc/2?refresh {\"n\": -9223372036854775808, \"m\": 7, \"t\": [\"\", \"b\"]}")
       for _ in 0..<40 {
         let source =
           random.chance(1, in: 2) ? "FROM a" : "ROW n = 5, t = \"b\", d = NOW(), m = [1, 2]"
         let commands = (0...random.below(3)).map { _ in Self.command(&random) }
         let query = ([source] + commands).joined(separator: " | ")
-        let answer = asking.ask(
+        let response = client.send(
           "POST /_query " + (["query": .string(query)] as JSON).serialized())
         count += 1
-        guard let json = try? JSON(parsing: answer), json["values"] != nil || json["error"] != nil
-        else { return "\(query): \(answer.prefix(300))" }
+        guard let json = try? JSON(parsing: response), json["values"] != nil || json["error"] != nil
+        else { return "\(query): \(response.prefix(300))" }
       }
       return nil
     }

@@ -108,7 +108,7 @@ import Testing
   private static let failures = ["ERROR device:", "ERROR damaged:", "ERROR corruption:"]
 
   /// Returns the index path of every value in a JSON document.
-  private static func places(_ json: JSON) -> [[Int]] {
+  private static func paths(_ json: JSON) -> [[Int]] {
     let parts: [JSON] =
       switch json {
       case .object(let members): members.map(\.value)
@@ -116,18 +116,18 @@ import Testing
       default: []
       }
     return parts.enumerated().flatMap { index, part in
-      [[index]] + places(part).map { [index] + $0 }
+      [[index]] + paths(part).map { [index] + $0 }
     }
   }
 
-  private static func replacing(_ json: JSON, at place: ArraySlice<Int>, _ value: JSON) -> JSON {
-    guard let first = place.first else { return value }
+  private static func replacing(_ json: JSON, at path: ArraySlice<Int>, _ value: JSON) -> JSON {
+    guard let first = path.first else { return value }
     switch json {
     case .object(var members):
-      members[first].value = replacing(members[first].value, at: place.dropFirst(), value)
+      members[first].value = replacing(members[first].value, at: path.dropFirst(), value)
       return .object(members)
     case .array(var elements):
-      elements[first] = replacing(elements[first], at: place.dropFirst(), value)
+      elements[first] = replacing(elements[first], at: path.dropFirst(), value)
       return .array(elements)
     default: return json
     }
@@ -138,7 +138,7 @@ import Testing
     var json = try JSON(parsing: text)
     for _ in 0...random.below(2) {
       let value = try JSON(parsing: Gen.oneOf(&random, extremes))
-      json = replacing(json, at: Gen.oneOf(&random, places(json))[...], value)
+      json = replacing(json, at: Gen.oneOf(&random, paths(json))[...], value)
     }
     return json.serialized()
   }
@@ -157,7 +157,7 @@ import Testing
     }
   }
 
-  @Test func `any request has an answer`() {
+  @Test func `every mutated request gets a response`() {
     Fuzzing.run("search requests", seeds: 3) { random, count in
       let harness = try FamilyHarness(searchEngineFamily)
       _ = harness.run("PUT /a\n" + Self.index)
@@ -166,9 +166,9 @@ import Testing
       }
       for _ in 0..<60 {
         let request = try Self.request(&random)
-        let answer = harness.run(request)
+        let response = harness.run(request)
         count += 1
-        if Self.failures.contains(where: answer.hasPrefix) { return "\(request): \(answer)" }
+        if Self.failures.contains(where: response.hasPrefix) { return "\(request): \(response)" }
       }
       _ = harness.run("POST /a/_refresh")
       let reads = ["GET /a/_count"] + (0..<4).map { "GET /a/_source/\($0)" }

@@ -24,7 +24,7 @@ import Testing
     #"PUT /a/_doc/2?refresh {"ip": "10.0.0.9", "n": 2, "p": {"k": "x", "c": 4}}"#,
   ]
 
-  private static let cases: [Asking.Case] = [
+  private static let cases: [SearchTestClient.Case] = [
     // Mappings.
     (
       ["PUT /a {\"mappings\": {\"properties\": {\"y\": \(join), \"x\": \(join)}}}"],
@@ -129,7 +129,7 @@ import Testing
       "requires a minimum of [2]"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_search?filter_path=hits.hits._id {\"sub_searches\": [{\"query\": {\"range\": "
           + "{\"twice\": {\"gt\": 10}}}}, {\"query\": {\"match_all\": {}}}], \"rank\": "
           + "{\"rrf\": {}}, "
@@ -138,19 +138,19 @@ import Testing
       ], "{\"hits\":{\"hits\":[{\"_id\":\"2\"}]}}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_search?filter_path=hits.hits._source&_source=*.*.*.*.*.*.*.*.*.*,n&q=n:12"
       ],
       "{\"_source\":{\"n\":12}}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_search?filter_path=hits.hits.fields {\"query\": {\"term\": {\"n\": 1}}, "
           + "\"docvalue_fields\": [\"n\", \"n\"], \"fields\": [\"t\"]}"
       ], "{\"fields\":{\"n\":[1,1],\"t\":[\"2020-01-15T00:00:00.000Z\"]}}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_search?filter_path=hits.hits.fields {\"query\": {\"term\": {\"n\": 1}}, "
           + "\"docvalue_fields\": [\"n\"], \"fields\": [\"n\"]}"
       ], "{\"fields\":{\"n\":[1]}}"
@@ -265,30 +265,30 @@ import Testing
     ),
     // Scrolling after an index is deleted.
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_search?scroll=1m&size=1", "DELETE /a",
         "GET /_search/scroll {\"scroll_id\": \"bG91cGUtY3Vyc29yLTE=\"}",
       ], "No search context found for id"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "PUT /b/_doc/1?refresh {\"n\": 5}", "GET /a,b/_search?scroll=1m&size=3", "DELETE /a",
         "GET /_search/scroll {\"scroll_id\": \"bG91cGUtY3Vyc29yLTE=\"}",
       ], "\"_source\":{\"n\":5}"
     ),
     (
-      Asking.days + ["GET /a/_search {\"slice\": {\"id\": 2, \"max\": 2}}"],
+      SearchTestClient.days + ["GET /a/_search {\"slice\": {\"id\": 2, \"max\": 2}}"],
       "max must be greater than id"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_search {\"sort\": \"n\", \"rescore\": {\"query\": {\"rescore_query\": "
           + "{\"match_all\": "
           + "{}}}}}"
       ], "Cannot use [sort] option in conjunction with [rescore]."
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_count {\"query\": {\"geo_distance\": {\"distance\": \"1km\", \"ignore_unmapped\": "
           + "true, \"p\": [0, 0]}}}"
       ], "\"count\":0"
@@ -308,7 +308,7 @@ import Testing
       "{\"result\":\"3.0\"}"
     ),
     (
-      Asking.days + [
+      SearchTestClient.days + [
         "GET /a/_search {\"query\": {\"function_score\": {\"functions\": [{\"weight\": -3}]}}}"
       ], "[weight] cannot be negative"
     ),
@@ -366,5 +366,7 @@ import Testing
     (["POST /a/_import\n{\"n\": 1}\n\n{\"n\": \"x\"}"], "ERROR document 2: failed to parse"),
   ]
 
-  @Test func `requests answer as they must`() throws { try Asking.check(Self.cases) }
+  @Test func `requests get the expected responses`() throws {
+    try SearchTestClient.check(Self.cases)
+  }
 }

@@ -12,8 +12,8 @@ import Testing
     try SearchEngine(Environment(time: clock, disk: disk, interrupt: InterruptFlag(), seed: 1))
   }
 
-  private static func ask(_ engine: SearchEngine, _ request: String) throws -> String {
-    let response = try engine.answer(try RESTRequest(Array(request.utf8)))
+  private static func send(_ engine: SearchEngine, _ request: String) throws -> String {
+    let response = try engine.respond(try RESTRequest(Array(request.utf8)))
     return String(decoding: response.body, as: UTF8.self)
   }
 
@@ -62,35 +62,35 @@ import Testing
   private static func difference(_ engine: SearchEngine, _ disk: MemoryDisk) throws -> String? {
     let other = try open(disk)
     for request in requests {
-      let (own, found) = (try ask(engine, request), try ask(other, request))
+      let (own, found) = (try send(engine, request), try send(other, request))
       if own.contains("\"error\"") { return "\(request): \(own)" }
       if own != found { return "\(request)\n\(own)\n\(found)" }
     }
     return nil
   }
 
-  @Test func `an engine finds what was found before it was opened`() {
+  @Test func `a reopened engine returns the same search results`() {
     forAll(seeds: 2) { random in
       let disk = MemoryDisk()
       let engine = try Self.open(disk)
-      _ = try Self.ask(engine, Self.mapping)
+      _ = try Self.send(engine, Self.mapping)
       let savedAt = random.below(60)
       for step in 0..<60 {
         let id = random.below(25)
         switch random.below(8) {
-        case 0: _ = try Self.ask(engine, "DELETE /a/_doc/\(id)")
-        case 1: _ = try Self.ask(engine, "POST /a/_refresh")
-        default: _ = try Self.ask(engine, "PUT /a/_doc/\(id) " + Self.document(&random))
+        case 0: _ = try Self.send(engine, "DELETE /a/_doc/\(id)")
+        case 1: _ = try Self.send(engine, "POST /a/_refresh")
+        default: _ = try Self.send(engine, "PUT /a/_doc/\(id) " + Self.document(&random))
         }
-        if step == savedAt { try engine.catalog.saveSegments(on: disk, least: 0) }
+        if step == savedAt { try engine.catalog.saveSegments(on: disk, threshold: 0) }
         // A later mapping change must not affect earlier documents.
         if step == 40 {
-          _ = try Self.ask(engine, #"PUT /a/_mapping {"properties": {"later": {"type": "long"}}}"#)
+          _ = try Self.send(engine, #"PUT /a/_mapping {"properties": {"later": {"type": "long"}}}"#)
         }
       }
-      _ = try Self.ask(engine, "POST /a/_refresh")
+      _ = try Self.send(engine, "POST /a/_refresh")
       if let difference = try Self.difference(engine, disk) { return difference }
-      try engine.catalog.saveSegments(on: disk, least: 0)
+      try engine.catalog.saveSegments(on: disk, threshold: 0)
       if let difference = try Self.difference(engine, disk) { return "all saved: " + difference }
       // A corrupt segment file is treated as missing.
       let name = try disk.names().first { $0.hasPrefix("segments-") }
@@ -101,41 +101,41 @@ import Testing
     }
   }
 
-  @Test func `segments from the disk are taken over, and not made again`() throws {
+  @Test func `saved segments are loaded instead of rebuilt`() throws {
     let disk = MemoryDisk()
     let engine = try Self.open(disk)
     let lines = (0..<300).map { "{\"index\": {\"_id\": \"\($0)\"}}\n{\"t\": \"word\($0)\"}\n" }
-    _ = try Self.ask(engine, "POST /a/_bulk?refresh\n" + lines.joined())
-    try engine.catalog.saveSegments(on: disk, least: 100)
-    _ = try Self.ask(engine, "PUT /a/_doc/7 {\"t\": \"other\"}")
+    _ = try Self.send(engine, "POST /a/_bulk?refresh\n" + lines.joined())
+    try engine.catalog.saveSegments(on: disk, threshold: 100)
+    _ = try Self.send(engine, "PUT /a/_doc/7 {\"t\": \"other\"}")
     let other = try Self.open(disk)
     #expect(other.catalog.indices["a"]?.unsavedCount == 1)
     // The file is rewritten once most of it is deleted data.
-    _ = try Self.ask(other, "DELETE /a")
-    try other.catalog.saveSegments(on: disk, least: 100)
+    _ = try Self.send(other, "DELETE /a")
+    try other.catalog.saveSegments(on: disk, threshold: 100)
     let file = try disk.names().first { $0.hasPrefix("segments-") }
     #expect(try disk.open(file ?? "", create: false).sizeBytes < 100)
   }
 
-  @Test func `documents without a pause wait for a search or for their end`() throws {
+  @Test func `continuous writes defer the refresh until a search or a pause`() throws {
     let clock = VirtualClock()
     let engine = try Self.open(MemoryDisk(), clock)
     func write(_ id: Int) throws {
       clock.advance(byMilliseconds: 600)
       try engine.advance()
-      _ = try Self.ask(engine, "PUT /a/_doc/\(id) {\"n\": \(id)}")
+      _ = try Self.send(engine, "PUT /a/_doc/\(id) {\"n\": \(id)}")
     }
     func segmentCount() -> Int { engine.catalog.indices["a"]?.readers.count ?? -1 }
     for id in 0..<4 { try write(id) }
     #expect(segmentCount() == 0)
-    #expect(try Self.ask(engine, "GET /a/_count").hasPrefix("{\"count\":4"))
+    #expect(try Self.send(engine, "GET /a/_count").hasPrefix("{\"count\":4"))
     try write(4)
-    #expect(try Self.ask(engine, "GET /a/_count").hasPrefix("{\"count\":4"))
+    #expect(try Self.send(engine, "GET /a/_count").hasPrefix("{\"count\":4"))
     clock.advance(byMilliseconds: 1000)
     try engine.advance()
     #expect(segmentCount() == 2)
     // With an explicit refresh interval, the index refreshes even without searches.
-    _ = try Self.ask(engine, "PUT /a/_settings {\"index\": {\"refresh_interval\": \"1s\"}}")
+    _ = try Self.send(engine, "PUT /a/_settings {\"index\": {\"refresh_interval\": \"1s\"}}")
     for id in 5..<9 { try write(id) }
     #expect(segmentCount() > 2)
   }

@@ -9,23 +9,24 @@ import Testing
     let clock = VirtualClock()
     let engine = try SearchEngine(
       Environment(time: clock, disk: MemoryDisk(), interrupt: InterruptFlag(), seed: 1))
-    _ = try engine.answer(RESTRequest(Array("PUT /a/_doc/1 {\"text\": \"one\"}".utf8)))
+    _ = try engine.respond(RESTRequest(Array("PUT /a/_doc/1 {\"text\": \"one\"}".utf8)))
     clock.advance(byMilliseconds: 5000)
-    for topic in engine.topics { _ = try? engine.snapshot(of: topic.name, arguments: []) }
+    for topic in engine.topics { _ = try? engine.viewModel(of: topic.name, arguments: []) }
     #expect(engine.catalog.indices["a"]?.refreshCount == 0)
-    #expect(RefreshSnapshot(engine.catalog, now: engine.now).rows.first?.dueMilliseconds == 0)
+    #expect(RefreshViewModel(engine.catalog, now: engine.now).rows.first?.dueMilliseconds == 0)
   }
 
-  @Test func `a large dictionary shows the searched terms, and says what it did not count`() throws
+  @Test func `a large term dictionary shows the searched terms and notes what is not counted`()
+    throws
   {
-    let asking = try Asking()
+    let client = try SearchTestClient()
     for id in 0..<2 {
       let words = (0..<700).map { "w\($0 + 350 * id)" }.joined(separator: " ")
-      asking.ask("PUT /a/_doc/\(id)?refresh {\"text\": \"\(words)\"}")
+      client.send("PUT /a/_doc/\(id)?refresh {\"text\": \"\(words)\"}")
     }
-    asking.ask("GET /a/_search?q=text:w699")
+    client.send("GET /a/_search?q=text:w699")
     let view = try #require(
-      try asking.engine.snapshot(of: "search.index", arguments: []) as? TermsSnapshot)
+      try client.engine.viewModel(of: "search.index", arguments: []) as? TermsViewModel)
     #expect(view.termCount == 700 && !view.isTermCountExact)
     #expect(view.terms.filter(\.isQueried).map(\.documentCount) == [2])
     #expect(view.query?.hits.map(\.shares.count) == [1, 1])

@@ -33,7 +33,7 @@ struct BrowserGuardTests {
     arguments: allowed.map { ($0, 200) } + forbidden.map { ($0, 403) }
       + notJSON.map { ("User-Agent: Mozilla/5.0\r\nContent-Type: \($0)", 406) }
       + notJSON.map { ("Content-Type: \($0)", 200) })
-  func `every method is checked, also without a body`(headers: String, status: Int) {
+  func `every method is checked, even without a body`(headers: String, status: Int) {
     let harness = Harness([searchFamily])
     let id = harness.connect("search")
     _ = harness.send("PUT /books HTTP/1.1\r\n\r\n", from: id)
@@ -45,7 +45,7 @@ struct BrowserGuardTests {
     #expect(isKept == (status != 200))
   }
 
-  @Test func `security cannot appear to be switched on`() {
+  @Test func `enabling security is rejected rather than ignored`() {
     let harness = Harness([searchFamily])
     let body = #"{"persistent": {"xpack.security.enabled": true}}"#
     let head = "PUT /_cluster/settings HTTP/1.1\r\nContent-Type: application/json\r\n"
@@ -54,8 +54,9 @@ struct BrowserGuardTests {
   }
 
   @Test(arguments: [("curl/8", true), ("Mozilla/5.0", false)])
-  func `on other interfaces only browsers need a local name`(agent: String, isAllowed: Bool) throws
-  {
+  func `on non-loopback interfaces only browsers need a local host name`(
+    agent: String, isAllowed: Bool
+  ) throws {
     let head = Array("GET / HTTP/1.1\r\nHost: es.example.com\r\nUser-Agent: \(agent)\r\n\r\n".utf8)
     let read = try HTTPRequest.read(head.span)
     let request = try #require(read).request

@@ -6,7 +6,7 @@ import Testing
 /// Tests of the search engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
-  func `a cluster responds as the script says`(script: GoldenScript) throws {
+  func `cluster output matches the golden scripts`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: [searchFamily])
   }
 }

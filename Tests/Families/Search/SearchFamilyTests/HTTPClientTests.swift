@@ -17,7 +17,7 @@ struct HTTPClientTests {
     ("GET /a", "429 Busy\r\nRetry-After: 1", 2, 1000),
     ("GET /a", "429 Busy\r\nRetry-After: 60", 1, 0),
   ])
-  func `an HTTP request is repeated only if that is safe`(
+  func `an HTTP request is retried only if that is safe`(
     request: String, status: String, count: Int, milliseconds: Int64
   ) {
     var requestCount = 0
@@ -37,7 +37,7 @@ struct HTTPClientTests {
 
   /// - Parameter status: the status and headers of each response except the greeting.
   private func connectToHTTP(status: @escaping () -> String) {
-    prompt.network.others[1] = { request in
+    prompt.network.mockPorts[1] = { request in
       guard !request.isEmpty else { return [] }
       let head = request.starts(with: "GET / ".utf8) ? "200" : status()
       return Array("HTTP/1.1 \(head)\r\nContent-Length: 2\r\n\r\n{}".utf8)

@@ -20,7 +20,7 @@ import Testing
   ]
 
   @Test(arguments: bodies.indices, [false, true])
-  func `an HTTP body is decoded or refused`(index: Int, isChunked: Bool) {
+  func `an HTTP body is decoded or rejected`(index: Int, isChunked: Bool) {
     let (coding, body, status) = Self.bodies[index]
     let harness = Harness([searchFamily])
     let socket = harness.connect("search")

@@ -16,14 +16,14 @@ struct HTTPTests {
     "Content-Length: 14\r\n\r\n{\"name\":\"Rex\"}",
     "Transfer-Encoding: chunked\r\n\r\n5\r\n{\"nam\r\n9;x=1\r\ne\":\"Rex\"}\r\n0\r\n\r\n",
   ])
-  func takesABodyHoweverItComes(_ rest: String) {
+  func acceptsFixedLengthAndChunkedBodies(_ rest: String) {
     let harness = harness()
     let head = "PUT /pets/_doc/1 HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
     // Send one byte at a time, since the result must not depend on packet boundaries.
-    let answer = Array((head + rest).utf8).reduce(into: [UInt8]()) {
+    let response = Array((head + rest).utf8).reduce(into: [UInt8]()) {
       $0 += harness.send([$1], from: 1)
     }
-    let text = String(decoding: answer, as: UTF8.self)
+    let text = String(decoding: response, as: UTF8.self)
     #expect(
       text.hasPrefix("HTTP/1.1 201 Created\r\nX-elastic-product: Elasticsearch\r\n"), "\(text)")
     let found = harness.send("GET /pets/_doc/1 HTTP/1.1\r\n\r\n", from: 1)
@@ -38,18 +38,18 @@ struct HTTPTests {
     ]
     #expect(harness.send("GET /_cat/indices HTTP/1.1\r\n\r\n", from: 1).hasPrefix("HTTP/1.1 200"))
     #expect(harness.send("POST /pets/_search?size=1 HTTP/1.1\r\n\r\n", from: 1).isEmpty)
-    #expect(harness.ended == [1])
+    #expect(harness.closedClients == [1])
   }
 
-  @Test func givesTheTypeThatWasAskedFor() {
+  @Test func respondsWithTheRequestedContentType() {
     let type = "application/vnd.elasticsearch+json; compatible-with=8"
-    let answer = harness().send("GET / HTTP/1.1\r\nAccept: \(type)\r\n\r\n", from: 1)
-    #expect(answer.contains("content-type: \(type)\r\n"), "\(answer)")
+    let response = harness().send("GET / HTTP/1.1\r\nAccept: \(type)\r\n\r\n", from: 1)
+    #expect(response.contains("content-type: \(type)\r\n"), "\(response)")
   }
 
   @Test func sendsNoBodyForHead() {
-    let answer = harness().send("HEAD /nope HTTP/1.1\r\n\r\n", from: 1)
-    #expect(answer.hasPrefix("HTTP/1.1 404 Not Found\r\n") && answer.hasSuffix("\r\n\r\n"))
+    let response = harness().send("HEAD /nope HTTP/1.1\r\n\r\n", from: 1)
+    #expect(response.hasPrefix("HTTP/1.1 404 Not Found\r\n") && response.hasSuffix("\r\n\r\n"))
   }
 
   @Test(arguments: [
@@ -61,18 +61,18 @@ struct HTTPTests {
     ),
     ("POST /a HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nxyz\r\n", "400"),
   ])
-  func endsWithWhatCannotBeRead(_ sent: String, _ status: String) {
+  func disconnectsOnMalformedRequests(_ sent: String, _ status: String) {
     let harness = harness()
-    let answer = harness.send(sent, from: 1)
-    #expect(answer.hasPrefix("HTTP/1.1 \(status) "), "\(answer)")
-    #expect(harness.ended == [1])
+    let response = harness.send(sent, from: 1)
+    #expect(response.hasPrefix("HTTP/1.1 \(status) "), "\(response)")
+    #expect(harness.closedClients == [1])
   }
 
   /// A web page can send these content types without a CORS preflight.
-  @Test func refusesBodiesOfOtherTypes() {
-    let answer = harness().send(
+  @Test func rejectsOtherContentTypes() {
+    let response = harness().send(
       "POST /pets/_doc HTTP/1.1\r\nContent-Type: text/plain\r\nContent-Length: 2\r\n\r\n{}", from: 1
     )
-    #expect(answer.hasPrefix("HTTP/1.1 406 "), "\(answer)")
+    #expect(response.hasPrefix("HTTP/1.1 406 "), "\(response)")
   }
 }

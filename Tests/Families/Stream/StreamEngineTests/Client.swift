@@ -29,7 +29,7 @@ final class Client {
   /// Closes a session cleanly.
   func close(_ name: String) { sessions.removeValue(forKey: name)?.close() }
 
-  func pass(_ milliseconds: Int64) throws {
+  func advance(_ milliseconds: Int64) throws {
     clock.advance(byMilliseconds: milliseconds)
     try engine.advance()
   }

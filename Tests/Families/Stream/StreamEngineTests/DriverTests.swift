@@ -14,15 +14,15 @@ import Testing
     session = StreamSession(name: "driver", engine: client.engine)
   }
 
-  private func ask(_ name: String, _ version: Int, _ request: Value) throws -> MessageFields? {
+  private func call(_ name: String, _ version: Int, _ request: Value) throws -> MessageFields? {
     let message = try #require(DriverMessages.find(name))
     let form = message.form(version)
     var writer = MessageWriter(form)
     if form.isFlexible { writer.writeNoTags() }
     writer.write(request, message.request)
     let words = [Array("\(name)/\(version)".utf8), writer.bytes, Array("me".utf8)]
-    guard case .reply(.bulk(let answer)) = try session.execute(words: words) else { return nil }
-    var reader = MessageReader(answer[...], form)
+    guard case .reply(.bulk(let response)) = try session.execute(words: words) else { return nil }
+    var reader = MessageReader(response[...], form)
     if form.isFlexible { try reader.skipTags() }
     return try reader.message(message.response)
   }
@@ -50,10 +50,10 @@ import Testing
     -> MessageFields?
   {
     let partition: Value = ["partition": 0, "records": .bytes(records)]
-    let answer = try ask(
+    let response = try call(
       "Produce", version,
       ["acks": -1, "topics": [["name": .text(topic), "partitions": [partition]]]])
-    return answer?.list("topics").first?.list("partitions").first
+    return response?.list("topics").first?.list("partitions").first
   }
 
   /// Batch validation cases: the defect, the batch and Kafka's error code.
@@ -74,39 +74,39 @@ import Testing
   ]
 
   @Test(arguments: refused.indices)
-  func `a batch is checked before it is in the log`(index: Int) throws {
+  func `a batch is validated before it is appended`(index: Int) throws {
     try client.run("topic create t cleanup.policy=compact")
     let row = Self.refused[index]
-    let answer = try #require(try produce(row.batch))
-    #expect(answer.integer("error") == row.code, "\(row.what): \(answer.text("message"))")
+    let response = try #require(try produce(row.batch))
+    #expect(response.integer("error") == row.code, "\(row.what): \(response.text("message"))")
     #expect(try client.values(of: "t")[0].isEmpty == (row.code != 0))
   }
 
   @Test func `a retry is recognized even if its records are more than a day old`() throws {
     try client.run("topic create t retention.ms=-1")
     client.clock.advance(byMilliseconds: 2 * ProducerTable.expirationMilliseconds)
-    let producer = try #require(try ask("InitProducerId", 4, [:])).integer("producer")
+    let producer = try #require(try call("InitProducerId", 4, [:])).integer("producer")
     func send(_ sequence: Int32) throws -> [Int64]? {
       _ = try client.engine.perform(.checkpoint)
-      let answer = try produce(Self.batch(["a"], producer: producer, sequence: sequence))
-      return answer.map { [$0.integer("error"), $0.integer("offset")] }
+      let response = try produce(Self.batch(["a"], producer: producer, sequence: sequence))
+      return response.map { [$0.integer("error"), $0.integer("offset")] }
     }
     #expect(try [send(0), send(0), send(2), send(1)] == [[0, 0], [0, 0], [45, -1], [0, 1]])
   }
 
-  @Test func `a batch that comes again is there once`() throws {
+  @Test func `a retried batch is stored only once`() throws {
     try client.run("topic create t")
-    let producer = try #require(try ask("InitProducerId", 4, [:])).integer("producer")
+    let producer = try #require(try call("InitProducerId", 4, [:])).integer("producer")
     func send(_ sequence: Int32) throws -> [Int64]? {
-      let answer = try produce(Self.batch(["a"], producer: producer, sequence: sequence))
-      return answer.map { [$0.integer("error"), $0.integer("offset")] }
+      let response = try produce(Self.batch(["a"], producer: producer, sequence: sequence))
+      return response.map { [$0.integer("error"), $0.integer("offset")] }
     }
     #expect(
       try send(0) == [0, 0] && send(1) == [0, 1] && send(0) == [0, 0] && send(3)?.first == 45)
     #expect(try client.values(of: "t")[0].count == 2)
   }
 
-  @Test func `a topic's settings hold for the batches of drivers`() throws {
+  @Test func `topic settings apply to batches from drivers`() throws {
     client.clock.advance(byMilliseconds: 5000)
     let now = client.clock.nowMilliseconds
     for compression in ["uncompressed", "gzip", "snappy", "lz4", "zstd"] {
@@ -128,7 +128,7 @@ import Testing
     let partition: Value = ["partition": 0, "offset": 0, "max_bytes": 1000]
     let request: Value = ["max_bytes": 1000, "topics": [["name": "t", "partitions": [partition]]]]
     let fetched = try [9, 10].map {
-      try ask("Fetch", $0, request)?.list("topics").first?.list("partitions").first
+      try call("Fetch", $0, request)?.list("topics").first?.list("partitions").first
     }
     #expect(fetched.map { $0?.integer("error") } == [76, 0])
     var builder = BatchBuilder()
@@ -142,8 +142,8 @@ import Testing
   private func fetch(_ version: Int, from topic: Value.Field) throws -> MessageFields {
     let partition: Value = ["partition": 0, "max_bytes": 1000]
     let topics: Value = [.document([topic, .init("partitions", [partition])])]
-    let answer = try ask("Fetch", version, ["topics": topics])
-    return try #require(answer?.list("topics").first?.list("partitions").first)
+    let response = try call("Fetch", version, ["topics": topics])
+    return try #require(response?.list("topics").first?.list("partitions").first)
   }
 
   @Test(arguments: [(fetch: 0, magic: 0), (fetch: 3, magic: 1)])
@@ -157,7 +157,7 @@ import Testing
     #expect(Int(set[16]) == row.magic)
     #expect(try produce(set.dropLast() + [0], to: "u", version: 2)?.integer("error") == 2)
     #expect(try produce(set, to: "u", version: 2)?.integer("error") == 0)
-    try client.pass(600_000)
+    try client.advance(600_000)
     #expect(try client.values(of: "u") == [["a", "b"]])
     try client.run("topic alter t message.downconversion.enable=false")
     #expect(try fetch(row.fetch, from: .init("name", "t")).integer("error") == 35)
@@ -169,22 +169,22 @@ import Testing
     builder.append(Message(timestamp: -1, value: [65]))
     builder.finish(.init(baseOffset: 0))
     #expect(try produce(Array(builder.bytes))?.integer("error") == 0)
-    try client.pass(600_000)
+    try client.advance(600_000)
     #expect(try client.values(of: "t") == [["A"]])
     try client.run("produce t b")
-    try client.pass(600_000)
+    try client.advance(600_000)
     #expect(try client.values(of: "t") == [[]])
   }
 
   @Test func `a topic's ID survives a restart, but not a deletion`() throws {
     func id() throws -> Value {
-      let topic = try ask("Metadata", 12, ["topics": [["name": "t"]]])?.list("topics").first
+      let topic = try call("Metadata", 12, ["topics": [["name": "t"]]])?.list("topics").first
       return try #require(topic?.topicID).value
     }
     try client.run("produce t a")
     let first = try id()
     #expect(try fetch(16, from: .init("id", first)).integer("end") == 1)
-    _ = try ask("DeleteTopics", 6, ["topics": [["id": first]]])
+    _ = try call("DeleteTopics", 6, ["topics": [["id": first]]])
     try client.run("topic create t")
     let second = try id()
     #expect(try second != first && fetch(16, from: .init("id", first)).integer("error") == 100)
@@ -196,39 +196,39 @@ import Testing
   @Test func `every version of every request has a response`() throws {
     for message in DriverMessages.all {
       for version in message.versions where message.name != "ApiVersions" {
-        let answer = try ask(message.name, version, ["acks": 1])
-        #expect(answer != nil, "\(message.name) \(version)")
+        let response = try call(message.name, version, ["acks": 1])
+        #expect(response != nil, "\(message.name) \(version)")
       }
     }
   }
 
-  @Test func `what a consumer is told of transactions leaves out what was aborted`() throws {
+  @Test func `a read_committed fetch reports aborted transactions`() throws {
     try client.run("topic create t")
     let id: Value = ["transactional_id": "T", "timeout": 1000]
-    let producer = try #require(try ask("InitProducerId", 4, id)).integer("producer")
+    let producer = try #require(try call("InitProducerId", 4, id)).integer("producer")
     let own: [Value.Field] = [
       .init("transactional_id", "T"), .init("producer", .int64(producer)),
       .init("topics", [["name": "t", "partitions": [0]]]),
     ]
     func end(isCommitted: Bool) throws -> Int64? {
-      try ask("EndTxn", 2, .document(own + [.init("committed", .boolean(isCommitted))]))?
+      try call("EndTxn", 2, .document(own + [.init("committed", .boolean(isCommitted))]))?
         .integer("error")
     }
     #expect(try end(isCommitted: true) == 48)
     for sequence in [Int32(0), 1] {
-      #expect(try ask("AddPartitionsToTxn", 2, .document(own)) != nil)
+      #expect(try call("AddPartitionsToTxn", 2, .document(own)) != nil)
       let batch = Self.batch(["a"], .transactional, producer: producer, sequence: sequence)
       #expect(try produce(batch)?.integer("error") == 0)
       #expect(try end(isCommitted: sequence == 0) == 0)
     }
     let partition: Value = ["partition": 0, "max_bytes": 10_000]
-    let answer = try ask(
+    let response = try call(
       "Fetch", 4,
       [
         "isolation": 1, "max_bytes": 10_000, "topics": [["name": "t", "partitions": [partition]]],
       ])
-    let told = try #require(answer?.list("topics").first?.list("partitions").first)
-    #expect(told.list("aborted").map { $0.integer("first") } == [2])
-    #expect(told.integer("end") == 4 && told.integer("stable") == 4)
+    let fetched = try #require(response?.list("topics").first?.list("partitions").first)
+    #expect(fetched.list("aborted").map { $0.integer("first") } == [2])
+    #expect(fetched.integer("end") == 4 && fetched.integer("stable") == 4)
   }
 }

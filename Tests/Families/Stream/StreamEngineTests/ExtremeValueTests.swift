@@ -32,8 +32,8 @@ import Testing
         #"commit t group=g offsets={"0": 0}"#, "\\view stream.group g", "consume t", "log roll t/0",
         "log compact t/0", "\\restart", "\\advance 3153600000000", "log clean-by-retention t/0",
       ] {
-        let answer = harness.run(line)
-        #expect(!answer.hasPrefix("ERROR") || line == "log compact t/0", "\(line): \(answer)")
+        let output = harness.run(line)
+        #expect(!output.hasPrefix("ERROR") || line == "log compact t/0", "\(line): \(output)")
       }
       let broker = try #require(harness.runningEngine as? StreamEngine).broker
       #expect(try broker.topic("t").partitions[0].endOffset == 2)
@@ -63,11 +63,11 @@ import Testing
   {
     let client = try Client()
     for line in ["produce t a", "consume t group=g from=beginning"] { try client.run(line) }
-    try client.pass(8 * 86_400_000)
+    try client.advance(8 * 86_400_000)
     #expect(client.engine.broker.retentionDeadline == nil)
     #expect(client.engine.broker.groups["g"]?.offsets.isEmpty == false)
     try client.run("consumer kill")
-    for _ in 0..<2 { try client.pass(Configuration().number(BrokerKeys.retentionInterval)) }
+    for _ in 0..<2 { try client.advance(Configuration().number(BrokerKeys.retentionInterval)) }
     #expect(client.engine.broker.groups["g"]?.offsets.isEmpty != false)
   }
 
@@ -80,7 +80,7 @@ import Testing
     "REGEXP_REPLACE(LPAD(k, 9000, k), k, LPAD(k, 9000, k))",
     "ARRAY_JOIN(SPLIT(LPAD(k, 9000, k), ''), LPAD(k, 9000, k))",
   ])
-  func `an expression without memory is an error`(expression: String) throws {
+  func `an expression that runs out of memory is an error`(expression: String) throws {
     let budget = StatementBudget(interrupt: InterruptFlag(), memory: Gauge(), intervalBytes: 0)
     let engine = try StreamEngine(
       Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 1))

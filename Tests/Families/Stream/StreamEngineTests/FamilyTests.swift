@@ -6,16 +6,16 @@ import Testing
 @Suite struct FamilyTests {
   /// Every block starts from an empty broker.
   @Test(arguments: try GoldenScript.all())
-  func `commands answer as the scripts say`(script: GoldenScript) throws {
+  func `command output matches the golden scripts`(script: GoldenScript) throws {
     let harness = try FamilyHarness(streamEngineFamily)
     try script.check(beforeBlock: harness.reset, harness.run)
   }
 
-  @Test func `every example of the manual answers as its page says`() throws {
+  @Test func `the manual's examples produce their documented output`() throws {
     try FamilyHarness(streamEngineFamily).checkManual()
   }
 
-  @Test func `nothing acknowledged is lost, whatever the disk refuses`() throws {
+  @Test func `no acknowledged write is lost after any disk fault`() throws {
     for seed in Effort.seeds(1, from: 1) {
       let count = try FamilyHarness.checkFaults(
         streamEngineFamily, .durable, seed: seed, oneIn: 8, postponesWork: true)

@@ -7,15 +7,15 @@ import Testing
 /// Checks Kafka's delivery guarantees across crashes.
 @Suite struct GuaranteeTests {
   /// A delivery guarantee, which determines when the consumer commits.
-  private enum Promise: CaseIterable {
+  private enum DeliveryGuarantee: CaseIterable {
     case atMostOnce, atLeastOnce, exactlyOnce
   }
 
-  @Test func `each promise holds exactly, whenever the power goes`() {
+  @Test func `each delivery guarantee holds across crashes at any point`() {
     forAll(seeds: 8) { random in
-      for promise in Promise.allCases {
-        if let complaint = try Self.complaint(about: promise, &random) {
-          return "\(promise): \(complaint)"
+      for guarantee in DeliveryGuarantee.allCases {
+        if let violation = try Self.violation(of: guarantee, &random) {
+          return "\(guarantee): \(violation)"
         }
       }
       return nil
@@ -23,7 +23,8 @@ import Testing
   }
 
   /// Produces numbered records, processes them in another session, and crashes at random.
-  private static func complaint(about promise: Promise, _ random: inout SeededRandom) throws
+  private static func violation(of guarantee: DeliveryGuarantee, _ random: inout SeededRandom)
+    throws
     -> String?
   {
     let client = try Client()
@@ -39,21 +40,21 @@ import Testing
         try client.run("produce in partition=\(partition) r\(number)")
         sent[partition].append("r\(number)")
         number += 1
-      case 4...6: try handle(promise, client, &random, &handled)
+      case 4...6: try handle(guarantee, client, &random, &handled)
       default: try client.crash(&random)
       }
     }
     // Process the remaining records without crashes, after the transactions of dead producers time
     // out.
-    try client.pass(900_000)
-    for _ in 0..<number { try handle(promise, client, nil, &handled) }
+    try client.advance(900_000)
+    for _ in 0..<number { try handle(guarantee, client, nil, &handled) }
     guard try client.values(of: "in") == sent else { return "records are missing or out of order" }
     let all = sent.flatMap { $0 }.sorted()
-    if promise == .exactlyOnce {
+    if guarantee == .exactlyOnce {
       handled = try client.values(of: "out", isCommittedOnly: true).flatMap { $0 }
     }
     let once = Set(handled)
-    switch promise {
+    switch guarantee {
     case .atMostOnce: return once.count == handled.count ? nil : "handled twice: \(handled)"
     case .atLeastOnce: return once.sorted() == all ? nil : "not handled: \(handled) of \(all)"
     case .exactlyOnce: return handled.sorted() == all ? nil : "\(handled) of \(all)"
@@ -62,7 +63,7 @@ import Testing
 
   /// Processes some records, and may crash between any two steps.
   private static func handle(
-    _ promise: Promise, _ client: Client, _ random: UnsafeMutablePointer<SeededRandom>?,
+    _ guarantee: DeliveryGuarantee, _ client: Client, _ random: UnsafeMutablePointer<SeededRandom>?,
     _ handled: inout [String]
   ) throws {
     func mayCrash() throws -> Bool {
@@ -72,7 +73,7 @@ import Testing
     }
     let records = try client.run("poll in group=g reset=earliest max=3", as: "worker")
     if try mayCrash() { return }
-    switch promise {
+    switch guarantee {
     case .atMostOnce:
       try client.run("commit", as: "worker")
       if try mayCrash() { return }
@@ -106,7 +107,7 @@ import Testing
         case 0: try client.run("log roll t/0")
         case 1: try client.run("log compact t/0")
         case 2: try client.crash(&random)
-        case 3: try client.pass(300)
+        case 3: try client.advance(300)
         case 4:
           try client.run("produce t key=\(key)")
           model[key] = nil
@@ -141,16 +142,18 @@ import Testing
         case 4: client.close(session)
         case 5: _ = try? client.run("consumer kill", as: session)
         case 6: _ = try? client.run("poll", as: session)
-        default: try client.pass(120)
+        default: try client.advance(120)
         }
-        if let complaint = Self.complaint(aboutOwnersIn: client.engine) { return complaint }
+        if let ownershipViolation = Self.ownershipViolation(in: client.engine) {
+          return ownershipViolation
+        }
       }
-      try client.pass(200)
-      return Self.complaint(aboutOwnersIn: client.engine)
+      try client.advance(200)
+      return Self.ownershipViolation(in: client.engine)
     }
   }
 
-  private static func complaint(aboutOwnersIn engine: StreamEngine) -> String? {
+  private static func ownershipViolation(in engine: StreamEngine) -> String? {
     guard let group = engine.broker.groups["g"] else { return nil }
     let owned = group.members.flatMap(\.owned)
     guard Set(owned).count == owned.count else { return "two own a partition: \(group.members)" }

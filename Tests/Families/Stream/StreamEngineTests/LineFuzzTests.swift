@@ -57,7 +57,7 @@ import Testing
     if random.chance(1, in: 8) { return Gen.oneOf(&random, actions) }
     if random.chance(1, in: 3) { return query(&random) }
     let command = Gen.oneOf(&random, CommandTable.shared.commands)
-    var words = [command.spokenName]
+    var words = [command.displayName]
     for _ in 0..<(command.wordCount.lowerBound + random.below(3)) {
       words.append(Gen.oneOf(&random, random.chance(2, in: 3) ? names : values))
     }
@@ -68,7 +68,7 @@ import Testing
     return words.joined(separator: " ")
   }
 
-  @Test func `any line has an answer`() {
+  @Test func `every random line gets a response`() {
     Fuzzing.run("stream commands", seeds: 15) { random, count in
       let harness = try FamilyHarness(streamEngineFamily)
       _ = harness.run("topic create t partitions=3")
@@ -79,9 +79,9 @@ import Testing
       _ = harness.run("INSERT INTO s (id, name) VALUES (1, 'ann');")
       for _ in 0..<80 {
         let line = Self.line(&random)
-        let answer = harness.run(line)
+        let output = harness.run(line)
         count += 1
-        if Self.failures.contains(where: answer.contains) { return "\(line): \(answer)" }
+        if Self.failures.contains(where: output.contains) { return "\(line): \(output)" }
       }
       let before = try Self.readableTopics(in: harness)
       let restart = harness.run("\\restart")

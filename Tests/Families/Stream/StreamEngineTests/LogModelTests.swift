@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct LogModelTests {
   @Test(arguments: ["delete", "compact"])
-  func `a partition holds its model through growth, deletes, restarts and undo`(policy: String) {
+  func `a partition matches its model through growth, deletes, restarts and undo`(policy: String) {
     FamilyHarness.checkModel(streamEngineFamily, LogModel(policy: policy), seeds: 1, steps: 50)
   }
 }
@@ -49,7 +49,7 @@ private struct LogModel: UndoableModel {
     }
   }
 
-  func complaint(about harness: FamilyHarness) throws -> String? {
+  func violation(in harness: FamilyHarness) throws -> String? {
     let log = try #require(harness.runningEngine as? StreamEngine).broker.topic("t").partitions[0]
     guard log.startOffset == start, log.endOffset == records.count else {
       return
@@ -84,9 +84,9 @@ private struct LogModel: UndoableModel {
       next = known.baseOffset
       let isSound = try log.visitBatches(of: number, from: 0) { batch, header in
         defer { next = header.nextOffset }
-        summary.note(header)
-        index.note(header, baseOffset: known.baseOffset, intervalBytes: 200)
-        return header.baseOffset >= next && header.isWhole(in: batch)
+        summary.add(header)
+        index.add(header, baseOffset: known.baseOffset, intervalBytes: 200)
+        return header.baseOffset >= next && header.isIntact(in: batch)
       }
       guard isSound else { return "segment \(number) has a damaged or misplaced batch" }
       guard summary.sizeBytes == known.sizeBytes, summary.recordCount == known.recordCount,

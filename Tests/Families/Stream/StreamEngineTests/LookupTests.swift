@@ -15,7 +15,7 @@ import Testing
     return try source.cellTexts()
   }
 
-  @Test func `a pull query by key gives the rows of a scan`() {
+  @Test func `a pull query by key returns the same rows as a scan`() {
     forAll(seeds: 3) { random in
       let client = try Client()
       try client.run("topic create t partitions=2 cleanup.policy=compact,delete")
@@ -97,7 +97,7 @@ import Testing
         let (name, interval) = ("s\(random.below(4))", 1000 + random.below(3000))
         switch random.below(4) {
         case 0: client.close(name)
-        case 1: try client.pass(Int64(random.below(2000)))
+        case 1: try client.advance(Int64(random.below(2000)))
         default:
           try client.run(
             "subscribe t group=g\(random.below(4)) max.poll.interval.ms=\(interval)", as: name)
@@ -113,7 +113,7 @@ import Testing
     }
   }
 
-  @Test func `records in any order form the sessions of sorted records`() {
+  @Test func `out-of-order records form the same session windows as sorted ones`() {
     forAll(seeds: 3) { random in
       let client = try Client()
       try client.run(
@@ -141,7 +141,7 @@ import Testing
     }
     try client.run("topic alter t retention.ms=1000")
     let before = client.engine.broker.changeCount
-    try client.pass(600_000)
+    try client.advance(600_000)
     #expect(client.engine.broker.changeCount == before + 1)
     var random = SeededRandom(seed: 1)
     try client.crash(&random)

@@ -17,7 +17,7 @@ import Testing
       })
   }
 
-  @Test func `a batch gives back what was put in, and notices a flipped bit`() {
+  @Test func `a batch round-trips and detects a flipped bit`() {
     forAll(seeds: 300) { random in
       let messages = (0..<1 + random.below(20)).map { _ in Self.message(&random) }
       var builder = BatchBuilder()
@@ -27,20 +27,20 @@ import Testing
       builder.finish(.init(baseOffset: 70, attributes: BatchAttributes(type), producerID: 5))
       var bytes = Array(builder.bytes)
       let read = try Self.read(bytes)
-      let due = messages.enumerated().map { index, message in
+      let expected = messages.enumerated().map { index, message in
         var message = message
         message.offset = 70 + Int64(index)
         return message
       }
-      guard read == due else { return "\(String(describing: read)) instead of \(due)" }
-      let place = BatchHeader.checksumStart + random.below(bytes.count - 21)
-      bytes[place] ^= 1 << UInt8(random.below(8))
-      return try Self.read(bytes) == nil ? nil : "a flipped bit at \(place) was believed"
+      guard read == expected else { return "\(String(describing: read)) instead of \(expected)" }
+      let index = BatchHeader.checksumStart + random.below(bytes.count - 21)
+      bytes[index] ^= 1 << UInt8(random.below(8))
+      return try Self.read(bytes) == nil ? nil : "a flipped bit at \(index) was believed"
     }
   }
 
   /// `abcdefgh` repeated `count` times, as compressed by the libraries of the Python clients.
-  private static let packed: [(type: CompressionType, count: Int, text: String)] = [
+  private static let compressed: [(type: CompressionType, count: Int, text: String)] = [
     (
       .lz4, 9000,
       "BCJNGFxAQBkBAAAAAAAREgEAAI9hYmNkZWZnaAgA" + String(repeating: "/", count: 341)
@@ -55,12 +55,12 @@ import Testing
     (.snappy, 40, "glNOQVBQWQAAAAABAAAAAQAAABrAAhxhYmNkZWZnaP4IAP4IAP4IAP4IAN4IAA=="),
   ]
 
-  @Test(arguments: packed.indices)
-  func `what other programs have packed comes out whole, or not at all`(index: Int) throws {
-    let row = Self.packed[index]
+  @Test(arguments: compressed.indices)
+  func `data compressed by other programs decompresses fully or is rejected`(index: Int) throws {
+    let row = Self.compressed[index]
     let bytes = try #require(Base64.bytes(of: row.text))
-    let due = Array(repeatElement(Array("abcdefgh".utf8), count: row.count).joined())
-    #expect(try bytes.withUnsafeBytes { try row.type.decompress($0) } == due)
+    let expected = Array(repeatElement(Array("abcdefgh".utf8), count: row.count).joined())
+    #expect(try bytes.withUnsafeBytes { try row.type.decompress($0) } == expected)
     forAll(seeds: 100) { random in
       var broken = bytes
       broken[random.below(bytes.count)] = UInt8(random.below(256))
@@ -92,7 +92,7 @@ import Testing
   /// Decodes a batch. Returns nil if it is truncated or corrupt.
   private static func read(_ bytes: [UInt8]) throws -> [Message]? {
     try bytes.withUnsafeBytes { bytes in
-      guard let header = BatchHeader(bytes), header.isWhole(in: bytes) else { return nil }
+      guard let header = BatchHeader(bytes), header.isIntact(in: bytes) else { return nil }
       return try RecordCursor.withRecords(of: bytes, header) { (cursor) throws(EngineError) in
         var messages: [Message] = []
         while let record = try cursor.next() { messages.append(record.message) }
@@ -101,7 +101,7 @@ import Testing
     }
   }
 
-  @Test func `offsets and times are found wherever they are`() {
+  @Test func `lookups by offset and timestamp work across segments`() {
     forAll(seeds: 60) { random in
       let client = try Client()
       try client.run(
@@ -117,10 +117,10 @@ import Testing
       }
       let log = try client.engine.broker.topic("t").partitions[0]
       for wanted in 0...(times.max() ?? 0) + 1 {
-        let due = times.firstIndex { $0 >= wanted }.map { Int64($0) }
+        let expected = times.firstIndex { $0 >= wanted }.map { Int64($0) }
         let found = try log.find(timestamp: wanted)?.offset
-        if found != due {
-          return "time \(wanted) is at \(found ?? -1), not \(due ?? -1) in \(times)"
+        if found != expected {
+          return "time \(wanted) is at \(found ?? -1), not \(expected ?? -1) in \(times)"
         }
       }
       for offset in times.indices {
@@ -131,7 +131,7 @@ import Testing
     }
   }
 
-  @Test func `sticky assignments are even, and move little`() {
+  @Test func `sticky assignments are balanced and move few partitions`() {
     forAll(seeds: 300) { random in
       let count = 1 + random.below(12)
       var members = (0..<1 + random.below(5)).map {
@@ -151,7 +151,7 @@ import Testing
   }
 
   /// Feeds valid command words to the engine in random order.
-  @Test func `nothing typed ends the process`() {
+  @Test func `no input crashes the process`() {
     let words = [
       "topic", "create", "t", "partitions=3", "partitions=99999999", "produce", "key=a", "{\"a\":",
       "consume", "from=-5", "from=@9", "group=g", "poll", "commit", "offsets={\"0\": 99}", "seek",

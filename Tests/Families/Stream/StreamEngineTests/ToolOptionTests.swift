@@ -54,14 +54,14 @@ import Testing
     "poll t group=h timeout=soon": "number",
   ]
 
-  @Test func `a refused line changes nothing`() throws {
+  @Test func `a rejected command changes nothing`() throws {
     let harness = try FamilyHarness(streamEngineFamily)
     _ = ["produce t a", "kafka-console-consumer --topic t --group g --from-beginning"].map(
       harness.run)
     let count = harness.runningEngine.changeCount
     for (line, reason) in Self.refused {
-      let answer = harness.run(line).split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      #expect(answer.hasPrefix("ERROR") && answer.holds(reason), "\(line): \(answer)")
+      let output = harness.run(line).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      #expect(output.hasPrefix("ERROR") && output.containsBytes(reason), "\(line): \(output)")
       #expect(harness.runningEngine.changeCount == count, "\(line)")
     }
   }

@@ -33,17 +33,17 @@ import Testing
     return harness.send(Self.frame(message.number, version, writer.bytes), from: socket)
   }
 
-  private static func read(_ answer: [UInt8], _ name: String, _ version: Int) throws
+  private static func read(_ response: [UInt8], _ name: String, _ version: Int) throws
     -> MessageFields
   {
     let message = try #require(DriverMessages.find(name))
-    try #require(answer.count >= 8)
-    var reader = MessageReader(answer[8...], message.form(version))
+    try #require(response.count >= 8)
+    var reader = MessageReader(response[8...], message.form(version))
     if message.form(version).isFlexible, name != "ApiVersions" { try reader.skipTags() }
     return try reader.message(message.response)
   }
 
-  private func ask(
+  private func call(
     _ name: String, _ version: Int, _ request: Value = [:], from socket: Int
   ) throws -> MessageFields {
     try Self.read(try send(name, version, request, from: socket), name, version)
@@ -52,9 +52,9 @@ import Testing
   /// Runs a statement in the prompt's session and returns its records as text.
   private func run(_ statement: String) throws -> String {
     let host = try harness.workbench.host(0)
-    let conversation = try host.hostedSession(named: "main")
+    let session = try host.hostedSession(named: "main")
     guard
-      case .records(let records) = try host.execute(Array(statement.utf8).span, in: conversation)
+      case .records(let records) = try host.execute(Array(statement.utf8).span, in: session)
     else { return "" }
     return records.map { record in
       record.fields.map { "\($0.name) \(Self.text($0.value))" }.joined(separator: ", ")
@@ -78,10 +78,10 @@ import Testing
     for text in texts { builder.append(Message(timestamp: 1, value: Array(text.utf8))) }
     builder.finish(.init(baseOffset: 0))
     let partition: Value = ["partition": 0, "records": .bytes(Array(builder.bytes))]
-    let answer = try ask(
+    let response = try call(
       "Produce", 7,
       ["acks": -1, "topics": [["name": .text(topic), "partitions": [partition]]]], from: socket)
-    return try #require(answer.list("topics").first?.list("partitions").first)
+    return try #require(response.list("topics").first?.list("partitions").first)
   }
 
   // MARK: - Recorded clients
@@ -92,35 +92,37 @@ import Testing
     var (recorded, given) = ([UInt8](), [UInt8]())
     return recording.map { text in
       var frame = Recordings.bytes(of: text)
-      if frame[5] == 14, let place = Self.memberID(frame, behind: "billing", skipping: 4) {
-        recorded = place
+      if frame[5] == 14, let id = Self.memberID(frame, after: "billing", skipping: 4) {
+        recorded = id
       }
       if !recorded.isEmpty, !given.isEmpty {
         for start in frame.indices where frame[start...].starts(with: recorded) {
           frame.replaceSubrange(start..<start + recorded.count, with: given)
         }
       }
-      let answer = harness.send(frame, from: socket)
-      if frame[5] == 11, let id = Self.memberID(answer, behind: "range", skipping: 0) { given = id }
-      return answer
+      let response = harness.send(frame, from: socket)
+      if frame[5] == 11, let id = Self.memberID(response, after: "range", skipping: 0) {
+        given = id
+      }
+      return response
     }
   }
 
   /// Returns the length-prefixed string that starts `count` bytes after `name`.
-  private static func memberID(_ bytes: [UInt8], behind name: String, skipping count: Int)
+  private static func memberID(_ bytes: [UInt8], after name: String, skipping count: Int)
     -> [UInt8]?
   {
     let name = Array(name.utf8)
     guard let start = bytes.indices.first(where: { bytes[$0...].starts(with: name) }) else {
       return nil
     }
-    let place = start + name.count + count
-    guard place + 2 < bytes.count else { return nil }
-    return Array(bytes[(place + 2)...].prefix(Int(bytes[place]) << 8 | Int(bytes[place + 1])))
+    let offset = start + name.count + count
+    guard offset + 2 < bytes.count else { return nil }
+    return Array(bytes[(offset + 2)...].prefix(Int(bytes[offset]) << 8 | Int(bytes[offset + 1])))
   }
 
   @Test(arguments: [false, true])
-  func `a recorded producer and a recorded consumer meet`(isSharded: Bool) throws {
+  func `a recorded consumer reads a recorded producer's records`(isSharded: Bool) throws {
     if isSharded { try harness.shard() }
     _ = replay(Recordings.kafkaProducer, from: harness.connect())
     #expect(
@@ -128,8 +130,8 @@ import Testing
         partition 0, offset 0, key ann, value tea, timestamp 1700000000000, headers …
         partition 0, offset 1, key null, value milk, timestamp 1700000000001
         """)
-    let answers = replay(Recordings.kafkaConsumer, from: harness.connect())
-    #expect(answers.allSatisfy { !$0.isEmpty })
+    let responses = replay(Recordings.kafkaConsumer, from: harness.connect())
+    #expect(responses.allSatisfy { !$0.isEmpty })
     #expect(
       try run("group describe billing")
         == "topic orders, partition 0, committed 2, end 2, lag 0, consumer null")
@@ -137,7 +139,7 @@ import Testing
     #expect(groups.hasPrefix("group billing, state Empty, generation 3, members 0\n"))
   }
 
-  @Test func `frames that are none end their connection alone`() throws {
+  @Test func `an invalid frame closes only its own connection`() throws {
     let other = harness.connect()
     for bytes in [
       Array("GET / HTTP/1.1\r\n".utf8), [0x7F, 0xFF, 0xFF, 0xFF], [0xFF, 0, 0, 0],
@@ -146,9 +148,9 @@ import Testing
     ] {
       let socket = harness.connect()
       #expect(harness.send(bytes, from: socket).isEmpty)
-      #expect(harness.ended.contains(socket))
+      #expect(harness.closedClients.contains(socket))
     }
-    #expect(try ask("Metadata", 1, from: other).list("brokers").first?.integer("port") == 9092)
+    #expect(try call("Metadata", 1, from: other).list("brokers").first?.integer("port") == 9092)
   }
 
   // MARK: - Shards
@@ -156,7 +158,7 @@ import Testing
   private func partitions(_ name: String, _ version: Int, _ request: Value, from socket: Int) throws
     -> [MessageFields]
   {
-    try ask(name, version, request, from: socket).list("topics").flatMap { $0.list("partitions") }
+    try call(name, version, request, from: socket).list("topics").flatMap { $0.list("partitions") }
   }
 
   /// A `topics` field with the same fields for each of the partitions 0 to 3 of `t`.
@@ -173,7 +175,7 @@ import Testing
     try harness.shard()
     let socket = harness.connect()
     let topic: Value = ["name": "t", "partition_count": 4, "replication": 1]
-    _ = try ask("CreateTopics", 5, ["topics": [topic]], from: socket)
+    _ = try call("CreateTopics", 5, ["topics": [topic]], from: socket)
     var builder = BatchBuilder()
     builder.append(Message(timestamp: 1, value: [0x78]))
     builder.finish(.init(baseOffset: 0))
@@ -198,17 +200,17 @@ import Testing
     #expect(try fetched(sizeBytesMax: 1000) == [true, true, true, true])
     #expect(try fetched(sizeBytesMax: batch.count) == [true, false, false, false])
     let commit: Value = ["group": "g", "generation": -1, "topics": Self.topics(.init("offset", 1))]
-    _ = try ask("OffsetCommit", 7, commit, from: socket)
+    _ = try call("OffsetCommit", 7, commit, from: socket)
     #expect(
       try partitions("OffsetFetch", 7, ["group": "g"], from: socket).map { $0.integer("offset") }
         == [1, 1, 1, 1])
-    let groups = try ask("OffsetFetch", 9, ["groups": [["group": "g"]]], from: socket).list(
+    let groups = try call("OffsetFetch", 9, ["groups": [["group": "g"]]], from: socket).list(
       "groups")
     let committed = groups.flatMap { $0.list("topics") }.flatMap { $0.list("partitions") }
     #expect(committed.map { $0.integer("offset") } == [1, 1, 1, 1])
     #expect(try run("poll t group=g").hasPrefix("partition 2, offset 1, key null, value typed"))
     let transactional: Value = ["transactional_id": "x", "timeout": 1000]
-    #expect(try ask("InitProducerId", 1, transactional, from: socket).integer("error") == 35)
+    #expect(try call("InitProducerId", 1, transactional, from: socket).integer("error") == 35)
     _ = try harness.workbench.runClusterCommand("stop n2")
     #expect(
       try partitions("Produce", 9, produce, from: socket).map { $0.integer("error") } == [
@@ -234,22 +236,22 @@ import Testing
     }
   }
 
-  @Test func `a client that is too new is told what there is`() throws {
-    let answer = harness.send(Self.frame(18, 9, [0, 1, 2]), from: harness.connect())
-    let versions = try Self.read(answer, "ApiVersions", 0)
+  @Test func `a client that is too new gets the supported API versions`() throws {
+    let response = harness.send(Self.frame(18, 9, [0, 1, 2]), from: harness.connect())
+    let versions = try Self.read(response, "ApiVersions", 0)
     #expect(versions.integer("error") == 35)
     let own = versions.list("keys").first { $0.integer("key") == 18 }
     #expect(own?.integer("max") == 3)
   }
 
-  @Test func `an unknown version is refused, and the connection stays open`() throws {
+  @Test func `an unknown version is rejected, and the connection stays open`() throws {
     let socket = harness.connect()
-    let answer = harness.send(Self.frame(1, 99, []), from: socket)
-    #expect(try Self.read(answer, "Fetch", 16).integer("error") == 35)
-    #expect(try ask("Metadata", 0, from: socket).list("brokers").count == 1)
+    let response = harness.send(Self.frame(1, 99, []), from: socket)
+    #expect(try Self.read(response, "Fetch", 16).integer("error") == 35)
+    #expect(try call("Metadata", 0, from: socket).list("brokers").count == 1)
   }
 
-  @Test func `a consumer waits for records, and nobody for the consumer`() throws {
+  @Test func `a waiting fetch does not block other clients`() throws {
     let (reader, writer) = (harness.connect(), harness.connect())
     _ = try run("topic create t")
     func fetch(_ offset: Int64) throws -> [UInt8] {
@@ -280,7 +282,7 @@ import Testing
     _ = try run("topic create t partitions=4")
     _ = try run("subscribe t group=g")
     let subscription = ConsumerProtocol.subscription(to: ["t"], owning: [])
-    let joined = try ask(
+    let joined = try call(
       "JoinGroup", 5,
       [
         "group": "g", "session_timeout": 10_000, "rebalance_timeout": 10_000, "type": "consumer",
@@ -294,7 +296,7 @@ import Testing
       return ["member": .text(member), "assignment": .bytes(share)]
     }
     let generation = Value.int64(joined.integer("generation"))
-    let synced = try ask(
+    let synced = try call(
       "SyncGroup", 3,
       [
         "group": "g", "generation": generation, "member": .text(id),
@@ -305,14 +307,14 @@ import Testing
       try run("group members g").contains("session me, member \(id), partitions t-0"))
     #expect(try run("group members g").contains("partitions t-1 t-2 t-3"))
     let beat: Value = ["group": "g", "generation": generation, "member": .text(id)]
-    #expect(try ask("Heartbeat", 3, beat, from: driver).integer("error") == 0)
+    #expect(try call("Heartbeat", 3, beat, from: driver).integer("error") == 0)
     // A member that stops sending heartbeats is removed from the group.
     harness.wait(milliseconds: 10_000)
-    #expect(try ask("Heartbeat", 3, beat, from: driver).integer("error") == 25)
+    #expect(try call("Heartbeat", 3, beat, from: driver).integer("error") == 25)
     #expect(try run("group members g").contains("partitions t-0 t-1 t-2 t-3"))
   }
 
-  @Test func `a fault has Kafka's number in the answer`() throws {
+  @Test func `an injected fault returns Kafka's error code`() throws {
     _ = try run("topic create t")
     harness.workbench.clientFaults = [
       ClientFault(
@@ -324,18 +326,18 @@ import Testing
     #expect(try produce(["a"], to: "t", from: socket).integer("offset") == 0)
   }
 
-  @Test func `a name with @ is a copy`() throws {
+  @Test func `a user name with @ selects a copy`() throws {
     let (copy, other) = (harness.connect(), harness.connect())
     _ = try run("topic create t")
     let token: Value = ["token": .bytes([0] + Array("anyone@x".utf8) + [0, 1])]
-    #expect(try ask("SaslHandshake", 1, ["mechanism": "PLAIN"], from: copy).integer("error") == 0)
-    #expect(try ask("SaslAuthenticate", 1, token, from: copy).integer("error") == 0)
+    #expect(try call("SaslHandshake", 1, ["mechanism": "PLAIN"], from: copy).integer("error") == 0)
+    #expect(try call("SaslAuthenticate", 1, token, from: copy).integer("error") == 0)
     #expect(try produce(["a"], to: "t", from: copy).integer("offset") == 0)
     #expect(try produce(["a"], to: "t", from: copy).integer("offset") == 1)
     #expect(try produce(["a"], to: "t", from: other).integer("offset") == 0)
     let byEmail = harness.connect()
     let email: Value = ["token": .bytes([0] + Array("ann@example.com".utf8) + [0, 1])]
-    #expect(try ask("SaslAuthenticate", 1, email, from: byEmail).integer("error") == 0)
+    #expect(try call("SaslAuthenticate", 1, email, from: byEmail).integer("error") == 0)
     #expect(try produce(["a"], to: "t", from: byEmail).integer("offset") == 1)
     #expect(try produce(["a"], to: "t", from: other).integer("offset") == 2)
   }

@@ -6,7 +6,7 @@ import Testing
 
 /// COPY TO and COPY FROM round-trip values through a file.
 @Suite struct CopyTests {
-  @Test func `values come back from the lines that they became`() throws {
+  @Test func `values round-trip through exported lines`() throws {
     let harness = try Harness()
     try harness.reset()
     let definition =
@@ -40,8 +40,8 @@ import Testing
     ("COPY t TO STDOUT WITH HEADER = TRUE;", nil),
     ("CAPTURE 'a.txt'", "\\o 'a.txt'"), ("capture Off;", "\\o"),
   ])
-  func `commands of cqlsh are lines of the workbench`(statement: String, line: String?) throws {
+  func `cqlsh commands map to workbench commands`(statement: String, line: String?) throws {
     let session = try Harness().session()
-    #expect(session.workbenchLine(for: Array(statement.utf8).span) == line)
+    #expect(session.workbenchCommand(for: Array(statement.utf8).span) == line)
   }
 }

@@ -59,7 +59,7 @@ import Testing
 
   /// An engine and the states that are valid after a crash. The oldest of them is the last durable
   /// one.
-  private final class Life {
+  private final class CrashRun {
     let disk = MemoryDisk()
     let harness: Harness
     var states = [Contents()]
@@ -96,15 +96,15 @@ import Testing
       case .reopen:
         try harness.engine.close()
         try harness.reopen()
-      case .crash, .tear: return try cutPower(step)
+      case .crash, .tear: return try crash(step)
       }
       states.append(next)
-      if harness.engine.exposure.recordCount == 0 { states = [next] }
+      if harness.engine.unsyncedWrites.recordCount == 0 { states = [next] }
       let found = try contents()
       return found == next ? nil : "there is \(found), not \(next)"
     }
 
-    private func cutPower(_ step: Step) throws -> String? {
+    private func crash(_ step: Step) throws -> String? {
       if case .tear(let seed) = step {
         var random = SeededRandom(seed: seed)
         disk.crash(tearing: &random)
@@ -130,20 +130,20 @@ import Testing
     }
   }
 
-  @Test func `nothing that was durable is lost, however often the power is cut`() {
+  @Test func `no durable write is lost across repeated crashes`() {
     forAll(
       seeds: 2, generate: { random in (0..<60).map { _ in Step.any(&random) } }
     ) { steps in
-      let life = try Life()
+      let life = try CrashRun()
       for (index, step) in steps.enumerated() {
-        if let complaint = try life.run(step) { return "step \(index), \(step): \(complaint)" }
+        if let violation = try life.run(step) { return "step \(index), \(step): \(violation)" }
       }
       return nil
     }
   }
 
   /// Removes the log version marker, which data directories from earlier releases lack.
-  private static func age(_ disk: any Disk) throws {
+  private static func removeLogVersion(_ disk: any Disk) throws {
     var options = LSMTreeOptions(name: "schema")
     options.memtableSizeBytesMax = 64 << 10
     let schema = try LSMTree.open(on: disk, options: options)
@@ -162,7 +162,7 @@ import Testing
     return CommitLogRecord(lastTimestamp: 2_000_000_000_000_000, mutation: mutation).encoded
   }
 
-  @Test func `a log whose positions were given out twice is replayed whole, then begun anew`()
+  @Test func `a log with reused positions is replayed in full and then replaced`()
     throws
   {
     let disk = MemoryDisk()
@@ -178,7 +178,7 @@ import Testing
     var image = try disk.image()
     image.files[name]?.resize(to: 24)
     try disk.restore(image)
-    try Self.age(disk)
+    try Self.removeLogVersion(disk)
     // Other records reused those log positions, one of them with a key that used to crash the
     // process.
     let (old, _) = try WriteAheadLog.open(on: disk, prefix: CommitLog.prefix, from: 0) { _, _ in }

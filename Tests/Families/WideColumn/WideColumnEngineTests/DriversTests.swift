@@ -41,7 +41,7 @@ import Testing
     guard case .reply(.array(let parts)) = outcome, case .bulk(let body)? = parts.first else {
       return Page()
     }
-    return try RecordReader.read(body) { (reader) throws(RecordFault) in
+    return try RecordReader.read(body) { (reader) throws(RecordError) in
       var page = Page()
       let flags = try reader.bigEndian(UInt32.self)
       let columnCount = Int(try reader.bigEndian(UInt32.self))
@@ -73,7 +73,7 @@ import Testing
   ]
 
   @Test(arguments: queries)
-  func `pages together are the whole result`(query: String) throws {
+  func `the pages of a result add up to the whole result`(query: String) throws {
     let harness = try Harness()
     try harness.reset()
     try harness.execute(
@@ -124,19 +124,19 @@ import Testing
     ("vector<float, 2>", "3f800000", "Not enough bytes to read a vector<float, 2>"),
     ("vector<text, 2>", "01 61 00", "['a', '']"),
   ])
-  func `values are checked, and their sets put in order`(
-    name: String, digits: String, due: String
+  func `bound values are validated, and their sets are sorted`(
+    name: String, digits: String, expected: String
   ) throws {
     let type = try type(name)
     let bytes = try #require(Hexadecimal.bytes(of: digits.filter { $0 != " " }.utf8))
     let source = MarkerSource.bound(BoundValues(values: [.bytes(bytes)]))
     do throws(EngineError) {
       let value = try source.value(at: 0, name: nil, for: Receiver(name: "v", type: type))
-      #expect(type.literal(value) == due)
-    } catch { #expect(error.message == due) }
+      #expect(type.literal(value) == expected)
+    } catch { #expect(error.message == expected) }
   }
 
-  @Test func `a sample of each type is a value of it`() throws {
+  @Test func `each type's sample value is valid for that type`() throws {
     let names = [
       "ascii", "bigint", "blob", "boolean", "date", "decimal", "double", "duration", "float",
       "inet", "int", "smallint", "text", "time", "timestamp", "timeuuid", "tinyint", "uuid",
@@ -148,7 +148,7 @@ import Testing
     }
   }
 
-  @Test func `what is left unset stays as it is`() throws {
+  @Test func `unset values leave their columns unchanged`() throws {
     let harness = try Harness()
     try harness.reset()
     try harness.execute("CREATE TABLE t (a int PRIMARY KEY, b int, c list<int>)")

@@ -45,28 +45,28 @@ import Testing
     }
   }
 
-  @Test func `every disk operation fails once, and nothing acknowledged is lost`() throws {
+  @Test func `no acknowledged write is lost when any one disk operation fails`() throws {
     let report = try Self.loop.failEveryOperation(oneIn: 8)
-    #expect(report.complaint == nil)
+    #expect(report.failure == nil)
     #expect(report.trialCount > 0)
   }
 
-  @Test func `every crash point recovers to what was acknowledged`() throws {
-    #expect(try Self.loop.crashEverywhere(tearCount: 6, oneIn: 4).complaint == nil)
+  @Test func `recovery from every crash point restores the acknowledged writes`() throws {
+    #expect(try Self.loop.crashEverywhere(tearCount: 6, oneIn: 4).failure == nil)
   }
 
-  @Test func `a folder that lost a file, or the end of one, is refused`() throws {
+  @Test func `a data directory with a missing or truncated file is rejected`() throws {
     let memory = MemoryDisk()
     let harness = try Harness(disk: memory)
     for line in Self.workload { _ = harness.run(line) }
     try harness.engine.close()
-    let complaint = try complaint(aboutLostEndsOf: memory.image()) { disk in
+    let violation = try undetectedTruncation(in: memory.image()) { disk in
       Self.contents(try Harness(disk: disk))
     }
-    #expect(complaint == nil)
+    #expect(violation == nil)
   }
 
-  @Test func `a refused write is not there, and the next one works`() throws {
+  @Test func `a failed write has no effect, and the next one succeeds`() throws {
     let counting = FaultyDisk(MemoryDisk())
     _ = try Self.loop.states(on: counting)
     var refusedCount = 0

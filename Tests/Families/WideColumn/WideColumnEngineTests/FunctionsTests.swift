@@ -4,7 +4,7 @@ import Testing
 
 @testable import WideColumnEngine
 
-private func told(_ text: String, as type: CQLType) -> String {
+private func evaluated(_ text: String, as type: CQLType) -> String {
   do throws(EngineError) {
     return type.json(try value(of: text, as: type)).serialized(spaced: true)
   } catch {
@@ -62,10 +62,10 @@ private func told(_ text: String, as type: CQLType) -> String {
     ("max(1)", .int, "Aggregation function are not supported in the where clause"),
     ("?", .int, "Invalid amount of bind variables"),
   ] as [(String, CQLType, String)])
-func `A term has Cassandra's value or Cassandra's complaint`(
-  text: String, type: CQLType, due: String
+func `A term gives the same value or error as in Cassandra`(
+  text: String, type: CQLType, expected: String
 ) {
-  #expect(told(text, as: type) == due)
+  #expect(evaluated(text, as: type) == expected)
 }
 
 private let scope = SelectionScope(
@@ -148,30 +148,32 @@ private func selected(_ selection: String) throws -> String {
     "Cannot infer type for term {v: k} in selection clause (try using a cast to force a type)"
   ),
 ])
-func `A selection has Cassandra's names, types and values`(selection: String, due: String) throws {
-  #expect(try selected(selection) == due)
+func `A selection has Cassandra's names, types and values`(selection: String, expected: String)
+  throws
+{
+  #expect(try selected(selection) == expected)
 }
 
 @Test(
   arguments: [
     ("", Int64.min), ("61", -8_839_064_797_231_613_815), ("ff", 0),
   ] as [(String, Int64)])
-func `Tokens are Cassandra's`(hex: String, due: Int64) {
+func `Tokens match Cassandra's`(hex: String, expected: Int64) {
   let key = stride(from: 0, to: hex.utf8.count, by: 2).map { index in
     UInt8(hex.dropFirst(index).prefix(2), radix: 16) ?? 0
   }
-  if due != 0 { #expect(Murmur3.token(of: key) == due) }
+  if expected != 0 { #expect(Murmur3.token(of: key) == expected) }
 }
 
-@Test func `Calls nested without end are refused, nested deep are quick`() {
+@Test func `Deeply nested calls and long expressions evaluate quickly`() {
   let deep =
     String(repeating: "toDate(toTimestamp(", count: 50) + "now()"
     + String(repeating: "))", count: 50)
-  #expect(told(deep, as: .date) == "\"2020-01-02\"")
-  #expect(told("1" + String(repeating: " + 1", count: 900), as: .int) == "901")
+  #expect(evaluated(deep, as: .date) == "\"2020-01-02\"")
+  #expect(evaluated("1" + String(repeating: " + 1", count: 900), as: .int) == "901")
 }
 
-@Test func `Timeuuids of one time differ and grow`() throws {
+@Test func `Timeuuids for the same time are distinct and increasing`() throws {
   let sources = ValueSources(random: SeededRandom(seed: 1))
   let made = (0..<5).map { _ in sources.timeUUID(atMilliseconds: 1_577_934_245_678) }
   for (earlier, later) in zip(made, made.dropFirst()) {
@@ -211,14 +213,14 @@ private func randomSelector(_ random: inout SeededRandom, depth: Int) -> String 
 
 @Test func `No selector crashes`() throws {
   var random = SeededRandom(seed: 11)
-  var answers = 0
+  var successCount = 0
   for _ in 0..<Effort.times(4_000) {
     let text = randomSelector(&random, depth: 1 + random.below(4))
     do {
-      if try selected(text).contains(" ") { answers += 1 }
+      if try selected(text).contains(" ") { successCount += 1 }
     } catch is EngineError {
       continue
     }
   }
-  #expect(answers > Effort.times(150))
+  #expect(successCount > Effort.times(150))
 }

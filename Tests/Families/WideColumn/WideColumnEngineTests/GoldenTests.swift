@@ -6,7 +6,7 @@ import Testing
 @Suite struct GoldenTests {
   /// Every block starts from an empty keyspace.
   @Test(arguments: try GoldenScript.all())
-  func `statements answer as cqlsh shows them`(script: GoldenScript) throws {
+  func `results match cqlsh output in the golden scripts`(script: GoldenScript) throws {
     let harness = try Harness()
     try script.check(beforeBlock: { try harness.reset() }, harness.run)
   }

@@ -58,13 +58,13 @@ final class Harness {
   /// `flush`, `compact`, `reopen`, `crash`, `why` and `view TOPIC …` act on the engine.
   func run(_ line: String) -> String {
     do throws(EngineError) {
-      return try answer(to: line)
+      return try output(for: line)
     } catch {
       return "\(error.code): \(error.message)"
     }
   }
 
-  private func answer(to line: String) throws(EngineError) -> String {
+  private func output(for line: String) throws(EngineError) -> String {
     // Split only a prefix, since commands are short but a statement can be megabytes long.
     let words = line.prefix(200).split(separator: " ").map(String.init)
     switch words.first {
@@ -85,11 +85,11 @@ final class Harness {
       try execute("USE ks")
       return "ok"
     case "why":
-      guard let snapshot = session().why() else { return "nothing" }
-      return rendered(snapshot.figure())
+      guard let viewModel = session().why() else { return "nothing" }
+      return rendered(viewModel.figure())
     case "view":
-      let snapshot = try engine.snapshot(of: words[1], arguments: Array(words.dropFirst(2)))
-      return rendered(snapshot.figure())
+      let viewModel = try engine.viewModel(of: words[1], arguments: Array(words.dropFirst(2)))
+      return rendered(viewModel.figure())
     default: return rendered(try execute(line))
     }
   }

@@ -160,13 +160,13 @@ import Testing
   private static func check(_ view: View, _ scan: [ScannedRow], _ harness: Harness) throws
     -> String?
   {
-    let places = view.selected.compactMap(columns.firstIndex)
+    let columnIndexes = view.selected.compactMap(columns.firstIndex)
     var expected: [(order: [Int], cells: [String?])] = []
     for row in scan where view.notNull.allSatisfy({ row[$0] != nil }) {
       let key = view.key.compactMap { row[$0] }
       guard key.count == view.key.count else { continue }
       let token = Murmur3.token(of: BigEndian.bytes(Int32(key[0])))
-      expected.append(([Int(token)] + key.dropFirst(), places.map { row.cells[$0] }))
+      expected.append(([Int(token)] + key.dropFirst(), columnIndexes.map { row.cells[$0] }))
     }
     expected.sort { $0.order.lexicographicallyPrecedes($1.order) }
     let query = "SELECT \(view.selected.joined(separator: ", ")) FROM \(view.name)"
@@ -223,8 +223,8 @@ import Testing
       lines += steps.map { _ in Self.step(&random) } + definitions[(definitions.count / 2)...]
       for ending in ["advance 2000", "compact", "reopen"] {
         for line in lines + steps.map({ _ in Self.step(&random) }) + [ending] {
-          let answer = harness.run(line)
-          if answer.contains("Exception") { return "\(line): \(answer)" }
+          let output = harness.run(line)
+          if output.contains("Exception") { return "\(line): \(output)" }
         }
         lines = []
         let scan = try harness.rows("SELECT \(Self.columns.joined(separator: ", ")) FROM t")

@@ -21,7 +21,9 @@ import Testing
     ("SELECT count(*), uuid() FROM k.t", [false, false, false]),
     ("SELECT count(*), toDate(NOW ()) FROM k.t", [false, false, false]),
   ])
-  func `a paused scan admits only what cannot disturb it`(paused: String, admitted: [Bool]) throws {
+  func `a paused scan admits only statements that cannot affect it`(
+    paused: String, admitted: [Bool]
+  ) throws {
     let budget = StatementBudget(interrupt: InterruptFlag())
     let engine = try WideColumnEngine(
       environment: Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 1))
@@ -39,7 +41,7 @@ import Testing
       budget.interrupt.isPauseRequested = false
       let statement = PausedStatement(session: reader, elapsedMilliseconds: 0, interrupt: {})
       for text in Self.others {
-        let admission = engine.admission(of: .text(Array(text.utf8), other), beside: [statement])
+        let admission = engine.admission(of: .text(Array(text.utf8), other), alongside: [statement])
         guard case .run = admission else {
           decisions.append(false)
           continue

@@ -44,15 +44,15 @@ import Testing
     "flush", "compact",
   ]
 
-  @Test func `a cancelled statement ends, and what it was about is as before`() throws {
+  @Test func `a canceled statement stops and leaves the data unchanged`() throws {
     let harness = try Self.filled()
     let before = try Self.contents(harness)
     let interrupt = harness.engine.environment.interrupt
     for statement in Self.statements {
       interrupt.set()
-      let answer = harness.run(statement)
+      let output = harness.run(statement)
       interrupt.clear()
-      #expect(answer.hasPrefix("interrupted"), "\(statement): \(answer.prefix(200))")
+      #expect(output.hasPrefix("interrupted"), "\(statement): \(output.prefix(200))")
       #expect(try Self.contents(harness) == before, "\(statement)")
     }
     for statement in Self.statements {
@@ -60,10 +60,10 @@ import Testing
     }
   }
 
-  @Test func `opening can be cancelled, and tried again`() throws {
+  @Test func `opening the engine can be canceled and retried`() throws {
     let harness = try Self.filled()
     let before = try Self.contents(harness)
-    try harness.engine.settle()
+    try harness.engine.flushBuffers()
     let environment = harness.engine.environment
     environment.interrupt.set()
     #expect(throws: EngineError.self) { try WideColumnEngine(environment: environment) }

@@ -10,7 +10,7 @@ import Testing
 @Suite struct LimitTests {
   /// Statements in which `$n` expands to a string of n bytes, each with a prefix of the expected
   /// output.
-  private static let rows: [(statement: String, answer: String)] = [
+  private static let rows: [(statement: String, output: String)] = [
     ("INSERT INTO one (a, b) VALUES ('$65535', 1)", "ok"),
     ("INSERT INTO one (a, b) VALUES ('$65536', 1)", tooLong(65_536)),
     ("SELECT b FROM one WHERE a = '$65535'", " b"),
@@ -69,7 +69,7 @@ import Testing
     return result
   }
 
-  @Test func `what is too long is refused before it is logged`() throws {
+  @Test func `oversized values are rejected before they are logged`() throws {
     let harness = try Harness()
     try harness.reset()
     for line in [
@@ -79,14 +79,14 @@ import Testing
       "CREATE MATERIALIZED VIEW mv AS SELECT * FROM viewed WHERE v IS NOT NULL AND a IS NOT NULL"
         + " PRIMARY KEY (v, a)",
     ] { try harness.execute(line) }
-    for (statement, answer) in Self.rows {
+    for (statement, expected) in Self.rows {
       let found = harness.run(Self.filled(statement))
-      #expect(found.hasPrefix(answer), "\(statement): \(found.prefix(200))")
+      #expect(found.hasPrefix(expected), "\(statement): \(found.prefix(200))")
       if found.hasPrefix("Invalid") { #expect(harness.run("reopen") == "ok", "\(statement)") }
     }
   }
 
-  @Test func `tables and deletions cost the same however many there are`() throws {
+  @Test func `the cost of a new table or range tombstone does not grow with their number`() throws {
     let disk = FaultyDisk(MemoryDisk())
     let harness = try Harness(disk: disk)
     try harness.reset()

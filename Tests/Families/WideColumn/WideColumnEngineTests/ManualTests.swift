@@ -6,14 +6,14 @@ import Testing
 @Suite struct ManualTests {
   private let pages = WideColumnManual.manual.pages
 
-  @Test func `every example answers as the page says`() throws {
+  @Test func `every example produces its documented output`() throws {
     for page in pages {
       let harness = try Harness()
       for line in WideColumnManual.setup { _ = harness.run(line) }
       for example in page.examples {
-        let answer = harness.run(example.statement)
-        let expected = example.answer.isEmpty ? "ok" : Self.trimmed(example.answer)
-        #expect(answer == expected, "\(page.name): \(example.statement)")
+        let output = harness.run(example.statement)
+        let expected = example.output.isEmpty ? "ok" : Self.trimmed(example.output)
+        #expect(output == expected, "\(page.name): \(example.statement)")
       }
     }
   }
@@ -26,14 +26,14 @@ import Testing
     }.joined(separator: "\n")
   }
 
-  @Test func `pages are well formed and no two have one name`() {
+  @Test func `pages are well formed and have unique names`() {
     #expect(Set(pages.map(\.name)).count == pages.count)
     for page in pages {
       #expect(page.summary.hasSuffix(".") && !page.group.isEmpty, "\(page.name)")
     }
   }
 
-  @Test func `completion knows keyspaces, tables and columns`() throws {
+  @Test func `completion offers keyspaces, tables and columns`() throws {
     let harness = try Harness()
     for line in WideColumnManual.setup { _ = harness.run(line) }
     let rows = [
@@ -50,6 +50,6 @@ import Testing
     #expect(
       harness.session().hint(after: "CREATE INDEX ")
         == "[name] ON table (column) [USING 'sai' [WITH OPTIONS = {…}]]")
-    #expect(harness.session().preamble == ["USE shop;"])
+    #expect(harness.session().restoreStatements == ["USE shop;"])
   }
 }

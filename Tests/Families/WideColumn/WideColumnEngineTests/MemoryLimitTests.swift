@@ -39,7 +39,9 @@ import Testing
           + (0..<13).map { "CREATE TYPE k.u\($0 + 1) (a frozen<u\($0)>, b frozen<u\($0)>)" }
       ),
     ] as [(String, [String])])
-  func `a statement that needs too much is refused`(reason: String, statements: [String]) throws {
+  func `a statement that needs too much memory is rejected`(reason: String, statements: [String])
+    throws
+  {
     let budget = StatementBudget(interrupt: InterruptFlag(), memory: Gauge(), intervalBytes: 0)
     let engine = try WideColumnEngine(
       environment: Environment(time: VirtualClock(), disk: MemoryDisk(), budget: budget, seed: 1))

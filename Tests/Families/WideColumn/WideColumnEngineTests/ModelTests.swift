@@ -122,7 +122,7 @@ import Testing
   }
 
   @Test(arguments: ["ASC", "DESC"])
-  func `rows are what the rules of timestamps say, wherever their cells lie`(
+  func `rows follow last-write-wins wherever their cells are stored`(
     order: String
   ) throws {
     forAll(
@@ -146,7 +146,7 @@ import Testing
     }
   }
 
-  @Test func `slices, reversed or not, are what a filter of all rows finds`() throws {
+  @Test func `forward and reversed slices match a filter over all rows`() throws {
     forAll(seeds: 40) { random in
       let harness = try Harness()
       try harness.reset()
@@ -186,7 +186,7 @@ import Testing
     }
   }
 
-  @Test func `a materialized view holds what its base does, under another key`() throws {
+  @Test func `a materialized view has its base table's rows under a different key`() throws {
     forAll(
       seeds: 20,
       generate: { random in

@@ -9,8 +9,8 @@ private func parsed(_ text: String) -> String {
   do throws(EngineError) {
     return StatementPrinter.text(try CQLParser.parse(Array(text.utf8)).statement)
   } catch {
-    let place = error.span.map { " @\($0.start)..\($0.end)" } ?? ""
-    return "\(error.code): \(error.message)\(place)" + (error.hint.map { " | \($0)" } ?? "")
+    let location = error.span.map { " @\($0.start)..\($0.end)" } ?? ""
+    return "\(error.code): \(error.message)\(location)" + (error.hint.map { " | \($0)" } ?? "")
   }
 }
 
@@ -91,7 +91,7 @@ private func parsed(_ text: String) -> String {
   ("DROP INDEX IF EXISTS ks.i", "drop INDEX? ks.i"),
   ("TRUNCATE TABLE t", "truncate t"), ("USE \"Ks\"", "use Ks"),
 ])
-func `A statement is read as it is meant`(text: String, tree: String) {
+func `Statements parse to the expected syntax trees`(text: String, tree: String) {
   #expect(parsed(text) == tree)
 }
 
@@ -139,8 +139,8 @@ func `A statement is read as it is meant`(text: String, tree: String) {
     "Only expressions of the form X = X + <value> are supported. @17..18"
   ),
 ])
-func `A text that is no statement is refused in Cassandra's words`(text: String, due: String) {
-  #expect(parsed(text) == "SyntaxException: " + due)
+func `Invalid statements are rejected with Cassandra's messages`(text: String, expected: String) {
+  #expect(parsed(text) == "SyntaxException: " + expected)
 }
 
 @Test(
@@ -151,11 +151,11 @@ func `A text that is no statement is refused in Cassandra's words`(text: String,
     ("consistency one; x", 16), ("; ;SELECT 1;", 12), ("SELECT 1", -8), ("SELECT 'x;", -10),
     ("HELP", -4),
   ] as [(String, Int?)])
-func `A statement ends at its semicolon, a command of cqlsh with its line`(
-  text: String, due: Int?
+func `A statement ends at its semicolon, and a cqlsh command at the end of the line`(
+  text: String, expected: Int?
 ) {
   let scanner = StatementScanner(Array(text.utf8))
-  switch due {
+  switch expected {
   case nil: #expect(scanner.extent(isAtEnd: false) == .blank)
   case let count? where count < 0:
     #expect(scanner.extent(isAtEnd: false) == .incomplete)
@@ -170,11 +170,11 @@ func `A statement ends at its semicolon, a command of cqlsh with its line`(
   "SHOW VERSION", "COPY t FROM 'x'", "CREATE ROLE x WITH PASSWORD = 'y'", "LIST ROLES",
   "GRANT ALL ON x TO y", "CREATE FUNCTION f (a int) RETURNS NULL ON NULL INPUT",
 ])
-func `Commands and statements that are not carried out are recognised`(text: String) throws {
+func `Unsupported commands and statements still parse`(text: String) throws {
   _ = try CQLParser.parse(Array(text.utf8))
 }
 
-@Test func `Nesting and long chains are refused before they use up the stack`() {
+@Test func `Deep nesting and long chains are rejected before the stack overflows`() {
   for (opening, closing) in [
     ("(", ")"), ("[", "]"), ("{", "}"), ("f(", ")"), ("-", ""), ("", "+1"),
   ] {
@@ -201,15 +201,15 @@ func `Commands and statements that are not carried out are recognised`(text: Str
   for _ in 0..<Effort.times(4_000) {
     var text = seeds[random.below(seeds.count)]
     for _ in 0...random.below(4) where !text.isEmpty {
-      let place = random.below(text.count)
+      let index = random.below(text.count)
       switch random.below(5) {
-      case 0: text[place] = UInt8(random.below(256))
-      case 1: text.remove(at: place)
-      case 2: text.removeSubrange(place..<min(text.count, place + random.below(9)))
-      case 3: text.insert(Array("()[]{}<>,.:;'\"$?-+*=".utf8)[random.below(20)], at: place)
+      case 0: text[index] = UInt8(random.below(256))
+      case 1: text.remove(at: index)
+      case 2: text.removeSubrange(index..<min(text.count, index + random.below(9)))
+      case 3: text.insert(Array("()[]{}<>,.:;'\"$?-+*=".utf8)[random.below(20)], at: index)
       default:
         let other = seeds[random.below(seeds.count)]
-        text.insert(contentsOf: other.dropFirst(random.below(other.count)).prefix(12), at: place)
+        text.insert(contentsOf: other.dropFirst(random.below(other.count)).prefix(12), at: index)
       }
     }
     do throws(EngineError) { _ = try CQLParser.parse(text) } catch {
@@ -221,7 +221,7 @@ func `Commands and statements that are not carried out are recognised`(text: Str
   }
 }
 
-@Test func `Parts of a statement have the colours of what they are`() {
+@Test func `Tokens are highlighted by kind`() {
   let tokens = CQLHighlighter.tokens(in: "SELECT max(a) -- c\nFROM \"T\" WHERE k = 'x")
   #expect(
     tokens.map(\.kind) == [

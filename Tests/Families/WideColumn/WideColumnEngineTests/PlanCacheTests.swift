@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test(arguments: Effort.seeds(1))
-  func `no answer tells whether a plan was kept`(seed: UInt64) throws {
+  func `results do not depend on whether a plan was cached`(seed: UInt64) throws {
     let (keeping, forgetting) = (try Harness(), try Harness())
     for harness in [keeping, forgetting] {
       try harness.reset()
@@ -68,7 +68,7 @@ import Testing
     #expect(keeping.engine.plans.hitCount > 50 && forgetting.engine.plans.hitCount == 0)
   }
 
-  @Test func `markers of a kept plan get their own values`() throws {
+  @Test func `a cached plan uses each execution's own bind values`() throws {
     let harness = try Harness()
     try harness.reset()
     try harness.execute("CREATE TABLE p (k int PRIMARY KEY, v text)")

@@ -41,7 +41,7 @@ import Testing
     return rows
   }
 
-  @Test func `statements replayed over an image give the same state`() {
+  @Test func `replaying statements on an image gives the same state`() {
     forAll(seeds: 20) { random in
       let disk = MemoryDisk()
       let harness = try Harness(disk: disk)
@@ -53,19 +53,19 @@ import Testing
       ] { try harness.execute(line) }
       for _ in 0..<random.below(25) { _ = harness.run(Self.statement(&random)) }
       // Take the image as the shell does.
-      try harness.engine.settle()
+      try harness.engine.flushBuffers()
       let image = try disk.image()
       harness.engine.reseed(7)
       let start = harness.clock.nowMilliseconds
       let lines = (0..<25).map { _ in Self.statement(&random) }
-      let answers = lines.map { harness.run($0) }
+      let outputs = lines.map { harness.run($0) }
       let replayed = try Harness(disk: MemoryDisk(image), seed: 7)
       replayed.clock.advance(byMilliseconds: start - replayed.clock.nowMilliseconds)
       replayed.engine.reseed(7)
       try replayed.execute("USE ks")
-      for (line, answer) in zip(lines, answers) where line != "flush" || random.chance(1, in: 2) {
+      for (line, expected) in zip(lines, outputs) where line != "flush" || random.chance(1, in: 2) {
         let again = replayed.run(line)
-        if again != answer { return "\(line) answers \(again), not \(answer)" }
+        if again != expected { return "\(line) answers \(again), not \(expected)" }
       }
       let (found, wanted) = (try Self.contents(replayed), try Self.contents(harness))
       if found == wanted { return nil }

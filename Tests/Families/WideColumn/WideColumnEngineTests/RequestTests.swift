@@ -23,7 +23,7 @@ import Testing
     ("  BEGIN   UNLOGGED BATCH \(delete) APPLY BATCH", "UNLOGGED_BATCH"),
     ("BEGIN /* of views */ COUNTER BATCH \(delete) APPLY BATCH", "COUNTER"),
   ])
-  func `the parser decides what kind of write it is`(text: String, writeType: String) {
+  func `the parser determines a request's write type`(text: String, writeType: String) {
     let request = Self.prompt(text)
     #expect(request.statement?.tree != nil)
     #expect(request.writeType == writeType)
@@ -35,7 +35,7 @@ import Testing
     #expect(!CQLRequest(.preparation, statement, version: 4).isConditional)
   }
 
-  @Test func `a stored batch is read and written without change`() throws {
+  @Test func `a stored batch round-trips unchanged`() throws {
     let texts = ["\(Self.delete) -- old", "DELETE FROM t WHERE k = ? IF EXISTS"]
     // Version 4, batch, keyspace "k", no address, no trace, unlogged, two statements.
     var fields: [UInt8] = [4, 2, 0, 1, 0x6B, 0, 0, 0, 0, 1, 0, 2]

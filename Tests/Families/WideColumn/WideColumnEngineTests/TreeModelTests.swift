@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct TreeModelTests {
   @Test(arguments: ["SizeTieredCompactionStrategy", "LeveledCompactionStrategy"])
-  func `a table holds its model through growth, deletes, restarts and undo`(strategy: String) {
+  func `a table matches its model through growth, deletes, restarts and undo`(strategy: String) {
     FamilyHarness.checkModel(
       wideColumnEngineFamily, RowsModel(strategy), seeds: 1, steps: Effort.size(short: 30, long: 60)
     )
@@ -59,7 +59,7 @@ private struct RowsModel: UndoableModel {
     }
   }
 
-  func complaint(about harness: FamilyHarness) throws -> String? {
+  func violation(in harness: FamilyHarness) throws -> String? {
     for (number, rows) in partitions.enumerated() {
       let wanted = rows.sorted { $0.key < $1.key }.map { ["\($0.key)", "\"\($0.value)\""] }
       let found = try harness.cells(of: "SELECT c, v FROM m.t WHERE p = \(number)")
@@ -68,7 +68,7 @@ private struct RowsModel: UndoableModel {
       }
     }
     for table in try #require(harness.runningEngine as? WideColumnEngine).store.sortedTrees {
-      if let complaint = try table.tree.checkTables() { return complaint }
+      if let violation = try table.tree.checkTables() { return violation }
     }
     return nil
   }

@@ -76,7 +76,7 @@ private let orderedTypes: [CQLType] = [
   .tuple([.list(.tuple([.blob]), isFrozen: true), .double]),
 ]
 
-@Test func `The order of ordered bytes is the order of the type, ascending and descending`() {
+@Test func `Byte-comparable encoding preserves each type's order, ascending and descending`() {
   for seed in Effort.seeds(3) {
     var random = SeededRandom(seed: seed)
     for type in orderedTypes {
@@ -92,7 +92,7 @@ private func check(_ type: CQLType, _ a: [UInt8], _ b: [UInt8], seed: UInt64) {
   func fail(_ text: String) { Issue.record("seed \(seed): \(text)") }
   let order = type.compare(a, b)
   if order.signum() != -type.compare(b, a).signum() { fail("\(type) \(a) \(b)") }
-  if !a.isEmpty, !b.isEmpty, let due = model(type, a, b), a != b, (order < 0) != due {
+  if !a.isEmpty, !b.isEmpty, let expected = model(type, a, b), a != b, (order < 0) != expected {
     fail("\(type.name): \(a) and \(b) are in the wrong order")
   }
   for isDescending in [false, true] {
@@ -112,7 +112,7 @@ private func check(_ type: CQLType, _ a: [UInt8], _ b: [UInt8], seed: UInt64) {
   }
 }
 
-@Test func `A field added to a user type does not move the values that are there`() {
+@Test func `Adding a field to a user type keeps the encoding of existing values`() {
   let before = CQLType.tuple([.int])
   let after = CQLType.tuple([.int, .text])
   let value = Composite.value(ofFields: [BigEndian.bytes(Int32(5))])
@@ -122,7 +122,7 @@ private func check(_ type: CQLType, _ a: [UInt8], _ b: [UInt8], seed: UInt64) {
   #expect(old == new)
 }
 
-@Test func `Ordered bytes that are cut off or changed are refused or read, never crash`() {
+@Test func `Truncated or corrupted byte-comparable encodings never crash the decoder`() {
   var random = SeededRandom(seed: 3)
   for _ in 0..<Effort.times(2_000) {
     let type = orderedTypes[random.below(orderedTypes.count)]

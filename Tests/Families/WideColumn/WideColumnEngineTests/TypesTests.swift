@@ -97,10 +97,10 @@ private func json(of text: String, as name: String) throws -> String {
   ("set<text>", "[1]", "Invalid list literal for v of type set<text>"),
   ("list<text>", "['a', null]", "null is not supported inside collections"),
 ])
-func `A literal becomes a value, and the value its JSON form`(
-  name: String, text: String, due: String
+func `Literals convert to values, and values to JSON`(
+  name: String, text: String, expected: String
 ) throws {
-  #expect(try json(of: text, as: name) == due)
+  #expect(try json(of: text, as: name) == expected)
 }
 
 @Test(arguments: [
@@ -122,19 +122,19 @@ func `A literal becomes a value, and the value its JSON form`(
   ("u", "{\"A\": 1, \"\\\"B\\\"\": \"x\"}", "{\"a\": 1, \"\\\"B\\\"\": \"x\"}"),
   ("u", "{\"b\": 1}", "Unknown field 'b' in value of user defined type u"),
 ])
-func `JSON becomes a value as fromJson takes it`(name: String, text: String, due: String) throws {
+func `JSON converts to values as in fromJson`(name: String, text: String, expected: String) throws {
   let type = try type(name)
-  var told: String
+  var actual: String
   do throws(EngineError) {
     let parsed: JSON
     do throws(JSON.SyntaxError) { parsed = try JSON(parsing: text) } catch {
       throw .invalidRequest(error.message)
     }
-    told = type.json(try type.value(of: parsed)).serialized(spaced: true)
+    actual = type.json(try type.value(of: parsed)).serialized(spaced: true)
   } catch {
-    told = error.message
+    actual = error.message
   }
-  #expect(told == due)
+  #expect(actual == expected)
 }
 
 @Test(arguments: [
@@ -151,8 +151,10 @@ func `JSON becomes a value as fromJson takes it`(name: String, text: String, due
   ),
   ("ks.w", "! Unknown type ks.w"),
 ])
-func `A written type is resolved, or refused for what it cannot hold`(text: String, due: String) {
-  do { #expect(try type(text).name == due) } catch {
-    #expect("! \((error as? EngineError)?.message ?? "")" == due)
+func `A type name resolves, or is rejected if its element types are invalid`(
+  text: String, expected: String
+) {
+  do { #expect(try type(text).name == expected) } catch {
+    #expect("! \((error as? EngineError)?.message ?? "")" == expected)
   }
 }

@@ -30,30 +30,30 @@ struct CQLCompressionTests {
       ("snappy", "BQA=", "error a The compressed message is corrupt"),
       ("lz4", "f////wA=", "error a The compressed message decompresses to more than the limit"),
     ])
-  func `a CQL body is decompressed or refused`(name: String, body: String, expected: String) throws
+  func `a CQL body is decompressed or rejected`(name: String, body: String, expected: String) throws
   {
     let harness = Harness([wideColumnFamily])
     let socket = harness.connect()
     _ = harness.send(Self.startup(name, version: 4), from: socket)
     let query = Self.message(.query, try #require(Base64.bytes(of: body)), version: 4, flags: 1)
-    let answer = try CQLAnswers.texts(in: harness.send(query, from: socket)).joined()
-    #expect(answer.hasPrefix(expected), "\(answer)")
+    let response = try CQLResponses.texts(in: harness.send(query, from: socket)).joined()
+    #expect(response.hasPrefix(expected), "\(response)")
   }
 
   @Test func `version 5 of the CQL protocol has LZ4 frames and no Snappy`() throws {
     let harness = Harness([wideColumnFamily])
     let socket = harness.connect()
-    let answers = try ["snappy", "lz4"].flatMap {
-      try CQLAnswers.texts(in: harness.send(Self.startup($0, version: 5), from: socket))
+    let responses = try ["snappy", "lz4"].flatMap {
+      try CQLResponses.texts(in: harness.send(Self.startup($0, version: 5), from: socket))
     }
-    #expect(answers.first?.contains("Unknown compression algorithm") == true)
-    #expect(answers.last == "ready")
+    #expect(responses.first?.contains("Unknown compression algorithm") == true)
+    #expect(responses.last == "ready")
     // A query for the key of `system.local`, as the Python driver frames and compresses it.
     let frame =
       "NgDWAAQtD9T/GwUAAAcHAAAAYgAAAFhTRUxFQ1Qga2V5IEZST00gc3lzdGVtLmxvY2FsIAEAKGAAAQAAAAB+QK"
       + "dg"
     let output = harness.send(try #require(Base64.bytes(of: frame)), from: socket)
     let payload = try CQLFrame.read(output.span, usesLZ4: true)?.payload
-    #expect(try CQLAnswers.texts(in: payload ?? []) == ["rows | key=local"])
+    #expect(try CQLResponses.texts(in: payload ?? []) == ["rows | key=local"])
   }
 }

@@ -44,22 +44,22 @@ import WideColumnFamily
 
   private func run(_ text: String, flags: UInt8 = 0, from socket: Int) throws -> String {
     let output = harness.send(Self.query(text, flags: flags), from: socket)
-    return try CQLAnswers.texts(in: output).joined(separator: "; ")
+    return try CQLResponses.texts(in: output).joined(separator: "; ")
   }
 
   private static let keyspace =
     "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}"
 
   @Test(arguments: [4, 5])
-  func `a recorded driver gets what Cassandra would answer`(version: Int) throws {
+  func `a recorded driver session gets the same responses as from Cassandra`(version: Int) throws {
     let socket = harness.connect()
     let recording = version == 4 ? Recordings.cassandra4 : Recordings.cassandra5
-    var answers: [String] = []
+    var responses: [String] = []
     for (index, write) in recording.enumerated() {
       let output = harness.send(Recordings.bytes(of: write), from: socket)
-      answers += try CQLAnswers.texts(in: output, isFramed: version == 5 && index > 1)
+      responses += try CQLResponses.texts(in: output, isFramed: version == 5 && index > 1)
     }
-    let due = [
+    let expected = [
       "supported", "ready", "change CREATED KEYSPACE pens", "use pens", "use pens",
       "change CREATED TABLE pens pens", "prepared", "done", "done",
       "more rows | id=1 colour=red | id=2 colour=blue", "rows | id=3 colour=green", "prepared",
@@ -67,12 +67,12 @@ import WideColumnFamily
       "error 2000 line 1:0 no viable alternative at input 'SELEC' ([SELEC]...)\n"
         + "Did you mean SELECT?", "change DROPPED KEYSPACE pens",
     ]
-    #expect(answers == due)
+    #expect(responses == expected)
     #expect(harness.workbench.clients.first?.program == "Apache Cassandra Python Driver 3.30.1")
   }
 
   /// Malformed input, each with the error response that precedes the disconnect.
-  private static let broken: [(bytes: [UInt8], answer: String)] = [
+  private static let broken: [(bytes: [UInt8], response: String)] = [
     (
       [0x42, 0, 0, 1, 5, 0, 0, 0, 0],
       "error a Invalid or unsupported protocol version (66); supported versions are (3/v3, 4/v4,"
@@ -94,16 +94,16 @@ import WideColumnFamily
   ]
 
   @Test(arguments: broken.indices)
-  func `what is no request ends its connection with a reason`(index: Int) throws {
+  func `malformed input closes the connection with an error`(index: Int) throws {
     let (socket, other) = (harness.connect(), connect())
-    let answer = try CQLAnswers.texts(in: harness.send(Self.broken[index].bytes, from: socket))
-    #expect(answer == [Self.broken[index].answer])
-    #expect(harness.ended == [socket])
+    let response = try CQLResponses.texts(in: harness.send(Self.broken[index].bytes, from: socket))
+    #expect(response == [Self.broken[index].response])
+    #expect(harness.closedClients == [socket])
     #expect(try run("SELECT key FROM system.local", from: other) == "rows | key=local")
   }
 
   /// Invalid requests that get an error but leave the connection open.
-  private static let wrong: [(bytes: [UInt8], answer: String)] = [
+  private static let invalidRequests: [(bytes: [UInt8], response: String)] = [
     (message(.query), "error a Invalid QUERY message: unexpected end of data"),
     (startup(), "error a Invalid STARTUP message: the connection is already initialized"),
     (
@@ -124,26 +124,26 @@ import WideColumnFamily
     ), (message(.authResponse, [0, 0, 0, 0]), "authSuccess"),
   ]
 
-  @Test(arguments: wrong.indices)
-  func `a request that is wrong in itself is refused, and the next one heard`(index: Int) throws {
+  @Test(arguments: invalidRequests.indices)
+  func `an invalid request is rejected, and the next one is served`(index: Int) throws {
     let socket = connect()
-    let output = harness.send(Self.wrong[index].bytes, from: socket)
-    #expect(try CQLAnswers.texts(in: output) == [Self.wrong[index].answer])
+    let output = harness.send(Self.invalidRequests[index].bytes, from: socket)
+    #expect(try CQLResponses.texts(in: output) == [Self.invalidRequests[index].response])
     #expect(try run("SELECT key FROM system.local", from: socket) == "rows | key=local")
   }
 
-  @Test func `nothing is heard before STARTUP`() throws {
+  @Test func `queries are rejected before STARTUP`() throws {
     let socket = harness.connect()
     #expect(try run("SELECT 1", from: socket).contains("expecting STARTUP or OPTIONS"))
-    #expect(try CQLAnswers.texts(in: harness.send(Self.startup(), from: socket)) == ["ready"])
+    #expect(try CQLResponses.texts(in: harness.send(Self.startup(), from: socket)) == ["ready"])
   }
 
-  @Test func `whoever has registered hears of changes of the schema`() throws {
+  @Test func `registered clients receive schema change events`() throws {
     let (socket, other) = (connect(), connect())
     var body: [UInt8] = []
     body.append(texts: ["STATUS_CHANGE", "SCHEMA_CHANGE"])
     let ready = harness.send(Self.message(.register, body), from: other)
-    #expect(try CQLAnswers.texts(in: ready) == ["ready"])
+    #expect(try CQLResponses.texts(in: ready) == ["ready"])
     let statements = [
       (Self.keyspace, "CREATED KEYSPACE shop"), ("USE shop", nil),
       ("CREATE TABLE t (a int PRIMARY KEY, b text)", "CREATED TABLE shop t"),
@@ -154,26 +154,27 @@ import WideColumnFamily
       ("DROP TABLE t", "DROPPED TABLE shop t"), ("DROP KEYSPACE shop", "DROPPED KEYSPACE shop"),
     ]
     for (statement, change) in statements {
-      let answer = try run(statement, from: socket)
+      let response = try run(statement, from: socket)
       #expect(
-        answer == change.map { "change \($0)" } ?? (statement == "USE shop" ? "use shop" : "done"))
-      let told = try CQLAnswers.texts(in: harness.take(other))
-      #expect(told == (change.map { ["event SCHEMA_CHANGE \($0)"] } ?? []))
+        response == change.map { "change \($0)" } ?? (statement == "USE shop" ? "use shop" : "done")
+      )
+      let events = try CQLResponses.texts(in: harness.take(other))
+      #expect(events == (change.map { ["event SCHEMA_CHANGE \($0)"] } ?? []))
     }
   }
 
-  @Test func `going back in time keeps those who listen`() throws {
+  @Test func `event registrations survive an undo`() throws {
     let (socket, other) = (connect(), connect())
     _ = harness.send(Self.message(.register, [0, 1, 0, 13] + "SCHEMA_CHANGE".utf8), from: other)
     _ = try run(Self.keyspace, from: socket)
     _ = try harness.workbench.undo(in: 0)
     _ = harness.take(other)
     _ = try run(Self.keyspace, from: socket)
-    let told = try CQLAnswers.texts(in: harness.take(other))
-    #expect(told == ["event SCHEMA_CHANGE CREATED KEYSPACE shop"])
+    let events = try CQLResponses.texts(in: harness.take(other))
+    #expect(events == ["event SCHEMA_CHANGE CREATED KEYSPACE shop"])
   }
 
-  @Test func `what drivers say is recorded as a script has it`() throws {
+  @Test func `driver statements are recorded in script syntax`() throws {
     let socket = connect()
     var lines: [String?] = []
     harness.workbench.recordClient = { lines.append($1) }
@@ -184,7 +185,7 @@ import WideColumnFamily
       lines == ["SELECT key FROM system.local;", "USE system;", "SELECT key FROM local -- all\n;"])
   }
 
-  @Test func `a keyspace may be that of a copy`() throws {
+  @Test func `a keyspace name can select a copy`() throws {
     let socket = connect()
     for statement in [Self.keyspace, "USE shop", "CREATE TABLE t (a int PRIMARY KEY)"] {
       _ = try run(statement, from: socket)
@@ -207,21 +208,21 @@ import WideColumnFamily
     ("SELECT * FROM \"s@x-1\".t -- \"n@o\"", "SELECT * FROM \"s\".t -- \"n@o\"", "x-1"),
     ("INSERT INTO \"T\" VALUES ('me@home')", nil, nil), ("SELECT \"a@", nil, nil),
   ])
-  func `a copy is found in names alone`(text: String, left: String?, copy: String?) {
+  func `a copy suffix is recognized only in names`(text: String, left: String?, copy: String?) {
     let parsed = DriverStatement(Array(text.utf8))
     #expect(String(decoding: parsed.statement.text, as: UTF8.self) == left ?? text)
     #expect(parsed.copies.first == copy)
   }
 
-  @Test func `traced statements and warnings have their marks`() throws {
+  @Test func `responses flag tracing and warnings`() throws {
     let socket = connect()
-    let answer = try run("SELECT count(*) FROM system.peers", flags: 2, from: socket)
-    #expect(answer.hasPrefix("traced 'Aggregation query used without partition key' rows"))
+    let response = try run("SELECT count(*) FROM system.peers", flags: 2, from: socket)
+    #expect(response.hasPrefix("traced 'Aggregation query used without partition key' rows"))
     #expect(
       try run("SELECT command FROM system_traces.sessions", from: socket) == "rows | command=QUERY")
   }
 
-  @Test func `an error that was asked for has its fields`() throws {
+  @Test func `an injected error has the fields of its error code`() throws {
     let socket = connect()
     harness.workbench.clientFaults = [
       ClientFault(
@@ -231,10 +232,10 @@ import WideColumnFamily
     let output = harness.send(Self.query("SELECT key FROM system.local"), from: socket)
     // Consistency ONE, one node required, none alive.
     #expect(output.suffix(10) == [0, 1, 0, 0, 0, 1, 0, 0, 0, 0])
-    #expect(try CQLAnswers.texts(in: output) == ["error 1000 too few"])
+    #expect(try CQLResponses.texts(in: output) == ["error 1000 too few"])
   }
 
-  @Test func `checksums of frames are those of the specification`() throws {
+  @Test func `frame checksums match the specification`() throws {
     // The header checksum that the Python driver sent for a frame containing only OPTIONS.
     #expect(CQLFrame.checksum(ofHeader: 0x020009) == 0xC1C8A4)
     var frames: [UInt8] = []

@@ -9,9 +9,9 @@ import WideColumnFamily
 /// Tests of the cql engine on a multi-node cluster.
 struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
-  func `a cluster responds as the script says`(script: GoldenScript) throws {
+  func `cluster output matches the golden scripts`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: [wideColumnFamily]) { view in
-      let versions = (view as? DivergenceSnapshot)?.partitions.flatMap(\.versions) ?? []
+      let versions = (view as? DivergenceViewModel)?.partitions.flatMap(\.versions) ?? []
       return versions.map { "\($0.node): \($0.value ?? "stopped")" }.joined(separator: "; ")
     }
   }
@@ -22,7 +22,7 @@ struct ClusterTests {
       "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
       "CREATE TABLE k.t (p int, c int, v int, l list<int>, PRIMARY KEY (p, c));",
     ],
-    questions: (0..<3).map { "SELECT * FROM k.t WHERE p = \($0);" },
+    queries: (0..<3).map { "SELECT * FROM k.t WHERE p = \($0);" },
     statements: { random in
       let (p, c, v) = (random.below(3), random.below(4), random.below(100))
       return [
@@ -37,7 +37,7 @@ struct ClusterTests {
   @Test(arguments: [
     "replicas semi", "replicas sync", "raft", "quorum r=2 w=2 commitlog_sync=batch",
   ])
-  func `a cluster gives the results of one engine`(topology: String) {
+  func `a cluster gives the same results as a single engine`(topology: String) {
     Self.replication.check(on: topology)
   }
 }

@@ -32,7 +32,7 @@ struct CopyNameTests {
     #"DESCRIBE "k@x""#, #"DESCRIBE ONLY KEYSPACE "k@x""#, #"ALTER KEYSPACE "k@x" WITH a = 1"#,
     #"UPDATE t SET a = ("k@x".u) {f: 1}, b = ("k@x".f(1), 2) WHERE k = 1"#, #"USE "k""@x""#,
   ])
-  func `a keyspace chooses a copy wherever it stands`(text: String) {
+  func `a keyspace name selects a copy wherever it appears`(text: String) {
     let parsed = DriverStatement(Array(text.utf8))
     #expect(
       String(decoding: parsed.statement.text, as: UTF8.self) == text.replacing("@x", with: ""))

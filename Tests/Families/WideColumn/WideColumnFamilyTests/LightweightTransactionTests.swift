@@ -23,7 +23,7 @@ struct LightweightTransactionTests {
   /// Sends a QUERY of protocol version 4 at consistency ONE.
   private static func send(_ text: String, options: [UInt8], to bench: ClusterBench) throws {
     var request = CQLRequest(.statement, CQLStatement(Array(text.utf8)), version: 4)
-    try RecordReader.read([0, 1] + options) { (reader) throws(RecordFault) in
+    try RecordReader.read([0, 1] + options) { (reader) throws(RecordError) in
       try request.readOptions(&reader)
     }
     _ = try bench.host.execute(request: request, in: try bench.host.hostedSession(named: "driver"))
@@ -49,7 +49,7 @@ struct LightweightTransactionTests {
     for node in 1...3 { #expect(bench.run("n\(node): SELECT b FROM k.t;") == "2") }
   }
 
-  @Test func `the serial consistency is that of the request, not of the one before`() throws {
+  @Test func `each request uses its own serial consistency, not the previous one's`() throws {
     let bench = try Self.cassandra("quorum nodes=4 dcs=2")
     let replication = "{'class': 'NetworkTopologyStrategy', 'replication_factor': 2}"
     _ = bench.run("ALTER KEYSPACE k WITH replication = \(replication);")
@@ -65,7 +65,7 @@ struct LightweightTransactionTests {
     #expect(bench.run("SELECT b FROM k.t;") == "2")
   }
 
-  @Test func `of several that insert one row, one at most is told that it did`() throws {
+  @Test func `at most one of several conditional inserts of a row is applied`() throws {
     var winnerCount = 0
     forAll(seeds: 20) { random in
       let bench = try ClusterBench(wideColumnFamily, "quorum nodes=5")
@@ -76,9 +76,9 @@ struct LightweightTransactionTests {
       ] { _ = bench.run(line) }
       let winners = (1...6).filter { number in
         let node = 1 + random.below(5)
-        let answer = bench.run(
+        let output = bench.run(
           "n\(node): INSERT INTO k.t (a, b) VALUES (1, \(number)) IF NOT EXISTS;")
-        return answer == "true"
+        return output == "true"
       }
       for line in ["\\heal", "\\advance 5s", "CONSISTENCY SERIAL;"] { _ = bench.run(line) }
       let found = bench.run("SELECT b FROM k.t WHERE a = 1;")

@@ -40,7 +40,7 @@ import WideColumnFamily
       ])
   }
 
-  @Test func `quorum reads and writes give the results of one engine`() throws {
+  @Test func `quorum reads and writes give the same results as a single engine`() throws {
     Fuzzing.onLargeStack {
       forAll(seeds: 1) { random in
         let ring = try ClusterBench(wideColumnFamily, "cluster nodes=5 hints=off tokens=4")

@@ -29,9 +29,9 @@ import WideColumnFamily
 
   private func view<View>(_ line: String, of bench: ClusterBench) throws -> View {
     let words = line.split(separator: " ").map(String.init)
-    let snapshot = try bench.host.engine.snapshot(
+    let viewModel = try bench.host.engine.viewModel(
       of: "cql.\(words[0])", arguments: Array(words.dropFirst()))
-    return try #require(snapshot as? View)
+    return try #require(viewModel as? View)
   }
 
   /// Runs the claim's experiment. Returns nil if it has none.
@@ -55,9 +55,10 @@ import WideColumnFamily
     let bench = try makeBench(faults)
     var provedCount = 0
     for line in ["ring", "ring tea", "ring tea @n5", "replicas", "gossip", "quorum", "nodes"] {
-      let snapshot: any Snapshot = try view(line, of: bench)
-      guard let proof = try prove(snapshot.claim, on: bench) else { continue }
-      #expect(proof.isShown, "\(line): \(proof.words): \(proof.lines.filter { !$0.isAsDue })")
+      let viewModel: any ViewModel = try view(line, of: bench)
+      guard let proof = try prove(viewModel.claim, on: bench) else { continue }
+      #expect(
+        proof.isConfirmed, "\(line): \(proof.words): \(proof.lines.filter { !$0.isAsExpected })")
       provedCount += 1
     }
     #expect(provedCount >= 3)
@@ -67,13 +68,13 @@ import WideColumnFamily
   func `a conclusion about another state is refuted`(line: String) throws {
     let faulty = try makeBench(["\\stop n3", "\\advance 30s", Self.write("black")])
     if line == "replicas" { _ = faulty.run("\\start n3") }
-    let snapshot: any Snapshot = try view(line, of: faulty)
-    #expect(try prove(snapshot.claim, on: try makeBench([]))?.isShown == false)
+    let viewModel: any ViewModel = try view(line, of: faulty)
+    #expect(try prove(viewModel.claim, on: try makeBench([]))?.isConfirmed == false)
   }
 
   @Test func `a dead replica causes a timeout until gossip marks it down`() throws {
     let bench = try makeBench(["\\stop n3"])
-    var ring: RingSnapshot = try view("ring tea", of: bench)
+    var ring: RingViewModel = try view("ring tea", of: bench)
     #expect(ring.key?.token == -6_969_332_301_657_313_152)
     #expect(ring.key?.replicas.map(\.name) == ["n2", "n3", "n4"])
     #expect(ring.key?.reads.map(\.outcome) == [.success, .success, .timeout])
@@ -90,14 +91,14 @@ import WideColumnFamily
     #expect(panes == ["cql.ring", "cql.quorum"])
     let pictures = try panes.map { name in
       Renderer(Presentation()).lines(
-        of: try bench.host.engine.snapshot(of: name, arguments: []).figure())
+        of: try bench.host.engine.viewModel(of: name, arguments: []).figure())
     }
     #expect(pictures[0].prefix(10).contains { $0.contains(/n5 +○ stopped/) })
   }
 
   @Test func `the ring follows the key that was used last`() throws {
     let bench = try makeBench([])
-    var ring: RingSnapshot = try view("ring", of: bench)
+    var ring: RingViewModel = try view("ring", of: bench)
     #expect(ring.key == nil && ring.lastKey?.text == "'tea'")
     _ = bench.run("SELECT * FROM s.t WHERE k = 'milk';")
     ring = try view("ring", of: bench)
@@ -110,7 +111,7 @@ import WideColumnFamily
 
   @Test func `a large table is scanned only if the view names it`() throws {
     let bench = try makeBench([Self.write(String(repeating: "x", count: 50_000))])
-    var ring: RingSnapshot = try view("ring", of: bench)
+    var ring: RingViewModel = try view("ring", of: bench)
     #expect(ring.nodes.allSatisfy { $0.partitionCount == nil })
     #expect(ring.nodes.map { ($0.sizeBytes ?? 0) > 50_000 } == [false, true, true, true, false])
     ring = try view("ring s.t", of: bench)
@@ -126,16 +127,16 @@ import WideColumnFamily
 
   @Test func `a stale replica is shown until a read repairs it`() throws {
     let bench = try makeBench(["\\stop n3", "\\advance 30s", Self.write("black"), "\\start n3"])
-    let replicas: DivergenceSnapshot = try view("replicas tea", of: bench)
+    let replicas: DivergenceViewModel = try view("replicas tea", of: bench)
     let values = replicas.partitions.flatMap(\.versions).map { $0.value?.prefix(9) }
     #expect(values == ["v='black'", "v='green'", "v='black'"])
-    var nodes: ReplicaSetsSnapshot = try view("nodes", of: bench)
+    var nodes: ReplicaSetsViewModel = try view("nodes", of: bench)
     #expect(nodes.rows.last?.has == [false, true, false, true, false])
     #expect(nodes.missingCount == 1)
 
     for line in ["CONSISTENCY ALL;", "SELECT * FROM s.t WHERE k = 'tea';"] { _ = bench.run(line) }
     let session = try bench.host.hostedSession(named: HostedSession.mainName).session
-    let timeline = try #require(session.why() as? QuorumSnapshot)
+    let timeline = try #require(session.why() as? QuorumViewModel)
     #expect(timeline.operations.map(\.repaired) == [["n3"]])
     #expect(timeline.overlap?.shared == ["n2", "n4"])
     nodes = try view("nodes", of: bench)
@@ -145,7 +146,7 @@ import WideColumnFamily
   @Test func `a join shows the partitions that the new node received`() throws {
     let writes = (0..<40).map { "INSERT INTO s.t (k, v) VALUES ('k\($0)', 'v');" }
     let bench = try makeBench(writes + ["\\join", "\\advance 5s"], on: "nodes=4")
-    let ring: RingSnapshot = try view("ring", of: bench)
+    let ring: RingViewModel = try view("ring", of: bench)
     let movedCount = try #require(ring.movement).transfers.reduce(0) { $0 + $1.partitionCount }
     #expect(movedCount > 0)
     #expect(ring.nodes.last?.partitionCount == movedCount)

@@ -37,11 +37,11 @@ extension Journey {
       steps: [.type("select 'x'"), .style("select", ""), .style("'x'", ""), .style("demo", "")]),
     Journey(
       name: "a dark background is asked for, and the answer is not typed",
-      environment: ["DEMO_ASKS_BACKGROUND": "1"], backgroundAnswer: "rgb:1e1e/1e1e/2e2e",
+      environment: ["DEMO_ASKS_BACKGROUND": "1"], backgroundResponse: "rgb:1e1e/1e1e/2e2e",
       steps: [.type("select"), .style("select", "1;38;5;117"), .cursor("demo> select▏")]),
     Journey(
       name: "a light background is asked for",
-      environment: ["DEMO_ASKS_BACKGROUND": "1"], backgroundAnswer: "rgb:ffff/ffff/dddd",
+      environment: ["DEMO_ASKS_BACKGROUND": "1"], backgroundResponse: "rgb:ffff/ffff/dddd",
       steps: [.type("select"), .style("select", "1;38;5;25"), .cursor("demo> select▏")]),
     Journey(
       name: "a terminal that does not tell its background gets neutral colours",

@@ -9,7 +9,7 @@ struct Journey: CustomTestStringConvertible, Sendable {
   var environment: [String: String] = [:]
   /// The initial lines of the history file.
   var history: [String] = []
-  var backgroundAnswer: String?
+  var backgroundResponse: String?
   var steps: [Step]
 
   var testDescription: String { name }

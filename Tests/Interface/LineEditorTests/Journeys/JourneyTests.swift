@@ -9,12 +9,12 @@ import Testing
 
 @Suite struct JourneyTests {
   @Test(arguments: Journey.editing + Journey.history + Journey.pasting + Journey.screens)
-  func `a person sees what the journey tells`(journey: Journey) throws {
+  func `each scenario shows the expected screens`(journey: Journey) throws {
     let path = "/tmp/loupe-journey-\(getpid())-\(UInt64.random(in: 0...UInt64.max))"
     defer { unlink(path) }
     Self.save(journey.history.map { $0 + "\n" }.joined(), to: path)
     var screen = VirtualScreen(columns: journey.columns, rows: journey.rows)
-    screen.backgroundAnswer = journey.backgroundAnswer
+    screen.backgroundResponse = journey.backgroundResponse
     var environment = ["TERM": "xterm-256color", "HOME": "/nonexistent", "DEMO_HISTORY": path]
     environment.merge(journey.environment) { $1 }
     let terminal = try #require(
@@ -47,7 +47,7 @@ import Testing
     case .see(let text):
       return terminal.wait { $0.contains(text) } ? nil : "'\(text)' is not to be seen"
     case .absent(let text):
-      terminal.settle()
+      terminal.waitUntilQuiet()
       return terminal.screen.contains(text) ? "'\(text)' is to be seen" : nil
     case .cursor(let line):
       return terminal.wait { $0.cursorLine == line } ? nil : "the cursor's row is not '\(line)'"

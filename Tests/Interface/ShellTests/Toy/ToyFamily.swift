@@ -98,7 +98,7 @@ final class ToyEngine: Engine {
     return all.min()
   }
 
-  func settle() throws(EngineError) {
+  func flushBuffers() throws(EngineError) {
     guard !buffered.isEmpty else { return }
     do throws(DiskError) { try log.write(buffered, at: logSizeBytes) } catch {
       throw .device(error)
@@ -122,25 +122,27 @@ final class ToyEngine: Engine {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     let pairs = entries.sorted { $0.key < $1.key }
       .filter { arguments.isEmpty || arguments.contains($0.key) }
-    return ToySnapshot(keys: pairs.map(\.key), values: pairs.map(\.value.value))
+    return ToyViewModel(keys: pairs.map(\.key), values: pairs.map(\.value.value))
   }
 
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
-    try settle()
+    try flushBuffers()
     return .tag("\(task)", notices: [])
   }
 
-  var exposure: Exposure { Exposure(recordCount: unsyncedCount, sizeBytes: buffered.count) }
+  var unsyncedWrites: UnsyncedWrites {
+    UnsyncedWrites(recordCount: unsyncedCount, sizeBytes: buffered.count)
+  }
 
-  var recovery: any Snapshot { ToySnapshot(keys: ["records"], values: ["\(recovered)"]) }
+  var recovery: any ViewModel { ToyViewModel(keys: ["records"], values: ["\(recovered)"]) }
 
   func close() throws(EngineError) { try sync() }
 
   func sync() throws(EngineError) {
-    try settle()
+    try flushBuffers()
     do throws(DiskError) { try log.sync() } catch { throw .device(error) }
     unsyncedCount = 0
   }
@@ -169,7 +171,7 @@ final class ToyEngine: Engine {
   }
 }
 
-struct ToySnapshot: Snapshot {
+struct ToyViewModel: ViewModel {
   var keys: [String]
   var values: [String]
 

@@ -1,9 +1,9 @@
 import EngineAPI
 
-final class ToySession: Session, Prompting {
+final class ToySession: Session, PromptSupport {
   let name: String
   unowned let engine: ToyEngine
-  var place = ""
+  var namespace = ""
   var isInTransaction = false
   var last: String?
 
@@ -112,9 +112,9 @@ final class ToySession: Session, Prompting {
   private func runOther(_ words: [String], _ starts: [Int]) throws(EngineError) -> Outcome {
     switch words.first ?? "" {
     case "use":
-      place = words.count > 1 ? words[1] : ""
+      namespace = words.count > 1 ? words[1] : ""
       return .reply(.ok)
-    case "where": return .reply(.text(place))
+    case "where": return .reply(.text(namespace))
     case "begin", "commit":
       isInTransaction = words[0] == "begin"
       return .reply(.ok)
@@ -155,11 +155,13 @@ final class ToySession: Session, Prompting {
     engine.sessions[name] = nil
   }
 
-  var promptMark: String { place.isEmpty ? "" : "[\(place)]" }
+  var promptMark: String { namespace.isEmpty ? "" : "[\(namespace)]" }
 
-  var preamble: [String]? { isInTransaction ? nil : place.isEmpty ? [] : ["use \(place)"] }
+  var restoreStatements: [String]? {
+    isInTransaction ? nil : namespace.isEmpty ? [] : ["use \(namespace)"]
+  }
 
-  func why() -> (any Snapshot)? { last.map { ToySnapshot(keys: ["last"], values: [$0]) } }
+  func why() -> (any ViewModel)? { last.map { ToyViewModel(keys: ["last"], values: [$0]) } }
 
   func completions(in text: String, at offset: Int) -> CompletionList {
     let start =

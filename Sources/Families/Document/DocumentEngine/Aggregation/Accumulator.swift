@@ -244,7 +244,7 @@ final class TopAccumulator: Accumulator {
     if let flatOrder {
       var writer = BSONWriter()
       for (index, field) in order.fields.enumerated() {
-        writer.append(String(index), ifThere: field.path.value(in: scope.current))
+        writer.append(String(index), ifPresent: field.path.value(in: scope.current))
       }
       try writer.finish().withView { (view) throws(EngineError) in
         try flatOrder.key(view.start, scope.metadata, &encoder)
@@ -254,10 +254,10 @@ final class TopAccumulator: Accumulator {
     }
     number += 1
     lists[group].append((encoder.bytes, number, try output.evaluate(scope) ?? .null))
-    if (lists[group].count - 16) / 2 > counts[group] { cut(group) }
+    if (lists[group].count - 16) / 2 > counts[group] { truncate(group) }
   }
 
-  private func cut(_ group: Int) {
+  private func truncate(_ group: Int) {
     lists[group].sort { a, b in
       a.key == b.key ? a.number < b.number : a.key.lexicographicallyPrecedes(b.key)
     }
@@ -267,7 +267,7 @@ final class TopAccumulator: Accumulator {
   }
 
   func value(_ group: Int) throws(EngineError) -> BSONValue? {
-    cut(group)
+    truncate(group)
     let values = lists[group].map(\.value)
     return count == nil ? values.first : .array(values)
   }

@@ -23,8 +23,8 @@ struct AccumulatorParser {
           .typeMismatch, "$count takes no arguments, i.e. $count:{}")
       }
       return SumAccumulator(.constant(.int32(1)), isMean: false)
-    case "$firstN", "$lastN", "$minN", "$maxN": return try several(name, value)
-    case "$top", "$bottom", "$topN", "$bottomN": return try ordered(name, value)
+    case "$firstN", "$lastN", "$minN", "$maxN": return try nValueAccumulator(name, value)
+    case "$top", "$bottom", "$topN", "$bottomN": return try topAccumulator(name, value)
     case "$median", "$percentile": return try quantile(name, value)
     case "$accumulator": return try script(value)
     default: throw .server(15952, "unknown group operator '\(name)'")
@@ -54,7 +54,9 @@ struct AccumulatorParser {
     return GroupArgument(expression, scope)
   }
 
-  private func several(_ name: String, _ value: BSONValue) throws(EngineError) -> any Accumulator {
+  private func nValueAccumulator(_ name: String, _ value: BSONValue) throws(EngineError)
+    -> any Accumulator
+  {
     let (input, number) = try NValue.arguments(value, of: name, context)
     let collation = context.collation
     return ListAccumulator(
@@ -62,7 +64,9 @@ struct AccumulatorParser {
     ) { values, count in NValue.pick(name, count, from: values, collation) }
   }
 
-  private func ordered(_ name: String, _ value: BSONValue) throws(EngineError) -> any Accumulator {
+  private func topAccumulator(_ name: String, _ value: BSONValue) throws(EngineError)
+    -> any Accumulator
+  {
     let errors = Options.Errors.custom(
       noun: "argument", unknown: 5_788_002, notObject: 5_788_001, wrongType: 10065)
     return try context.readOptions(value, of: name, errors: errors) {
@@ -77,7 +81,7 @@ struct AccumulatorParser {
 
   private func quantile(_ name: String, _ value: BSONValue) throws(EngineError) -> any Accumulator {
     let quantiles = try Quantiles(name, value, expressions).bound(in: scope)
-    return ListAccumulator(quantiles.input) { values, _ in quantiles.of(values) }
+    return ListAccumulator(quantiles.input) { values, _ in quantiles.compute(values) }
   }
 
   private func script(_ value: BSONValue) throws(EngineError) -> any Accumulator {

@@ -18,8 +18,8 @@ struct AutomaticBuckets {
   }
 
   private struct Bucket {
-    var least: BSONValue
-    var greatest: BSONValue
+    var minimum: BSONValue
+    var maximum: BSONValue
     var documents: [BSONDocument]
   }
 
@@ -36,7 +36,7 @@ struct AutomaticBuckets {
           for field in fields { try field.accumulator.add(0, scope) }
         }
       }
-      var result: BSONDocument = ["_id": ["min": bucket.least, "max": bucket.greatest]]
+      var result: BSONDocument = ["_id": ["min": bucket.minimum, "max": bucket.maximum]]
       for field in fields { result.append(field.name, try field.accumulator.value(0) ?? .null) }
       if try !next.take(result) { return }
     }
@@ -82,37 +82,37 @@ struct AutomaticBuckets {
     let items = try sorted(documents)
     let size = max(1, Int((Double(items.count) / Double(countMax)).rounded()))
     var buckets: [Bucket] = []
-    var place = 0
-    while place < items.count, buckets.count < countMax {
-      let start = place
+    var index = 0
+    while index < items.count, buckets.count < countMax {
+      let start = index
       let isLast = buckets.count == countMax - 1
-      place = isLast ? items.count : min(place + size, items.count)
-      var greatest = items[place - 1].key
+      index = isLast ? items.count : min(index + size, items.count)
+      var greatest = items[index - 1].key
       if let rounder {
-        let boundary = rounder.up(greatest)
-        while place < items.count, BSONOrder.compare(boundary, items[place].key) > 0 { place += 1 }
+        let boundary = rounder.roundUp(greatest)
+        while index < items.count, BSONOrder.compare(boundary, items[index].key) > 0 { index += 1 }
         greatest = boundary
         if boundary.double == 0 {
           // Zero rounds to itself, so its bucket ends just below the next value.
-          while place < items.count, items[place].key.double == 0 { place += 1 }
-          if place < items.count { greatest = rounder.down(items[place].key) }
+          while index < items.count, items[index].key.double == 0 { index += 1 }
+          if index < items.count { greatest = rounder.roundDown(items[index].key) }
         }
       } else {
-        while place < items.count, compare(greatest, items[place].key) == 0 { place += 1 }
+        while index < items.count, compare(greatest, items[index].key) == 0 { index += 1 }
       }
       var least = items[start].key
       if let last = buckets.last {
         if rounder != nil {
-          least = last.greatest
+          least = last.maximum
         } else {
-          buckets[buckets.count - 1].greatest = least
+          buckets[buckets.count - 1].maximum = least
         }
       }
       buckets.append(
         Bucket(
-          least: least, greatest: greatest, documents: items[start..<place].map(\.document)))
+          minimum: least, maximum: greatest, documents: items[start..<index].map(\.document)))
     }
-    if let rounder, !buckets.isEmpty { buckets[0].least = rounder.down(buckets[0].least) }
+    if let rounder, !buckets.isEmpty { buckets[0].minimum = rounder.roundDown(buckets[0].minimum) }
     return buckets
   }
 }

@@ -17,7 +17,7 @@ extension ChangeStream {
       : ["db": .string(namespace.database), "coll": .string(namespace.collection)]
   }
 
-  func head(_ type: String, _ change: Change, uuid: [UInt8]? = nil) -> BSONDocument {
+  func eventHeader(_ type: String, _ change: Change, uuid: [UInt8]? = nil) -> BSONDocument {
     var event: BSONDocument = [
       "_id": .document(Self.token(change.timestamp, isInvalidation: type == "invalidate"))
     ]
@@ -44,7 +44,7 @@ extension ChangeStream {
       return nil
     }
     func event(_ type: String, _ key: BSONValue, full: BSONValue?) -> BSONDocument {
-      var event = head(type, change, uuid: change.reader.uuid)
+      var event = eventHeader(type, change, uuid: change.reader.uuid)
       if let full { event.append("fullDocument", full) }
       event.append("ns", Self.describe(source))
       event.append("documentKey", key)
@@ -143,7 +143,7 @@ extension ChangeStream {
     if scope == .collection, ["drop", "rename"].contains(type) { isInvalidated = true }
     if scope == .database, type == "dropDatabase" { isInvalidated = true }
     let uuid = (details?["collectionUUID"] ?? command["uuid"])?.binary
-    var event = head(type, change, uuid: isView ? nil : uuid)
+    var event = eventHeader(type, change, uuid: isView ? nil : uuid)
     event.append("ns", Self.describe(source))
     if let target { event.append("to", Self.describe(target)) }
     guard showsExpandedEvents else { return event }

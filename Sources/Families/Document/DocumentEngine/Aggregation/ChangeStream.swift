@@ -44,7 +44,8 @@ final class ChangeStream: BatchSource {
     }
     try Options.read(
       value: stages[0].document?["$changeStream"] ?? .null, of: "$changeStream", read)
-    guard position >= engine.operations.forgotten || position == engine.operations.last else {
+    guard position >= engine.operations.truncatedThrough || position == engine.operations.last
+    else {
       throw .server(
         .changeStreamHistoryLost,
         "Resume of change stream was not possible, as the resume point may"
@@ -133,7 +134,7 @@ final class ChangeStream: BatchSource {
       }
       for change in changes where change.timestamp > position && !isInvalidated {
         if let event = try event(change) { events += try transformed(event) }
-        if isInvalidated { events += try transformed(head("invalidate", change)) }
+        if isInvalidated { events += try transformed(eventHeader("invalidate", change)) }
         position = change.timestamp
       }
     }

@@ -12,7 +12,7 @@ struct Densifier {
   }
 
   /// MongoDB's limit on the number of documents that `$densify` generates.
-  private static let madeCountMax = 500_000
+  private static let generatedCountMax = 500_000
 
   private let field: FieldPath
   private let partition: [FieldPath]
@@ -165,11 +165,11 @@ struct Densifier {
       if !Self.isLess(wanted, high) { break }
       let further = try successor(wanted)
       // The step makes no progress from infinity, or from a number that is too large for it.
-      guard madeCount <= Self.madeCountMax, Self.isLess(wanted, further) else {
+      guard madeCount <= Self.generatedCountMax, Self.isLess(wanted, further) else {
         throw .server(
           5_897_900,
-          "Generated \(Self.madeCountMax + 1) documents in $densify, which is over the limit of"
-            + " \(Self.madeCountMax). Increase the 'internalQueryMaxAllowedDensifyDocs' parameter"
+          "Generated \(Self.generatedCountMax + 1) documents in $densify, which is over the limit of"
+            + " \(Self.generatedCountMax). Increase the 'internalQueryMaxAllowedDensifyDocs' parameter"
             + " to allow more generated documents")
       }
       try context.spend()

@@ -32,12 +32,12 @@ struct Granularity {
       10, 11, 12, 13, 15, 16, 18, 20, 22, 24, 27, 30, 33, 36, 39, 43, 47, 51, 56, 62, 68, 75, 82,
       91,
     ],
-    "E48": fine(48), "E96": fine(96), "E192": fine(192),
+    "E48": fineSeries(48), "E96": fineSeries(96), "E192": fineSeries(192),
   ]
 
   /// Generates one of the finer series: the powers of the `count`th root of ten, rounded to three
   /// digits, except that 919 becomes 920.
-  private static func fine(_ count: Int) -> [Double] {
+  private static func fineSeries(_ count: Int) -> [Double] {
     (0..<count).map { step in
       let value = (100 * Math.pow(10, Double(step) / Double(count))).rounded()
       return value == 919 ? 920 : value
@@ -52,15 +52,15 @@ struct Granularity {
   }
 
   /// Returns the smallest preferred number greater than `value`.
-  func up(_ value: BSONValue) -> BSONValue {
+  func roundUp(_ value: BSONValue) -> BSONValue {
     guard let number = value.double, number > 0 else { return value }
-    return typed(neighbour(of: number) { $0.first { $0 > number } }, like: value)
+    return typed(neighbor(of: number) { $0.first { $0 > number } }, like: value)
   }
 
   /// Returns the largest preferred number less than `value`.
-  func down(_ value: BSONValue) -> BSONValue {
+  func roundDown(_ value: BSONValue) -> BSONValue {
     guard let number = value.double, number > 0 else { return value }
-    return typed(neighbour(of: number) { $0.last { $0 < number } }, like: value)
+    return typed(neighbor(of: number) { $0.last { $0 < number } }, like: value)
   }
 
   /// Chooses a boundary's BSON type: decimal for a decimal value, and integer for an integral power
@@ -71,7 +71,7 @@ struct Granularity {
     return .integer(whole)
   }
 
-  private func neighbour(of number: Double, _ pick: ([Double]) -> Double?) -> Double {
+  private func neighbor(of number: Double, _ pick: ([Double]) -> Double?) -> Double {
     if series.isEmpty {
       let exponent = Double(number.exponent)
       return pick((-1...1).map { Math.pow(2, exponent + Double($0)) }) ?? number

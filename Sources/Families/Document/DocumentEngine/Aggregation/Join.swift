@@ -204,7 +204,7 @@ final class Join {
     }
     let count = writer.bytes.count
     for match in matches {
-      writer.shorten(to: count)
+      writer.truncate(to: count)
       writer.append(UnsafeRawBufferPointer(target.bytes), BSONView(.document, match))
       writer.bytes.append(contentsOf: following)
       if try !writer.finish(take) { return false }

@@ -30,11 +30,11 @@ struct KeyTable {
   func find(_ key: UnsafeRawBufferPointer) -> Int? {
     let hash = StableHash.hash(key)
     let mask = slots.count - 1
-    var place = Int(truncatingIfNeeded: hash) & mask
-    while slots[place] >= 0 {
-      let index = Int(slots[place])
+    var slot = Int(truncatingIfNeeded: hash) & mask
+    while slots[slot] >= 0 {
+      let index = Int(slots[slot])
       if hashes[index] == hash, matches(index, key) { return index }
-      place = (place + 1) & mask
+      slot = (slot + 1) & mask
     }
     return nil
   }
@@ -43,14 +43,14 @@ struct KeyTable {
   mutating func insert(_ key: UnsafeRawBufferPointer) -> (index: Int, isNew: Bool) {
     let hash = StableHash.hash(key)
     let mask = slots.count - 1
-    var place = Int(truncatingIfNeeded: hash) & mask
-    while slots[place] >= 0 {
-      let index = Int(slots[place])
+    var slot = Int(truncatingIfNeeded: hash) & mask
+    while slots[slot] >= 0 {
+      let index = Int(slots[slot])
       if hashes[index] == hash, matches(index, key) { return (index, false) }
-      place = (place + 1) & mask
+      slot = (slot + 1) & mask
     }
     let index = ends.count
-    slots[place] = Int32(truncatingIfNeeded: index)
+    slots[slot] = Int32(truncatingIfNeeded: index)
     hashes.append(hash)
     bytes.append(contentsOf: key)
     ends.append(bytes.count)
@@ -62,9 +62,9 @@ struct KeyTable {
     slots = Array(repeating: -1, count: slots.count * 4)
     let mask = slots.count - 1
     for (index, hash) in hashes.enumerated() {
-      var place = Int(truncatingIfNeeded: hash) & mask
-      while slots[place] >= 0 { place = (place + 1) & mask }
-      slots[place] = Int32(truncatingIfNeeded: index)
+      var slot = Int(truncatingIfNeeded: hash) & mask
+      while slots[slot] >= 0 { slot = (slot + 1) & mask }
+      slots[slot] = Int32(truncatingIfNeeded: index)
     }
   }
 }

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// `$densify` and `$fill`, which add the missing documents and values of a series.
 extension PipelineParser {
-  func densifying(_ value: BSONValue) throws(EngineError) -> Maker {
+  func densifying(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let densifier = try context.readOptions(value, of: "$densify") {
       (options) throws(EngineError) in try Densifier(options, context)
     }
@@ -14,7 +14,7 @@ extension PipelineParser {
   }
 
   /// `$fill` is shorthand for `$setWindowFields` followed by `$addFields`.
-  func filling(_ value: BSONValue) throws(EngineError) -> Maker {
+  func filling(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let (output, order, partition) = try context.readOptions(value, of: "$fill") {
       (options) throws(EngineError) in
       (
@@ -44,7 +44,7 @@ extension PipelineParser {
         throw .server(6_050_202, "Method must be either locf or linear")
       }
     }
-    var makers: [Maker] = []
+    var makers: [StageFactory] = []
     if !series.isEmpty {
       var window: BSONDocument = ["output": .document(series)]
       if let order { window.append("sortBy", .document(order)) }

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Parses `$group` and the stages built on it.
 extension PipelineParser {
-  func grouping(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
+  func grouping(_ name: String, _ value: BSONValue) throws(EngineError) -> StageFactory {
     switch name {
     case "$sortByCount":
       guard Self.isPathOrOperator(value) else {
@@ -25,7 +25,7 @@ extension PipelineParser {
     }
   }
 
-  private func group(_ document: BSONDocument) throws(EngineError) -> Maker {
+  private func group(_ document: BSONDocument) throws(EngineError) -> StageFactory {
     guard let id = document["_id"] else {
       throw .server(15955, "a group specification must include an _id")
     }
@@ -83,7 +83,7 @@ extension PipelineParser {
 
   // MARK: - Buckets
 
-  private func bucket(_ value: BSONValue) throws(EngineError) -> Maker {
+  private func bucket(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let errors = Options.Errors.custom(
       noun: "option", unknown: 40197, notObject: 40201, missing: 40198)
     let (by, list, fallback, output) = try context.readOptions(value, of: "$bucket", errors: errors)
@@ -182,7 +182,7 @@ extension PipelineParser {
     return boundaries
   }
 
-  private func bucketAuto(_ value: BSONValue) throws(EngineError) -> Maker {
+  private func bucketAuto(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let errors = Options.Errors.custom(
       noun: "option", unknown: 40245, notObject: 40240, missing: 40246)
     let (by, given, granularity, fields) = try context.readOptions(

@@ -55,7 +55,9 @@ extension PipelineParser {
   // MARK: - $lookup
 
   /// - Parameter shape: the output form, which depends on whether an `$unwind` follows.
-  func lookup(_ value: BSONValue, _ shape: MatchShape = MatchShape()) throws(EngineError) -> Maker {
+  func lookup(_ value: BSONValue, _ shape: MatchShape = MatchShape()) throws(EngineError)
+    -> StageFactory
+  {
     let (namespace, target, paths, stages, definitions) = try lookupOptions(value)
     _ = try FieldPath(target)
     var lets: [(name: String, value: Expression)] = []
@@ -167,7 +169,7 @@ extension PipelineParser {
 
   // MARK: - $graphLookup
 
-  func graphLookup(_ value: BSONValue) throws(EngineError) -> Maker {
+  func graphLookup(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let errors = Options.Errors.custom(
       noun: "argument", unknown: 40104, missing: 40105, wrongType: 40103)
     let (search, start, target) = try context.readOptions(value, of: "$graphLookup", errors: errors)
@@ -211,7 +213,7 @@ extension PipelineParser {
 
   // MARK: - $unionWith, $facet
 
-  func union(_ value: BSONValue) throws(EngineError) -> Maker {
+  func union(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let (name, stages) = try context.readOptions(
       value.text == nil ? value : ["coll": value], of: "$unionWith"
     ) { (options) throws(EngineError) in
@@ -227,7 +229,7 @@ extension PipelineParser {
     }
   }
 
-  func facets(_ value: BSONValue) throws(EngineError) -> Maker {
+  func facets(_ value: BSONValue) throws(EngineError) -> StageFactory {
     guard let document = value.document, !document.isEmpty else {
       throw .server(40169, "the $facet specification must be a non-empty object")
     }

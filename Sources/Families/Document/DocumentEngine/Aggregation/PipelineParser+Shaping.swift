@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Parses stages that transform one document at a time.
 extension PipelineParser {
-  func shaping(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
+  func shaping(_ name: String, _ value: BSONValue) throws(EngineError) -> StageFactory {
     var parser = ProjectionParser(expressions, scope)
     switch name {
     case "$project":
@@ -57,7 +57,7 @@ extension PipelineParser {
 
   // MARK: - $redact
 
-  private func redacting(_ value: BSONValue) throws(EngineError) -> Maker {
+  private func redacting(_ value: BSONValue) throws(EngineError) -> StageFactory {
     var parser = expressions
     parser.isRedacting = true
     let expression = try parser.parse(value)
@@ -65,7 +65,7 @@ extension PipelineParser {
     func redact(_ document: UnsafeRawPointer) throws(EngineError) -> BSONDocument? {
       scope.current = document
       let verdict = try expression.evaluate(scope)?.text ?? ""
-      switch verdict.dropFirst(ExpressionParser.redactMark.count) {
+      switch verdict.dropFirst(ExpressionParser.redactPrefix.count) {
       case "KEEP": return BSONDocument(copying: document)
       case "PRUNE": return nil
       case "DESCEND":
@@ -107,7 +107,7 @@ extension PipelineParser {
 
   // MARK: - $unwind
 
-  func unwinding(_ value: BSONValue) throws(EngineError) -> Maker {
+  func unwinding(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let errors = Options.Errors.custom(noun: "option", unknown: 28811, notObject: 15981)
     let (text, indexName, preserves) = try context.readOptions(
       value.text == nil ? value : ["path": value], of: "$unwind", errors: errors
@@ -131,7 +131,7 @@ extension PipelineParser {
           + " '$': \(indexName)")
     }
     return { (next) throws(EngineError) in
-      UnwindStage(path, indexName: indexName, preserves: preserves, next)
+      UnwindStage(path, indexName: indexName, preservesNullAndEmpty: preserves, next)
     }
   }
 }

@@ -16,7 +16,7 @@ extension PipelineParser {
     let results = ResultList()
     if let first = stages.first {
       let (name, value) = try Self.stage(first)
-      if let producer = try special(name, value) {
+      if let producer = try sourceProducer(name, value) {
         let rest = try build(Array(stages.dropFirst()), into: results)
         return (DocumentStream(producer, rest, results), nil)
       }
@@ -45,7 +45,7 @@ extension PipelineParser {
     // collection's contents.
     let query = try PreparedQuery(
       collection, filter, sort: sort, hint: command?.hint,
-      neededPaths: needed(stages, from: rest), context, (expressions, scope),
+      neededPaths: neededPaths(stages, from: rest), context, (expressions, scope),
       options: PlanOptions(limit: max(1, limit ?? .max)))
     if !context.parsesStoredDefinition { try query.filter.checkIsPlain(allowsText: true) }
     if !sort.isEmpty, !query.plan.needsSort { used += 1 }
@@ -55,10 +55,10 @@ extension PipelineParser {
   }
 
   /// Returns the paths that the pipeline reads, if the stage at `index` determines them.
-  private func needed(_ stages: [BSONValue], from index: Int) -> [String]? {
+  private func neededPaths(_ stages: [BSONValue], from index: Int) -> [String]? {
     guard index < stages.count else { return nil }
     if let projection = stages[index].document?["$project"]?.document {
-      return Reading.neededPaths(projection)
+      return ReadCommands.neededPaths(projection)
     }
     // Drivers implement `countDocuments` as a `$group` with a constant key.
     let isCounting =
@@ -86,7 +86,7 @@ extension PipelineParser {
 
   /// Returns the producer for a source stage, which generates its own documents.
   /// - Returns: nil if `name` is not a source stage.
-  private func special(_ name: String, _ value: BSONValue) throws(EngineError)
+  private func sourceProducer(_ name: String, _ value: BSONValue) throws(EngineError)
     -> (any DocumentProducer)?
   {
     switch name {

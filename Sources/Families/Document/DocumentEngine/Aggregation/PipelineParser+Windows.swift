@@ -2,7 +2,7 @@ import EngineAPI
 
 /// `$setWindowFields`, which computes values over the neighbors of each document.
 extension PipelineParser {
-  func windows(_ value: BSONValue) throws(EngineError) -> Maker {
+  func windows(_ value: BSONValue) throws(EngineError) -> StageFactory {
     let (partitionBy, sortBy, output) = try context.readOptions(value, of: "$setWindowFields") {
       (options) throws(EngineError) in
       (

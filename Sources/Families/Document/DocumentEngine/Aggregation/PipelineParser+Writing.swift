@@ -14,7 +14,7 @@ extension PipelineParser {
     }
   }
 
-  func writing(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
+  func writing(_ name: String, _ value: BSONValue) throws(EngineError) -> StageFactory {
     guard let writer, let engine = context.engine else {
       throw .server(51047, "\(name) is not allowed within this pipeline")
     }
@@ -54,11 +54,11 @@ private struct Output {
 
   private func collection() throws(EngineError) -> Collection {
     if context.catalog.collection(namespace) == nil {
-      guard !Defining.isReserved(namespace) else {
+      guard !DDLCommands.isReserved(namespace) else {
         throw .server(17385, "Can't write to special collection: \(namespace.collection)")
       }
       try writer.define(
-        Defining.creation(of: namespace, options: [:], engine), in: namespace.database)
+        DDLCommands.creation(of: namespace, options: [:], engine), in: namespace.database)
     }
     guard let found = context.catalog.collection(namespace), !found.isView else {
       throw .server(

@@ -7,7 +7,7 @@ import EngineAPI
 /// **Source:** MongoDB 7.0 manual, "Aggregation Stages".
 struct PipelineParser {
   /// Creates a stage that sends its output to `next`.
-  typealias Maker = (_ next: any Stage) throws(EngineError) -> any Stage
+  typealias StageFactory = (_ next: any Stage) throws(EngineError) -> any Stage
 
   let context: CommandContext
   let expressions: ExpressionParser
@@ -34,13 +34,15 @@ struct PipelineParser {
     }
     try context.checkDepth()
     try context.spend()
-    var makers: [Maker] = []
+    var factories: [StageFactory] = []
     var (index, isTrimmed) = (0, false)
     while index < stages.count {
       let (name, value) = try Self.stage(stages[index])
       if !isTrimmed, Self.copyingNames.contains(name) {
         isTrimmed = true
-        if let names = FieldUsage.names(in: stages[index...]) { makers.append(trimming(to: names)) }
+        if let names = FieldUsage.names(in: stages[index...]) {
+          factories.append(trimming(to: names))
+        }
       }
       index += 1
       if name == "$sort", index < stages.count,
@@ -48,16 +50,16 @@ struct PipelineParser {
         limit > 0
       {
         // A `$sort` followed by `$limit` needs to keep only the top documents.
-        makers.append(try sorting(value, limit: limit))
+        factories.append(try sorting(value, limit: limit))
         continue
       }
       if name == "$lookup", let target = value.document?["as"]?.text,
         let shape = MatchShape(target, stages[index...])
       {
         // Validate the merged `$unwind`, so that it reports the same errors as a standalone one.
-        _ = try maker("$unwind", stages[index].document?["$unwind"] ?? .null)
+        _ = try stageFactory("$unwind", stages[index].document?["$unwind"] ?? .null)
         if value.document?["pipeline"] == nil {
-          makers.append(admitting(try lookup(value, shape)))
+          factories.append(admitting(try lookup(value, shape)))
           index += 1
           continue
         }
@@ -66,11 +68,11 @@ struct PipelineParser {
       if name == "$out" || name == "$merge", !isLast {
         throw .server(40601, "\(name) can only be the final stage in the pipeline")
       }
-      let made = try maker(name, value)
-      makers.append(Self.passingNames.contains(name) ? made : admitting(made))
+      let made = try stageFactory(name, value)
+      factories.append(Self.passingNames.contains(name) ? made : admitting(made))
     }
     var next = last
-    for maker in makers.reversed() { next = try maker(next) }
+    for maker in factories.reversed() { next = try maker(next) }
     return next
   }
 
@@ -79,7 +81,7 @@ struct PipelineParser {
     "$unwind", "$lookup", "$sort", "$sample", "$addFields", "$set",
   ]
 
-  private func trimming(to names: [String]) -> Maker {
+  private func trimming(to names: [String]) -> StageFactory {
     { (next) throws(EngineError) in TrimStage(keeping: names, next) }
   }
 
@@ -87,7 +89,7 @@ struct PipelineParser {
   private static let passingNames = ["$match", "$sort", "$limit", "$skip", "$sample"]
 
   /// Wraps a stage so that its output documents are checked against the limits and the budget.
-  private func admitting(_ maker: @escaping Maker) -> Maker {
+  private func admitting(_ maker: @escaping StageFactory) -> StageFactory {
     { [context] (next) throws(EngineError) in try maker(AdmittingStage(context, next)) }
   }
 
@@ -118,9 +120,11 @@ struct PipelineParser {
     "$planCacheStats", "$listSessions", "$listLocalSessions",
   ]
 
-  private func maker(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
+  private func stageFactory(_ name: String, _ value: BSONValue) throws(EngineError) -> StageFactory
+  {
     switch name {
-    case "$match", "$sort", "$limit", "$skip", "$count", "$sample": return try plain(name, value)
+    case "$match", "$sort", "$limit", "$skip", "$count", "$sample":
+      return try simpleStage(name, value)
     case "$project", "$addFields", "$set", "$unset", "$replaceRoot", "$replaceWith", "$redact":
       return try shaping(name, value)
     case "$unwind": return try unwinding(value)
@@ -149,7 +153,7 @@ struct PipelineParser {
     }
   }
 
-  private func sorting(_ value: BSONValue, limit: Int) throws(EngineError) -> Maker {
+  private func sorting(_ value: BSONValue, limit: Int) throws(EngineError) -> StageFactory {
     let (context, pattern) = (context, try sortPattern(value))
     return { (next) throws(EngineError) in SortStage(pattern, limit: limit, context, next) }
   }
@@ -166,7 +170,7 @@ struct PipelineParser {
 
   // MARK: - Simple stages
 
-  private func plain(_ name: String, _ value: BSONValue) throws(EngineError) -> Maker {
+  private func simpleStage(_ name: String, _ value: BSONValue) throws(EngineError) -> StageFactory {
     let (context, scope) = (context, scope)
     switch name {
     case "$match":
@@ -187,10 +191,10 @@ struct PipelineParser {
       return { (next) throws(EngineError) in
         CollectingStage(context, next) { (documents, next) throws(EngineError) in
           var documents = documents
-          for place in 0..<min(size, documents.count) {
-            let other = place + context.random.below(documents.count - place)
-            documents.swapAt(place, other)
-            if try !next.take(documents[place]) { return }
+          for index in 0..<min(size, documents.count) {
+            let other = index + context.random.below(documents.count - index)
+            documents.swapAt(index, other)
+            if try !next.take(documents[index]) { return }
           }
         }
       }

@@ -9,7 +9,7 @@ struct Quantiles {
   let input: Expression
   /// The `p` expression, which may use the command's variables.
   private let fractions: Expression
-  private var places: [Double] = []
+  private var probabilities: [Double] = []
   private let isMedian: Bool
 
   init(_ name: String, _ value: BSONValue, _ parser: ExpressionParser) throws(EngineError) {
@@ -29,34 +29,38 @@ struct Quantiles {
     self.isMedian = isMedian
     input = try parser.parse(given.input)
     fractions = try parser.parse(given.fractions)
-    if fractions.isConstant { places = try Self.places(fractions.constantValue) }
+    if fractions.isConstant { probabilities = try Self.probabilities(fractions.constantValue) }
   }
 
   /// Evaluates `p`, if it is not a constant.
   func bound(in scope: ExpressionScope) throws(EngineError) -> Quantiles {
     var result = self
-    if places.isEmpty { result.places = try Self.places(try fractions.evaluate(scope)) }
+    if probabilities.isEmpty {
+      result.probabilities = try Self.probabilities(try fractions.evaluate(scope))
+    }
     return result
   }
 
-  private static func places(_ value: BSONValue?) throws(EngineError) -> [Double] {
+  private static func probabilities(_ value: BSONValue?) throws(EngineError) -> [Double] {
     let elements = value?.array ?? []
-    let places = elements.compactMap(\.double)
-    if !places.isEmpty, places.count == elements.count, places.allSatisfy((0...1).contains) {
-      return places
+    let probabilities = elements.compactMap(\.double)
+    if !probabilities.isEmpty, probabilities.count == elements.count,
+      probabilities.allSatisfy((0...1).contains)
+    {
+      return probabilities
     }
     throw .server(
-      elements.isEmpty ? 7_750_301 : places.count < elements.count ? 7_750_302 : 7_750_303,
+      elements.isEmpty ? 7_750_301 : probabilities.count < elements.count ? 7_750_302 : 7_750_303,
       "The $percentile 'p' field must be an array of numbers from [0.0, 1.0], but found: "
         + ExpressionLibrary.text(value))
   }
 
   /// Computes the quantiles of `values`, ignoring NaN and non-numeric values.
-  func of(_ values: [BSONValue]) -> BSONValue {
+  func compute(_ values: [BSONValue]) -> BSONValue {
     let numbers = values.compactMap(\.double).filter { !$0.isNaN }.sorted()
-    let found = places.map { place -> BSONValue in
+    let found = probabilities.map { probability -> BSONValue in
       guard !numbers.isEmpty else { return .null }
-      let rank = (place * Double(numbers.count)).rounded(.up)
+      let rank = (probability * Double(numbers.count)).rounded(.up)
       return .double(numbers[max(0, Int(rank) - 1)])
     }
     return isMedian ? found[0] : .array(found)

@@ -7,12 +7,14 @@ final class UnwindStage: Stage {
   private let plainNameCount: Int?
   private let indexName: String?
   /// The `preserveNullAndEmptyArrays` option.
-  private let preserves: Bool
+  private let preservesNullAndEmpty: Bool
   private let next: any Stage
   private var buffer = DocumentBuffer()
 
-  init(_ path: FieldPath, indexName: String?, preserves: Bool, _ next: any Stage) {
-    (self.path, self.indexName, self.preserves, self.next) = (path, indexName, preserves, next)
+  init(_ path: FieldPath, indexName: String?, preservesNullAndEmpty: Bool, _ next: any Stage) {
+    (self.path, self.indexName, self.preservesNullAndEmpty, self.next) = (
+      path, indexName, preservesNullAndEmpty, next
+    )
     plainNameCount = path.names.count == 1 && indexName == nil ? path.names[0].count : nil
   }
 
@@ -20,7 +22,7 @@ final class UnwindStage: Stage {
   {
     let view = path.view(in: document).view
     guard let view, view.type != .null, view.type != .undefined else {
-      return preserves ? try pass(document, with: view, at: nil, metadata) : true
+      return preservesNullAndEmpty ? try pass(document, with: view, at: nil, metadata) : true
     }
     guard view.type == .array else { return try pass(document, with: view, at: nil, metadata) }
     var elements = view.elements
@@ -44,7 +46,8 @@ final class UnwindStage: Stage {
       if try !pass(document, with: element.view, at: index, metadata) { return false }
       index += 1
     }
-    return index == 0 && preserves ? try pass(document, with: nil, at: nil, metadata) : true
+    return index == 0 && preservesNullAndEmpty
+      ? try pass(document, with: nil, at: nil, metadata) : true
   }
 
   private func pass(

@@ -89,7 +89,7 @@ final class Collection {
       || options["expireAfterSeconds"] != nil
   }
   /// Whether documents must pass a validator or time series checks before they are stored.
-  var hasRules: Bool { timeSeries != nil || validator != nil }
+  var needsValidation: Bool { timeSeries != nil || validator != nil }
 
   /// - Throws: `OptionNotSupportedOnView` unless a query has this view's collation.
   func checkCollation(_ other: Collation?) throws(EngineError) {
@@ -115,24 +115,24 @@ final class Collection {
       if indexes[0].isUnique || indexes[0].definition.preparesUnique,
         let other = indexes[0].tree.record(of: key), other != record
       {
-        throw duplicate(indexes[0], document, other)
+        throw duplicateKeyError(indexes[0], document, other)
       }
       indexes[0].tree.insert(KeyEntry(key, kinds: kinds, record: record))
       return records.put(document, at: record)
     }
-    for place in indexes.indices {
-      try indexes[place].keys.make(document, into: &newKeys)
-      if let other = indexes[place].conflict(newKeys, record: record) {
-        throw duplicate(indexes[place], document, other)
+    for slot in indexes.indices {
+      try indexes[slot].keys.make(document, into: &newKeys)
+      if let other = indexes[slot].conflict(newKeys, record: record) {
+        throw duplicateKeyError(indexes[slot], document, other)
       }
       // A single index can be updated right away. With several, all are checked first and the keys
       // are generated again, so nothing needs undoing.
-      if indexes.count == 1 { indexes[place].insert(newKeys, record: record) }
+      if indexes.count == 1 { indexes[slot].insert(newKeys, record: record) }
     }
     if indexes.count > 1 {
-      for place in indexes.indices {
-        try indexes[place].keys.make(document, into: &newKeys)
-        indexes[place].insert(newKeys, record: record)
+      for slot in indexes.indices {
+        try indexes[slot].keys.make(document, into: &newKeys)
+        indexes[slot].insert(newKeys, record: record)
       }
     }
     records.put(document, at: record)
@@ -143,29 +143,29 @@ final class Collection {
   func replace(_ record: Int, with document: UnsafeRawPointer) throws(EngineError) {
     guard let old = records.document(record) else { return }
     var changed: [Int] = []
-    for place in indexes.indices where !indexes[place].keys.areSame(old, document) {
-      try indexes[place].keys.make(old, into: &oldKeys)
-      try indexes[place].keys.make(document, into: &newKeys)
+    for slot in indexes.indices where !indexes[slot].keys.areSame(old, document) {
+      try indexes[slot].keys.make(old, into: &oldKeys)
+      try indexes[slot].keys.make(document, into: &newKeys)
       if oldKeys.isSame(as: newKeys) { continue }
-      changed.append(place)
-      if let other = indexes[place].conflict(newKeys, record: record) {
-        throw duplicate(indexes[place], document, other)
+      changed.append(slot)
+      if let other = indexes[slot].conflict(newKeys, record: record) {
+        throw duplicateKeyError(indexes[slot], document, other)
       }
     }
-    for place in changed {
-      try indexes[place].keys.make(old, into: &oldKeys)
-      try indexes[place].keys.make(document, into: &newKeys)
-      indexes[place].remove(oldKeys, record: record)
-      indexes[place].insert(newKeys, record: record)
+    for slot in changed {
+      try indexes[slot].keys.make(old, into: &oldKeys)
+      try indexes[slot].keys.make(document, into: &newKeys)
+      indexes[slot].remove(oldKeys, record: record)
+      indexes[slot].insert(newKeys, record: record)
     }
     records.put(document, at: record)
   }
 
   func remove(_ record: Int) throws(EngineError) {
     guard let old = records.document(record) else { return }
-    for place in indexes.indices {
-      try indexes[place].keys.make(old, into: &oldKeys)
-      indexes[place].remove(oldKeys, record: record)
+    for slot in indexes.indices {
+      try indexes[slot].keys.make(old, into: &oldKeys)
+      indexes[slot].remove(oldKeys, record: record)
     }
     records.remove(record)
   }
@@ -180,7 +180,8 @@ final class Collection {
 
   /// Builds an error such as `E11000 duplicate key error collection: test.users index: _id_ dup
   /// key: { _id: 1 }`.
-  private func duplicate(_ index: Index, _ document: UnsafeRawPointer, _ other: Int) -> EngineError
+  private func duplicateKeyError(_ index: Index, _ document: UnsafeRawPointer, _ other: Int)
+    -> EngineError
   {
     func values(_ path: String, _ document: UnsafeRawPointer) -> [BSONValue] {
       let found = BSONView(.document, document).value.values(at: path.split(separator: ".")[...])
@@ -237,12 +238,12 @@ final class Collection {
 
   /// Rebuilds all indexes from the documents.
   func rebuildIndexes() throws(EngineError) {
-    for place in indexes.indices {
-      var index = Index(indexes[place].definition, keys: indexes[place].keys)
+    for slot in indexes.indices {
+      var index = Index(indexes[slot].definition, keys: indexes[slot].keys)
       // Strings that were distinct in an earlier release may be equal under the current collation
       // rules.
       try fill(&index, nil, allowsDuplicates: index.definition.collation != nil)
-      indexes[place] = index
+      indexes[slot] = index
     }
   }
 
@@ -264,7 +265,7 @@ final class Collection {
     if index.isUnique, !allowsDuplicates, let (record, other) = builder.firstDuplicate(),
       let document = records.document(record)
     {
-      throw duplicate(index, document, other)
+      throw duplicateKeyError(index, document, other)
     }
     index.tree = builder.tree()
   }

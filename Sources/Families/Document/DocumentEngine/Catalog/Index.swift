@@ -28,7 +28,7 @@ struct Index {
   /// Whether a key holds the complete value of the field at `position`.
   func storesValue(of position: Int) -> Bool {
     let field = definition.fields[position]
-    return !isMultikey(position) && !field.namesElement && field.kind != .hashed
+    return !isMultikey(position) && !field.hasPositionalComponent && field.kind != .hashed
   }
 
   /// The prefixes of a field's path that hold arrays.

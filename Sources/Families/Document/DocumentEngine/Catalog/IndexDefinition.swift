@@ -15,7 +15,7 @@ final class IndexDefinition {
     var names: [FieldName]
     var kind: Kind
     /// Whether the path has a numeric component, which can refer to an array position.
-    let namesElement: Bool
+    let hasPositionalComponent: Bool
 
     init(_ path: String, _ kind: Kind) {
       self.path = path
@@ -23,7 +23,7 @@ final class IndexDefinition {
       names = path.split(separator: ".", omittingEmptySubsequences: false).map {
         FieldName(String($0))
       }
-      namesElement = names.contains { Int($0.text) != nil }
+      hasPositionalComponent = names.contains { Int($0.text) != nil }
     }
 
     var isDescending: Bool { kind == .descending }

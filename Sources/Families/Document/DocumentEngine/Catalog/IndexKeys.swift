@@ -34,7 +34,7 @@ final class IndexKeys {
     encoder = KeyEncoder(collation: definition.collation)
     isPlain =
       partial == nil && special == nil && fields.count == 1 && fields[0].kind == .ascending
-      && !definition.isSparse && !fields[0].namesElement
+      && !definition.isSparse && !fields[0].hasPositionalComponent
   }
 
   deinit { memory.deallocate() }
@@ -113,7 +113,7 @@ final class IndexKeys {
     if let special { return try special.make(document, into: &list) }
     encoder.clear()
     var kinds: UInt8 = 0
-    var isThere = false
+    var isPresent = false
     for (index, field) in fields.enumerated() {
       var view: BSONView? = BSONView(.document, document)
       for name in field.names {
@@ -125,10 +125,10 @@ final class IndexKeys {
         view = name.find(in: inner.start)
       }
       if view?.type == .array { return try makeFromArrays(document, into: &list) }
-      if view != nil { isThere = true }
+      if view != nil { isPresent = true }
       append(view, field, index, &kinds)
     }
-    if definition.isSparse, !isThere { return }
+    if definition.isSparse, !isPresent { return }
     finish(&list, kinds)
   }
 
@@ -162,7 +162,7 @@ final class IndexKeys {
   // MARK: - Arrays
 
   /// The state of resolving one indexed path in a document.
-  private enum Place {
+  private enum PathState {
     case missing
     /// The value to index.
     case found(BSONView)
@@ -174,14 +174,14 @@ final class IndexKeys {
   private func makeFromArrays(
     _ document: UnsafeRawPointer, into list: inout KeyList
   ) throws(EngineError) {
-    let places = try fields.map { (field) throws(EngineError) in
+    let states = try fields.map { (field) throws(EngineError) in
       try find(field, from: BSONView(.document, document), 0)
     }
-    try expand(places, into: &list)
+    try expand(states, into: &list)
   }
 
   private func find(_ field: IndexDefinition.Field, from start: BSONView, _ first: Int)
-    throws(EngineError) -> Place
+    throws(EngineError) -> PathState
   {
     var (view, index) = (start, first)
     while index < field.names.count {
@@ -230,10 +230,10 @@ final class IndexKeys {
   }
 
   /// Expands one array for all fields whose paths traverse it, and recurses until no array remains.
-  private func expand(_ places: [Place], into list: inout KeyList) throws(EngineError) {
+  private func expand(_ states: [PathState], into list: inout KeyList) throws(EngineError) {
     var shared: BSONView?
-    for (index, place) in places.enumerated() {
-      guard case .array(let array, let depth) = place else { continue }
+    for (index, state) in states.enumerated() {
+      guard case .array(let array, let depth) = state else { continue }
       if fields[index].kind == .hashed {
         throw .server(
           16766,
@@ -245,19 +245,19 @@ final class IndexKeys {
       list.noteArray(inField: index, depth: depth)
     }
     if let shared {
-      for case .array(let array, _) in places where array.start >= shared.start + shared.sizeBytes {
-        throw parallelArrayError(places)
+      for case .array(let array, _) in states where array.start >= shared.start + shared.sizeBytes {
+        throw parallelArrayError(states)
       }
     }
     guard let shared else {
-      if definition.isSparse, places.allSatisfy({ if case .missing = $0 { true } else { false } }) {
+      if definition.isSparse, states.allSatisfy({ if case .missing = $0 { true } else { false } }) {
         return
       }
       encoder.clear()
       var kinds: UInt8 = 0
-      for (index, place) in places.enumerated() {
+      for (index, state) in states.enumerated() {
         var view: BSONView?
-        if case .found(let found) = place { view = found }
+        if case .found(let found) = state { view = found }
         append(view, fields[index], index, &kinds)
       }
       return finish(&list, kinds)
@@ -266,35 +266,35 @@ final class IndexKeys {
     var isEmpty = true
     while let element = elements.next() {
       isEmpty = false
-      let inner = try places.enumerated().map { (index, place) throws(EngineError) in
-        try inside(place, element.view, of: shared, fields[index])
+      let inner = try states.enumerated().map { (index, state) throws(EngineError) in
+        try descend(state, element.view, of: shared, fields[index])
       }
       try expand(inner, into: &list)
     }
     if isEmpty {
       let undefined = BSONView(.undefined, shared.start)
       try expand(
-        places.enumerated().map { index, place in
-          guard case .array(_, let count) = place else { return place }
+        states.enumerated().map { index, state in
+          guard case .array(_, let count) = state else { return state }
           return count == fields[index].names.count ? .found(undefined) : .missing
         }, into: &list)
     }
   }
 
-  private func inside(
-    _ place: Place, _ element: BSONView, of shared: BSONView, _ field: IndexDefinition.Field
-  ) throws(EngineError) -> Place {
-    guard case .array(let array, let count) = place, array.start == shared.start else {
-      return place
+  private func descend(
+    _ state: PathState, _ element: BSONView, of shared: BSONView, _ field: IndexDefinition.Field
+  ) throws(EngineError) -> PathState {
+    guard case .array(let array, let count) = state, array.start == shared.start else {
+      return state
     }
     // A nested array is indexed as a single value.
     if count == field.names.count { return .found(element) }
     return element.type == .document ? try find(field, from: element, count) : .missing
   }
 
-  private func parallelArrayError(_ places: [Place]) -> EngineError {
-    let names = places.enumerated().compactMap { index, place -> String? in
-      guard case .array(_, let count) = place else { return nil }
+  private func parallelArrayError(_ states: [PathState]) -> EngineError {
+    let names = states.enumerated().compactMap { index, state -> String? in
+      guard case .array(_, let count) = state else { return nil }
       return fields[index].names.prefix(count).map(\.text).joined(separator: ".")
     }
     return ParallelArrayCheck.error(names.last ?? "", names.first ?? "")

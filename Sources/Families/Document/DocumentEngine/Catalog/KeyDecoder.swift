@@ -9,7 +9,7 @@ struct KeyDecoder {
   static let lost: UInt8 = 0xFF
 
   private let bytes: [UInt8]
-  private var place = 0
+  private var offset = 0
   private let kinds: UInt8
 
   static func adding(_ type: BSONType, at index: Int, to kinds: UInt8, _ hasCollation: Bool)
@@ -50,24 +50,24 @@ struct KeyDecoder {
 
   private mutating func number(_ flip: UInt8) -> UInt64 {
     var word: UInt64 = 0
-    for byte in bytes[place..<min(place + 8, bytes.count)] {
+    for byte in bytes[offset..<min(offset + 8, bytes.count)] {
       word = word << 8 | UInt64(byte ^ flip)
     }
-    place += 8
+    offset += 8
     return word
   }
 
   private mutating func next(_ index: Int, isDescending: Bool) -> BSONValue? {
     let flip: UInt8 = isDescending ? 0xFF : 0
-    guard place < bytes.count else { return nil }
-    let order = bytes[place] ^ flip
-    place += 1
+    guard offset < bytes.count else { return nil }
+    let order = bytes[offset] ^ flip
+    offset += 1
     switch order {
     case BSONType.int32.order:
       let word = number(flip)
       // A number that is not exactly a double is followed by extra digits and cannot be decoded
       // here.
-      if place < bytes.count, bytes[place] ^ flip == 0xFE { return nil }
+      if offset < bytes.count, bytes[offset] ^ flip == 0xFE { return nil }
       let double = Double(bitPattern: word >> 63 == 1 ? word & ~(1 << 63) : ~word)
       switch kinds >> UInt8(2 * min(index, 3)) & 3 {
       case 0: return Int32(exactly: double).map { .int32($0) }
@@ -77,24 +77,24 @@ struct KeyDecoder {
       }
     case BSONType.string.order:
       var text: [UInt8] = []
-      while place < bytes.count {
-        let byte = bytes[place] ^ flip
-        place += 1
+      while offset < bytes.count {
+        let byte = bytes[offset] ^ flip
+        offset += 1
         if byte == 0 {
-          guard place < bytes.count, bytes[place] ^ flip == 0xFF else { break }
-          place += 1
+          guard offset < bytes.count, bytes[offset] ^ flip == 0xFF else { break }
+          offset += 1
         }
         text.append(byte)
       }
       return .string(String(decoding: text, as: UTF8.self))
     case BSONType.bool.order:
-      place += 1
-      return .bool(bytes[place - 1] ^ flip == 1)
+      offset += 1
+      return .bool(bytes[offset - 1] ^ flip == 1)
     case BSONType.date.order: return .date(Int64(bitPattern: number(flip) ^ 1 << 63))
     case BSONType.objectID.order:
       let high = number(flip)
       let low = number(flip)
-      place -= 4
+      offset -= 4
       return .objectID(ObjectID(high: high, low: UInt32(low >> 32)))
     default: return nil
     }

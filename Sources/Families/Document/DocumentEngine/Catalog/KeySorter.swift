@@ -20,16 +20,16 @@ struct KeySorter {
         prefix: entry.prefix, second: Self.second(entry), record: record, offset: bytes.count,
         size: Int32(entry.size), kinds: kinds))
     if entry.size > 8 {
-      bytes.append(contentsOf: UnsafeRawBufferPointer(start: entry.rest, count: entry.size - 8))
+      bytes.append(contentsOf: UnsafeRawBufferPointer(start: entry.suffix, count: entry.size - 8))
     }
   }
 
   private static func second(_ entry: KeyEntry) -> UInt64 {
-    if entry.size >= 16 { return UInt64(bigEndian: entry.rest.loadUnaligned(as: UInt64.self)) }
+    if entry.size >= 16 { return UInt64(bigEndian: entry.suffix.loadUnaligned(as: UInt64.self)) }
     var word: UInt64 = 0
     for index in 0..<8 {
       let byte =
-        index + 8 < entry.size ? entry.rest.load(fromByteOffset: index, as: UInt8.self) : 0
+        index + 8 < entry.size ? entry.suffix.load(fromByteOffset: index, as: UInt8.self) : 0
       word = word << 8 | UInt64(byte)
     }
     return word
@@ -37,7 +37,7 @@ struct KeySorter {
 
   private static func entry(_ slot: Slot, _ base: UnsafeRawPointer) -> KeyEntry {
     KeyEntry(
-      prefix: slot.prefix, size: Int(slot.size), kinds: slot.kinds, rest: base + slot.offset,
+      prefix: slot.prefix, size: Int(slot.size), kinds: slot.kinds, suffix: base + slot.offset,
       record: slot.record)
   }
 
@@ -60,8 +60,8 @@ struct KeySorter {
     sort()
     return bytes.withUnsafeBytes { buffer in
       guard let base = buffer.baseAddress, slots.count > 1 else { return nil }
-      for place in 1..<slots.count where slots[place].prefix == slots[place - 1].prefix {
-        let (a, b) = (Self.entry(slots[place - 1], base), Self.entry(slots[place], base))
+      for index in 1..<slots.count where slots[index].prefix == slots[index - 1].prefix {
+        let (a, b) = (Self.entry(slots[index - 1], base), Self.entry(slots[index], base))
         if a.hasSameKey(as: b), a.record != b.record { return (b.record, a.record) }
       }
       return nil

@@ -31,7 +31,7 @@ struct ParallelArrayCheck {
 
   /// Returns nil if the index needs no check.
   init?(_ fields: [IndexDefinition.Field]) {
-    guard fields.count > 1, fields.contains(where: \.namesElement) else { return nil }
+    guard fields.count > 1, fields.contains(where: \.hasPositionalComponent) else { return nil }
     paths = fields.map(\.names)
   }
 

@@ -30,7 +30,7 @@ final class WildcardKeys: SpecialKeys {
   }
 
   /// Whether the values at `path` are indexed.
-  func isWanted(_ path: String) -> Bool {
+  func isIndexed(_ path: String) -> Bool {
     guard rootPath.isEmpty else { return Self.path(path, isWithin: rootPath) }
     guard let first = projection.first(where: { $0.path != "_id" }) else { return path != "_id" }
     let isNamed = projection.contains { path == $0.path || path.hasPrefix($0.path + ".") }
@@ -61,7 +61,7 @@ final class WildcardKeys: SpecialKeys {
   }
 
   private func put(_ view: BSONView, _ path: String, _ list: inout KeyList) {
-    guard isWanted(path) else { return }
+    guard isIndexed(path) else { return }
     encoder.clear()
     encoder.collation = nil
     encoder.append(.string(path))

@@ -154,7 +154,7 @@ enum AccessControl {
     }
     let namespace = namespace(kind)
     if command.catalog.collection(namespace) == nil {
-      try Defining.create(namespace, options: [:], command)
+      try DDLCommands.create(namespace, options: [:], command)
     }
     let id = key(name, command)
     guard let collection = command.catalog.collection(namespace),
@@ -167,7 +167,7 @@ enum AccessControl {
       of: command, kind,
       over: ["_id": .string(id), kind.field: .string(name), "db": .string(command.database)])
     try document.withView { (view) throws(EngineError) in
-      try Writing.insert(view.start, into: collection, command)
+      try WriteCommands.insert(view.start, into: collection, command)
     }
     return [:]
   }
@@ -201,7 +201,7 @@ enum AccessControl {
       name.map { ["_id": .string(key($0, command))] } ?? ["db": .string(command.database)]
     var count = 0
     if let collection = command.catalog.collection(namespace(kind)) {
-      count = try Writing.delete(filter, hint: nil, isSingle: false, collection, command)
+      count = try WriteCommands.delete(filter, hint: nil, isSingle: false, collection, command)
     }
     guard let name else { return ["n": .integer(count)] }
     if count == 0 { throw missing(kind, name, command) }
@@ -213,9 +213,9 @@ enum AccessControl {
     let filter = try FilterParser(command.context).parse(command["filter"]?.document ?? [:])
     let test = FilterCompiler(command.context).compile(filter)
     let wanted = command[command.name] ?? 1
-    let asked = wanted.array ?? [wanted]
+    let requested = wanted.array ?? [wanted]
     func matches(_ document: BSONDocument) -> Bool {
-      asked.contains { wanted in
+      requested.contains { wanted in
         if let given = wanted.document {
           return given["forAllDBs"] == true
             || given[kind.field] == document[kind.field]

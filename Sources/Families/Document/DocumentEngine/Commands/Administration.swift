@@ -19,8 +19,8 @@ enum Administration {
   ]
 
   /// The replies to commands whose result is constant. Most of these commands are no-ops here.
-  static let answers: [String: BSONDocument] = {
-    var answers: [String: BSONDocument] = [
+  static let constantReplies: [String: BSONDocument] = {
+    var constantReplies: [String: BSONDocument] = [
       "whatsmyuri": ["you": "127.0.0.1:27017"],
       "getLog": ["totalLinesWritten": 0, "log": []],
       "getCmdLineOpts": ["argv": ["loupe"], "parsed": [:]],
@@ -30,20 +30,20 @@ enum Administration {
       "ping", "endSessions", "refreshSessions", "killSessions", "replSetInitiate", "planCacheClear",
       "logRotate",
       "authenticate", "logout", "compact", "enableSharding",
-    ] { answers[name] = [:] }
-    return answers
+    ] { constantReplies[name] = [:] }
+    return constantReplies
   }()
 
   @Sendable
-  static func answer(_ command: Command) throws(EngineError) -> BSONDocument {
+  static func constantReply(_ command: Command) throws(EngineError) -> BSONDocument {
     try command.read { (options) throws(EngineError) in
-      for name in idleOptions[command.name] ?? [] { try options.ignoreHint(name, .any) }
+      for name in noOpOptions[command.name] ?? [] { try options.ignoreHint(name, .any) }
     }
-    return answers[command.name] ?? [:]
+    return constantReplies[command.name] ?? [:]
   }
 
   /// The options accepted by the no-op commands.
-  private static let idleOptions = [
+  private static let noOpOptions = [
     "planCacheClear": ["query", "sort", "projection", "collation"], "compact": ["force"],
     "authenticate": ["mechanism", "user"], "enableSharding": ["primaryShard"],
   ]

@@ -73,13 +73,13 @@ struct CommandTrace {
   var filter = BSONDocument.empty
   var parsedFilter: Filter?
   /// The chosen plan; nil for an insert.
-  var way: QueryPlan?
+  var plan: QueryPlan?
   var keysExamined = 0
   var documentsExamined = 0
   var returned = 0
   var collectionCount = 0
   /// The query's own counters, which keep growing while its cursor is read.
-  var counts: ReadingCounts?
+  var counts: ExecutionCounts?
   /// The collection name in the command, if no such collection exists.
   var missingCollection: String?
   var isHinted = false
@@ -90,12 +90,12 @@ struct CommandTrace {
   var isPlanOnly = false
 
   /// The names of the plan's stages, outermost first.
-  var stages: [String] { way.map(ExplainedPlan.stageNames) ?? ["INSERT"] }
+  var stages: [String] { plan.map(ExplainedPlan.stageNames) ?? ["INSERT"] }
 
   /// The index scan, if the plan uses one.
-  var scan: IndexScan? { if case .index(let scan)? = way?.path { scan } else { nil } }
+  var scan: IndexScan? { if case .index(let scan)? = plan?.path { scan } else { nil } }
   var indexName: String? {
-    switch way?.path {
+    switch plan?.path {
     case .identity?: "_id_"
     case .area(_, _, let name)?: name
     default: scan?.name

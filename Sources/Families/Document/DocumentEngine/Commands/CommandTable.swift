@@ -13,36 +13,38 @@ enum CommandTable {
   static let entries: [String: Entry] = {
     var entries: [String: Entry] = [:]
     let transactional: [String: Handler] = [
-      "find": Reading.find, "aggregate": Reading.aggregate,
-      "distinct": Reading.distinct, "getMore": Reading.getMore, "killCursors": Reading.killCursors,
-      "insert": Writing.insert, "update": Writing.update, "delete": Writing.delete,
-      "findAndModify": Writing.findAndModify, "findandmodify": Writing.findAndModify,
-      "create": Defining.create, "createIndexes": Defining.createIndexes,
+      "find": ReadCommands.find, "aggregate": ReadCommands.aggregate,
+      "distinct": ReadCommands.distinct, "getMore": ReadCommands.getMore,
+      "killCursors": ReadCommands.killCursors,
+      "insert": WriteCommands.insert, "update": WriteCommands.update,
+      "delete": WriteCommands.delete,
+      "findAndModify": WriteCommands.findAndModify, "findandmodify": WriteCommands.findAndModify,
+      "create": DDLCommands.create, "createIndexes": DDLCommands.createIndexes,
       "commitTransaction": Administration.commitTransaction,
       "abortTransaction": Administration.abortTransaction,
     ]
     for (name, handler) in transactional {
       entries[name] = Entry(handler: handler, isTransactional: true)
     }
-    for topic in [Defining.table, Administration.table, AccessControl.table, Statistics.table] {
+    for topic in [DDLCommands.table, Administration.table, AccessControl.table, Statistics.table] {
       for (name, handler) in topic { entries[name] = Entry(handler: handler) }
     }
-    for name in Administration.answers.keys {
-      entries[name] = Entry(handler: Administration.answer)
+    for name in Administration.constantReplies.keys {
+      entries[name] = Entry(handler: Administration.constantReply)
     }
     for name in ["mapReduce", "mapreduce"] { entries[name] = Entry(handler: MapReduce.run) }
-    entries["count"] = Entry(handler: Reading.count)
-    entries["explain"] = Entry(handler: Explaining.explain)
+    entries["count"] = Entry(handler: ReadCommands.count)
+    entries["explain"] = Entry(handler: Explainer.explain)
     return entries
   }()
 
   /// The entry that a cluster client uses for a command it does not recognize, so that it can
   /// forward the command.
   static let unknown = Entry(handler: { (command) throws(EngineError) in
-    throw refuse(command.name)
+    throw unknownCommandError(command.name)
   })
 
-  static func refuse(_ name: String) -> EngineError {
+  static func unknownCommandError(_ name: String) -> EngineError {
     .server(
       .commandNotFound, "no such command: '\(name)'",
       hint: NearestName.hint(name, among: entries.keys.sorted()))

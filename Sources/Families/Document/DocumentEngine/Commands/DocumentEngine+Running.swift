@@ -16,10 +16,10 @@ extension DocumentEngine {
       throw .server(.failedToParse, "an empty command")
     }
     guard let entry = CommandTable.entries[name] ?? (isClusterClient ? CommandTable.unknown : nil)
-    else { throw CommandTable.refuse(name) }
+    else { throw CommandTable.unknownCommandError(name) }
     let database = document["$db"]?.text ?? database
     try Namespace.check(database: database)
-    try client.checkPlace(of: document, name)
+    try client.checkReadRouting(of: document, name)
     if interceptor == nil, Self.isMonitoring(document, named: name) {
       // This command may run concurrently with a paused write, so it draws no seed and does not
       // touch the journal.
@@ -28,7 +28,7 @@ extension DocumentEngine {
       let command = Command(self, client, name: name, document, context(for: database, catalog))
       return try entry.handler(command).setting("ok", .double(1))
     }
-    try heal()
+    try recoverFromWALFailure()
     commandCounts[name, default: 0] += 1
     guard let interceptor, !skipsInterceptor else {
       return try execute(document, entry, named: name, in: database, session: client)
@@ -47,9 +47,9 @@ extension DocumentEngine {
     session client: ClientSession, over gathered: Catalog? = nil
   ) throws(EngineError) -> BSONDocument {
     try enterTransaction(document, client, name, entry)
-    let isInside = document["autocommit"] == false
+    let isInTransaction = document["autocommit"] == false
     let catalog =
-      isInside
+      isInTransaction
       ? client.transaction?.catalog ?? catalog : try snapshot(for: document, client) ?? catalog
     let context = context(for: database, gathered ?? catalog, seed: takeRandom())
     let command = Command(self, client, name: name, document, context)
@@ -58,7 +58,7 @@ extension DocumentEngine {
         milliseconds: Int64(limit) - environment.time.queuedMilliseconds)
     }
     defer { environment.budget.stopTimer() }
-    var reply = try perform(command, isInside: isInside) { () throws(EngineError) in
+    var reply = try perform(command, isInTransaction: isInTransaction) { () throws(EngineError) in
       let reply = try entry.handler(command)
       command.writer.noteReply(reply, to: document)
       return reply
@@ -72,16 +72,18 @@ extension DocumentEngine {
     _ name: String, in database: String, session client: ClientSession,
     _ body: (Command) throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
-    try heal()
+    try recoverFromWALFailure()
     commandCounts[name, default: 0] += 1
     let context = context(for: database, catalog, seed: takeRandom())
     let command = Command(self, client, name: name, [:], context)
-    return try perform(command, isInside: false) { () throws(EngineError) in try body(command) }
+    return try perform(command, isInTransaction: false) { () throws(EngineError) in
+      try body(command)
+    }
   }
 
   /// Runs a command's body and writes its changes to the journal.
   private func perform<Result>(
-    _ command: Command, isInside: Bool, _ body: () throws(EngineError) -> Result
+    _ command: Command, isInTransaction: Bool, _ body: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
     let started = profilerTime
     let result: Result
@@ -92,22 +94,26 @@ extension DocumentEngine {
       command.client.lastCommand = .failed(error)
       lastClient = command.client
       command.profile(error, since: started)
-      try fail(command, error, isInside: isInside)
+      try fail(command, error, isInTransaction: isInTransaction)
       throw error
     }
     note(command)
     command.profile(nil, since: started)
-    command.client.note(
+    command.client.record(
       concernsOf: command.document, hasWritten: command.writer.changeCount > 0)
     return result
   }
 
   /// Handles the partial changes of a failed command: depending on the error, they are discarded or
   /// written to the journal.
-  private func fail(_ command: Command, _ error: EngineError, isInside: Bool) throws(EngineError) {
+  private func fail(_ command: Command, _ error: EngineError, isInTransaction: Bool)
+    throws(EngineError)
+  {
     // Any error aborts the transaction.
-    if isInside, command.client.transaction != nil { return command.client.abortTransaction() }
-    if error.code == ErrorCode.writeConflict.name { return command.writer.abandon() }
+    if isInTransaction, command.client.transaction != nil {
+      return command.client.abortTransaction()
+    }
+    if error.code == ErrorCode.writeConflict.name { return command.writer.undoChanges() }
     guard command.writer.changeCount > 0, walFailure == nil else { return }
     if error.category == .interrupted {
       // An interrupted command cannot be replayed deterministically, so it is rolled back entirely.
@@ -117,7 +123,7 @@ extension DocumentEngine {
       do throws(StorageError) { try syncWAL() } catch {
         cause = error
       }
-      takeBack(after: cause)
+      rollBack(after: cause)
     } else {
       try command.writer.finish(isDurable: command.isDurable)
     }

@@ -25,7 +25,7 @@ struct ExplainedPlan {
   let collection: Collection?
   let path: AccessPath
   /// The execution statistics, or nil if the plan did not run.
-  var counts: ReadingCounts?
+  var counts: ExecutionCounts?
 
   /// Returns the names of the stages that find and sort documents, outermost first.
   static func stageNames(_ plan: QueryPlan) -> [String] {
@@ -60,7 +60,7 @@ struct ExplainedPlan {
     var isOrdered = shape.sort.isEmpty || shape.sort["$natural"] != nil || order != .none
     if case .identity = path { isOrdered = true }
     // Without a limit, sorting projected documents is cheaper, if they keep the sort's fields.
-    let kept = Reading.neededPaths(shape.projection) ?? []
+    let kept = ReadCommands.neededPaths(shape.projection) ?? []
     let projectsFirst =
       !isOrdered && shape.limit == 0 && shape.skip == 0
       && shape.sort.names.allSatisfy(kept.contains)
@@ -179,7 +179,7 @@ struct ExplainedPlan {
       tree = stage("SKIP", ["skipAmount": .integer(scan.skip)], returned: skipped, input: tree)
     }
     if scan.isCovered || shape.returnsKey && !scan.filtersDocuments { return tree }
-    let rest = scan.filtersDocuments ? filter { !scan.settledPaths.contains($0) } : [:]
+    let rest = scan.filtersDocuments ? filter { !scan.indexResolvedPaths.contains($0) } : [:]
     return stage("FETCH", reading(rest), returned: counts?.returned, input: tree)
   }
 
@@ -187,7 +187,7 @@ struct ExplainedPlan {
     BSONDocument(shape.filter.filter { isIncluded($0.name) }.map { ($0.name, $0.value) })
   }
 
-  private func scanStage(_ scan: IndexScan, _ counts: ReadingCounts?) -> BSONDocument {
+  private func scanStage(_ scan: IndexScan, _ counts: ExecutionCounts?) -> BSONDocument {
     guard let index = collection?.indexes[scan.index] else { return [:] }
     let definition = index.definition
     var fields = BSONDocument()

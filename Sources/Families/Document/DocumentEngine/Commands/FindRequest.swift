@@ -137,7 +137,7 @@ struct SummaryRequest {
       if command.name == "count" {
         hint = try options.indexHint()
         skip = try options.integer("skip", atLeast: 0, wrongType: .badValue) ?? 0
-        limit = (try options.integer("limit", wrongType: .badValue) ?? 0).distance
+        limit = (try options.integer("limit", wrongType: .badValue) ?? 0).clampedMagnitude
         try options.ignoreHint("fields", .any)
       } else {
         key = try options.requiredString("key")

@@ -29,7 +29,7 @@ extension CommandTrace {
   init(lookingUp record: Int?, _ filter: BSONDocument, _ collection: Collection) {
     namespace = collection.name
     self.filter = filter
-    way = QueryPlan(path: .identity(record: record), needsSort: false)
+    plan = QueryPlan(path: .identity(record: record), needsSort: false)
     collectionCount = collection.records.count
     if record != nil { (keysExamined, documentsExamined, returned) = (1, 1, 1) }
   }
@@ -38,7 +38,7 @@ extension CommandTrace {
 extension DocumentEngine {
   /// Does the usual per-command bookkeeping for a `find` that bypassed command execution.
   func noteLookup(_ trace: CommandTrace, _ client: ClientSession) throws(EngineError) {
-    try heal()
+    try recoverFromWALFailure()
     commandCounts["find", default: 0] += 1
     _ = takeRandom()
     client.trace = trace

@@ -106,8 +106,9 @@ extension Command {
   }
 
   /// Records one statement of an `update` or a `delete`.
-  func profile(_ statement: WriteRequest.Statement, _ outcome: Writing.Outcome, since start: UInt64)
-  {
+  func profile(
+    _ statement: WriteRequest.Statement, _ outcome: WriteCommands.Outcome, since start: UInt64
+  ) {
     guard engine.profiler.isOn else { return }
     var request = statement.document
     if let comment = document["comment"] { request.set("comment", comment) }
@@ -130,7 +131,7 @@ extension Command {
       "op": .string(operation), "ns": .string("\(database).\(collection)"),
       "command": .document(request["pwd"] == nil ? request : request.setting("pwd", "xxx")),
     ]
-    if let plan = trace.way {
+    if let plan = trace.plan {
       entry.append("keysExamined", .integer(trace.counts?.keysExamined ?? trace.keysExamined))
       entry.append(
         "docsExamined", .integer(trace.counts?.documentsExamined ?? trace.documentsExamined))
@@ -138,7 +139,7 @@ extension Command {
     }
     for (name, value) in counts { entry.append(name, value) }
     entry.append("millis", .integer(Int((engine.profilerTime &- start) / 1_000_000)))
-    if trace.way != nil { entry.append("planSummary", .string(planSummary)) }
+    if trace.plan != nil { entry.append("planSummary", .string(planSummary)) }
     entry.append("ts", .date(context.nowMilliseconds))
     entry.append("appName", "loupe")
     engine.profiler.add(entry, to: database)
@@ -147,7 +148,7 @@ extension Command {
   /// A summary of the plan, such as `COLLSCAN` or `IXSCAN { age: 1 }`.
   private var planSummary: String {
     let indexes = Namespace(text: trace.namespace).flatMap(catalog.collection)?.indexes ?? []
-    let scans = (trace.way?.path.scans ?? []).compactMap { scan in
+    let scans = (trace.plan?.path.scans ?? []).compactMap { scan in
       indexes.first { $0.name == scan.name }.map { index in
         let fields = index.definition.key.map {
           "\($0.name): \(ExtendedJSONWriter.text(of: $0.value))"

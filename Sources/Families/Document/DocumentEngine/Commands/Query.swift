@@ -48,7 +48,7 @@ struct PreparedQuery {
   let plan: QueryPlan
   let filter: Filter
   let test: DocumentTest?
-  let counts = ReadingCounts()
+  let counts = ExecutionCounts()
   let context: CommandContext
   let isHinted: Bool
   let isNaturalOrder: Bool
@@ -132,7 +132,7 @@ struct PreparedQuery {
     command.trace.filter = filterDocument
     command.trace.parsedFilter = filter
     command.trace.collectionCount = collection?.records.count ?? 0
-    command.trace.way = plan
+    command.trace.plan = plan
     command.trace.counts = counts
     command.trace.missingCollection = collection == nil ? command[command.name]?.text : nil
     command.trace.isHinted = isHinted

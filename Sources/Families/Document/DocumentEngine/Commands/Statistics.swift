@@ -45,7 +45,7 @@ enum Statistics {
       ] { reply.append(name, 0) }
       return reply
     }
-    try Writing.check(found)
+    try WriteCommands.check(found)
     for (name, value) in storage(of: found, scale: scale) { reply.append(name, value) }
     return reply
   }

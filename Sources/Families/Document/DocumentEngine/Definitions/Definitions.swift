@@ -52,13 +52,13 @@ struct Definitions {
         try compileValidator(of: found)
       }
       if let changed = command["index"]?.document,
-        let place = found.index(
+        let slot = found.index(
           named: changed["name"]?.text ?? "")
       {
         var index = try index(changed)
-        let old = found.indexes[place]
+        let old = found.indexes[slot]
         (index.tree, index.arrayDepths) = (old.tree, old.arrayDepths)
-        found.indexes[place] = index
+        found.indexes[slot] = index
       }
     default: throw .server(.commandNotFound, "no such definition: '\(name)'")
     }

@@ -60,7 +60,7 @@ struct IndexSpecification {
     key.filter { Self.isWildcard($0.name) && $0.value.isNumber }.map(\.name)
   }
 
-  private func refusal(_ message: String) -> EngineError {
+  private func specificationError(_ message: String) -> EngineError {
     .server(.cannotCreateIndex, "Error in specification of index '\(name)': \(message)")
   }
 
@@ -72,7 +72,7 @@ struct IndexSpecification {
     key = try options.requiredDocument("key")
     name = try options.requiredString("name")
     guard (1...2).contains(try options.integer("v") ?? 2) else {
-      throw refusal("the index version must be 1 or 2")
+      throw specificationError("the index version must be 1 or 2")
     }
     document = ["v": 2, "key": .document(key), "name": .string(name)]
     for flag in ["background", "unique", "sparse", "hidden", "prepareUnique"] {
@@ -109,22 +109,25 @@ struct IndexSpecification {
   }
 
   private func checkKey() throws(EngineError) {
-    guard !key.isEmpty else { throw refusal("Index keys cannot be an empty field.") }
+    guard !key.isEmpty else { throw specificationError("Index keys cannot be an empty field.") }
     guard key.count <= 32 else { throw .server(13103, "too many compound keys") }
     for (path, value) in key {
       guard value.text != nil || (value.double ?? 0).magnitude > 0 else {
-        throw refusal("Values in the key pattern must be strings, or numbers other than 0.")
+        throw specificationError(
+          "Values in the key pattern must be strings, or numbers other than 0.")
       }
       var parts = path.split(separator: ".", omittingEmptySubsequences: false)
       if Self.isWildcard(path), value.isNumber || value == "text" { parts.removeLast() }
       let isLegal = parts.enumerated().allSatisfy { index, part in
         part.hasPrefix("$") ? index > 0 && ["$id", "$ref", "$db"].contains(part) : !part.isEmpty
       }
-      guard isLegal else { throw refusal("Index key contains an illegal field name: '\(path)'") }
+      guard isLegal else {
+        throw specificationError("Index key contains an illegal field name: '\(path)'")
+      }
     }
     let kinds = key.compactMap(\.value.text)
     guard Set(kinds).count + min(1, wildcardPaths.count) <= 1 else {
-      throw refusal("Can't use more than one index plugin for a single index.")
+      throw specificationError("Can't use more than one index plugin for a single index.")
     }
     guard wildcardPaths.count <= 1 else {
       throw .server(7_246_201, "Index Key can contain only one wildcard index field")
@@ -140,16 +143,18 @@ struct IndexSpecification {
   }
 
   private func checkOptions() throws(EngineError) {
-    guard !name.isEmpty else { throw refusal("index name cannot be empty") }
+    guard !name.isEmpty else { throw specificationError("index name cannot be empty") }
     guard name != "*", name != "_id_" || isOnID else {
       throw .server(.badValue, "The index name '\(name)' is reserved.")
     }
     if let seconds = document["expireAfterSeconds"]?.integer {
       guard key.count == 1 else {
-        throw refusal("TTL indexes are single-field indexes, compound indexes do not support TTL.")
+        throw specificationError(
+          "TTL indexes are single-field indexes, compound indexes do not support TTL.")
       }
       guard (0...Int(Int32.max)).contains(seconds) else {
-        throw refusal("TTL index 'expireAfterSeconds' option must be from 0 to 2147483647")
+        throw specificationError(
+          "TTL index 'expireAfterSeconds' option must be from 0 to 2147483647")
       }
     }
     if has("hashed"), document["unique"] != nil {
@@ -157,13 +162,13 @@ struct IndexSpecification {
         16764, "Currently hashed indexes cannot guarantee uniqueness. Use a regular index.")
     }
     if document["sparse"] == true, document["partialFilterExpression"] != nil {
-      throw refusal("cannot mix \"partialFilterExpression\" and \"sparse\" options")
+      throw specificationError("cannot mix \"partialFilterExpression\" and \"sparse\" options")
     }
     if collation != nil, has("text") || has("2d") {
-      throw refusal("this index type supports only collation: {locale: \"simple\"}")
+      throw specificationError("this index type supports only collation: {locale: \"simple\"}")
     }
     if document["weights"] != nil, !has("text") {
-      throw refusal("the field 'weights' can only be specified with text indexes")
+      throw specificationError("the field 'weights' can only be specified with text indexes")
     }
     try checkWildcard()
   }
@@ -176,11 +181,11 @@ struct IndexSpecification {
     }
     for option in ["unique", "sparse", "expireAfterSeconds"]
     where document[option] ?? false != false {
-      throw refusal("Index type 'wildcard' does not support the '\(option)' option")
+      throw specificationError("Index type 'wildcard' does not support the '\(option)' option")
     }
     guard let projection else {
       guard path == "$**", key.count > 1 else { return }
-      throw refusal(
+      throw specificationError(
         "Compound wildcard indexes on all fields must also specify 'wildcardProjection'")
     }
     guard path == "$**", !projection.isEmpty else {

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Execution statistics for reading a collection, reported by `explain` and the profiler.
-final class ReadingCounts {
+final class ExecutionCounts {
   var keysExamined = 0
   /// The number of keys within the bounds, counted once per document.
   var keysReturned = 0
@@ -17,14 +17,14 @@ final class ScanProducer: DocumentProducer {
   private let collection: Collection
   private let context: CommandContext
   private let test: DocumentTest?
-  private let counts: ReadingCounts
+  private let counts: ExecutionCounts
   private let isForward: Bool
   private var next: Int
   private var untilPoll = ScanProducer.pollInterval
 
   init(
     _ collection: Collection, _ context: CommandContext, _ test: DocumentTest?,
-    _ counts: ReadingCounts, isForward: Bool = true
+    _ counts: ExecutionCounts, isForward: Bool = true
   ) {
     self.collection = collection
     self.context = context
@@ -87,11 +87,11 @@ final class CandidateProducer: DocumentProducer {
   private var records: ArraySlice<Int>
   private let context: CommandContext
   private let test: DocumentTest?
-  private let counts: ReadingCounts
+  private let counts: ExecutionCounts
 
   init(
     _ collection: Collection, _ records: [Int], _ context: CommandContext, _ test: DocumentTest?,
-    _ counts: ReadingCounts
+    _ counts: ExecutionCounts
   ) {
     (self.collection, self.records, self.context) = (collection, records[...], context)
     (self.test, self.counts) = (test, counts)

@@ -4,12 +4,12 @@ import EngineAPI
 /// is produced once.
 final class IndexProducer: DocumentProducer {
   /// The number of keys whose documents are prefetched together.
-  private static let aheadCount = 16
+  private static let prefetchCount = 16
 
   private let collection: Collection
   private let context: CommandContext
   private let test: DocumentTest?
-  private let counts: ReadingCounts
+  private let counts: ExecutionCounts
   /// The scans that have not started yet, each with its index as of planning time.
   private var waiting: ArraySlice<(scan: IndexScan, index: Index)>
   private var scan: IndexScan
@@ -32,7 +32,7 @@ final class IndexProducer: DocumentProducer {
 
   init(
     _ collection: Collection, _ scans: [IndexScan], _ context: CommandContext,
-    _ test: DocumentTest?, _ counts: ReadingCounts
+    _ test: DocumentTest?, _ counts: ExecutionCounts
   ) {
     self.collection = collection
     self.context = context
@@ -94,7 +94,7 @@ final class IndexProducer: DocumentProducer {
   }
 
   private func readKeys() {
-    while ahead.count < Self.aheadCount, let step = readers[0].next() {
+    while ahead.count < Self.prefetchCount, let step = readers[0].next() {
       if case .inside(let entry) = step { ahead.append(entry) } else { ahead.append(nil) }
     }
     guard ahead.count > 1, !scan.isCovered, keyTest == nil, skipCount == 0 else { return }

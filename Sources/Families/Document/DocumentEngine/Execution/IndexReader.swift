@@ -48,7 +48,7 @@ struct IndexReader {
         let value = isReversed ? Array(interval.upper.dropLast()) : interval.lower
         return Range(
           bytes: interval.stored(isDescending: field.isDescending),
-          firstValue: !start.isInside || start.label != nil
+          firstValue: !start.isInclusive || start.label != nil
             ? nil : field.isDescending ? value.map(~) : value)
       }
     }

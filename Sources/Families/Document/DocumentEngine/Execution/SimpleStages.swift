@@ -21,12 +21,12 @@ final class MatchStage: Stage {
 /// A `$skip` followed by a `$limit`.
 final class SliceStage: Stage {
   private var skipped: Int
-  private var left: Int
+  private var remaining: Int
   private let next: any Stage
 
   init(skip: Int, limit: Int, _ next: any Stage) {
     skipped = skip
-    left = limit
+    remaining = limit
     self.next = next
   }
 
@@ -36,9 +36,9 @@ final class SliceStage: Stage {
       skipped -= 1
       return true
     }
-    guard left > 0 else { return false }
-    left -= 1
-    return try next.take(document, metadata) && left > 0
+    guard remaining > 0 else { return false }
+    remaining -= 1
+    return try next.take(document, metadata) && remaining > 0
   }
 
   func finish() throws(EngineError) { try next.finish() }

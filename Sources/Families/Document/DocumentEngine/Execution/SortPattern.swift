@@ -147,9 +147,10 @@ struct SortPattern {
         let element = names[next].find(in: view.start)
       {
         cursors[index] =
-          next + 1 < names.count ? .pending(element, next: next + 1) : .done(Self.whole(element))
+          next + 1 < names.count
+          ? .pending(element, next: next + 1) : .done(Self.sortValue(element))
       } else {
-        cursors[index] = .done(next == names.count ? Self.whole(view) : nil)
+        cursors[index] = .done(next == names.count ? Self.sortValue(view) : nil)
         unwound.append((index, next))
       }
     }
@@ -171,7 +172,7 @@ struct SortPattern {
   private static func isEmpty(_ array: BSONView) -> Bool { array.sizeBytes <= 5 }
 
   /// Maps an empty array to undefined, which sorts before null. Other values are unchanged.
-  private static func whole(_ view: BSONView) -> BSONView {
+  private static func sortValue(_ view: BSONView) -> BSONView {
     view.type == .array && isEmpty(view) ? BSONView(.undefined, view.start) : view
   }
 

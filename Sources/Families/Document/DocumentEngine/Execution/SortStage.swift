@@ -47,7 +47,7 @@ final class SortStage: Stage {
     let key = encoder.bytes
     let prefix = key.withUnsafeBytes { KeyEntry($0, record: 0).prefix }
     count += 1
-    if limit <= 1000, items.count >= limit * 2 { cut() }
+    if limit <= 1000, items.count >= limit * 2 { truncateToLimit() }
     let item = Item(
       prefix: prefix, key: key, number: count, document: BSONDocument(copying: document),
       metadata: metadata)
@@ -61,7 +61,7 @@ final class SortStage: Stage {
   }
 
   /// Discards the documents that can no longer be among the first `limit`.
-  private func cut() {
+  private func truncateToLimit() {
     items.sort { $0.isBefore($1) }
     items.removeSubrange(limit...)
     cutoff = items.last?.key

@@ -77,7 +77,7 @@ extension BSONNumber {
 struct RunningSum {
   private var whole: Int128 = 0
   private var double = 0.0
-  private var lost = 0.0
+  private var compensation = 0.0
   private var decimal: Decimal128?
   private var hasLong = false
   private var hasDouble = false
@@ -101,7 +101,7 @@ struct RunningSum {
     var sum = self
     sum.whole &+= other.whole
     sum.add(double: other.double)
-    sum.lost += other.lost
+    sum.compensation += other.compensation
     if let decimal = other.decimal { sum.add(.decimal(decimal)) }
     (sum.hasLong, sum.hasDouble) = (hasLong || other.hasLong, hasDouble || other.hasDouble)
     return sum
@@ -113,7 +113,7 @@ struct RunningSum {
     let rounded = sum - double
     let error = (double - (sum - rounded)) + (value - rounded)
     double = sum
-    if error.isFinite { lost += error }
+    if error.isFinite { compensation += error }
   }
 
   /// The total of the integers and doubles, as a double and its rounding error.
@@ -122,8 +122,8 @@ struct RunningSum {
     let high = Double(whole)
     copy.add(double: high)
     copy.add(double: Double(whole - Int128(high)))
-    let sum = copy.double + copy.lost
-    return (sum, sum.isFinite ? copy.lost - (sum - copy.double) : 0)
+    let sum = copy.double + copy.compensation
+    return (sum, sum.isFinite ? copy.compensation - (sum - copy.double) : 0)
   }
 
   var number: BSONNumber {

@@ -111,7 +111,7 @@ enum Conversion {
       found = Int64(exactly: value.rounded(.towardZero))
     case .decimal(let value):
       guard !value.isNaN else { throw fail("Attempt to convert NaN value to integer type") }
-      guard let big = value.big else {
+      guard let big = value.bigDecimal else {
         throw fail("Attempt to convert infinity value to integer type")
       }
       found = big.truncated(toScale: 0).int64
@@ -150,7 +150,7 @@ enum Conversion {
     case .date: return value
     case .objectID(let id): return .date(Int64(id.seconds) * 1000)
     case .timestamp(let timestamp): return .date(Int64(timestamp.seconds) * 1000)
-    case .string(let text): return .date(try DateReader.moment(text, format: nil, zone: nil))
+    case .string(let text): return .date(try DateReader.parse(text, format: nil, zone: nil))
     case .int64, .double, .decimal128:
       guard let number = value.number else { break }
       guard case .int64(let milliseconds) = try whole(number, .int64) else { break }

@@ -19,15 +19,15 @@ enum DateFormat {
     }
   }
 
-  static func text(_ moment: Int64, _ format: String, _ zone: TimeZone) throws(EngineError)
+  static func text(_ instant: Int64, _ format: String, _ zone: TimeZone) throws(EngineError)
     -> String
   {
-    let time = LocalTime(zone.local(milliseconds: moment))
+    let time = LocalTime(zone.local(milliseconds: instant))
     guard (0...9999).contains(time.date.year) else {
       throw .server(
         18537, "$dateToString is only defined on year 0-9999, tried to use year \(time.date.year)")
     }
-    let minutes = zone.secondsEast(atMilliseconds: moment) / 60
+    let minutes = zone.secondsEast(atMilliseconds: instant) / 60
     var output: [UInt8] = []
     var bytes = Array(format.utf8)[...]
     while let byte = bytes.popFirst() {

@@ -31,7 +31,7 @@ extension DateReader {
       } else {
         isValid = readDate(&parts)
       }
-      guard isValid else { throw fault("\(place): Unexpected character") }
+      guard isValid else { throw parseError("\(offset): Unexpected character") }
     }
   }
 

@@ -5,38 +5,37 @@ import EngineAPI
 struct DateReader {
   private let text: String
   var scanner: DateScanner
-  var place: Int { scanner.offset }
+  var offset: Int { scanner.offset }
 
   private init(_ text: String) {
     self.text = text
     scanner = DateScanner(text)
   }
 
-  func fault(_ reason: String) -> EngineError {
+  func parseError(_ reason: String) -> EngineError {
     .server(.conversionFailure, "Error parsing date string '\(text)'; \(reason)")
   }
 
   /// - Parameters:
   ///   - format: nil to accept the common spellings.
   ///   - zone: nil to use the time zone in the text, or else UTC.
-  static func moment(_ text: String, format: String?, zone: TimeZone?) throws(EngineError) -> Int64
-  {
+  static func parse(_ text: String, format: String?, zone: TimeZone?) throws(EngineError) -> Int64 {
     var reader = DateReader(text)
     var parts = Parts()
     if let format { try reader.read(format, &parts) } else { try reader.read(&parts) }
     guard reader.scanner.isAtEnd else {
-      throw reader.fault("\(reader.place): Trailing data '\(reader.rest)'")
+      throw reader.parseError("\(reader.offset): Trailing data '\(reader.rest)'")
     }
     if parts.zone != nil, let zone, zone != .utc {
-      throw reader.fault(
+      throw reader.parseError(
         "you cannot pass in a date/time string with time zone information together with a timezone"
           + " argument")
     }
     if parts.isoYear != nil, parts.month ?? parts.day ?? parts.year != nil {
-      throw reader.fault("mixing of ISO dates with natural dates is not allowed")
+      throw reader.parseError("mixing of ISO dates with natural dates is not allowed")
     }
     guard let time = parts.time else {
-      throw reader.fault("an incomplete date/time string has been found")
+      throw reader.parseError("an incomplete date/time string has been found")
     }
     return (parts.zone ?? zone ?? .utc).universal(milliseconds: time.local)
   }
@@ -109,7 +108,7 @@ struct DateReader {
 
   /// Parses a time zone, such as `+05:30`, `-8`, `GMT+2`, `EST` or `Europe/Paris`.
   mutating func readZone() throws(EngineError) -> TimeZone? {
-    let start = place
+    let start = offset
     if "+-".utf8.contains(scanner.peek(3)) { _ = scanner.skip(text: "GMT") }
     if scanner.isAtSign {
       let sign = scanner.sign()
@@ -123,7 +122,7 @@ struct DateReader {
       return .fixed(secondsEast: minutes * 60)
     }
     if word.contains("/"), let zone = TimeZone(region: word) { return zone }
-    throw fault("\(start): The timezone could not be found in the database '\(word)'")
+    throw parseError("\(start): The timezone could not be found in the database '\(word)'")
   }
 
   // MARK: - Formats
@@ -132,11 +131,11 @@ struct DateReader {
     var letters = Array(format.utf8)[...]
     while let byte = letters.popFirst() {
       guard byte == UInt8(ascii: "%"), let letter = letters.popFirst() else {
-        guard skip(byte) else { throw fault("\(place): Format literal not found '\(rest)'") }
+        guard skip(byte) else { throw parseError("\(offset): Format literal not found '\(rest)'") }
         continue
       }
       guard try read(letter, &parts) else {
-        throw fault("\(place): A part of the date could not be found '\(rest)'")
+        throw parseError("\(offset): A part of the date could not be found '\(rest)'")
       }
     }
   }

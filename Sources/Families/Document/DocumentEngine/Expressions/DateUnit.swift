@@ -35,7 +35,7 @@ enum DateUnit: String {
     }
   }
 
-  private var isClock: Bool {
+  private var isTimeOfDayUnit: Bool {
     switch self {
     case .hour, .minute, .second, .millisecond: true
     default: false
@@ -93,7 +93,8 @@ enum DateUnit: String {
     }
     guard let zone = try zone(operands, name) else { return .null }
     let unit = try DateUnit(operands["unit"], name)
-    guard case let start = operands["startDate"], let moment = try? ExpressionLibrary.moment(start)
+    guard case let start = operands["startDate"],
+      let instant = try? ExpressionLibrary.instant(start)
     else {
       throw .server(
         5_166_403, "\(name) requires startDate to be convertible to a date")
@@ -101,10 +102,10 @@ enum DateUnit: String {
     guard let amount = operands["amount"]?.integer, amount != .min else {
       throw .server(5_166_405, "\(name) expects integer amount of time units")
     }
-    return .date(try unit.adding(sign * amount, to: moment, zone, name))
+    return .date(try unit.adding(sign * amount, to: instant, zone, name))
   }
 
-  func adding(_ amount: Int, to moment: Int64, _ zone: TimeZone, _ name: String)
+  func adding(_ amount: Int, to instant: Int64, _ zone: TimeZone, _ name: String)
     throws(EngineError) -> Int64
   {
     let overflow = EngineError.server(5_166_406, "\(name) overflowed")
@@ -112,15 +113,15 @@ enum DateUnit: String {
     guard Double(amount).magnitude / perYear <= 584_942_417 else {
       throw .server(5_976_500, "invalid dateAdd 'amount' parameter value: \(amount) \(rawValue)")
     }
-    if isClock {
+    if isTimeOfDayUnit {
       let (product, isLarge) = Int64(amount).multipliedReportingOverflow(by: milliseconds)
-      let (result, isLarger) = moment.addingReportingOverflow(product)
+      let (result, isLarger) = instant.addingReportingOverflow(product)
       if isLarge || isLarger { throw overflow }
       return result
     }
     // Any larger amount is outside the range of dates.
     guard amount.magnitude < 4_000_000_000 else { throw overflow }
-    var time = LocalTime(zone.local(milliseconds: moment))
+    var time = LocalTime(zone.local(milliseconds: instant))
     if months > 0 {
       guard (amount * months).magnitude < 3_500_000_000 else { throw overflow }
       time.date = time.date.adding(months: amount * months)
@@ -130,7 +131,7 @@ enum DateUnit: String {
     }
     guard (-290_000_000...290_000_000).contains(time.date.year) else { throw overflow }
     // An ambiguous local time keeps the UTC offset of the start date.
-    let sameOffset = time.local &- Int64(zone.secondsEast(atMilliseconds: moment)) * 1000
+    let sameOffset = time.local &- Int64(zone.secondsEast(atMilliseconds: instant)) * 1000
     return zone.local(milliseconds: sameOffset) == time.local
       ? sameOffset : zone.universal(milliseconds: time.local)
   }
@@ -150,17 +151,17 @@ enum DateUnit: String {
     }
     guard let zone = try zone(operands, name) else { return .null }
     let first = unit == .week ? try startOfWeek(operands, name) : 0
-    var moments: [Int64] = []
+    var instants: [Int64] = []
     for part in ["startDate", "endDate"] {
-      guard let moment = try? ExpressionLibrary.moment(operands[part]) else {
+      guard let instant = try? ExpressionLibrary.instant(operands[part]) else {
         throw .server(
           5_166_307,
           "$dateDiff requires '\(part)' to be a date, but got "
             + ExpressionLibrary.typeName(operands[part]))
       }
-      moments.append(moment)
+      instants.append(instant)
     }
-    return .int64(unit.boundaries(from: moments[0], to: moments[1], zone, startOfWeek: first))
+    return .int64(unit.boundaries(from: instants[0], to: instants[1], zone, startOfWeek: first))
   }
 
   /// Counts the unit boundaries crossed between two instants.
@@ -171,7 +172,7 @@ enum DateUnit: String {
       Calendar.floorDivide(value, unit).quotient
     }
     if self == .millisecond { return end &- start }
-    if isClock {
+    if isTimeOfDayUnit {
       // Align the boundaries to the start's UTC offset, so that a DST change does not add one.
       let offset = Int64(zone.secondsEast(atMilliseconds: start)) * 1000
       return floor(end &+ offset, milliseconds) - floor(start &+ offset, milliseconds)
@@ -221,17 +222,17 @@ enum DateUnit: String {
     }
     guard let zone = try zone(operands, name) else { return .null }
     let first = unit == .week ? try startOfWeek(operands, name) : 0
-    guard let moment = try? ExpressionLibrary.moment(operands["date"]) else {
+    guard let instant = try? ExpressionLibrary.instant(operands["date"]) else {
       throw .server(
         5_439_012,
         "$dateTrunc requires 'date' to be a date, but got "
           + ExpressionLibrary.typeName(operands["date"]))
     }
-    return .date(try unit.start(of: moment, zone, size, startOfWeek: first))
+    return .date(try unit.start(of: instant, zone, size, startOfWeek: first))
   }
 
   /// Returns the start of the bin that contains `instant`. Bins are aligned to 2000-01-01.
-  private func start(of moment: Int64, _ zone: TimeZone, _ size: Int, startOfWeek: Int)
+  private func start(of instant: Int64, _ zone: TimeZone, _ size: Int, startOfWeek: Int)
     throws(EngineError) -> Int64
   {
     guard size < 100_000_000_000 else {
@@ -241,17 +242,17 @@ enum DateUnit: String {
       Int(Calendar.floorDivide(Int64(value), Int64(unit)).quotient) * unit
     }
     let reference = CivilDate(year: 2000, month: 1, day: 1).daysSince1970
-    if isClock {
+    if isTimeOfDayUnit {
       let start = zone.universal(milliseconds: Int64(reference) * Calendar.millisecondsPerDay)
       let (unit, isLarge) = milliseconds.multipliedReportingOverflow(by: Int64(size))
       if isLarge { throw .server(5_439_006, "$dateTrunc: 'binSize' of \(size) is too large") }
-      let (offset, isFar) = moment.subtractingReportingOverflow(start)
+      let (offset, isFar) = instant.subtractingReportingOverflow(start)
       let rest = offset % unit
-      let (result, isEarly) = moment.subtractingReportingOverflow(rest < 0 ? rest + unit : rest)
+      let (result, isEarly) = instant.subtractingReportingOverflow(rest < 0 ? rest + unit : rest)
       if isFar || isEarly { throw .server(5_439_000, "dateTrunc overflowed") }
       return result
     }
-    let date = LocalTime(zone.local(milliseconds: moment)).date
+    let date = LocalTime(zone.local(milliseconds: instant)).date
     if months > 0 {
       let count = floor((date.year - 2000) * 12 + date.month - 1, months * size)
       guard count.magnitude < Self.monthCountMax else { return .max }

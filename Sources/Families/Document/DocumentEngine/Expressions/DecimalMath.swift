@@ -17,7 +17,7 @@ enum DecimalMath {
   static func apply(_ value: Decimal128, _ function: Function, fallback: (Double) -> Double)
     -> Decimal128
   {
-    guard let x = value.big, !x.isZero, (-30...40).contains(x.leadingDecimalPosition),
+    guard let x = value.bigDecimal, !x.isZero, (-30...40).contains(x.leadingDecimalPosition),
       let result = function(x)
     else { return value.mapDouble(fallback) }
     return rounded(result)
@@ -30,14 +30,14 @@ enum DecimalMath {
     return Decimal128(padded)
   }
 
-  private static func over(_ a: BigDecimal, _ b: BigDecimal) -> BigDecimal {
+  private static func divide(_ a: BigDecimal, _ b: BigDecimal) -> BigDecimal {
     BigDecimal.divide(a, b, scale: scale, .halfEven)
   }
 
   // MARK: - Powers and logarithms
 
   static func exponential(_ value: Decimal128) -> Decimal128 {
-    guard let x = value.big else { return value.mapDouble(Math.exp) }
+    guard let x = value.bigDecimal else { return value.mapDouble(Math.exp) }
     return x.isZero ? Decimal128(Int64(1)) : rounded(exponentialOf: x)
   }
 
@@ -53,17 +53,19 @@ enum DecimalMath {
 
   /// - Parameter value: positive or NaN.
   static func logarithm(_ value: Decimal128, isCommon: Bool = false) -> Decimal128 {
-    guard let x = value.big else { return value }
+    guard let x = value.bigDecimal else { return value }
     if isCommon, x.significantDecimals == [UInt8(ascii: "1")] {
       return Decimal128(Int64(x.leadingDecimalPosition - 1))
     }
     let natural = x.naturalLogarithm(scale: scale)
-    return rounded(isCommon ? over(natural, tenLogarithm) : natural)
+    return rounded(isCommon ? divide(natural, tenLogarithm) : natural)
   }
 
   static func power(_ base: Decimal128, _ exponent: Decimal128) -> Decimal128 {
     if exponent.isZero { return rounded(.one) }
-    guard let x = base.big, let y = exponent.big, !x.isZero, !x.isNegative || y.isInteger else {
+    guard let x = base.bigDecimal, let y = exponent.bigDecimal, !x.isZero,
+      !x.isNegative || y.isInteger
+    else {
       let result = base.mapDouble { Math.pow($0, exponent.double) }
       return result.isZero ? .underflow : result
     }
@@ -76,12 +78,12 @@ enum DecimalMath {
   /// The trigonometric functions, keyed by operator name.
   static let trigonometry: [String: Function] = [
     "$sin": { sine($0) }, "$cos": { sine($0 + halfPi) },
-    "$tan": { over(sine($0), sine($0 + halfPi)) }, "$atan": { arcTangent($0) },
+    "$tan": { divide(sine($0), sine($0 + halfPi)) }, "$atan": { arcTangent($0) },
     "$asin": { arcSine($0) },
     "$acos": { x in arcSine(x).map { (halfPi - $0).rounded(toScale: 90) } },
-    "$sinh": { x in growth(x).map { over($0 - over(.one, $0), .two) } },
-    "$cosh": { x in growth(x).map { over($0 + over(.one, $0), .two) } },
-    "$tanh": { x in growth(x * .two).map { over($0 - .one, $0 + .one) } },
+    "$sinh": { x in growth(x).map { divide($0 - divide(.one, $0), .two) } },
+    "$cosh": { x in growth(x).map { divide($0 + divide(.one, $0), .two) } },
+    "$tanh": { x in growth(x * .two).map { divide($0 - .one, $0 + .one) } },
     "$asinh": { x in
       let result = (x.magnitude + (x * x + .one).squareRoot(scale: scale)).naturalLogarithm(
         scale: scale)
@@ -90,7 +92,7 @@ enum DecimalMath {
     "$acosh": { x in root(x * x - .one).map { (x + $0).naturalLogarithm(scale: scale) } },
     "$atanh": { x in
       guard BigDecimal.compare(x.magnitude, .one) < 0 else { return nil }
-      return over(over(.one + x, .one - x).naturalLogarithm(scale: scale), .two)
+      return divide(divide(.one + x, .one - x).naturalLogarithm(scale: scale), .two)
     },
   ]
 
@@ -109,7 +111,7 @@ enum DecimalMath {
     var (sum, term, order) = (x, x, Int64(1))
     while !term.isZero {
       order += 2
-      term = over(term * square, BigDecimal(order * (1 - order)))
+      term = divide(term * square, BigDecimal(order * (1 - order)))
       sum = sum + term
     }
     return sum
@@ -118,26 +120,26 @@ enum DecimalMath {
   /// Halves the angle five times, then sums the Taylor series.
   private static func arcTangent(_ tangent: BigDecimal) -> BigDecimal {
     var x = tangent
-    for _ in 0..<5 { x = over(x, .one + (x * x + .one).squareRoot(scale: scale)) }
+    for _ in 0..<5 { x = divide(x, .one + (x * x + .one).squareRoot(scale: scale)) }
     var (sum, power, order) = (x, x, Int64(1))
     while !power.isZero {
       order += 2
       power = (power * x * x).rounded(toScale: scale).negated
-      sum = sum + over(power, BigDecimal(order))
+      sum = sum + divide(power, BigDecimal(order))
     }
     return sum * BigDecimal(32)
   }
 
   private static func arcSine(_ x: BigDecimal) -> BigDecimal? {
-    root(.one - x * x).map { arcTangent(over(x, .one + $0)) * .two }
+    root(.one - x * x).map { arcTangent(divide(x, .one + $0)) * .two }
   }
 
   /// Computes `$atan2`. Returns nil for a point on an axis or for non-finite values.
   static func angle(y: Decimal128, x: Decimal128) -> Decimal128? {
-    guard let y = y.big, let x = x.big, !y.isZero, !x.isZero,
+    guard let y = y.bigDecimal, let x = x.bigDecimal, !y.isZero, !x.isZero,
       abs(y.leadingDecimalPosition - x.leadingDecimalPosition) < 30
     else { return nil }
-    let angle = arcTangent(over(y, x))
+    let angle = arcTangent(divide(y, x))
     guard x.isNegative else { return rounded(angle) }
     return rounded(y.isNegative ? angle - halfPi * .two : angle + halfPi * .two)
   }

@@ -40,8 +40,8 @@ struct ElementOrder: Sendable {
       (index: index, element: element, keys: fields.map { Self.key(element, $0.path) })
     }
     return keyed.sorted { a, b in
-      for (place, field) in fields.enumerated() {
-        let order = ExpressionLibrary.compare(a.keys[place], b.keys[place], collation)
+      for (position, field) in fields.enumerated() {
+        let order = ExpressionLibrary.compare(a.keys[position], b.keys[position], collation)
         if order != 0 { return (order < 0) != field.isDescending }
       }
       return a.index < b.index

@@ -64,13 +64,13 @@ extension ExpressionLibrary {
       throw .server(
         28690, "$arrayElemAt's second argument must be a numeric value, but is \(typeName(index))")
     }
-    guard let place = int32(index) else {
+    guard let position = int32(index) else {
       throw .server(
         28691,
         "$arrayElemAt's second argument must be representable as a 32-bit integer: "
           + text(index))
     }
-    let found = place < 0 ? elements.count + place : place
+    let found = position < 0 ? elements.count + position : position
     return elements.indices.contains(found) ? elements[found] : nil
   }
 
@@ -110,19 +110,19 @@ extension ExpressionLibrary {
     }
     let names = ["", "Second", "Third"]
     var numbers: [Int] = []
-    for place in 1..<operands.count {
-      if isNull(operands[place]) { return .null }
-      guard operands[place]?.isNumber == true else {
+    for position in 1..<operands.count {
+      if isNull(operands[position]) { return .null }
+      guard operands[position]?.isNumber == true else {
         throw .server(
-          place == 1 ? 28725 : 28727,
-          "\(names[place]) argument to $slice must be a numeric value, but is of type: "
-            + typeName(operands[place]))
+          position == 1 ? 28725 : 28727,
+          "\(names[position]) argument to $slice must be a numeric value, but is of type: "
+            + typeName(operands[position]))
       }
-      guard let number = int32(operands[place]) else {
+      guard let number = int32(operands[position]) else {
         throw .server(
-          place == 1 ? 28726 : 28728,
-          "\(names[place]) argument to $slice can't be represented as a 32-bit integer: "
-            + text(operands[place]))
+          position == 1 ? 28726 : 28728,
+          "\(names[position]) argument to $slice can't be represented as a 32-bit integer: "
+            + text(operands[position]))
       }
       numbers.append(number)
     }
@@ -143,17 +143,17 @@ extension ExpressionLibrary {
   {
     let names = ["starting", "ending", "step"]
     var numbers: [Int] = []
-    for (place, operand) in operands.enumerated() {
+    for (position, operand) in operands.enumerated() {
       guard operand?.isNumber == true else {
         throw .server(
-          34443 + 2 * place,
-          "$range requires a numeric \(names[place]) value, found value of type: "
+          34443 + 2 * position,
+          "$range requires a numeric \(names[position]) value, found value of type: "
             + typeName(operand))
       }
       guard let number = int32(operand) else {
         throw .server(
-          34444 + 2 * place,
-          "$range requires a \(names[place]) value that can be represented as a"
+          34444 + 2 * position,
+          "$range requires a \(names[position]) value that can be represented as a"
             + " 32-bit integer, found value: \(text(operand))")
       }
       numbers.append(number)

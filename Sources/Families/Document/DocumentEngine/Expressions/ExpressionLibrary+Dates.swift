@@ -4,7 +4,7 @@ import EngineAPI
 /// Date operators, such as `{$year: "$at"}` and `{$year: {date: "$at", timezone: "Europe/Paris"}}`.
 extension ExpressionLibrary {
   /// Converts a date, timestamp or ObjectId to milliseconds since the Unix epoch.
-  static func moment(_ value: BSONValue?) throws(EngineError) -> Int64 {
+  static func instant(_ value: BSONValue?) throws(EngineError) -> Int64 {
     switch value {
     case .date(let milliseconds)?: return milliseconds
     case .timestamp(let timestamp)?: return Int64(timestamp.seconds) * 1000
@@ -101,12 +101,12 @@ extension SpecialExpressions {
       let hasZone = zone != nil
       return try parser.folded(parts) { (values, _) throws(EngineError) in
         if ExpressionLibrary.isNull(values[0]) { return .null }
-        let moment = try ExpressionLibrary.moment(values[0])
+        let instant = try ExpressionLibrary.instant(values[0])
         guard let zone = try ExpressionLibrary.zone(values[1], isGiven: hasZone, name, code: 40533)
         else {
           return .null
         }
-        return body(LocalTime(zone.local(milliseconds: moment)))
+        return body(LocalTime(zone.local(milliseconds: instant)))
       }
     }
   }
@@ -133,9 +133,9 @@ extension SpecialExpressions {
     guard let zone, !operands.has("format") || !ExpressionLibrary.isNull(format) else {
       return .null
     }
-    let moment = try ExpressionLibrary.moment(operands["date"])
+    let instant = try ExpressionLibrary.instant(operands["date"])
     let usual = "%Y-%m-%dT%H:%M:%S.%LZ"
-    return .string(try DateFormat.text(moment, format?.text ?? usual, zone))
+    return .string(try DateFormat.text(instant, format?.text ?? usual, zone))
   }
 
   @Sendable
@@ -165,7 +165,7 @@ extension SpecialExpressions {
             + ExpressionLibrary.typeName(text))
       }
       return .date(
-        try DateReader.moment(
+        try DateReader.parse(
           text, format: operands["format"]?.text, zone: operands.has("timezone") ? zone : nil))
     } catch {
       guard operands.has("onError"), error.code == ErrorCode.conversionFailure.name else {
@@ -195,7 +195,7 @@ extension SpecialExpressions {
       isISO = value
     }
     if ExpressionLibrary.isNull(operands["date"]) { return .null }
-    let time = LocalTime(zone.local(milliseconds: try ExpressionLibrary.moment(operands["date"])))
+    let time = LocalTime(zone.local(milliseconds: try ExpressionLibrary.instant(operands["date"])))
     let clock: [(String, BSONValue)] = [
       ("hour", .integer(time.hour)), ("minute", .integer(time.minute)),
       ("second", .integer(time.second)), ("millisecond", .integer(time.millisecond)),

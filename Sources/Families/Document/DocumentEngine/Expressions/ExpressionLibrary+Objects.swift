@@ -126,7 +126,7 @@ extension ExpressionLibrary {
 struct DocumentMerger {
   private var names: [String] = []
   private var values: [BSONValue] = []
-  private var places: [String: Int] = [:]
+  private var indexesByName: [String: Int] = [:]
 
   /// - Throws: if the value is neither a document nor null.
   mutating func add(_ value: BSONValue?) throws(EngineError) {
@@ -141,10 +141,10 @@ struct DocumentMerger {
   }
 
   mutating func set(_ name: String, _ value: BSONValue) {
-    if let place = places[name] {
-      values[place] = value
+    if let index = indexesByName[name] {
+      values[index] = value
     } else {
-      places[name] = names.count
+      indexesByName[name] = names.count
       names.append(name)
       values.append(value)
     }
@@ -157,12 +157,12 @@ struct DocumentMerger {
 
 extension ExpressionLibrary {
   static let accumulators: [String: ExpressionOperator] = [
-    "$sum": over { (values, _) throws(EngineError) in
+    "$sum": accumulating { (values, _) throws(EngineError) in
       var sum = RunningSum()
       for value in values { if let number = value?.number { sum.add(number) } }
       return sum.number.value
     },
-    "$avg": over { (values, _) throws(EngineError) in
+    "$avg": accumulating { (values, _) throws(EngineError) in
       var (sum, count) = (RunningSum(), 0)
       for value in values {
         guard let number = value?.number else { continue }
@@ -171,10 +171,10 @@ extension ExpressionLibrary {
       }
       return count == 0 ? .null : sum.mean(count)
     },
-    "$min": over { (values, collation) throws(EngineError) in
+    "$min": accumulating { (values, collation) throws(EngineError) in
       values.lazy.filter { !isNull($0) }.min { compare($0, $1, collation) < 0 } ?? .null
     },
-    "$max": over { (values, collation) throws(EngineError) in
+    "$max": accumulating { (values, collation) throws(EngineError) in
       var best: BSONValue?
       for value in values
       where !isNull(value) && (best == nil || compare(value, best, collation) > 0) {
@@ -182,13 +182,13 @@ extension ExpressionLibrary {
       }
       return best ?? .null
     },
-    "$stdDevPop": over { (values, _) throws(EngineError) in Deviation(values).population },
-    "$stdDevSamp": over { (values, _) throws(EngineError) in Deviation(values).sample },
+    "$stdDevPop": accumulating { (values, _) throws(EngineError) in Deviation(values).population },
+    "$stdDevSamp": accumulating { (values, _) throws(EngineError) in Deviation(values).sample },
   ]
 
   /// Wraps an accumulator as an operator over its operands, or over the elements of a single array
   /// operand.
-  private static func over(
+  private static func accumulating(
     _ body: @escaping @Sendable ([BSONValue?], Collation?) throws(EngineError) -> BSONValue?
   ) -> ExpressionOperator {
     ExpressionOperator(ExpressionOperator.anyCount) { (operands, scope) throws(EngineError) in

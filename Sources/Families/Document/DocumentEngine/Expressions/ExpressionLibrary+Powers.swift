@@ -26,13 +26,13 @@ extension ExpressionLibrary {
     }
     let result = Math.pow(base.double, exponent.double)
     guard base.isWhole, exponent.isWhole else { return .double(result) }
-    guard let whole = wholePower(base.whole, exponent.whole) else { return .double(result) }
+    guard let whole = integerPower(base.whole, exponent.whole) else { return .double(result) }
     if case .int32 = base, case .int32 = exponent { return Arithmetic.narrow(whole).value }
     return .int64(whole)
   }
 
   /// - Returns: nil if the result is fractional or does not fit in 64 bits.
-  private static func wholePower(_ base: Int64, _ exponent: Int64) -> Int64? {
+  private static func integerPower(_ base: Int64, _ exponent: Int64) -> Int64? {
     if base == 1 { return 1 }
     if base == -1 { return exponent % 2 == 0 ? 1 : -1 }
     guard exponent >= 0 else { return nil }
@@ -122,7 +122,7 @@ extension ExpressionLibrary {
     "$sinh": angle("$sinh") { ($0.magnitude < 1e-5) ? $0 : (Math.exp($0) - Math.exp(-$0)) / 2 },
     "$cosh": angle("$cosh") { (Math.exp($0) + Math.exp(-$0)) / 2 },
     "$tanh": angle("$tanh", hyperbolicTangent),
-    "$asinh": angle("$asinh", inverseSine),
+    "$asinh": angle("$asinh", inverseHyperbolicSine),
     "$acosh": angle("$acosh", in: 1 ... .infinity) { Math.log($0 + ($0 * $0 - 1).squareRoot()) },
     "$atanh": angle("$atanh", in: -1...1) {
       $0.magnitude < 1e-3 ? $0 + $0 * $0 * $0 / 3 : Math.log((1 + $0) / (1 - $0)) / 2
@@ -178,7 +178,7 @@ extension ExpressionLibrary {
   }
 
   @Sendable
-  private static func inverseSine(_ x: Double) -> Double {
+  private static func inverseHyperbolicSine(_ x: Double) -> Double {
     guard x.isFinite, x != 0 else { return x }
     // Near 0, use the Taylor series, because the logarithm would lose most of its precision.
     if x.magnitude < 1e-3 { return x - x * x * x / 6 }

@@ -112,13 +112,15 @@ extension ExpressionLibrary {
     // A negative length means the rest of the string.
     let start = Int(min(first, Double(text.count)))
     let end = size <= -1 ? text.count : start + min(Int(size), text.count - start)
-    func isInside(_ place: Int) -> Bool { place < text.count && text[place] & 0xC0 == 0x80 }
-    if isInside(start) {
+    func isContinuationByte(_ offset: Int) -> Bool {
+      offset < text.count && text[offset] & 0xC0 == 0x80
+    }
+    if isContinuationByte(start) {
       throw .server(
         28656, "$substrBytes:  Invalid range, starting index is in the middle of a UTF-8 character."
       )
     }
-    if isInside(end) {
+    if isContinuationByte(end) {
       throw .server(
         28657, "$substrBytes:  Invalid range, ending index is in the middle of a UTF-8 character.")
     }
@@ -191,17 +193,17 @@ extension ExpressionLibrary {
     -> Range<Int>?
   {
     var (start, end) = (0, count)
-    for (place, word) in [(2, "starting"), (3, "ending")] where place < operands.count {
-      guard let value = int32(operands[place]) else {
+    for (position, word) in [(2, "starting"), (3, "ending")] where position < operands.count {
+      guard let value = int32(operands[position]) else {
         throw .server(
           40096,
           "\(name) requires an integral \(word) index, found a value of type:"
-            + " \(typeName(operands[place])), with value: \"\(text(operands[place]))\"")
+            + " \(typeName(operands[position])), with value: \"\(text(operands[position]))\"")
       }
       guard value >= 0 else {
         throw .server(40097, "\(name) requires a nonnegative \(word) index, found: \(value)")
       }
-      if place == 2 { start = value } else { end = min(value, count) }
+      if position == 2 { start = value } else { end = min(value, count) }
     }
     return start <= end ? start..<end : nil
   }
@@ -224,12 +226,12 @@ extension ExpressionLibrary {
     guard !separator.isEmpty else {
       throw .server(40087, "$split requires a non-empty separator")
     }
-    return .array(Texts.split(text, separator).map { .string($0) })
+    return .array(ByteStringSearch.split(text, separator).map { .string($0) })
   }
 }
 
 /// Bytewise search and replace, which ignores collation and Unicode equivalence.
-enum Texts {
+enum ByteStringSearch {
   static func split(_ text: String, _ separator: String) -> [String] {
     let (whole, part) = (Array(text.utf8), Array(separator.utf8))
     var parts: [String] = []

@@ -202,7 +202,7 @@ extension ExpressionLibrary {
     switch try number(value, "$ceil") {
     case nil: .null
     case .double(let number): .double(number.rounded(.up))
-    case .decimal(let number): .decimal128(number.whole { $0.ceiling })
+    case .decimal(let number): .decimal128(number.roundedToInteger { $0.ceiling })
     default: value
     }
   }
@@ -212,7 +212,7 @@ extension ExpressionLibrary {
     switch try number(value, "$floor") {
     case nil: .null
     case .double(let number): .double(number.rounded(.down))
-    case .decimal(let number): .decimal128(number.whole { $0.floor })
+    case .decimal(let number): .decimal128(number.roundedToInteger { $0.floor })
     default: value
     }
   }
@@ -220,21 +220,21 @@ extension ExpressionLibrary {
   @Sendable
   private static func round(_ operands: [BSONValue?], _: ExpressionScope)
     throws(EngineError) -> BSONValue?
-  { try cut(operands, .halfEven, "$round") }
+  { try roundToScale(operands, .halfEven, "$round") }
 
   @Sendable
   private static func truncate(_ operands: [BSONValue?], _: ExpressionScope)
     throws(EngineError) -> BSONValue?
-  { try cut(operands, .towardsZero, "$trunc") }
+  { try roundToScale(operands, .towardsZero, "$trunc") }
 
-  private static func cut(
+  private static func roundToScale(
     _ operands: [BSONValue?], _ rounding: BigDecimal.Rounding, _ name: String
   ) throws(EngineError) -> BSONValue? {
     if isNull(operands[0]) { return .null }
     guard let number = operands[0]?.number else {
       throw .server(51081, "\(name) only supports numeric types, not \(typeName(operands[0]))")
     }
-    var place = 0
+    var scale = 0
     if operands.count == 2 {
       if isNull(operands[1]) { return .null }
       guard let precision = operands[1]?.double else {
@@ -249,20 +249,21 @@ extension ExpressionLibrary {
         throw .server(
           51083, "cannot apply \(name) with precision value \(found) value must be in [-20, 100]")
       }
-      place = found
+      scale = found
     }
     switch number {
-    case .decimal(let value): return .decimal128(value.cut(toScale: place, rounding))
+    case .decimal(let value): return .decimal128(value.cut(toScale: scale, rounding))
     case .double(let value):
       guard value.isFinite else { return .double(value) }
-      if place == 0 {
+      if scale == 0 {
         return .double(value.rounded(rounding == .halfEven ? .toNearestOrEven : .towardZero))
       }
       guard let exact = BigDecimal(exactly: value) else { return .double(value) }
-      return .double(Double(signOf: value, magnitudeOf: exact.cut(toScale: place, rounding).double))
+      return .double(
+        Double(signOf: value, magnitudeOf: exact.rounded(toScale: scale, rounding).double))
     case .int32, .int64:
-      if place >= 0 { return operands[0] }
-      let rounded = BigDecimal(number.whole).cut(toScale: place, rounding)
+      if scale >= 0 { return operands[0] }
+      let rounded = BigDecimal(number.whole).rounded(toScale: scale, rounding)
       guard let whole = rounded.int64 else {
         throw .server(51080, "invalid conversion from Decimal128 result in \(name)")
       }

@@ -151,7 +151,7 @@ struct ExpressionParser {
     case "CLUSTER_TIME": return .constant(.timestamp(context.clusterTime))
     case "REMOVE": return .constant(nil)
     case "DESCEND" where isRedacting, "PRUNE" where isRedacting, "KEEP" where isRedacting:
-      return .constant(.string(Self.redactMark + name))
+      return .constant(.string(Self.redactPrefix + name))
     case "USER_ROLES": return .constant(.array([]))
     default:
       try Self.checkName(name.lowercased())
@@ -161,7 +161,7 @@ struct ExpressionParser {
 
   /// A prefix for the values of the `$redact` system variables, so that no user string can be
   /// mistaken for one.
-  static let redactMark = "\u{0}redact:"
+  static let redactPrefix = "\u{0}redact:"
 
   // MARK: - Operators
 
@@ -281,7 +281,7 @@ struct ExpressionParser {
       // Encoding expands shared values, so check the total size first, unless there are only a few.
       if values.count > 8 { try scope.context.admit(all: values) }
       var writer = BSONWriter()
-      for (name, value) in zip(names, values) { writer.append(name, ifThere: value) }
+      for (name, value) in zip(names, values) { writer.append(name, ifPresent: value) }
       return .document(writer.finish())
     }
   }

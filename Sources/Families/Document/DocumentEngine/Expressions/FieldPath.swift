@@ -65,11 +65,11 @@ final class FieldPath {
 
   private func value(in document: UnsafeRawPointer, _ index: Int) -> BSONValue? {
     guard let view = names[index].find(in: document) else { return nil }
-    return value(behind: view, index + 1)
+    return value(below: view, index + 1)
   }
 
   /// - Parameter next: the index of the next path component to resolve in `view`.
-  private func value(behind view: BSONView, _ next: Int) -> BSONValue? {
+  private func value(below view: BSONView, _ next: Int) -> BSONValue? {
     if next == names.count { return view.value }
     switch view.type {
     case .document: return value(in: view.start, next)

@@ -118,7 +118,7 @@ extension SpecialExpressions {
       return Expression { (scope) throws(EngineError) in
         let found = try quantiles.input.evaluate(scope) ?? .null
         try scope.context.spend()
-        return try quantiles.bound(in: scope).of(found.array ?? [found])
+        return try quantiles.bound(in: scope).compute(found.array ?? [found])
       }
     }
   }
@@ -187,8 +187,8 @@ extension SpecialExpressions {
     return .array(
       (0..<count).map { row in
         .array(
-          lists.enumerated().map { place, list in
-            row < list.count ? list[row] : defaults.isEmpty ? .null : defaults[place]
+          lists.enumerated().map { index, list in
+            row < list.count ? list[row] : defaults.isEmpty ? .null : defaults[index]
           })
       })
   }

@@ -13,7 +13,7 @@ extension SpecialExpressions {
       .bool(try !pattern.matches(in: text, limit: 1).isEmpty)
     },
     "$regexFind": searching("$regexFind") { (text, pattern) throws(EngineError) in
-      found(try pattern.matches(in: text, limit: 1), in: text).first ?? .null
+      matchDocuments(try pattern.matches(in: text, limit: 1), in: text).first ?? .null
     },
     "$regexFindAll": searching("$regexFindAll") { (text, pattern) throws(EngineError) in
       var matches = try pattern.matches(in: text, limit: .max)
@@ -22,12 +22,12 @@ extension SpecialExpressions {
         let rest = text[previous.upperBound...].count { !UTF8.isContinuation($0) }
         if rest <= (previous.isEmpty ? 1 : 0) { matches.removeLast() }
       }
-      return .array(found(matches, in: text))
+      return .array(matchDocuments(matches, in: text))
     },
   ]
 
   /// The whitespace characters that `$trim` removes by default.
-  private static let blanks: Set<Unicode.Scalar> = [
+  private static let defaultWhitespace: Set<Unicode.Scalar> = [
     "\0", " ", "\t", "\n", "\u{B}", "\u{C}", "\r", "\u{A0}", "\u{1680}", "\u{2000}", "\u{2001}",
     "\u{2002}", "\u{2003}", "\u{2004}", "\u{2005}", "\u{2006}", "\u{2007}", "\u{2008}", "\u{2009}",
     "\u{200A}",
@@ -44,7 +44,7 @@ extension SpecialExpressions {
           "\(name) requires its input to be a string, got \(ExpressionLibrary.text(input))"
             + " (of type \(ExpressionLibrary.typeName(input))) instead.")
       }
-      var taken = blanks
+      var taken = defaultWhitespace
       if operands.has("chars") {
         let letters = operands["chars"]
         if ExpressionLibrary.isNull(letters) { return .null }
@@ -71,15 +71,15 @@ extension SpecialExpressions {
       (operands, scope) throws(EngineError) in
       var texts: [String] = []
       var hasNull = false
-      for (place, field) in operands.names.enumerated() {
-        let value = operands.values[place]
+      for (index, field) in operands.names.enumerated() {
+        let value = operands.values[index]
         if ExpressionLibrary.isNull(value) {
           hasNull = true
         } else if let text = value?.text {
           texts.append(text)
         } else {
           throw .server(
-            51744 + (place == 0 ? 2 : place == 1 ? 1 : 0),
+            51744 + (index == 0 ? 2 : index == 1 ? 1 : 0),
             "\(name) requires that '\(field)' be a string, found: \(ExpressionLibrary.text(value))")
         }
       }
@@ -87,10 +87,12 @@ extension SpecialExpressions {
       let (whole, part, other) = (texts[0].utf8.count, texts[1].utf8.count, texts[2].utf8.count)
       if isEvery, (whole / max(part, 1) + 1) * other > StatementBudget.batchSizeBytes {
         let count =
-          part == 0 ? texts[0].unicodeScalars.count + 1 : Texts.split(texts[0], texts[1]).count - 1
+          part == 0
+          ? texts[0].unicodeScalars.count + 1 : ByteStringSearch.split(texts[0], texts[1]).count - 1
         try scope.context.reserve(bytes: whole + count * (other - part))
       }
-      return .string(Texts.replace(texts[1], by: texts[2], in: texts[0], isEvery: isEvery))
+      return .string(
+        ByteStringSearch.replace(texts[1], by: texts[2], in: texts[0], isEvery: isEvery))
     }
   }
 
@@ -176,7 +178,9 @@ extension SpecialExpressions {
   }
 
   /// Converts matches to result documents, in which `idx` counts code points.
-  private static func found(_ matches: [PCREPattern.Match], in text: [UInt8]) -> [BSONValue] {
+  private static func matchDocuments(_ matches: [PCREPattern.Match], in text: [UInt8])
+    -> [BSONValue]
+  {
     var (offset, index) = (0, 0)
     return matches.map { match in
       let start = match[0]?.lowerBound ?? offset

@@ -71,8 +71,12 @@ extension SpecialExpressions {
   private static let logic: [String: Parse] = [
     "$literal": { (_, value) throws(EngineError) in .constant(value) },
     "$const": { (_, value) throws(EngineError) in .constant(value) },
-    "$and": { (parser, value) throws(EngineError) in try joined(parser, value, stopsAt: false) },
-    "$or": { (parser, value) throws(EngineError) in try joined(parser, value, stopsAt: true) },
+    "$and": { (parser, value) throws(EngineError) in
+      try logicalOperator(parser, value, stopsAt: false)
+    },
+    "$or": { (parser, value) throws(EngineError) in
+      try logicalOperator(parser, value, stopsAt: true)
+    },
     "$cond": condition,
     "$ifNull": { (parser, value) throws(EngineError) in
       let parts = try parser.operands(value)
@@ -88,7 +92,7 @@ extension SpecialExpressions {
         return last
       }
     },
-    "$switch": choice,
+    "$switch": switchExpression,
   ]
 
   /// Builds a short-circuiting operator, folding it if all operands are constant.
@@ -101,7 +105,9 @@ extension SpecialExpressions {
     } catch { return Expression(body) }
   }
 
-  private static func joined(_ parser: ExpressionParser, _ value: BSONValue, stopsAt end: Bool)
+  private static func logicalOperator(
+    _ parser: ExpressionParser, _ value: BSONValue, stopsAt end: Bool
+  )
     throws(EngineError) -> Expression
   {
     let parts = try parser.operands(value)
@@ -142,7 +148,7 @@ extension SpecialExpressions {
   }
 
   @Sendable
-  private static func choice(_ parser: ExpressionParser, _ value: BSONValue)
+  private static func switchExpression(_ parser: ExpressionParser, _ value: BSONValue)
     throws(EngineError) -> Expression
   {
     let (branches, fallback) = try parser.arguments(

@@ -68,5 +68,5 @@ struct ByteBuffer: ~Copyable {
   }
 
   /// Truncates the buffer to `count` bytes.
-  mutating func shorten(to count: Int) { self.count = min(count, self.count) }
+  mutating func truncate(to count: Int) { self.count = min(count, self.count) }
 }

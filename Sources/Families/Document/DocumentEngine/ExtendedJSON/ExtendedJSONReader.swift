@@ -28,7 +28,7 @@ struct ExtendedJSONReader {
     var reader = ExtendedJSONReader(Array(text.utf8))
     let value = try reader.readValue()
     guard reader.scanner.peek() == nil else {
-      throw reader.fault("unexpected text after the value")
+      throw reader.parseError("unexpected text after the value")
     }
     return value
   }
@@ -44,18 +44,20 @@ struct ExtendedJSONReader {
         return try next()
       }
     }
-    guard scanner.peek() == UInt8(ascii: "{") else { throw fault("expected a document") }
-    guard case .document(let document) = try readValue() else { throw fault("expected a document") }
+    guard scanner.peek() == UInt8(ascii: "{") else { throw parseError("expected a document") }
+    guard case .document(let document) = try readValue() else {
+      throw parseError("expected a document")
+    }
     return document
   }
 
-  private func fault(_ reason: String) -> EngineError {
+  private func parseError(_ reason: String) -> EngineError {
     .server(.failedToParse, "\(reason), at byte \(scanner.offset) of the JSON text")
   }
 
   private mutating func readValue() throws(EngineError) -> BSONValue {
     switch scanner.peek() {
-    case nil: throw fault("unexpected end of input")
+    case nil: throw parseError("unexpected end of input")
     case UInt8(ascii: "{"):
       let document = try readDocument()
       return try Self.unwrapped(document) ?? .document(document)
@@ -73,8 +75,8 @@ struct ExtendedJSONReader {
     if scanner.skip(word: "Infinity") { return .double(.infinity) }
     if scanner.skip(word: "-Infinity") { return .double(-.infinity) }
     let range: Range<Int>
-    do throws(JSONScanner.Fault) { range = try scanner.takeNumber() } catch {
-      throw fault("expected a value")
+    do throws(JSONScanner.ScanError) { range = try scanner.takeNumber() } catch {
+      throw parseError("expected a value")
     }
     return Self.number(scanner.text[range], keepsDigits: keepsDigits)
   }
@@ -96,15 +98,15 @@ struct ExtendedJSONReader {
   }
 
   private mutating func readString() throws(EngineError) -> String {
-    do throws(JSONScanner.Fault) {
+    do throws(JSONScanner.ScanError) {
       return String(decoding: try scanner.takeString(.lenient), as: UTF8.self)
-    } catch { throw fault("invalid string") }
+    } catch { throw parseError("invalid string") }
   }
 
   private mutating func enter() throws(EngineError) {
     depth += 1
     guard depth <= BSONChecker.depthMax else {
-      throw fault("nested deeper than \(BSONChecker.depthMax)")
+      throw parseError("nested deeper than \(BSONChecker.depthMax)")
     }
   }
 
@@ -115,13 +117,15 @@ struct ExtendedJSONReader {
     var writer = BSONWriter()
     if scanner.skip(UInt8(ascii: "}")) { return writer.finish() }
     while true {
-      guard scanner.peek() == UInt8(ascii: "\"") else { throw fault("expected a name in quotes") }
+      guard scanner.peek() == UInt8(ascii: "\"") else {
+        throw parseError("expected a name in quotes")
+      }
       let name = try readString()
-      guard !name.utf8.contains(0) else { throw fault("a field name contains a null byte") }
-      guard scanner.skip(UInt8(ascii: ":")) else { throw fault("expected ':'") }
+      guard !name.utf8.contains(0) else { throw parseError("a field name contains a null byte") }
+      guard scanner.skip(UInt8(ascii: ":")) else { throw parseError("expected ':'") }
       writer.append(name, try readValue())
       if scanner.skip(UInt8(ascii: "}")) { return writer.finish() }
-      guard scanner.skip(UInt8(ascii: ",")) else { throw fault("expected ',' or '}'") }
+      guard scanner.skip(UInt8(ascii: ",")) else { throw parseError("expected ',' or '}'") }
     }
   }
 
@@ -134,7 +138,7 @@ struct ExtendedJSONReader {
     while true {
       elements.append(try readValue())
       if scanner.skip(UInt8(ascii: "]")) { return .array(elements) }
-      guard scanner.skip(UInt8(ascii: ",")) else { throw fault("expected ',' or ']'") }
+      guard scanner.skip(UInt8(ascii: ",")) else { throw parseError("expected ',' or ']'") }
     }
   }
 }

@@ -52,31 +52,31 @@ package struct ExtendedJSONWriter: ~Copyable {
 
   /// Writes `,` or `:`, followed by a space in `shown` mode.
   @inline(__always)
-  private mutating func put(mark: UInt8) {
+  private mutating func put(separator: UInt8) {
     output.reserve(2)
-    output.put(mark)
+    output.put(separator)
     if mode == .shown { output.put(UInt8(ascii: " ")) }
   }
 
   /// Writes `"name":`.
-  private mutating func head(_ name: StaticString) {
+  private mutating func putKey(_ name: StaticString) {
     put("\"")
     put(name)
     put("\"")
-    put(mark: UInt8(ascii: ":"))
+    put(separator: UInt8(ascii: ":"))
   }
 
   /// Writes `{"$name":"text"}`.
   private mutating func wrap(_ name: StaticString, _ text: String) {
     put("{")
-    head(name)
+    putKey(name)
     put("\"")
     output.append(text)
     put("\"}")
   }
 
   @inline(__always)
-  private mutating func append(whole number: Int64) {
+  private mutating func append(integer number: Int64) {
     guard number >= 0, number < 100_000_000 else { return output.append(String(number)) }
     output.reserve(8)
     putDigits(UInt32(truncatingIfNeeded: number))
@@ -110,10 +110,10 @@ package struct ExtendedJSONWriter: ~Copyable {
     case .document, .array: appendElements(view)
     case .int32:
       if mode == .canonical { return wrap("$numberInt", String(view.int32)) }
-      append(whole: Int64(view.int32))
+      append(integer: Int64(view.int32))
     case .int64:
       if mode == .canonical { return wrap("$numberLong", String(view.int64)) }
-      append(whole: view.int64)
+      append(integer: view.int64)
     case .double: append(view.double)
     case .objectID: wrap("$oid", view.objectID.text)
     case .bool: view.bool ? put("true") : put("false")
@@ -129,15 +129,15 @@ package struct ExtendedJSONWriter: ~Copyable {
     var elements = view.elements
     var isFirst = true
     while let element = elements.next() {
-      if !isFirst { put(mark: UInt8(ascii: ",")) }
+      if !isFirst { put(separator: UInt8(ascii: ",")) }
       isFirst = false
       if !isArray {
         quote(element.nameBytes)
-        put(mark: UInt8(ascii: ":"))
+        put(separator: UInt8(ascii: ":"))
       }
       // Handle the most common types inline, to avoid a call.
       switch element.view.type {
-      case .int32 where mode != .canonical: append(whole: Int64(element.view.int32))
+      case .int32 where mode != .canonical: append(integer: Int64(element.view.int32))
       case .string: quote(element.view.utf8)
       default: append(element.view)
       }
@@ -172,10 +172,10 @@ package struct ExtendedJSONWriter: ~Copyable {
 
   private mutating func append(date milliseconds: Int64) {
     // Only dates from 1970 through 9999 are written as ISO 8601 strings.
-    let hasText = (0..<253_402_300_800_000).contains(milliseconds)
-    guard mode != .canonical, hasText else {
+    let isISORange = (0..<253_402_300_800_000).contains(milliseconds)
+    guard mode != .canonical, isISORange else {
       put("{")
-      head("$date")
+      putKey("$date")
       wrap("$numberLong", String(milliseconds))
       return put("}")
     }
@@ -198,8 +198,8 @@ package struct ExtendedJSONWriter: ~Copyable {
     case .maxKey: wrap("$maxKey") { $0.put("1") }
     case .timestamp(let timestamp):
       wrap("$timestamp") {
-        $0.pair("t", { $0.append(whole: Int64(timestamp.seconds)) }, "i") {
-          $0.append(whole: Int64(timestamp.increment))
+        $0.pair("t", { $0.append(integer: Int64(timestamp.seconds)) }, "i") {
+          $0.append(integer: Int64(timestamp.increment))
         }
       }
     case .regex(let pattern, let options):
@@ -225,10 +225,10 @@ package struct ExtendedJSONWriter: ~Copyable {
     _ first: StaticString, _ writeFirst: Part, _ second: StaticString, _ writeSecond: Part
   ) {
     put("{")
-    head(first)
+    putKey(first)
     writeFirst(&self)
-    put(mark: UInt8(ascii: ","))
-    head(second)
+    put(separator: UInt8(ascii: ","))
+    putKey(second)
     writeSecond(&self)
     put("}")
   }
@@ -236,7 +236,7 @@ package struct ExtendedJSONWriter: ~Copyable {
   /// Writes `{"$name":…}`.
   private mutating func wrap(_ name: StaticString, _ write: Part) {
     put("{")
-    head(name)
+    putKey(name)
     write(&self)
     put("}")
   }
@@ -302,7 +302,7 @@ package struct ExtendedJSONWriter: ~Copyable {
   /// The slow path for quoting: rewrites the string from `outputStart` with escapes.
   @inline(never)
   private mutating func escape(_ text: UnsafeRawBufferPointer, from outputStart: Int) {
-    output.shorten(to: outputStart)
+    output.truncate(to: outputStart)
     output.append(UInt8(ascii: "\""))
     var start = 0
     var bits: UInt8 = 0
@@ -332,7 +332,7 @@ package struct ExtendedJSONWriter: ~Copyable {
     output.append(UInt8(ascii: "\""))
     guard bits >= 0x80, String(validating: text, as: UTF8.self) == nil else { return }
     // Imported files may contain invalid UTF-8, so repair it and start over.
-    output.shorten(to: outputStart)
+    output.truncate(to: outputStart)
     quote(String(decoding: text, as: UTF8.self))
   }
 }

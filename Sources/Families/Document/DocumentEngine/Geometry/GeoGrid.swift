@@ -23,12 +23,12 @@ struct GeoGrid {
   private static let unitClass = 24
   private static let square = -180.0...180.0
 
-  private let least: Double
+  private let lowerBound: Double
   private let width: Double
 
   init(_ definition: IndexDefinition) {
-    least = definition.document["min"]?.double ?? -180
-    width = (definition.document["max"]?.double ?? 180) - least
+    lowerBound = definition.document["min"]?.double ?? -180
+    width = (definition.document["max"]?.double ?? 180) - lowerBound
   }
 
   func cell(of geometries: [Geometry]) -> UInt64 {
@@ -45,7 +45,7 @@ struct GeoGrid {
 
   /// Scales a coordinate to the geohash's range. Returns nil if it is outside the grid.
   private func scaled(_ coordinate: Double) -> Double? {
-    let fraction = (coordinate - least) / width
+    let fraction = (coordinate - lowerBound) / width
     guard width > 0, width.isFinite, (0...1).contains(fraction) else { return nil }
     // The upper edge belongs to the last cell.
     return min(fraction, 1 - 1e-9) * 360 - 180
@@ -59,12 +59,13 @@ struct GeoGrid {
     let bits = (cell & (1 << Self.hashBitCount - 1)) >> UInt64(2 * (Self.stepMax - step))
     let middle = GeoHash(bits: bits, step: step, latitudes: Self.square).center
     let center = GeoPoint(
-      x: least + (middle.x + 180) / 360 * width, y: least + (middle.y + 180) / 360 * width)
+      x: lowerBound + (middle.x + 180) / 360 * width, y: lowerBound + (middle.y + 180) / 360 * width
+    )
     let halfDiagonal = width / Double(1 << step) * 0.7072
     let size =
       sizeClass == Self.pointClass
       ? 0 : Double(sign: .plus, exponent: Int(sizeClass) - Self.unitClass, significand: 1)
-    let roundingError = (least.magnitude + width) * 1e-10
+    let roundingError = (lowerBound.magnitude + width) * 1e-10
     return GeoCircle(center: center, radius: halfDiagonal + size + roundingError)
   }
 }

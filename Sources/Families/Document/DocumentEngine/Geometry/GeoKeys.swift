@@ -12,7 +12,7 @@ final class GeoKeys: SpecialKeys {
   init(_ definition: IndexDefinition) {
     self.definition = definition
     grid = GeoGrid(definition)
-    paths = definition.fields.map { MatchPath($0.path, looksIntoLast: false) }
+    paths = definition.fields.map { MatchPath($0.path, traversesLeafArray: false) }
   }
 
   private func values(of position: Int, in document: UnsafeRawPointer) throws(EngineError)

@@ -30,17 +30,17 @@ final class NearProducer: DocumentProducer {
   private let records: RecordStore
   private let context: CommandContext
   private let test: DocumentTest?
-  private let counts: ReadingCounts
+  private let counts: ExecutionCounts
   private var search: GeoSearch?
   private var matches = BinaryHeap(NearestFirst())
 
   init(
     _ query: NearQuery, _ collection: Collection, _ context: CommandContext, _ test: DocumentTest?,
-    _ counts: ReadingCounts
+    _ counts: ExecutionCounts
   ) throws(EngineError) {
     (self.query, self.collection, self.context) = (query, collection, context)
     (self.test, self.counts) = (test, counts)
-    path = MatchPath(query.path, looksIntoLast: false)
+    path = MatchPath(query.path, traversesLeafArray: false)
     records = collection.records
     search = GeoSearch(
       try query.index(in: collection), path: query.path,

@@ -69,7 +69,7 @@ extension PipelineParser {
     let test = try stage.query.map { (filter) throws(EngineError) in try match(.document(filter)) }
     guard let collection = context.catalog.collection(namespace) else { return ListProducer([]) }
     if let key = stage.key { query.path = key } else { query.path = try geoField(of: collection) }
-    let producer = try NearProducer(query, collection, context, test, ReadingCounts())
+    let producer = try NearProducer(query, collection, context, test, ExecutionCounts())
     producer.transform = { [context] (document, match) throws(EngineError) in
       try context.spend(bytes: document.sizeBytes)
       let result = try Unwinding.set(

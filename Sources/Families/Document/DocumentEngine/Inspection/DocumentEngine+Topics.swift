@@ -24,18 +24,18 @@ extension DocumentEngine {
         ? [] : [Topic("doc.repair", "the repairs made at the last startup")])
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     switch topic {
     case "doc.collection" where arguments.isEmpty:
-      guard let collection = lastWritten else { return NoCollectionSnapshot(view: "collection") }
-      return CollectionSnapshot(collection)
+      guard let collection = lastWritten else { return NoCollectionViewModel(view: "collection") }
+      return CollectionViewModel(collection)
     case "doc.index" where arguments.isEmpty:
       guard let collection = lastWritten, let index = collection.indexes.last else {
-        return NoCollectionSnapshot(view: "index")
+        return NoCollectionViewModel(view: "index")
       }
-      return IndexSnapshot(collection, index)
-    case "doc.collection": return CollectionSnapshot(try collection(arguments.first))
-    case "doc.schema": return SchemaSnapshot(try collection(arguments.first))
+      return IndexViewModel(collection, index)
+    case "doc.collection": return CollectionViewModel(try collection(arguments.first))
+    case "doc.schema": return SchemaViewModel(try collection(arguments.first))
     case "doc.index": return try indexSnapshot(arguments[0], in: arguments.dropFirst().first)
     case "doc.plan":
       let client = clients.last { client in
@@ -44,13 +44,13 @@ extension DocumentEngine {
       guard let client, let trace = client.trace else {
         throw EngineError("view", .reference, "no session has run a query yet")
       }
-      return PlanSnapshot(trace)
+      return PlanViewModel(trace)
     case "doc.journal":
-      guard let snapshot = try JournalSnapshot(self) else {
+      guard let viewModel = try JournalViewModel(self) else {
         throw EngineError("view", .reference, "there is no journal")
       }
-      return snapshot
-    case "doc.oplog": return OperationLogSnapshot(self)
+      return viewModel
+    case "doc.oplog": return OperationLogViewModel(self)
     case "doc.recovery": return recoveryReport
     case "doc.repair" where !recoveryReport.repairs.isEmpty: return recoveryReport
     default:
@@ -90,12 +90,12 @@ extension DocumentEngine {
     return found
   }
 
-  private func indexSnapshot(_ name: String, in owner: String?) throws(EngineError) -> any Snapshot
+  private func indexSnapshot(_ name: String, in owner: String?) throws(EngineError) -> any ViewModel
   {
     let collections = owner != nil ? [try collection(owner)] : catalog.sorted
     for collection in collections {
-      if let place = collection.index(named: name) {
-        return IndexSnapshot(collection, collection.indexes[place])
+      if let slot = collection.index(named: name) {
+        return IndexViewModel(collection, collection.indexes[slot])
       }
     }
     throw EngineError(

@@ -108,7 +108,7 @@ struct FilterDiagnosis {
       return "the regular expression on '\(path)' is not a case-sensitive prefix match such as "
         + "/^abc/, so it cannot narrow the index scan"
     }
-    guard case .scan? = trace.way?.path else { return nil }
+    guard case .scan? = trace.plan?.path else { return nil }
     if trace.isHinted { return "the hint forced a collection scan" }
     if trace.isNaturalOrder { return "sorting by $natural forces a collection scan" }
     for index in collection.indexes where index.definition.isPlain {
@@ -148,7 +148,8 @@ struct FilterDiagnosis {
       return nil
     }
     if index.isHidden { return "it is hidden" }
-    let builder = FieldBounds(isMultikey: stored.isMultikey(0) || index.fields[0].namesElement)
+    let builder = FieldBounds(
+      isMultikey: stored.isMultikey(0) || index.fields[0].hasPositionalComponent)
     let bounds = own.compactMap { builder.bounds(of: $0.filter) }
     if bounds.isEmpty {
       return "the planner cannot derive index bounds from the condition on '\(first)'"

@@ -91,7 +91,7 @@ indirect enum Condition {
   case intersects(GeoShape)
 
   /// Whether the condition tests an array as a whole rather than its elements.
-  var isAboutArray: Bool {
+  var testsWholeArray: Bool {
     switch self {
     case .size, .elementMatches, .elementMeets, .within, .intersects: true
     default: false

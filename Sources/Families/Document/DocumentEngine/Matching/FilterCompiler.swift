@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// An encoded value that owns its memory, so that compiled tests can keep a view of it.
-final class HeldValue {
+final class OwnedValue {
   private let memory: UnsafeMutableRawPointer
   let view: BSONView
 
@@ -159,7 +159,7 @@ struct FilterCompiler {
   }
 
   private func compile(_ text: String, _ condition: Condition) -> DocumentTest {
-    let path = MatchPath(text, looksIntoLast: !condition.isAboutArray, details: details)
+    let path = MatchPath(text, traversesLeafArray: !condition.testsWholeArray, details: details)
     let test = compile(condition)
     return { (document) throws(EngineError) in try path.any(in: document, test) }
   }
@@ -276,7 +276,7 @@ struct FilterCompiler {
   // MARK: - Comparisons
 
   private func compare(_ comparison: Condition.Comparison, _ value: BSONValue) -> ValueTest {
-    let held = HeldValue(value)
+    let held = OwnedValue(value)
     if value.isNull {
       let isEqual =
         comparison == .equal || comparison == .lessOrEqual
@@ -313,7 +313,7 @@ struct FilterCompiler {
     }
   }
 
-  private static func comparer(_ held: HeldValue, _ collation: Collation?) -> (BSONView) -> Int {
+  private static func comparer(_ held: OwnedValue, _ collation: Collation?) -> (BSONView) -> Int {
     guard let collation else { return { BSONOrder.compare($0, held.view) } }
     var encoder = KeyEncoder(collation: collation)
     encoder.append(held.view)

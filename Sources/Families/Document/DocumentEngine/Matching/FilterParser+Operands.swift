@@ -100,7 +100,7 @@ extension FilterParser {
     case .int32(let value): Int64(value)
     case .int64(let value): value
     case .double(let value): Int64(exactly: value.rounded(.towardZero))
-    case .decimal(let value): value.big?.truncated(toScale: 0).int64
+    case .decimal(let value): value.bigDecimal?.truncated(toScale: 0).int64
     }
   }
 
@@ -132,8 +132,8 @@ extension FilterParser {
     }
     let first = document.firstName ?? ""
     // These operators apply to whole documents; all others apply to values.
-    let isAboutDocuments = ["$and", "$or", "$nor", "$where", "$expr", "$comment"].contains(first)
-    guard Self.hasOperators(document), !isAboutDocuments else {
+    let isTopLevelOperator = ["$and", "$or", "$nor", "$where", "$expr", "$comment"].contains(first)
+    guard Self.hasOperators(document), !isTopLevelOperator else {
       if first == "$where" {
         throw .server(.badValue, "$elemMatch cannot contain $where expression")
       }

@@ -8,13 +8,13 @@ final class JSONSchema {
   private let properties: [(name: String, schema: JSONSchema)]
   private let patternProperties: [(pattern: Pattern, schema: JSONSchema)]
   private let required: [String]
-  private let allowsOthers: Bool
-  private let others: JSONSchema?
+  private let allowsAdditionalProperties: Bool
+  private let additionalProperties: JSONSchema?
   private let dependencies: [(name: String, fields: [String], schema: JSONSchema?)]
   private let items: JSONSchema?
   private let itemList: [JSONSchema]?
-  private let allowsMoreItems: Bool
-  private let moreItems: JSONSchema?
+  private let allowsAdditionalItems: Bool
+  private let additionalItems: JSONSchema?
   private let bounds: [Bound]
   private let values: [BSONValue]?
   private let pattern: Pattern?
@@ -48,9 +48,9 @@ final class JSONSchema {
   private init(_ parts: SchemaParts) {
     (types, properties, patternProperties) = (parts.types, parts.properties, parts.patterns)
     (required, dependencies) = (parts.required, parts.dependencies)
-    (allowsOthers, others) = parts.additionalProperties
+    (allowsAdditionalProperties, additionalProperties) = parts.additionalProperties
     (items, itemList) = (parts.items, parts.itemList)
-    (allowsMoreItems, moreItems) = parts.additionalItems
+    (allowsAdditionalItems, additionalItems) = parts.additionalItems
     (bounds, values, pattern) = (parts.bounds, parts.values, parts.pattern)
     (multipleOf, isUnique) = (parts.multipleOf, parts.isUnique)
     (all, any, one, not) = (parts.all, parts.any, parts.one, parts.not)
@@ -59,41 +59,45 @@ final class JSONSchema {
   // MARK: - Validation
 
   func accepts(_ document: UnsafeRawPointer) throws(EngineError) -> Bool {
-    try complaint(BSONView(.document, document)) == nil
+    try validationError(BSONView(.document, document)) == nil
   }
 
   /// Describes the first rule that a value violates, or returns nil if the value is valid.
-  func complaint(_ view: BSONView, at path: String = "") throws(EngineError) -> String? {
-    let place = path.isEmpty ? "the document" : "'\(path)'"
+  func validationError(_ view: BSONView, at path: String = "") throws(EngineError) -> String? {
+    let location = path.isEmpty ? "the document" : "'\(path)'"
     if let types, !types.contains(view.type) {
-      return "\(place) is of type \(view.type.name), not "
+      return "\(location) is of type \(view.type.name), not "
         + types.map(\.name).sorted().joined(separator: " or ")
     }
     if let values, !values.contains(where: { BSONOrder.compare($0, view.value) == 0 }) {
-      return "\(place) is not one of the values in 'enum'"
+      return "\(location) is not one of the values in 'enum'"
     }
-    if let broken = boundComplaint(view, place) { return broken }
+    if let broken = boundError(view, location) { return broken }
     if view.type == .string, let pattern, try !pattern.matches(view.utf8) {
-      return "\(place) does not match '\(pattern.source)'"
+      return "\(location) does not match '\(pattern.source)'"
     }
     if let multipleOf, view.type.isNumber, !Self.isMultiple(view.value, of: multipleOf.value) {
-      return "\(place) is not a multiple of \(ExtendedJSONWriter.text(of: multipleOf.value))"
+      return "\(location) is not a multiple of \(ExtendedJSONWriter.text(of: multipleOf.value))"
     }
-    if view.type == .document, let broken = try fieldComplaint(view, path) { return broken }
-    if view.type == .array, let broken = try itemComplaint(view, path) { return broken }
-    for schema in all { if let broken = try schema.complaint(view, at: path) { return broken } }
+    if view.type == .document, let broken = try fieldError(view, path) { return broken }
+    if view.type == .array, let broken = try itemError(view, path) { return broken }
+    for schema in all {
+      if let broken = try schema.validationError(view, at: path) { return broken }
+    }
     func fittingCount(_ schemas: [JSONSchema]) throws(EngineError) -> Int {
       var count = 0
-      for schema in schemas where try schema.complaint(view) == nil { count += 1 }
+      for schema in schemas where try schema.validationError(view) == nil { count += 1 }
       return count
     }
     if !any.isEmpty, try fittingCount(any) == 0 {
-      return "\(place) matches no schema in 'anyOf'"
+      return "\(location) matches no schema in 'anyOf'"
     }
     if !one.isEmpty, try fittingCount(one) != 1 {
-      return "\(place) does not match exactly one schema in 'oneOf'"
+      return "\(location) does not match exactly one schema in 'oneOf'"
     }
-    if let not, try not.complaint(view) == nil { return "\(place) matches the schema in 'not'" }
+    if let not, try not.validationError(view) == nil {
+      return "\(location) matches the schema in 'not'"
+    }
     return nil
   }
 
@@ -102,7 +106,7 @@ final class JSONSchema {
     return rest?.double == 0
   }
 
-  private func boundComplaint(_ view: BSONView, _ place: String) -> String? {
+  private func boundError(_ view: BSONView, _ location: String) -> String? {
     for bound in bounds {
       let found: BSONValue
       switch bound.kind {
@@ -119,13 +123,13 @@ final class JSONSchema {
       let order = BSONOrder.compare(found, bound.value) * (bound.isMaximum ? -1 : 1)
       if order < 0 || order == 0 && bound.isExclusive {
         let limit = ExtendedJSONWriter.text(of: bound.value)
-        return "\(place) is beyond its \(bound.isMaximum ? "maximum" : "minimum") of \(limit)"
+        return "\(location) is beyond its \(bound.isMaximum ? "maximum" : "minimum") of \(limit)"
       }
     }
     return nil
   }
 
-  private func fieldComplaint(_ view: BSONView, _ path: String) throws(EngineError) -> String? {
+  private func fieldError(_ view: BSONView, _ path: String) throws(EngineError) -> String? {
     var names: Set<String> = []
     var elements = view.elements
     while let element = elements.next() {
@@ -135,15 +139,21 @@ final class JSONSchema {
       var isKnown = false
       if let property = properties.first(where: { $0.name == name }) {
         isKnown = true
-        if let broken = try property.schema.complaint(element.view, at: inner) { return broken }
+        if let broken = try property.schema.validationError(element.view, at: inner) {
+          return broken
+        }
       }
       for (pattern, schema) in patternProperties where try pattern.matches(element.nameBytes) {
         isKnown = true
-        if let broken = try schema.complaint(element.view, at: inner) { return broken }
+        if let broken = try schema.validationError(element.view, at: inner) { return broken }
       }
       if isKnown { continue }
-      if !allowsOthers { return "'\(inner)' is not allowed by 'additionalProperties'" }
-      if let broken = try others?.complaint(element.view, at: inner) { return broken }
+      if !allowsAdditionalProperties {
+        return "'\(inner)' is not allowed by 'additionalProperties'"
+      }
+      if let broken = try additionalProperties?.validationError(element.view, at: inner) {
+        return broken
+      }
     }
     if let missing = required.first(where: { !names.contains($0) }) {
       return "'\(path.isEmpty ? missing : path + "." + missing)' is missing"
@@ -152,12 +162,12 @@ final class JSONSchema {
       if let missing = fields.first(where: { !names.contains($0) }) {
         return "'\(name)' requires the field '\(missing)'"
       }
-      if let broken = try schema?.complaint(view, at: path) { return broken }
+      if let broken = try schema?.validationError(view, at: path) { return broken }
     }
     return nil
   }
 
-  private func itemComplaint(_ view: BSONView, _ path: String) throws(EngineError) -> String? {
+  private func itemError(_ view: BSONView, _ path: String) throws(EngineError) -> String? {
     var elements = view.elements
     var index = 0
     var seen = ValueSet()
@@ -166,13 +176,15 @@ final class JSONSchema {
       if isUnique, !seen.insert(element.view.value) {
         return "'\(inner)' is a duplicate, which 'uniqueItems' forbids"
       }
-      if let broken = try items?.complaint(element.view, at: inner) { return broken }
+      if let broken = try items?.validationError(element.view, at: inner) { return broken }
       if let itemList {
         if index < itemList.count {
-          if let broken = try itemList[index].complaint(element.view, at: inner) { return broken }
-        } else if !allowsMoreItems {
+          if let broken = try itemList[index].validationError(element.view, at: inner) {
+            return broken
+          }
+        } else if !allowsAdditionalItems {
           return "'\(inner)' is not allowed by 'additionalItems'"
-        } else if let broken = try moreItems?.complaint(element.view, at: inner) {
+        } else if let broken = try additionalItems?.validationError(element.view, at: inner) {
           return broken
         }
       }

@@ -18,13 +18,13 @@ final class MatchPath {
   let names: [FieldName]
   private let numbers: [Int?]
   /// Whether a leaf array is traversed: the predicate sees each element, then the whole array.
-  private let looksIntoLast: Bool
+  private let traversesLeafArray: Bool
   /// Receives the index of the matching array element; nil if the caller does not need it.
   private let details: MatchDetails?
 
-  init(_ text: String, looksIntoLast: Bool = true, details: MatchDetails? = nil) {
+  init(_ text: String, traversesLeafArray: Bool = true, details: MatchDetails? = nil) {
     self.text = text
-    self.looksIntoLast = looksIntoLast
+    self.traversesLeafArray = traversesLeafArray
     self.details = details
     let parts = text.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     names = parts.map { FieldName($0) }
@@ -36,7 +36,7 @@ final class MatchPath {
   func any(in document: UnsafeRawPointer, _ test: ValueTest) throws(EngineError) -> Bool {
     guard names.count == 1 else { return try any(in: document, 0, test) }
     let view = names[0].find(in: document)
-    guard let view, view.type == .array, looksIntoLast else { return try test(view) }
+    guard let view, view.type == .array, traversesLeafArray else { return try test(view) }
     return try any(of: view, 1, test)
   }
 
@@ -47,7 +47,7 @@ final class MatchPath {
     for index in first..<names.count {
       guard let view = names[index].find(in: document) else { return try test(nil) }
       if index == names.count - 1 {
-        return view.type == .array && looksIntoLast
+        return view.type == .array && traversesLeafArray
           ? try any(of: view, names.count, test) : try test(view)
       }
       switch view.type {

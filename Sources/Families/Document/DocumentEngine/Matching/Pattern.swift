@@ -41,7 +41,7 @@ struct Pattern {
     guard source.utf8.count <= Self.sourceSizeBytesMax else {
       throw invalid("pattern string is longer than the limit")
     }
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       expression = try PCREPattern(source, .pcre, flags: options)
     } catch {
       // A validator that an earlier release stored may have `\u0041` or an unbounded lookbehind.
@@ -52,7 +52,7 @@ struct Pattern {
     }
     isAnchored = source.hasPrefix("^")
     let body = Array(source.utf8.dropFirst(isAnchored ? 1 : 0))
-    let count = Self.plainCount(body)
+    let count = Self.literalPrefixLength(body)
     // Options `x` (ignores whitespace) and `m` (`^` matches on every line) rule out a literal
     // prefix.
     let isPlain = options.allSatisfy { $0 == "s" || $0 == "u" }
@@ -61,7 +61,7 @@ struct Pattern {
   }
 
   /// The length in bytes of the literal prefix, excluding a last character that has a quantifier.
-  private static func plainCount(_ body: [UInt8]) -> Int {
+  private static func literalPrefixLength(_ body: [UInt8]) -> Int {
     for (index, byte) in body.enumerated() {
       let isPlain = ASCII.isWord(byte) || byte >= 0x80 || " -_:;,@/=&%#'\"!<>~`".utf8.contains(byte)
       if isPlain { continue }
@@ -82,19 +82,19 @@ struct Pattern {
       return isAnchored ? Self.starts(text, at: 0, with: literal) : Self.contains(text, literal)
     }
     if isAnchored, !literal.isEmpty, !Self.starts(text, at: 0, with: literal) { return false }
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       return try !expression.matches(in: text, limit: 1, budget: budget).isEmpty
     } catch { throw Self.error(error) }
   }
 
   /// Returns up to `limit` matches in `text`.
   func matches(in text: [UInt8], limit: Int) throws(EngineError) -> [PCREPattern.Match] {
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       return try expression.matches(in: text, limit: limit, budget: budget)
     } catch { throw Self.error(error) }
   }
 
-  private static func error(_ fault: RegularExpressionFault) -> EngineError {
+  private static func error(_ fault: RegularExpressionError) -> EngineError {
     if case .stopped(let stop) = fault { return .stopped(stop) }
     return .server(51156, "Error occurred while executing the regular expression: \(fault.message)")
   }

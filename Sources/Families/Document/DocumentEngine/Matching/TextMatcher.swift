@@ -67,14 +67,15 @@ final class TextMatcher {
       ? Array(scores.keys)
       : texts.flatMap { terms.tokenizer($0.language).terms(of: $0.text, sensitivity) }
     guard excluded.isDisjoint(with: present), !words.isDisjoint(with: present) else { return 0 }
-    func holds(_ phrase: String) -> Bool {
+    func containsPhrase(_ phrase: String) -> Bool {
       let wanted = sensitivity.folded(Array(phrase.utf8))
       return texts.contains {
         SubstringSearch.firstIndex(of: wanted, in: sensitivity.folded(Array($0.text.utf8)), from: 0)
           != nil
       }
     }
-    guard phrases.allSatisfy(holds), !excludedPhrases.contains(where: holds) else { return 0 }
+    guard phrases.allSatisfy(containsPhrase), !excludedPhrases.contains(where: containsPhrase)
+    else { return 0 }
     return keys.sorted().reduce(0) { $0 + (scores[$1] ?? 0) }
   }
 
@@ -82,7 +83,7 @@ final class TextMatcher {
   /// - Parameter others: the records that the other branches of an `$or` found.
   func search(
     _ collection: Collection, _ context: CommandContext, _ test: DocumentTest?,
-    _ counts: ReadingCounts, others: [Int]
+    _ counts: ExecutionCounts, others: [Int]
   ) throws(EngineError) -> [(record: Int, metadata: DocumentMetadata)] {
     var records = Set(others)
     let points = KeyInterval.union(keys.map { KeyInterval(point: .string($0), nil) })

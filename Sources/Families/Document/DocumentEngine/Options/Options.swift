@@ -61,7 +61,7 @@ package final class Options {
     do throws(EngineError) { result = try body(options) } catch {
       throw options.missingError ?? error
     }
-    if !options.isFullyRead, !isStored, !options.takesRemainder { try options.refuseUnread() }
+    if !options.isFullyRead, !isStored, !options.takesRemainder { try options.rejectUnreadFields() }
     if let error = options.missingError { throw error }
     return result
   }
@@ -120,7 +120,7 @@ package final class Options {
     return placeholder
   }
 
-  private func refuseUnread() throws(EngineError) {
+  private func rejectUnreadFields() throws(EngineError) {
     let unread = source.withView { view -> String? in
       var position = 0
       var elements = view.elements

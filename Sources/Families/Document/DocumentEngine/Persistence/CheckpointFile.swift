@@ -28,7 +28,7 @@ enum CheckpointFile {
     try writer.add(.counters) { bytes in
       bytes.append(number: catalog.nextID)
       bytes.append(littleEndian: operations.last.word)
-      bytes.append(littleEndian: operations.forgotten.word)
+      bytes.append(littleEndian: operations.truncatedThrough.word)
     }
     for collection in catalog.sorted {
       try writer.add(.collection) { append(collection, to: &$0) }

@@ -13,7 +13,7 @@ extension DocumentEngine {
 
   /// Writes a checkpoint and truncates the journal up to it.
   func checkpoint() throws(EngineError) {
-    try heal()
+    try recoverFromWALFailure()
     let stable = try stableCatalog()
     do throws(StorageError) {
       try syncWAL()
@@ -31,7 +31,7 @@ extension DocumentEngine {
   }
 
   /// Loads the catalog and the oplog from disk by running recovery, as at startup.
-  func read() throws(StorageError) {
+  func loadFromDisk() throws(StorageError) {
     let recovery = Recovery(self)
     let log = try recovery.run()
     catalog = recovery.catalog
@@ -49,25 +49,25 @@ extension DocumentEngine {
 
   /// Rolls back a change that could not be made durable by reloading the state from disk. The
   /// change must not be acknowledged.
-  func takeBack(after error: StorageError) {
+  func rollBack(after error: StorageError) {
     walFailure = error
     if case .interrupted = error {} else { replica?.failure = error.engineError }
     do throws(StorageError) {
-      try readBack()
+      try reloadFromDisk()
     } catch {
       // The reload is retried before the next command.
     }
   }
 
-  private func readBack() throws(StorageError) {
+  private func reloadFromDisk() throws(StorageError) {
     try wal?.rollBackAfterError()
-    try read()
+    try loadFromDisk()
     walFailure = nil
   }
 
   /// Retries the reload from disk if a journal failure is still pending.
-  func heal() throws(EngineError) {
+  func recoverFromWALFailure() throws(EngineError) {
     guard walFailure != nil else { return }
-    do throws(StorageError) { try readBack() } catch { throw error.engineError }
+    do throws(StorageError) { try reloadFromDisk() } catch { throw error.engineError }
   }
 }

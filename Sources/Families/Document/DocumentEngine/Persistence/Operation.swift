@@ -45,7 +45,7 @@ struct OperationBatch {
   static let termFlag: UInt8 = 4
 
   /// The typical encoded size of a single-document change, used as the initial capacity.
-  private static let usualSizeBytes = 256
+  private static let typicalSizeBytes = 256
 
   private(set) var bytes: [UInt8] = []
   private(set) var count = 0
@@ -58,7 +58,7 @@ struct OperationBatch {
     atMilliseconds time: Int64, _ timestamp: BSONTimestamp, isTransaction: Bool, term: Int? = nil
   ) {
     bytes.removeAll(keepingCapacity: true)
-    bytes.reserveCapacity(Self.usualSizeBytes)
+    bytes.reserveCapacity(Self.typicalSizeBytes)
     count = 0
     collection = -1
     Varint.append(signed: time, to: &bytes)
@@ -110,7 +110,7 @@ struct OperationBatch {
     _ record: Int, from old: UnsafeRawPointer, to new: UnsafeRawPointer, in target: Collection,
     _ kind: UpdateKind
   ) {
-    noteBefore(old, target)
+    appendPreImage(old, target)
     let diff = DocumentDiff.make(old, new, kind)
     begin(diff == nil ? .replace : .change, target, record)
     appendKey(new)
@@ -118,12 +118,12 @@ struct OperationBatch {
   }
 
   mutating func delete(_ record: Int, _ old: UnsafeRawPointer, from target: Collection) {
-    noteBefore(old, target)
+    appendPreImage(old, target)
     begin(.delete, target, record)
     appendKey(old)
   }
 
-  private mutating func noteBefore(_ old: UnsafeRawPointer, _ target: Collection) {
+  private mutating func appendPreImage(_ old: UnsafeRawPointer, _ target: Collection) {
     guard target.keepsImages else { return }
     bytes.append(Kind.before.rawValue)
     append(old)
@@ -175,27 +175,29 @@ struct OperationReader {
   private(set) var uuid: [UInt8] = []
   private var reader: RecordReader
 
-  init(_ bytes: UnsafeRawBufferPointer) throws(RecordFault) {
+  init(_ bytes: UnsafeRawBufferPointer) throws(RecordError) {
     reader = RecordReader(bytes)
     milliseconds = try reader.signed()
     timestamp = BSONTimestamp(try reader.fixed64())
     let flags = try reader.byte()
-    guard flags < OperationBatch.termFlag << 1 else { throw reader.fault("unknown flags \(flags)") }
+    guard flags < OperationBatch.termFlag << 1 else {
+      throw reader.makeError("unknown flags \(flags)")
+    }
     isTransaction = flags & OperationBatch.transactionFlag != 0
     isLegacy = flags & OperationBatch.exactCountsFlag == 0
     term = flags & OperationBatch.termFlag == 0 ? nil : try reader.number() as Int
   }
 
-  private mutating func document() throws(RecordFault) -> BSONDocument {
+  private mutating func document() throws(RecordError) -> BSONDocument {
     BSONDocument(trusting: try reader.array())
   }
 
   /// - Returns: the next operation, or nil after the last one.
-  mutating func next() throws(RecordFault) -> Operation? {
+  mutating func next() throws(RecordError) -> Operation? {
     var before: BSONDocument?
     while !reader.isAtEnd {
       guard let kind = OperationBatch.Kind(rawValue: try reader.byte()) else {
-        throw reader.fault("unknown operation")
+        throw reader.makeError("unknown operation")
       }
       switch kind {
       case .collection:

@@ -22,7 +22,7 @@ struct OperationLog {
   /// The timestamp of the newest operation ever logged.
   private(set) var last = BSONTimestamp(0)
   /// Operations up to this timestamp have been evicted from the oplog.
-  private(set) var forgotten = BSONTimestamp(0)
+  private(set) var truncatedThrough = BSONTimestamp(0)
   /// In a replica set, the entries from this timestamp on are kept whatever their size.
   var retained = BSONTimestamp(.max)
   /// In a replica set, the highest cluster time seen. New operations come after it.
@@ -47,7 +47,7 @@ struct OperationLog {
     {
       let old = entries[first]
       sizeBytes -= old.bytes.count
-      forgotten = BSONTimestamp(old.timestamp.word + UInt64(max(old.count, 1) - 1))
+      truncatedThrough = BSONTimestamp(old.timestamp.word + UInt64(max(old.count, 1) - 1))
       entries[first].bytes = []
       first += 1
     }
@@ -58,9 +58,9 @@ struct OperationLog {
   }
 
   /// Restores the oplog's timestamps from a checkpoint.
-  mutating func restore(last: BSONTimestamp, forgotten: BSONTimestamp) {
+  mutating func restore(last: BSONTimestamp, truncatedThrough: BSONTimestamp) {
     self.last = max(self.last, last)
-    self.forgotten = max(self.forgotten, forgotten)
+    self.truncatedThrough = max(self.truncatedThrough, truncatedThrough)
   }
 
   /// Removes the entries after a timestamp, which must be the end of an entry.
@@ -97,7 +97,7 @@ struct OperationLog {
     _ entry: Entry, _ body: (Operation, OperationReader, BSONTimestamp) -> Void
   ) {
     entry.bytes.withUnsafeBytes { bytes in
-      do throws(RecordFault) {
+      do throws(RecordError) {
         var reader = try OperationReader(bytes)
         var timestamp = reader.timestamp
         while let operation = try reader.next() {

@@ -10,7 +10,7 @@ final class Recovery {
   private let disk: any Disk
   let catalog = Catalog()
   private(set) var operations = OperationLog()
-  private(set) var report = RecoverySnapshot()
+  private(set) var report = RecoveryViewModel()
   /// For a replica set member, the checkpoint's catalog (with empty indexes) and its timestamp.
   private(set) var stable: (Catalog, BSONTimestamp)?
   private var current: Collection?
@@ -67,9 +67,9 @@ final class Recovery {
 
   // MARK: - Journal replay
 
-  private func redo(_ payload: [UInt8]) throws(RecordFault) {
-    let result = payload.withUnsafeBytes { bytes -> Result<(BSONTimestamp, Int), RecordFault> in
-      do throws(RecordFault) {
+  private func redo(_ payload: [UInt8]) throws(RecordError) {
+    let result = payload.withUnsafeBytes { bytes -> Result<(BSONTimestamp, Int), RecordError> in
+      do throws(RecordError) {
         var reader = try OperationReader(bytes)
         var count = 0
         while let operation = try reader.next() {
@@ -85,17 +85,17 @@ final class Recovery {
     report.operationCount += count
   }
 
-  private func redo(_ operation: Operation, _ reader: OperationReader) throws(RecordFault) {
+  private func redo(_ operation: Operation, _ reader: OperationReader) throws(RecordError) {
     if case .command(let database, let command) = operation {
       do throws(EngineError) {
         try Definitions(engine, catalog).apply(command, in: database)
-      } catch { throw RecordFault(offset: 0, reason: error.message) }
+      } catch { throw RecordError(offset: 0, reason: error.message) }
       current = nil
       return
     }
     if current?.id != reader.collection { current = catalog.collection(id: reader.collection) }
     guard let current else {
-      throw RecordFault(offset: 0, reason: "a change to a missing collection")
+      throw RecordError(offset: 0, reason: "a change to a missing collection")
     }
     if reader.isLegacy, legacyPages[current.id] == nil {
       legacyPages[current.id] = LegacyPages(current.records)
@@ -108,7 +108,7 @@ final class Recovery {
     case .insert(let record, let document): put(document, at: record)
     case .update(let record, _, let change, let isDiff, _):
       guard let old = current.records.document(record) else {
-        throw RecordFault(offset: 0, reason: "an update of a missing document")
+        throw RecordError(offset: 0, reason: "an update of a missing document")
       }
       put(isDiff ? DocumentDiff.apply(change, to: old) : change, at: record)
     case .delete(let record, _, _):
@@ -120,22 +120,23 @@ final class Recovery {
 
   // MARK: - Checkpoint loading
 
-  private func load(_ reader: inout RecordReader) throws(RecordFault) {
+  private func load(_ reader: inout RecordReader) throws(RecordError) {
     guard let kind = CheckpointFile.Kind(rawValue: try reader.byte()) else {
-      throw reader.fault("unknown record type")
+      throw reader.makeError("unknown record type")
     }
     while !reader.isAtEnd {
       switch kind {
       case .counters:
         catalog.reserve(nextID: try reader.number())
         operations.restore(
-          last: BSONTimestamp(try reader.fixed64()), forgotten: BSONTimestamp(try reader.fixed64()))
+          last: BSONTimestamp(try reader.fixed64()),
+          truncatedThrough: BSONTimestamp(try reader.fixed64()))
       case .collection: try loadCollection(&reader)
       case .document:
         let record: Int = try reader.number()
         let bytes = try reader.sized()
         guard let current, let base = bytes.baseAddress, bytes.count >= 5 else {
-          throw reader.fault("a document without a collection")
+          throw reader.makeError("a document without a collection")
         }
         current.records.put(base, at: record)
       case .operations:
@@ -155,13 +156,13 @@ final class Recovery {
     }
   }
 
-  private func loadCollection(_ reader: inout RecordReader) throws(RecordFault) {
+  private func loadCollection(_ reader: inout RecordReader) throws(RecordError) {
     let id: Int = try reader.number()
     let uuid = try reader.array()
     let namespace = Namespace(database: try reader.text(), collection: try reader.text())
     let nextRecord: Int = try reader.number()
     let options = BSONDocument(trusting: try reader.array())
-    let indexes = try reader.list { (reader) throws(RecordFault) in
+    let indexes = try reader.list { (reader) throws(RecordError) in
       BSONDocument(trusting: try reader.array())
     }
     let collection = Collection(id: id, namespace, uuid: uuid, options: options)
@@ -172,7 +173,7 @@ final class Recovery {
       for document in indexes {
         collection.indexes.append(try definitions.index(document))
       }
-    } catch { throw reader.fault(error.message) }
+    } catch { throw reader.makeError(error.message) }
     catalog.add(collection)
     current = collection
   }

@@ -70,10 +70,10 @@ struct FieldBounds {
   }
 
   private func bounds(ofElement condition: Condition) -> Bounds? {
-    if case .not(let parts) = condition, parts.count == 1, !parts[0].isAboutArray {
+    if case .not(let parts) = condition, parts.count == 1, !parts[0].testsWholeArray {
       return bounds(notMeeting: parts[0])
     }
-    return condition.isAboutArray ? nil : bounds(of: condition)
+    return condition.testsWholeArray ? nil : bounds(of: condition)
   }
 
   private func bounds(notMeeting condition: Condition) -> Bounds? {
@@ -140,7 +140,7 @@ struct FieldBounds {
       strings.upper = KeyRange.successor(of: strings.lower)
       strings.lowerEnd = .limit("\"\(String(decoding: prefix, as: UTF8.self))\"")
       strings.upperEnd = .limit(
-        "\"\(String(decoding: strings.upper.dropFirst(), as: UTF8.self))\"", isInside: false)
+        "\"\(String(decoding: strings.upper.dropFirst(), as: UTF8.self))\"", isInclusive: false)
       if pattern.source.utf8.count == prefix.count + 1 { check = .nothing }
     }
     // A regular expression also matches an identical one stored as a value.

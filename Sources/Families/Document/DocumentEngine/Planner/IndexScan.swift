@@ -35,7 +35,7 @@ struct IndexScan {
   /// The conditions that are tested on the values of a key.
   var keyFilter: Filter?
   /// The paths whose conditions need no document, because of the bounds or the key filter.
-  var settledPaths: [String] = []
+  var indexResolvedPaths: [String] = []
   /// Whether some condition can be tested only on the document.
   var filtersDocuments = true
   /// The keys have all fields that the query needs, so no document is read.

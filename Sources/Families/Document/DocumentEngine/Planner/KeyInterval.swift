@@ -11,13 +11,13 @@ struct KeyInterval {
     var value: BSONValue
     /// Replaces the value's text, for the limits of a type.
     var label: String?
-    var isInside: Bool
+    var isInclusive: Bool
 
     var text: String { label ?? ExtendedJSONWriter.text(of: value) }
-    var flipped: End { End(value: value, label: label, isInside: !isInside) }
+    var flipped: End { End(value: value, label: label, isInclusive: !isInclusive) }
 
-    static func limit(_ label: String, isInside: Bool = true) -> End {
-      End(value: .null, label: label, isInside: isInside)
+    static func limit(_ label: String, isInclusive: Bool = true) -> End {
+      End(value: .null, label: label, isInclusive: isInclusive)
     }
   }
 
@@ -59,7 +59,8 @@ struct KeyInterval {
   /// `[5, inf.0]`, or `[inf.0, 5]` if a scan reads it in descending order.
   func text(isReversed: Bool) -> String {
     let (start, end) = isReversed ? (upperEnd, lowerEnd) : (lowerEnd, upperEnd)
-    return (start.isInside ? "[" : "(") + start.text + ", " + end.text + (end.isInside ? "]" : ")")
+    return (start.isInclusive ? "[" : "(") + start.text + ", " + end.text
+      + (end.isInclusive ? "]" : ")")
   }
 
   /// The bytes that an ascending or descending field of an index stores for these values.
@@ -88,7 +89,7 @@ struct KeyInterval {
 extension KeyInterval {
   init(point value: BSONValue, _ collation: Collation?) {
     let key = Self.key(value, collation)
-    let end = End(value: value, isInside: true)
+    let end = End(value: value, isInclusive: true)
     self.init(lower: key, upper: key + [Self.afterValue], lowerEnd: end, upperEnd: end)
   }
 
@@ -97,8 +98,8 @@ extension KeyInterval {
     let (least, greatest): (String, End) =
       switch type {
       case .int32, .int64, .double, .decimal128: ("nan.0", .limit("inf.0"))
-      case .string, .symbol: ("\"\"", .limit("{}", isInside: false))
-      case .document: ("{}", .limit("[]", isInside: false))
+      case .string, .symbol: ("\"\"", .limit("{}", isInclusive: false))
+      case .document: ("{}", .limit("[]", isInclusive: false))
       case .date: ("new Date(-9223372036854775808)", .limit("new Date(9223372036854775807)"))
       case .bool: ("false", .limit("true"))
       case .objectID:

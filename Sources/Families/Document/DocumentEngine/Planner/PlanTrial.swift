@@ -15,7 +15,7 @@ struct PlanTrial {
   /// One candidate's progress.
   private final class Run {
     let producer: IndexProducer
-    let counts = ReadingCounts()
+    let counts = ExecutionCounts()
     let results = CountingStage()
     /// Whether the plan sorts in memory, and so returns nothing until it has read all its input.
     let isBlocking: Bool

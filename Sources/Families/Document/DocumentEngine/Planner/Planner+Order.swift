@@ -41,7 +41,7 @@ extension Planner {
   /// Whether the keys within the bounds sort as their documents do.
   private func canSort(by position: Int, _ scan: IndexScan, _ index: Index) -> Bool {
     let field = index.definition.fields[position]
-    guard field.kind != .hashed, !field.namesElement else { return false }
+    guard field.kind != .hashed, !field.hasPositionalComponent else { return false }
     if index.definition.collation != context.collation,
       scan.fields[position].intervals.contains(where: { $0.overlaps(.string, through: .array) })
     {

@@ -81,7 +81,7 @@ extension Planner {
         Assignment(
           position: position, term: nil, bounds: .init(intervals: intervals, check: .document)))
     }
-    for bound in sortBounds where bound.path == field.path && !field.namesElement {
+    for bound in sortBounds where bound.path == field.path && !field.hasPositionalComponent {
       guard var bounds = builder.bounds(of: bound.filter) else { continue }
       bounds.check = .document
       found.append(Assignment(position: position, term: nil, bounds: bounds))
@@ -95,15 +95,17 @@ extension Planner {
     if field.kind == .hashed { return hashedBounds(of: term) }
     var builder = builder
     // `a.0` is null if any document in the array lacks a field 0, whatever the key is.
-    if field.namesElement { builder.isMultikey = true }
+    if field.hasPositionalComponent { builder.isMultikey = true }
     guard var bounds = builder.bounds(of: term.filter) else { return nil }
-    if field.namesElement, bounds.intervals.contains(where: \.hasNull) { return nil }
+    if field.hasPositionalComponent, bounds.intervals.contains(where: \.hasNull) { return nil }
     if neededPaths == [], case .path(_, let condition) = term.filter,
       builder.isExactButNull(condition)
     {
       bounds.check = .nothing
     }
-    if term.element != nil || field.namesElement || builder.isMultikey && bounds.check == .key {
+    if term.element != nil || field.hasPositionalComponent
+      || builder.isMultikey && bounds.check == .key
+    {
       bounds.check = .document
     }
     return bounds
@@ -157,7 +159,7 @@ extension Planner {
     let onKeys = conjuncts.indices.filter { checks[$0] == .key }
     if !onKeys.isEmpty { scan.keyFilter = .and(onKeys.map { conjuncts[$0] }) }
     scan.filtersDocuments = checks.contains(.document)
-    scan.settledPaths = scan.fields.map(\.path).filter { path in
+    scan.indexResolvedPaths = scan.fields.map(\.path).filter { path in
       !terms.contains { $0.path == path && checks[$0.conjunct] == .document }
     }
     if definition.hasOrderedKeys {
@@ -175,7 +177,7 @@ extension Planner {
       collation: definition.collation, hasSameCollation: definition.collation == context.collation,
       isMultikey: index.isMultikey)
     var found: [IndexScan] = []
-    for term in terms where keys.isWanted(term.path) && found.count < 4 {
+    for term in terms where keys.isIndexed(term.path) && found.count < 4 {
       guard !term.path.split(separator: ".").contains(where: { Int($0) != nil }),
         let intervals = builder.bounds(of: term.filter)?.intervals,
         // Missing fields and embedded documents have no keys.

@@ -47,7 +47,7 @@ extension QueryPlan {
   {
     if field.path == "$_path" { return field.intervals.map(\.lowerEnd.value) }
     var values: [BSONValue] = []
-    _ = try MatchPath(field.path, looksIntoLast: false).any(in: document) { view in
+    _ = try MatchPath(field.path, traversesLeafArray: false).any(in: document) { view in
       let value = view?.value ?? .null
       values += value.array.map { $0.isEmpty ? [.undefined] : $0 } ?? [value]
       return false

@@ -4,9 +4,9 @@ import EngineAPI
 /// positional `$`.
 final class FindProjection {
   private let projection: Projection
-  private let finders: [(finder: FindOperator, test: ValueTest?)]
+  private let findOperators: [(finder: FindOperator, test: ValueTest?)]
   /// Re-runs the filter on a document to find the array element for the positional `$` operator.
-  private let position: DocumentTest?
+  private let positionalTest: DocumentTest?
   private let details = MatchDetails()
 
   init(
@@ -17,7 +17,7 @@ final class FindProjection {
     projection = try parser.parse(document)
     var hasPosition = false
     var finders: [(finder: FindOperator, test: ValueTest?)] = []
-    for finder in parser.finders {
+    for finder in parser.findOperators {
       guard case .elementMatch(_, let query) = finder else {
         if case .positional = finder {
           if hasPosition {
@@ -51,31 +51,31 @@ final class FindProjection {
       }
       finders.append((finder, test))
     }
-    self.finders = finders
+    self.findOperators = finders
     let query = hasPosition ? try FilterParser(context, scope.parser).parse(filter) : nil
     try query?.checkAppliesToElements()
     let compiler = FilterCompiler(context, details: details, scope: scope.scope)
-    position = query.map { compiler.compile($0) }
+    positionalTest = query.map { compiler.compile($0) }
   }
 
   func project(_ document: UnsafeRawPointer, _ metadata: DocumentMetadata, _ next: any Stage)
     throws(EngineError) -> Bool
   {
-    if finders.isEmpty {
+    if findOperators.isEmpty {
       return try projection.project(document, metadata) { (result) throws(EngineError) in
         try next.take(result, metadata)
       }
     }
     var element: Int?
-    if let position {
+    if let positionalTest {
       details.elementIndex = nil
-      _ = try position(document)
+      _ = try positionalTest(document)
       element = details.elementIndex
     }
     var result = try projection.project(document, metadata) { (result) throws(EngineError) in
       BSONDocument(copying: result)
     }
-    for (finder, test) in finders {
+    for (finder, test) in findOperators {
       result = try apply(finder, test, element, to: result)
     }
     return try result.withView { (view) throws(EngineError) in try next.take(view.start, metadata) }
@@ -87,7 +87,7 @@ final class FindProjection {
   ) throws(EngineError) -> BSONDocument {
     switch finder {
     case .slice(let path, let numbers):
-      return try Self.changing(document, path.split(separator: ".").map(String.init)[...]) {
+      return try Self.transforming(document, path.split(separator: ".").map(String.init)[...]) {
         (value) throws(EngineError) in
         guard let elements = value.array else { return value }
         return .array(Self.slice(elements, numbers))
@@ -95,7 +95,7 @@ final class FindProjection {
     case .elementMatch(let path, _):
       guard let value = document[path], let test else { return document }
       for element in value.array ?? [] {
-        let held = HeldValue(element)
+        let held = OwnedValue(element)
         guard try test(held.view) else { continue }
         // In an inclusion projection, this field is output last.
         let rest = projection.kind == .inclusion ? document.removing(path) : document
@@ -115,7 +115,7 @@ final class FindProjection {
           "Executor error during find command :: caused by :: positional operator '.$'"
             + " couldn't find a matching element in the array")
       }
-      return try Self.changing(document, parts[...count]) { (value) throws(EngineError) in
+      return try Self.transforming(document, parts[...count]) { (value) throws(EngineError) in
         guard let elements = value.array else { return value }
         guard elements.indices.contains(element) else {
           throw .server(
@@ -139,7 +139,7 @@ final class FindProjection {
   }
 
   /// Transforms the value at a path, descending into each document of an array.
-  private static func changing(
+  private static func transforming(
     _ document: BSONDocument, _ path: ArraySlice<String>,
     _ body: (BSONValue) throws(EngineError) -> BSONValue
   ) throws(EngineError) -> BSONDocument {
@@ -148,12 +148,12 @@ final class FindProjection {
     let rest = path.dropFirst()
     switch value {
     case .document(let inner):
-      return document.setting(name, .document(try changing(inner, rest, body)))
+      return document.setting(name, .document(try transforming(inner, rest, body)))
     case .array(let elements):
       var changed: [BSONValue] = []
       for element in elements {
         if let inner = element.document {
-          changed.append(.document(try changing(inner, rest, body)))
+          changed.append(.document(try transforming(inner, rest, body)))
         } else {
           changed.append(element)
         }

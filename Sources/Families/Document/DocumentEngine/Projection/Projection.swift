@@ -53,21 +53,21 @@ final class Projection {
     writer.clear()
     try write(root, BSONView(.document, document))
     // `body` may re-enter this method through a stage with a subpipeline, so detach the buffer.
-    var own = BSONWriter(capacity: 0)
-    swap(&own, &writer)
-    defer { swap(&own, &writer) }
-    return try own.finish(body)
+    var detachedWriter = BSONWriter(capacity: 0)
+    swap(&detachedWriter, &writer)
+    defer { swap(&detachedWriter, &writer) }
+    return try detachedWriter.finish(body)
   }
 
   private func write(_ node: Node, _ view: BSONView) throws(EngineError) {
     var (seen, seenLater) = (0 as UInt64, Set<Int>())
     var elements = view.elements
     while let element = elements.next() {
-      guard let place = node.names.firstIndex(where: { $0.matches(element) }) else {
+      guard let index = node.names.firstIndex(where: { $0.matches(element) }) else {
         if kind != .inclusion { writer.append(element) }
         continue
       }
-      switch node.contents[place] {
+      switch node.contents[index] {
       case .kept: writer.append(element)
       case .removed: break
       case .computed(let expression):
@@ -75,7 +75,7 @@ final class Projection {
         // comes last.
         if kind == .inclusion { continue }
         guard let value = try expression.evaluate(scope) else { break }
-        try spend(on: value)
+        try chargeBudget(on: value)
         writer.append(element.nameBytes, value)
       case .inner(let inner):
         // An inclusion drops a scalar, so computed fields nested under it are output last.
@@ -84,18 +84,18 @@ final class Projection {
         }
         try write(inner, element)
       }
-      if place < 64 { seen |= 1 << UInt64(place) } else { seenLater.insert(place) }
+      if index < 64 { seen |= 1 << UInt64(index) } else { seenLater.insert(index) }
     }
     guard node.hasComputed else { return }
-    for (place, content) in node.contents.enumerated()
-    where place < 64 ? seen & 1 << UInt64(place) == 0 : !seenLater.contains(place) {
-      try writeNew(content, node.names[place].text)
+    for (index, content) in node.contents.enumerated()
+    where index < 64 ? seen & 1 << UInt64(index) == 0 : !seenLater.contains(index) {
+      try writeNew(content, node.names[index].text)
     }
   }
 
   /// Below an array, one computed value is written once for each element.
   @inline(__always)
-  private func spend(on value: BSONValue) throws(EngineError) {
+  private func chargeBudget(on value: BSONValue) throws(EngineError) {
     try ValueLimits.check(sizeBytes: writer.bytes.count)
     try scope.context.spend(bytes: value.shallowSizeBytes)
   }
@@ -105,12 +105,12 @@ final class Projection {
     switch content {
     case .computed(let expression):
       guard let value = try expression.evaluate(scope) else { break }
-      try spend(on: value)
+      try chargeBudget(on: value)
       writer.append(name, value)
     case .inner(let inner) where inner.hasComputed:
       writer.begin(name, .document)
-      for (place, content) in inner.contents.enumerated() {
-        try writeNew(content, inner.names[place].text)
+      for (index, content) in inner.contents.enumerated() {
+        try writeNew(content, inner.names[index].text)
       }
       writer.end()
     default: break

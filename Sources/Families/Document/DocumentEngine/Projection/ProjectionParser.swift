@@ -11,7 +11,7 @@ struct ProjectionParser {
   /// Set by `_id: 1` or `_id: 0`, which fit both kinds of projection.
   private var includesID: Bool?
   /// The `find`-only operators applied after the projection: `$slice`, `$elemMatch` and `a.$`.
-  private(set) var finders: [FindOperator] = []
+  private(set) var findOperators: [FindOperator] = []
   private let isFind: Bool
   private var hasMeta = false
 
@@ -36,7 +36,7 @@ struct ProjectionParser {
       if name.hasPrefix("$") { throw Self.dollarPrefix }
       try add(name, value, to: root, path: "")
     }
-    let kind = kind ?? usualKind
+    let kind = kind ?? defaultKind
     if kind == .inclusion, root.index(of: "_id") == nil {
       root.names.insert(FieldName("_id"), at: 0)
       root.contents.insert(.kept, at: 0)
@@ -70,10 +70,10 @@ struct ProjectionParser {
   }
 
   /// The projection type if the specification lists only `_id` and `find` operators.
-  private var usualKind: Projection.Kind {
+  private var defaultKind: Projection.Kind {
     if includesID == true { return .inclusion }
-    for case .slice in finders { return .exclusion }
-    return finders.isEmpty || hasMeta ? .exclusion : .inclusion
+    for case .slice in findOperators { return .exclusion }
+    return findOperators.isEmpty || hasMeta ? .exclusion : .inclusion
   }
 
   // MARK: - Fields
@@ -96,9 +96,9 @@ struct ProjectionParser {
       guard value.isTrue else {
         throw .server(31395, "positional projection cannot be used with exclusion")
       }
-      try note(.inclusion, whole)
+      try recordKind(.inclusion, whole)
       let field = String(whole.dropLast(2))
-      finders.append(.positional(field))
+      findOperators.append(.positional(field))
       return try Self.put(
         .kept, field.split(separator: ".").map(String.init), in: root, path: whole)
     }
@@ -109,7 +109,7 @@ struct ProjectionParser {
       if whole == "_id" {
         includesID = value.isTrue
       } else {
-        try note(value.isTrue ? .inclusion : .exclusion, whole)
+        try recordKind(value.isTrue ? .inclusion : .exclusion, whole)
       }
       try Self.put(content, parts, in: node, path: whole)
     case .document(let document):
@@ -120,12 +120,12 @@ struct ProjectionParser {
             + " path")
       }
       if FilterParser.hasOperators(document) {
-        if isFind, try addFinder(document, parts, whole) { return }
+        if isFind, try addFindOperator(document, parts, whole) { return }
         return try put(computed: value, parts, in: node, whole)
       }
       let inner = try Self.inner(parts, in: node, path: whole)
       for (name, value) in document { try add(name, value, to: inner, path: whole) }
-      refresh(node, parts)
+      propagateHasComputed(node, parts)
     default: try put(computed: value, parts, in: node, whole)
     }
   }
@@ -142,7 +142,7 @@ struct ProjectionParser {
         "Cannot use an expression \(whole): "
           + "\(ExtendedJSONWriter.text(of: value)) in an exclusion projection")
     }
-    if !isMeta { try note(.inclusion, whole) }
+    if !isMeta { try recordKind(.inclusion, whole) }
     try Self.put(.computed(try expressions.parse(value)), parts, in: node, path: whole)
   }
 
@@ -155,12 +155,12 @@ struct ProjectionParser {
       let inner = try Self.inner(parts, in: node, path: whole)
       for (name, value) in document { try add(computed: name, value, to: inner, path: whole) }
       inner.hasComputed = true
-      return refresh(node, parts)
+      return propagateHasComputed(node, parts)
     }
     try Self.put(.computed(try expressions.parse(value)), parts, in: node, path: whole)
   }
 
-  private mutating func note(_ new: Projection.Kind, _ path: String) throws(EngineError) {
+  private mutating func recordKind(_ new: Projection.Kind, _ path: String) throws(EngineError) {
     if let kind, kind != new {
       throw new == .inclusion
         ? .server(31253, "Cannot do inclusion on field \(path) in exclusion projection")
@@ -179,8 +179,8 @@ struct ProjectionParser {
   ) throws(EngineError) -> Projection.Node {
     var node = node
     for part in parts {
-      if let place = node.index(of: part) {
-        guard case .inner(let found) = node.contents[place] else {
+      if let index = node.index(of: part) {
+        guard case .inner(let found) = node.contents[index] else {
           throw .server(31249, "Path collision at \(path) remaining portion after \(part)")
         }
         node = found
@@ -211,11 +211,11 @@ struct ProjectionParser {
   }
 
   /// Propagates `hasComputed` up to the ancestors along a path.
-  private func refresh(_ node: Projection.Node, _ parts: [String]) {
+  private func propagateHasComputed(_ node: Projection.Node, _ parts: [String]) {
     var path = [node]
     for part in parts {
-      guard let place = path[path.count - 1].index(of: part),
-        case .inner(let inner) = path[path.count - 1].contents[place]
+      guard let index = path[path.count - 1].index(of: part),
+        case .inner(let inner) = path[path.count - 1].contents[index]
       else { break }
       path.append(inner)
     }
@@ -232,7 +232,9 @@ struct ProjectionParser {
     return number.isNaN ? 0 : Int(max(-2_147_483_648, min(2_147_483_647, number)))
   }
 
-  private mutating func addFinder(_ document: BSONDocument, _ parts: [String], _ whole: String)
+  private mutating func addFindOperator(
+    _ document: BSONDocument, _ parts: [String], _ whole: String
+  )
     throws(EngineError) -> Bool
   {
     guard let (name, value) = document.first(where: { _ in true }) else { return false }
@@ -258,7 +260,7 @@ struct ProjectionParser {
         (try? Self.put(.kept, whole.split(separator: ".").map(String.init), in: root, path: whole))
           != nil
       else { return false }
-      finders.append(.slice(whole, whole32))
+      findOperators.append(.slice(whole, whole32))
       return true
     case "$elemMatch":
       guard let query = value.document else {
@@ -270,7 +272,7 @@ struct ProjectionParser {
       if whole.contains(".") {
         throw .server(31275, "Cannot use $elemMatch projection on a nested field.")
       }
-      finders.append(.elementMatch(whole, query))
+      findOperators.append(.elementMatch(whole, query))
       try Self.put(.kept, parts, in: root, path: whole)
       return true
     default: return false

@@ -106,7 +106,7 @@ extension DocumentEngine {
 
 extension OperationReader {
   /// The operations of a record, each with the ID of its collection, and its session entry.
-  fileprivate static func operations(in bytes: UnsafeRawBufferPointer) throws(RecordFault)
+  fileprivate static func operations(in bytes: UnsafeRawBufferPointer) throws(RecordError)
     -> ([(Int, Operation)], BSONDocument?)
   {
     var reader = try OperationReader(bytes)

@@ -75,5 +75,5 @@ extension ReplicaStore {
   }
 
   /// The explanation of a session's last command, for `\why`.
-  package func why(_ name: String) -> (any Snapshot)? { clients[name].flatMap(documents.why) }
+  package func why(_ name: String) -> (any ViewModel)? { clients[name].flatMap(documents.why) }
 }

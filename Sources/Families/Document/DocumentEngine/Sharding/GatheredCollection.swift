@@ -28,7 +28,7 @@ package struct GatheredCollection {
     let sorted = documents.map { (id: $0["_id"] ?? .null, document: $0) }
       .sorted { BSONOrder.compare($0.id, $1.id) < 0 }
     for (_, document) in sorted {
-      let record = collection.records.takeRecord()
+      let record = collection.records.allocateRecord()
       document.withView { collection.records.put($0.start, at: record) }
     }
     // An `_id` is unique only within a shard.

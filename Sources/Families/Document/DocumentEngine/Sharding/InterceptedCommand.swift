@@ -34,7 +34,7 @@ package struct InterceptedCommand {
   package var isCausal: Bool { client.isCausal }
 
   /// Whether the command reads or changes users or roles.
-  package var isAboutAccess: Bool { AccessControl.table[name] != nil }
+  package var isAccessControlCommand: Bool { AccessControl.table[name] != nil }
 
   /// Runs the command in the intercepting engine.
   /// - Parameter collections: replace the engine's own collections. The command must not write.
@@ -73,7 +73,7 @@ package struct InterceptedCommand {
   }
 
   /// The document with a generated `_id` if it has none.
-  package func identified(_ document: BSONDocument) -> BSONDocument {
+  package func withGeneratedID(_ document: BSONDocument) -> BSONDocument {
     document["_id"] == nil ? document.setting("_id", .objectID(engine.makeObjectID())) : document
   }
 }

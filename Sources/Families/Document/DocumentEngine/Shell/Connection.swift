@@ -26,19 +26,19 @@ final class Connection {
     return hasBegun
   }
 
-  private static let reading = ["find", "aggregate", "count", "distinct"]
-  private static let writing = ["insert", "update", "delete", "findAndModify"]
+  private static let readCommands = ["find", "aggregate", "count", "distinct"]
+  private static let writeCommands = ["insert", "update", "delete", "findAndModify"]
 
   private func addDefaults(to command: inout BSONDocument) {
     let name = command.firstName ?? ""
     for (field, value) in defaults {
-      let names = field == "writeConcern" ? Self.writing : Self.reading
+      let names = field == "writeConcern" ? Self.writeCommands : Self.readCommands
       if names.contains(name), command[field] == nil { command.append(field, value) }
     }
   }
 
   /// Returns the command with the connection's defaults or its transaction fields added.
-  func completing(_ command: BSONDocument) -> BSONDocument {
+  func addingSessionFields(_ command: BSONDocument) -> BSONDocument {
     var command = command
     // Commands in a transaction use the transaction's read and write concerns, not the defaults.
     if !defaults.isEmpty, transaction == nil { addDefaults(to: &command) }

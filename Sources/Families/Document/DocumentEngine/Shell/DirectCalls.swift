@@ -41,12 +41,14 @@ final class DirectCalls {
   init(_ shell: Shell) { self.shell = shell }
 
   /// Records the built-in methods of the collection prototype.
-  func note(methodsOf prototype: ScriptObject) {
-    for method in Method.allCases { functions[method] = prototype.own(method.rawValue)?.object }
+  func recordBuiltins(methodsOf prototype: ScriptObject) {
+    for method in Method.allCases {
+      functions[method] = prototype.ownValue(method.rawValue)?.object
+    }
   }
 
   /// Clears the cached calls, because a name may have been rebound.
-  func forget() { calls = [] }
+  func invalidate() { calls = [] }
 
   // MARK: - Lookup
 
@@ -106,7 +108,7 @@ final class DirectCalls {
   /// - Returns: nil if the statement needs the script interpreter.
   func run(_ statement: StatementReader) throws(EngineError) -> Outcome? {
     // Recovery rebuilds the collections, so it must run before the call is resolved.
-    try engine.heal()
+    try engine.recoverFromWALFailure()
     // The profiler, a router and a remote server need commands in document form.
     guard statement.isSingleCall, !engine.profiler.isOn, shell.server == nil,
       engine.interceptor == nil,
@@ -149,7 +151,7 @@ final class DirectCalls {
     ]
     let cursor = CursorObject(call.object.database, command)
     shell.lastCursor = cursor
-    do throws(ScriptFault) { return .documents(try CursorDocuments(cursor)) } catch {
+    do throws(ScriptError) { return .documents(try CursorDocuments(cursor)) } catch {
       throw shell.realm.uncaught(error)
     }
   }
@@ -163,11 +165,11 @@ final class DirectCalls {
     try write("insert", call) { (command) throws(EngineError) in
       command.trace.namespace = call.collection.name
       try document.withView { (view) throws(EngineError) in
-        try Writing.insert(view.start, into: call.collection, command)
+        try WriteCommands.insert(view.start, into: call.collection, command)
       }
       command.trace.returned = 1
     }
-    return answer(["acknowledged": true, "insertedId": id])
+    return outcome(["acknowledged": true, "insertedId": id])
   }
 
   private func update(_ filter: BSONView, _ change: BSONView, _ call: Call) throws(EngineError)
@@ -181,46 +183,46 @@ final class DirectCalls {
     let result = try write("update", call) { (command) throws(EngineError) in
       let plan = try command.engine.updatePlan(
         BSONDocument(copying: change.start), command.context)
-      let update = Writing.Update(
+      let update = WriteCommands.Update(
         filter: BSONDocument(copying: filter.start), plan: plan,
         isMulti: call.method == .updateMany)
-      return try Writing.update(update, call.collection, command)
+      return try WriteCommands.update(update, call.collection, command)
     }
     if lastResult.matched != result.matched || lastResult.modified != result.modified {
       let document = CollectionObject.result(matched: result.matched, modified: result.modified)
       lastResult = (result.matched, result.modified, document)
     }
-    return answer(lastResult.document)
+    return outcome(lastResult.document)
   }
 
   private func delete(_ filter: BSONView, _ call: Call) throws(EngineError) -> Outcome {
     let count = try write("delete", call) { (command) throws(EngineError) in
-      try Writing.delete(
+      try WriteCommands.delete(
         BSONDocument(copying: filter.start), hint: nil, isSingle: call.method == .deleteOne,
         call.collection, command)
     }
-    return answer(["acknowledged": true, "deletedCount": .integer(count)])
+    return outcome(["acknowledged": true, "deletedCount": .integer(count)])
   }
 
-  private func answer(_ document: BSONDocument) -> Outcome { .value(.encoded(.init(document))) }
+  private func outcome(_ document: BSONDocument) -> Outcome { .value(.encoded(.init(document))) }
 
   /// Runs a single write. Errors get a source span, as they do in a script.
   private func write<Result>(
     _ name: String, _ call: Call, _ body: (Command) throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
-    var fault: EngineError?
+    var failure: EngineError?
     do throws(EngineError) {
       let result = try engine.run(name, in: call.object.database.name, session: client) {
         (command) throws(EngineError) -> Result? in
         do throws(EngineError) { return try body(command) } catch {
-          guard Writing.isSingle(error, command) else { throw error }
-          fault = EngineError(writeError: BSONDocument(writeError: error, at: 0))
+          guard WriteCommands.isPerWriteError(error, command) else { throw error }
+          failure = EngineError(writeError: BSONDocument(writeError: error, at: 0))
           return nil
         }
       }
       if let result { return result }
-    } catch { fault = error }
-    var error = fault ?? .interrupted()
+    } catch { failure = error }
+    var error = failure ?? .interrupted()
     if error.category != .interrupted, error.span == nil { error.span = SourceSpan(0..<1) }
     throw error
   }

@@ -5,7 +5,7 @@ import JavaScript
 extension DocumentSession {
   /// Statements that restore the session; nil if it has state that cannot be restored, such as an
   /// open transaction, a cursor or a closure.
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     guard shell.sessions.isEmpty, !engine.hasLogicalTransaction(of: self.name),
       let variables = savedVariables
     else { return nil }
@@ -28,7 +28,7 @@ extension DocumentSession {
 
   func restore(_ savedState: [UInt8]) throws(EngineError) {
     guard !savedState.isEmpty else { return }
-    shell.calls.forget()
+    shell.calls.invalidate()
     for (name, value) in try BSONDocument(checking: savedState) {
       if name.isEmpty {
         shell.connection.defaults = (value.document ?? [:]).map { ($0.name, $0.value) }
@@ -38,7 +38,7 @@ extension DocumentSession {
         restore(writes: value)
         continue
       }
-      do throws(ScriptFault) {
+      do throws(ScriptError) {
         // A variable is saved either as a value or as source text that recreates it.
         var restored = ScriptValue.undefined
         if let data = value.document?["value"] {
@@ -46,7 +46,7 @@ extension DocumentSession {
         } else if let source = value.document?["source"]?.text {
           restored = try shell.realm.evaluate(Array("(\(source))".utf8))
         }
-        shell.realm.setOwnVariable(name, restored)
+        shell.realm.setUserVariable(name, restored)
       } catch {
         throw shell.realm.uncaught(error)
       }
@@ -56,7 +56,7 @@ extension DocumentSession {
   /// Each variable as a value or as source text; nil if any variable cannot be saved.
   private var savedVariables: [(name: String, value: BSONValue)]? {
     var result: [(name: String, value: BSONValue)] = []
-    for (name, value) in shell.realm.ownVariables where name != "db" {
+    for (name, value) in shell.realm.userVariables where name != "db" {
       if case .absent = value { continue }
       if case .undefined = value {
         result.append((name, [:]))
@@ -75,7 +75,7 @@ extension DocumentSession {
     guard case .object(let object) = value else { return nil }
     switch object.content {
     case .function(let function):
-      return function.isAlone ? ["source": .string(function.source)] : nil
+      return function.isSelfContained ? ["source": .string(function.source)] : nil
     case .host(let host):
       if let database = host as? DatabaseObject {
         return ["source": .string("db.getSiblingDB(\(Self.quoted(database.name)))")]

@@ -41,7 +41,7 @@ final class DocumentSession: Session {
   private func attempt(_ statement: Span<UInt8>, _ parameters: Parameters) throws(EngineError)
     -> Outcome
   {
-    let state = stateToRepeat(statement)
+    let state = stateForRetry(statement)
     let changeCount = engine.changeCounter
     engine.blockingTransaction = nil
     let client = shell.connection.client
@@ -55,7 +55,7 @@ final class DocumentSession: Session {
     } catch {
       client.lastCommand = .failed(error)
       explainedClient = nil
-      takeBack(to: state)
+      rollBack(to: state)
       guard let holder = engine.blockingTransaction, engine.changeCounter == changeCount,
         !shell.sessions.contains(where: { $0.client.transaction === holder })
       else { throw error }
@@ -75,11 +75,11 @@ final class DocumentSession: Session {
     -> Outcome
   {
     let reader = shell.statement
-    if statement.withUnsafeBufferPointer({ reader.holds($0) }) {
+    if statement.withUnsafeBufferPointer({ reader.hasScanned($0) }) {
       running = .call
       defer {
         running = nil
-        reader.forget()
+        reader.reset()
       }
       if case .none = parameters, let outcome = try shell.calls.run(reader) { return outcome }
       return try evaluate(reader.text, parameters)
@@ -108,7 +108,7 @@ final class DocumentSession: Session {
   /// Prepends the script's printed output to its result.
   private func withOutput(_ outcome: Outcome) -> Outcome {
     let written = shell.realm.takeOutput()
-    return written.isEmpty ? outcome : .written(written, then: outcome.isNothing ? nil : outcome)
+    return written.isEmpty ? outcome : .printed(written, then: outcome.isNothing ? nil : outcome)
   }
 
   /// Attaches the output that a script printed before failing to its error.
@@ -123,10 +123,10 @@ final class DocumentSession: Session {
   /// Binds named parameters as global variables.
   private func bind(_ parameters: Parameters) throws(EngineError) {
     guard case .named(let members) = parameters else { return }
-    shell.calls.forget()
+    shell.calls.invalidate()
     for member in members {
       let value = try ExtendedJSONReader.value(member.value.serialized())
-      do throws(ScriptFault) { shell.realm.setGlobal(member.name, try shell.script(value)) } catch {
+      do throws(ScriptError) { shell.realm.setGlobal(member.name, try shell.script(value)) } catch {
         throw shell.realm.uncaught(error)
       }
     }
@@ -134,7 +134,7 @@ final class DocumentSession: Session {
 
   /// Converts a statement's value to the outcome that is displayed.
   private func outcome(of value: ScriptValue) throws(EngineError) -> Outcome {
-    do throws(ScriptFault) {
+    do throws(ScriptError) {
       if case .undefined = value { return .tag("", notices: []) }
       if case .object(let object) = value, let cursor = object.host as? CursorObject {
         shell.lastCursor = cursor
@@ -142,7 +142,7 @@ final class DocumentSession: Session {
       }
       if let rows = value.object?.host as? DocumentRows { return .rows(rows) }
       if let result = try shell.result(value) { return .value(result) }
-      return .written(try shell.realm.inspected(value) + "\n", then: nil)
+      return .printed(try shell.realm.inspected(value) + "\n", then: nil)
     } catch {
       throw shell.realm.uncaught(error)
     }
@@ -157,7 +157,7 @@ final class DocumentSession: Session {
     shell.close()
   }
 
-  func why() -> (any Snapshot)? { engine.why(explainedClient ?? shell.connection.client) }
+  func why() -> (any ViewModel)? { engine.why(explainedClient ?? shell.connection.client) }
 }
 
 extension Outcome {

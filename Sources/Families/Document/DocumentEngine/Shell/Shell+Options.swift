@@ -5,17 +5,17 @@ import JavaScript
 /// ones, or reads them itself through ``Options``.
 extension Shell {
   /// The fields of an argument with options; none if the argument is absent.
-  func options(_ value: ScriptValue) throws(ScriptFault) -> BSONDocument {
-    if value.isNothing { return [:] }
+  func options(_ value: ScriptValue) throws(ScriptError) -> BSONDocument {
+    if value.isNullish { return [:] }
     guard case .object(let object) = value, !object.isArray, !object.isCallable else {
-      throw invalid("the options must be an object, not \(try realm.inspected(value))")
+      throw invalidInputError("the options must be an object, not \(try realm.inspected(value))")
     }
     return try document(object)
   }
 
   /// Passes options on to a command.
-  func add(_ options: ScriptValue, to command: inout BSONDocument) throws(ScriptFault) {
-    guard !options.isNothing else { return }
+  func add(_ options: ScriptValue, to command: inout BSONDocument) throws(ScriptError) {
+    guard !options.isNullish else { return }
     add(try self.options(options), to: &command)
   }
 
@@ -33,8 +33,8 @@ extension Shell {
   }
 
   /// Adds an argument that is a write concern, if there is one.
-  func add(writeConcern: ScriptValue, to command: inout BSONDocument) throws(ScriptFault) {
-    guard !writeConcern.isNothing else { return }
+  func add(writeConcern: ScriptValue, to command: inout BSONDocument) throws(ScriptError) {
+    guard !writeConcern.isNullish else { return }
     let given = try options(writeConcern)
     add(given["writeConcern"] == nil ? ["writeConcern": .document(given)] : given, to: &command)
   }
@@ -42,10 +42,10 @@ extension Shell {
   /// Reads options that the shell handles itself, and refuses all others.
   func read<Result>(
     _ value: ScriptValue, of method: String, _ body: (Options) throws(EngineError) -> Result
-  ) throws(ScriptFault) -> Result {
+  ) throws(ScriptError) -> Result {
     let document = try options(value)
     do throws(EngineError) { return try Options.read(document, of: method, body) } catch {
-      throw refusal(error, named: "MongoshInvalidInputError")
+      throw scriptError(error, named: "MongoshInvalidInputError")
     }
   }
 }

@@ -57,7 +57,7 @@ final class Shell {
     realm.noteElapsed = { [unowned engine] in engine.elapsedMilliseconds = $0 }
     realm.literalReader = DataReader(self)
     realm.hostNames = ShellGlobals.names
-    realm.makeGlobal = { [unowned self] name throws(ScriptFault) in try makeGlobal(name) }
+    realm.makeGlobal = { [unowned self] name throws(ScriptError) in try makeGlobal(name) }
     realm.setGlobal("db", .object(database("test", connection)))
   }
 
@@ -80,7 +80,7 @@ final class Shell {
   /// Switches the current database, as `use NAME` does.
   func use(_ name: String) throws(EngineError) {
     try Namespace.check(database: name)
-    calls.forget()
+    calls.invalidate()
     realm.setGlobal("db", .object(database(name, connection)))
   }
 
@@ -90,8 +90,8 @@ final class Shell {
     let made = ScriptObject(in: realm)
     prototypes[type] = made
     for methods in type.methods { realm.addMethods(to: made, methods) }
-    if type == .collection { calls.note(methodsOf: made) }
-    realm.addClass(type.rawValue, 0, to: made) { call throws(ScriptFault) in
+    if type == .collection { calls.recordBuiltins(methodsOf: made) }
+    realm.addClass(type.rawValue, 0, to: made) { call throws(ScriptError) in
       throw call.realm.typeError("\(type.rawValue) cannot be constructed in a script")
     }
     return made
@@ -101,12 +101,12 @@ final class Shell {
 
   /// Runs a command and converts a failure into an error that scripts can catch.
   func run(_ command: BSONDocument, in database: String, _ connection: Connection? = nil)
-    throws(ScriptFault) -> BSONDocument
+    throws(ScriptError) -> BSONDocument
   {
     do throws(EngineError) {
       return try send(command, in: database, connection ?? self.connection)
     } catch {
-      throw refusal(error)
+      throw scriptError(error)
     }
   }
 
@@ -114,7 +114,7 @@ final class Shell {
   func send(_ command: BSONDocument, in database: String, _ connection: Connection)
     throws(EngineError) -> BSONDocument
   {
-    let command = connection.completing(command)
+    let command = connection.addingSessionFields(command)
     if let server { return try relay(command, in: database, connection, to: server) }
     let reply = try engine.run(command, in: database, session: connection.client)
     // As in the drivers, the error of a single write comes first.
@@ -126,22 +126,22 @@ final class Shell {
   }
 
   /// Converts a server error into a script exception with `code` and `codeName`.
-  func refusal(_ error: EngineError, named name: String = "MongoServerError") -> ScriptFault {
+  func scriptError(_ error: EngineError, named name: String = "MongoServerError") -> ScriptError {
     let fault = realm.throwing(error, named: name)
     guard case .thrown = fault, case .object(let object) = realm.thrown else { return fault }
     let number = relayedCodes[error.code] ?? ErrorCode.number(of: error.code)
     object.define("code", .number(Double(number)))
     object.define("codeName", .string(error.code))
-    object.defineHidden("errmsg", .string(error.message))
-    define(Writing.Errors.details(of: error), on: object)
+    object.defineNonEnumerable("errmsg", .string(error.message))
+    define(WriteCommands.Errors.details(of: error), on: object)
     return fault
   }
 
   /// Converts an element of `writeErrors` into a script exception, with `errInfo` or `keyValue`.
-  func refusal(writeError entry: BSONDocument, named name: String = "MongoServerError")
-    -> ScriptFault
+  func scriptError(writeError entry: BSONDocument, named name: String = "MongoServerError")
+    -> ScriptError
   {
-    let fault = refusal(EngineError(writeError: entry), named: name)
+    let fault = scriptError(EngineError(writeError: entry), named: name)
     guard case .thrown = fault, case .object(let object) = realm.thrown else { return fault }
     define(entry.filter { ["errInfo", "keyPattern", "keyValue"].contains($0.name) }, on: object)
     return fault
@@ -154,7 +154,7 @@ final class Shell {
   }
 
   /// A client-side `MongoshInvalidInputError`.
-  func invalid(_ message: String) -> ScriptFault {
+  func invalidInputError(_ message: String) -> ScriptError {
     let error = EngineError("MongoshInvalidInputError", .usage, message)
     return realm.throwing(error, named: "MongoshInvalidInputError")
   }
@@ -176,7 +176,11 @@ enum ShellType: String, CaseIterable {
 
   var methods: [KeyValuePairs<String, NativeFunction>] {
     switch self {
-    case .database: [DatabaseObject.methods, DatabaseObject.accessing, DatabaseObject.refusing]
+    case .database:
+      [
+        DatabaseObject.methods, DatabaseObject.accessControlMethods,
+        DatabaseObject.unsupportedMethods,
+      ]
     case .collection: CollectionObject.methods
     case .cursor: [CursorObject.methods]
     case .bulk: [BulkObject.methods]
@@ -184,7 +188,7 @@ enum ShellType: String, CaseIterable {
     case .connection: [ConnectionObject.methods]
     case .explainable: [ExplainableObject.methods]
     case .planCache: [PlanCacheObject.methods]
-    case .replicaSet: [ReplicaSetObject.methods, ReplicaSetObject.refusing]
+    case .replicaSet: [ReplicaSetObject.methods, ReplicaSetObject.unsupportedMethods]
     case .sharding: [ShardingObject.methods]
     case .bucket: [BucketObject.methods]
     }

@@ -45,9 +45,9 @@ struct KeyCursor {
 
   private mutating func seek(_ target: KeyEntry) {
     while !leaf.isLeaf {
-      let place = leaf.childIndex(target)
-      path.append((leaf, place))
-      leaf = leaf.children[place]
+      let childIndex = leaf.childIndex(target)
+      path.append((leaf, childIndex))
+      leaf = leaf.children[childIndex]
     }
     index = leaf.lowerBound(target)
   }
@@ -63,10 +63,10 @@ struct KeyCursor {
   }
 
   private mutating func advanceLeaf() {
-    while let (node, place) = path.popLast() {
-      guard place + 1 < node.children.count else { continue }
-      path.append((node, place + 1))
-      leaf = node.children[place + 1]
+    while let (node, childIndex) = path.popLast() {
+      guard childIndex + 1 < node.children.count else { continue }
+      path.append((node, childIndex + 1))
+      leaf = node.children[childIndex + 1]
       while let child = leaf.children.first {
         path.append((leaf, 0))
         leaf = child
@@ -81,10 +81,10 @@ struct KeyCursor {
   mutating func previous() {
     index -= 1
     if index >= 0 { return }
-    while let (node, place) = path.popLast() {
-      guard place > 0 else { continue }
-      path.append((node, place - 1))
-      leaf = node.children[place - 1]
+    while let (node, childIndex) = path.popLast() {
+      guard childIndex > 0 else { continue }
+      path.append((node, childIndex - 1))
+      leaf = node.children[childIndex - 1]
       while let child = leaf.children.last {
         path.append((leaf, leaf.children.count - 1))
         leaf = child

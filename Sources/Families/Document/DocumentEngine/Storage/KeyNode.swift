@@ -57,7 +57,7 @@ final class KeyNode {
     return KeyEntry(
       prefix: slot.prefix, size: Int(slot.size & Self.sizeMask),
       kinds: UInt8(truncatingIfNeeded: slot.size >> 24),
-      rest: UnsafeRawPointer(heap + Int(slot.offset)), record: slot.record)
+      suffix: UnsafeRawPointer(heap + Int(slot.offset)), record: slot.record)
   }
 
   /// The index, in `0 ... count`, of the first entry that is not less than `entry`.
@@ -101,14 +101,14 @@ final class KeyNode {
   private func store(_ entry: KeyEntry) -> UInt32 {
     let size = entry.size - 8
     guard size > 0 else { return 0 }
-    if heapUsed + size > heapCapacity { makeRoom(size) }
-    (heap + heapUsed).copyMemory(from: entry.rest, byteCount: size)
+    if heapUsed + size > heapCapacity { compactHeap(size) }
+    (heap + heapUsed).copyMemory(from: entry.suffix, byteCount: size)
     heapUsed += size
     return UInt32(truncatingIfNeeded: heapUsed - size)
   }
 
   /// Compacts the key suffixes into a new heap with room for `size` more bytes.
-  private func makeRoom(_ size: Int) {
+  private func compactHeap(_ size: Int) {
     let live = (0..<count).reduce(0) { $0 + max(0, Int(slots[$1].size & Self.sizeMask) - 8) }
     let capacity = max(256, (live + size) * 2)
     let old = heap
@@ -133,7 +133,7 @@ final class KeyNode {
 
   /// Moves the entries from `index` onward to an empty node.
   func moveTail(from index: Int, to other: KeyNode) {
-    for place in index..<count { other.append(key(place)) }
+    for position in index..<count { other.append(key(position)) }
     count = index
   }
 
@@ -148,14 +148,14 @@ struct KeyEntry: Equatable {
   /// Type information that the key encoding drops; see ``KeyDecoder``.
   let kinds: UInt8
   /// The key's suffix: the bytes after the first eight.
-  let rest: UnsafeRawPointer
+  let suffix: UnsafeRawPointer
   let record: Int
 
-  init(prefix: UInt64, size: Int, kinds: UInt8, rest: UnsafeRawPointer, record: Int) {
+  init(prefix: UInt64, size: Int, kinds: UInt8, suffix: UnsafeRawPointer, record: Int) {
     self.prefix = prefix
     self.size = size
     self.kinds = kinds
-    self.rest = rest
+    self.suffix = suffix
     self.record = record
   }
 
@@ -174,23 +174,23 @@ struct KeyEntry: Equatable {
     self.prefix = prefix
     size = count
     self.kinds = kinds
-    rest = base + 8
+    suffix = base + 8
     self.record = record
   }
 
   /// Compares the suffixes of two keys that have the same prefix, ignoring record IDs.
   @inline(__always)
-  private func orderOfRest(_ other: KeyEntry) -> Int {
+  private func compareSuffix(_ other: KeyEntry) -> Int {
     let (first, second) = (max(0, size - 8), max(0, other.size - 8))
     return BSONOrder.compare(
-      UnsafeRawBufferPointer(start: rest, count: first),
-      UnsafeRawBufferPointer(start: other.rest, count: second))
+      UnsafeRawBufferPointer(start: suffix, count: first),
+      UnsafeRawBufferPointer(start: other.suffix, count: second))
   }
 
   @inline(__always)
   func isBeforeWithSamePrefix(_ other: KeyEntry) -> Bool {
     if size > 8 || other.size > 8 {
-      let order = orderOfRest(other)
+      let order = compareSuffix(other)
       if order != 0 { return order < 0 }
     }
     return record < other.record
@@ -198,7 +198,7 @@ struct KeyEntry: Equatable {
 
   @inline(__always)
   func hasSameKey(as other: KeyEntry) -> Bool {
-    prefix == other.prefix && size == other.size && (size <= 8 || orderOfRest(other) == 0)
+    prefix == other.prefix && size == other.size && (size <= 8 || compareSuffix(other) == 0)
   }
 
   @inline(__always)
@@ -215,7 +215,7 @@ struct KeyEntry: Equatable {
     if size < 8 {
       bytes.removeSubrange(size...)
     } else {
-      bytes.append(contentsOf: UnsafeRawBufferPointer(start: rest, count: size - 8))
+      bytes.append(contentsOf: UnsafeRawBufferPointer(start: suffix, count: size - 8))
     }
     return bytes
   }

@@ -22,14 +22,14 @@ struct KeyTree {
   /// The number of levels, including the root and the leaves.
   private(set) var height = 1
 
-  private static func own(_ node: inout KeyNode) {
+  private static func makeUnique(_ node: inout KeyNode) {
     if !isKnownUniquelyReferenced(&node) { node = node.copy() }
   }
 
   // MARK: - Insertion and removal
 
   mutating func insert(_ entry: KeyEntry) {
-    Self.own(&root)
+    Self.makeUnique(&root)
     count += 1
     guard let right = Self.insert(entry, into: root, isRightmost: true) else { return }
     let top = KeyNode()
@@ -43,46 +43,46 @@ struct KeyTree {
   /// - Returns: the new right sibling if the node was split.
   private static func insert(_ entry: KeyEntry, into node: KeyNode, isRightmost: Bool) -> KeyNode? {
     if node.isLeaf {
-      let place = node.lowerBound(entry)
+      let position = node.lowerBound(entry)
       guard node.count == KeyNode.countMax else {
-        node.insert(entry, at: place)
+        node.insert(entry, at: position)
         return nil
       }
       let right = KeyNode(heapSizeBytes: 64)
-      if isRightmost, place == node.count {
+      if isRightmost, position == node.count {
         right.append(entry)
         return right
       }
       let middle = KeyNode.countMax / 2
       node.moveTail(from: middle, to: right)
-      if place <= middle {
-        node.insert(entry, at: place)
+      if position <= middle {
+        node.insert(entry, at: position)
       } else {
-        right.insert(entry, at: place - middle)
+        right.insert(entry, at: position - middle)
       }
       return right
     }
     let child = node.childIndex(entry)
-    own(&node.children[child])
+    makeUnique(&node.children[child])
     let isLast = child == node.count
     guard
       let added = insert(entry, into: node.children[child], isRightmost: isRightmost && isLast)
     else { return nil }
-    var (target, place, right) = (node, child, KeyNode?.none)
+    var (target, position, right) = (node, child, KeyNode?.none)
     if node.count == KeyNode.countMax {
       // The middle separator moves up. The parent recovers it from the right sibling's first leaf
       // entry.
       let middle = isRightmost && isLast ? KeyNode.countMax - 1 : KeyNode.countMax / 2
-      let neighbour = KeyNode()
-      node.moveTail(from: middle + 1, to: neighbour)
+      let sibling = KeyNode()
+      node.moveTail(from: middle + 1, to: sibling)
       node.remove(at: middle)
-      neighbour.children = Array(node.children[(middle + 1)...])
+      sibling.children = Array(node.children[(middle + 1)...])
       node.children.removeSubrange((middle + 1)...)
-      if place > middle { (target, place) = (neighbour, place - middle - 1) }
-      right = neighbour
+      if position > middle { (target, position) = (sibling, position - middle - 1) }
+      right = sibling
     }
-    target.insert(first(of: added), at: place)
-    target.children.insert(added, at: place + 1)
+    target.insert(first(of: added), at: position)
+    target.children.insert(added, at: position + 1)
     return right
   }
 
@@ -96,7 +96,7 @@ struct KeyTree {
   /// - Returns: whether the entry existed.
   @discardableResult
   mutating func remove(_ entry: KeyEntry) -> Bool {
-    Self.own(&root)
+    Self.makeUnique(&root)
     guard Self.remove(entry, from: root) else { return false }
     count -= 1
     while root.children.count == 1 {
@@ -109,13 +109,13 @@ struct KeyTree {
 
   private static func remove(_ entry: KeyEntry, from node: KeyNode) -> Bool {
     if node.isLeaf {
-      let place = node.lowerBound(entry)
-      guard place < node.count, node.key(place) == entry else { return false }
-      node.remove(at: place)
+      let position = node.lowerBound(entry)
+      guard position < node.count, node.key(position) == entry else { return false }
+      node.remove(at: position)
       return true
     }
     let child = node.childIndex(entry)
-    own(&node.children[child])
+    makeUnique(&node.children[child])
     guard remove(entry, from: node.children[child]) else { return false }
     let below = node.children[child]
     if below.isLeaf && below.count == 0 {
@@ -130,12 +130,12 @@ struct KeyTree {
   /// The lowest record ID with the given key.
   func record(of key: UnsafeRawBufferPointer) -> Int? {
     let target = KeyEntry(key, record: 0)
-    if isBehindAll(target) { return nil }
+    if isAfterLastEntry(target) { return nil }
     var node = root
     while !node.isLeaf { node = node.children[node.childIndex(target)] }
-    let place = node.lowerBound(target)
-    if place < node.count {
-      let found = node.key(place)
+    let position = node.lowerBound(target)
+    if position < node.count {
+      let found = node.key(position)
       return found.hasSameKey(as: target) ? found.record : nil
     }
     // The key may be the first entry of the next leaf.
@@ -144,7 +144,7 @@ struct KeyTree {
   }
 
   /// Whether `entry` sorts after every entry in the tree: the fast path for ascending keys.
-  private func isBehindAll(_ entry: KeyEntry) -> Bool {
+  private func isAfterLastEntry(_ entry: KeyEntry) -> Bool {
     var node = root
     while let child = node.children.last { node = child }
     return node.count == 0 || node.key(node.count - 1).isBefore(entry)
@@ -208,8 +208,8 @@ struct KeyTree {
       guard node.count == node.children.count - 1 else {
         return "\(node.children.count) children, \(node.count) separators"
       }
-      for (place, child) in node.children.enumerated() {
-        if place > 0, let last, !last.isBefore(node.key(place - 1)) {
+      for (position, child) in node.children.enumerated() {
+        if position > 0, let last, !last.isBefore(node.key(position - 1)) {
           return "an entry left of a separator is not before it"
         }
         if let broken = check(child, depth + 1) { return broken }

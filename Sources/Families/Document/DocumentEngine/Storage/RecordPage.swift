@@ -29,7 +29,7 @@ final class RecordPage {
     capacity = Self.headerSizeBytes + other.liveSizeBytes + 256
     memory = Self.allocate(capacity)
     memory.initializeMemory(as: UInt8.self, repeating: 0, count: Self.headerSizeBytes)
-    takeDocuments(of: other.memory)
+    copyDocuments(of: other.memory)
   }
 
   deinit { memory.deallocate() }
@@ -44,8 +44,8 @@ final class RecordPage {
 
   /// The document in a slot; nil if the slot is empty.
   @inline(__always)
-  func document(_ place: Int) -> UnsafeRawPointer? {
-    let offset = Int(offsets[place])
+  func document(_ slot: Int) -> UnsafeRawPointer? {
+    let offset = Int(offsets[slot])
     return offset == 0 ? nil : UnsafeRawPointer(memory + offset)
   }
 
@@ -54,28 +54,28 @@ final class RecordPage {
   }
 
   /// Stores a document in a slot, replacing any existing one.
-  func put(_ document: UnsafeRawPointer, at place: Int) {
+  func put(_ document: UnsafeRawPointer, at slot: Int) {
     let size = Self.size(document)
-    var offset = Int(offsets[place])
+    var offset = Int(offsets[slot])
     if offset != 0, size > Self.size(memory + offset) { offset = 0 }
     // The slot is empty while the page grows, because growing recounts the documents.
-    remove(place)
+    remove(slot)
     if offset == 0 {
       if usedSizeBytes + size > capacity { grow(for: size) }
       offset = usedSizeBytes
       usedSizeBytes += size
     }
     (memory + offset).copyMemory(from: document, byteCount: size)
-    offsets[place] = UInt32(truncatingIfNeeded: offset)
+    offsets[slot] = UInt32(truncatingIfNeeded: offset)
     liveSizeBytes += size
     count += 1
   }
 
-  func remove(_ place: Int) {
-    let offset = Int(offsets[place])
+  func remove(_ slot: Int) {
+    let offset = Int(offsets[slot])
     guard offset != 0 else { return }
     liveSizeBytes -= Self.size(memory + offset)
-    offsets[place] = 0
+    offsets[slot] = 0
     count -= 1
   }
 
@@ -87,17 +87,17 @@ final class RecordPage {
     memory = Self.allocate(capacity)
     memory.initializeMemory(as: UInt8.self, repeating: 0, count: Self.headerSizeBytes)
     (liveSizeBytes, count, usedSizeBytes) = (0, 0, Self.headerSizeBytes)
-    takeDocuments(of: old)
+    copyDocuments(of: old)
     old.deallocate()
   }
 
-  private func takeDocuments(of other: UnsafeMutableRawPointer) {
+  private func copyDocuments(of other: UnsafeMutableRawPointer) {
     let others = other.assumingMemoryBound(to: UInt32.self)
-    for place in 0..<Self.countMax where others[place] != 0 {
-      let document = other + Int(others[place])
+    for slot in 0..<Self.countMax where others[slot] != 0 {
+      let document = other + Int(others[slot])
       let size = Self.size(document)
       (memory + usedSizeBytes).copyMemory(from: document, byteCount: size)
-      offsets[place] = UInt32(truncatingIfNeeded: usedSizeBytes)
+      offsets[slot] = UInt32(truncatingIfNeeded: usedSizeBytes)
       usedSizeBytes += size
       liveSizeBytes += size
       count += 1

@@ -34,7 +34,7 @@ struct RecordStore {
   }
 
   /// Allocates a record ID for a document to be stored in this store or in a copy of it.
-  mutating func takeRecord() -> Int {
+  mutating func allocateRecord() -> Int {
     defer { nextRecord += 1 }
     return nextRecord
   }
@@ -43,7 +43,7 @@ struct RecordStore {
   mutating func reserve(nextRecord: Int) { self.nextRecord = max(self.nextRecord, nextRecord) }
 
   /// Returns a record's page for writing, copying it first if it is shared.
-  private mutating func ownPage(of record: Int) -> RecordPage {
+  private mutating func writablePage(of record: Int) -> RecordPage {
     version += 1
     if pages.isEmpty { (base, first) = (record >> 6, 0) }
     if record >> 6 < base {
@@ -68,7 +68,7 @@ struct RecordStore {
 
   /// Stores a document under a record ID, replacing any existing one.
   mutating func put(_ document: UnsafeRawPointer, at record: Int) {
-    let page = ownPage(of: record)
+    let page = writablePage(of: record)
     let (countBefore, sizeBefore) = (page.count, page.liveSizeBytes)
     page.put(document, at: record & 63)
     count += page.count - countBefore
@@ -79,7 +79,7 @@ struct RecordStore {
   /// Removes a record, if it exists.
   mutating func remove(_ record: Int) {
     guard document(record) != nil else { return }
-    let page = ownPage(of: record)
+    let page = writablePage(of: record)
     let sizeBefore = page.liveSizeBytes
     page.remove(record & 63)
     count -= 1

@@ -20,7 +20,7 @@ enum ValueHash {
   }
 
   /// MongoDB's canonical type number, which is part of the hash input.
-  private static func number(of type: BSONType) -> Int32 {
+  private static func canonicalType(of type: BSONType) -> Int32 {
     switch type.order {
     case 10: -1
     case 15: 0
@@ -45,12 +45,12 @@ enum ValueHash {
   private static func append(
     _ view: BSONView, name: UnsafeRawBufferPointer? = nil, to message: inout [UInt8]
   ) {
-    message.append(littleEndian: number(of: view.type))
+    message.append(littleEndian: canonicalType(of: view.type))
     if let name {
       message.append(contentsOf: name)
       message.append(0)
     }
-    if view.type.isNumber { return message.append(littleEndian: whole(view.number)) }
+    if view.type.isNumber { return message.append(littleEndian: truncated(view.number)) }
     guard view.type == .document || view.type == .array else {
       return message.append(contentsOf: view.bytes)
     }
@@ -62,7 +62,7 @@ enum ValueHash {
   }
 
   /// Truncates a number to a 64-bit integer. NaN becomes 0, and out-of-range values are clamped.
-  private static func whole(_ number: BSONNumber) -> Int64 {
+  private static func truncated(_ number: BSONNumber) -> Int64 {
     let double = number.double
     if double.isNaN { return 0 }
     if double >= 9.2233720368547758e18 { return .max }
@@ -71,7 +71,7 @@ enum ValueHash {
     case .int32(let value): return Int64(value)
     case .int64(let value): return value
     case .double(let value): return Int64(value)
-    case .decimal(let value): return value.big?.truncated(toScale: 0).int64 ?? 0
+    case .decimal(let value): return value.bigDecimal?.truncated(toScale: 0).int64 ?? 0
     }
   }
 }

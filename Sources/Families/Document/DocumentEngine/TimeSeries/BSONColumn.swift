@@ -9,7 +9,7 @@ import EngineAPI
 /// | 0xF0 to 0xF2 | A reference object, the blocks of its scalar fields interleaved, and 0x00 |
 /// | 0x00 | Nothing: the column ends |
 struct BSONColumn {
-  static let damaged = EngineError.server(
+  static let corruptionError = EngineError.server(
     .invalidBSON, "a column of a time series bucket is damaged")
 
   /// A field of a reference object.
@@ -22,7 +22,7 @@ struct BSONColumn {
   /// One field's decoder, with the decoded values that have not been consumed yet.
   private struct Stream {
     var decoder: DeltaDecoder
-    var waiting: ArraySlice<BSONValue?> = []
+    var pending: ArraySlice<BSONValue?> = []
   }
 
   private var rest: ArraySlice<UInt8>
@@ -50,12 +50,14 @@ struct BSONColumn {
   static func value(ofElement element: [UInt8]) throws(EngineError) -> BSONValue {
     var bytes: [UInt8] = []
     bytes.append(littleEndian: Int32(truncatingIfNeeded: element.count + 5))
-    guard let value = try BSONDocument(checking: bytes + element + [0])[""] else { throw damaged }
+    guard let value = try BSONDocument(checking: bytes + element + [0])[""] else {
+      throw corruptionError
+    }
     return value
   }
 
   private mutating func take(_ count: Int) throws(EngineError) -> [UInt8] {
-    guard count <= rest.count else { throw Self.damaged }
+    guard count <= rest.count else { throw Self.corruptionError }
     defer { rest = rest.dropFirst(count) }
     return Array(rest.prefix(count))
   }
@@ -66,7 +68,7 @@ struct BSONColumn {
 
   /// Reads an uncompressed value or a block of differences.
   private mutating func block(_ decoder: inout DeltaDecoder) throws(EngineError) -> [BSONValue?] {
-    guard let control = rest.first else { throw Self.damaged }
+    guard let control = rest.first else { throw Self.corruptionError }
     guard (0x80...0xDF).contains(control) else {
       let value = try Self.value(ofElement: try take(2 + (try literalSize(control))))
       decoder = DeltaDecoder(value)
@@ -97,7 +99,7 @@ struct BSONColumn {
     case .regex:
       return payload.split(separator: 0, maxSplits: 2, omittingEmptySubsequences: false).prefix(2)
         .reduce(2) { $0 + $1.count }
-    default: throw Self.damaged
+    default: throw Self.corruptionError
     }
   }
 
@@ -109,9 +111,9 @@ struct BSONColumn {
     streams = []
     let root = node(
       reference.map { ($0.name, $0.value) }, isArray: mode == 0xF2, entersArrays: mode != 0xF0)
-    guard !streams.isEmpty else { throw Self.damaged }
+    guard !streams.isEmpty else { throw Self.corruptionError }
     var rows: [BSONValue?] = []
-    while !streams[0].waiting.isEmpty || rest.first != 0 {
+    while !streams[0].pending.isEmpty || rest.first != 0 {
       try context.spend(bytes: reference.sizeBytes)
       rows.append(try next(root))
     }
@@ -140,12 +142,12 @@ struct BSONColumn {
   private mutating func next(_ node: Node) throws(EngineError) -> BSONValue? {
     switch node {
     case .scalar(let position):
-      if streams[position].waiting.isEmpty {
+      if streams[position].pending.isEmpty {
         var decoder = streams[position].decoder
         let values = try block(&decoder)
-        streams[position] = Stream(decoder: decoder, waiting: values[...])
+        streams[position] = Stream(decoder: decoder, pending: values[...])
       }
-      return streams[position].waiting.popFirst() ?? nil
+      return streams[position].pending.popFirst() ?? nil
     case .container(let children, let isArray):
       var fields: [(String, BSONValue)] = []
       for (name, child) in children {

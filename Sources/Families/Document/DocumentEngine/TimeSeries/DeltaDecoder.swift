@@ -46,12 +46,14 @@ struct DeltaDecoder {
       guard
         let whole = scale.map({ Int64(exactly: (double * $0).rounded()) })
           ?? Int64(bitPattern: double.bitPattern)
-      else { throw BSONColumn.damaged }
+      else { throw BSONColumn.corruptionError }
       number = UInt128(truncatingIfNeeded: whole)
     }
     var values: [BSONValue?] = []
     for word in words {
-      guard let slots = Simple8b.values(in: word, after: lastSlot) else { throw BSONColumn.damaged }
+      guard let slots = Simple8b.values(in: word, after: lastSlot) else {
+        throw BSONColumn.corruptionError
+      }
       for slot in slots {
         lastSlot = slot
         if let slot { try advance(by: slot >> 1 ^ (0 &- (slot & 1))) }
@@ -81,7 +83,7 @@ struct DeltaDecoder {
       bytes = Array(bytes.prefix(5)) + digits.prefix(bytes.count - 5)
     case .objectID:
       for (digit, position) in zip(digits, Self.objectIDPositions) { bytes[position] = digit }
-    default: throw BSONColumn.damaged
+    default: throw BSONColumn.corruptionError
     }
     value = try BSONColumn.value(ofElement: [old.type.rawValue, 0] + bytes)
   }

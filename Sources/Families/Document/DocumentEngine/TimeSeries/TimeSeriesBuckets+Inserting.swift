@@ -18,13 +18,13 @@ extension TimeSeriesBuckets {
         .namespaceNotFound, "\(namespace.text) has no time series collection",
         hint: "Create the collection first, for example from its .metadata.json file.")
     }
-    try Writing.checkTransaction(of: command, on: buckets.collection)
+    try WriteCommands.checkTransaction(of: command, on: buckets.collection)
     let documents = (list.value.array ?? []).map { $0.document ?? [:] }
     let contents = try documents.map { (bucket) throws(EngineError) in
       try buckets.measurements(in: bucket, command.context)
     }
     let new = try buckets.keys(notStoredAmong: contents.joined(), command.context)
-    var (count, errors) = (0, Writing.Errors())
+    var (count, errors) = (0, WriteCommands.Errors())
     try command.writer.atomically(in: buckets.collection.namespace) { () throws(EngineError) in
       for (index, measurements) in contents.enumerated() {
         if let id = documents[index]["_id"], !measurements.isEmpty,
@@ -35,7 +35,7 @@ extension TimeSeriesBuckets {
         }
         for measurement in measurements {
           try measurement.withView { (view) throws(EngineError) in
-            try Writing.insert(view.start, into: buckets.collection, command)
+            try WriteCommands.insert(view.start, into: buckets.collection, command)
           }
         }
         count += 1

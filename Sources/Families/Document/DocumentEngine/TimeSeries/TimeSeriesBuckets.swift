@@ -72,9 +72,9 @@ struct TimeSeriesBuckets {
       }
       return cells
     }
-    guard let document = column.document else { throw BSONColumn.damaged }
+    guard let document = column.document else { throw BSONColumn.corruptionError }
     for (name, value) in document {
-      guard let row = Int(name) else { throw BSONColumn.damaged }
+      guard let row = Int(name) else { throw BSONColumn.corruptionError }
       cells[row] = value
     }
     return cells

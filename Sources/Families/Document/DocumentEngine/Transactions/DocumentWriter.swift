@@ -32,13 +32,13 @@ final class DocumentWriter {
   }
 
   /// Undoes the command's changes, so that it can run again after a write conflict.
-  func abandon() {
+  func undoChanges() {
     rollBack?()
     (batch, changeCount, rollBack) = (OperationBatch(), 0, nil)
   }
 
   /// Reserves journal buffer space for documents that are about to be inserted.
-  func expect(sizeBytes: Int) {
+  func reserve(sizeBytes: Int) {
     if transaction == nil { batch.reserve(sizeBytes: sizeBytes * 9 / 8) }
   }
 
@@ -49,9 +49,9 @@ final class DocumentWriter {
     if let transaction {
       // Allocate record IDs from the shared collection, so that transactions never collide.
       let main = engine.catalog.collection(id: collection.id)
-      record = main?.records.takeRecord() ?? collection.records.takeRecord()
+      record = main?.records.allocateRecord() ?? collection.records.allocateRecord()
       try collection.insert(document, at: record)
-      transaction.note(record, collection.id)
+      transaction.recordWrite(record, collection.id)
       transaction.changes.append(
         .put(
           collection: collection.id, record: record, BSONDocument(copying: document),
@@ -79,7 +79,7 @@ final class DocumentWriter {
       try collection.replace(record, with: view.start)
     }
     if let transaction {
-      transaction.note(record, collection.id)
+      transaction.recordWrite(record, collection.id)
       transaction.changes.append(
         .put(
           collection: collection.id, record: record, document, kind))
@@ -100,7 +100,7 @@ final class DocumentWriter {
     guard let old = collection.records.document(record) else { return }
     if let transaction {
       try collection.remove(record)
-      transaction.note(record, collection.id)
+      transaction.recordWrite(record, collection.id)
       transaction.changes.append(.remove(collection: collection.id, record: record))
       changeCount += 1
       return

@@ -34,7 +34,9 @@ final class Transaction {
     written[collection]?.contains(record) ?? false
   }
 
-  func note(_ record: Int, _ collection: Int) { written[collection, default: []].insert(record) }
+  func recordWrite(_ record: Int, _ collection: Int) {
+    written[collection, default: []].insert(record)
+  }
 }
 
 /// The engine's per-client state, including the open transaction.
@@ -55,8 +57,8 @@ final class ClientSession {
   var takesBatches = false
   var batch: CursorBatch?
   /// The replication requirements of the last statement's commands.
-  var demands: [ReplicationDemand] = []
-  var places = ReplicaPlaces.single
+  var replicationRequirements: [ReplicationRequirement] = []
+  var replicaNodes = ReplicaNodes.single
   /// Whether the shell's session has causal consistency.
   var isCausal = false
   private var uuid: [UInt8]?

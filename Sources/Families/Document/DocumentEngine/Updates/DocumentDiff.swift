@@ -36,7 +36,7 @@ enum DocumentDiff {
   private static func fields(_ old: BSONView, _ new: BSONView, _ paths: [UpdateKind.Path]?)
     -> BSONDocument
   {
-    var (before, after) = skipSame(old, new)
+    var (before, after) = skipCommonPrefix(old, new)
     // Most updates only change existing fields, so the other writers start without capacity.
     var writer = BSONWriter()
     var (deleted, inserted) = (BSONWriter(capacity: 0), BSONWriter(capacity: 0))
@@ -53,7 +53,7 @@ enum DocumentDiff {
       }
       next = after.next()
       if isSame(element.view, found.view) { continue }
-      if let diff = inside(element, found.view, paths) {
+      if let diff = nestedDiff(element, found.view, paths) {
         inner.append(("s" + element.name, diff))
       } else {
         if counts.updated == 0 { writer.begin("u", .document) }
@@ -78,7 +78,9 @@ enum DocumentDiff {
   }
 
   /// Skips the leading fields that are identical in both documents.
-  private static func skipSame(_ old: BSONView, _ new: BSONView) -> (BSONElements, BSONElements) {
+  private static func skipCommonPrefix(_ old: BSONView, _ new: BSONView) -> (
+    BSONElements, BSONElements
+  ) {
     let count = min(old.sizeBytes, new.sizeBytes)
     var offset = 4
     while offset &+ 8 <= count,
@@ -88,18 +90,18 @@ enum DocumentDiff {
       offset &+= 8
     }
     var elements = old.elements
-    var place = old.start + 4
+    var position = old.start + 4
     while let element = elements.next() {
       let end = element.view.start + element.view.sizeBytes
       if end - old.start > offset { break }
-      place = end
+      position = end
     }
-    return (BSONElements(at: place), BSONElements(at: new.start + (place - old.start)))
+    return (BSONElements(at: position), BSONElements(at: new.start + (position - old.start)))
   }
 
   /// The nested diff of a field; nil if its whole value is logged.
   /// - Parameter outer: the operators' paths from the field's parent on; nil for a pipeline.
-  private static func inside(_ field: BSONElement, _ new: BSONView, _ outer: [UpdateKind.Path]?)
+  private static func nestedDiff(_ field: BSONElement, _ new: BSONView, _ outer: [UpdateKind.Path]?)
     -> BSONDocument?
   {
     let old = field.view
@@ -136,7 +138,7 @@ enum DocumentDiff {
         previous == nil && element.view.type == .null
         && element.view.start + 1 < new.start + new.sizeBytes
       if isPadding, paths?.below(element.name).isEmpty == true { continue }
-      if let previous, let diff = inside(previous, element.view, paths) {
+      if let previous, let diff = nestedDiff(previous, element.view, paths) {
         changes.append(("s\(index)", .document(diff)))
       } else {
         changes.append(("u\(index)", element.view.value))

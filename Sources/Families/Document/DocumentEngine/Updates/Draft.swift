@@ -70,7 +70,7 @@ struct DraftWalker {
   private static let elementSizeBytes = 64
 
   /// Whether missing fields along the path are created.
-  let isCreating: Bool
+  let createsMissingFields: Bool
   let matchedElement: Int?
   let filters: [String: ElementTest]
   let path: String
@@ -86,7 +86,7 @@ struct DraftWalker {
     let rest = parts.dropFirst()
     guard var found = draft else {
       if parts.contains(where: \.isArrayUpdate) { throw notAnArray(nil) }
-      guard isCreating else { return }
+      guard createsMissingFields else { return }
       guard let name = name(of: part) else { throw notAnArray(nil) }
       guard parts.count <= ValueLimits.depthMax else { throw ValueLimits.tooDeep }
       var inner: Draft?
@@ -112,7 +112,7 @@ struct DraftWalker {
       draft = .elements(elements)
     case .value(let value):
       guard let name = name(of: part) else { throw notAnArray(found) }
-      guard isCreating || requiresViablePath else { return try skip(rest) }
+      guard createsMissingFields || requiresViablePath else { return try skip(rest) }
       throw .server(
         .pathNotViable,
         "Cannot create field '\(name)' in element {\(path.split(separator: ".").first ?? ""):"
@@ -130,12 +130,12 @@ struct DraftWalker {
     _ fields: inout [(name: String, draft: Draft)], _ name: String, _ rest: ArraySlice<UpdatePart>,
     _ original: BSONValue?, _ body: Body
   ) throws(EngineError) {
-    let place = fields.firstIndex { $0.name == name }
-    var inner = place.map { fields[$0].draft }
+    let index = fields.firstIndex { $0.name == name }
+    var inner = index.map { fields[$0].draft }
     try change(&inner, rest, original: original, body)
-    switch (place, inner) {
-    case (let place?, let inner?): fields[place].draft = inner
-    case (let place?, nil): fields.remove(at: place)
+    switch (index, inner) {
+    case (let index?, let inner?): fields[index].draft = inner
+    case (let index?, nil): fields.remove(at: index)
     case (nil, let inner?): fields.append((name, inner))
     case (nil, nil): break
     }
@@ -145,55 +145,55 @@ struct DraftWalker {
     _ elements: inout [Draft], _ part: UpdatePart, _ rest: ArraySlice<UpdatePart>,
     _ original: [BSONValue], _ body: Body
   ) throws(EngineError) {
-    let places: [Int]
+    let indexes: [Int]
     switch part {
-    case .all: places = Array(elements.indices)
+    case .all: indexes = Array(elements.indices)
     case .filtered(let name):
       guard let filter = filters[name] else {
         throw .server(
           .badValue, "No array filter found for identifier '\(name)' in path '\(path)'")
       }
       var found: [Int] = []
-      for (place, element) in original.enumerated() where try filter(element) {
-        found.append(place)
+      for (index, element) in original.enumerated() where try filter(element) {
+        found.append(index)
       }
-      places = found
+      indexes = found
     case .matched:
       guard let matchedElement else {
         throw .server(
           .badValue, "The positional operator did not find the match needed from the query.")
       }
-      places = [matchedElement]
+      indexes = [matchedElement]
     case .name(let name):
-      guard let place = Int(name), place >= 0 else {
-        guard isCreating || requiresViablePath else { return try skip(rest) }
+      guard let index = Int(name), index >= 0 else {
+        guard createsMissingFields || requiresViablePath else { return try skip(rest) }
         throw .server(
           .pathNotViable,
           "Cannot create field '\(name)' in element"
             + " {\(path.split(separator: ".").first ?? ""): "
             + "\(ExtendedJSONWriter.text(of: Draft.elements(elements).value))}")
       }
-      places = [place]
+      indexes = [index]
     }
-    for place in places {
-      try change(&elements, at: place, rest, place < original.count ? original[place] : nil, body)
+    for index in indexes {
+      try change(&elements, at: index, rest, index < original.count ? original[index] : nil, body)
     }
   }
 
   private func change(
-    _ elements: inout [Draft], at place: Int, _ rest: ArraySlice<UpdatePart>,
+    _ elements: inout [Draft], at index: Int, _ rest: ArraySlice<UpdatePart>,
     _ original: BSONValue?, _ body: Body
   ) throws(EngineError) {
-    var inner: Draft? = place < elements.count ? elements[place] : nil
-    if inner == nil, !isCreating { return try skip(rest) }
-    guard place - elements.count <= Self.paddingMax else {
+    var inner: Draft? = index < elements.count ? elements[index] : nil
+    if inner == nil, !createsMissingFields { return try skip(rest) }
+    guard index - elements.count <= Self.paddingMax else {
       throw .server(.badValue, "can't backfill more than \(Self.paddingMax) elements")
     }
-    try context.spend(bytes: max(0, place - elements.count) * Self.elementSizeBytes)
+    try context.spend(bytes: max(0, index - elements.count) * Self.elementSizeBytes)
     try change(&inner, rest, original: original, body)
-    while elements.count <= place, inner != nil { elements.append(.value(.null)) }
+    while elements.count <= index, inner != nil { elements.append(.value(.null)) }
     // Unsetting an array element sets it to null instead of shifting the others.
-    if place < elements.count { elements[place] = inner ?? .value(.null) }
+    if index < elements.count { elements[index] = inner ?? .value(.null) }
   }
 
   /// Ends the walk at a missing value, which is an error if the path continues with `$[…]`.

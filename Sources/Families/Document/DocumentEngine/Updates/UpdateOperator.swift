@@ -26,7 +26,7 @@ enum UpdateOperator {
   }
 
   /// Whether the operator creates missing fields along its path.
-  var isCreating: Bool {
+  var createsMissingFields: Bool {
     switch self {
     case .unset, .keep, .pop, .pull: false
     default: true
@@ -152,10 +152,10 @@ enum UpdateOperator {
     throws(EngineError)
   {
     var elements = try elements(draft, id, "must be an array but is of type")
-    let place = options.position.map {
+    let insertionIndex = options.position.map {
       $0 < 0 ? max(0, elements.count + $0) : min($0, elements.count)
     }
-    elements.insert(contentsOf: options.values, at: place ?? elements.count)
+    elements.insert(contentsOf: options.values, at: insertionIndex ?? elements.count)
     if let order = options.order { elements = order.sorted(elements, collation) }
     if let slice = options.slice {
       elements = slice < 0 ? elements.suffix(-max(slice, -Int.max)) : Array(elements.prefix(slice))

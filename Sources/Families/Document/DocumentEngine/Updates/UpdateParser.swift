@@ -52,9 +52,9 @@ struct UpdateParser {
   static func checkConflicts(_ paths: [String], _ context: CommandContext) throws(EngineError) {
     if paths.count < 2 { return }
     let sorted = paths.sorted { ($0.utf8.count, $0) < ($1.utf8.count, $1) }
-    for (place, path) in sorted.enumerated() {
+    for (index, path) in sorted.enumerated() {
       try context.spend()
-      for other in sorted[(place + 1)...] where meet(path, other) {
+      for other in sorted[(index + 1)...] where pathsConflict(path, other) {
         throw .server(
           .conflictingUpdateOperators,
           "Updating the path '\(other)' would create a conflict at"
@@ -65,7 +65,7 @@ struct UpdateParser {
 
   /// Whether one path is a prefix of the other, or only one of them updates all elements of an
   /// array.
-  private static func meet(_ a: String, _ b: String) -> Bool {
+  private static func pathsConflict(_ a: String, _ b: String) -> Bool {
     for (first, second) in zip(a.split(separator: "."), b.split(separator: "."))
     where first != second {
       return first.hasPrefix("$[") != second.hasPrefix("$[")
@@ -128,7 +128,7 @@ struct UpdateParser {
           .failedToParse, "$pop expects 1 or -1, found: \(ExtendedJSONWriter.text(of: value))")
       }
       return .pop(isFirst: number < 0)
-    case "$pull": return .pull(try pulled(value))
+    case "$pull": return .pull(try pullPredicate(value))
     case "$pullAll":
       guard let values = value.array else {
         throw .server(
@@ -195,7 +195,8 @@ struct UpdateParser {
   ]
 
   /// The predicate for `$pull`: it removes elements that equal the operand or match it as a query.
-  private func pulled(_ value: BSONValue) throws(EngineError) -> (BSONValue) throws(EngineError) ->
+  private func pullPredicate(_ value: BSONValue) throws(EngineError) -> (BSONValue)
+    throws(EngineError) ->
     Bool
   {
     let isQuery = value.document != nil

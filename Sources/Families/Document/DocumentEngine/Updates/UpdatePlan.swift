@@ -24,7 +24,7 @@ final class UpdatePlan {
   /// matched.
   let needsMatch: Bool
   /// Whether every step modifies a top-level field.
-  private var isPlain = false
+  private var isTopLevelOnly = false
   /// The paths that start with `$`.
   private var dollarPaths: [String] = []
   /// Whether the plan is independent of its command's context, and so can be cached.
@@ -81,7 +81,8 @@ final class UpdatePlan {
       try parser.checkUse(of: filters.keys.sorted(), in: steps.map(\.parts), document)
       kind = .steps(steps, renames: renames)
       needsMatch = steps.contains { $0.parts.contains(.matched) }
-      isPlain = renames.isEmpty && steps.allSatisfy { $0.parts.count == 1 && $0.parts[0].isName }
+      isTopLevelOnly =
+        renames.isEmpty && steps.allSatisfy { $0.parts.count == 1 && $0.parts[0].isName }
       for step in steps where step.path.utf8.first == 0x24 { dollarPaths.append(step.path) }
       for (_, target) in renames where target.hasPrefix("$") { dollarPaths.append(target) }
       isReusable =
@@ -160,13 +161,13 @@ final class UpdatePlan {
     case .replacement(let document):
       var writer = BSONWriter(capacity: document.sizeBytes + 32)
       // A replacement keeps the `_id` as its first field.
-      writer.append("_id", ifThere: document["_id"] ?? old["_id"])
+      writer.append("_id", ifPresent: document["_id"] ?? old["_id"])
       for (name, value) in document where name != "_id" { writer.append(name, value) }
       new = writer.finish()
     case .pipeline(let stages): new = try run(stages, old, context)
     case .steps(let steps, let renames):
       let id = { old["_id"].map { ExtendedJSONWriter.text(of: $0) } ?? "null" }
-      if isPlain {
+      if isTopLevelOnly {
         new = try change(old, steps, isInsert: isInsert, context, id)
         if !steps.contains(where: { $0.path == "_id" }), dollarPaths.isEmpty { return new }
         break
@@ -253,7 +254,8 @@ final class UpdatePlan {
     var addedSizeBytes = 0
     for step in steps {
       let walker = DraftWalker(
-        isCreating: step.action.isCreating, matchedElement: matched, filters: filters,
+        createsMissingFields: step.action.createsMissingFields, matchedElement: matched,
+        filters: filters,
         path: step.path, context: context, requiresViablePath: step.action.requiresViablePath)
       try walker.change(&draft, step.parts[...], original: filters.isEmpty ? nil : .document(old)) {
         (draft) throws(EngineError) in

@@ -12,11 +12,11 @@ import EngineAPI
 struct CollectionSource: ChangeSource {
   let family = "doc"
   let method: ChangeFlow.Capture? = nil
-  let way = "a change stream"
+  let methodDescription = "a change stream"
   let table: String
 
   private var name: String { JSON.string(table).serialized() }
-  private var places: String { "db.flow_positions" }
+  private var positionsCollection: String { "db.flow_positions" }
 
   /// Runs a JavaScript function body and returns its string result.
   private func text(_ body: String, _ databases: any Databases) throws(EngineError) -> String? {
@@ -25,25 +25,27 @@ struct CollectionSource: ChangeSource {
     return text
   }
 
-  func isNoting(_ databases: any Databases) throws(EngineError) -> Bool {
-    try text("return \(places).findOne({_id: \(name)}) === null ? \"\" : \"yes\"", databases)
+  func isCapturing(_ databases: any Databases) throws(EngineError) -> Bool {
+    try text(
+      "return \(positionsCollection).findOne({_id: \(name)}) === null ? \"\" : \"yes\"", databases)
       == "yes"
   }
 
   func shape(_ databases: any Databases) -> FlowShape { FlowShape(table: table) }
 
-  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError) {
+  func begin(_ shape: FlowShape, isResnapshot: Bool, _ databases: any Databases) throws(EngineError)
+  {
     _ = try text(
       """
-      if (\(places).findOne({_id: \(name)}) === null) {
+      if (\(positionsCollection).findOne({_id: \(name)}) === null) {
         const token = db.getCollection(\(name)).watch().getResumeToken();
-        \(places).insertOne({_id: \(name), token, isReading: true, isEmptying: \(isAgain)});
+        \(positionsCollection).insertOne({_id: \(name), token, isReading: true, isEmptying: \(isResnapshot)});
       }
       return "";
       """, databases)
   }
 
-  func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
+  func pendingChanges(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
     let found = try text(script(reading: countMax), databases)
     guard case .array(let changes)? = try? JSON(parsing: found ?? "") else {
       throw EngineError("flow", .corruption, "the changes of \(table) cannot be read as JSON")
@@ -60,8 +62,8 @@ struct CollectionSource: ChangeSource {
       var change = Change(
         number: operation == .read ? time + 1 : time, operation,
         key: entry["id"].map { [JSON.Member("_id", Self.plain($0))] } ?? [], row: row,
-        place: entry["place"]?.stringValue ?? "")
-      change.name = entry["id"].map { RowName.of(id: $0) } ?? ""
+        position: entry["place"]?.stringValue ?? "")
+      change.name = entry["id"].map { RecordKey.of(id: $0) } ?? ""
       return change
     }
   }
@@ -69,7 +71,7 @@ struct CollectionSource: ChangeSource {
   /// The body of a function that returns the next changes as JSON.
   private func script(reading countMax: Int) -> String {
     """
-    const place = \(places).findOne({_id: \(name)});
+    const place = \(positionsCollection).findOne({_id: \(name)});
     if (place === null) return "[]";
     const source = db.getCollection(\(name)), changes = [];
     const truncation = token => EJSON.stringify([{token: token._data, operation: "truncate",
@@ -83,7 +85,7 @@ struct CollectionSource: ChangeSource {
           place: EJSON.stringify({last: row._id}, {relaxed: false})});
       });
       if (changes.length > 0) return EJSON.stringify(changes);
-      \(places).updateOne({_id: \(name)}, {$unset: {isReading: 1, isEmptying: 1, last: 1}});
+      \(positionsCollection).updateOne({_id: \(name)}, {$unset: {isReading: 1, isEmptying: 1, last: 1}});
     }
     const log = source.watch([], {resumeAfter: place.token, fullDocument: "updateLookup"});
     for (let event = log.tryNext(); event !== null; event = log.tryNext()) {
@@ -124,18 +126,19 @@ struct CollectionSource: ChangeSource {
     }
   }
 
-  func take(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
-    guard let place = changes.last?.place, !place.isEmpty else { return }
-    let set = JSON.string(place).serialized()
+  func acknowledge(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
+    guard let position = changes.last?.position, !position.isEmpty else { return }
+    let set = JSON.string(position).serialized()
     _ = try text(
-      "\(places).updateOne({_id: \(name)}, {$set: EJSON.parse(\(set))}); return \"\";", databases)
+      "\(positionsCollection).updateOne({_id: \(name)}, {$set: EJSON.parse(\(set))}); return \"\";",
+      databases)
   }
 
-  func waitingCount(_ databases: any Databases) throws(EngineError) -> Int {
-    try waiting(1000, databases).count
+  func pendingCount(_ databases: any Databases) throws(EngineError) -> Int {
+    try pendingChanges(1000, databases).count
   }
 
   func end(_ databases: any Databases) throws(EngineError) {
-    _ = try text("\(places).deleteOne({_id: \(name)}); return \"\";", databases)
+    _ = try text("\(positionsCollection).deleteOne({_id: \(name)}); return \"\";", databases)
   }
 }

@@ -43,8 +43,8 @@ struct DocumentTarget: ChangeTarget {
   func isReserved(_ shape: FlowShape) -> Bool { shape.table == "flow_positions" }
 
   func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool {
-    let answer = try databases.run("String(\(collection(shape)).findOne() !== null)", in: family)
-    if case .value(.text("true")) = answer { return true }
+    let result = try databases.run("String(\(collection(shape)).findOne() !== null)", in: family)
+    if case .value(.text("true")) = result { return true }
     return false
   }
 
@@ -52,17 +52,17 @@ struct DocumentTarget: ChangeTarget {
     try expectNoOtherID(in: shape)
   }
 
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
+  func storedOffset(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
     let name = JSON.string("to " + shape.table).serialized()
-    let answer = try databases.run(
+    let result = try databases.run(
       "String(db.flow_positions.findOne({_id: \(name)})?.place)", in: family)
-    guard case .value(.text(let digits)) = answer else { return nil }
+    guard case .value(.text(let digits)) = result else { return nil }
     return Int(digits)
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
+  func saving(offset: Int, _ shape: FlowShape) -> RawStatement {
     let name = JSON.string("to " + shape.table).serialized()
     return .text(
-      "db.flow_positions.replaceOne({_id: \(name)}, {place: \(place)}, {upsert: true})")
+      "db.flow_positions.replaceOne({_id: \(name)}, {place: \(offset)}, {upsert: true})")
   }
 }

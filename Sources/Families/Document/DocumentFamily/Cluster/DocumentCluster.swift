@@ -46,13 +46,14 @@ final class DocumentCluster: ClusterModel {
     primary(of: shard) ?? members(of: shard).max { $0.store.last < $1.store.last }
   }
 
-  func canTalk(_ one: Int, _ other: Int) -> Bool {
+  func canCommunicate(_ one: Int, _ other: Int) -> Bool {
     cluster.isRunning(one) && cluster.isRunning(other) && cluster.network.areLinked(one, other)
   }
 
   /// Whether a member can exchange messages with a majority of the voters.
   func hasMajority(_ member: ReplicaMember) -> Bool {
-    member.configuration.voters.count { canTalk(member.id, $0) } >= member.configuration.majority
+    member.configuration.voters.count { canCommunicate(member.id, $0) }
+      >= member.configuration.majority
   }
 
   // MARK: - Nodes
@@ -113,7 +114,7 @@ final class DocumentCluster: ClusterModel {
     let shard = shardOfNode[node] ?? 0
     var primary = try reconfigurablePrimary(of: shard)
     let voters = primary.configuration.voters.filter { $0 != node }
-    guard voters.count(where: { canTalk(primary.id, $0) }) > voters.count / 2 else {
+    guard voters.count(where: { canCommunicate(primary.id, $0) }) > voters.count / 2 else {
       throw .cluster(
         "without n\(node + 1), \(primary.configuration.name) would have no majority of running"
           + " members")

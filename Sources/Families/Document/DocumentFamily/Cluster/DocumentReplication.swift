@@ -7,7 +7,7 @@ extension ReplicationSupport {
     support.defaultMode = .majority
     support.errors.readOnly = ("NotWritablePrimary", "not primary")
     support.errors.unconfirmed = ("WriteConcernFailed", "waiting for replication timed out")
-    support.errors.unread = (
+    support.errors.unconfirmedRead = (
       "ReadConcernMajorityNotAvailableYet",
       "Read concern majority reads are currently not possible."
     )

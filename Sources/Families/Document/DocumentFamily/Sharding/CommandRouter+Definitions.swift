@@ -47,7 +47,7 @@ extension CommandRouter {
     let before = definition(of: namespace)?.indexes ?? []
     do throws(EngineError) { return try runEverywhere()[0] } catch {
       guard !before.isEmpty else { throw error }
-      _ = try ask(transport.shards, "drop the new indexes") { (shard, _) throws(EngineError) in
+      _ = try scatter(transport.shards, "drop the new indexes") { (shard, _) throws(EngineError) in
         let added = (shard.collection(namespace)?.indexes ?? []).filter { !before.contains($0) }
         guard !added.isEmpty else { return }
         let names = BSONValue.array(added.compactMap { $0["name"] })
@@ -61,7 +61,7 @@ extension CommandRouter {
   // MARK: - Listings and statistics
 
   func listDefinitions() throws(EngineError) -> BSONDocument {
-    _ = try transport.home()
+    _ = try transport.defaultShard()
     let namespaces = transport.shardedNamespaces.filter { $0.database == namespace.database }
     return try command.runLocally(over: namespaces.compactMap(definition))
   }

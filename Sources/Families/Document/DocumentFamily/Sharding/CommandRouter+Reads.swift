@@ -79,7 +79,7 @@ extension CommandRouter {
     if collection?.options["viewOn"] != nil || namespace.collection.isEmpty { return collection }
     var find: BSONDocument = ["find": .string(namespace.collection)]
     for (name, value) in selection { find.append(name, value) }
-    let found = try ask(nodes, "documents of \(namespace.collection)") {
+    let found = try scatter(nodes, "documents of \(namespace.collection)") {
       (shard, node) throws(EngineError) in
       let documents = try shard.fetch(find, in: namespace.database)
       transport.noteMoved(documents.count, from: node)
@@ -133,7 +133,7 @@ extension CommandRouter {
         return nil
       }
     }
-    let counts = try ask(nodes) { (shard, _) throws(EngineError) in
+    let counts = try scatter(nodes) { (shard, _) throws(EngineError) in
       try shard.fetch(command.document.setting("pipeline", [match, group]), in: namespace.database)
     }
     let count = steps.reduce(counts.flatMap { $0 }.sum(of: "n")) { $1($0) }

@@ -34,13 +34,13 @@ extension CommandRouter {
     let list = command["documents"]?.array ?? []
     // Forward an invalid command to a shard, which reports the error.
     guard (1...100_000).contains(list.count), !namespace.collection.isEmpty else {
-      return try run(on: try transport.home())
+      return try run(on: try transport.defaultShard())
     }
     let documents = list.map { value in
-      value.document.map { .document(command.identified($0)) } ?? value
+      value.document.map { .document(command.withGeneratedID($0)) } ?? value
     }
     if documents.contains(where: { key.isArray(in: $0.document ?? [:]) }) {
-      return try refusal(ShardingErrors.insertedArray(key), ofBatchOf: list.count)
+      return try routingFailure(ShardingErrors.insertedArray(key), ofBatchOf: list.count)
     }
     try transport.createEverywhere(namespace)
     let owners = documents.map { owner(of: $0.document?[key.field], key) }
@@ -50,7 +50,7 @@ extension CommandRouter {
     // An ordered batch must stop at its first error, so each round goes to one shard.
     while start < owners.count, !isOrdered || reply.errors.isEmpty {
       let end = owners[start...].firstIndex { isOrdered && $0 != owners[start] } ?? owners.count
-      _ = try ask(NodeSet(owners[start..<end]).nodes) { (shard, node) throws(EngineError) in
+      _ = try scatter(NodeSet(owners[start..<end]).nodes) { (shard, node) throws(EngineError) in
         let indexes = (start..<end).filter { owners[$0] == node }
         let part = header.setting("documents", .array(indexes.map { documents[$0] }))
         reply.add(try shard.run(part, in: namespace.database), indexes: indexes)
@@ -62,7 +62,7 @@ extension CommandRouter {
 
   /// Reports a batch that cannot be routed. A write error would imply that the statements before it
   /// have run, so a batch of several fails as a whole.
-  private func refusal(_ error: EngineError, ofBatchOf count: Int) throws(EngineError)
+  private func routingFailure(_ error: EngineError, ofBatchOf count: Int) throws(EngineError)
     -> BSONDocument
   {
     guard count == 1 else { throw error }
@@ -75,7 +75,7 @@ extension CommandRouter {
 
   func writeBatch(_ key: ShardKeyPattern) throws(EngineError) -> BSONDocument {
     let statements = try command.statements()
-    guard !statements.isEmpty else { return try run(on: try transport.home()) }
+    guard !statements.isEmpty else { return try run(on: try transport.defaultShard()) }
     let isUpdate = command.name == "update"
     var writes: [Write] = []
     for statement in statements {
@@ -86,7 +86,7 @@ extension CommandRouter {
         isMulti: isUpdate ? statement["multi"]?.isTrue == true : statement["limit"]?.integer != 1,
         isUpsert: isUpdate && statement["upsert"]?.isTrue == true)
       do throws(EngineError) { writes.append(try targeted(write, key)) } catch {
-        return try refusal(error, ofBatchOf: statements.count)
+        return try routingFailure(error, ofBatchOf: statements.count)
       }
     }
     let field = command.name + "s"
@@ -146,13 +146,13 @@ extension CommandRouter {
     let replies: [BSONDocument]
     do throws(EngineError) {
       if write.isMulti {
-        _ = try ask(nodes, "check the shard key") { (shard, _) throws(EngineError) in
+        _ = try scatter(nodes, "check the shard key") { (shard, _) throws(EngineError) in
           try shard.dryRun(document, in: namespace.database, check: check)
         }
         if let rejection { return .failure(rejection) }
         changed = nil
       }
-      replies = try ask(nodes) { (shard, _) throws(EngineError) in
+      replies = try scatter(nodes) { (shard, _) throws(EngineError) in
         try shard.run(document, in: namespace.database, check: check)
       }
     } catch {
@@ -173,7 +173,7 @@ extension CommandRouter {
       "find": .string(namespace.collection), "filter": .document(write.filter), "limit": 1,
       "collation": write.collation ?? .null, "let": write.variables ?? .null,
     ]
-    let matches = try ask(write.nodes, "look for a match") { (shard, node) -> Int? in
+    let matches = try scatter(write.nodes, "look for a match") { (shard, node) -> Int? in
       // The write reports an error in the filter.
       let found = try? shard.fetch(
         write.hint.map { find.setting("hint", $0) } ?? find, in: namespace.database)
@@ -217,12 +217,12 @@ extension CommandRouter {
     guard transport.shard(of: new[key.field] ?? .null, in: namespace) != node else { return nil }
     var failure: EngineError?
     do throws(EngineError) {
-      _ = try ask([owner(of: new[key.field], key)], "insert the moved document") {
+      _ = try scatter([owner(of: new[key.field], key)], "insert the moved document") {
         (shard, _) throws(EngineError) in
         try shard.insert([new], into: namespace)
       }
     } catch { failure = error }
-    _ = try ask([node], failure == nil ? "delete the moved document" : "undo the update") {
+    _ = try scatter([node], failure == nil ? "delete the moved document" : "undo the update") {
       (shard, _) throws(EngineError) in
       try shard.delete([new], from: namespace)
       if failure != nil, let old { try shard.insert([old], into: namespace) }

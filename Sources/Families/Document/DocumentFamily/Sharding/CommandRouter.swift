@@ -34,7 +34,7 @@ struct CommandRouter {
     case "listDatabases": return try listDatabases()
     case "dataSize": return try statistics()
     case "fsync": return try runEverywhere()[0]
-    default: if command.isAboutAccess { return try runUnsharded() }
+    default: if command.isAccessControlCommand { return try runUnsharded() }
     }
     guard let route = routeOfCollectionCommand else { return try command.runLocally() }
     if namespace.database == "local", command.name != "listCollections" {
@@ -89,7 +89,7 @@ struct CommandRouter {
     guard ["find", "aggregate"].contains(command.name), command["explain"]?.isTrue != true,
       command.name == "find" || command["cursor"] != nil
     else { return try send(command.document, to: [node])[0] }
-    let documents = try ask([node]) { (shard, _) throws(EngineError) in
+    let documents = try scatter([node]) { (shard, _) throws(EngineError) in
       try shard.fetch(command.document, in: namespace.database)
     }
     return try command.reply(withCursorOver: documents[0])
@@ -102,7 +102,7 @@ struct CommandRouter {
 
   /// - Returns: the replies, in the order of the shards.
   func send(_ document: BSONDocument, to nodes: [Int]) throws(EngineError) -> [BSONDocument] {
-    try ask(nodes) { (shard, _) throws(EngineError) in
+    try scatter(nodes) { (shard, _) throws(EngineError) in
       try shard.run(document, in: namespace.database)
     }
   }
@@ -110,12 +110,12 @@ struct CommandRouter {
   /// Sends a request to several shards in parallel, over the simulated network.
   /// - Parameter label: describes the request in `\why`; by default the command.
   /// - Throws: the error of the first shard that failed. The other shards have done their work.
-  func ask<Answer>(
+  func scatter<Output>(
     _ nodes: [Int], _ label: String? = nil,
-    _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
-  ) throws(EngineError) -> [Answer] {
+    _ work: (any ShardConnection, Int) throws(EngineError) -> Output
+  ) throws(EngineError) -> [Output] {
     let subject = namespace.collection.isEmpty ? "" : " \(namespace.collection)"
-    return try transport.ask(nodes, label ?? command.name + subject, work)
+    return try transport.scatter(nodes, label ?? command.name + subject, work)
   }
 
   /// Records the reason for the route, for `\why`.

@@ -78,7 +78,7 @@ final class DocumentRouter: ShardRouter {
   // MARK: - Distributing and moving documents
 
   func prepare(_ cluster: ShardedEngine) throws(EngineError) {
-    let home = try cluster.home()
+    let home = try cluster.homeShard()
     let shard = try cluster.documentShard(home)
     for (namespace, key, collection) in try collections(at: home, cluster) {
       if collection.options["capped"]?.isTrue == true { throw ShardingErrors.capped(namespace) }
@@ -144,6 +144,6 @@ final class DocumentRouter: ShardRouter {
 extension ShardedEngine {
   /// - Throws: if the shard is down.
   func documentShard(_ node: Int) throws(EngineError) -> DocumentShard {
-    try DocumentShard(try keeper(at: node))
+    try DocumentShard(try maintenanceSession(at: node))
   }
 }

@@ -18,7 +18,7 @@ protocol ShardTransport {
   /// The shard that owns a value of the shard key.
   func shard(of value: BSONValue, in namespace: Namespace) -> Int
   /// A shard to use for a command that any shard can serve.
-  func home() throws(EngineError) -> Int
+  func defaultShard() throws(EngineError) -> Int
   func definition(of namespace: Namespace) -> GatheredCollection?
   /// Creates a collection on the running shards that lack it.
   func createEverywhere(_ namespace: Namespace) throws(EngineError)
@@ -28,10 +28,10 @@ protocol ShardTransport {
 
   /// Sends a request to several shards in parallel.
   /// - Throws: the error of the first shard that failed. The other shards have done their work.
-  func ask<Answer>(
+  func scatter<Output>(
     _ shards: [Int], _ label: String,
-    _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
-  ) throws(EngineError) -> [Answer]
+    _ work: (any ShardConnection, Int) throws(EngineError) -> Output
+  ) throws(EngineError) -> [Output]
 
   // Records a targeted key value, for `\why` and the load statistics.
   func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int)
@@ -81,7 +81,7 @@ struct SingleNodeShards: ShardTransport {
     cluster.map.shard(of: ShardKey(value))
   }
 
-  func home() throws(EngineError) -> Int { try cluster.home() }
+  func defaultShard() throws(EngineError) -> Int { try cluster.homeShard() }
 
   func definition(of namespace: Namespace) -> GatheredCollection? {
     runningShards.lazy.compactMap { $0.collection(namespace) }.first
@@ -93,7 +93,7 @@ struct SingleNodeShards: ShardTransport {
         continue
       }
       try shard.createIfMissing(namespace)
-      try cluster.settle(node)
+      try cluster.flush(node)
     }
   }
 
@@ -103,29 +103,31 @@ struct SingleNodeShards: ShardTransport {
     for namespace in shardedNamespaces { try createEverywhere(namespace) }
   }
 
-  func ask<Answer>(
+  func scatter<Output>(
     _ shards: [Int], _ label: String,
-    _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
-  ) throws(EngineError) -> [Answer] {
-    func visit(_ node: Int) throws(EngineError) -> Answer {
+    _ work: (any ShardConnection, Int) throws(EngineError) -> Output
+  ) throws(EngineError) -> [Output] {
+    func visit(_ node: Int) throws(EngineError) -> Output {
       let shard = try cluster.documentShard(node)
       let result = Result { () throws(EngineError) in try work(shard, node) }
-      try cluster.settle(node)
+      try cluster.flush(node)
       return try result.get()
     }
     guard let client else { return try shards.map(visit) }
-    return try cluster.results(cluster.ask(shards, label, for: client, visit))
+    return try cluster.results(cluster.dispatch(shards, label, for: client, visit))
   }
 
   /// The request counts toward the key's load.
   func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int) {
     guard client != nil else { return }
     let value = ShardKey(value)
-    cluster.load.note(value, at: cluster.map.point(of: value), on: shard)
-    explain("\(key.field): \(value.words) is on n\(shard + 1)")
+    cluster.load.record(value, at: cluster.map.point(of: value), on: shard)
+    explain("\(key.field): \(value.displayText) is on n\(shard + 1)")
   }
 
   func explain(_ reason: @autoclosure () -> String) { client?.route.reason = reason() }
 
-  func noteMoved(_ count: Int, from shard: Int) { client?.route.noteMoved(count, from: shard) }
+  func noteMoved(_ count: Int, from shard: Int) {
+    client?.route.recordMovedRows(count, from: shard)
+  }
 }

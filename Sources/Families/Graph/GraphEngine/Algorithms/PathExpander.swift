@@ -16,8 +16,8 @@ struct PathExpander {
   /// One entry of a relationship filter, such as `KNOWS>`, `<LIKES`, `FRIEND` or `>`.
   private struct LinkRule {
     var type: UInt32?
-    var goesOut: Bool
-    var goesIn: Bool
+    var isOutgoing: Bool
+    var isIncoming: Bool
   }
 
   /// Each entry is a set of labels that a node must all have; `*` is the empty set.
@@ -31,7 +31,7 @@ struct PathExpander {
   }
 
   /// The last step of a path. `before` links to the previous step, so paths share their prefixes.
-  private struct Place {
+  private struct PathStep {
     var node: UInt32
     var relationship: UInt32
     var before: Int
@@ -112,7 +112,7 @@ struct PathExpander {
     let name = text.filter { !"<>:`".contains($0) }
     return LinkRule(
       type: name.isEmpty ? nil : store.types.number(of: String(name)) ?? .max,
-      goesOut: pointsRight || !pointsLeft, goesIn: pointsLeft || !pointsRight)
+      isOutgoing: pointsRight || !pointsLeft, isIncoming: pointsLeft || !pointsRight)
   }
 
   private static func rules(of names: [Substring], _ store: GraphStore) -> LabelRules {
@@ -134,17 +134,17 @@ struct PathExpander {
   // MARK: - Node filters
 
   /// Whether a path may end at a node, and whether it may be expanded past it.
-  private typealias Verdict = (ends: Bool, goesOn: Bool)
+  private typealias FilterResult = (ends: Bool, goesOn: Bool)
 
-  private func judge(_ node: UInt32, at depth: Int, _ store: GraphStore) -> Verdict {
-    let (byID, byLabel) = (judgeID(node, at: depth), judgeLabels(node, at: depth, store))
+  private func evaluate(_ node: UInt32, at depth: Int, _ store: GraphStore) -> FilterResult {
+    let (byID, byLabel) = (evaluateID(node, at: depth), evaluateLabels(node, at: depth, store))
     return (
       byID.ends && byLabel.ends && depth >= minLevel,
       byID.goesOn && byLabel.goesOn && depth < maxLevel
     )
   }
 
-  private func judgeID(_ node: UInt32, at depth: Int) -> Verdict {
+  private func evaluateID(_ node: UInt32, at depth: Int) -> FilterResult {
     let endsAnywhere = endNodes.isEmpty && terminalNodes.isEmpty
     guard depth > 0 || filtersStart else { return (endsAnywhere, true) }
     let isEnd = endNodes.contains(node) || terminalNodes.contains(node)
@@ -154,7 +154,7 @@ struct PathExpander {
     return (endsAnywhere || isEnd, depth < minLevel || !terminalNodes.contains(node))
   }
 
-  private func judgeLabels(_ node: UInt32, at depth: Int, _ store: GraphStore) -> Verdict {
+  private func evaluateLabels(_ node: UInt32, at depth: Int, _ store: GraphStore) -> FilterResult {
     guard !labels.isEmpty, depth > 0 || filtersStart && beginsSequenceAtStart else {
       return (!hasEndLabels, true)
     }
@@ -174,85 +174,85 @@ struct PathExpander {
     from starts: GraphValue, _ frame: Frame, _ body: (GraphPath) throws(EngineError) -> Bool
   ) throws(EngineError) {
     let store = frame.store
-    var places: [Place] = []
+    var steps: [PathStep] = []
     var waiting: [Int] = []
     var (next, count) = (0, 0)
     var seen: Set<UInt32> = []
-    for start in try GraphProcedure.nodes(namedBy: starts) where store.isThere(start) {
+    for start in try GraphProcedure.nodes(namedBy: starts) where store.contains(start) {
       if uniqueness == .nodeGlobal, !seen.insert(start.number).inserted { continue }
-      waiting.append(places.count)
-      places.append(Place(node: start.number, relationship: 0, before: -1, depth: 0))
+      waiting.append(steps.count)
+      steps.append(PathStep(node: start.number, relationship: 0, before: -1, depth: 0))
     }
     while next < waiting.count, count < limit {
       let index = isBreadthFirst ? waiting[next] : waiting.removeLast()
       if isBreadthFirst { next += 1 }
       try frame.context.step()
-      let place = places[index]
-      let verdict = judge(place.node, at: place.depth, store)
+      let step = steps[index]
+      let verdict = evaluate(step.node, at: step.depth, store)
       if verdict.ends {
         count += 1
-        guard try body(path(to: index, places)) else { return }
+        guard try body(path(to: index, steps)) else { return }
       }
       guard verdict.goesOn else { continue }
       var found: [Int] = []
-      for link in self.links(of: place, store) {
-        guard isFree(link, at: index, places, &seen) else { continue }
-        found.append(places.count)
-        places.append(
-          Place(
-            node: link.neighbour, relationship: link.relationship, before: index,
-            depth: place.depth + 1))
-        if places.count & 0x3FF == 0 { try frame.context.poll(taking: 1024 * 32) }
+      for link in self.links(of: step, store) {
+        guard satisfiesUniqueness(link, at: index, steps, &seen) else { continue }
+        found.append(steps.count)
+        steps.append(
+          PathStep(
+            node: link.neighbor, relationship: link.relationship, before: index,
+            depth: step.depth + 1))
+        if steps.count & 0x3FF == 0 { try frame.context.poll(taking: 1024 * 32) }
       }
       waiting += isBreadthFirst ? found : found.reversed()
     }
   }
 
-  private func links(of place: Place, _ store: GraphStore) -> [AdjacencyList.Link] {
+  private func links(of pathStep: PathStep, _ store: GraphStore) -> [AdjacencyList.Link] {
     let leadCount = beginsSequenceAtStart || links.count < 2 ? 0 : 1
     let step =
-      place.depth < leadCount
-      ? 0 : leadCount + (place.depth - leadCount) % max(1, links.count - leadCount)
+      pathStep.depth < leadCount
+      ? 0 : leadCount + (pathStep.depth - leadCount) % max(1, links.count - leadCount)
     let rules = links.isEmpty ? [] : links[step]
-    let node = Int(place.node)
+    let node = Int(pathStep.node)
     func takes(_ link: AdjacencyList.Link, out: Bool) -> Bool {
       rules.isEmpty
         || rules.contains {
-          (out ? $0.goesOut : $0.goesIn) && ($0.type == nil || $0.type == link.type)
+          (out ? $0.isOutgoing : $0.isIncoming) && ($0.type == nil || $0.type == link.type)
         }
     }
     return store.outgoing[node].links.filter { takes($0, out: true) }
       + store.incoming[node].links.filter {
-        $0.neighbour != place.node && takes($0, out: false)
+        $0.neighbor != pathStep.node && takes($0, out: false)
       }
   }
 
-  private func isFree(
-    _ link: AdjacencyList.Link, at index: Int, _ places: [Place], _ seen: inout Set<UInt32>
+  private func satisfiesUniqueness(
+    _ link: AdjacencyList.Link, at index: Int, _ steps: [PathStep], _ seen: inout Set<UInt32>
   ) -> Bool {
     switch uniqueness {
     case .none: return true
-    case .nodeGlobal: return seen.insert(link.neighbour).inserted
+    case .nodeGlobal: return seen.insert(link.neighbor).inserted
     case .relationshipGlobal: return seen.insert(link.relationship).inserted
     case .nodePath, .relationshipPath:
       var index = index
       while index >= 0 {
-        let place = places[index]
-        if uniqueness == .nodePath, place.node == link.neighbour { return false }
-        if place.before >= 0, place.relationship == link.relationship { return false }
-        index = place.before
+        let step = steps[index]
+        if uniqueness == .nodePath, step.node == link.neighbor { return false }
+        if step.before >= 0, step.relationship == link.relationship { return false }
+        index = step.before
       }
       return true
     }
   }
 
-  private func path(to index: Int, _ places: [Place]) -> GraphPath {
+  private func path(to index: Int, _ steps: [PathStep]) -> GraphPath {
     var numbers: [UInt32] = []
-    var place = places[index]
-    while place.before >= 0 {
-      numbers += [place.node, place.relationship]
-      place = places[place.before]
+    var step = steps[index]
+    while step.before >= 0 {
+      numbers += [step.node, step.relationship]
+      step = steps[step.before]
     }
-    return GraphPath(numbers: (numbers + [place.node]).reversed())
+    return GraphPath(numbers: (numbers + [step.node]).reversed())
   }
 }

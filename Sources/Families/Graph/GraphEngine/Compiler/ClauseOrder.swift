@@ -28,10 +28,10 @@ struct ClauseOrder {
     // A reading clause can end the query early (LIMIT), so all earlier writes must complete first.
     let isNeeded =
       separatesAll
-      ? !isFirst : clause.isWriting ? isBatching || before.meets(footprint) : hasWritten
+      ? !isFirst : clause.isWriting ? isBatching || before.conflicts(footprint) : hasWritten
     isFirst = false
-    isBatching = clause.parts != nil || isBatching && !isNeeded
-    if isNeeded || clause.keepsRows {
+    isBatching = clause.batchedCall != nil || isBatching && !isNeeded
+    if isNeeded || clause.isBlocking {
       (before, hasWritten) = (footprint, clause.isWriting)
     } else {
       before.formUnion(footprint)
@@ -46,7 +46,7 @@ struct ClauseOrder {
 extension Clause {
   /// Whether the clause is blocking: it sorts or aggregates, so it consumes all rows before
   /// emitting any.
-  fileprivate var keepsRows: Bool {
+  fileprivate var isBlocking: Bool {
     guard case .project(let projection) = self else { return false }
     return !projection.order.isEmpty || projection.items.contains { $0.expression.hasAggregate }
   }

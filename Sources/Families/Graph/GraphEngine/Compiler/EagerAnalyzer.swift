@@ -4,14 +4,14 @@ struct EagerAnalyzer {
   /// The variables in scope and their types. A variable that is missing here may have any type.
   var scope: Scope
   /// Whether any variable can hold a node or a relationship at this point.
-  var knowsEntities: Bool
+  var mayHoldEntities: Bool
   /// Whether a parameter can hold a node or a relationship, as in a query passed to a procedure.
   var parametersHoldEntities: Bool
 
   /// The analyzer for a nested construct that binds its own variables or matches entities itself.
-  private var inside: EagerAnalyzer {
+  private var nested: EagerAnalyzer {
     EagerAnalyzer(
-      scope: Scope(), knowsEntities: true, parametersHoldEntities: parametersHoldEntities)
+      scope: Scope(), mayHoldEntities: true, parametersHoldEntities: parametersHoldEntities)
   }
 
   // MARK: - Expressions
@@ -22,7 +22,7 @@ struct EagerAnalyzer {
     var touch = ReadWriteSet.none
     var open = [(expression: expression, hasOwnNames: false)]
     while let (next, hasOwnNames) = open.popLast() {
-      touch.formUnion((hasOwnNames ? inside : self).readsItself(next))
+      touch.formUnion((hasOwnNames ? nested : self).shallowReads(next))
       let bindsName =
         switch next.kind {
         case .comprehension, .quantified, .reduce: true
@@ -38,18 +38,18 @@ struct EagerAnalyzer {
   }
 
   /// The read set of one expression node, excluding its subexpressions.
-  private func readsItself(_ expression: Expression) -> ReadWriteSet {
+  private func shallowReads(_ expression: Expression) -> ReadWriteSet {
     switch expression.kind {
-    case .pattern(let pattern): return inside.reads(pattern)
+    case .pattern(let pattern): return nested.reads(pattern)
     case .patternComprehension(let comprehension):
-      return inside.reads(comprehension.pattern)
-        .union(inside.reads([comprehension.condition, comprehension.result]))
-    case .subquery(_, let query): return inside.footprint(of: query).reads
+      return nested.reads(comprehension.pattern)
+        .union(nested.reads([comprehension.condition, comprehension.result]))
+    case .subquery(_, let query): return nested.footprint(of: query).reads
     case .property(let owner, let name):
       return mayBeEntity(owner) ? ReadWriteSet(keys: .some([name])) : .none
-    case .index(let owner, let place):
+    case .index(let owner, let subscriptIndex):
       guard mayBeEntity(owner) else { return .none }
-      switch place.kind {
+      switch subscriptIndex.kind {
       case .integer: return .none
       case .text(let name):
         return ReadWriteSet(keys: .some([String(decoding: name, as: UTF8.self)]))
@@ -74,10 +74,10 @@ struct EagerAnalyzer {
   private func mayBeEntity(_ expression: Expression) -> Bool {
     switch expression.kind {
     case .variable(let name):
-      return knowsEntities && (scope[name]?.type.mayBe(.node, .relationship) ?? true)
+      return mayHoldEntities && (scope[name]?.type.mayBe(.node, .relationship) ?? true)
     case .parameter: return parametersHoldEntities
     case .null, .boolean, .integer, .float, .text, .list, .map, .mapProjection: return false
-    default: return knowsEntities
+    default: return mayHoldEntities
     }
   }
 
@@ -108,8 +108,8 @@ struct EagerAnalyzer {
       touch.formUnion(comparesProperties(link.properties))
       touch.formUnion(reads(link.condition))
       if let group = link.group {
-        touch.formUnion(inside.reads(group.pattern))
-        touch.formUnion(inside.reads(group.condition))
+        touch.formUnion(nested.reads(group.pattern))
+        touch.formUnion(nested.reads(group.condition))
       } else {
         touch.links.formUnion(link.types?.touched ?? .all)
       }
@@ -179,7 +179,7 @@ struct EagerAnalyzer {
       guard let procedure = GraphProcedure.all[call.name], !procedure.isWriting else { return .all }
       let own = reads((call.arguments ?? []) + [call.condition])
       return Footprint(reads: procedure.readsGraph ? .all : own)
-    case .subquery(let call): return inside.footprint(of: call.query)
+    case .subquery(let call): return nested.footprint(of: call.query)
     }
   }
 

@@ -18,7 +18,7 @@ extension Expression.Kind {
     case .binary(_, let left, let right): return [left, right]
     case .comparison(let first, let others): return [first] + others.map(\.right)
     case .function(_, let arguments, _): return arguments
-    case .choice(let choice):
+    case .caseExpression(let choice):
       return [choice.subject, choice.otherwise].compactMap { $0 }
         + choice.branches.flatMap { $0.conditions + [$0.result] }
     case .comprehension(let list):
@@ -90,9 +90,9 @@ extension Expression {
       return reduction.result.freeVariables
         .subtracting([reduction.variable, reduction.accumulator])
         .union(reduction.initial.freeVariables).union(reduction.list.freeVariables)
-    case .choice(let choice) where choice.subject != nil:
+    case .caseExpression(let choice) where choice.subject != nil:
       return parts.reduce(into: Set()) { $0.formUnion($1.freeVariables) }
-        .subtracting([Choice.subjectName])
+        .subtracting([CypherCase.subjectName])
     case .pattern(let pattern): return pattern.mentionedVariables
     case .patternComprehension(let comprehension):
       // Including variables that the pattern itself binds is harmless, since they are not in the
@@ -141,16 +141,16 @@ extension Expression {
         inside(first), others.map { .init(operation: $0.operation, right: inside($0.right)) })
     case .function(let name, let arguments, let isDistinct):
       kind = .function(name, arguments.map(inside), isDistinct: isDistinct)
-    case .choice(let choice):
-      kind = .choice(
-        Choice(
+    case .caseExpression(let choice):
+      kind = .caseExpression(
+        CypherCase(
           subject: choice.subject.map(inside),
           branches: choice.branches.map {
             .init(conditions: $0.conditions.map(inside), result: inside($0.result))
           }, otherwise: choice.otherwise.map(inside)))
     default: kind = replacingInLoop(replace)
     }
-    return Expression(kind, at: place)
+    return Expression(kind, at: span)
   }
 
   /// A subexpression that uses a loop variable is not replaced, even if it looks like one outside
@@ -191,7 +191,7 @@ extension Expression {
   /// The inverse of ``conjuncts``; nil for no parts.
   static func conjunction(of parts: [Expression]) -> Expression? {
     parts.reduce(nil) { all, part in
-      all.map { Expression(.binary(.and, $0, part), at: part.place) } ?? part
+      all.map { Expression(.binary(.and, $0, part), at: part.span) } ?? part
     }
   }
 }

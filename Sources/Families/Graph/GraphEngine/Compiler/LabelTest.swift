@@ -4,14 +4,14 @@ struct LabelTest: Sendable {
 
   init(_ expression: LabelExpression) { self.expression = expression }
 
-  func holds(_ names: [String]) -> Bool { Self.holds(expression, names) }
+  func matches(_ names: [String]) -> Bool { Self.matches(expression, names) }
 
-  private static func holds(_ expression: LabelExpression, _ names: [String]) -> Bool {
+  private static func matches(_ expression: LabelExpression, _ names: [String]) -> Bool {
     switch expression {
     case .name(let name): names.contains(name)
-    case .and(let a, let b): holds(a, names) && holds(b, names)
-    case .or(let a, let b): holds(a, names) || holds(b, names)
-    case .not(let inner): !holds(inner, names)
+    case .and(let a, let b): matches(a, names) && matches(b, names)
+    case .or(let a, let b): matches(a, names) || matches(b, names)
+    case .not(let inner): !matches(inner, names)
     case .any: !names.isEmpty
     }
   }

@@ -12,8 +12,8 @@ final class PlanCache {
     let query: CompiledQuery
     let slotCount: Int
     let readsServers: Bool
-    let snapshot: PlanSnapshot
-    let remarks: [QueryNotification]
+    let viewModel: PlanViewModel
+    let notifications: [QueryNotification]
     fileprivate let statistics: PlanStatistics
     fileprivate var lastUse = 0
     /// A pipeline that has run to completion and can be reused.
@@ -22,19 +22,19 @@ final class PlanCache {
     /// A query's stages, linked to the collector of its result rows.
     struct Run {
       let flow: Flow
-      let rows: AnswerRows
+      let rows: ResultCollector
     }
 
     init(
-      _ query: CompiledQuery, _ compiler: QueryCompiler, _ snapshot: PlanSnapshot,
-      remarks: [QueryNotification]
+      _ query: CompiledQuery, _ compiler: QueryCompiler, _ viewModel: PlanViewModel,
+      notifications: [QueryNotification]
     ) {
       self.query = query
       slotCount = compiler.slotCount
       readsServers = compiler.readsServers
       statistics = compiler.statistics
-      self.snapshot = snapshot
-      self.remarks = remarks
+      self.viewModel = viewModel
+      self.notifications = notifications
     }
 
     /// Reuses the idle pipeline if there is one, because linking stages is a large part of a short
@@ -44,15 +44,15 @@ final class PlanCache {
         idle = nil
         return run
       }
-      let rows = AnswerRows(of: query, store)
+      let rows = ResultCollector(of: query, store)
       let end = Flow(
-        push: { (frame) throws(EngineError) in try rows.take(frame) },
-        finish: { (_) throws(EngineError) in }, restart: { rows.forget() })
+        push: { (frame) throws(EngineError) in try rows.append(frame) },
+        finish: { (_) throws(EngineError) in }, restart: { rows.reset() })
       return Run(flow: Flow.through(query.stages, to: end), rows: rows)
     }
 
     /// - Parameter run: must have completed without errors and with no buffered rows.
-    func giveBack(_ run: Run) {
+    func recycle(_ run: Run) {
       guard let restart = run.flow.restart else { return }
       restart()
       idle = run
@@ -79,7 +79,7 @@ final class PlanCache {
 
   func remove(_ text: [UInt8]) { (plans[text], last) = (nil, nil) }
 
-  func keep(_ plan: Plan, for text: [UInt8]) {
+  func insert(_ plan: Plan, for text: [UInt8]) {
     guard text.count <= Self.textSizeBytesMax else { return }
     if plans.count >= Self.countMax {
       // Evict the least recently used half at once, so that eviction is rare.

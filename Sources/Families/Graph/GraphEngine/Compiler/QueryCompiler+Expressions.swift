@@ -38,13 +38,13 @@ extension QueryCompiler {
       if scope[name] == nil, let number = Self.namedFloats[name.lowercased()] {
         return .constant(.float(number), .float)
       }
-      let variable = try variable(name, at: expression.place, in: scope)
+      let variable = try variable(name, at: expression.span, in: scope)
       let slot = variable.slot
       return CompiledExpression(variable.type) { $0.slots[slot] }
     case .list(let values): return container(try list(values, in: scope))
     case .map(let items): return container(try map(items, in: scope))
-    case .property(let owner, let name): return try property(owner, name, expression.place, scope)
-    case .index(let owner, let place): return try index(owner, place, in: scope)
+    case .property(let owner, let name): return try property(owner, name, expression.span, scope)
+    case .index(let owner, let position): return try index(owner, position, in: scope)
     case .slice(let owner, let from, let to): return try slice(owner, from, to, in: scope)
     case .hasLabels(let owner, let labels): return try hasLabels(owner, labels, in: scope)
     case .mapProjection(let owner, let fields):
@@ -55,13 +55,13 @@ extension QueryCompiler {
       acceptsPatterns = acceptedPatterns
       return try logic(expression, in: scope)
     case .binary(let operation, let left, let right):
-      return try binary(operation, left, right, at: expression.place, in: scope)
+      return try binary(operation, left, right, at: expression.span, in: scope)
     case .function(let name, let arguments, let isDistinct):
-      return try function(name, arguments, isDistinct, at: expression.place, in: scope)
+      return try function(name, arguments, isDistinct, at: expression.span, in: scope)
     case .countAll:
       throw .syntax(
-        "Invalid use of aggregating function count(...) in this context", at: expression.place)
-    case .choice(let choice): return try self.choice(choice, in: scope)
+        "Invalid use of aggregating function count(...) in this context", at: expression.span)
+    case .caseExpression(let choice): return try self.choice(choice, in: scope)
     case .comprehension(let list): return container(try comprehension(list, in: scope))
     case .quantified(let quantifier, let variable, let list, let condition):
       return try quantified(quantifier, variable, list, condition, in: scope)
@@ -70,7 +70,7 @@ extension QueryCompiler {
       guard acceptedPatterns || pattern.selector != .all else {
         throw .syntax(
           "A pattern expression should only be used in order to test the existence of a pattern",
-          at: expression.place,
+          at: expression.span,
           hint: "Use exists { … } to test for a match, or [pattern | x] to list the matches.")
       }
       return try self.pattern(pattern, in: scope)
@@ -83,7 +83,7 @@ extension QueryCompiler {
   /// Compiles an expression as a filter, which passes a row only if the value is true.
   func filter(_ expression: Expression, in scope: Scope) throws(EngineError) -> Filter {
     if expression.hasAggregate {
-      throw .syntax("Invalid use of aggregating function in this context", at: expression.place)
+      throw .syntax("Invalid use of aggregating function in this context", at: expression.span)
     }
     var filters: [Filter] = []
     for part in expression.conjuncts { filters.append(try filter(ofOne: part, in: scope)) }
@@ -99,7 +99,7 @@ extension QueryCompiler {
     defer { acceptsPatterns = false }
     let compiled = try compile(part, in: scope)
     guard compiled.type.mayBe(.boolean) else {
-      throw mismatch("Boolean", compiled.type, at: part.place)
+      throw mismatch("Boolean", compiled.type, at: part.span)
     }
     if let test = try propertyTest(part, in: scope) { return test }
     let evaluate = compiled.evaluate
@@ -112,8 +112,8 @@ extension QueryCompiler {
     }
   }
 
-  func mismatch(_ expected: String, _ found: ValueType, at place: Place) -> EngineError {
-    .syntax("Type mismatch: expected \(expected) but was \(found.name)", at: place)
+  func mismatch(_ expected: String, _ found: ValueType, at span: CypherSpan) -> EngineError {
+    .syntax("Type mismatch: expected \(expected) but was \(found.name)", at: span)
   }
 
   private func parameter(_ name: String) -> CompiledExpression {
@@ -164,16 +164,16 @@ extension QueryCompiler {
   {
     let compiled = try compile(owner, in: scope)
     guard compiled.type.mayBe(.node, .relationship, .map) else {
-      throw mismatch("Map, Node or Relationship", compiled.type, at: owner.place)
+      throw mismatch("Map, Node or Relationship", compiled.type, at: owner.span)
     }
     var extra: [(name: String, evaluate: Evaluator)?] = []
     for field in fields {
       switch field {
       case .value(let name, let value):
         extra.append((name, try compile(value, in: scope).evaluate))
-      case .variable(let name, let place):
+      case .variable(let name, let span):
         extra.append(
-          (name, try compile(Expression(.variable(name), at: place), in: scope).evaluate))
+          (name, try compile(Expression(.variable(name), at: span), in: scope).evaluate))
       case .property, .allProperties: extra.append(nil)
       }
     }
@@ -195,15 +195,15 @@ extension QueryCompiler {
 
   // MARK: - Properties, subscripts and slices
 
-  private func property(_ owner: Expression, _ name: String, _ place: Place, _ scope: Scope)
+  private func property(_ owner: Expression, _ name: String, _ span: CypherSpan, _ scope: Scope)
     throws(EngineError) -> CompiledExpression
   {
     let compiled = try compile(owner, in: scope)
     guard compiled.type.mayBe(.node, .relationship, .map, .temporal, .point) else {
-      var error = mismatch("Map, Node or Relationship", compiled.type, at: owner.place)
+      var error = mismatch("Map, Node or Relationship", compiled.type, at: owner.span)
       // openCypher classifies this as a type error, except for paths and relationship lists.
       if compiled.type != .path, compiled.type != .relationships {
-        error = .type(error.message, at: owner.place)
+        error = .type(error.message, at: owner.span)
       }
       throw error
     }
@@ -220,7 +220,7 @@ extension QueryCompiler {
     {
       return CompiledExpression(.any) { (frame) throws(EngineError) in
         guard case .node(let id) = frame.slots[slot] else { return .null }
-        guard frame.store.isThere(id) else {
+        guard frame.store.contains(id) else {
           return try Entities.property(name, key, of: .node(id), frame)
         }
         return frame.store.value(of: key, id)
@@ -235,9 +235,9 @@ extension QueryCompiler {
   private func index(_ owner: Expression, _ index: Expression, in scope: Scope) throws(EngineError)
     -> CompiledExpression
   {
-    let (value, place) = (try compile(owner, in: scope), try compile(index, in: scope))
+    let (value, position) = (try compile(owner, in: scope), try compile(index, in: scope))
     return CompiledExpression(.any) { (frame) throws(EngineError) in
-      try Entities.element(of: try value.evaluate(frame), at: try place.evaluate(frame), frame)
+      try Entities.element(of: try value.evaluate(frame), at: try position.evaluate(frame), frame)
     }
   }
 
@@ -251,7 +251,7 @@ extension QueryCompiler {
       let first = try start?.evaluate(frame) ?? .integer(0)
       let last = try end?.evaluate(frame) ?? .integer(.max)
       let slice = try Lists.slice(try value.evaluate(frame), from: first, to: last)
-      try frame.context.charge(slice.ownSizeBytes)
+      try frame.context.charge(slice.shallowSizeBytes)
       return slice
     }
   }
@@ -261,7 +261,7 @@ extension QueryCompiler {
   {
     let compiled = try compile(owner, in: scope)
     guard compiled.type.mayBe(.node, .relationship) else {
-      throw mismatch("Node or Relationship", compiled.type, at: owner.place)
+      throw mismatch("Node or Relationship", compiled.type, at: owner.span)
     }
     let test = LabelTest(labels)
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
@@ -269,8 +269,8 @@ extension QueryCompiler {
       case .null: return .null
       case .node(let id):
         guard frame.store.isKnown(id) else { throw .deleted("Node with id \(id.number)") }
-        return .boolean(test.holds(frame.store.labelNames(of: id)))
-      case .relationship(let id): return .boolean(test.holds([frame.store.type(of: id)]))
+        return .boolean(test.matches(frame.store.labelNames(of: id)))
+      case .relationship(let id): return .boolean(test.matches([frame.store.type(of: id)]))
       case let other: throw .type("Expected Node or Relationship but was \(other.typeName)")
       }
     }

@@ -5,7 +5,7 @@ import EngineAPI
 extension QueryCompiler {
   func loadCSV(_ load: LoadCSV, in scope: Scope) throws(EngineError) -> CompiledClause {
     guard scope[load.variable] == nil else {
-      throw .syntax("Variable `\(load.variable)` already declared", at: load.place)
+      throw .syntax("Variable `\(load.variable)` already declared", at: load.span)
     }
     let address = try compile(load.address, in: scope)
     let (slot, lineSlot, fileSlot) = (makeSlot(), makeSlot(), makeSlot())

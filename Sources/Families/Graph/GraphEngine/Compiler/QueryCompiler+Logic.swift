@@ -58,7 +58,7 @@ extension QueryCompiler {
     defer { acceptsPatterns = false }
     let compiled = try compile(expression, in: scope)
     guard compiled.type.mayBe(.boolean) else {
-      throw mismatch("Boolean", compiled.type, at: expression.place)
+      throw mismatch("Boolean", compiled.type, at: expression.span)
     }
     let evaluate = compiled.evaluate
     return { (frame) throws(EngineError) in

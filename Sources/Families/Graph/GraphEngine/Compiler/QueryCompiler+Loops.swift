@@ -2,7 +2,7 @@ import EngineAPI
 
 /// CASE, list comprehensions, quantifiers and `reduce`.
 extension QueryCompiler {
-  func choice(_ choice: Choice, in scope: Scope) throws(EngineError) -> CompiledExpression {
+  func choice(_ choice: CypherCase, in scope: Scope) throws(EngineError) -> CompiledExpression {
     try self.choice(choice, in: scope) { (result) throws(EngineError) in
       try compile(result, in: scope)
     }
@@ -10,13 +10,13 @@ extension QueryCompiler {
 
   /// - Parameter result: compiles the result of a branch.
   private func choice(
-    _ choice: Choice, in scope: Scope,
+    _ choice: CypherCase, in scope: Scope,
     result: (Expression) throws(EngineError) -> CompiledExpression
   ) throws(EngineError) -> CompiledExpression {
     var tested = scope
     let subject = try choice.subject.map { (value) throws(EngineError) in
       let (compiled, slot) = (try compile(value, in: scope), makeSlot())
-      tested.add(Choice.subjectName, slot: slot, type: compiled.type)
+      tested.add(CypherCase.subjectName, slot: slot, type: compiled.type)
       return (slot: slot, evaluate: compiled.evaluate)
     }
     let branches = try choice.branches.map { (branch) throws(EngineError) in
@@ -59,7 +59,7 @@ extension QueryCompiler {
       }
     }
     guard compiled.type.mayBe(.list) else {
-      throw mismatch("List<Any>", compiled.type, at: list.place)
+      throw mismatch("List<Any>", compiled.type, at: list.span)
     }
     if case .list(let values) = list.kind, let first = values.first?.literalType,
       values.allSatisfy({ $0.literalType == first })
@@ -103,7 +103,7 @@ extension QueryCompiler {
     let test = try condition.map { (part) throws(EngineError) in try compile(part, in: inner) }
     acceptsPatterns = false
     if let test, !test.type.mayBe(.boolean) {
-      throw mismatch("Boolean", test.type, at: condition?.place ?? list.place)
+      throw mismatch("Boolean", test.type, at: condition?.span ?? list.span)
     }
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
       guard let values = try elements(frame) else { return .null }
@@ -154,8 +154,8 @@ extension QueryCompiler {
         frame.slots[slot] = value
         frame.slots[total] = try result.evaluate(frame)
         // Check the accumulator periodically, because only `reduce` can nest a value without bound.
-        let isLooked = index % interval == interval - 1 || index == values.count - 1
-        if isLooked { try frame.context.measure(frame.slots[total]) }
+        let shouldMeasure = index % interval == interval - 1 || index == values.count - 1
+        if shouldMeasure { try frame.context.measure(frame.slots[total]) }
       }
       return frame.slots[total]
     }
@@ -169,7 +169,7 @@ extension QueryCompiler {
   {
     try checkDepth()
     switch step.kind {
-    case .choice(let choice):
+    case .caseExpression(let choice):
       return try self.choice(choice, in: scope) { (result) throws(EngineError) in
         try appending(result, to: slot, in: scope)
       }
@@ -205,7 +205,7 @@ extension Expression {
     case .variable(name): true
     case .binary(.add, let left, let right), .binary(.concatenate, let left, let right):
       left.appends(to: name) && (left.parts.isEmpty || !right.freeVariables.contains(name))
-    case .choice(let choice):
+    case .caseExpression(let choice):
       choice.branches.allSatisfy { $0.result.appends(to: name) }
         && choice.otherwise?.appends(to: name) != false
     default: false

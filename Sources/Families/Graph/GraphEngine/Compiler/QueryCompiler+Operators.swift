@@ -5,7 +5,7 @@ extension QueryCompiler {
   func negated(_ operand: Expression, in scope: Scope) throws(EngineError) -> CompiledExpression {
     let compiled = try compile(operand, in: scope)
     guard compiled.type.mayBe(.integer, .float, .temporal) else {
-      throw mismatch("Float or Integer", compiled.type, at: operand.place)
+      throw mismatch("Float or Integer", compiled.type, at: operand.span)
     }
     return CompiledExpression(compiled.type) { (frame) throws(EngineError) in
       switch try compiled.evaluate(frame) {
@@ -21,7 +21,7 @@ extension QueryCompiler {
   }
 
   func binary(
-    _ operation: BinaryOperator, _ left: Expression, _ right: Expression, at place: Place,
+    _ operation: BinaryOperator, _ left: Expression, _ right: Expression, at span: CypherSpan,
     in scope: Scope
   ) throws(EngineError) -> CompiledExpression {
     let (first, second) = (try compile(left, in: scope), try compile(right, in: scope))
@@ -35,7 +35,7 @@ extension QueryCompiler {
     if operation != .add, operation != .concatenate {
       for (operand, source) in [(first, left), (second, right)]
       where !operand.type.mayBe(.integer, .float, .temporal) {
-        throw mismatch("Float, Integer or Duration", operand.type, at: source.place)
+        throw mismatch("Float, Integer or Duration", operand.type, at: source.span)
       }
     }
     let type: ValueType =
@@ -53,7 +53,7 @@ extension QueryCompiler {
   private func membership(
     _ value: CompiledExpression, _ list: CompiledExpression, _ source: Expression
   ) throws(EngineError) -> CompiledExpression {
-    guard list.type.mayBe(.list) else { throw mismatch("List<Any>", list.type, at: source.place) }
+    guard list.type.mayBe(.list) else { throw mismatch("List<Any>", list.type, at: source.span) }
     let isConstant =
       !parametersHoldEntities && source.freeVariables.isEmpty && source.isRepeatable
       && !source.callsGraphReader
@@ -123,12 +123,12 @@ final class PatternCache {
     try context?.charge(text.count)
     if compiled == nil || source != pattern {
       let written = String(decoding: pattern, as: UTF8.self)
-      do throws(RegularExpressionFault) {
+      do throws(RegularExpressionError) {
         compiled = try PCREPattern(written, .java, matchesWhole: true)
       } catch { throw .syntax("Invalid Regex: \(written): \(error.message)") }
       source = pattern
     }
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       return try compiled?.matches(in: text, limit: 1, budget: context?.budget).isEmpty == false
     } catch {
       try context?.checkInterrupt()

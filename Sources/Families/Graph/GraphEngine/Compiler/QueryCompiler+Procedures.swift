@@ -13,11 +13,11 @@ extension QueryCompiler {
     for yield in try yields(of: call, procedure) {
       guard let column = procedure.columns.firstIndex(where: { $0.name == yield.column }) else {
         throw .syntax(
-          "Unknown procedure output: `\(yield.column)`", at: yield.place,
+          "Unknown procedure output: `\(yield.column)`", at: yield.span,
           hint: NearestName.hint(yield.column, among: procedure.columns.map(\.name)))
       }
       guard next[yield.variable] == nil else {
-        throw .syntax("Variable `\(yield.variable)` already declared", at: yield.place)
+        throw .syntax("Variable `\(yield.variable)` already declared", at: yield.span)
       }
       let slot = makeSlot()
       next.add(yield.variable, slot: slot, type: procedure.columns[column].type)
@@ -58,7 +58,7 @@ extension QueryCompiler {
     }
     throw .procedure(
       "There is no procedure with the name `\(call.name)` registered for this database instance",
-      at: call.place, hint: NearestName.hint(call.name, among: GraphProcedure.all.keys.sorted()))
+      at: call.span, hint: NearestName.hint(call.name, among: GraphProcedure.all.keys.sorted()))
   }
 
   private func yields(of call: ProcedureCall, _ procedure: GraphProcedure) throws(EngineError)
@@ -68,10 +68,10 @@ extension QueryCompiler {
     guard call.isStandalone || procedure.columns.isEmpty else {
       throw .syntax(
         "Procedure call inside a query does not support naming results implicitly (name "
-          + "explicitly using `YIELD` instead)", at: call.place,
+          + "explicitly using `YIELD` instead)", at: call.span,
         hint: "YIELD " + procedure.columns.map(\.name).joined(separator: ", "))
     }
-    return procedure.columns.map { .init(column: $0.name, variable: $0.name, place: call.place) }
+    return procedure.columns.map { .init(column: $0.name, variable: $0.name, span: call.span) }
   }
 
   /// Without parentheses, each argument is the statement's parameter of the same name.
@@ -91,18 +91,18 @@ extension QueryCompiler {
       guard call.isStandalone || procedure.parameters.isEmpty else {
         throw .syntax(
           "Procedure call inside a query does not support passing arguments implicitly",
-          at: call.place, hint: "List the arguments in parentheses.")
+          at: call.span, hint: "List the arguments in parentheses.")
       }
       return procedure.parameters.map(Self.implicitArgument)
     }
     if let first = arguments.first(where: \.hasAggregate) {
-      throw .syntax("Invalid use of aggregating function in this context", at: first.place)
+      throw .syntax("Invalid use of aggregating function in this context", at: first.span)
     }
     guard (procedure.requiredCount...procedure.parameters.count).contains(arguments.count) else {
       let expected = max(procedure.requiredCount, min(arguments.count, procedure.parameters.count))
       throw .syntax(
         "Procedure call does not provide the required number of arguments: got \(arguments.count), "
-          + "expected \(expected)", at: call.place,
+          + "expected \(expected)", at: call.span,
         hint: "\(procedure.name)(\(procedure.parameters.map(\.name).joined(separator: ", ")))")
     }
     return try arguments.map { (argument) throws(EngineError) in

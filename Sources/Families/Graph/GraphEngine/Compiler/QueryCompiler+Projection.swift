@@ -6,7 +6,7 @@ extension QueryCompiler {
     -> (stages: [Stage], scope: Scope, columns: [CompiledQuery.Column]?)
   {
     var items: [Projection.Item] = []
-    if projection.takesAll {
+    if projection.includesStar {
       let visible = scope.variables.filter { !$0.name.hasPrefix("\u{0}") }
       // Imported variables remain in scope regardless, and must not become grouping keys or
       // columns.
@@ -14,11 +14,11 @@ extension QueryCompiler {
       let names = (own.isEmpty && projection.items.isEmpty ? visible : own).map(\.name)
       guard !names.isEmpty || !projection.items.isEmpty || !projection.isReturn else {
         throw .syntax(
-          "RETURN * is not allowed when there are no variables in scope", at: projection.place)
+          "RETURN * is not allowed when there are no variables in scope", at: projection.span)
       }
       items = names.sorted().map {
         .init(
-          expression: Expression(.variable($0), at: projection.place), name: $0, isAliased: false)
+          expression: Expression(.variable($0), at: projection.span), name: $0, isAliased: false)
       }
     }
     items += projection.items
@@ -43,12 +43,12 @@ extension QueryCompiler {
       guard names.insert(item.name).inserted else {
         throw .syntax(
           "Multiple result columns with the same name are not supported: \(item.name)",
-          at: item.expression.place)
+          at: item.expression.span)
       }
       if !projection.isReturn, !item.isAliased, case .variable = item.expression.kind { continue }
       guard projection.isReturn || item.isAliased else {
         throw .syntax(
-          "Expression in WITH must be aliased (use AS)", at: item.expression.place,
+          "Expression in WITH must be aliased (use AS)", at: item.expression.span,
           hint: "Write `\(item.name) AS name`.")
       }
     }
@@ -64,7 +64,7 @@ extension QueryCompiler {
         throw .syntax(
           "The variable `\(item.name)` is shadowing a variable with the same name in the "
             + "outer scope",
-          at: item.expression.place, hint: "Give it another name.")
+          at: item.expression.span, hint: "Give it another name.")
       }
       scope.add(outer.name, slot: outer.slot, type: outer.type)
     }
@@ -106,7 +106,7 @@ extension QueryCompiler {
       // In `RETURN DISTINCT n.name ORDER BY n.name`, the sort key refers to the projected column.
       projection.isDistinct
         ? items.first { $0.expression == expression }.map {
-          Expression(.variable($0.name), at: expression.place)
+          Expression(.variable($0.name), at: expression.span)
         } : nil
     }
     let kept = columns.map(\.slot) + position.map(\.slot)
@@ -164,7 +164,7 @@ extension QueryCompiler {
         }
         if expression.hasAggregate {
           throw .syntax(
-            "Invalid use of aggregating function in this context", at: item.expression.place)
+            "Invalid use of aggregating function in this context", at: item.expression.span)
         }
         return SortKey(
           evaluate: try compile(expression, in: scope).evaluate, isDescending: item.isDescending)
@@ -172,7 +172,7 @@ extension QueryCompiler {
       addLine("Sort")
       stages.append(Sorting.stage(keys, keeping: kept, skip: skip, limit: limit))
     } else if skip != nil || limit != nil {
-      stages.append(Self.cut(skip: skip, limit: limit))
+      stages.append(Self.pagination(skip: skip, limit: limit))
     }
     if let condition {
       addLine("Filter")
@@ -191,17 +191,17 @@ extension QueryCompiler {
   ) throws(EngineError) -> RowNumber? {
     guard let expression else { return nil }
     guard expression.freeVariables.isEmpty else {
-      throw .syntax("It is not allowed to refer to variables in \(word)", at: expression.place)
+      throw .syntax("It is not allowed to refer to variables in \(word)", at: expression.span)
     }
     let message = "Invalid input for \(word): expected \(expected) integer"
     if case .integer(let number) = expression.kind, !isValid(number) {
-      throw .syntax(message, at: expression.place)
+      throw .syntax(message, at: expression.span)
     }
     let compiled = try compile(expression, in: Scope())
-    guard compiled.type.mayBe(.integer) else { throw .syntax(message, at: expression.place) }
+    guard compiled.type.mayBe(.integer) else { throw .syntax(message, at: expression.span) }
     return { (frame) throws(EngineError) in
       guard case .integer(let number) = try compiled.evaluate(frame), isValid(number) else {
-        throw .syntax(message, at: expression.place)
+        throw .syntax(message, at: expression.span)
       }
       return Int(clamping: number)
     }
@@ -209,7 +209,7 @@ extension QueryCompiler {
 
   typealias RowNumber = (Frame) throws(EngineError) -> Int
 
-  static func cut(skip: RowNumber?, limit: RowNumber?) -> Stage {
+  static func pagination(skip: RowNumber?, limit: RowNumber?) -> Stage {
     { next in
       var bounds: (skip: Int, limit: Int)?
       var count = 0
@@ -234,7 +234,7 @@ extension QueryCompiler {
   // MARK: - Aggregation
 
   /// A grouping key or an aggregate call, computed into a hidden variable.
-  private struct Hidden {
+  private struct HiddenColumn {
     var expression: Expression
     var name: String
     var slot: Int
@@ -247,9 +247,9 @@ extension QueryCompiler {
     let (aggregates, groupScope) = try groupAggregates(
       items.map(\.expression) + projection.order.map(\.expression), in: scope, beside: keyScope)
     let hidden = aggregates.map(\.hidden) + keys.map(\.hidden)
-    func replacement(of expression: Expression, _ parts: [Hidden]) -> Expression? {
+    func replacement(of expression: Expression, _ parts: [HiddenColumn]) -> Expression? {
       parts.first { $0.expression == expression }.map {
-        Expression(.variable($0.name), at: expression.place)
+        Expression(.variable($0.name), at: expression.span)
       }
     }
     // An expression with an aggregate may use only variables and properties that are grouping keys:
@@ -294,13 +294,13 @@ extension QueryCompiler {
     if !isAggregating, let first = projection.order.first(where: { $0.expression.hasAggregate }) {
       throw .syntax(
         "Cannot use aggregation in ORDER BY if there are no aggregate expressions in the preceding "
-          + "\(projection.isReturn ? "RETURN" : "WITH")", at: first.expression.place)
+          + "\(projection.isReturn ? "RETURN" : "WITH")", at: first.expression.span)
     }
     stages += try tail(projection, in: both, keeping: columns.map(\.slot), replace)
     return (stages, next, columns)
   }
 
-  private func groupingKey(_ key: Hidden, _ evaluate: @escaping Evaluator, in scope: Scope)
+  private func groupingKey(_ key: HiddenColumn, _ evaluate: @escaping Evaluator, in scope: Scope)
     -> Grouping.Key
   {
     .init(slot: key.slot, evaluate: evaluate, part: batchPart(of: key.expression, in: scope))
@@ -308,15 +308,16 @@ extension QueryCompiler {
 
   /// Compiles the grouping keys: the items that contain no aggregate.
   private func groupKeys(_ items: [Projection.Item], in scope: Scope)
-    throws(EngineError) -> (keys: [(hidden: Hidden, evaluate: Evaluator)], scope: Scope)
+    throws(EngineError) -> (keys: [(hidden: HiddenColumn, evaluate: Evaluator)], scope: Scope)
   {
-    var keys: [(hidden: Hidden, evaluate: Evaluator)] = []
+    var keys: [(hidden: HiddenColumn, evaluate: Evaluator)] = []
     var groupScope = scope.imports
     for item in items where !item.expression.hasAggregate {
       let compiled = try compile(item.expression, in: scope)
       let slot = makeSlot()
       let name = "\u{0}key \(slot)"
-      keys.append((Hidden(expression: item.expression, name: name, slot: slot), compiled.evaluate))
+      keys.append(
+        (HiddenColumn(expression: item.expression, name: name, slot: slot), compiled.evaluate))
       groupScope.add(name, slot: slot, type: compiled.type)
       // Patterns and subqueries next to an aggregate refer to a grouping key by its original name.
       if case .variable(let own) = item.expression.kind {
@@ -328,16 +329,18 @@ extension QueryCompiler {
 
   /// Compiles the aggregates. Identical aggregate calls are computed only once.
   private func groupAggregates(_ expressions: [Expression], in scope: Scope, beside keys: Scope)
-    throws(EngineError) -> (aggregates: [(hidden: Hidden, function: Aggregation)], scope: Scope)
+    throws(EngineError) -> (
+      aggregates: [(hidden: HiddenColumn, function: Aggregation)], scope: Scope
+    )
   {
-    var aggregates: [(hidden: Hidden, function: Aggregation)] = []
+    var aggregates: [(hidden: HiddenColumn, function: Aggregation)] = []
     var groupScope = keys
     for part in expressions.flatMap(\.aggregates)
     where !aggregates.contains(where: { $0.hidden.expression == part }) {
       let slot = makeSlot()
       let name = "\u{0}all \(slot)"
       aggregates.append(
-        (Hidden(expression: part, name: name, slot: slot), try aggregation(part, in: scope)))
+        (HiddenColumn(expression: part, name: name, slot: slot), try aggregation(part, in: scope)))
       groupScope.add(name, slot: slot, type: .any)
     }
     return (aggregates, groupScope)
@@ -353,7 +356,7 @@ extension QueryCompiler {
     let lost = replaced.freeVariables.filter { groupScope[$0] == nil && scope[$0] != nil }
     if let name = lost.min() {
       throw .syntax(
-        "Aggregation column contains implicit grouping expressions: \(name)", at: expression.place,
+        "Aggregation column contains implicit grouping expressions: \(name)", at: expression.span,
         hint: "Move the grouping expression to its own column in a preceding WITH.")
     }
     return try compile(replaced, in: groupScope)
@@ -369,11 +372,11 @@ extension QueryCompiler {
     let isPercentile = kind == .percentilecont || kind == .percentiledisc
     guard arguments.count == (isPercentile ? 2 : 1) else {
       throw .syntax(
-        "\(name) takes \(counted(isPercentile ? 2 : 1, "argument"))", at: expression.place)
+        "\(name) takes \(counted(isPercentile ? 2 : 1, "argument"))", at: expression.span)
     }
     if let inner = arguments.first(where: \.hasAggregate) {
       throw .syntax(
-        "Can't use aggregate functions inside of aggregate functions", at: inner.place)
+        "Can't use aggregate functions inside of aggregate functions", at: inner.span)
     }
     return Aggregation(
       kind: kind, isDistinct: isDistinct, argument: try compile(arguments[0], in: scope).evaluate,

@@ -5,9 +5,9 @@ extension QueryCompiler {
     plan.append(PlanLine(operation: operation, details: details, estimatedRows: rows))
   }
 
-  func sourceText(of place: Place) -> String {
+  func sourceText(of span: CypherSpan) -> String {
     String(
-      decoding: source[min(place.start, source.count)..<min(place.end, source.count)], as: UTF8.self
+      decoding: source[min(span.start, source.count)..<min(span.end, source.count)], as: UTF8.self
     )
     .split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
@@ -16,32 +16,33 @@ extension QueryCompiler {
   /// - Parameters:
   ///   - scope: the variables visible from the enclosing query.
   ///   - isSubquery: whether the query is nested in another one, and so does not need a RETURN.
-  func query(_ query: Query, in scope: Scope = Scope(), isInside: Bool = false) throws(EngineError)
+  func query(_ query: Query, in scope: Scope = Scope(), isSubquery: Bool = false)
+    throws(EngineError)
     -> CompiledQuery
   {
-    try self.query(query, isInside: isInside) { (_) throws(EngineError) in scope }
+    try self.query(query, isSubquery: isSubquery) { (_) throws(EngineError) in scope }
   }
 
   /// - Parameter scope: the enclosing query's variables that a branch of the UNION can see.
   func query(
-    _ query: Query, isInside: Bool, scope: (Query.Part) throws(EngineError) -> Scope
+    _ query: Query, isSubquery: Bool, scope: (Query.Part) throws(EngineError) -> Scope
   ) throws(EngineError) -> CompiledQuery {
     try checkDepth()
     if query.parts.count > 1,
-      let call = query.parts.flatMap(\.clauses).lazy.compactMap(\.parts).first
+      let call = query.parts.flatMap(\.clauses).lazy.compactMap(\.batchedCall).first
     {
-      throw .syntax("CALL { ... } IN TRANSACTIONS in a UNION is not supported", at: call.place)
+      throw .syntax("CALL { ... } IN TRANSACTIONS in a UNION is not supported", at: call.span)
     }
     var parts: [CompiledQuery] = []
-    for part in query.parts { parts.append(try self.part(part, in: try scope(part), isInside)) }
+    for part in query.parts { parts.append(try self.part(part, in: try scope(part), isSubquery)) }
     guard parts.count > 1 else { return parts[0] }
-    return try union(parts, query, at: query.parts[1].place)
+    return try union(parts, query, at: query.parts[1].span)
   }
 
-  private func part(_ part: Query.Part, in scope: Scope, _ isInside: Bool) throws(EngineError)
+  private func part(_ part: Query.Part, in scope: Scope, _ isSubquery: Bool) throws(EngineError)
     -> CompiledQuery
   {
-    try check(part, isInside)
+    try check(part, isSubquery)
     var scope = scope
     var stages: [Stage] = []
     var columns: [CompiledQuery.Column]?
@@ -68,29 +69,31 @@ extension QueryCompiler {
   }
 
   /// Validates the order of the clauses in a query part.
-  private func check(_ part: Query.Part, _ isInside: Bool) throws(EngineError) {
+  private func check(_ part: Query.Part, _ isSubquery: Bool) throws(EngineError) {
     var hasWritten = false
     for (index, clause) in part.clauses.enumerated() {
       let isLast = index == part.clauses.count - 1
       if case .project(let projection) = clause {
         if projection.isReturn, !isLast {
-          throw .syntax("RETURN can only be used at the end of the query", at: projection.place)
+          throw .syntax("RETURN can only be used at the end of the query", at: projection.span)
         }
         hasWritten = false
       }
       if case .match(let match) = clause, hasWritten {
-        throw .syntax("A WITH is required between a clause that writes and MATCH", at: match.place)
+        throw .syntax("A WITH is required between a clause that writes and MATCH", at: match.span)
       }
-      if case .unwind(_, _, let place) = clause, hasWritten {
-        throw .syntax("A WITH is required between a clause that writes and UNWIND", at: place)
+      if case .unwind(_, _, let span) = clause, hasWritten {
+        throw .syntax("A WITH is required between a clause that writes and UNWIND", at: span)
       }
-      if let call = clause.parts {
-        let hasOpenWrites = part.clauses[..<index].contains { $0.isWriting && $0.parts == nil }
-        try checkParts(call, isInside, isBehindWrites: hasOpenWrites)
+      if let call = clause.batchedCall {
+        let hasOpenWrites = part.clauses[..<index].contains {
+          $0.isWriting && $0.batchedCall == nil
+        }
+        try checkInTransactions(call, isSubquery, isAfterWrites: hasOpenWrites)
       }
       if clause.needsWith { hasWritten = true }
     }
-    if !isInside { try checkEnd(of: part) }
+    if !isSubquery { try checkEnd(of: part) }
   }
 
   /// A query may not end with rows that nothing uses.
@@ -99,33 +102,33 @@ extension QueryCompiler {
     case .subquery(let call)? where call.query.returnsRows:
       throw .syntax(
         "Query cannot conclude with a CALL that returns rows (must be RETURN or a clause that "
-          + "writes)", at: call.place, hint: "Add `RETURN *` or `FINISH`.")
+          + "writes)", at: call.span, hint: "Add `RETURN *` or `FINISH`.")
     case .project(let projection)? where !projection.isReturn:
       throw .syntax(
-        "Query cannot conclude with WITH (must be RETURN or a clause that writes)", at: part.place)
+        "Query cannot conclude with WITH (must be RETURN or a clause that writes)", at: part.span)
     case .call(let call)? where !call.isStandalone && call.yields?.isEmpty == false:
       throw .syntax(
-        "Query cannot conclude with CALL together with YIELD", at: call.place,
+        "Query cannot conclude with CALL together with YIELD", at: call.span,
         hint: "Add a RETURN clause.")
     case .match?, .unwind?, .loadCSV?:
       throw .syntax(
         "Query cannot conclude with MATCH or UNWIND (must be RETURN or a clause that writes)",
-        at: part.place, hint: "Add `RETURN *`.")
+        at: part.span, hint: "Add `RETURN *`.")
     default: break
     }
   }
 
   /// Validates `CALL { … } IN TRANSACTIONS`. A failed batch is rolled back, so its transaction must
   /// contain no other writes.
-  private func checkParts(_ call: SubqueryCall, _ isInside: Bool, isBehindWrites: Bool)
+  private func checkInTransactions(_ call: SubqueryCall, _ isSubquery: Bool, isAfterWrites: Bool)
     throws(EngineError)
   {
-    if isInside {
-      throw .syntax("Nested CALL { ... } IN TRANSACTIONS is not supported", at: call.place)
+    if isSubquery {
+      throw .syntax("Nested CALL { ... } IN TRANSACTIONS is not supported", at: call.span)
     }
-    if isBehindWrites {
+    if isAfterWrites {
       throw .syntax(
-        "CALL { ... } IN TRANSACTIONS after a write clause is not supported", at: call.place,
+        "CALL { ... } IN TRANSACTIONS after a write clause is not supported", at: call.span,
         hint: "Run the write as a separate query first.")
     }
   }
@@ -150,12 +153,13 @@ extension QueryCompiler {
     }
   }
 
-  private func union(_ parts: [CompiledQuery], _ query: Query, at place: Place) throws(EngineError)
+  private func union(_ parts: [CompiledQuery], _ query: Query, at span: CypherSpan)
+    throws(EngineError)
     -> CompiledQuery
   {
     let names = parts.map { $0.columns?.map(\.name) ?? [] }
     guard names.allSatisfy({ $0.sorted() == names[0].sorted() }) else {
-      throw .syntax("All sub queries in an UNION must have the same return column names", at: place)
+      throw .syntax("All sub queries in an UNION must have the same return column names", at: span)
     }
     let columns = names[0].map { CompiledQuery.Column(name: $0, slot: makeSlot()) }
     // Branches may list the columns in different orders.
@@ -208,8 +212,8 @@ extension QueryCompiler {
   {
     switch clause {
     case .match(let match): return try self.match(match, before: following, in: scope)
-    case .unwind(let list, let variable, let place):
-      return try unwind(list, variable, place, in: scope)
+    case .unwind(let list, let variable, let span):
+      return try unwind(list, variable, span, in: scope)
     case .project(let projection): return try project(projection, in: scope)
     case .call(let call):
       let (stages, next, columns) = try self.call(call, in: scope)
@@ -259,10 +263,10 @@ extension QueryCompiler {
   }
 
   private func unwind(
-    _ list: Expression, _ variable: String, _ place: Place, in scope: Scope
+    _ list: Expression, _ variable: String, _ span: CypherSpan, in scope: Scope
   ) throws(EngineError) -> CompiledClause {
     guard scope[variable] == nil else {
-      throw .syntax("Variable `\(variable)` already declared", at: place)
+      throw .syntax("Variable `\(variable)` already declared", at: span)
     }
     let elements = try compile(list, in: scope)
     let slot = makeSlot()
@@ -289,6 +293,6 @@ extension Query {
   /// False for a unit subquery, which ends with a write or with FINISH.
   var returnsRows: Bool {
     guard case .project(let last)? = parts.first?.clauses.last else { return false }
-    return last.isReturn && (last.takesAll || !last.items.isEmpty)
+    return last.isReturn && (last.includesStar || !last.items.isEmpty)
   }
 }

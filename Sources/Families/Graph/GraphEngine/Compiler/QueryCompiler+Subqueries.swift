@@ -3,17 +3,17 @@ import EngineAPI
 /// Pattern and subquery expressions. They can read the current row, but do not modify it.
 extension QueryCompiler {
   /// The results of a subquery for one input row.
-  private final class Findings {
+  private final class SubqueryResults {
     var count: Int64 = 0
     var values: [GraphValue] = []
     /// Whether a match was found, which ends an existence test early.
-    var isEnough = false
+    var hasMatch = false
   }
 
   /// Compiles `(a)-->(b)` as a predicate, or `shortestPath(…)` as a value.
   func pattern(_ pattern: PathPattern, in scope: Scope) throws(EngineError) -> CompiledExpression {
-    for name in pattern.ownVariables where scope[name] == nil {
-      throw .undefined(name, at: pattern.place)
+    for name in pattern.elementVariables where scope[name] == nil {
+      throw .undefined(name, at: pattern.span)
     }
     if pattern.selector == .all {
       let (stages, _, _) = try withoutPlan { () throws(EngineError) in
@@ -30,7 +30,7 @@ extension QueryCompiler {
     guard let slot = inner[name]?.slot else { return .constant(.null, .null) }
     let isAll = pattern.selector == .allShortest
     return CompiledExpression(isAll ? .list : .path) { (frame) throws(EngineError) in
-      let found = Findings()
+      let found = SubqueryResults()
       let flow = Flow.through(
         stages,
         to: Flow(
@@ -45,18 +45,18 @@ extension QueryCompiler {
 
   private func exists(_ stages: [Stage]) -> CompiledExpression {
     // Match stages are stateless, so one pipeline serves every row.
-    let found = Findings()
+    let found = SubqueryResults()
     let flow = Flow.through(
       stages,
       to: Flow(
         push: { (_) throws(EngineError) in
-          found.isEnough = true
+          found.hasMatch = true
           return false
         }, finish: { (_) throws(EngineError) in }))
     return CompiledExpression(.boolean) { (frame) throws(EngineError) in
-      found.isEnough = false
+      found.hasMatch = false
       _ = try flow.push(frame)
-      return .boolean(found.isEnough)
+      return .boolean(found.hasMatch)
     }
   }
 
@@ -68,7 +68,7 @@ extension QueryCompiler {
     }
     let result = try compile(comprehension.result, in: inner).evaluate
     return CompiledExpression(.list) { (frame) throws(EngineError) in
-      let found = Findings()
+      let found = SubqueryResults()
       let flow = Flow.through(
         stages,
         to: Flow(
@@ -88,23 +88,23 @@ extension QueryCompiler {
     guard !query.isWriting else {
       throw .syntax(
         "\(use.rawValue.uppercased()) { … } may not change the graph",
-        at: query.parts[0].place)
+        at: query.parts[0].span)
     }
     let compiled = try withoutPlan { () throws(EngineError) in
-      try self.query(query, in: scope.passed(asImports: true), isInside: true)
+      try self.query(query, in: scope.passed(asImports: true), isSubquery: true)
     }
     if use == .collect, compiled.columns?.count != 1 {
-      throw .syntax("COLLECT { … } needs a RETURN of one column", at: query.parts[0].place)
+      throw .syntax("COLLECT { … } needs a RETURN of one column", at: query.parts[0].span)
     }
     if use == .count, !query.keepsDuplicates, !query.returnsRows {
       throw .syntax(
-        "A UNION in COUNT { … } needs a RETURN in each branch", at: query.parts[0].place,
+        "A UNION in COUNT { … } needs a RETURN in each branch", at: query.parts[0].span,
         hint: "UNION ALL counts all rows and needs no RETURN.")
     }
     let slot = compiled.columns?.first?.slot ?? 0
     let type: ValueType = use == .exists ? .boolean : use == .count ? .integer : .list
     return CompiledExpression(type) { (frame) throws(EngineError) in
-      let found = Findings()
+      let found = SubqueryResults()
       let flow = Flow.through(
         compiled.stages,
         to: Flow(
@@ -135,7 +135,7 @@ extension QueryCompiler {
 
 extension PathPattern {
   /// The variables of the pattern's nodes and relationships.
-  var ownVariables: [String] {
+  var elementVariables: [String] {
     ([start] + hops.map(\.node)).compactMap(\.variable) + hops.compactMap(\.link.variable)
   }
 }

@@ -5,13 +5,13 @@ extension QueryCompiler {
   func subqueryClause(_ call: SubqueryCall, in scope: Scope) throws(EngineError) -> CompiledClause {
     if call.isOptional { addLine("Optional") }
     addLine("Apply")
-    var compiled = try query(call.query, isInside: true) { (part) throws(EngineError) in
+    var compiled = try query(call.query, isSubquery: true) { (part) throws(EngineError) in
       try checkEnd(of: part)
       let names =
         if let names = call.imports { names } else { try importedNames(of: part, in: scope) }
       var inner = names == ["*"] ? scope : scope.csvPosition
       for name in names where names != ["*"] {
-        let variable = try variable(name, at: call.place, in: scope)
+        let variable = try variable(name, at: call.span, in: scope)
         inner.add(name, slot: variable.slot, type: variable.type)
       }
       return inner.passed(asImports: call.imports != nil)
@@ -20,7 +20,7 @@ extension QueryCompiler {
     let slots = compiled.columns?.map(\.slot) ?? []
     for column in compiled.columns ?? [] {
       guard scope[column.name] == nil else {
-        throw .syntax("Variable `\(column.name)` already declared in outer scope", at: call.place)
+        throw .syntax("Variable `\(column.name)` already declared in outer scope", at: call.span)
       }
       next.add(column.name, slot: column.slot, type: .any)
     }
@@ -28,7 +28,7 @@ extension QueryCompiler {
     guard let parts = call.transactions else { return ([Self.each(running: compiled)], next, nil) }
     if let name = parts.statusVariable {
       guard next[name] == nil else {
-        throw .syntax("Variable `\(name)` already declared", at: call.place)
+        throw .syntax("Variable `\(name)` already declared", at: call.span)
       }
       next.add(name, slot: makeSlot(), type: .map)
     }
@@ -65,7 +65,7 @@ extension QueryCompiler {
     }
     let names = first.items.flatMap { $0.expression.freeVariables.sorted() }
       .filter { scope[$0] != nil }
-    guard first.takesAll || !names.isEmpty else { return [] }
+    guard first.includesStar || !names.isEmpty else { return [] }
     let faults = [
       (first.items.contains(where: \.redefinesName), "Aliasing or expressions are not supported"),
       (first.isDistinct, "DISTINCT is not allowed"),
@@ -76,8 +76,8 @@ extension QueryCompiler {
     if let (_, reason) = faults.first(where: \.0) {
       throw .syntax(
         "Importing WITH should consist only of simple references to outside variables. \(reason).",
-        at: first.place, hint: "Import with `CALL (a, b) { … }`, or add a second WITH.")
+        at: first.span, hint: "Import with `CALL (a, b) { … }`, or add a second WITH.")
     }
-    return first.takesAll ? ["*"] : names
+    return first.includesStar ? ["*"] : names
   }
 }

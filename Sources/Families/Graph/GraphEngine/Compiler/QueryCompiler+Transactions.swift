@@ -6,7 +6,7 @@ extension QueryCompiler {
   ///   - scope: the variables of the incoming rows.
   ///   - returned: the slots that the subquery fills. They are null for the rows of a failed batch.
   func inTransactions(
-    _ query: CompiledQuery, _ parts: TransactionParts, keeping scope: Scope,
+    _ query: CompiledQuery, _ parts: TransactionBatching, keeping scope: Scope,
     returning returned: [Int], _ status: Int?
   ) throws(EngineError) -> Stage {
     let slots = scope.variables.map(\.slot)
@@ -15,7 +15,7 @@ extension QueryCompiler {
       $0 != 0
     }
     return { next in
-      let run = PartRun(query, parts, slots, returned, status, next.push)
+      let run = TransactionBatchRunner(query, parts, slots, returned, status, next.push)
       return Flow(
         push: { (frame) throws(EngineError) in
           if run.rowCountMax == nil {
@@ -25,7 +25,7 @@ extension QueryCompiler {
           return try run.add(frame)
         },
         finish: { (frame) throws(EngineError) in
-          _ = try run.finishPart(frame)
+          _ = try run.finishBatch(frame)
           try next.finish(frame)
         })
     }
@@ -33,21 +33,21 @@ extension QueryCompiler {
 }
 
 /// Runs a subquery over batches of rows, and commits each batch.
-private final class PartRun {
+private final class TransactionBatchRunner {
   private let query: CompiledQuery
-  private let parts: TransactionParts
+  private let parts: TransactionBatching
   private let slots: [Int]
   private let returned: [Int]
   private let status: Int?
   private let next: (Frame) throws(EngineError) -> Bool
-  private var waiting: RowStore
+  private var pendingRows: RowStore
   private var hasStopped = false
   private var startedCount = 0
   /// The batch size, which is evaluated at the first row.
   var rowCountMax: Int?
 
   init(
-    _ query: CompiledQuery, _ parts: TransactionParts, _ slots: [Int], _ returned: [Int],
+    _ query: CompiledQuery, _ parts: TransactionBatching, _ slots: [Int], _ returned: [Int],
     _ status: Int?, _ next: @escaping (Frame) throws(EngineError) -> Bool
   ) {
     self.query = query
@@ -56,16 +56,16 @@ private final class PartRun {
     self.returned = returned
     self.status = status
     self.next = next
-    waiting = RowStore(slots: slots)
+    pendingRows = RowStore(slots: slots)
   }
 
   func add(_ frame: Frame) throws(EngineError) -> Bool {
-    try waiting.append(frame)
-    guard waiting.count >= rowCountMax ?? 1 else { return true }
+    try pendingRows.append(frame)
+    guard pendingRows.count >= rowCountMax ?? 1 else { return true }
     // Restore the current row afterward, because the upstream stage continues from it.
-    let rows = waiting
+    let rows = pendingRows
     defer { rows.load(rows.count - 1, into: frame) }
-    return try finishPart(frame)
+    return try finishBatch(frame)
   }
 
   /// Runs the subquery for a batch of rows and collects its output.
@@ -87,25 +87,25 @@ private final class PartRun {
       rows.load(row, into: frame)
       try results.append(frame)
     }
-    try frame.context.transaction.commitPart()
+    try frame.context.transaction.commitBatch()
     return results
   }
 
-  func finishPart(_ frame: Frame) throws(EngineError) -> Bool {
-    let rows = waiting
-    waiting = RowStore(slots: slots)
+  func finishBatch(_ frame: Frame) throws(EngineError) -> Bool {
+    let rows = pendingRows
+    pendingRows = RowStore(slots: slots)
     guard rows.count > 0 else { return true }
     var (results, message): (RowStore?, String?) = (nil, nil)
     let isStarted = !hasStopped
     if isStarted {
       startedCount += 1
       do throws(EngineError) { results = try run(rows, frame) } catch {
-        guard parts.failure != .ends, error.category != .interrupted,
-          frame.context.transaction.commitsParts
+        guard parts.onError != .failQuery, error.category != .interrupted,
+          frame.context.transaction.canCommitBatches
         else { throw error }
         frame.context.transaction.rollBack()
         message = error.message
-        hasStopped = parts.failure == .stopsParts
+        hasStopped = parts.onError == .skipRemainingBatches
       }
     }
     let report = GraphMap(entries: [

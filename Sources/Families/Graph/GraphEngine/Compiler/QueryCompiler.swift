@@ -27,7 +27,7 @@ final class QueryCompiler {
   /// rows.
   var isInExpression = false
   /// Whether any variable can hold a node or a relationship at this point.
-  var knowsEntities: Bool
+  var mayHoldEntities: Bool
   /// Whether a parameter can hold a node or a relationship, as in a query passed to a procedure.
   let parametersHoldEntities: Bool
   let statistics: PlanStatistics
@@ -42,7 +42,7 @@ final class QueryCompiler {
     parametersHoldEntities: Bool = false
   ) {
     self.parametersHoldEntities = parametersHoldEntities
-    knowsEntities = parametersHoldEntities
+    mayHoldEntities = parametersHoldEntities
     self.isProfiling = isProfiling
     self.store = store
     self.source = source
@@ -54,10 +54,11 @@ final class QueryCompiler {
 
   /// Computes the read and write sets of the next clause.
   func footprint(of clause: Clause, in scope: Scope) -> Footprint {
-    let sight = EagerAnalyzer(
-      scope: scope, knowsEntities: knowsEntities, parametersHoldEntities: parametersHoldEntities)
-    let footprint = sight.footprint(of: clause)
-    knowsEntities = knowsEntities || footprint != Footprint()
+    let analyzer = EagerAnalyzer(
+      scope: scope, mayHoldEntities: mayHoldEntities, parametersHoldEntities: parametersHoldEntities
+    )
+    let footprint = analyzer.footprint(of: clause)
+    mayHoldEntities = mayHoldEntities || footprint != Footprint()
     return footprint
   }
 
@@ -87,11 +88,11 @@ final class QueryCompiler {
     }
   }
 
-  func variable(_ name: String, at place: Place, in scope: Scope) throws(EngineError)
+  func variable(_ name: String, at span: CypherSpan, in scope: Scope) throws(EngineError)
     -> Scope.Variable
   {
     guard let variable = scope[name] else {
-      throw .undefined(name, at: place, nearest: NearestName.find(name, among: scope.names))
+      throw .undefined(name, at: span, nearest: NearestName.find(name, among: scope.names))
     }
     return variable
   }

@@ -13,7 +13,7 @@ enum NameSet: Equatable {
     self = .some(own.union(others))
   }
 
-  func meets(_ other: NameSet) -> Bool {
+  func intersects(_ other: NameSet) -> Bool {
     switch (self, other) {
     case (.all, .all): true
     case (.all, .some(let names)), (.some(let names), .all): !names.isEmpty
@@ -46,8 +46,8 @@ struct ReadWriteSet: Equatable {
     return touch
   }
 
-  func meets(_ other: ReadWriteSet) -> Bool {
-    nodes.meets(other.nodes) || links.meets(other.links) || keys.meets(other.keys)
+  func intersects(_ other: ReadWriteSet) -> Bool {
+    nodes.intersects(other.nodes) || links.intersects(other.links) || keys.intersects(other.keys)
   }
 }
 
@@ -64,7 +64,7 @@ struct Footprint: Equatable {
   }
 
   /// Whether the order of two clauses matters, because one writes data that the other reads.
-  func meets(_ other: Footprint) -> Bool {
-    reads.meets(other.writes) || writes.meets(other.reads)
+  func conflicts(_ other: Footprint) -> Bool {
+    reads.intersects(other.writes) || writes.intersects(other.reads)
   }
 }

@@ -57,7 +57,7 @@ struct Scope {
   private var layers: [Layer] = []
   private var recent: [Variable]
   /// Whether a layer has a variable that a later one shadows.
-  private var hasHidden = false
+  private var hasShadowed = false
 
   init(variables: [Variable] = []) {
     recent = variables
@@ -68,7 +68,7 @@ struct Scope {
   var variables: [Variable] {
     guard !layers.isEmpty else { return recent }
     let all = layers.flatMap(\.variables) + recent
-    guard hasHidden else { return all }
+    guard hasShadowed else { return all }
     var seen: Set<String> = []
     return all.reversed().filter { seen.insert($0.name).inserted }.reversed()
   }
@@ -86,7 +86,7 @@ struct Scope {
 
   /// Adds a variable, shadowing any existing one with the same name.
   mutating func add(_ name: String, slot: Int, type: ValueType) {
-    if older(name) != nil { hasHidden = true }
+    if older(name) != nil { hasShadowed = true }
     recent.removeAll { $0.name == name }
     recent.append(Variable(name: name, slot: slot, type: type))
     addLayerIfFull()

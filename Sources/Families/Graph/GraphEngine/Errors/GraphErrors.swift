@@ -3,25 +3,27 @@ import EngineAPI
 /// The errors of the cypher family. Codes are openCypher's error types, and messages follow
 /// Neo4j's.
 extension EngineError {
-  static func syntax(_ message: String, at place: Place? = nil, hint: String? = nil) -> EngineError
+  static func syntax(_ message: String, at span: CypherSpan? = nil, hint: String? = nil)
+    -> EngineError
   {
-    EngineError("SyntaxError", .syntax, message, at: place?.span, hint: hint)
+    EngineError("SyntaxError", .syntax, message, at: span?.sourceSpan, hint: hint)
   }
 
-  static func undefined(_ variable: String, at place: Place, nearest: String? = nil) -> EngineError
+  static func undefined(_ variable: String, at span: CypherSpan, nearest: String? = nil)
+    -> EngineError
   {
     syntax(
-      "Variable `\(variable)` not defined", at: place,
+      "Variable `\(variable)` not defined", at: span,
       hint: nearest.map { "Did you mean `\($0)`?" })
   }
 
   /// A type error: an operation received a value of the wrong type.
-  static func type(_ message: String, at place: Place? = nil) -> EngineError {
-    EngineError("TypeError", .usage, message, at: place?.span)
+  static func type(_ message: String, at span: CypherSpan? = nil) -> EngineError {
+    EngineError("TypeError", .usage, message, at: span?.sourceSpan)
   }
 
-  static func argument(_ message: String, at place: Place? = nil) -> EngineError {
-    EngineError("ArgumentError", .usage, message, at: place?.span)
+  static func argument(_ message: String, at span: CypherSpan? = nil) -> EngineError {
+    EngineError("ArgumentError", .usage, message, at: span?.sourceSpan)
   }
 
   static func arithmetic(_ message: String) -> EngineError {
@@ -34,7 +36,7 @@ extension EngineError {
       hint: "Read what you need before the DELETE.")
   }
 
-  static func madeUp() -> EngineError {
+  static func virtualEntity() -> EngineError {
     EngineError(
       "VirtualEntity", .usage, "A virtual node or relationship exists only in a query result",
       hint: "Use CREATE or apoc.create.node to store one.")
@@ -58,14 +60,14 @@ extension EngineError {
       hint: ":param \(name) => 1 sets one")
   }
 
-  static func procedure(_ message: String, at place: Place? = nil, hint: String? = nil)
+  static func procedure(_ message: String, at span: CypherSpan? = nil, hint: String? = nil)
     -> EngineError
   {
-    EngineError("ProcedureError", .reference, message, at: place?.span, hint: hint)
+    EngineError("ProcedureError", .reference, message, at: span?.sourceSpan, hint: hint)
   }
 
-  static func unsupported(_ what: String, at place: Place? = nil) -> EngineError {
-    EngineError("unsupported", .unsupported, "\(what) is not supported", at: place?.span)
+  static func unsupported(_ what: String, at span: CypherSpan? = nil) -> EngineError {
+    EngineError("unsupported", .unsupported, "\(what) is not supported", at: span?.sourceSpan)
   }
 
   static func writeInReadMode() -> EngineError {
@@ -104,11 +106,11 @@ extension EngineError {
 
 /// The byte range of a syntax element. All ranges compare equal, so that expressions are compared
 /// by structure only.
-struct Place: Equatable, Sendable {
+struct CypherSpan: Equatable, Sendable {
   var start: Int
   var end: Int
 
-  var span: SourceSpan { SourceSpan(start..<max(start, end)) }
+  var sourceSpan: SourceSpan { SourceSpan(start..<max(start, end)) }
 
-  static func == (a: Place, b: Place) -> Bool { true }
+  static func == (a: CypherSpan, b: CypherSpan) -> Bool { true }
 }

@@ -19,7 +19,7 @@ enum Arithmetic {
       return try sum(a, b)
     }
     if a.isNull || b.isNull { return .null }
-    return try times(operation, a, b)
+    return try temporalArithmetic(operation, a, b)
   }
 
   /// `sum + addend` or `sum || addend`, which extends a list or a string in place.
@@ -104,7 +104,7 @@ enum Arithmetic {
   private static func checkSize(_ a: GraphValue, _ b: GraphValue, _ context: QueryContext)
     throws(EngineError)
   {
-    let sum = a.ownSizeBytes + b.ownSizeBytes
+    let sum = a.shallowSizeBytes + b.shallowSizeBytes
     if sum > 256 { try context.claim(sum) }
   }
 
@@ -117,24 +117,26 @@ enum Arithmetic {
     case (.list(let a), _): return .list(a + [b])
     case (_, .list(let b)): return .list([a] + b)
     case (.text(let text), _):
-      guard let more = textToAppend(b) else { return try times(.add, a, b) }
+      guard let more = textToAppend(b) else { return try temporalArithmetic(.add, a, b) }
       return .text(text + more)
     case (.integer, .text(let text)), (.float, .text(let text)), (.boolean, .text(let text)),
       (.temporal, .text(let text)):
       return .text(Array(ValueText.converted(a).utf8) + text)
-    default: return try times(.add, a, b)
+    default: return try temporalArithmetic(.add, a, b)
     }
   }
 
-  private static func times(_ operation: BinaryOperator, _ a: GraphValue, _ b: GraphValue)
+  private static func temporalArithmetic(
+    _ operation: BinaryOperator, _ a: GraphValue, _ b: GraphValue
+  )
     throws(EngineError) -> GraphValue
   {
     switch (operation, a, b) {
     case (.add, .temporal(let value), .temporal(.duration(let duration))),
       (.add, .temporal(.duration(let duration)), .temporal(let value)):
-      return try later(value, duration)
+      return try shifted(value, duration)
     case (.subtract, .temporal(let value), .temporal(.duration(let duration))):
-      return try later(value, -duration)
+      return try shifted(value, -duration)
     case (.multiply, .temporal(.duration(let duration)), _),
       (.divide, .temporal(.duration(let duration)), _):
       guard let factor = number(b) else { break }
@@ -147,7 +149,7 @@ enum Arithmetic {
     throw .type("Cannot apply '\(operation.rawValue)' to \(a.typeName) and \(b.typeName)")
   }
 
-  private static func later(_ value: Temporal, _ duration: Duration) throws(EngineError)
+  private static func shifted(_ value: Temporal, _ duration: Duration) throws(EngineError)
     -> GraphValue
   {
     guard let result = value.adding(duration) else { throw .arithmetic("the date is out of range") }

@@ -10,11 +10,11 @@ enum Entities {
     case .null: return .null
     case .node(let id):
       if let made = frame.store.virtual[id] { return value(of: key, in: made.properties) }
-      guard frame.store.isThere(id) else { throw .deleted("Node with id \(id.number)") }
+      guard frame.store.contains(id) else { throw .deleted("Node with id \(id.number)") }
       return frame.store.value(of: key, id)
     case .relationship(let id):
       if let made = frame.store.virtual[id] { return value(of: key, in: made.properties) }
-      guard frame.store.isThere(id) else { throw .deleted("Relationship with id \(id.number)") }
+      guard frame.store.contains(id) else { throw .deleted("Relationship with id \(id.number)") }
       return frame.store.value(of: key, id)
     case .map(let map): return map[name] ?? .null
     case .temporal(let value):
@@ -43,8 +43,8 @@ enum Entities {
   {
     if owner.isNull || index.isNull { return .null }
     switch (owner, index) {
-    case (.list(let values), .integer(let place)):
-      let offset = place < 0 ? Int64(values.count) + place : place
+    case (.list(let values), .integer(let position)):
+      let offset = position < 0 ? Int64(values.count) + position : position
       return values.indices.contains(Int(clamping: offset)) ? values[Int(offset)] : .null
     case (.bytes, _): return try element(of: owner.unpacked, at: index, frame)
     case (.list, _): throw .type("Cannot access a list with \(index.typeNameWithArticle)")

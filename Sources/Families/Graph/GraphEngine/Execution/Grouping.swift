@@ -20,13 +20,13 @@ enum Grouping {
           return true
         },
         finish: { (frame) throws(EngineError) in
-          for place in 0..<groups.count {
+          for groupIndex in 0..<groups.count {
             for (index, key) in keys.enumerated() {
-              frame.slots[key.slot] = groups.table[place, index]
+              frame.slots[key.slot] = groups.table[groupIndex, index]
             }
             for (index, function) in functions.enumerated() {
               frame.slots[function.slot] = try function.function.result(
-                of: groups.states[place * functions.count + index])
+                of: groups.states[groupIndex * functions.count + index])
             }
             guard try next.push(frame) else { break }
           }
@@ -39,7 +39,7 @@ enum Grouping {
           } : nil,
         restart: next.restart.map { restart in
           {
-            groups.forget()
+            groups.reset()
             restart()
           }
         })
@@ -71,30 +71,30 @@ private final class Groups {
     if keys.isEmpty { states += empty }
   }
 
-  func forget() {
+  func reset() {
     if !keys.isEmpty { table = ValueTable(columnCount: keys.count) }
     states = keys.isEmpty ? ContiguousArray(empty) : []
   }
 
-  private func open(_ place: Int, _ context: QueryContext) throws(EngineError) {
+  private func open(_ groupIndex: Int, _ context: QueryContext) throws(EngineError) {
     states += empty
     let stateSizeBytes = MemoryLayout<Aggregation.State>.stride * functions.count
-    try context.grow(tableOf: place + 1, rowSizeBytes: 32 + 24 * keys.count + stateSizeBytes)
+    try context.grow(tableOf: groupIndex + 1, rowSizeBytes: 32 + 24 * keys.count + stateSizeBytes)
   }
 
   func add(_ frame: Frame) throws(EngineError) {
-    var place = 0
+    var groupIndex = 0
     if !keys.isEmpty {
       let found = try row.insert(into: table) { (index) throws(EngineError) in
         let value = try frame.context.admit(try keys[index].evaluate(frame))
         frame.slots[keys[index].slot] = value
         return value
       }
-      place = found.place
-      if found.isNew { try open(place, frame.context) }
+      groupIndex = found.index
+      if found.isNew { try open(groupIndex, frame.context) }
     }
     for index in functions.indices {
-      try functions[index].add(frame, to: &states[place * functions.count + index])
+      try functions[index].add(frame, to: &states[groupIndex * functions.count + index])
     }
   }
 
@@ -120,17 +120,17 @@ private final class Groups {
     }
     fetched.fetch(keyColumns + columns, batch, store)
     for row in 0..<batch.count {
-      var place = 0
+      var groupIndex = 0
       if !keys.isEmpty {
         for index in keyColumns.indices { cells[index] = fetched[index, row] }
         let found = cells.withUnsafeBufferPointer { cells in
-          cells.baseAddress.map { table.insert($0) } ?? (place: 0, isNew: false)
+          cells.baseAddress.map { table.insert($0) } ?? (index: 0, isNew: false)
         }
-        place = found.place
-        if found.isNew { try open(place, frame.context) }
+        groupIndex = found.index
+        if found.isNew { try open(groupIndex, frame.context) }
       }
       for index in functions.indices {
-        let state = place * functions.count + index
+        let state = groupIndex * functions.count + index
         if columns[index] == nil {
           states[state].count += 1
         } else {

@@ -30,7 +30,7 @@ extension QueryContext {
 
   private func measure(_ value: GraphValue, depth: Int, _ sizeBytes: inout Int) throws(EngineError)
   {
-    sizeBytes += value.ownSizeBytes
+    sizeBytes += value.shallowSizeBytes
     guard value.isContainer else { return }
     guard depth < Lists.depthMax, !meter.isExhausted else {
       throw EngineError("LimitExceeded", .limit, "a value is nested too deeply")
@@ -49,7 +49,7 @@ extension QueryContext {
   /// Returns a value after checking that there is memory to encode it.
   @inline(__always)
   func admit(_ value: GraphValue) throws(EngineError) -> GraphValue {
-    try charge(2 * (value.isContainer ? try measure(value) : value.ownSizeBytes))
+    try charge(2 * (value.isContainer ? try measure(value) : value.shallowSizeBytes))
     return value
   }
 
@@ -58,7 +58,7 @@ extension QueryContext {
   func admitComparison(_ a: GraphValue, _ b: GraphValue) throws(EngineError) {
     guard a.isContainer, b.isContainer else { return }
     // A comparison visits no more than the smaller side.
-    try measure(a.ownSizeBytes <= b.ownSizeBytes ? a : b)
+    try measure(a.shallowSizeBytes <= b.shallowSizeBytes ? a : b)
   }
 
   func append(_ value: GraphValue, to values: inout [GraphValue]) throws(EngineError) {
@@ -105,7 +105,7 @@ extension GraphValue {
 
   /// The bytes that a copy allocates, excluding the contents of its elements.
   @inline(__always)
-  var ownSizeBytes: Int {
+  var shallowSizeBytes: Int {
     switch self {
     case .text(let text): text.count
     case .list(let values): values.count * Self.strideBytes

@@ -33,8 +33,8 @@ final class ValueTable {
     let mask = slots.count - 1
     var slot = Int(truncatingIfNeeded: hash) & mask
     while slots[slot] != 0 {
-      let place = Int(slots[slot]) - 1
-      if hashes[place] == hash, isSame(place, row) { break }
+      let rowIndex = Int(slots[slot]) - 1
+      if hashes[rowIndex] == hash, isSame(rowIndex, row) { break }
       slot = (slot + 1) & mask
     }
     return slot
@@ -42,7 +42,7 @@ final class ValueTable {
 
   /// Finds or inserts a row, and returns its index.
   /// - Parameter row: one value per column. The caller keeps ownership of the values.
-  func insert(_ row: UnsafePointer<StoredValue>) -> (place: Int, isNew: Bool) {
+  func insert(_ row: UnsafePointer<StoredValue>) -> (index: Int, isNew: Bool) {
     if slots.isEmpty { slots = ContiguousArray(repeating: 0, count: 64) }
     let hash = hash(of: row)
     let slot = slot(of: row, hash)
@@ -59,19 +59,19 @@ final class ValueTable {
   }
 
   @inline(__always)
-  private func isSame(_ place: Int, _ row: UnsafePointer<StoredValue>) -> Bool {
+  private func isSame(_ rowIndex: Int, _ row: UnsafePointer<StoredValue>) -> Bool {
     for column in 0..<columnCount
-    where !values[place * columnCount + column].isSame(as: row[column]) { return false }
+    where !values[rowIndex * columnCount + column].isSame(as: row[column]) { return false }
     return true
   }
 
   private func grow() {
     slots = ContiguousArray(repeating: 0, count: slots.count * 4)
     let mask = slots.count - 1
-    for (place, hash) in hashes.enumerated() {
+    for (rowIndex, hash) in hashes.enumerated() {
       var slot = Int(truncatingIfNeeded: hash) & mask
       while slots[slot] != 0 { slot = (slot + 1) & mask }
-      slots[slot] = UInt32(place + 1)
+      slots[slot] = UInt32(rowIndex + 1)
     }
   }
 
@@ -118,7 +118,7 @@ final class RowKey {
   /// Fills the row with the given values, and inserts it into `table`.
   func insert(
     into table: ValueTable, _ value: (Int) throws(EngineError) -> GraphValue
-  ) throws(EngineError) -> (place: Int, isNew: Bool) {
+  ) throws(EngineError) -> (index: Int, isNew: Bool) {
     clear()
     for index in 0..<count { cells[index] = StoredValue(try value(index)) }
     return table.insert(cells)

@@ -27,7 +27,7 @@ struct GraphMLReader {
     var owner: String
     var name: String
     var type: String
-    var usual: String?
+    var defaultValue: String?
 
     func belongs(to owner: Owner) -> Bool { self.owner == "all" || self.owner == owner.rawValue }
   }
@@ -56,7 +56,7 @@ struct GraphMLReader {
             id: id, owner: tag["for"] ?? "all", name: tag["attr.name"] ?? id,
             type: tag["attr.type"] ?? "string"))
       case "default" where !keys.isEmpty && element == nil:
-        keys[keys.count - 1].usual = try Self.content(reader)
+        keys[keys.count - 1].defaultValue = try Self.content(reader)
       case "node":
         owner = .node
         element = Element(id: id, labels: Self.labels(tag["labels"] ?? ""))
@@ -109,7 +109,9 @@ struct GraphMLReader {
   private mutating func add(_ element: Element, _ owner: Owner) {
     var element = element
     for key in keys where key.belongs(to: owner) && element.properties[key.name] == nil {
-      if let usual = key.usual { element.properties.set(key.name, Self.value(of: usual, key.type)) }
+      if let usual = key.defaultValue {
+        element.properties.set(key.name, Self.value(of: usual, key.type))
+      }
     }
     if owner == .node { nodes.append(element) } else { edges.append(element) }
   }

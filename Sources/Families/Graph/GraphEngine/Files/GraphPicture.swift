@@ -12,7 +12,7 @@ struct GraphPicture {
   private static let roundCount = 300
   private static let radius = 24.0
   private static let distance = 120.0
-  private static let colours = [
+  private static let colors = [
     "#4c8eda", "#f79767", "#57c7e3", "#8dcc93", "#ecb5c9", "#ffc454", "#c990c0", "#d9c8ae",
   ]
 
@@ -34,7 +34,7 @@ struct GraphPicture {
   private var nodes: [Node] = []
   private var links: [Link] = []
 
-  init(_ part: GraphPart, _ store: GraphStore) throws(EngineError) {
+  init(_ part: Subgraph, _ store: GraphStore) throws(EngineError) {
     guard part.nodes.count <= Self.nodeCountMax else {
       throw EngineError(
         "LimitExceeded", .limit,
@@ -42,9 +42,9 @@ struct GraphPicture {
           + "\(part.nodes.count)",
         hint: "Add a LIMIT, or export to a .dot or .graphml file, which has no size limit.")
     }
-    for (place, number) in part.nodes.numbers.enumerated() {
+    for (index, number) in part.nodes.numbers.enumerated() {
       let id = NodeID(number: number)
-      let (angle, far) = (Double(place) * 2.399963, Double(place + 1).squareRoot())
+      let (angle, far) = (Double(index) * 2.399963, Double(index + 1).squareRoot())
       nodes.append(
         Node(
           caption: store.caption(of: id), kind: store.labelNames(of: id).first ?? "",
@@ -53,7 +53,7 @@ struct GraphPicture {
     }
     for number in part.relationships.numbers.sorted() {
       let (start, end) = store.ends(of: RelationshipID(number: number))
-      guard let from = part.nodes.place(of: start.number), let to = part.nodes.place(of: end.number)
+      guard let from = part.nodes.index(of: start.number), let to = part.nodes.index(of: end.number)
       else { continue }
       let rank = links.count {
         $0.from == from && $0.to == to || $0.from == to && $0.to == from
@@ -62,10 +62,10 @@ struct GraphPicture {
         Link(
           from: from, to: to, type: store.type(of: RelationshipID(number: number)), rank: rank))
     }
-    place()
+    layOut()
   }
 
-  private mutating func place() {
+  private mutating func layOut() {
     for round in 0..<Self.roundCount {
       var moves = [(x: Double, y: Double)](repeating: (0, 0), count: nodes.count)
       func push(_ a: Int, _ b: Int, _ force: (Double) -> Double) {
@@ -115,7 +115,7 @@ struct GraphPicture {
     for link in links { lines += text(of: link, left, top) }
     let kinds = Array(Set(nodes.map(\.kind))).sorted()
     for node in nodes {
-      let colour = Self.colours[(kinds.firstIndex(of: node.kind) ?? 0) % Self.colours.count]
+      let colour = Self.colors[(kinds.firstIndex(of: node.kind) ?? 0) % Self.colors.count]
       let (x, y) = (Self.number(node.x - left), Self.number(node.y - top))
       lines.append(
         "<circle cx=\"\(x)\" cy=\"\(y)\" r=\"\(Self.number(Self.radius))\" fill=\"\(colour)\">"

@@ -8,11 +8,11 @@ struct GraphWriter {
     case graphml, dot, gv, svg, cypher
   }
 
-  let part: GraphPart
+  let part: Subgraph
   let store: GraphStore
   private var output: [UInt8] = []
 
-  init(_ part: GraphPart, _ store: GraphStore) {
+  init(_ part: Subgraph, _ store: GraphStore) {
     self.part = part
     self.store = store
   }
@@ -132,7 +132,7 @@ struct GraphWriter {
 
   // MARK: - Cypher, in APOC's format (nodes get a temporary label and ID)
 
-  private static let mark = "`UNIQUE IMPORT LABEL`"
+  private static let importLabel = "`UNIQUE IMPORT LABEL`"
   private static let key = "`UNIQUE IMPORT ID`"
   private static let rowCountMax = 1000
 
@@ -149,13 +149,14 @@ struct GraphWriter {
           ?? "// Skipped, because no property can have this type: " + text)
     }
     line(
-      "CREATE CONSTRAINT UNIQUE_IMPORT_NAME FOR (n:\(Self.mark)) REQUIRE n.\(Self.key) IS UNIQUE;")
+      "CREATE CONSTRAINT UNIQUE_IMPORT_NAME FOR (n:\(Self.importLabel)) REQUIRE n.\(Self.key) IS UNIQUE;"
+    )
     let groups = Dictionary(grouping: nodes) { store.labelNames(of: $0) }
     for (labels, nodes) in groups.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
       let names = labels.map { ":" + ValueText.name($0) }.joined()
       write(nodes.map { "{_id: \($0.number), properties: \(text(of: store.properties(of: $0)))}" })
       {
-        "CREATE (n:\(Self.mark) {\(Self.key): row._id}) SET n += row.properties"
+        "CREATE (n:\(Self.importLabel) {\(Self.key): row._id}) SET n += row.properties"
           + (names.isEmpty ? "" : " SET n\(names)")
       }
     }
@@ -168,11 +169,11 @@ struct GraphWriter {
             + "\(text(of: store.properties(of: $0.id)))}"
         }
       ) {
-        "MATCH (a:\(Self.mark) {\(Self.key): row.start}), (b:\(Self.mark) {\(Self.key): row.end}) "
+        "MATCH (a:\(Self.importLabel) {\(Self.key): row.start}), (b:\(Self.importLabel) {\(Self.key): row.end}) "
           + "CREATE (a)-[r:\(ValueText.name(type))]->(b) SET r += row.properties"
       }
     }
-    line("MATCH (n:\(Self.mark)) REMOVE n:\(Self.mark), n.\(Self.key);")
+    line("MATCH (n:\(Self.importLabel)) REMOVE n:\(Self.importLabel), n.\(Self.key);")
     line("DROP CONSTRAINT UNIQUE_IMPORT_NAME;")
   }
 

@@ -42,12 +42,12 @@ final class HeaderLoader: BulkLoader {
 
   let columns: [TableShape.Column]
   let target: String
-  private(set) var assumptions: [Assumption] = []
+  private(set) var inferredSettings: [InferredSetting] = []
   private let fields: [Field]
-  private let isOfNodes: Bool
+  private let isNodeFile: Bool
   /// The label for rows that specify none, derived from the file name.
-  private let usualLabel: String
-  private let usualType: String
+  private let defaultLabel: String
+  private let defaultType: String
   /// The first label of each row so far, without duplicates. The identifier is indexed for these
   /// labels.
   private var labels: [String] = []
@@ -55,19 +55,19 @@ final class HeaderLoader: BulkLoader {
   /// - Returns: nil if the header is not in the import tool's format.
   init?(_ table: TableShape) {
     fields = table.columns.map { Field($0.name) }
-    isOfNodes = fields.contains { if case .id = $0.role { true } else { false } }
-    let isOfLinks = fields.contains { if case .start = $0.role { true } else { false } }
-    guard isOfNodes || isOfLinks else { return nil }
+    isNodeFile = fields.contains { if case .id = $0.role { true } else { false } }
+    let isRelationshipFile = fields.contains { if case .start = $0.role { true } else { false } }
+    guard isNodeFile || isRelationshipFile else { return nil }
     // Read all columns as text, because the header declares their types.
     columns = table.columns.map { TableShape.Column($0.name, .text) }
-    usualLabel = table.name.prefix(1).uppercased() + table.name.dropFirst()
-    usualType = table.name.uppercased()
-    target = isOfNodes ? "nodes" : "relationships"
+    defaultLabel = table.name.prefix(1).uppercased() + table.name.dropFirst()
+    defaultType = table.name.uppercased()
+    target = isNodeFile ? "nodes" : "relationships"
   }
 
-  var opening: [RawStatement] { [.text(":begin")] }
+  var setupStatements: [RawStatement] { [.text(":begin")] }
 
-  var closing: [RawStatement] {
+  var finishStatements: [RawStatement] {
     let identifier = fields.first { if case .id = $0.role { true } else { false } }
     guard let identifier, case .id(let space) = identifier.role else { return [.text(":commit")] }
     return [.text(":commit")]
@@ -79,11 +79,11 @@ final class HeaderLoader: BulkLoader {
       }
   }
 
-  var abandoning: [RawStatement] { [.text(":rollback")] }
+  var rollbackStatements: [RawStatement] { [.text(":rollback")] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     let rows = (0..<batch.rowCount).map { text(of: batch, row: $0) }.joined(separator: ", ")
-    if isOfNodes {
+    if isNodeFile {
       return [
         .text(
           "UNWIND [\(rows)] AS row CALL apoc.create.node(row.labels, row.properties) YIELD node "
@@ -110,7 +110,7 @@ final class HeaderLoader: BulkLoader {
 
   private func text(of batch: RowBatch, row: Int) -> String {
     var (properties, ends): ([String], [String]) = ([], [])
-    var (names, type) = ([usualLabel], usualType)
+    var (names, type) = ([defaultLabel], defaultType)
     for (column, field) in fields.enumerated() {
       guard let cell = batch.cell(row: row, column: column) else { continue }
       let text = String(decoding: cell, as: UTF8.self)
@@ -126,7 +126,7 @@ final class HeaderLoader: BulkLoader {
       }
     }
     let map = "properties: {\(properties.joined(separator: ", "))}"
-    guard isOfNodes else {
+    guard isNodeFile else {
       return "{\(ends.joined(separator: ", ")), type: \(quoted(type)), \(map)}"
     }
     if let first = names.first, !labels.contains(first) { labels.append(first) }
@@ -139,21 +139,25 @@ final class HeaderLoader: BulkLoader {
       return "[\(items.joined(separator: ", "))]"
     }
     switch type {
-    case "int", "long", "short", "byte": return Int64(text).map(String.init) ?? kept(text, type)
+    case "int", "long", "short", "byte":
+      return Int64(text).map(String.init) ?? fallbackLiteral(text, type)
     case "float", "double":
-      return Double(text)?.isFinite == true ? "toFloat(\(quoted(text)))" : kept(text, type)
+      return Double(text)?.isFinite == true
+        ? "toFloat(\(quoted(text)))" : fallbackLiteral(text, type)
     case "boolean": return text.lowercased() == "true" ? "true" : "false"
     case "date", "time", "localtime", "datetime", "localdatetime", "duration":
       return "\(type)(\(quoted(text)))"
     case "string", "char": return quoted(text)
-    default: return kept(text, type)
+    default: return fallbackLiteral(text, type)
     }
   }
 
   /// The string literal for a value that cannot be read as its column's type.
-  private func kept(_ text: String, _ type: String) -> String {
-    if assumptions.isEmpty {
-      assumptions = [Assumption("`\(text.prefix(40))` is stored as a string, not as \(type)")]
+  private func fallbackLiteral(_ text: String, _ type: String) -> String {
+    if inferredSettings.isEmpty {
+      inferredSettings = [
+        InferredSetting("`\(text.prefix(40))` is stored as a string, not as \(type)")
+      ]
     }
     return quoted(text)
   }

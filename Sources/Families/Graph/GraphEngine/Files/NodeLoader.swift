@@ -5,7 +5,7 @@ import EngineAPI
 final class NodeLoader: BulkLoader {
   let columns: [TableShape.Column]
   let target: String
-  private(set) var assumptions: [Assumption] = []
+  private(set) var inferredSettings: [InferredSetting] = []
   private let label: String
 
   init(_ table: TableShape) {
@@ -15,7 +15,7 @@ final class NodeLoader: BulkLoader {
     target = "nodes :\(label)"
   }
 
-  var opening: [RawStatement] { [.text(":begin")] }
+  var setupStatements: [RawStatement] { [.text(":begin")] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     var text = "UNWIND ["
@@ -56,7 +56,9 @@ final class NodeLoader: BulkLoader {
   }
 
   private func note(_ text: String) {
-    if !assumptions.contains(Assumption(text)) { assumptions.append(Assumption(text)) }
+    if !inferredSettings.contains(InferredSetting(text)) {
+      inferredSettings.append(InferredSetting(text))
+    }
   }
 
   private static func float(_ text: String) -> String {
@@ -99,7 +101,7 @@ final class NodeLoader: BulkLoader {
     ValueText.text(of: .text(String(text.map { $0 == " " ? "T" : $0 })))
   }
 
-  var closing: [RawStatement] { [.text(":commit")] }
+  var finishStatements: [RawStatement] { [.text(":commit")] }
 
-  var abandoning: [RawStatement] { [.text(":rollback")] }
+  var rollbackStatements: [RawStatement] { [.text(":rollback")] }
 }

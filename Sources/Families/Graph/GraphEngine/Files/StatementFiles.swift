@@ -4,7 +4,7 @@ import EngineAPI
 /// them to the statement text.
 struct StatementFiles {
   /// The file of `\copy LOAD CSV …`, which is used for any file name in the statement.
-  private var only: [UInt8]?
+  private var singleFile: [UInt8]?
   private var files: [AttachedFiles.File] = []
 
   init() {}
@@ -14,7 +14,7 @@ struct StatementFiles {
     if text.contains(0) {
       (text, files) = AttachedFiles.split(text)
     } else {
-      only = Self.attachment(of: &text)
+      singleFile = Self.attachment(of: &text)
     }
   }
 
@@ -49,7 +49,7 @@ struct StatementFiles {
     guard case .text(let text) = address else {
       throw .type("A file URL must be a String, not \(address.typeNameWithArticle)")
     }
-    if let only { return only }
+    if let singleFile { return singleFile }
     let path = try Self.path(of: String(decoding: text, as: UTF8.self))
     guard let file = files.first(where: { $0.name == path }) else {
       throw EngineError(

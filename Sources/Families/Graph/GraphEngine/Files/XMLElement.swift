@@ -105,14 +105,14 @@ extension XMLReader {
 struct XMLPath {
   private struct Step {
     /// Whether the step is `//`, which matches descendants at any depth.
-    var isDeep = false
+    var matchesDescendants = false
     /// The element name to match; nil for `*`.
     var name: String?
     var tests: [Test] = []
   }
 
   private enum Test {
-    case place(Int)
+    case position(Int)
     case attribute(String, String?)
     case child(String, String?)
   }
@@ -124,27 +124,27 @@ struct XMLPath {
     while !rest.isEmpty {
       var step = Step()
       if rest.hasPrefix("//") {
-        step.isDeep = true
+        step.matchesDescendants = true
         rest.removeFirst(2)
       } else if rest.hasPrefix("/") {
         rest.removeFirst()
       } else if !steps.isEmpty {
-        throw Self.unreadable(text)
+        throw Self.invalidPathError(text)
       }
       let name = rest.prefix { $0 != "/" && $0 != "[" }
       rest = rest.dropFirst(name.count)
       if name.isEmpty || name == "." {
-        guard rest.isEmpty, !step.isDeep else { throw Self.unreadable(text) }
+        guard rest.isEmpty, !step.matchesDescendants else { throw Self.invalidPathError(text) }
         break
       }
       guard name.allSatisfy({ $0.isLetter || $0.isNumber || "_-.*".contains($0) }) else {
-        throw Self.unreadable(text)
+        throw Self.invalidPathError(text)
       }
       step.name = name == "*" ? nil : String(name)
       while rest.first == "[" {
         guard let end = rest.firstIndex(of: "]"),
           let test = Self.test(rest[..<end].dropFirst())
-        else { throw Self.unreadable(text) }
+        else { throw Self.invalidPathError(text) }
         step.tests.append(test)
         rest = rest[rest.index(after: end)...]
       }
@@ -152,13 +152,13 @@ struct XMLPath {
     }
   }
 
-  private static func unreadable(_ text: String) -> EngineError {
+  private static func invalidPathError(_ text: String) -> EngineError {
     .argument(
       "The path \(text) is not supported; use /a/b, //b, *, [2], [@id='1'] or [name='Ann']")
   }
 
   private static func test(_ text: Substring) -> Test? {
-    if let place = Int(text) { return .place(place) }
+    if let position = Int(text) { return .position(position) }
     let parts = text.split(separator: "=", maxSplits: 1)
     guard let first = parts.first else { return nil }
     let name = first.filter { $0 != " " }
@@ -182,7 +182,7 @@ struct XMLPath {
     for step in steps {
       var next: [XMLElement] = []
       for element in found {
-        var candidates = step.isDeep ? Self.descendants(of: element) : element.elements
+        var candidates = step.matchesDescendants ? Self.descendants(of: element) : element.elements
         try context.poll(taking: candidates.count * 64)
         candidates.removeAll { step.name != nil && $0.name != step.name }
         for test in step.tests { candidates = Self.filter(candidates, by: test) }
@@ -204,8 +204,8 @@ struct XMLPath {
 
   private static func filter(_ elements: [XMLElement], by test: Test) -> [XMLElement] {
     switch test {
-    case .place(let place):
-      elements.indices.contains(place - 1) ? [elements[place - 1]] : []
+    case .position(let position):
+      elements.indices.contains(position - 1) ? [elements[position - 1]] : []
     case .attribute(let name, let value):
       elements.filter { element in
         element.attributes.contains { $0.name == name && (value == nil || $0.value == value) }

@@ -118,10 +118,10 @@ struct Aggregation {
     case .max:
       if state.total.isNull || GraphValue.precedes(state.total, value) { state.total = value }
     case .collect, .percentilecont, .percentiledisc:
-      if kind != .collect, Arithmetic.number(value) == nil { throw wrong(value) }
+      if kind != .collect, Arithmetic.number(value) == nil { throw typeError(value) }
       try context.append(value, to: &state.values)
     case .stdev, .stdevp:
-      guard let number = Arithmetic.number(value) else { throw wrong(value) }
+      guard let number = Arithmetic.number(value) else { throw typeError(value) }
       // Welford's algorithm, which avoids subtracting large sums.
       let distance = number - state.mean
       state.mean += distance / Double(state.count)
@@ -129,13 +129,13 @@ struct Aggregation {
     }
   }
 
-  private func wrong(_ value: GraphValue) -> EngineError {
+  private func typeError(_ value: GraphValue) -> EngineError {
     .type("\(kind.rawValue)() can only handle numerical values, not \(value.typeNameWithArticle)")
   }
 
   private func number(_ value: GraphValue) throws(EngineError) -> GraphValue {
     if case .temporal(.duration) = value { return value }
-    guard Arithmetic.number(value) != nil else { throw wrong(value) }
+    guard Arithmetic.number(value) != nil else { throw typeError(value) }
     return value
   }
 
@@ -167,15 +167,15 @@ struct Aggregation {
     guard let fraction = state.fraction, !state.values.isEmpty else { return .null }
     let values = state.values.sorted(by: GraphValue.precedes)
     if kind == .percentiledisc {
-      let place = Int((fraction * Double(values.count)).rounded(.up)) - 1
-      return values[min(max(0, place), values.count - 1)]
+      let rank = Int((fraction * Double(values.count)).rounded(.up)) - 1
+      return values[min(max(0, rank), values.count - 1)]
     }
-    let place = fraction * Double(values.count - 1)
-    let (low, high) = (Int(place.rounded(.down)), Int(place.rounded(.up)))
+    let rank = fraction * Double(values.count - 1)
+    let (low, high) = (Int(rank.rounded(.down)), Int(rank.rounded(.up)))
     guard let first = Arithmetic.number(values[low]), let last = Arithmetic.number(values[high])
     else {
       return .null
     }
-    return .float(first + (last - first) * (place - Double(low)))
+    return .float(first + (last - first) * (rank - Double(low)))
   }
 }

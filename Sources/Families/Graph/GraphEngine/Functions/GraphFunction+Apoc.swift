@@ -185,7 +185,7 @@ extension GraphFunction {
         guard case .many(let make)? = GraphFunction.all["randomuuid"]?.body else { return .null }
         return try make(arguments, frame)
       },
-    ] + mapFunctions + momentFunctions
+    ] + mapFunctions + dateFunctions
 
   // MARK: - Maps
 
@@ -286,7 +286,7 @@ extension GraphFunction {
     "hours": 3_600_000, "d": 86_400_000, "day": 86_400_000, "days": 86_400_000,
   ]
 
-  private static let momentFunctions: [GraphFunction] = [
+  private static let dateFunctions: [GraphFunction] = [
     .many("apoc.date.currentTimestamp", 0...0, .integer) { (_, frame) throws(EngineError) in
       .integer(frame.context.now)
     },

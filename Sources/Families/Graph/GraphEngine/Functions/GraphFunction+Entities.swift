@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension GraphFunction {
-  private static func wrong(_ name: String, _ value: GraphValue) -> EngineError {
+  private static func typeError(_ name: String, _ value: GraphValue) -> EngineError {
     .type("Invalid input for function '\(name)()': \(ValueText.excerpt(of: value))")
   }
 
@@ -9,14 +9,14 @@ extension GraphFunction {
     .one("id", [.node, .relationship], .integer) { (value, _) throws(EngineError) in
       switch value {
       // Virtual nodes and relationships have negative IDs, as in APOC.
-      case .node(let id): return .integer(id.shownNumber)
-      case .relationship(let id): return .integer(id.shownNumber)
-      default: throw wrong("id", value)
+      case .node(let id): return .integer(id.externalID)
+      case .relationship(let id): return .integer(id.externalID)
+      default: throw typeError("id", value)
       }
     },
     .one("gds.util.asNode", [.integer], .node) { (value, frame) throws(EngineError) in
       guard case .integer(let number) = value, let id = UInt32(exactly: number),
-        frame.store.isThere(NodeID(number: id))
+        frame.store.contains(NodeID(number: id))
       else { return .null }
       return .node(NodeID(number: id))
     },
@@ -24,16 +24,16 @@ extension GraphFunction {
       switch value {
       case .node(let id): return .text(id.elementID)
       case .relationship(let id): return .text(id.elementID)
-      default: throw wrong("elementId", value)
+      default: throw typeError("elementId", value)
       }
     },
     .one("labels", [.node], .list) { (value, frame) throws(EngineError) in
-      guard case .node(let id) = value else { throw wrong("labels", value) }
+      guard case .node(let id) = value else { throw typeError("labels", value) }
       guard frame.store.isKnown(id) else { throw .deleted("Node with id \(id.number)") }
       return .list(frame.store.labelNames(of: id).map { .text($0) })
     },
     .one("type", [.relationship], .text) { (value, frame) throws(EngineError) in
-      guard case .relationship(let id) = value else { throw wrong("type", value) }
+      guard case .relationship(let id) = value else { throw typeError("type", value) }
       return .text(frame.store.type(of: id))
     },
     .one("properties", [.node, .relationship, .map], .map) { (value, frame) throws(EngineError) in
@@ -43,27 +43,27 @@ extension GraphFunction {
       .list(try Entities.properties(of: value, frame).entries.map { .text($0.name) })
     },
     .one("startNode", [.relationship], .node) { (value, frame) throws(EngineError) in
-      guard case .relationship(let id) = value else { throw wrong("startNode", value) }
+      guard case .relationship(let id) = value else { throw typeError("startNode", value) }
       return .node(frame.store.ends(of: id).start)
     },
     .one("endNode", [.relationship], .node) { (value, frame) throws(EngineError) in
-      guard case .relationship(let id) = value else { throw wrong("endNode", value) }
+      guard case .relationship(let id) = value else { throw typeError("endNode", value) }
       return .node(frame.store.ends(of: id).end)
     },
     .one("nodes", [.path], .list) { (value, _) throws(EngineError) in
-      guard case .path(let path) = value else { throw wrong("nodes", value) }
+      guard case .path(let path) = value else { throw typeError("nodes", value) }
       return .list(path.nodes.map { .node($0) })
     },
     .one("relationships", [.path], .list) { (value, _) throws(EngineError) in
-      guard case .path(let path) = value else { throw wrong("relationships", value) }
+      guard case .path(let path) = value else { throw typeError("relationships", value) }
       return .list(path.relationships.map { .relationship($0) })
     },
     .one("rels", [.path], .list) { (value, _) throws(EngineError) in
-      guard case .path(let path) = value else { throw wrong("rels", value) }
+      guard case .path(let path) = value else { throw typeError("rels", value) }
       return .list(path.relationships.map { .relationship($0) })
     },
     .one("length", [.path], .integer) { (value, _) throws(EngineError) in
-      guard case .path(let path) = value else { throw wrong("length", value) }
+      guard case .path(let path) = value else { throw typeError("length", value) }
       return .integer(Int64(path.length))
     },
   ]
@@ -74,7 +74,7 @@ extension GraphFunction {
       case .list(let values): return .integer(Int64(values.count))
       case .bytes(let bytes): return .integer(Int64(bytes.count))
       case .text(let text): return .integer(Int64(Texts.count(text)))
-      default: throw wrong("size", value)
+      default: throw typeError("size", value)
       }
     },
     .one("isEmpty", [.list, .relationships, .text, .map], .boolean) {
@@ -84,7 +84,7 @@ extension GraphFunction {
       case .bytes(let bytes): return .boolean(bytes.isEmpty)
       case .text(let text): return .boolean(text.isEmpty)
       case .map(let map): return .boolean(map.entries.isEmpty)
-      default: throw wrong("isEmpty", value)
+      default: throw typeError("isEmpty", value)
       }
     },
     .one("head", [.list, .relationships], .any) { (value, _) throws(EngineError) in

@@ -94,9 +94,9 @@ extension GraphFunction {
     let precision = arguments.count > 1 ? try number(arguments[1], in: "round") : 0
     guard precision >= 0 else { throw .argument("round() requires a non-negative precision") }
     // No double has more than 350 decimal places.
-    let places = Int(min(precision, 350))
+    let scale = Int(min(precision, 350))
     // Without a mode, ties between whole numbers go toward positive infinity.
-    guard arguments.count > 2 || places > 0 else {
+    guard arguments.count > 2 || scale > 0 else {
       let below = value.rounded(.down)
       return .float(value - below >= 0.5 ? below + 1 : below)
     }
@@ -106,22 +106,21 @@ extension GraphFunction {
       throw .argument("Unknown rounding mode. Valid values are: \(names).")
     }
     guard let decimal = BigDecimal(value.description.utf8) else { return .float(value) }
-    return .float(rounded(decimal, places: places, mode).double)
+    return .float(rounded(decimal, scale: scale, mode).double)
   }
 
-  private static func rounded(_ value: BigDecimal, places: Int, _ mode: RoundingMode) -> BigDecimal
-  {
-    let inner = value.truncated(toScale: places)
+  private static func rounded(_ value: BigDecimal, scale: Int, _ mode: RoundingMode) -> BigDecimal {
+    let inner = value.truncated(toScale: scale)
     if inner == value { return inner }
-    let outer = inner + BigDecimal(value.isNegative ? -1 : 1, scale: places)
+    let outer = inner + BigDecimal(value.isNegative ? -1 : 1, scale: scale)
     return switch mode {
     case .up: outer
     case .down: inner
     case .ceiling: value.isNegative ? inner : outer
     case .floor: value.isNegative ? outer : inner
-    case .halfUp: value.rounded(toScale: places)
-    case .halfDown: value - inner == outer - value ? inner : value.rounded(toScale: places)
-    case .halfEven: value.cut(toScale: places, .halfEven)
+    case .halfUp: value.rounded(toScale: scale)
+    case .halfDown: value - inner == outer - value ? inner : value.rounded(toScale: scale)
+    case .halfEven: value.rounded(toScale: scale, .halfEven)
     }
   }
 }

@@ -45,20 +45,20 @@ extension GraphFunction {
   private static func now(_ kind: Temporal.Kind, in zone: GraphValue, _ frame: Frame)
     throws(EngineError) -> Temporal
   {
-    var moment = GraphMap()
-    moment.set("datetime", .temporal(now(.dateTime, frame)))
-    moment.set("timezone", zone)
-    let there = try TemporalBuilder.build(.dateTime, from: moment, defaultZone: .utc)
+    var components = GraphMap()
+    components.set("datetime", .temporal(now(.dateTime, frame)))
+    components.set("timezone", zone)
+    let there = try TemporalBuilder.build(.dateTime, from: components, defaultZone: .utc)
     return Temporal(
       kind, day: there.day ?? 0, nanoseconds: there.nanoseconds ?? 0, zone: there.zone ?? .utc)
   }
 
   private static func now(_ kind: Temporal.Kind, _ frame: Frame) -> Temporal {
     let (seconds, milliseconds) = Calendar.floorDivide(frame.context.now, 1000)
-    let moment = Temporal.dateTime(
+    let instant = Temporal.dateTime(
       unixSeconds: Int(seconds), nanoseconds: Int(milliseconds) * 1_000_000, zone: .utc)
     return Temporal(
-      kind, day: moment.day ?? 0, nanoseconds: moment.nanoseconds ?? 0, zone: .utc)
+      kind, day: instant.day ?? 0, nanoseconds: instant.nanoseconds ?? 0, zone: .utc)
   }
 
   private static func value(_ argument: GraphValue, as kind: Temporal.Kind, _ frame: Frame)

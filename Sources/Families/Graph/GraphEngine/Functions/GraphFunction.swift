@@ -73,7 +73,7 @@ struct GraphFunction: Sendable {
       case (.nothing, _): try context.checkInterrupt()
       // Allow for decoding the string, which takes four bytes per character.
       case (_, .text(let text)): try context.charge(6 * text.count)
-      case (.surface, _): try context.charge(value.ownSizeBytes)
+      case (.surface, _): try context.charge(value.shallowSizeBytes)
       case (.everything, _): _ = try context.admit(value)
       }
     }
@@ -99,13 +99,14 @@ struct GraphFunction: Sendable {
 
 extension QueryCompiler {
   func function(
-    _ name: String, _ arguments: [Expression], _ isDistinct: Bool, at place: Place, in scope: Scope
+    _ name: String, _ arguments: [Expression], _ isDistinct: Bool, at span: CypherSpan,
+    in scope: Scope
   ) throws(EngineError) -> CompiledExpression {
     if Aggregation.names.contains(name.lowercased()) {
       throw .syntax(
-        "Invalid use of aggregating function \(name)(...) in this context", at: place)
+        "Invalid use of aggregating function \(name)(...) in this context", at: span)
     }
-    if isDistinct { throw .syntax("Invalid use of DISTINCT with function '\(name)'", at: place) }
+    if isDistinct { throw .syntax("Invalid use of DISTINCT with function '\(name)'", at: span) }
     if arguments.isEmpty, let position = scope[Scope.csvVariable(of: name.lowercased())] {
       return CompiledExpression(position.type) { $0.slots[position.slot] }
     }
@@ -124,7 +125,7 @@ extension QueryCompiler {
     guard let function = GraphFunction.all[name.lowercased()] else {
       let names = GraphFunction.all.values.map(\.name).sorted() + Aggregation.names.sorted()
       throw .syntax(
-        "Unknown function '\(name)'", at: place, hint: NearestName.hint(name, among: names))
+        "Unknown function '\(name)'", at: span, hint: NearestName.hint(name, among: names))
     }
     guard function.argumentCount.contains(arguments.count) else {
       let wanted = function.argumentCount
@@ -132,7 +133,7 @@ extension QueryCompiler {
         wanted.count == 1 ? "\(wanted.lowerBound)" : "\(wanted.lowerBound) to \(wanted.upperBound)"
       throw .syntax(
         "\(function.name) takes \(count) \(agreeing(wanted.upperBound, "argument")), not "
-          + "\(arguments.count)", at: place)
+          + "\(arguments.count)", at: span)
     }
     let compiled = try arguments.map { (argument) throws(EngineError) in
       acceptsPatterns = name.lowercased() == "size"
@@ -143,7 +144,7 @@ extension QueryCompiler {
       first.type != .null, !function.accepts.contains(first.type)
     {
       let wanted = function.accepts.map(\.name).joined(separator: " or ")
-      throw mismatch(wanted, first.type, at: arguments[0].place)
+      throw mismatch(wanted, first.type, at: arguments[0].span)
     }
     return CompiledExpression(
       function.result, Self.evaluator(of: function, compiled.map(\.evaluate)))

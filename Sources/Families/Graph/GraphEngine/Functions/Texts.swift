@@ -9,15 +9,15 @@ enum Texts {
   ) throws(EngineError) -> Int? {
     guard !part.isEmpty else { return start }
     let (bytes, wanted) = (text.span, part.span)
-    var place = start
-    while place <= bytes.count - wanted.count {
-      if bytes[place] == wanted[0] {
+    var offset = start
+    while offset <= bytes.count - wanted.count {
+      if bytes[offset] == wanted[0] {
         var length = 1
-        while length < wanted.count, bytes[place + length] == wanted[length] { length += 1 }
-        if length == wanted.count { return place }
+        while length < wanted.count, bytes[offset + length] == wanted[length] { length += 1 }
+        if length == wanted.count { return offset }
         if length > 64 { try context?.checkInterrupt() }
       }
-      place += 1
+      offset += 1
     }
     if bytes.count > 4096 { try context?.checkInterrupt() }
     return nil
@@ -49,9 +49,9 @@ enum Texts {
       for character in characters(text) { try add(.text(String(character))) }
       return parts
     }
-    while let place = try find(separator, in: text, from: start, context) {
-      try add(.text(Array(text[start..<place])))
-      start = place + separator.count
+    while let offset = try find(separator, in: text, from: start, context) {
+      try add(.text(Array(text[start..<offset])))
+      start = offset + separator.count
     }
     try add(.text(Array(text[start...])))
     return parts
@@ -65,10 +65,10 @@ enum Texts {
       return text.flatMap { $0 & 0xC0 == 0x80 ? [$0] : new + [$0] } + new
     }
     var (result, start): ([UInt8], Int) = ([], 0)
-    while let place = try find(part, in: text, from: start, context) {
+    while let offset = try find(part, in: text, from: start, context) {
       try context.checkInterrupt()
-      result += text[start..<place] + new
-      start = place + part.count
+      result += text[start..<offset] + new
+      start = offset + part.count
     }
     return result + text[start...]
   }

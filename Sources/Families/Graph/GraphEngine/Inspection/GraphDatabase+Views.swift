@@ -15,27 +15,27 @@ extension GraphDatabase {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     switch topic {
     case "cypher.graph": return try neighborhood(arguments)
     case "cypher.store":
-      guard let node = try node(arguments.first) else { return EmptyGraphSnapshot(view: "store") }
-      return StoreSnapshot(of: node, in: store)
+      guard let node = try node(arguments.first) else { return EmptyGraphViewModel(view: "store") }
+      return StoreViewModel(of: node, in: store)
     case "cypher.schema":
       guard arguments.isEmpty || arguments == ["all"] else {
         throw usage("usage: \\view cypher.schema [all]")
       }
-      return SchemaSnapshot(store, readsAll: !arguments.isEmpty)
+      return SchemaViewModel(store, readsAll: !arguments.isEmpty)
     case "cypher.wal":
-      return try log.snapshot(policy: "sync=every commit")
+      return try log.viewModel(policy: "sync=every commit")
     default: throw EngineError("reference", .reference, "there is no view '\(topic)'")
     }
   }
 
   private func usage(_ message: String) -> EngineError { EngineError("usage", .usage, message) }
 
-  private func neighborhood(_ arguments: [String]) throws(EngineError) -> any Snapshot {
-    var options = NeighborhoodSnapshot.Options()
+  private func neighborhood(_ arguments: [String]) throws(EngineError) -> any ViewModel {
+    var options = NeighborhoodViewModel.Options()
     var words: [String] = []
     for word in arguments {
       if word.hasPrefix("type=") {
@@ -60,18 +60,18 @@ extension GraphDatabase {
       }
       options.depth = depth
     }
-    guard let center = try node(words.first) else { return EmptyGraphSnapshot(view: "graph") }
-    return NeighborhoodSnapshot(around: center, options, in: store, isCommitted: writer == nil)
+    guard let center = try node(words.first) else { return EmptyGraphViewModel(view: "graph") }
+    return NeighborhoodViewModel(around: center, options, in: store, isCommitted: writer == nil)
   }
 
   /// Finds a node by its ID, or by the text of any of its properties, such as `Ann`. With no
   /// argument, returns the last node used, or else the first one; nil if the graph is empty.
   private func node(_ word: String?) throws(EngineError) -> NodeID? {
     guard let word else {
-      if let lastNode, store.isThere(lastNode) { return lastNode }
+      if let lastNode, store.contains(lastNode) { return lastNode }
       return store.firstNodes(countMax: 1).first
     }
-    if let number = UInt32(word), store.isThere(NodeID(number: number)) {
+    if let number = UInt32(word), store.contains(NodeID(number: number)) {
       return NodeID(number: number)
     }
     guard let node = store.firstNode(withText: Array(word.utf8)) else {

@@ -6,7 +6,7 @@ import EngineAPI
 ///     ├─ ─KNOWS─▶ (Bob:Person)
 ///     │  └─ ─LIKES─▶ (Jazz:Genre)
 ///     └─ ◀─KNOWS─ (Cat:Person)
-struct GraphDrawing: Snapshot {
+struct GraphDrawing: ViewModel {
   static let lineCountMax = 200
 
   private let trees: [FigureTree]
@@ -14,7 +14,7 @@ struct GraphDrawing: Snapshot {
 
   /// - Returns: nil if there is no node among the values.
   init?(of values: [GraphValue], _ store: GraphStore) {
-    var part = GraphPart()
+    var part = Subgraph()
     for value in values { part.add(value, store) }
     part.connect(store)
     guard !part.isEmpty else { return nil }
@@ -22,26 +22,26 @@ struct GraphDrawing: Snapshot {
     var used = NumberTable()
     var (lines, trees): ([Line], [FigureTree]) = ([], [])
     for root in part.nodes.numbers
-    where drawn.place(of: root) == nil && lines.count < Self.lineCountMax {
+    where drawn.index(of: root) == nil && lines.count < Self.lineCountMax {
       _ = drawn.insert(root)
       let first = lines.count
       lines.append(Line(node: root))
       // Traverse breadth-first, so that each node is drawn at its shortest distance from the root.
       var index = first
       while index < lines.count {
-        for isOut in [true, false] where !lines[index].isKnown {
+        for isOut in [true, false] where !lines[index].isRepeat {
           let node = Int(lines[index].node)
           let list = isOut ? store.outgoing[node] : store.incoming[node]
           for link in list.links
-          where part.relationships.place(of: link.relationship) != nil
+          where part.relationships.index(of: link.relationship) != nil
             && lines.count < Self.lineCountMax && used.insert(link.relationship).isNew
           {
             let type = store.types[link.type]
             lines[index].branches.append(lines.count)
             lines.append(
               Line(
-                node: link.neighbour, arrow: isOut ? "─\(type)─▶ " : "◀─\(type)─ ",
-                isKnown: !drawn.insert(link.neighbour).isNew))
+                node: link.neighbor, arrow: isOut ? "─\(type)─▶ " : "◀─\(type)─ ",
+                isRepeat: !drawn.insert(link.neighbor).isNew))
           }
         }
         index += 1
@@ -57,7 +57,7 @@ struct GraphDrawing: Snapshot {
     var node: UInt32
     var arrow = ""
     /// Whether the node is already drawn elsewhere.
-    var isKnown = false
+    var isRepeat = false
     var branches: [Int] = []
   }
 
@@ -66,8 +66,8 @@ struct GraphDrawing: Snapshot {
     let id = NodeID(number: line.node)
     let labels = store.labelNames(of: id).map { ":" + $0 }.joined()
     return FigureTree(
-      "\(line.arrow)(\(store.caption(of: id))\(labels))\(line.isKnown ? " ↺" : "")",
-      role: line.isKnown ? .dim : .plain,
+      "\(line.arrow)(\(store.caption(of: id))\(labels))\(line.isRepeat ? " ↺" : "")",
+      role: line.isRepeat ? .dim : .plain,
       children: line.branches.map { tree($0, lines, store) })
   }
 

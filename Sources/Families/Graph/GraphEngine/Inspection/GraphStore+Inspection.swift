@@ -10,7 +10,7 @@ extension GraphStore {
   /// - Complexity: O(degree).
   func degree(of node: UInt32, type: UInt32) -> Int {
     outgoing[Int(node)].links.count { $0.type == type }
-      + incoming[Int(node)].links.count { $0.type == type && $0.neighbour != node }
+      + incoming[Int(node)].links.count { $0.type == type && $0.neighbor != node }
   }
 
   /// The first relationships of a node, outgoing ones first; a self-loop is listed once.
@@ -21,7 +21,7 @@ extension GraphStore {
     for (list, isOutgoing) in [(outgoing[Int(node)], true), (incoming[Int(node)], false)] {
       for link in list.links {
         guard found.count < countMax else { return found }
-        if isOutgoing || link.neighbour != node, isWanted(link) { found.append((link, isOutgoing)) }
+        if isOutgoing || link.neighbor != node, isWanted(link) { found.append((link, isOutgoing)) }
       }
     }
     return found

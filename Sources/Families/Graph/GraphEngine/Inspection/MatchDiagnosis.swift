@@ -87,12 +87,12 @@ struct MatchDiagnosis {
     return nil
   }
 
-  private static func guess(_ name: String, among names: [String]) -> String {
+  private static func suggestion(_ name: String, among names: [String]) -> String {
     NearestName.find(name, among: names).map { "; did you mean \($0)?" } ?? ""
   }
 
   private func hasLabels(_ node: NodePattern, _ number: UInt32) -> Bool {
-    store.isThere(NodeID(number: number))
+    store.contains(NodeID(number: number))
       && (node.labels?.required ?? []).allSatisfy { name in
         store.labels.number(of: name).map { store.hasLabel($0, number) } ?? false
       }
@@ -106,7 +106,7 @@ struct MatchDiagnosis {
     let labels = node.labels?.required ?? []
     let used = store.labels.names.filter { store.scan(of: $0)?.count ?? 0 > 0 }
     if let label = labels.first(where: { !used.contains($0) }) {
-      return "no nodes have the label \(label)" + Self.guess(label, among: used)
+      return "no nodes have the label \(label)" + Self.suggestion(label, among: used)
     }
     let (tests, scan) = (tests(on: node, in: match), labels.first.flatMap(store.scan))
     guard !tests.isEmpty, scan?.count ?? store.nodeCount <= Self.entityCountMax else { return nil }
@@ -120,7 +120,7 @@ struct MatchDiagnosis {
       guard !values.isEmpty else {
         let keys = numbers.flatMap { store.properties(of: NodeID(number: $0)).map(\.key) }
         return "no \(kind)s have the property \(test.key)"
-          + Self.guess(test.key, among: Set(keys).map { store.keys[$0] }.sorted())
+          + Self.suggestion(test.key, among: Set(keys).map { store.keys[$0] }.sorted())
       }
       if values.contains(where: { QueryCompiler.compare(test.operation, $0, test.value) == true }) {
         continue
@@ -156,7 +156,7 @@ struct MatchDiagnosis {
       .map { store.types[UInt32($0)] }
     if let types, let first = types.first, !types.contains(where: used.contains) {
       return "no relationships have the type \(types.joined(separator: " or "))"
-        + Self.guess(first, among: used)
+        + Self.suggestion(first, among: used)
     }
     guard hop.link.length == nil, hop.link.direction != .either,
       store.relationshipCount <= Self.entityCountMax
@@ -229,7 +229,7 @@ struct MatchDiagnosis {
   private static func merges(in clauses: [Clause]) -> [Match] {
     clauses.compactMap { clause in
       guard case .merge(let merge) = clause else { return nil }
-      return Match(isOptional: false, patterns: [merge.pattern], place: merge.place)
+      return Match(isOptional: false, patterns: [merge.pattern], span: merge.span)
     }
   }
 

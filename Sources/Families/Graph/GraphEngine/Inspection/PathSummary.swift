@@ -23,11 +23,11 @@ struct PathSummary: Equatable {
       for (link, isOutgoing) in store.firstLinks(of: node, countMax: Self.readCountMax - readCount)
       where parents[last] == nil {
         readCount += 1
-        guard typeNumber == nil || link.type == typeNumber, link.neighbour != first,
-          parents[link.neighbour] == nil
+        guard typeNumber == nil || link.type == typeNumber, link.neighbor != first,
+          parents[link.neighbor] == nil
         else { continue }
-        parents[link.neighbour] = (node, link.type, isOutgoing)
-        queue.append(link.neighbour)
+        parents[link.neighbor] = (node, link.type, isOutgoing)
+        queue.append(link.neighbor)
       }
     }
     var (node, reversed) = (last, [String]())

@@ -34,7 +34,7 @@ struct CypherLexer {
 
   /// - Returns: false at the end of the input.
   private mutating func next() throws(EngineError) -> Bool {
-    try skipBlanks()
+    try skipWhitespace()
     let start = offset
     guard offset < bytes.count else {
       add(.end, from: start)
@@ -75,11 +75,11 @@ struct CypherLexer {
     while Self.beginsName(peek()) || ASCII.isDigit(peek()) { offset += 1 }
   }
 
-  private mutating func skipBlanks() throws(EngineError) {
+  private mutating func skipWhitespace() throws(EngineError) {
     while offset < bytes.count {
       if ASCII.isSpace(peek()) {
         offset += 1
-      } else if let length = wideBlankLength {
+      } else if let length = unicodeSpaceLength {
         offset += length
       } else if peek() == UInt8(ascii: "/"), peek(1) == UInt8(ascii: "/") {
         while offset < bytes.count, peek() != 0x0A { offset += 1 }
@@ -90,7 +90,7 @@ struct CypherLexer {
           offset += 1
         }
         guard offset < bytes.count else {
-          throw .syntax("unterminated comment", at: Place(start: start, end: start + 2))
+          throw .syntax("unterminated comment", at: CypherSpan(start: start, end: start + 2))
         }
         offset += 2
       } else {
@@ -100,7 +100,7 @@ struct CypherLexer {
   }
 
   /// The byte length of a Unicode space, such as U+00A0, U+2028 or U+FEFF, at the current offset.
-  private var wideBlankLength: Int? {
+  private var unicodeSpaceLength: Int? {
     guard peek() >= 0xC2 else { return nil }
     if peek() == 0xC2, peek(1) == 0xA0 { return 2 }
     if peek() == 0xE2, peek(1) == 0x80, 0x80...0x8A ~= peek(2) || 0xA8...0xAF ~= peek(2) {
@@ -123,7 +123,7 @@ struct CypherLexer {
       }
     }
     offset = bytes.count
-    throw .syntax(message, at: Place(start: start, end: start + 1))
+    throw .syntax(message, at: CypherSpan(start: start, end: start + 1))
   }
 
   private mutating func readNumber() throws(EngineError) {
@@ -150,7 +150,7 @@ struct CypherLexer {
     let digitsEnd = offset
     skipName()
     guard kind == .integer || offset == digitsEnd else {
-      throw .syntax("Invalid number literal", at: Place(start: start, end: offset))
+      throw .syntax("Invalid number literal", at: CypherSpan(start: start, end: offset))
     }
     add(kind, from: start)
   }

@@ -48,11 +48,11 @@ enum CypherText {
     guard let value = hexadecimal(&rest, digitCount) else { return nil }
     guard 0xD800...0xDBFF ~= value else { return Unicode.Scalar(value) }
     // Combine a UTF-16 surrogate pair into one scalar.
-    var behind = rest
-    guard behind.popFirst() == UInt8(ascii: "\\"), behind.popFirst() == UInt8(ascii: "u"),
-      let low = hexadecimal(&behind, 4), 0xDC00...0xDFFF ~= low
+    var lookahead = rest
+    guard lookahead.popFirst() == UInt8(ascii: "\\"), lookahead.popFirst() == UInt8(ascii: "u"),
+      let low = hexadecimal(&lookahead, 4), 0xDC00...0xDFFF ~= low
     else { return nil }
-    rest = behind
+    rest = lookahead
     return Unicode.Scalar(0x10000 + (value - 0xD800) << 10 + (low - 0xDC00))
   }
 

@@ -17,5 +17,5 @@ struct CypherToken: Sendable {
   var start: Int
   var end: Int
 
-  var place: Place { Place(start: start, end: end) }
+  var span: CypherSpan { CypherSpan(start: start, end: end) }
 }

@@ -10,8 +10,8 @@ struct Expansion {
   private let toSlot: Int
   /// Whether the far node is bound too, as in Neo4j's `Expand(Into)`.
   private let isInto: Bool
-  private let goesOut: Bool
-  private let goesIn: Bool
+  private let isOutgoing: Bool
+  private let isIncoming: Bool
   private let types: TypeFilter
   /// The slots of the relationships that the clause has already matched.
   private let usedSlots: [Int]
@@ -26,8 +26,8 @@ struct Expansion {
     fromSlot = graph.nodes[node].slot
     toSlot = graph.nodes[isForward ? edge.end : edge.start].slot
     let direction = isForward ? edge.pattern.direction : edge.pattern.direction.reversed
-    goesOut = direction != .left
-    goesIn = direction != .right
+    isOutgoing = direction != .left
+    isIncoming = direction != .right
     types = TypeFilter(edge.pattern.types, store)
     usedSlots = used.filter(edge.mayShareRelationships(with:)).map(\.slot)
     self.isReversed = !isForward
@@ -58,22 +58,24 @@ struct Expansion {
   var stage: Stage {
     rowStage { (frame, next) throws(EngineError) in
       guard case .node(let from) = frame.slots[fromSlot] else { return true }
-      guard frame.store.isThere(from) else { return true }
+      guard frame.store.contains(from) else { return true }
       frame.context.noteUse(of: from.number)
       var target: UInt32?
       if isInto {
-        guard case .node(let id) = frame.slots[toSlot], frame.store.isThere(id) else { return true }
+        guard case .node(let id) = frame.slots[toSlot], frame.store.contains(id) else {
+          return true
+        }
         target = id.number
       }
       let (outgoing, incoming) = (frame.store.outgoing, frame.store.incoming)
-      if goesOut,
+      if isOutgoing,
         !(try follow(outgoing, incoming, from: from.number, to: target, skipping: nil, frame, next))
       {
         return false
       }
       // A self-loop is in both adjacency lists, and must be matched only once.
-      guard goesIn, !goesOut || target != from.number else { return true }
-      let loop = goesOut && !isInto ? from.number : nil
+      guard isIncoming, !isOutgoing || target != from.number else { return true }
+      let loop = isOutgoing && !isInto ? from.number : nil
       return try follow(
         incoming, outgoing, from: from.number, to: target, skipping: loop, frame, next)
     }
@@ -99,13 +101,13 @@ struct Expansion {
     skippingLoopsOf node: UInt32?, _ next: (Frame) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
     for link in links {
-      guard types.takes(link.type, frame.store), target == nil || link.neighbour == target,
-        link.neighbour != node, !isUsed(link.relationship, frame)
+      guard types.accepts(link.type, frame.store), target == nil || link.neighbor == target,
+        link.neighbor != node, !isUsed(link.relationship, frame)
       else { continue }
       try frame.context.step()
       frame.slots[edge.slot] = .relationship(RelationshipID(number: link.relationship))
       if let filter = edge.filter, !(try filter(frame)) { continue }
-      if !isInto { frame.slots[toSlot] = .node(NodeID(number: link.neighbour)) }
+      if !isInto { frame.slots[toSlot] = .node(NodeID(number: link.neighbor)) }
       guard try next(frame) else { return false }
     }
     return true
@@ -115,7 +117,7 @@ struct Expansion {
 
   /// A depth-first search stack entry: a node on the current path, and the positions in its
   /// adjacency lists.
-  private struct Place {
+  private struct StackEntry {
     var node: UInt32
     var outIndex = 0
     var inIndex = 0
@@ -123,7 +125,7 @@ struct Expansion {
 
   var pathStage: Stage {
     rowStage { (frame, next) throws(EngineError) in
-      guard case .node(let from) = frame.slots[fromSlot], frame.store.isThere(from) else {
+      guard case .node(let from) = frame.slots[fromSlot], frame.store.contains(from) else {
         return true
       }
       frame.context.noteUse(of: from.number)
@@ -142,14 +144,14 @@ struct Expansion {
     _ next: (Frame) throws(EngineError) -> Bool
   ) throws(EngineError) -> Bool {
     let length = edge.pattern.length ?? .init(min: 1, max: 1)
-    var places = [Place(node: start)]
+    var stack = [StackEntry(node: start)]
     var path: [UInt32] = []
     var onPath: Set<UInt32> = []
     if length.min == 0, !(try emit(path, start, target, frame, next)) { return false }
-    while let last = places.indices.last {
-      guard path.count < length.max ?? .max, let link = try step(&places[last], frame, path, onPath)
+    while let last = stack.indices.last {
+      guard path.count < length.max ?? .max, let link = try step(&stack[last], frame, path, onPath)
       else {
-        places.removeLast()
+        stack.removeLast()
         if let left = path.popLast() { onPath.remove(left) }
         continue
       }
@@ -160,9 +162,9 @@ struct Expansion {
       } else if path.count > 16 {
         onPath.insert(link.relationship)
       }
-      places.append(Place(node: link.neighbour))
+      stack.append(StackEntry(node: link.neighbor))
       if path.count >= length.min,
-        !(try emit(path, link.neighbour, target, frame, next))
+        !(try emit(path, link.neighbor, target, frame, next))
       {
         return false
       }
@@ -172,25 +174,26 @@ struct Expansion {
 
   /// The next link that can extend the path; nil if the node has none left.
   private func step(
-    _ place: inout Place, _ frame: Frame, _ path: [UInt32], _ onPath: Set<UInt32>
+    _ entry: inout StackEntry, _ frame: Frame, _ path: [UInt32], _ onPath: Set<UInt32>
   ) throws(EngineError) -> AdjacencyList.Link? {
-    let node = Int(place.node)
+    let node = Int(entry.node)
     while true {
       let link: AdjacencyList.Link
-      if goesOut, place.outIndex < frame.store.outgoing[node].links.count {
-        link = frame.store.outgoing[node].links[place.outIndex]
-        place.outIndex += 1
-      } else if goesIn, place.inIndex < frame.store.incoming[node].links.count {
-        link = frame.store.incoming[node].links[place.inIndex]
-        place.inIndex += 1
-        if goesOut, link.neighbour == place.node { continue }
+      if isOutgoing, entry.outIndex < frame.store.outgoing[node].links.count {
+        link = frame.store.outgoing[node].links[entry.outIndex]
+        entry.outIndex += 1
+      } else if isIncoming, entry.inIndex < frame.store.incoming[node].links.count {
+        link = frame.store.incoming[node].links[entry.inIndex]
+        entry.inIndex += 1
+        if isOutgoing, link.neighbor == entry.node { continue }
       } else {
         return nil
       }
       try frame.context.step()
       let isOnPath =
         path.count > 16 ? onPath.contains(link.relationship) : path.contains(link.relationship)
-      guard types.takes(link.type, frame.store), !isOnPath, !isUsed(link.relationship, frame) else {
+      guard types.accepts(link.type, frame.store), !isOnPath, !isUsed(link.relationship, frame)
+      else {
         continue
       }
       if let filter = edge.filter {

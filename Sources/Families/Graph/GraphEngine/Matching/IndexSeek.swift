@@ -85,8 +85,8 @@ struct IndexSeek {
     let isComplete = try? run(frame) { node in
       allowance -= 1 + reverse.degree(of: Int(node))
       guard allowance >= 0 else { return false }
-      for link in reverse[Int(node)].links where link.neighbour == hub {
-        links.append(.init(relationship: link.relationship, type: link.type, neighbour: node))
+      for link in reverse[Int(node)].links where link.neighbor == hub {
+        links.append(.init(relationship: link.relationship, type: link.type, neighbor: node))
       }
       return true
     }

@@ -14,7 +14,7 @@ extension MatchPlanner {
   }
 
   /// Whether all variables of an expression are bound at this point of the plan.
-  func isKnown(_ expression: Expression) -> Bool {
+  func isBound(_ expression: Expression) -> Bool {
     let slots = expression.freeVariables.compactMap { graph.scope[$0]?.slot }
     let known = Set(knownNodes.map { graph.nodes[$0].slot })
     return slots.allSatisfy { known.contains($0) || !graph.newSlots.contains($0) }
@@ -30,14 +30,15 @@ extension MatchPlanner {
     guard choices.usesIndexes else { return [] }
     let labels = graph.nodes[node].labels.flatMap(\.required)
     var seeks: [FoundSeek] = []
-    for (place, condition) in graph.conditions.enumerated() {
+    for (conditionIndex, condition) in graph.conditions.enumerated() {
       guard let (key, operation, value) = test(condition.expression, of: graph.nodes[node].name),
-        isKnown(value)
+        isBound(value)
       else { continue }
       for label in labels {
         guard let index = store.index(onLabel: label, key: key) else { continue }
         seeks.append(
-          FoundSeek(index: index, condition: place, key: key, operation: operation, value: value))
+          FoundSeek(
+            index: index, condition: conditionIndex, key: key, operation: operation, value: value))
       }
     }
     return seeks
@@ -75,7 +76,7 @@ extension MatchPlanner {
       for (side, operation, value) in [
         (left, other.operation, other.right), (other.right, other.operation.flipped, left),
       ] {
-        guard let property = side.variableProperty, property.variable == variable, isKnown(value),
+        guard let property = side.variableProperty, property.variable == variable, isBound(value),
           value.isRepeatable
         else { continue }
         limits.append((property.key, operation, value))

@@ -43,7 +43,7 @@ struct MatchPlanner {
   }
 
   mutating func plan(_ budget: StatementBudget) throws(EngineError) {
-    settle()
+    addReadySteps()
     while knownNodes.count < graph.nodes.count || doneEdges.count < graph.edges.count {
       if budget.interrupt.isSet { throw .interrupted() }
       if let edge = nextEdge(from: knownNodes, done: doneEdges) {
@@ -51,7 +51,7 @@ struct MatchPlanner {
       } else {
         try start(at: bestStart())
       }
-      settle()
+      addReadySteps()
     }
     guard doneConditions.count == graph.conditions.count else {
       throw .argument("A condition of this pattern can't be evaluated. Move it to a WITH.")
@@ -66,7 +66,7 @@ struct MatchPlanner {
   }
 
   /// Adds the filter and path steps whose variables are now all bound.
-  private mutating func settle() {
+  private mutating func addReadySteps() {
     let known = graph.slots(ofNodes: knownNodes, edges: doneEdges)
     for (index, path) in graph.paths.enumerated() where !donePaths.contains(index) {
       guard knownNodes.contains(path.start), doneEdges.isSuperset(of: path.edges) else { continue }
@@ -302,7 +302,7 @@ struct MatchPlanner {
       guard case .comparison(let left, let others) = condition.expression.kind, others.count == 1,
         others[0].operation == .equal, case .function(let name, let arguments, _) = left.kind,
         ["id", "elementid"].contains(name.lowercased()), arguments.count == 1,
-        case .variable(graph.nodes[node].name) = arguments[0].kind, isKnown(others[0].right)
+        case .variable(graph.nodes[node].name) = arguments[0].kind, isBound(others[0].right)
       else { continue }
       let wanted = try compile(others[0].right, graph.scope)
       // The condition stays as a filter, so this only has to find the one candidate.

@@ -23,7 +23,7 @@ extension QueryCompiler {
     case .seekNumber(let number):
       return { (frame, take) throws(EngineError) in
         guard case .integer(let number) = try number(frame), let id = UInt32(exactly: number),
-          frame.store.isThere(NodeID(number: id))
+          frame.store.contains(NodeID(number: id))
         else { return true }
         return try take(id)
       }
@@ -54,7 +54,7 @@ struct NodeScan {
   }
 
   func includes(_ node: UInt32, _ store: GraphStore) -> Bool {
-    label.map { store.hasLabel($0, node) } ?? store.isThere(NodeID(number: node))
+    label.map { store.hasLabel($0, node) } ?? store.contains(NodeID(number: node))
   }
 
   func run(_ frame: Frame, _ take: (UInt32) throws(EngineError) -> Bool) throws(EngineError)

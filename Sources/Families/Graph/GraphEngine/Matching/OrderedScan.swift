@@ -34,7 +34,7 @@ struct WantedOrder {
       else { return nil }
       extremes.append((property.variable, property.key, name.lowercased() == "max"))
     }
-    guard !projection.takesAll, let first = extremes.first,
+    guard !projection.includesStar, let first = extremes.first,
       extremes.allSatisfy({ $0.variable == first.variable && $0.key == first.key })
     else { return nil }
     (variable, key) = (first.variable, first.key)

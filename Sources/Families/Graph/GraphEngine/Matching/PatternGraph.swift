@@ -49,7 +49,7 @@ struct PatternGraph {
     var filter: Filter
     /// Whether the condition is part of a pattern rather than the WHERE, and so applies before a
     /// selector.
-    var isOfPath = true
+    var isInline = true
   }
 
   var nodes: [Node] = []
@@ -87,7 +87,7 @@ extension PatternGraph {
   func prefilters(of edge: Int) -> [Condition] {
     let selected = selectedSlots(of: edge)
     return conditions.filter {
-      ($0.isOfPath || edges[edge].selector.isCall) && !$0.slots.isDisjoint(with: selected)
+      ($0.isInline || edges[edge].selector.isCall) && !$0.slots.isDisjoint(with: selected)
     }
   }
 
@@ -102,8 +102,8 @@ extension QueryCompiler {
   {
     var graph = PatternGraph(outerScope: scope, scope: scope, visibleScope: scope)
     for pattern in patterns {
-      let repeated = pattern.hops.flatMap { $0.link.group?.pattern.ownVariables ?? [] }
-      let names = pattern.ownVariables + repeated + (pattern.variable.map { [$0] } ?? [])
+      let repeated = pattern.hops.flatMap { $0.link.group?.pattern.elementVariables ?? [] }
+      let names = pattern.elementVariables + repeated + (pattern.variable.map { [$0] } ?? [])
       graph.newNames.formUnion(names.filter { scope[$0] == nil })
     }
     var properties: [(owner: String, expression: Expression)] = []
@@ -120,7 +120,7 @@ extension QueryCompiler {
     for part in patterns.compactMap(\.condition).flatMap(\.conjuncts) { try add(part, to: &graph) }
     for part in condition?.conjuncts ?? [] {
       try add(part, to: &graph)
-      graph.conditions[graph.conditions.count - 1].isOfPath = false
+      graph.conditions[graph.conditions.count - 1].isInline = false
     }
     try addEdgeFilters(to: &graph)
     for index in graph.edges.indices {
@@ -142,8 +142,8 @@ extension QueryCompiler {
     // No step checks a bound node that has no relationships, but a null node must not match.
     for pattern in patterns where pattern.hops.isEmpty && pattern.start.labels == nil {
       guard let name = pattern.start.variable, graph.outerScope[name] != nil else { continue }
-      let variable = Expression(.variable(name), at: pattern.place)
-      try add(Expression(.isNull(variable, isNegated: true), at: pattern.place), to: &graph)
+      let variable = Expression(.variable(name), at: pattern.span)
+      try add(Expression(.isNull(variable, isNegated: true), at: pattern.span), to: &graph)
     }
   }
 
@@ -170,7 +170,7 @@ extension QueryCompiler {
     }
     guard let variable = pattern.variable else { return }
     guard graph.scope[variable] == nil else {
-      throw .syntax("Variable `\(variable)` already declared", at: pattern.place)
+      throw .syntax("Variable `\(variable)` already declared", at: pattern.span)
     }
     path.slot = makeSlot()
     declare(variable, path.slot, .path, in: &graph)
@@ -196,7 +196,7 @@ extension QueryCompiler {
       index = graph.nodes.count
       if let variable = graph.scope[name] {
         guard variable.type.mayBe(.node) else {
-          throw conflict(name, "Node", variable.type, at: pattern.place)
+          throw conflict(name, "Node", variable.type, at: pattern.span)
         }
         graph.nodes.append(.init(name: name, slot: variable.slot, isBound: true))
       } else {
@@ -207,20 +207,20 @@ extension QueryCompiler {
     }
     if let labels = pattern.labels {
       graph.nodes[index].labels.append(labels)
-      let owner = Expression(.variable(name), at: pattern.place)
-      try add(Expression(.hasLabels(owner, labels), at: pattern.place), to: &graph)
+      let owner = Expression(.variable(name), at: pattern.span)
+      try add(Expression(.hasLabels(owner, labels), at: pattern.span), to: &graph)
     }
     if let map = pattern.properties { properties.append((name, map)) }
 
     return index
   }
 
-  func conflict(_ name: String, _ wanted: String, _ found: ValueType, at place: Place)
+  func conflict(_ name: String, _ wanted: String, _ found: ValueType, at span: CypherSpan)
     -> EngineError
   {
     .syntax(
       "Type mismatch: `\(name)` defined with conflicting type \(found.name) (expected \(wanted))",
-      at: place)
+      at: span)
   }
 
   private func edge(
@@ -232,7 +232,7 @@ extension QueryCompiler {
     guard !graph.edges.contains(where: { $0.name == name }) else {
       throw .syntax(
         "Cannot use the same relationship variable '\(name)' for multiple relationships",
-        at: pattern.place)
+        at: pattern.span)
     }
     var edge = PatternGraph.Edge(
       name: name, slot: 0, stepSlot: 0, isBound: false, start: start, end: end, pattern: pattern,
@@ -242,10 +242,10 @@ extension QueryCompiler {
         isList ? variable.type.mayBe(.relationships, .list) : variable.type.mayBe(.relationship)
       guard isRight else {
         throw conflict(
-          name, isList ? "List<Relationship>" : "Relationship", variable.type, at: pattern.place)
+          name, isList ? "List<Relationship>" : "Relationship", variable.type, at: pattern.span)
       }
       guard selector == .all else {
-        throw .syntax("Bound relationships not allowed in shortestPath(…)", at: pattern.place)
+        throw .syntax("Bound relationships not allowed in shortestPath(…)", at: pattern.span)
       }
       edge.slot = variable.slot
       edge.isBound = true
@@ -259,7 +259,7 @@ extension QueryCompiler {
       guard graph.scope[name] == nil else {
         throw .syntax(
           "The variable `\(name)` occurs both inside and outside of a quantified path pattern",
-          at: pattern.place)
+          at: pattern.span)
       }
       let slot = makeSlot()
       declare(name, slot, isNode ? .list : .relationships, in: &graph)
@@ -275,13 +275,13 @@ extension QueryCompiler {
     guard case .map(let items) = map.kind else {
       throw .syntax(
         "Parameter maps cannot be used in MATCH patterns (use a literal map instead, e.g. "
-          + "\"{id: $param.id}\")", at: map.place)
+          + "\"{id: $param.id}\")", at: map.span)
     }
-    let variable = Expression(.variable(owner), at: map.place)
+    let variable = Expression(.variable(owner), at: map.span)
     return items.map { item in
-      let property = Expression(.property(variable, item.name), at: item.value.place)
+      let property = Expression(.property(variable, item.name), at: item.value.span)
       return Expression(
-        .comparison(property, [.init(operation: .equal, right: item.value)]), at: item.value.place)
+        .comparison(property, [.init(operation: .equal, right: item.value)]), at: item.value.span)
     }
   }
 
@@ -304,9 +304,9 @@ extension QueryCompiler {
         !unbound.isDisjoint(with: part.freeVariables.compactMap { graph.scope[$0]?.slot })
       }
       for part in later {
-        let list = Expression(.variable(edge.name), at: part.place)
+        let list = Expression(.variable(edge.name), at: part.span)
         let all = Expression.Kind.quantified(.all, variable: edge.name, in: list, where: part)
-        try add(Expression(all, at: part.place), to: &graph)
+        try add(Expression(all, at: part.span), to: &graph)
       }
       parts.removeAll(where: later.contains)
       var scope = graph.scope

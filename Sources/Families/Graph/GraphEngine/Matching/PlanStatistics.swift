@@ -23,7 +23,7 @@ final class PlanStatistics {
 
   func count(of subject: Subject) -> Int {
     if let known = seen.first(where: { $0.subject == subject }) { return known.count }
-    let count = Self.rounded(now(subject))
+    let count = Self.rounded(currentCount(subject))
     seen.append((subject, count))
     return count
   }
@@ -32,12 +32,14 @@ final class PlanStatistics {
   var isCurrent: Bool {
     guard schemaVersion == store.schemaVersion else { return false }
     if checkedVersion == store.version { return true }
-    guard seen.allSatisfy({ Self.rounded(now($0.subject)) == $0.count }) else { return false }
+    guard seen.allSatisfy({ Self.rounded(currentCount($0.subject)) == $0.count }) else {
+      return false
+    }
     checkedVersion = store.version
     return true
   }
 
-  private func now(_ subject: Subject) -> Int {
+  private func currentCount(_ subject: Subject) -> Int {
     switch subject {
     case .nodes: return store.nodeCount
     case .relationships: return store.relationshipCount

@@ -6,7 +6,7 @@ extension QueryCompiler {
   /// - Returns: nil for any other condition.
   func propertyTest(_ condition: Expression, in scope: Scope) throws(EngineError) -> Filter? {
     guard !isProfiling, case .comparison(let left, let others) = condition.kind, others.count == 1,
-      let part = batchPart(of: left, in: scope), let key = part.key, others[0].right.isShort
+      let part = batchPart(of: left, in: scope), let key = part.key, others[0].right.isTrivial
     else { return nil }
     let (operation, right) = (
       others[0].operation, try compile(others[0].right, in: scope).evaluate
@@ -16,12 +16,12 @@ extension QueryCompiler {
       let found: UnsafePointer<StoredValue>?
       switch frame.slots[part.slot] {
       case .node(let id):
-        guard frame.store.isThere(id) else {
+        guard frame.store.contains(id) else {
           return Self.compare(operation, try evaluate(frame), try right(frame)) == true
         }
         found = frame.store.nodeProperties[Int(id.number)].find(key)
       case .relationship(let id):
-        guard frame.store.isThere(id) else {
+        guard frame.store.contains(id) else {
           return Self.compare(operation, try evaluate(frame), try right(frame)) == true
         }
         found = frame.store.relationshipProperties[Int(id.number)].find(key)
@@ -29,7 +29,7 @@ extension QueryCompiler {
       }
       let value = try right(frame)
       guard let found else { return false }
-      if let plain = StoredValue(plain: value) { return found.pointee.holds(operation, plain) }
+      if let plain = StoredValue(plain: value) { return found.pointee.satisfies(operation, plain) }
       return Self.compare(operation, found.pointee.value, value) == true
     }
   }
@@ -37,11 +37,11 @@ extension QueryCompiler {
 
 extension Expression {
   /// Whether the expression is trivial, so that compiling it a second time is cheap.
-  fileprivate var isShort: Bool {
+  fileprivate var isTrivial: Bool {
     switch kind {
     case .boolean, .integer, .float, .text, .parameter, .variable: true
     case .property(let owner, _): owner.isPlain
-    case .index(let owner, let index): owner.isPlain && index.isShort && index.parts.isEmpty
+    case .index(let owner, let index): owner.isPlain && index.isTrivial && index.parts.isEmpty
     default: false
     }
   }

@@ -11,7 +11,7 @@ extension QueryCompiler {
       guard patterns.count == 1 else {
         throw .syntax(
           "Multiple path patterns cannot be used in the same clause in combination with a "
-            + "selective path selector", at: selected.place)
+            + "selective path selector", at: selected.span)
       }
       let link = selected.hops.count == 1 ? selected.hops[0].link : nil
       if link?.length == nil || link?.variable.flatMap({ scope[$0] }) != nil {
@@ -61,8 +61,8 @@ extension QueryCompiler {
   private func warnings(about hints: [PlannerHint], in scope: Scope) throws(EngineError) -> [Stage]
   {
     try hints.map { (hint) throws(EngineError) in
-      _ = try variable(hint.variable, at: hint.place, in: scope)
-      let notice = "The planner could not follow the hint `\(sourceText(of: hint.place))`."
+      _ = try variable(hint.variable, at: hint.span, in: scope)
+      let notice = "The planner could not follow the hint `\(sourceText(of: hint.span))`."
       return rowStage { (frame, next) throws(EngineError) in
         if !frame.context.notices.contains(notice) { frame.context.notices.append(notice) }
         return try next(frame)
@@ -108,13 +108,13 @@ extension QueryCompiler {
     case .ends: addLine("ProjectEndpoints", "", rows)
     case .shortest: addLine("ShortestPath", "", rows)
     case .filter(let index):
-      addLine("Filter", words(of: graph.conditions[index].expression), rows)
+      addLine("Filter", planText(of: graph.conditions[index].expression), rows)
     case .path: break
     }
   }
 
   /// A condition as text for the plan, including the conditions that a pattern states inline.
-  private func words(of condition: Expression) -> String {
+  private func planText(of condition: Expression) -> String {
     switch condition.kind {
     case .hasLabels(let owner, .name(let label)):
       guard case .variable(let name) = owner.kind else { break }
@@ -124,10 +124,10 @@ extension QueryCompiler {
         let right = others.first
       else { break }
       return "\(name.hasPrefix(" ") ? "" : name).\(key) \(right.operation.rawValue) "
-        + sourceText(of: right.right.place)
+        + sourceText(of: right.right.span)
     default: break
     }
-    return sourceText(of: condition.place)
+    return sourceText(of: condition.span)
   }
 
   private func stage(
@@ -149,7 +149,7 @@ extension QueryCompiler {
         return try next(frame)
       }
     case .ends(let edge): return ends(graph.edges[edge], of: graph, after: used)
-    case .shortest(let edge, let known): return try shortest(edge, of: graph, knowing: known)
+    case .shortest(let edge, let known): return try shortest(edge, of: graph, bound: known)
     case .expand(let edge, let from, let isInto) where graph.edges[edge].pattern.group != nil:
       return try repeated(graph.edges[edge], from: from, isInto: isInto, of: graph, after: used)
     case .expand(let edge, let from, let isInto):
@@ -176,10 +176,10 @@ extension QueryCompiler {
         && !used.contains { $0.start == edge.end || $0.end == edge.end }
     )
     return rowStage { (frame, next) throws(EngineError) in
-      guard case .relationship(let id) = frame.slots[edge.slot], frame.store.isThere(id) else {
+      guard case .relationship(let id) = frame.slots[edge.slot], frame.store.contains(id) else {
         return true
       }
-      guard types.takes(frame.store.relationships[Int(id.number)].type, frame.store),
+      guard types.accepts(frame.store.relationships[Int(id.number)].type, frame.store),
         !usedSlots.contains(where: { Expansion.isUsed(id.number, in: frame.slots[$0]) }),
         try filter?(frame) ?? true
       else { return true }

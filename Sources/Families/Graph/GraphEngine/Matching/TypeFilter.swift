@@ -21,12 +21,12 @@ enum TypeFilter {
   }
 
   @inline(__always)
-  func takes(_ type: UInt32, _ store: GraphStore) -> Bool {
+  func accepts(_ type: UInt32, _ store: GraphStore) -> Bool {
     switch self {
     case .all: true
     case .one(let number): number == type
     case .several(let numbers): numbers.contains(type)
-    case .test(let test): test.holds([store.types[type]])
+    case .test(let test): test.matches([store.types[type]])
     }
   }
 }

@@ -6,7 +6,7 @@ extension CypherParser {
   mutating func atom() throws(EngineError) -> Expression {
     let start = index
     let kind = try atomKind()
-    return Expression(kind, at: place(from: start))
+    return Expression(kind, at: span(from: start))
   }
 
   private mutating func atomKind() throws(EngineError) -> Expression.Kind {
@@ -16,23 +16,23 @@ extension CypherParser {
     case .float:
       let digits = text(of: token).filter { $0 != UInt8(ascii: "_") }
       guard let value = Double(String(decoding: digits, as: UTF8.self)), value.isFinite else {
-        throw .syntax("floating point number is too large", at: token.place)
+        throw .syntax("floating point number is too large", at: token.span)
       }
       index += 1
       return .float(value)
     case .text:
       guard let value = CypherText.unquoted(text(of: token)) else {
-        throw .syntax("Invalid Unicode or escape sequence in a string", at: token.place)
+        throw .syntax("Invalid Unicode or escape sequence in a string", at: token.span)
       }
       index += 1
       return .text(value)
     case .parameter:
       index += 1
       let name = CypherText.name(text(of: token).dropFirst())
-      guard !name.isEmpty else { throw .syntax("a parameter needs a name", at: token.place) }
+      guard !name.isEmpty else { throw .syntax("a parameter needs a name", at: token.span) }
       return .parameter(name)
     case .quotedName: return .variable(try expectName())
-    case .name: return try word()
+    case .name: return try nameExpression()
     case .symbol:
       if isAtSymbol("[") { return try bracketed() }
       if isAtSymbol("{") { return try map() }
@@ -133,13 +133,13 @@ extension CypherParser {
 
   // Expressions that start with a name.
 
-  private mutating func word() throws(EngineError) -> Expression.Kind {
+  private mutating func nameExpression() throws(EngineError) -> Expression.Kind {
     if !isAtSymbol("(", ahead: 1), !isAtSymbol(".", ahead: 1) {
       if take("TRUE") { return .boolean(true) }
       if take("FALSE") { return .boolean(false) }
       if take("NULL") { return .null }
     }
-    if isAt("CASE"), !isAtSymbol(".", ahead: 1) { return try choice() }
+    if isAt("CASE"), !isAtSymbol(".", ahead: 1) { return try caseExpression() }
     if isAtSymbol("{", ahead: 1), let subquery = try subquery() { return subquery }
     if isAtSymbol("(", ahead: 1), let special = try specialCall() { return special }
     if let name = functionName() { return try call(name) }
@@ -168,9 +168,9 @@ extension CypherParser {
     }
     let start = index
     let patterns = try patterns()
-    var match = Match(isOptional: false, patterns: patterns, place: place(from: start))
+    var match = Match(isOptional: false, patterns: patterns, span: span(from: start))
     if take("WHERE") { match.condition = try expression() }
-    return Query(parts: [.init(clauses: [.match(match)], place: place(from: start))])
+    return Query(parts: [.init(clauses: [.match(match)], span: span(from: start))])
   }
 
   /// Parses constructs that look like function calls but bind a variable or take a pattern.
@@ -186,7 +186,7 @@ extension CypherParser {
       index += 1
       let list = try inBrackets()
       guard take("WHERE") else {
-        throw .syntax("\(quantifier.rawValue)(...) requires a WHERE predicate", at: token.place)
+        throw .syntax("\(quantifier.rawValue)(...) requires a WHERE predicate", at: token.span)
       }
       let condition = try inBrackets()
       try expectSymbol(")")
@@ -272,22 +272,22 @@ extension CypherParser {
       case .variable(let word) = arguments[1].kind,
       let form = NormalizationForm(rawValue: word.uppercased())
     {
-      arguments[1] = Expression(.text(Array(form.rawValue.utf8)), at: arguments[1].place)
+      arguments[1] = Expression(.text(Array(form.rawValue.utf8)), at: arguments[1].span)
     }
     if name.lowercased() == "size", let first = arguments.first,
       case .pattern(let path) = first.kind
     {
       // As in Neo4j 4, this counts the matches of the pattern.
-      let one = Expression(.integer(1), at: first.place)
+      let one = Expression(.integer(1), at: first.span)
       let found = PatternComprehension(pattern: path, condition: nil, result: one)
-      arguments[0] = Expression(.patternComprehension(found), at: first.place)
+      arguments[0] = Expression(.patternComprehension(found), at: first.span)
     }
     return .function(name, arguments, isDistinct: isDistinct)
   }
 
-  private mutating func choice() throws(EngineError) -> Expression.Kind {
+  private mutating func caseExpression() throws(EngineError) -> Expression.Kind {
     index += 1
-    var choice = Choice(subject: isAt("WHEN") ? nil : try inBrackets(), branches: [])
+    var choice = CypherCase(subject: isAt("WHEN") ? nil : try inBrackets(), branches: [])
     while take("WHEN") {
       let conditions =
         choice.subject == nil
@@ -299,6 +299,6 @@ extension CypherParser {
     guard !choice.branches.isEmpty else { throw unexpected("WHEN") }
     if take("ELSE") { choice.otherwise = try inBrackets() }
     try expect("END")
-    return .choice(choice)
+    return .caseExpression(choice)
   }
 }

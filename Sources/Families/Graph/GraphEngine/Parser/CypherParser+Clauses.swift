@@ -9,7 +9,7 @@ extension CypherParser {
       let keepsDuplicates = take("ALL")
       if !keepsDuplicates { _ = take("DISTINCT") }
       if query.parts.count > 1, keepsDuplicates != query.keepsDuplicates {
-        throw .syntax("Invalid combination of UNION and UNION ALL", at: token.place)
+        throw .syntax("Invalid combination of UNION and UNION ALL", at: token.span)
       }
       query.keepsDuplicates = keepsDuplicates
       query.parts.append(try part())
@@ -23,7 +23,7 @@ extension CypherParser {
     if take("USE") { try checkGraphName() }
     while let clause = try clause() { clauses.append(clause) }
     guard !clauses.isEmpty else { throw unexpected("a clause, such as MATCH or RETURN") }
-    return Query.Part(clauses: clauses, place: place(from: start))
+    return Query.Part(clauses: clauses, span: span(from: start))
   }
 
   /// `USE neo4j` selects the only database.
@@ -33,7 +33,7 @@ extension CypherParser {
     var name = try expectName()
     while takeSymbol(".") { name += "." + (try expectName()) }
     guard name.lowercased() == "neo4j" else {
-      throw .unsupported("USE of a graph other than `neo4j`", at: place(from: start))
+      throw .unsupported("USE of a graph other than `neo4j`", at: span(from: start))
     }
   }
 
@@ -52,19 +52,19 @@ extension CypherParser {
     if take("UNWIND") {
       let list = try expression()
       try expect("AS")
-      let place = token.place
-      return .unwind(list, variable: try expectName(), place)
+      let span = token.span
+      return .unwind(list, variable: try expectName(), span)
     }
     if take("WITH") { return .project(try projection(from: start, isReturn: false)) }
     if take("RETURN") { return .project(try projection(from: start, isReturn: true)) }
     if isAt("ORDER", "BY") || isAt("SKIP") || isAt("OFFSET") || isAt("LIMIT") {
       var projection = Projection(
-        isReturn: false, isImplicit: true, takesAll: true, place: token.place)
+        isReturn: false, isImplicit: true, includesStar: true, span: token.span)
       try orderAndBounds(of: &projection)
       return .project(projection)
     }
     if take("FINISH") {
-      return .project(Projection(isReturn: true, limit: nil, place: place(from: start)))
+      return .project(Projection(isReturn: true, limit: nil, span: span(from: start)))
     }
     if take("CALL") { return try call(from: start, isOptional: false) }
     if isAt("LOAD", "CSV") { return .loadCSV(try loadCSV()) }
@@ -99,10 +99,10 @@ extension CypherParser {
   }
 
   private mutating func match(from start: Int, isOptional: Bool) throws(EngineError) -> Clause {
-    var match = Match(isOptional: isOptional, patterns: try patterns(), place: place(from: start))
+    var match = Match(isOptional: isOptional, patterns: try patterns(), span: span(from: start))
     while isAt("USING") { match.hints += try hints() }
     if take("WHERE") { match.condition = try expression() }
-    match.place = place(from: start)
+    match.span = span(from: start)
     return .match(match)
   }
 
@@ -112,7 +112,7 @@ extension CypherParser {
     index += 1
     if take("JOIN") {
       try expect("ON")
-      return try names().map { PlannerHint(variable: $0, access: .join, place: place(from: start)) }
+      return try names().map { PlannerHint(variable: $0, access: .join, span: span(from: start)) }
     }
     let isScan = take("SCAN")
     var kind: IndexDefinition.Kind?
@@ -131,7 +131,7 @@ extension CypherParser {
       access = .index(kind, label: label, keys: try names())
       try expectSymbol(")")
     }
-    return [PlannerHint(variable: variable, access: access, place: place(from: start))]
+    return [PlannerHint(variable: variable, access: access, span: span(from: start))]
   }
 
   private mutating func names() throws(EngineError) -> [String] {
@@ -139,7 +139,7 @@ extension CypherParser {
   }
 
   private mutating func merge(from start: Int) throws(EngineError) -> Merge {
-    var merge = Merge(pattern: try pathPattern(), place: place(from: start))
+    var merge = Merge(pattern: try pathPattern(), span: span(from: start))
     while take("ON") {
       let isCreated = take("CREATE")
       if !isCreated { try expect("MATCH") }
@@ -147,7 +147,7 @@ extension CypherParser {
       let items = try list { (parser) throws(EngineError) in try parser.setItem() }
       if isCreated { merge.onCreate += items } else { merge.onMatch += items }
     }
-    merge.place = place(from: start)
+    merge.span = span(from: start)
     return merge
   }
 
@@ -172,14 +172,14 @@ extension CypherParser {
     if token.kind == .name || token.kind == .quotedName {
       if isAtSymbol(":", ahead: 1) || isWord(token(ahead: 1), "IS") {
         let variable = try expectName()
-        return .labels(variable, try labelNames(), place(from: start))
+        return .labels(variable, try labelNames(), span(from: start))
       }
       let keepsOthers = isAtSymbol("+=", ahead: 1)
       if keepsOthers || isAtSymbol("=", ahead: 1) {
         let variable = try expectName()
         index += 1
         return .properties(
-          variable, try expression(), keepsOthers: keepsOthers, place(from: start))
+          variable, try expression(), keepsOthers: keepsOthers, span(from: start))
       }
     }
     let target = try postfixExpression()
@@ -188,7 +188,7 @@ extension CypherParser {
     case .property(let owner, let name): return .property(owner, name, try expression())
     case .index(let owner, let name): return .dynamicProperty(owner, name, try expression())
     default:
-      throw .syntax("SET requires a property, a map of properties or labels", at: target.place)
+      throw .syntax("SET requires a property, a map of properties or labels", at: target.span)
     }
   }
 
@@ -201,9 +201,9 @@ extension CypherParser {
   }
 
   private mutating func labelName() throws(EngineError) -> Expression {
-    let place = token.place
+    let span = token.span
     guard isAtDynamicLabel else {
-      return Expression(.text(Array(try expectName().utf8)), at: place)
+      return Expression(.text(Array(try expectName().utf8)), at: span)
     }
     index += 2
     let name = try inBrackets()
@@ -220,13 +220,13 @@ extension CypherParser {
     let start = index
     if isAtSymbol(":", ahead: 1) || isWord(token(ahead: 1), "IS") {
       let variable = try expectName()
-      return .labels(variable, try labelNames(), place(from: start))
+      return .labels(variable, try labelNames(), span(from: start))
     }
     let target = try postfixExpression()
     switch target.kind {
     case .property(let owner, let name): return .property(owner, name)
     case .index(let owner, let name): return .dynamicProperty(owner, name)
-    default: throw .syntax("REMOVE requires a property or labels", at: target.place)
+    default: throw .syntax("REMOVE requires a property or labels", at: target.span)
     }
   }
 
@@ -235,17 +235,17 @@ extension CypherParser {
   mutating func projection(from start: Int, isReturn: Bool) throws(EngineError)
     -> Projection
   {
-    var projection = Projection(isReturn: isReturn, place: place(from: start))
+    var projection = Projection(isReturn: isReturn, span: span(from: start))
     projection.isDistinct = take("DISTINCT")
     if takeSymbol("*") {
-      projection.takesAll = true
+      projection.includesStar = true
       if takeSymbol(",") { projection.items = try projectionItems() }
     } else {
       projection.items = try projectionItems()
     }
     try orderAndBounds(of: &projection)
     if !isReturn, take("WHERE") { projection.condition = try expression() }
-    projection.place = place(from: start)
+    projection.span = span(from: start)
     return projection
   }
 
@@ -267,7 +267,7 @@ extension CypherParser {
     try list { (parser) throws(EngineError) in
       let start = parser.index
       let expression = try parser.expression()
-      let place = parser.place(from: start)
+      let span = parser.span(from: start)
       if parser.take("AS") {
         return .init(expression: expression, name: try parser.expectName(), isAliased: true)
       }
@@ -278,7 +278,7 @@ extension CypherParser {
         guard case .variable(let name) = owner.kind else { fallthrough }
         return .init(expression: expression, name: name, isAliased: true)
       default:
-        let name = String(decoding: parser.text[place.start..<place.end], as: UTF8.self)
+        let name = String(decoding: parser.text[span.start..<span.end], as: UTF8.self)
         return .init(expression: expression, name: name, isAliased: false)
       }
     }
@@ -294,7 +294,7 @@ extension CypherParser {
     }
     var name = try expectName()
     while takeSymbol(".") { name += "." + (try expectName()) }
-    var call = ProcedureCall(name: name, isOptional: isOptional, place: place(from: start))
+    var call = ProcedureCall(name: name, isOptional: isOptional, span: span(from: start))
     if takeSymbol("(") {
       call.arguments = []
       if !takeSymbol(")") {
@@ -309,16 +309,16 @@ extension CypherParser {
         call.yields = []
       } else {
         call.yields = try list { (parser) throws(EngineError) in
-          let place = parser.token.place
+          let span = parser.token.span
           let column = try parser.expectName()
           return .init(
             column: column, variable: parser.take("AS") ? try parser.expectName() : column,
-            place: place)
+            span: span)
         }
       }
       if take("WHERE") { call.condition = try expression() }
     }
-    call.place = place(from: start)
+    call.span = span(from: start)
     return .call(call)
   }
 
@@ -336,21 +336,21 @@ extension CypherParser {
     try expectSymbol("{")
     let query = try query()
     try expectSymbol("}")
-    var call = SubqueryCall(query: query, imports: imports, place: place(from: start))
-    if take("IN") { call.transactions = try transactionParts() }
+    var call = SubqueryCall(query: query, imports: imports, span: span(from: start))
+    if take("IN") { call.transactions = try transactionBatching() }
     return call
   }
 
   /// Parses the options after `CALL { … } IN`. They may come in any order, each at most once.
-  private mutating func transactionParts() throws(EngineError) -> TransactionParts {
-    var parts = TransactionParts()
+  private mutating func transactionBatching() throws(EngineError) -> TransactionBatching {
+    var parts = TransactionBatching()
     if !isAt("TRANSACTIONS"), !take("CONCURRENT") {
       parts.concurrency = try expression()
       try expect("CONCURRENT")
     }
     try expect("TRANSACTIONS")
     let start = index
-    var failure: TransactionParts.Failure?
+    var failure: TransactionBatching.ErrorBehavior?
     while true {
       if parts.rowCount == nil, take("OF") {
         parts.rowCount = try expression()
@@ -358,7 +358,8 @@ extension CypherParser {
       } else if failure == nil, isAt("ON", "ERROR") {
         index += 2
         failure =
-          take("CONTINUE") ? .isSkipped : take("BREAK") ? .stopsParts : take("FAIL") ? .ends : nil
+          take("CONTINUE")
+          ? .skipBatch : take("BREAK") ? .skipRemainingBatches : take("FAIL") ? .failQuery : nil
         guard failure != nil else { throw unexpected("CONTINUE, BREAK or FAIL") }
       } else if parts.statusVariable == nil, isAt("REPORT", "STATUS") {
         index += 2
@@ -368,11 +369,11 @@ extension CypherParser {
         break
       }
     }
-    parts.failure = failure ?? .ends
-    guard parts.statusVariable == nil || parts.failure != .ends else {
+    parts.onError = failure ?? .failQuery
+    guard parts.statusVariable == nil || parts.onError != .failQuery else {
       throw .syntax(
         "REPORT STATUS can only be used when specifying ON ERROR CONTINUE or ON ERROR BREAK",
-        at: place(from: start))
+        at: span(from: start))
     }
     return parts
   }
@@ -387,7 +388,7 @@ extension CypherParser {
     try expect("AS")
     var clause = LoadCSV(
       hasHeaders: hasHeaders, address: address, variable: try expectName(),
-      separator: UInt8(ascii: ","), place: place(from: start))
+      separator: UInt8(ascii: ","), span: span(from: start))
     if take("FIELDTERMINATOR") {
       guard case .text(let separator) = try expression().kind, separator.count == 1 else {
         throw unexpected("one character in quotes")

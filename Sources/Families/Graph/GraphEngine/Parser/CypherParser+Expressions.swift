@@ -24,7 +24,7 @@ extension CypherParser {
     while let found = words.first(where: { areSymbols ? isAtSymbol($0.0) : isAt($0.0) }) {
       index += 1
       let right = try operand(&self)
-      left = Expression(.binary(found.1, left, right), at: place(from: start))
+      left = Expression(.binary(found.1, left, right), at: span(from: start))
       try checkDepth(of: left)
     }
     return left
@@ -37,7 +37,7 @@ extension CypherParser {
     var result = try comparison()
     // Pairs of NOT cancel out, but at least one NOT is kept so that the operand is type-checked.
     for _ in 0..<(count > 2 ? 2 - count % 2 : count) {
-      result = Expression(.not(result), at: place(from: start))
+      result = Expression(.not(result), at: span(from: start))
     }
     return result
   }
@@ -56,7 +56,7 @@ extension CypherParser {
       comparisons.append(Comparison(operation: found.1, right: try predicate()))
     }
     return comparisons.isEmpty
-      ? first : Expression(.comparison(first, comparisons), at: place(from: start))
+      ? first : Expression(.comparison(first, comparisons), at: span(from: start))
   }
 
   /// Parses predicates such as `a IN b`, `a STARTS WITH b` and `a IS NULL`.
@@ -92,21 +92,21 @@ extension CypherParser {
     } else {
       return nil
     }
-    return Expression(.binary(operation, operand, try sum()), at: place(from: start))
+    return Expression(.binary(operation, operand, try sum()), at: span(from: start))
   }
 
   /// One item after the WHEN of a simple CASE, as a predicate on the subject: `1`, `> 5`, `IS
   /// NULL`.
   mutating func caseCondition() throws(EngineError) -> Expression {
     let start = index
-    let subject = Expression(.variable(Choice.subjectName), at: token.place)
+    let subject = Expression(.variable(CypherCase.subjectName), at: token.span)
     if !isWord(token(ahead: 1), "THEN"), let test = try predicate(on: subject, from: start) {
       return test
     }
     let operation = Self.comparisons.first { isAtSymbol($0.0) }?.1
     if operation != nil { index += 1 }
     let comparison = Comparison(operation: operation ?? .equal, right: try inBrackets())
-    return Expression(.comparison(subject, [comparison]), at: place(from: start))
+    return Expression(.comparison(subject, [comparison]), at: span(from: start))
   }
 
   /// Parses the predicate after `IS`: `NULL`, `NOT NULL`, `NFC NORMALIZED`, `:: INTEGER`, `Person`.
@@ -115,24 +115,24 @@ extension CypherParser {
   {
     let isNegated = take("NOT")
     if take("NULL") {
-      return Expression(.isNull(operand, isNegated: isNegated), at: place(from: start))
+      return Expression(.isNull(operand, isNegated: isNegated), at: span(from: start))
     }
     let form: NormalizationForm? =
       take("NFC") ? .nfc : take("NFD") ? .nfd : take("NFKC") ? .nfkc : take("NFKD") ? .nfkd : nil
     if form != nil || isAt("NORMALIZED") {
       try expect("NORMALIZED")
-      let name = Expression(.text(Array((form ?? .nfc).rawValue.utf8)), at: place(from: start))
+      let name = Expression(.text(Array((form ?? .nfc).rawValue.utf8)), at: span(from: start))
       let test = Expression(
-        .function("is normalized", [operand, name], isDistinct: false), at: place(from: start))
-      return isNegated ? Expression(.not(test), at: test.place) : test
+        .function("is normalized", [operand, name], isDistinct: false), at: span(from: start))
+      return isNegated ? Expression(.not(test), at: test.span) : test
     }
     if takeSymbol("::") || take("TYPED") {
       let type = try cypherType()
-      return Expression(.isType(operand, type, isNegated: isNegated), at: place(from: start))
+      return Expression(.isType(operand, type, isNegated: isNegated), at: span(from: start))
     }
     // `IS TRUE` would otherwise test for a label of that name.
     if isNegated || isAt("TRUE") || isAt("FALSE") { throw unexpected("NULL, NORMALIZED or ::") }
-    return Expression(.hasLabels(operand, try labelPredicate()), at: place(from: start))
+    return Expression(.hasLabels(operand, try labelPredicate()), at: span(from: start))
   }
 
   private mutating func sum() throws(EngineError) -> Expression {
@@ -155,9 +155,9 @@ extension CypherParser {
       // Parse the sign with the literal: the magnitude of `Int64.min` alone would overflow.
       if token.kind == .integer {
         let number = try integerLiteral(isNegative: true)
-        return try postfix(Expression(number, at: place(from: start)), from: start)
+        return try postfix(Expression(number, at: span(from: start)), from: start)
       }
-      return Expression(.negated(try signed()), at: place(from: start))
+      return Expression(.negated(try signed()), at: span(from: start))
     }
     if takeSymbol("+") { return try signed() }
     return try postfixExpression()
@@ -167,7 +167,7 @@ extension CypherParser {
     let (value, isTooLarge) = CypherText.integer(text(of: token), isNegative: isNegative)
     guard let value else {
       throw .syntax(
-        isTooLarge ? "integer is too large" : "Invalid number literal", at: token.place)
+        isTooLarge ? "integer is too large" : "Invalid number literal", at: token.span)
     }
     index += 1
     return .integer(value)
@@ -188,14 +188,14 @@ extension CypherParser {
       try checkDepth(of: result)
       if isAtSymbol("."), token(ahead: 1).kind == .name || token(ahead: 1).kind == .quotedName {
         index += 1
-        result = Expression(.property(result, try expectName()), at: place(from: start))
+        result = Expression(.property(result, try expectName()), at: span(from: start))
       } else if takeSymbol("[") {
-        result = Expression(try subscripted(result), at: place(from: start))
+        result = Expression(try subscripted(result), at: span(from: start))
       } else if isAtSymbol("{"), case .variable = result.kind {
-        result = Expression(.mapProjection(result, try projectedFields()), at: place(from: start))
+        result = Expression(.mapProjection(result, try projectedFields()), at: span(from: start))
       } else if isAtSymbol(":") {
         index += 1
-        result = Expression(.hasLabels(result, try labelPredicate()), at: place(from: start))
+        result = Expression(.hasLabels(result, try labelPredicate()), at: span(from: start))
       } else {
         return result
       }
@@ -258,9 +258,9 @@ extension CypherParser {
       if parser.takeSymbol(".") {
         return parser.takeSymbol("*") ? .allProperties : .property(try parser.expectName())
       }
-      let place = parser.token.place
+      let span = parser.token.span
       let name = try parser.expectName()
-      return parser.takeSymbol(":") ? .value(name, try parser.inBrackets()) : .variable(name, place)
+      return parser.takeSymbol(":") ? .value(name, try parser.inBrackets()) : .variable(name, span)
     }
     try expectSymbol("}")
     return fields

@@ -16,7 +16,7 @@ extension CypherParser {
       let (listing, arguments) = try listingHead()
       guard clauses.isEmpty || listing.isChainable && isAt("YIELD") else {
         throw .syntax(
-          "Only transaction commands can be combined, and each needs YIELD", at: place(from: first))
+          "Only transaction commands can be combined, and each needs YIELD", at: span(from: first))
       }
       let hasYield = isAt("YIELD")
       let (yields, selection) = try selection(from: listing, keeping: names)
@@ -24,26 +24,26 @@ extension CypherParser {
         .call(
           ProcedureCall(
             name: listing.procedure.name, arguments: arguments, yields: yields,
-            place: place(from: first))))
+            span: span(from: first))))
       clauses.append(.project(selection))
       names = selection.items.map(\.name)
       guard hasYield || !isAt("RETURN") else {
-        throw .syntax("RETURN after SHOW needs a YIELD clause before it", at: token.place)
+        throw .syntax("RETURN after SHOW needs a YIELD clause before it", at: token.span)
       }
       mayContinue = hasYield && listing.isChainable && (isAt("SHOW") || isAt("TERMINATE"))
     }
-    var result = Projection(isReturn: true, takesAll: true, place: place(from: start))
+    var result = Projection(isReturn: true, includesStar: true, span: span(from: start))
     if take("RETURN") { result = try projection(from: index - 1, isReturn: true) }
     // The columns keep the order of YIELD, while `*` would sort them.
-    if result.takesAll {
-      (result.takesAll, result.items) = (false, Self.items(names, result.place) + result.items)
+    if result.includesStar {
+      (result.includesStar, result.items) = (false, Self.items(names, result.span) + result.items)
     }
-    return Query(parts: [Query.Part(clauses: clauses + [.project(result)], place: result.place)])
+    return Query(parts: [Query.Part(clauses: clauses + [.project(result)], span: result.span)])
   }
 
-  private static func items(_ names: [String], _ place: Place) -> [Projection.Item] {
+  private static func items(_ names: [String], _ span: CypherSpan) -> [Projection.Item] {
     names.map {
-      .init(expression: Expression(.variable($0), at: place), name: $0, isAliased: false)
+      .init(expression: Expression(.variable($0), at: span), name: $0, isAliased: false)
     }
   }
 
@@ -52,30 +52,30 @@ extension CypherParser {
   private mutating func selection(from listing: Listing, keeping earlier: [String])
     throws(EngineError) -> ([ProcedureCall.Yield], Projection)
   {
-    var selection = Projection(isReturn: false, place: token.place)
+    var selection = Projection(isReturn: false, span: token.span)
     if take("YIELD") {
       selection = try projection(from: index - 1, isReturn: false)
-      if selection.takesAll {
-        selection.items = Self.items(listing.procedure.columns.map(\.name), selection.place)
+      if selection.includesStar {
+        selection.items = Self.items(listing.procedure.columns.map(\.name), selection.span)
       }
     } else {
-      selection.items = Self.items(listing.defaultColumns, selection.place)
+      selection.items = Self.items(listing.defaultColumns, selection.span)
       if listing.acceptsWhere, take("WHERE") { selection.condition = try expression() }
     }
     var yields: [ProcedureCall.Yield] = []
     for item in selection.items {
       guard case .variable(let column) = item.expression.kind else {
         throw .syntax(
-          "YIELD takes column names; use RETURN for expressions", at: item.expression.place)
+          "YIELD takes column names; use RETURN for expressions", at: item.expression.span)
       }
-      yields.append(.init(column: column, variable: item.name, place: item.expression.place))
+      yields.append(.init(column: column, variable: item.name, span: item.expression.span))
     }
     let names = earlier + yields.map(\.variable)
     // ORDER BY and WHERE may also refer to columns by their original names.
     for column in listing.procedure.columns where !names.contains(column.name) {
-      yields.append(.init(column: column.name, variable: column.name, place: selection.place))
+      yields.append(.init(column: column.name, variable: column.name, span: selection.span))
     }
-    (selection.takesAll, selection.items) = (false, Self.items(names, selection.place))
+    (selection.includesStar, selection.items) = (false, Self.items(names, selection.span))
     return (yields, selection)
   }
 
@@ -97,7 +97,7 @@ extension CypherParser {
       let filter = words == ["ALL"] ? "" : words.joined(separator: " ")
       guard filter.isEmpty || listing.filters.contains(filter) else {
         throw .syntax(
-          "Invalid filter '\(filter)' for \(listing.procedure.name)", at: place(from: start))
+          "Invalid filter '\(filter)' for \(listing.procedure.name)", at: span(from: start))
       }
       return (listing, try arguments(of: listing, filter: filter))
     }
@@ -107,7 +107,7 @@ extension CypherParser {
       throw EngineError("unsupported", .unsupported, "SHOW \(word) is not supported", hint: hint)
     }
     index = start + 1
-    throw .syntax(unexpected("what to show").message, at: token.place, hint: hint)
+    throw .syntax(unexpected("what to show").message, at: token.span, hint: hint)
   }
 
   private mutating func arguments(of listing: Listing, filter: String) throws(EngineError)
@@ -124,7 +124,7 @@ extension CypherParser {
         if isAt("CURRENT", "USER") { index += 2 } else { _ = try expectName() }
       }
     }
-    return [Expression(.text(Array(filter.utf8)), at: token.place)]
+    return [Expression(.text(Array(filter.utf8)), at: token.span)]
   }
 
   private var isAtEndOfHead: Bool {
@@ -137,6 +137,6 @@ extension CypherParser {
     guard isRequired || !isAtEndOfHead else { return [] }
     let start = index
     let names = try list { (parser) throws(EngineError) in try parser.expression() }
-    return [Expression(.list(names), at: place(from: start))]
+    return [Expression(.list(names), at: span(from: start))]
   }
 }

@@ -12,14 +12,14 @@ extension CypherParser {
     var pattern = try selectedPattern()
     if pattern.variable != nil, !pattern.isSelective {
       throw .syntax(
-        "Sub-path assignment is only supported with a selector such as SHORTEST", at: pattern.place,
+        "Sub-path assignment is only supported with a selector such as SHORTEST", at: pattern.span,
         hint: "Move the path variable before the parentheses.")
     }
     if pattern.variable != nil, variable != nil {
-      throw .unsupported("a path with two variables", at: place(from: start))
+      throw .unsupported("a path with two variables", at: span(from: start))
     }
     pattern.variable = pattern.variable ?? variable
-    pattern.place = place(from: start)
+    pattern.span = span(from: start)
     return pattern
   }
 
@@ -33,7 +33,7 @@ extension CypherParser {
       pattern.selector = selector
       try expectSymbol(")")
       guard pattern.hops.count == 1 else {
-        throw .syntax("\(word) needs a pattern with one relationship", at: pattern.place)
+        throw .syntax("\(word) needs a pattern with one relationship", at: pattern.span)
       }
       return pattern
     }
@@ -52,9 +52,9 @@ extension CypherParser {
     let isAll = take("ALL")
     let isAny = !isAll && take("ANY")
     let isShortest = take("SHORTEST")
-    let place = token.place
+    let span = token.span
     let count = isAll || isAny && isShortest ? nil : try bound()
-    if count == 0 { throw .syntax("The path count needs to be greater than 0.", at: place) }
+    if count == 0 { throw .syntax("The path count needs to be greater than 0.", at: span) }
     _ = take("PATH") || take("PATHS")
     if isAll { return isShortest ? .shortestGroups(1) : .all }
     if !isAny, take("GROUP") || take("GROUPS") { return .shortestGroups(count ?? 1) }
@@ -64,14 +64,14 @@ extension CypherParser {
   private mutating func chain() throws(EngineError) -> PathPattern {
     try checkDepth()
     let start = index
-    var pattern = PathPattern(start: NodePattern(place: token.place), place: token.place)
+    var pattern = PathPattern(start: NodePattern(span: token.span), span: token.span)
     if isAtGroup {
       let (inner, condition) = try group()
       guard let length = try quantifier() else {
         // Parentheses without a quantifier do not change the pattern.
         var whole = inner
         whole.condition = .conjunction(of: [inner.condition, condition].compactMap { $0 })
-        whole.place = place(from: start)
+        whole.span = span(from: start)
         return whole
       }
       pattern.hops.append(try hop(inner, condition, length, from: start))
@@ -91,7 +91,7 @@ extension CypherParser {
         break
       }
     }
-    pattern.place = place(from: start)
+    pattern.span = span(from: start)
     return pattern
   }
 
@@ -112,7 +112,7 @@ extension CypherParser {
       throw error
     }
     if variable != nil, pattern.variable != nil {
-      throw .unsupported("a path with two variables", at: pattern.place)
+      throw .unsupported("a path with two variables", at: pattern.span)
     }
     pattern.variable = pattern.variable ?? variable
     let condition = take("WHERE") ? try inBrackets() : nil
@@ -127,26 +127,26 @@ extension CypherParser {
   ) throws(EngineError) -> PathPattern.Hop {
     guard !inner.hops.isEmpty else {
       throw .syntax(
-        "A quantified path pattern needs to have at least one relationship", at: inner.place)
+        "A quantified path pattern needs to have at least one relationship", at: inner.span)
     }
     if let nested = inner.hops.first(where: { $0.link.length != nil }) {
-      throw .syntax("Quantified path patterns are not allowed to be nested", at: nested.link.place)
+      throw .syntax("Quantified path patterns are not allowed to be nested", at: nested.link.span)
     }
     guard inner.variable == nil else {
       throw .syntax(
-        "Assigning a path in a quantified path pattern is not supported", at: inner.place)
+        "Assigning a path in a quantified path pattern is not supported", at: inner.span)
     }
     let link = RelationshipPattern(
       direction: .right, length: length, group: .path(inner, where: condition),
-      place: place(from: start))
+      span: span(from: start))
     let hasNode = isAtSymbol("(") && !isAtGroup
-    return .init(link: link, node: hasNode ? try nodePattern() : NodePattern(place: token.place))
+    return .init(link: link, node: hasNode ? try nodePattern() : NodePattern(span: token.span))
   }
 
   mutating func nodePattern() throws(EngineError) -> NodePattern {
     let start = index
     try expectSymbol("(")
-    var node = NodePattern(place: token.place)
+    var node = NodePattern(span: token.span)
     if token.kind == .quotedName || token.kind == .name && !isAt("WHERE") && !isAt("IS")
       || token.kind == .name && isAtSymbol(")", ahead: 1)
     {
@@ -156,7 +156,7 @@ extension CypherParser {
     node.properties = try patternProperties()
     if take("WHERE") { node.condition = try inBrackets() }
     try expectSymbol(")")
-    node.place = place(from: start)
+    node.span = span(from: start)
     return node
   }
 
@@ -168,7 +168,7 @@ extension CypherParser {
     let start = index
     let pointsLeft = takeSymbol("<")
     try expectSymbol("-")
-    var link = RelationshipPattern(direction: .either, place: token.place)
+    var link = RelationshipPattern(direction: .either, span: token.span)
     if takeSymbol("[") {
       if token.kind == .quotedName || token.kind == .name && !isAt("WHERE") && !isAt("IS") {
         link.variable = try expectName()
@@ -179,7 +179,7 @@ extension CypherParser {
       if link.length != nil, isAt("WHERE") {
         throw .syntax(
           "Relationship pattern predicates are not supported for variable-length relationships.",
-          at: token.place, hint: "Use a quantified relationship, such as -[r WHERE …]->{1,3}.")
+          at: token.span, hint: "Use a quantified relationship, such as -[r WHERE …]->{1,3}.")
       }
       if take("WHERE") { link.condition = try inBrackets() }
       try expectSymbol("]")
@@ -188,7 +188,7 @@ extension CypherParser {
     let pointsRight = takeSymbol(">")
     link.direction = pointsLeft == pointsRight ? .either : pointsLeft ? .left : .right
     if link.length == nil { link.length = try quantifier() }
-    link.place = place(from: start)
+    link.span = span(from: start)
     return link
   }
 
@@ -224,7 +224,7 @@ extension CypherParser {
     if let max = length.max, max < length.min || max == 0 {
       throw .syntax(
         "A quantifier for a path pattern must not be limited by 0, and its lower bound must "
-          + "not exceed its upper bound", at: place(from: start))
+          + "not exceed its upper bound", at: span(from: start))
     }
     return length
   }
@@ -263,7 +263,7 @@ extension CypherParser {
     if takeSymbol("!") { return .not(try labelAtom()) }
     if takeSymbol("%") { return .any }
     if isAtDynamicLabel {
-      throw .unsupported("a dynamic label or type outside of SET and REMOVE", at: token.place)
+      throw .unsupported("a dynamic label or type outside of SET and REMOVE", at: token.span)
     }
     if takeSymbol("(") {
       let inner = try labelExpression()

@@ -39,7 +39,7 @@ extension CypherParser {
       guard version == "5" else {
         throw .syntax(
           "\(version) is not a valid option for cypher version. Valid options are: 5",
-          at: token.place)
+          at: token.span)
       }
       index += 1
     }

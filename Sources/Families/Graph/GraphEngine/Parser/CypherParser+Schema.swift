@@ -15,7 +15,7 @@ extension CypherParser {
       if take("INDEX") { return isCreation ? try createIndex(kind ?? .range) : try dropIndex() }
       if take("CONSTRAINT") { return isCreation ? try createConstraint() : try dropConstraint() }
       if ["DATABASE", "COMPOSITE", "ALIAS", "USER", "ROLE"].contains(word) {
-        throw .unsupported("\(isCreation ? "CREATE" : "DROP") \(word)", at: token.place)
+        throw .unsupported("\(isCreation ? "CREATE" : "DROP") \(word)", at: token.span)
       }
     }
     index = start
@@ -30,8 +30,8 @@ extension CypherParser {
   /// Parses a schema name, given as an identifier or a parameter.
   mutating func symbolicName() throws(EngineError) -> Expression {
     if text(of: token).first == UInt8(ascii: "$") { return try atom() }
-    let place = token.place
-    return Expression(.text(Array(try expectName().utf8)), at: place)
+    let span = token.span
+    return Expression(.text(Array(try expectName().utf8)), at: span)
   }
 
   private mutating func takeIf(not isNegated: Bool) throws(EngineError) -> Bool {
@@ -93,19 +93,19 @@ extension CypherParser {
   }
 
   /// Parses the properties of `variable`: `n.name`, `(n.name, n.born)` or `[n.name, n.bio]`.
-  private mutating func ownedKeys(of variable: String) throws(EngineError) -> [String] {
+  private mutating func propertyKeys(of variable: String) throws(EngineError) -> [String] {
     let start = index
     let closing: StaticString? = takeSymbol("(") ? ")" : takeSymbol("[") ? "]" : nil
     let keys = try list { (parser) throws(EngineError) in
-      let place = parser.token.place
+      let span = parser.token.span
       let name = try parser.expectName()
-      guard name == variable else { throw .undefined(name, at: place, nearest: variable) }
+      guard name == variable else { throw .undefined(name, at: span, nearest: variable) }
       try parser.expectSymbol(".")
       return try parser.expectName()
     }
     if let closing { try expectSymbol(closing) }
     guard Set(keys).count == keys.count else {
-      throw .syntax("A property is listed more than once", at: place(from: start))
+      throw .syntax("A property is listed more than once", at: span(from: start))
     }
     return keys
   }
@@ -128,14 +128,14 @@ extension CypherParser {
       _ = try expectName()
       try expectSymbol(")")
     } else {
-      keys = try ownedKeys(of: variable)
+      keys = try propertyKeys(of: variable)
       guard labels.count == 1 || kind == .fulltext && !labels.isEmpty else {
         throw .syntax(
-          "A \(kind.rawValue) index needs exactly one label or type", at: place(from: start))
+          "A \(kind.rawValue) index needs exactly one label or type", at: span(from: start))
       }
       guard keys.count == 1 || kind == .range || kind == .fulltext else {
         throw .syntax(
-          "Only single property \(kind.rawValue) indexes are supported", at: place(from: start))
+          "Only single property \(kind.rawValue) indexes are supported", at: span(from: start))
       }
     }
     let definition = IndexDefinition(
@@ -158,16 +158,16 @@ extension CypherParser {
     let start = index
     let (variable, labels, isLink) = try owner()
     guard labels.count == 1 else {
-      throw .syntax("A constraint needs exactly one label or type", at: place(from: start))
+      throw .syntax("A constraint needs exactly one label or type", at: span(from: start))
     }
     guard take("REQUIRE") || take("ASSERT") else { throw unexpected("REQUIRE") }
     let isExistence = isAt("EXISTS") && isAtSymbol("(", ahead: 1)
     if isExistence { index += 1 }
-    let keys = try ownedKeys(of: variable)
+    let keys = try propertyKeys(of: variable)
     let kind = isExistence ? .exists : try constraintKind(isLink: isLink)
     guard keys.count == 1 || kind.needsIndex else {
       throw .syntax(
-        "Only a uniqueness or key constraint can have several properties", at: place(from: start))
+        "Only a uniqueness or key constraint can have several properties", at: span(from: start))
     }
     return ConstraintDefinition(
       name: "", kind: kind, isForRelationships: isLink, label: labels[0], keys: keys)
@@ -187,7 +187,7 @@ extension CypherParser {
       guard type.isConstraintType else {
         throw .syntax(
           "Failed to create \(isLink ? "relationship" : "node") property type constraint: Invalid "
-            + "property type `\(type.name)`.", at: place(from: start))
+            + "property type `\(type.name)`.", at: span(from: start))
       }
       return .hasType(type.name)
     }

@@ -46,7 +46,7 @@ extension CypherParser {
     guard declared.allSatisfy({ $0.isNullable == declared[0].isNullable }) else {
       throw .syntax(
         "All types in a Closed Dynamic Union must be nullable, or be appended with `NOT NULL`",
-        at: place(from: start))
+        at: span(from: start))
     }
     return CypherType(unionOf: types)
   }

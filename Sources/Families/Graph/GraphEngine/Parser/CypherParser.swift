@@ -11,7 +11,7 @@ struct CypherParser {
   let tokens: [CypherToken]
   let meter: StackMeter
   var index = 0
-  private let dead = DeadEnds()
+  private let deadEnds = DeadEnds()
   /// Set inside `[x IN list | x]`, where `|` ends the expression instead of separating labels.
   var barEndsExpression = false
 
@@ -96,8 +96,8 @@ struct CypherParser {
   }
 
   /// The source span from the token at `start` through the last consumed token.
-  func place(from start: Int) -> Place {
-    Place(start: tokens[start].start, end: tokens[max(start, index - 1)].end)
+  func span(from start: Int) -> CypherSpan {
+    CypherSpan(start: tokens[start].start, end: tokens[max(start, index - 1)].end)
   }
 
   // Backtracking: a pattern and an expression can start with the same tokens.
@@ -105,18 +105,18 @@ struct CypherParser {
   /// Memoizes the tokens at which parsing a pattern failed. Without it, each level of nested
   /// parentheses would double the work.
   private final class DeadEnds {
-    var places: Set<Int> = []
+    var tokenIndexes: Set<Int> = []
   }
 
   /// Records that no pattern starts at a token.
-  func markDeadEnd(_ start: Int) { dead.places.insert(start) }
+  func markDeadEnd(_ start: Int) { deadEnds.tokenIndexes.insert(start) }
 
   /// Tries to parse a pattern with at least one relationship, followed by input that `isFollowed`
   /// accepts. Consumes nothing on failure.
   mutating func attemptPattern(before isFollowed: (CypherParser) -> Bool = { _ in true })
     -> PathPattern?
   {
-    guard !dead.places.contains(index) else { return nil }
+    guard !deadEnds.tokenIndexes.contains(index) else { return nil }
     var probe = self
     do throws(EngineError) {
       let pattern = try probe.pathPattern()
@@ -125,16 +125,16 @@ struct CypherParser {
         return pattern
       }
     } catch {}
-    dead.places.insert(index)
+    deadEnds.tokenIndexes.insert(index)
     return nil
   }
 
   // Syntax errors.
 
   func unexpected(_ wanted: String) -> EngineError {
-    if isAtEnd { return .syntax("Unexpected end of input: expected \(wanted)", at: token.place) }
+    if isAtEnd { return .syntax("Unexpected end of input: expected \(wanted)", at: token.span) }
     let found = String(decoding: text(of: token).prefix(40), as: UTF8.self)
-    return .syntax("Invalid input '\(found)': expected \(wanted)", at: token.place)
+    return .syntax("Invalid input '\(found)': expected \(wanted)", at: token.span)
   }
 
   /// The maximum expression depth. Trees this deep are safe to traverse even with little stack

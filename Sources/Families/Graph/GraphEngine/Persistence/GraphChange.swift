@@ -19,14 +19,14 @@ import EngineAPI
 /// token IDs are reassigned on every load.
 enum GraphChange: Sendable {
   case node(NodeID, labels: [String], properties: [GraphMap.Entry])
-  case nodeGone(NodeID)
+  case nodeDeleted(NodeID)
   case relationship(
     RelationshipID, type: String, from: NodeID, to: NodeID, properties: [GraphMap.Entry])
-  case relationshipGone(RelationshipID)
+  case relationshipDeleted(RelationshipID)
   case index(IndexDefinition)
   case constraint(ConstraintDefinition)
-  case indexGone(String)
-  case constraintGone(String)
+  case indexDropped(String)
+  case constraintDropped(String)
   case numbers(nodes: Int, relationships: Int)
   case transactionID(Int)
 
@@ -42,24 +42,24 @@ enum GraphChange: Sendable {
       head(0, id.number)
       bytes.append(list: labels) { $0.append(text: $1) }
       Self.append(properties, to: &bytes)
-    case .nodeGone(let id): head(1, id.number)
+    case .nodeDeleted(let id): head(1, id.number)
     case .relationship(let id, let type, let start, let end, let properties):
       head(2, id.number)
       bytes.append(text: type)
       bytes.append(number: start.number)
       bytes.append(number: end.number)
       Self.append(properties, to: &bytes)
-    case .relationshipGone(let id): head(3, id.number)
+    case .relationshipDeleted(let id): head(3, id.number)
     case .index(let index):
       bytes.append(4)
       Self.append(index, to: &bytes)
     case .constraint(let constraint):
       bytes.append(5)
       Self.append(constraint, to: &bytes)
-    case .indexGone(let name):
+    case .indexDropped(let name):
       bytes.append(6)
       bytes.append(text: name)
-    case .constraintGone(let name):
+    case .constraintDropped(let name):
       bytes.append(7)
       bytes.append(text: name)
     case .numbers(let nodes, let relationships):
@@ -103,11 +103,11 @@ enum GraphChange: Sendable {
 
   // Decoding.
 
-  static func changes(in payload: [UInt8]) throws(RecordFault) -> [GraphChange] {
-    let result = payload.withUnsafeBytes { bytes -> Result<[GraphChange], RecordFault> in
+  static func changes(in payload: [UInt8]) throws(RecordError) -> [GraphChange] {
+    let result = payload.withUnsafeBytes { bytes -> Result<[GraphChange], RecordError> in
       var reader = RecordReader(bytes)
       var changes: [GraphChange] = []
-      do throws(RecordFault) {
+      do throws(RecordError) {
         while !reader.isAtEnd { changes.append(try GraphChange(reading: &reader)) }
         return .success(changes)
       } catch { return .failure(error) }
@@ -115,13 +115,13 @@ enum GraphChange: Sendable {
     return try result.get()
   }
 
-  private init(reading reader: inout RecordReader) throws(RecordFault) {
+  private init(reading reader: inout RecordReader) throws(RecordError) {
     switch try reader.byte() {
     case 0:
       let id = NodeID(number: try reader.number())
-      let labels = try reader.list { (reader) throws(RecordFault) in try reader.text() }
+      let labels = try reader.list { (reader) throws(RecordError) in try reader.text() }
       self = .node(id, labels: labels, properties: try Self.properties(&reader))
-    case 1: self = .nodeGone(NodeID(number: try reader.number()))
+    case 1: self = .nodeDeleted(NodeID(number: try reader.number()))
     case 2:
       let id = RelationshipID(number: try reader.number())
       let type = try reader.text()
@@ -129,38 +129,38 @@ enum GraphChange: Sendable {
       let end = NodeID(number: try reader.number())
       self = .relationship(
         id, type: type, from: start, to: end, properties: try Self.properties(&reader))
-    case 3: self = .relationshipGone(RelationshipID(number: try reader.number()))
+    case 3: self = .relationshipDeleted(RelationshipID(number: try reader.number()))
     case 4: self = .index(try Self.index(&reader))
     case 5: self = .constraint(try Self.constraint(&reader))
-    case 6: self = .indexGone(try reader.text())
-    case 7: self = .constraintGone(try reader.text())
+    case 6: self = .indexDropped(try reader.text())
+    case 7: self = .constraintDropped(try reader.text())
     case 8:
       let nodes: Int = try reader.number()
       self = .numbers(nodes: nodes, relationships: try reader.number())
     case 9: self = .transactionID(try reader.number())
-    default: throw reader.fault("unknown kind of change")
+    default: throw reader.makeError("unknown kind of change")
     }
   }
 
-  private static func properties(_ reader: inout RecordReader) throws(RecordFault) -> [GraphMap
+  private static func properties(_ reader: inout RecordReader) throws(RecordError) -> [GraphMap
     .Entry]
   {
-    try reader.list { (reader) throws(RecordFault) in
+    try reader.list { (reader) throws(RecordError) in
       let name = try reader.text()
       return GraphMap.Entry(name: name, value: try GraphValue(readingStored: &reader))
     }
   }
 
-  private static func index(_ reader: inout RecordReader) throws(RecordFault) -> IndexDefinition {
+  private static func index(_ reader: inout RecordReader) throws(RecordError) -> IndexDefinition {
     let name = try reader.text()
     guard let kind = IndexDefinition.Kind(rawValue: try reader.text()) else {
-      throw reader.fault("unknown kind of index")
+      throw reader.makeError("unknown kind of index")
     }
     let isForRelationships = try reader.flag()
-    let labels = try reader.list { (reader) throws(RecordFault) in try reader.text() }
-    let keys = try reader.list { (reader) throws(RecordFault) in try reader.text() }
+    let labels = try reader.list { (reader) throws(RecordError) in try reader.text() }
+    let keys = try reader.list { (reader) throws(RecordError) in try reader.text() }
     let constraint = try reader.text()
-    let options = try reader.list { (reader) throws(RecordFault) in
+    let options = try reader.list { (reader) throws(RecordError) in
       (try reader.text(), try reader.text())
     }
     return IndexDefinition(
@@ -169,7 +169,7 @@ enum GraphChange: Sendable {
       options: Dictionary(options) { $1 })
   }
 
-  private static func constraint(_ reader: inout RecordReader) throws(RecordFault)
+  private static func constraint(_ reader: inout RecordReader) throws(RecordError)
     -> ConstraintDefinition
   {
     let name = try reader.text()
@@ -179,13 +179,13 @@ enum GraphChange: Sendable {
     case "PROPERTY_EXISTENCE": kind = .exists
     case "KEY": kind = .isKey
     case "PROPERTY_TYPE": kind = .hasType(try reader.text())
-    default: throw reader.fault("unknown kind of constraint")
+    default: throw reader.makeError("unknown kind of constraint")
     }
     let isForRelationships = try reader.flag()
     let label = try reader.text()
     return ConstraintDefinition(
       name: name, kind: kind, isForRelationships: isForRelationships, label: label,
-      keys: try reader.list { (reader) throws(RecordFault) in try reader.text() })
+      keys: try reader.list { (reader) throws(RecordError) in try reader.text() })
   }
 }
 
@@ -195,18 +195,18 @@ extension GraphStore {
     switch change {
     case .node(let id, let labels, let properties):
       put(id, labelSet: labelSet(labels), properties: stored(properties))
-    case .nodeGone(let id): if isThere(id) { remove(id) }
+    case .nodeDeleted(let id): if contains(id) { remove(id) }
     case .relationship(let id, let type, let start, let end, let properties):
       put(id, type: types.intern(type), from: start, to: end, properties: stored(properties))
-    case .relationshipGone(let id): if isThere(id) { remove(id) }
+    case .relationshipDeleted(let id): if contains(id) { remove(id) }
     case .index(let definition): add(definition)
     case .constraint(let definition):
       constraints.append(definition)
       schemaVersion += 1
-    case .indexGone(let name):
+    case .indexDropped(let name):
       indexes.removeAll { $0.definition.name == name }
       schemaVersion += 1
-    case .constraintGone(let name):
+    case .constraintDropped(let name):
       constraints.removeAll { $0.name == name }
       schemaVersion += 1
     case .numbers(let nodes, let relationships):
@@ -224,7 +224,7 @@ extension GraphStore {
   // contain a million entities.
 
   func appendChange(of id: NodeID, to bytes: inout [UInt8]) {
-    guard isThere(id) else { return GraphChange.nodeGone(id).append(to: &bytes) }
+    guard contains(id) else { return GraphChange.nodeDeleted(id).append(to: &bytes) }
     let names = labelSets[Int(labelSetOfNode[Int(id.number)])]
     bytes.append(0)
     Varint.append(UInt64(id.number), to: &bytes)
@@ -234,7 +234,7 @@ extension GraphStore {
   }
 
   func appendChange(of id: RelationshipID, to bytes: inout [UInt8]) {
-    guard isThere(id) else { return GraphChange.relationshipGone(id).append(to: &bytes) }
+    guard contains(id) else { return GraphChange.relationshipDeleted(id).append(to: &bytes) }
     let relationship = relationships[Int(id.number)]
     var type = types[relationship.type]
     type.withUTF8 { type in

@@ -5,7 +5,7 @@ import Storage
 extension GraphStore: LoggedStore {
   static let format = CheckpointFormat(name: "snapshot", magic: "LOUPECY1")
 
-  func apply(record: [UInt8]) throws(RecordFault) {
+  func apply(record: [UInt8]) throws(RecordError) {
     for change in try GraphChange.changes(in: record) { apply(change) }
     reclaimMemory()
   }
@@ -33,7 +33,7 @@ extension GraphStore: LoggedStore {
     "\(counted(nodeCount, "node")) and \(counted(relationshipCount, "relationship"))"
   }
 
-  static func words(of record: [UInt8]) -> String {
-    (try? GraphChange.changes(in: record)).map(ChangeText.words) ?? "?"
+  static func recordSummary(of record: [UInt8]) -> String {
+    (try? GraphChange.changes(in: record)).map(ChangeText.summary) ?? "?"
   }
 }

@@ -57,7 +57,7 @@ struct BatchIteration {
       .text(unwindsBatch ? action : head + action), mayWrite: true, context)
     var rest = try query.maps(parameters, context)[...]
     // A failed batch is rolled back, and earlier changes must survive that.
-    try context.transaction.commitPartIfOwn()
+    try context.transaction.commitBatchIfAutoCommit()
     while !rest.isEmpty {
       let batch = Array(rest.prefix(batchSize))
       rest = rest.dropFirst(batchSize)
@@ -89,10 +89,12 @@ struct BatchIteration {
         for entry in GraphMap(row).entries { parameters.set(entry.name, entry.value) }
         _ = try work.rows(parameters, context)
       }
-      try context.transaction.commitPartIfOwn()
+      try context.transaction.commitBatchIfAutoCommit()
       return nil
     } catch {
-      guard context.transaction.commitsParts, error.category != .interrupted else { throw error }
+      guard context.transaction.canCommitBatches, error.category != .interrupted else {
+        throw error
+      }
       context.transaction.rollBack()
       return error.message
     }

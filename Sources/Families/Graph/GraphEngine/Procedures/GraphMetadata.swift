@@ -55,7 +55,7 @@ struct GraphMetadata {
         try context.step()
         types[Int(link.type)].add(store.relationshipProperties[Int(link.relationship)])
         degrees[link.type, default: (0, 0, NumberTable())].out += 1
-        _ = degrees[link.type]?.targets.insert(store.labelSetOfNode[Int(link.neighbour)])
+        _ = degrees[link.type]?.targets.insert(store.labelSetOfNode[Int(link.neighbor)])
       }
       for link in store.incoming[node].links {
         degrees[link.type, default: (0, 0, NumberTable())].in += 1

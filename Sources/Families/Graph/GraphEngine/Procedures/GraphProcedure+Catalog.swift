@@ -152,13 +152,14 @@ struct GraphShape {
 /// Counts the entities of one kind, and the occurrences and types of their properties.
 private struct PropertyTally {
   private(set) var count = 0
-  private var known: [String: (types: Set<String>, count: Int)] = [:]
+  private var propertyStats: [String: (types: Set<String>, count: Int)] = [:]
 
   mutating func add(_ properties: [Property], _ store: GraphStore) {
     count += 1
     for property in properties {
-      known[store.keys[property.key], default: ([], 0)].types.insert(Self.type(of: property.value))
-      known[store.keys[property.key], default: ([], 0)].count += 1
+      propertyStats[store.keys[property.key], default: ([], 0)].types.insert(
+        Self.type(of: property.value))
+      propertyStats[store.keys[property.key], default: ([], 0)].count += 1
     }
   }
 
@@ -175,8 +176,8 @@ private struct PropertyTally {
 
   /// One row per property: its name, its types and whether every entity has it.
   var rows: [[GraphValue]] {
-    guard !known.isEmpty else { return [[.null, .null, .boolean(false)]] }
-    return known.sorted { $0.key < $1.key }.map { name, of in
+    guard !propertyStats.isEmpty else { return [[.null, .null, .boolean(false)]] }
+    return propertyStats.sorted { $0.key < $1.key }.map { name, of in
       [.text(name), .list(of.types.sorted().map { .text($0) }), .boolean(of.count == count)]
     }
   }

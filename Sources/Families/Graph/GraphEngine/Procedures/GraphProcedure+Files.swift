@@ -81,11 +81,11 @@ extension GraphProcedure {
     + GraphWriter.Form.allCases.filter { $0 != .gv }.flatMap { form in
       [
         exporting(form, "all", "the whole graph", []) { (_, _, frame) throws(EngineError) in
-          GraphPart(all: frame.store)
+          Subgraph(all: frame.store)
         },
         exporting(form, "query", "the result of a query", [.text("query")]) {
           (arguments, parameters, frame) throws(EngineError) in
-          var part = GraphPart()
+          var part = Subgraph()
           for row in try NestedQuery(arguments[0], mayWrite: false, frame.context)
             .rows(parameters, frame.context)
           {
@@ -96,7 +96,7 @@ extension GraphProcedure {
         },
         exporting(form, "data", "some nodes and relationships", [.list("nodes"), .list("rels")]) {
           (arguments, _, frame) throws(EngineError) in
-          var part = GraphPart()
+          var part = Subgraph()
           for value in arguments.prefix(2) { part.add(value, frame.store) }
           return part
         },
@@ -294,7 +294,7 @@ extension GraphProcedure {
 
   private static func exporting(
     _ form: GraphWriter.Form, _ scope: String, _ what: String, _ parameters: [Parameter],
-    _ part: @escaping @Sendable ([GraphValue], GraphMap, Frame) throws(EngineError) -> GraphPart
+    _ part: @escaping @Sendable ([GraphValue], GraphMap, Frame) throws(EngineError) -> Subgraph
   ) -> GraphProcedure {
     GraphProcedure(
       name: "apoc.export.\(form.rawValue).\(scope)", summary: "\(what) as .\(form.rawValue)",

@@ -6,18 +6,18 @@ extension GraphProcedure {
     _ name: GraphValue, _ kind: IndexDefinition.Kind, isForRelationships: Bool, _ store: GraphStore
   ) throws(EngineError) -> Int {
     let text = ValueText.plain(name)
-    guard let place = store.indexes.firstIndex(where: { $0.definition.name == text }) else {
+    guard let position = store.indexes.firstIndex(where: { $0.definition.name == text }) else {
       throw .procedure(
         "There is no such \(kind.rawValue) schema index: \(text)",
         hint: NearestName.hint(text, among: store.indexes.map(\.definition.name)))
     }
-    let definition = store.indexes[place].definition
+    let definition = store.indexes[position].definition
     guard definition.kind == kind, definition.isForRelationships == isForRelationships else {
       throw .procedure(
         "The index \(text) is a \(definition.kind.rawValue) index of "
           + (definition.isForRelationships ? "relationships" : "nodes"))
     }
-    return place
+    return position
   }
 
   private static func entity(_ number: UInt32, isForRelationships: Bool) -> GraphValue {
@@ -27,7 +27,7 @@ extension GraphProcedure {
 
   // Full-text search.
 
-  private static func words(_ isForRelationships: Bool) -> GraphProcedure {
+  private static func fulltextQuery(_ isForRelationships: Bool) -> GraphProcedure {
     GraphProcedure(
       name: "db.index.fulltext.query" + (isForRelationships ? "Relationships" : "Nodes"),
       summary: "queries a full-text index, best match first",
@@ -36,7 +36,7 @@ extension GraphProcedure {
         isForRelationships ? ("relationship", .relationship) : ("node", .node), ("score", .float),
       ]
     ) { (arguments, frame, emit) throws(EngineError) in
-      let place = try index(
+      let position = try index(
         arguments[0], .fulltext, isForRelationships: isForRelationships, frame.store)
       let (skip, limit) = try Options.read(arguments[2], of: "a full-text query") {
         (options) throws(EngineError) in
@@ -47,9 +47,9 @@ extension GraphProcedure {
         )
       }
       let text = Array(ValueText.plain(arguments[1]).utf8)
-      let query = try WordQueryParser.parse(text, frame.context.meter)
-      let names = frame.store.indexes[place].definition.keys
-      let scores = query.scores(in: frame.store.words(of: place), names)
+      let query = try FullTextQueryParser.parse(text, frame.context.meter)
+      let names = frame.store.indexes[position].definition.keys
+      let scores = query.scores(in: frame.store.fullTextIndex(of: position), names)
       let best = scores.sorted { $0.value == $1.value ? $0.key < $1.key : $0.value > $1.value }
       for (found, score) in best.dropFirst(skip).prefix(limit) {
         let row = [entity(found, isForRelationships: isForRelationships), .float(Double(score))]
@@ -60,7 +60,7 @@ extension GraphProcedure {
 
   // Vector search.
 
-  private static func vectors(_ isForRelationships: Bool) -> GraphProcedure {
+  private static func vectorQuery(_ isForRelationships: Bool) -> GraphProcedure {
     GraphProcedure(
       name: "db.index.vector.query" + (isForRelationships ? "Relationships" : "Nodes"),
       summary: "queries a vector index, nearest neighbor first",
@@ -71,12 +71,12 @@ extension GraphProcedure {
         isForRelationships ? ("relationship", .relationship) : ("node", .node), ("score", .float),
       ]
     ) { (arguments, frame, emit) throws(EngineError) in
-      let place = try index(
+      let position = try index(
         arguments[0], .vector, isForRelationships: isForRelationships, frame.store)
       guard case .integer(let count) = arguments[1], count > 0 else {
         throw .argument("'numberOfNearestNeighbours' must be positive")
       }
-      let index = frame.store.indexes[place]
+      let index = frame.store.indexes[position]
       let query = try Vectors.numbers(arguments[2])
       let dimensions = index.definition.options["vector.dimensions"].flatMap(Int.init)
       guard let query, dimensions == nil || dimensions == query.count else {
@@ -120,7 +120,8 @@ extension GraphProcedure {
   }
 
   static let indexProcedures: [GraphProcedure] = [
-    words(false), words(true), vectors(false), vectors(true), settingVector("Node", .node("node")),
+    fulltextQuery(false), fulltextQuery(true), vectorQuery(false), vectorQuery(true),
+    settingVector("Node", .node("node")),
     settingVector("Relationship", .init("relationship", .relationship)),
     GraphProcedure(
       name: "db.index.fulltext.listAvailableAnalyzers", summary: "lists the full-text analyzers",

@@ -63,7 +63,7 @@ extension GraphProcedure {
         return true
       }
       let links = nodes.numbers.flatMap { node in
-        frame.store.outgoing[Int(node)].links.filter { nodes.place(of: $0.neighbour) != nil }
+        frame.store.outgoing[Int(node)].links.filter { nodes.index(of: $0.neighbor) != nil }
           .map(\.relationship)
       }
       _ = try emit([

@@ -50,7 +50,7 @@ extension GraphProcedure {
     _ frame: Frame
   ) throws(EngineError) -> RelationshipID {
     let store = frame.store
-    guard store.isThere(id) else { throw .deleted("Relationship with id \(id.number)") }
+    guard store.contains(id) else { throw .deleted("Relationship with id \(id.number)") }
     let ends = store.ends(of: id)
     let new = try frame.context.transaction.createRelationship(
       type.map { store.types.intern($0) } ?? store.relationships[Int(id.number)].type,
@@ -78,15 +78,15 @@ extension GraphProcedure {
     let nodes = try nodes(in: arguments[0])
     guard let target = nodes.first else { return }
     let (store, transaction) = (frame.store, frame.context.transaction)
-    for node in nodes where !store.isThere(node) { throw .deleted("Node with id \(node.number)") }
-    let properties = try merge.merged(nodes.map(store.properties(of:)), usually: .overwrite, store)
+    for node in nodes where !store.contains(node) { throw .deleted("Node with id \(node.number)") }
+    let properties = try merge.merged(nodes.map(store.properties(of:)), fallback: .overwrite, store)
     let labels = nodes.flatMap { store.labelNames(of: $0) }
     let oldLoops = store.outgoing[Int(target.number)].links
-      .filter { keepsOldLoops && $0.neighbour == target.number }.map(\.relationship)
+      .filter { keepsOldLoops && $0.neighbor == target.number }.map(\.relationship)
     for node in nodes.dropFirst() {
       for list in [store.outgoing[Int(node.number)], store.incoming[Int(node.number)]] {
         for id in list.links.map({ RelationshipID(number: $0.relationship) })
-        where store.isThere(id) {
+        where store.contains(id) {
           try frame.context.step()
           let ends = store.ends(of: id)
           let (start, end) = (
@@ -146,11 +146,11 @@ extension GraphProcedure {
     throws(EngineError) -> RelationshipID?
   {
     guard let first = ids.first, ids.count > 1 else { return ids.first }
-    for id in ids where !frame.store.isThere(id) {
+    for id in ids where !frame.store.contains(id) {
       throw .deleted("Relationship with id \(id.number)")
     }
     let properties = try merge.merged(
-      ids.map { frame.store.properties(of: $0) }, usually: .combine, frame.store)
+      ids.map { frame.store.properties(of: $0) }, fallback: .combine, frame.store)
     try frame.context.transaction.setAll(
       of: .relationship(first), keepsOthers: false, properties.map { ($0.key, $0.value) })
     for id in ids.dropFirst() { try frame.context.transaction.delete(id) }

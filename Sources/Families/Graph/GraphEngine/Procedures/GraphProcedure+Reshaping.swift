@@ -18,13 +18,13 @@ extension GraphProcedure {
     let skipped = try Lists.values(of: arguments[2]) ?? []
     let keys = skipped.map { store.keys.intern(ValueText.plain($0)) }
     for node in try nodes(in: arguments[0]) {
-      guard store.isThere(node) else { throw .deleted("Node with id \(node.number)") }
+      guard store.contains(node) else { throw .deleted("Node with id \(node.number)") }
       let copy = try transaction.createNode(
         labelSet: store.labelSetOfNode[Int(node.number)],
         properties: store.properties(of: node).filter { !keys.contains($0.key) })
       if arguments[1].isTrue {
         let out = store.outgoing[Int(node.number)].links.map(\.relationship)
-        let incoming = store.incoming[Int(node.number)].links.filter { $0.neighbour != node.number }
+        let incoming = store.incoming[Int(node.number)].links.filter { $0.neighbor != node.number }
         for number in out + incoming.map(\.relationship) {
           try frame.context.step()
           let id = RelationshipID(number: number)
@@ -49,7 +49,7 @@ extension GraphProcedure {
     let labels = (try Lists.values(of: arguments[1]) ?? []).map(ValueText.plain)
     let types = arguments[2...].map { store.types.intern(ValueText.plain($0)) }
     for id in try relationships(in: arguments[0]) {
-      guard store.isThere(id) else { throw .deleted("Relationship with id \(id.number)") }
+      guard store.contains(id) else { throw .deleted("Relationship with id \(id.number)") }
       let ends = store.ends(of: id)
       let node = try transaction.createNode(
         labelSet: store.labelSet(labels), properties: store.properties(of: id))
@@ -71,25 +71,25 @@ extension GraphProcedure {
     let type = store.types.intern(ValueText.plain(arguments[1]))
     for node in try nodes(in: arguments[0]) {
       let number = GraphValue.integer(Int64(node.number))
-      guard store.isThere(node) else { throw .deleted("Node with id \(node.number)") }
-      let (before, behind) = (
+      guard store.contains(node) else { throw .deleted("Node with id \(node.number)") }
+      let (incoming, outgoing) = (
         store.incoming[Int(node.number)].links, store.outgoing[Int(node.number)].links
       )
-      guard before.count == 1, behind.count == 1 else {
+      guard incoming.count == 1, outgoing.count == 1 else {
         let text = GraphValue.text(
           "Node \(node.number) must have exactly one incoming and one outgoing relationship")
         guard try emit([number, .null, text]) else { return }
         continue
       }
       var properties: [Property] = []
-      let sources = [behind[0], before[0]].map {
+      let sources = [outgoing[0], incoming[0]].map {
         store.properties(of: RelationshipID(number: $0.relationship))
       }
       for property in sources.joined() + store.properties(of: node) {
         properties.removeAll { $0.key == property.key }
         properties.append(property)
       }
-      let ends = (NodeID(number: before[0].neighbour), NodeID(number: behind[0].neighbour))
+      let ends = (NodeID(number: incoming[0].neighbor), NodeID(number: outgoing[0].neighbor))
       try transaction.detach(node)
       let new = try transaction.createRelationship(
         type, from: ends.0, to: ends.1, properties: properties)

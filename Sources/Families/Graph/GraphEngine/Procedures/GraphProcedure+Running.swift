@@ -92,7 +92,7 @@ extension GraphProcedure {
     while true {
       try frame.context.poll()
       let rows = try query.rows(GraphMap(arguments[1]), frame.context)
-      try frame.context.transaction.commitPartIfOwn()
+      try frame.context.transaction.commitBatchIfAutoCommit()
       guard case .integer(let count)? = rows.first?.first, count > 0 else { break }
       runCount += 1
       updateCount &+= count

@@ -33,7 +33,7 @@ extension GraphProcedure {
   }
 
   /// Builds a virtual node from a map such as `{_labels: ['Person'], name: 'Ann'}`.
-  private static func described(_ value: GraphValue, _ frame: Frame) throws(EngineError)
+  private static func nodeFromMap(_ value: GraphValue, _ frame: Frame) throws(EngineError)
     -> GraphValue
   {
     let map = GraphMap(value)
@@ -70,7 +70,7 @@ extension GraphProcedure {
       parameters: [.map("from"), .text("relType"), .map("props"), .init("to", .map)],
       columns: [("from", .node), ("rel", .relationship), ("to", .node)]
     ) { (arguments, frame, emit) throws(EngineError) in
-      let (from, to) = (try described(arguments[0], frame), try described(arguments[3], frame))
+      let (from, to) = (try nodeFromMap(arguments[0], frame), try nodeFromMap(arguments[3], frame))
       let link = try relationship([from, arguments[1], arguments[2], to], frame)
       _ = try emit([from, link, to])
     },

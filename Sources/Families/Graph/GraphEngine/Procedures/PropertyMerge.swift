@@ -6,7 +6,7 @@ import EngineAPI
 ///
 /// **Source:** APOC's documentation, "Merge nodes".
 struct PropertyMerge {
-  enum Way: String {
+  enum PropertyMergeStrategy: String {
     /// Keep the first value.
     case discard
     /// Keep the last value.
@@ -15,9 +15,9 @@ struct PropertyMerge {
     case combine
   }
 
-  private var rules: [(name: String, way: Way)] = []
+  private var rules: [(name: String, way: PropertyMergeStrategy)] = []
   /// The rule for all other names; nil if no rules were given.
-  private var fallback: Way?
+  private var fallback: PropertyMergeStrategy?
   private let keepsSingleElementLists: Bool
   private let patterns = PatternCache()
 
@@ -28,21 +28,21 @@ struct PropertyMerge {
     case .map(let map)?:
       fallback = .overwrite
       for entry in map.entries {
-        let way = try Self.way(ValueText.plain(entry.value))
+        let way = try Self.strategy(ValueText.plain(entry.value))
         if entry.name == ".*" { fallback = way } else { rules.append((entry.name, way)) }
       }
-    case let name?: fallback = try Self.way(ValueText.plain(name))
+    case let name?: fallback = try Self.strategy(ValueText.plain(name))
     }
   }
 
-  private static func way(_ name: String) throws(EngineError) -> Way {
-    guard let way = Way(rawValue: name.lowercased()) else {
+  private static func strategy(_ name: String) throws(EngineError) -> PropertyMergeStrategy {
+    guard let way = PropertyMergeStrategy(rawValue: name.lowercased()) else {
       throw .argument("properties must be 'discard', 'overwrite' or 'combine', not '\(name)'")
     }
     return way
   }
 
-  private func way(of name: String) throws(EngineError) -> Way? {
+  private func strategy(of name: String) throws(EngineError) -> PropertyMergeStrategy? {
     if let rule = rules.first(where: { $0.name == name }) { return rule.way }
     for rule in rules where try patterns.matches(Array(name.utf8), Array(rule.name.utf8), nil) {
       return rule.way
@@ -51,19 +51,20 @@ struct PropertyMerge {
   }
 
   /// Merges the property lists of several entities, in the given order.
-  func merged(_ lists: [[Property]], usually usual: Way, _ store: GraphStore) throws(EngineError)
+  func merged(_ lists: [[Property]], fallback usual: PropertyMergeStrategy, _ store: GraphStore)
+    throws(EngineError)
     -> [Property]
   {
     var merged: [Property] = []
     for property in lists.joined() {
-      guard let place = merged.firstIndex(where: { $0.key == property.key }) else {
+      guard let index = merged.firstIndex(where: { $0.key == property.key }) else {
         merged.append(property)
         continue
       }
-      switch try way(of: store.keys[property.key]) ?? usual {
+      switch try strategy(of: store.keys[property.key]) ?? usual {
       case .discard: break
-      case .overwrite, .override: merged[place].value = property.value
-      case .combine: merged[place].value = combined(merged[place].value, property.value)
+      case .overwrite, .override: merged[index].value = property.value
+      case .combine: merged[index].value = combined(merged[index].value, property.value)
       }
     }
     return merged

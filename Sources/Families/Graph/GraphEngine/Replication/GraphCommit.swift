@@ -15,10 +15,11 @@ package struct GraphCommit {
   }
 
   package init(decoding bytes: [UInt8]) throws(EngineError) {
-    do throws(RecordFault) {
-      self = try RecordReader.read(bytes) { (reader) throws(RecordFault) in
+    do throws(RecordError) {
+      self = try RecordReader.read(bytes) { (reader) throws(RecordError) in
         GraphCommit(
-          previousID: try reader.number(), lastID: try reader.number(), record: reader.rest())
+          previousID: try reader.number(), lastID: try reader.number(),
+          record: reader.remainingBytes())
       }
     } catch { throw Self.damaged(error.reason) }
   }

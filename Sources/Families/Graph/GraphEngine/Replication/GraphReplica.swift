@@ -39,10 +39,10 @@ package final class GraphReplica {
     }
     abortWriter()
     try database.write(commit.record)
-    do throws(RecordFault) { try database.store.apply(record: commit.record) } catch {
+    do throws(RecordError) { try database.store.apply(record: commit.record) } catch {
       throw GraphCommit.damaged(error.reason)
     }
-    database.shortenLog()
+    database.checkpointIfNeeded()
   }
 
   /// All committed data, to be applied to an empty replica.
@@ -50,7 +50,7 @@ package final class GraphReplica {
     var record: [UInt8] = []
     func encode() { database.store.encodeAll { write in write(&record) } }
     if let transaction = database.writer?.transaction {
-      transaction.aside(encode)
+      transaction.withChangesHidden(encode)
     } else {
       encode()
     }

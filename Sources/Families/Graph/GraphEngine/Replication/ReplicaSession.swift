@@ -50,7 +50,7 @@ package final class ReplicaSession {
 
   /// Whether a statement is `:rollback` or `ROLLBACK`.
   package static func isRollback(_ text: [UInt8]) -> Bool {
-    if case .rollBack? = ShellCommand(text) ?? GraphSession.transactionWord(text) {
+    if case .rollBack? = ShellCommand(text) ?? GraphSession.transactionCommand(text) {
       true
     } else {
       false

@@ -22,8 +22,8 @@ struct FullTextIndex {
     fileprivate(set) var wordCount = 0
 
     /// The terms that satisfy a predicate, in byte order.
-    func words(where holds: ([UInt8]) -> Bool) -> [[UInt8]] {
-      postings.keys.filter(holds).sorted { $0.lexicographicallyPrecedes($1) }
+    func matchingTerms(where predicate: ([UInt8]) -> Bool) -> [[UInt8]] {
+      postings.keys.filter(predicate).sorted { $0.lexicographicallyPrecedes($1) }
     }
   }
 
@@ -110,15 +110,15 @@ struct FullTextIndex {
 
 extension GraphStore {
   /// The inverted index of a full-text index, built on first use.
-  func words(of place: Int) -> FullTextIndex {
-    if let known = indexes[place].words { return known }
-    let definition = indexes[place].definition
+  func fullTextIndex(of position: Int) -> FullTextIndex {
+    if let known = indexes[position].invertedIndex { return known }
+    let definition = indexes[position].definition
     var words = FullTextIndex(
       fieldCount: definition.keys.count, analyzer: definition.options["fulltext.analyzer"])
-    forEachEntity(of: indexes[place]) { number, properties in
-      words.insert(number, properties, indexes[place].keys)
+    forEachEntity(of: indexes[position]) { number, properties in
+      words.insert(number, properties, indexes[position].keys)
     }
-    indexes[place].words = words
+    indexes[position].invertedIndex = words
     return words
   }
 }

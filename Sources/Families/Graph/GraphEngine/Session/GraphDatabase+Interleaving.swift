@@ -111,9 +111,9 @@ extension GraphDatabase: ResumingEngine {
     return { [self] in pausedQueries.removeAll { $0.session === session } }
   }
 
-  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+  func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
     switch work {
-    case .open, .settle, .resume, .cancelWait: .run
+    case .open, .flushBuffers, .resume, .cancelWait: .run
     case .unblock(let session): unblockedSessions.first === session ? .wait : .run
     case .close(let session as GraphSession): isFree(session) ? .run : .wait
     case .text(let text, let session as GraphSession):
@@ -148,7 +148,7 @@ extension GraphDatabase: ResumingEngine {
       guard Self.isConstant(text), session.pendingError == nil, let scratch = emptyDatabase() else {
         return .wait
       }
-      return .answer(
+      return .respond(
         Result { () throws(EngineError) in try execute(scratch.openSession(named: session.name)) })
     case .query, .schema: return .wait
     }
@@ -181,7 +181,7 @@ extension GraphDatabase: ResumingEngine {
       }
     }
     for stop in stops { stop() }
-    return .answer(result)
+    return .respond(result)
   }
 
   private static func isMonitoring(_ text: [UInt8]) -> Bool {

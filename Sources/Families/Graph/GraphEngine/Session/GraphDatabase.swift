@@ -61,25 +61,25 @@ final class GraphDatabase {
   // The write lock and commits.
 
   /// - Returns: the name of the session to wait for; nil if this one may write now.
-  func claim(for session: GraphSession) -> String? {
+  func writeLockHolder(for session: GraphSession) -> String? {
     if let writer, writer !== session { return writer.name }
     return replication?.committer
   }
 
   /// Runs `body` with other sessions' uncommitted changes hidden.
-  func asOthersSee<Result>(
+  func withCommittedState<Result>(
     _ session: GraphSession, _ body: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
     guard let writer, writer !== session, let transaction = writer.transaction else {
       return try body()
     }
-    return try transaction.aside(copyingWithin: environment.budget, body)
+    return try transaction.withChangesHidden(copyingWithin: environment.budget, body)
   }
 
   /// Gives the write lock to a session whose open transaction has made changes.
-  func hold(for session: GraphSession) { writer = session }
+  func acquireWriteLock(for session: GraphSession) { writer = session }
 
-  func release(_ session: GraphSession) {
+  func releaseWriteLock(_ session: GraphSession) {
     if writer === session { writer = nil }
     openSessions.removeAll { $0.session == nil || $0.session === session }
   }
@@ -174,7 +174,7 @@ final class GraphDatabase {
     guard transaction.hasChanges else { return }
     if let replication { return replication.prepare(transaction) }
     try write(transaction.record)
-    transaction.settle()
+    transaction.markCommitted()
   }
 
   /// Logs schema changes and applies them.
@@ -193,7 +193,7 @@ final class GraphDatabase {
 
   /// Checkpoints if the log needs it. This runs only between transactions, because a snapshot must
   /// contain only committed data.
-  func shortenLog() {
+  func checkpointIfNeeded() {
     guard writer == nil, pausedQueries.isEmpty, log.needsCheckpoint else { return }
     // If the disk is full, the log keeps growing and the next commit retries the checkpoint.
     do throws(StorageError) { try log.checkpoint() } catch {}
@@ -204,7 +204,7 @@ final class GraphDatabase {
       do throws(StorageError) { try log.checkpoint() } catch { throw error.engineError }
     }
     if let transaction = writer?.transaction {
-      try transaction.aside(write)
+      try transaction.withChangesHidden(write)
     } else {
       try write()
     }
@@ -218,13 +218,13 @@ extension GraphDatabase: Engine {
 
   var nextDeadlineMilliseconds: Int64? { nextTimerMilliseconds }
 
-  var preamble: [String]? { projections.statements(atStoreVersion: store.version) }
+  var restoreStatements: [String]? { projections.statements(atStoreVersion: store.version) }
 
-  var recovery: any Snapshot { log.recovery }
+  var recovery: any ViewModel { log.recovery }
 
-  var exposure: Exposure { log.exposure }
+  var unsyncedWrites: UnsyncedWrites { log.unsyncedWrites }
 
-  func settle() throws(EngineError) { try log.settle() }
+  func flushBuffers() throws(EngineError) { try log.flushBuffers() }
 
   func close() throws(EngineError) { try log.close() }
 
@@ -234,7 +234,7 @@ extension GraphDatabase: Engine {
       try checkpoint()
       return .tag("CHECKPOINT", notices: [])
     case .flush:
-      try settle()
+      try flushBuffers()
       return .tag("FLUSH", notices: [])
     case .compact:
       throw EngineError(

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Prompt support for Cypher: syntax highlighting, completions and syntax hints.
-extension GraphSession: Prompting {
+extension GraphSession: PromptSupport {
   private static let candidateCountMax = 200
 
   private static let keywords = [
@@ -52,7 +52,7 @@ extension GraphSession: Prompting {
     }
     return CompletionList(
       replaced: start..<bytes.count, candidates: Array(found.prefix(Self.candidateCountMax)),
-      isCut: found.count > Self.candidateCountMax)
+      isTruncated: found.count > Self.candidateCountMax)
   }
 
   /// Completes labels after a colon, relationship types after a colon inside `[`, and property keys

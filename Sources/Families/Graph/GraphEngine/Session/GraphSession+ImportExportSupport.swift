@@ -63,10 +63,10 @@ extension GraphSession: ImportExportSupport {
   /// Exports a query's result, the subgraph of the nodes with a label, or the whole graph for `*`.
   func export(_ text: String, as form: GraphWriter.Form) throws(EngineError) -> Outcome {
     let store = database.store
-    let content = try database.asOthersSee(self) { () throws(EngineError) in
-      var part = GraphPart()
+    let content = try database.withCommittedState(self) { () throws(EngineError) in
+      var part = Subgraph()
       if text == "*" {
-        part = GraphPart(all: store)
+        part = Subgraph(all: store)
       } else if let scan = store.scan(of: text) {
         for node in scan {
           part.add(.node(NodeID(number: node)), store)
@@ -91,7 +91,7 @@ extension GraphSession: ImportExportSupport {
   }
 
   /// The rows to export: the nodes with a label, or a query's result.
-  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
     guard let scan = database.store.scan(of: text) else { return .statement(text) }
     let store = database.store
     var keys: [UInt32] = []

@@ -61,11 +61,11 @@ final class GraphSession: Session {
       // An error may have ended a transaction that other sessions are waiting for.
       database.resumeWaits()
     }
-    return try run(text, given(parameters))
+    return try run(text, mergedParameters(parameters))
   }
 
   /// Merges a statement's parameters over the session's.
-  func given(_ parameters: Parameters) -> GraphMap {
+  func mergedParameters(_ parameters: Parameters) -> GraphMap {
     var given = self.parameters
     switch parameters {
     case .none: break
@@ -172,8 +172,8 @@ final class GraphSession: Session {
 
   private func end(_ transaction: GraphTransaction) {
     (self.transaction, schemaChanges, deadlineMilliseconds) = (nil, [], nil)
-    database.release(self)
-    database.shortenLog()
+    database.releaseWriteLock(self)
+    database.checkpointIfNeeded()
   }
 
   // Running queries.
@@ -185,15 +185,15 @@ final class GraphSession: Session {
       database.store, source: text, StackMeter(sizeBytes: database.environment.stackSizeBytes),
       database.environment.budget, choices: database.choices, isProfiling: mode == .profile)
     let compiled = try compiler.query(query)
-    let snapshot = PlanSnapshot(
+    let viewModel = PlanViewModel(
       lines: compiler.plan, query: Excerpt.line(of: text[...], lengthMax: 300))
     if mode == .explain {
-      last?.plan = snapshot
-      return outcome(of: snapshot)
+      last?.plan = viewModel
+      return outcome(of: viewModel)
     }
     let plan = PlanCache.Plan(
-      compiled, compiler, snapshot, remarks: QueryNotification.all(in: query))
-    if mode == .run, database.choices == PlannerChoices() { database.plans.keep(plan, for: text) }
+      compiled, compiler, viewModel, notifications: QueryNotification.all(in: query))
+    if mode == .run, database.choices == PlannerChoices() { database.plans.insert(plan, for: text) }
     return try run(plan, mode, text, parameters)
   }
 
@@ -208,29 +208,30 @@ final class GraphSession: Session {
     if plan.readsServers, let replication = database.replication, replication.servers == nil {
       return .blocked(waitsFor: nil)
     }
-    let answer: GraphAnswer
+    let result: GraphQueryResult
     work = []
-    let remarks = packedForm == nil ? [] : plan.remarks.filter { $0.applies(to: database.store) }
+    let remarks =
+      packedForm == nil ? [] : plan.notifications.filter { $0.applies(to: database.store) }
     readingQuery = plan.query.isWriting ? nil : text
     defer {
       readingQuery = nil
       database.terminateMarkedSessions()
     }
-    answer = try database.asOthersSee(self) { () throws(EngineError) in
+    result = try database.withCommittedState(self) { () throws(EngineError) in
       try perform(plan, parameters)
     }
     if transaction == nil, isMarkedForTermination { throw .terminated() }
-    last?.plan = plan.snapshot
+    last?.plan = plan.viewModel
     last?.plan?.scans = scans
-    if answer.counts == GraphTransaction.Counts() { last?.storeVersion = database.store.version }
+    if result.counts == GraphTransaction.Counts() { last?.storeVersion = database.store.version }
     let profile = mode == .profile ? last?.plan?.with(work) : nil
     if packedForm != nil {
-      return answer.packed(
+      return result.packed(
         plan.query, remarks.map { $0.notification(in: text) }, hiding: hiddenNotifications,
         plan: profile)
     }
     if let profile { return .plan(profile.figure()) }
-    return answer.outcome
+    return result.outcome
   }
 
   /// - Returns: nil if this session may write now.
@@ -240,7 +241,7 @@ final class GraphSession: Session {
       abort()
       throw refusal
     }
-    guard let writer = database.claim(for: self) else { return nil }
+    guard let writer = database.writeLockHolder(for: self) else { return nil }
     last?.isBlocked = true
     // A cluster runs the statement again itself, because the leader can change in the meantime.
     if database.replication == nil {
@@ -269,9 +270,9 @@ final class GraphSession: Session {
 
   /// Runs a query in the open transaction, or else in an auto-commit transaction.
   private func perform(_ plan: PlanCache.Plan, _ parameters: GraphMap) throws(EngineError)
-    -> GraphAnswer
+    -> GraphQueryResult
   {
-    let isOwn = transaction == nil
+    let isAutoCommit = transaction == nil
     let transaction =
       transaction ?? GraphTransaction(database.store, committingTo: database)
     transaction.beginStatement()
@@ -286,24 +287,24 @@ final class GraphSession: Session {
     defer { (work, scans) = (context.work, context.scans) }
     database.store.firstChangedNode = nil
     do throws(EngineError) {
-      let answer = try GraphAnswer(of: plan, context, packing: packedForm)
+      let result = try GraphQueryResult(of: plan, context, packing: packedForm)
       if transaction.hasChanges {
         try transaction.checkConstraints()
-        if isOwn {
+        if isAutoCommit {
           try database.commit(transaction)
-          database.shortenLog()
+          database.checkpointIfNeeded()
         } else {
-          database.hold(for: self)
+          database.acquireWriteLock(for: self)
         }
       }
       if let node = database.store.firstChangedNode ?? context.firstUsedNode {
         database.lastNode = NodeID(number: node)
       }
-      return answer
+      return result
     } catch {
       // As in Neo4j, any error rolls back the whole transaction.
       transaction.rollBack()
-      if !isOwn { end(transaction) }
+      if !isAutoCommit { end(transaction) }
       throw error
     }
   }
@@ -315,7 +316,7 @@ final class GraphSession: Session {
   private func change(
     _ command: SchemaCommand, _ mode: GraphStatement.Mode, _ text: [UInt8], _ parameters: GraphMap
   ) throws(EngineError) -> Outcome {
-    let plan = PlanSnapshot(
+    let plan = PlanViewModel(
       lines: [PlanLine(operation: command.operation, details: "", estimatedRows: 1)],
       query: Excerpt.line(of: text[...], lengthMax: 300))
     if mode == .explain { return outcome(of: plan) }
@@ -338,7 +339,7 @@ final class GraphSession: Session {
       try database.commit(changes)
     } else if !changes.isEmpty {
       schemaChanges += changes
-      database.hold(for: self)
+      database.acquireWriteLock(for: self)
     }
     return outcome(of: effect, plan: mode == .profile ? plan.with([]) : nil)
   }
@@ -359,7 +360,7 @@ final class GraphSession: Session {
     }
   }
 
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     guard transaction == nil, pendingError == nil else { return nil }
     let settings = parameters.entries.map {
       ":param \(ValueText.name($0.name)) => \(GraphWriter.literal($0.value))"

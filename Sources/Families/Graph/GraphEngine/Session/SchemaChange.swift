@@ -13,7 +13,7 @@ struct SchemaChange {
   enum Effect {
     case none, indexAdded, indexRemoved, constraintAdded, constraintRemoved
 
-    var words: String {
+    var message: String {
       switch self {
       case .none: "(no changes)"
       case .indexAdded: "Added 1 indexes"
@@ -24,7 +24,7 @@ struct SchemaChange {
     }
 
     /// The name of the counter reported to drivers; nil if nothing changed.
-    var count: String? {
+    var counterName: String? {
       switch self {
       case .none: nil
       case .indexAdded: "indexes-added"
@@ -50,12 +50,15 @@ struct SchemaChange {
           "Unable to drop index: Index belongs to constraint: '\(constraint)'",
           hint: "DROP CONSTRAINT \(ValueText.name(constraint));")
       }
-      return ([.indexGone(found.name)], .indexRemoved)
+      return ([.indexDropped(found.name)], .indexRemoved)
     case .dropConstraint(let like):
-      guard let found = schema.constraints.first(where: { like?.says($0) ?? ($0.name == name) })
+      guard
+        let found = schema.constraints.first(where: { like?.isEquivalent($0) ?? ($0.name == name) })
       else { return try missing("constraint", schema.constraints.map(\.name)) }
       let owned = schema.indexes.filter { $0.constraint == found.name }
-      return ([.constraintGone(found.name)] + owned.map { .indexGone($0.name) }, .constraintRemoved)
+      return (
+        [.constraintDropped(found.name)] + owned.map { .indexDropped($0.name) }, .constraintRemoved
+      )
     }
   }
 
@@ -126,7 +129,7 @@ struct SchemaChange {
     if !constraint.kind.needsIndex, !GraphMap(options).entries.isEmpty {
       throw .argument("Only uniqueness and key constraints have OPTIONS")
     }
-    if let other = schema.constraints.first(where: constraint.says) {
+    if let other = schema.constraints.first(where: constraint.isEquivalent) {
       return try duplicate(
         name == nil || other.name == name
           ? "EquivalentSchemaRuleAlreadyExists" : "ConstraintAlreadyExists",
@@ -157,7 +160,7 @@ struct SchemaChange {
       || other.kind.needsIndex && constraint.kind.needsIndex
     {
       other.kind = constraint.kind
-      guard other.says(constraint) else { continue }
+      guard other.isEquivalent(constraint) else { continue }
       throw EngineError(
         "ConstraintAlreadyExists", .conflict,
         "Conflicting constraint already exists: '\(other.name)'.")

@@ -15,7 +15,7 @@ final class AdjacencyColumn {
   }
 
   var lists = PagedColumn(blank: AdjacencyList())
-  var outgrown = OutgrownLinks()
+  var retired = RetiredLinkBuffers()
   private var pending: [Int: PendingWork] = [:]
 
   @inline(__always)
@@ -48,7 +48,7 @@ final class AdjacencyColumn {
   @inline(__always)
   func insert(_ link: AdjacencyList.Link, at node: Int, isNewest: Bool) {
     guard isNewest, !lists[node].hasPendingWork else { return insertInOrder(link, at: node) }
-    lists[node].insert(link, at: Int(lists[node].count), leaving: &outgrown)
+    lists[node].insert(link, at: Int(lists[node].count), retiringTo: &retired)
   }
 
   private func insertInOrder(_ link: AdjacencyList.Link, at node: Int) {
@@ -63,7 +63,7 @@ final class AdjacencyColumn {
         list.hasPendingWork = true
       }
     }
-    list.insert(link, at: index, leaving: &outgrown)
+    list.insert(link, at: index, retiringTo: &retired)
     lists[node] = list
   }
 
@@ -75,7 +75,7 @@ final class AdjacencyColumn {
     )
     guard index < count, list.links[index].relationship == relationship else { return }
     if !list.hasPendingWork, min(index, count - index) <= Self.moveCountMax {
-      list.remove(at: CollectionOfOne(index), leaving: &outgrown)
+      list.remove(at: CollectionOfOne(index), retiringTo: &retired)
       lists[node] = list
       return
     }
@@ -88,7 +88,7 @@ final class AdjacencyColumn {
   private func finishWork(of node: Int) -> AdjacencyList {
     var list = lists[node]
     guard let work = pending.removeValue(forKey: node) else { return list }
-    list.remove(at: work.removed.sorted(), leaving: &outgrown)
+    list.remove(at: work.removed.sorted(), retiringTo: &retired)
     if !work.isSorted { list.sort() }
     list.hasPendingWork = false
     lists[node] = list
@@ -97,14 +97,14 @@ final class AdjacencyColumn {
 
   func swapContents(with other: AdjacencyColumn) {
     swap(&lists, &other.lists)
-    swap(&outgrown, &other.outgrown)
+    swap(&retired, &other.retired)
     swap(&pending, &other.pending)
   }
 
   func free(at node: Int) {
     var list = lists[node]
     if list.hasPendingWork { pending[node] = nil }
-    list.free(leaving: &outgrown)
+    list.free(retiringTo: &retired)
     lists[node] = list
   }
 }

@@ -8,7 +8,7 @@ struct AdjacencyList {
   struct Link {
     var relationship: UInt32
     var type: UInt32
-    var neighbour: UInt32
+    var neighbor: UInt32
   }
 
   private var base: UnsafeMutablePointer<Link>?
@@ -22,8 +22,8 @@ struct AdjacencyList {
 
   var links: UnsafeBufferPointer<Link> { UnsafeBufferPointer(start: base, count: Int(count)) }
 
-  mutating func insert(_ link: Link, at index: Int, leaving outgrown: inout OutgrownLinks) {
-    if base == nil || Int(count) + Int(offset) == 1 << capacityBits { reallocate(&outgrown) }
+  mutating func insert(_ link: Link, at index: Int, retiringTo retired: inout RetiredLinkBuffers) {
+    if base == nil || Int(count) + Int(offset) == 1 << capacityBits { reallocate(&retired) }
     guard let base else { return }
     if index < count { (base + index + 1).update(from: base + index, count: Int(count) - index) }
     base[index] = link
@@ -31,12 +31,12 @@ struct AdjacencyList {
   }
 
   /// Moves the links to an allocation with at least 50% spare capacity.
-  private mutating func reallocate(_ outgrown: inout OutgrownLinks) {
+  private mutating func reallocate(_ retired: inout RetiredLinkBuffers) {
     let bits = max(1, Int.bitWidth - (Int(count) * 3 / 2).leadingZeroBitCount)
     let new = UnsafeMutablePointer<Link>.allocate(capacity: 1 << bits)
     if let base {
       new.update(from: base, count: Int(count))
-      outgrown.add(base - Int(offset))
+      retired.add(base - Int(offset))
     }
     (base, offset, capacityBits) = (new, 0, UInt8(bits))
   }
@@ -44,7 +44,7 @@ struct AdjacencyList {
   /// Closes the gaps from the nearer end of the list.
   /// - Parameter indexes: in ascending order.
   mutating func remove(
-    at indexes: some BidirectionalCollection<Int>, leaving outgrown: inout OutgrownLinks
+    at indexes: some BidirectionalCollection<Int>, retiringTo retired: inout RetiredLinkBuffers
   ) {
     guard let base, let first = indexes.first, let last = indexes.last else { return }
     let isNearFront = last < Int(count) - 1 - first
@@ -70,7 +70,7 @@ struct AdjacencyList {
     }
     count -= UInt32(shift)
     let isSparse = capacityBits > 4 && Int(count) < 1 << (capacityBits - 3)
-    if isSparse || isNearFront && movedOffset == nil { reallocate(&outgrown) }
+    if isSparse || isNearFront && movedOffset == nil { reallocate(&retired) }
   }
 
   func sort() {
@@ -78,8 +78,8 @@ struct AdjacencyList {
     links.sort { $0.relationship < $1.relationship }
   }
 
-  mutating func free(leaving outgrown: inout OutgrownLinks) {
-    if let base { outgrown.add(base - Int(offset)) }
+  mutating func free(retiringTo retired: inout RetiredLinkBuffers) {
+    if let base { retired.add(base - Int(offset)) }
     self = AdjacencyList()
   }
 }

@@ -48,7 +48,7 @@ struct ConstraintDefinition: Equatable, Sendable {
   }
 
   /// Whether two constraints are identical apart from their names.
-  func says(_ other: ConstraintDefinition) -> Bool {
+  func isEquivalent(_ other: ConstraintDefinition) -> Bool {
     kind == other.kind && isForRelationships == other.isForRelationships && label == other.label
       && keys == other.keys
   }
@@ -66,8 +66,8 @@ struct Schema {
       switch change {
       case .index(let index): indexes.append(index)
       case .constraint(let constraint): constraints.append(constraint)
-      case .indexGone(let name): indexes.removeAll { $0.name == name }
-      case .constraintGone(let name): constraints.removeAll { $0.name == name }
+      case .indexDropped(let name): indexes.removeAll { $0.name == name }
+      case .constraintDropped(let name): constraints.removeAll { $0.name == name }
       default: break
       }
     }

@@ -130,13 +130,13 @@ final class GraphStore {
   // Reading entities.
 
   @inline(__always)
-  func isThere(_ node: NodeID) -> Bool {
+  func contains(_ node: NodeID) -> Bool {
     Int(node.number) < nextNode
       && labelSetOfNode[Int(node.number)] != Self.deletedMark
   }
 
   @inline(__always)
-  func isThere(_ relationship: RelationshipID) -> Bool {
+  func contains(_ relationship: RelationshipID) -> Bool {
     Int(relationship.number) < nextRelationship
       && !relationships[Int(relationship.number)].isDeleted
   }
@@ -242,10 +242,10 @@ final class GraphStore {
       relationships[index] = Relationship(
         type: type, start: start.number, end: end.number, isDeleted: false)
       outgoing.insert(
-        .init(relationship: id.number, type: type, neighbour: end.number), at: Int(start.number),
+        .init(relationship: id.number, type: type, neighbor: end.number), at: Int(start.number),
         isNewest: isNewest)
       incoming.insert(
-        .init(relationship: id.number, type: type, neighbour: start.number), at: Int(end.number),
+        .init(relationship: id.number, type: type, neighbor: start.number), at: Int(end.number),
         isNewest: isNewest)
       relationshipCount += 1
       while countOfType.count <= type { countOfType.append(0) }
@@ -303,14 +303,14 @@ final class GraphStore {
 
   /// Keeps memory that a running statement may still read until ``reclaimMemory()``.
   func retainMemory() {
-    outgoing.outgrown.isWalked = true
-    incoming.outgrown.isWalked = true
+    outgoing.retired.isQueryRunning = true
+    incoming.retired.isQueryRunning = true
   }
 
   /// Frees the pages of deleted entities and other memory that only a running statement needs.
   func reclaimMemory() {
-    outgoing.outgrown.isWalked = false
-    incoming.outgrown.isWalked = false
+    outgoing.retired.isQueryRunning = false
+    incoming.retired.isQueryRunning = false
     writtenNodes = nil
     for page in nodeSpace.takeEmptiedPages() {
       labelSetOfNode.release(page: page)

@@ -10,10 +10,10 @@ struct HashedEntries {
     var hash: UInt64
     /// The entity ID, or an index into `lists`.
     var number: UInt32
-    var use: Use
+    var usage: SlotUsage
   }
 
-  private enum Use: UInt8 { case free, one, list }
+  private enum SlotUsage: UInt8 { case free, one, list }
 
   enum Found {
     case none
@@ -41,7 +41,7 @@ struct HashedEntries {
     }
   }
 
-  private var slots = ContiguousArray(repeating: Slot(hash: 0, number: 0, use: .free), count: 16)
+  private var slots = ContiguousArray(repeating: Slot(hash: 0, number: 0, usage: .free), count: 16)
   private var usedCount = 0
   private var lists: [NumberList<UInt32>] = []
   private var freeLists: [UInt32] = []
@@ -50,17 +50,19 @@ struct HashedEntries {
 
   /// The slot that holds a hash, or the free slot where it would be inserted.
   @inline(__always)
-  private func place(of hash: UInt64) -> Int {
+  private func slotIndex(of hash: UInt64) -> Int {
     let mask = slots.count - 1
-    var place = Int(truncatingIfNeeded: hash) & mask
-    while slots[place].use != .free, slots[place].hash != hash { place = (place + 1) & mask }
-    return place
+    var position = Int(truncatingIfNeeded: hash) & mask
+    while slots[position].usage != .free, slots[position].hash != hash {
+      position = (position + 1) & mask
+    }
+    return position
   }
 
   @inline(__always)
   func find(_ hash: UInt64) -> Found {
-    let slot = slots[place(of: hash)]
-    return switch slot.use {
+    let slot = slots[slotIndex(of: hash)]
+    return switch slot.usage {
     case .free: .none
     case .one: .one(slot.number)
     case .list: .several(lists[Int(slot.number)])
@@ -69,29 +71,29 @@ struct HashedEntries {
 
   /// Adds an entity, unless it is already stored under this hash.
   mutating func insert(_ hash: UInt64, _ number: UInt32) {
-    let place = place(of: hash)
-    switch slots[place].use {
+    let position = slotIndex(of: hash)
+    switch slots[position].usage {
     case .free:
-      slots[place] = Slot(hash: hash, number: number, use: .one)
+      slots[position] = Slot(hash: hash, number: number, usage: .one)
       count += 1
       usedCount += 1
       if usedCount * 3 > slots.count * 2 { resize(to: slots.count * 2) }
     case .one:
-      guard slots[place].number != number else { return }
+      guard slots[position].number != number else { return }
       count += 1
       var list = NumberList<UInt32>()
-      list.insert(slots[place].number)
+      list.insert(slots[position].number)
       list.insert(number)
       if let free = freeLists.popLast() {
         lists[Int(free)] = list
-        slots[place].number = free
+        slots[position].number = free
       } else {
-        slots[place].number = UInt32(lists.count)
+        slots[position].number = UInt32(lists.count)
         lists.append(list)
       }
-      slots[place].use = .list
+      slots[position].usage = .list
     case .list:
-      let list = Int(slots[place].number)
+      let list = Int(slots[position].number)
       count -= lists[list].count
       lists[list].insert(number)
       count += lists[list].count
@@ -99,34 +101,34 @@ struct HashedEntries {
   }
 
   mutating func remove(_ hash: UInt64, _ number: UInt32) {
-    let place = place(of: hash)
-    switch slots[place].use {
+    let position = slotIndex(of: hash)
+    switch slots[position].usage {
     case .free: return
     case .one:
-      guard slots[place].number == number else { return }
-      close(place)
+      guard slots[position].number == number else { return }
+      freeSlot(position)
       usedCount -= 1
       if slots.count > 1024, usedCount * 16 < slots.count { resize(to: slots.count / 4) }
     case .list:
-      let list = Int(slots[place].number)
+      let list = Int(slots[position].number)
       let countBefore = lists[list].count
       lists[list].remove(number)
       guard lists[list].count < countBefore else { return }
       if countBefore == 2, let last = lists[list].last {
         lists[list] = NumberList()
         freeLists.append(UInt32(list))
-        slots[place].number = last
-        slots[place].use = .one
+        slots[position].number = last
+        slots[position].usage = .one
       }
     }
     count -= 1
   }
 
   /// Frees a slot by backward-shift deletion: later entries move back toward their home slots.
-  private mutating func close(_ place: Int) {
+  private mutating func freeSlot(_ position: Int) {
     let mask = slots.count - 1
-    var (gap, next) = (place, (place + 1) & mask)
-    while slots[next].use != .free {
+    var (gap, next) = (position, (position + 1) & mask)
+    while slots[next].usage != .free {
       let home = Int(truncatingIfNeeded: slots[next].hash) & mask
       if (next - home) & mask >= (next - gap) & mask {
         slots[gap] = slots[next]
@@ -134,13 +136,13 @@ struct HashedEntries {
       }
       next = (next + 1) & mask
     }
-    slots[gap].use = .free
+    slots[gap].usage = .free
   }
 
   private mutating func resize(to slotCount: Int) {
     let old = slots
     slots = ContiguousArray(
-      repeating: Slot(hash: 0, number: 0, use: .free), count: slotCount)
-    for slot in old where slot.use != .free { slots[place(of: slot.hash)] = slot }
+      repeating: Slot(hash: 0, number: 0, usage: .free), count: slotCount)
+    for slot in old where slot.usage != .free { slots[slotIndex(of: slot.hash)] = slot }
   }
 }

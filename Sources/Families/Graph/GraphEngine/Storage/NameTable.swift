@@ -4,18 +4,18 @@ struct NameTable {
   private var numbers: [String: UInt32] = [:]
 
   /// For each ID, whether the name has ever been used in the graph.
-  private var isGiven: [Bool] = []
+  private var isUsed: [Bool] = []
 
   /// The ID of a name; nil if it is not in the table.
   func number(of name: String) -> UInt32? { numbers[name] }
 
   /// Whether the name has ever been used in the graph, not merely mentioned in a query.
-  func isKnown(_ name: String) -> Bool { numbers[name].map { isGiven[Int($0)] } ?? false }
+  func isKnown(_ name: String) -> Bool { numbers[name].map { isUsed[Int($0)] } ?? false }
 
   /// Returns the ID of a name and marks the name as used in the graph.
   mutating func intern(_ name: String) -> UInt32 {
     let number = mention(name)
-    if !isGiven[Int(number)] { isGiven[Int(number)] = true }
+    if !isUsed[Int(number)] { isUsed[Int(number)] = true }
     return number
   }
 
@@ -24,7 +24,7 @@ struct NameTable {
     if let number = numbers[name] { return number }
     let number = UInt32(names.count)
     names.append(name)
-    isGiven.append(false)
+    isUsed.append(false)
     numbers[name] = number
     return number
   }

@@ -15,13 +15,13 @@ struct NumberTable {
     return slot
   }
 
-  func place(of number: UInt32) -> Int? {
+  func index(of number: UInt32) -> Int? {
     let found = slots[slot(of: number)]
     return found == 0 ? nil : Int(found & 0xFFFF_FFFF) - 1
   }
 
   /// - Returns: the ID's index in `numbers`, and whether it was newly inserted.
-  mutating func insert(_ number: UInt32) -> (place: Int, isNew: Bool) {
+  mutating func insert(_ number: UInt32) -> (index: Int, isNew: Bool) {
     let slot = slot(of: number)
     if slots[slot] != 0 { return (Int(slots[slot] & 0xFFFF_FFFF) - 1, false) }
     numbers.append(number)
@@ -32,8 +32,8 @@ struct NumberTable {
 
   private mutating func grow() {
     slots = ContiguousArray(repeating: 0, count: slots.count * 4)
-    for (place, number) in numbers.enumerated() {
-      slots[slot(of: number)] = UInt64(number) << 32 | UInt64(place + 1)
+    for (index, number) in numbers.enumerated() {
+      slots[slot(of: number)] = UInt64(number) << 32 | UInt64(index + 1)
     }
   }
 }

@@ -32,11 +32,11 @@ struct OrderedEntries {
     count += 1
     guard !leaves.isEmpty else { return leaves.append([Entry(key: key, number: number)]) }
     let index = leaf(of: key, number)
-    let place = leaves[index].partitionPoint { $0.precedes(key, number) }
-    leaves[index].insert(Entry(key: key, number: number), at: place)
+    let offset = leaves[index].partitionPoint { $0.precedes(key, number) }
+    leaves[index].insert(Entry(key: key, number: number), at: offset)
     guard leaves[index].count > Self.leafCountMax else { return }
     // For an append, move only the last entry to the new leaf, so that ascending keys fill leaves.
-    let isLast = index == leaves.count - 1 && place == Self.leafCountMax
+    let isLast = index == leaves.count - 1 && offset == Self.leafCountMax
     let half = isLast ? Self.leafCountMax : Self.leafCountMax / 2
     leaves.insert(Array(leaves[index][half...]), at: index + 1)
     leaves[index].removeSubrange(half...)
@@ -45,11 +45,11 @@ struct OrderedEntries {
   mutating func remove(_ key: [UInt8], _ number: UInt32) {
     guard !leaves.isEmpty else { return }
     let index = leaf(of: key, number)
-    let place = leaves[index].partitionPoint { $0.precedes(key, number) }
-    guard place < leaves[index].count, leaves[index][place].key == key,
-      leaves[index][place].number == number
+    let offset = leaves[index].partitionPoint { $0.precedes(key, number) }
+    guard offset < leaves[index].count, leaves[index][offset].key == key,
+      leaves[index][offset].number == number
     else { return }
-    leaves[index].remove(at: place)
+    leaves[index].remove(at: offset)
     count -= 1
     if leaves[index].isEmpty { leaves.remove(at: index) }
   }

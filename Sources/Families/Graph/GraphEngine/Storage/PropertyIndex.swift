@@ -16,7 +16,7 @@ struct PropertyIndex {
   /// The number of queries that could have used `ordered` before it was built; see ``OrderedScan``.
   var unorderedScanCount = 0
   /// Serves `db.index.fulltext.queryNodes`. Built on first use.
-  var words: FullTextIndex?
+  var invertedIndex: FullTextIndex?
 
   /// Whether this kind of index looks up entities by whole property values.
   var holdsValues: Bool { [.range, .text, .point].contains(definition.kind) }
@@ -42,7 +42,7 @@ struct PropertyIndex {
   }
 
   fileprivate mutating func insert(_ number: UInt32, _ properties: PropertyList) {
-    if definition.kind == .fulltext { words?.insert(number, properties, keys) }
+    if definition.kind == .fulltext { invertedIndex?.insert(number, properties, keys) }
     guard holdsValues, let hash = hash(of: properties) else { return }
     entries.insert(hash, number)
     if hasOnlyIntegers, keys.count != 1 || properties.find(keys[0])?.pointee.kind != .integer {
@@ -52,7 +52,7 @@ struct PropertyIndex {
   }
 
   fileprivate mutating func remove(_ number: UInt32, _ properties: PropertyList) {
-    if definition.kind == .fulltext { words?.remove(number, properties, keys) }
+    if definition.kind == .fulltext { invertedIndex?.remove(number, properties, keys) }
     guard holdsValues, let hash = hash(of: properties) else { return }
     entries.remove(hash, number)
     if ordered != nil, let key = orderedKey(of: properties) { ordered?.remove(key, number) }
@@ -100,45 +100,45 @@ extension GraphStore {
   }
 
   func addToIndexes(_ node: UInt32, _ labels: [UInt32]) {
-    for place in indexes.indices where indexes[place].covers(labels: labels, self) {
-      indexes[place].insert(node, nodeProperties[Int(node)])
+    for position in indexes.indices where indexes[position].covers(labels: labels, self) {
+      indexes[position].insert(node, nodeProperties[Int(node)])
     }
   }
 
   func removeFromIndexes(_ node: UInt32, _ labels: [UInt32]) {
-    for place in indexes.indices where indexes[place].covers(labels: labels, self) {
-      indexes[place].remove(node, nodeProperties[Int(node)])
+    for position in indexes.indices where indexes[position].covers(labels: labels, self) {
+      indexes[position].remove(node, nodeProperties[Int(node)])
     }
   }
 
   /// Updates only the indexes whose values have changed.
   func updateIndexes(_ node: UInt32, _ labels: [UInt32], from old: PropertyList) {
     let new = nodeProperties[Int(node)]
-    for place in indexes.indices where indexes[place].covers(labels: labels, self) {
-      let isUnchanged = indexes[place].keys.allSatisfy { key in
+    for position in indexes.indices where indexes[position].covers(labels: labels, self) {
+      let isUnchanged = indexes[position].keys.allSatisfy { key in
         (old.find(key)?.pointee ?? .null).isSame(as: new.find(key)?.pointee ?? .null)
       }
       if isUnchanged { continue }
-      indexes[place].remove(node, old)
-      indexes[place].insert(node, new)
+      indexes[position].remove(node, old)
+      indexes[position].insert(node, new)
     }
   }
 
   func addToIndexes(_ id: RelationshipID) {
     guard !indexes.isEmpty else { return }
     let index = Int(id.number)
-    for place in indexes.indices
-    where indexes[place].covers(type: relationships[index].type, self) {
-      indexes[place].insert(id.number, relationshipProperties[index])
+    for position in indexes.indices
+    where indexes[position].covers(type: relationships[index].type, self) {
+      indexes[position].insert(id.number, relationshipProperties[index])
     }
   }
 
   func removeFromIndexes(_ id: RelationshipID) {
     guard !indexes.isEmpty else { return }
     let index = Int(id.number)
-    for place in indexes.indices
-    where indexes[place].covers(type: relationships[index].type, self) {
-      indexes[place].remove(id.number, relationshipProperties[index])
+    for position in indexes.indices
+    where indexes[position].covers(type: relationships[index].type, self) {
+      indexes[position].remove(id.number, relationshipProperties[index])
     }
   }
 
@@ -151,18 +151,18 @@ extension GraphStore {
   }
 
   /// The entries of an index in value order, built on first use.
-  func orderedEntries(of place: Int) -> OrderedEntries {
-    if let known = indexes[place].ordered { return known }
+  func orderedEntries(of position: Int) -> OrderedEntries {
+    if let known = indexes[position].ordered { return known }
     var found: [(key: [UInt8], number: UInt32)] = []
-    forEachEntity(of: indexes[place]) { number, properties in
-      if let key = indexes[place].orderedKey(of: properties) { found.append((key, number)) }
+    forEachEntity(of: indexes[position]) { number, properties in
+      if let key = indexes[position].orderedKey(of: properties) { found.append((key, number)) }
     }
     found.sort {
       $0.key == $1.key ? $0.number < $1.number : $0.key.lexicographicallyPrecedes($1.key)
     }
     var entries = OrderedEntries()
     for (key, number) in found { entries.insert(key, number) }
-    indexes[place].ordered = entries
+    indexes[position].ordered = entries
     return entries
   }
 }

@@ -145,11 +145,11 @@ struct StoredValue: BitwiseCopyable {
     if kind == other.kind, kind != .float, kind != .boxed {
       return first == other.first && second == other.second && length == other.length
     }
-    return isSameAtLength(as: other)
+    return isSameSlowPath(as: other)
   }
 
   @inline(never)
-  private func isSameAtLength(as other: StoredValue) -> Bool {
+  private func isSameSlowPath(as other: StoredValue) -> Bool {
     value.key == other.value.key
   }
 
@@ -157,7 +157,7 @@ struct StoredValue: BitwiseCopyable {
 
   /// Evaluates a comparison as WHERE does: a null result counts as false.
   @inline(__always)
-  func holds(_ operation: Comparison.Operator, _ right: StoredValue) -> Bool {
+  func satisfies(_ operation: Comparison.Operator, _ right: StoredValue) -> Bool {
     if kind == .integer, right.kind == .integer {
       let (a, b) = (integer, right.integer)
       return switch operation {
@@ -172,11 +172,11 @@ struct StoredValue: BitwiseCopyable {
     if operation == .equal, kind == .shortText, right.kind == .shortText {
       return first == right.first && second == right.second && length == right.length
     }
-    return holdsAtLength(operation, right)
+    return satisfiesSlowPath(operation, right)
   }
 
   @inline(never)
-  private func holdsAtLength(_ operation: Comparison.Operator, _ right: StoredValue) -> Bool {
+  private func satisfiesSlowPath(_ operation: Comparison.Operator, _ right: StoredValue) -> Bool {
     QueryCompiler.compare(operation, value, right.value) == true
   }
 }

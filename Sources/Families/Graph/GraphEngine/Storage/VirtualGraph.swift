@@ -26,17 +26,17 @@ struct VirtualGraph {
 
   subscript(id: NodeID) -> Node? {
     guard id.isVirtual else { return nil }
-    let place = Int(id.number - Self.firstNumber)
-    return place < nodes.count ? nodes[place] : nil
+    let index = Int(id.number - Self.firstNumber)
+    return index < nodes.count ? nodes[index] : nil
   }
 
   subscript(id: RelationshipID) -> Relationship? {
     guard id.isVirtual else { return nil }
-    let place = Int(id.number - Self.firstNumber)
-    return place < relationships.count ? relationships[place] : nil
+    let index = Int(id.number - Self.firstNumber)
+    return index < relationships.count ? relationships[index] : nil
   }
 
-  private func number(behind count: Int) throws(EngineError) -> UInt32 {
+  private func number(after count: Int) throws(EngineError) -> UInt32 {
     guard count < Self.countMax else {
       throw EngineError(
         "LimitExceeded", .limit, "a query can create at most \(Self.countMax) virtual nodes")
@@ -45,7 +45,7 @@ struct VirtualGraph {
   }
 
   mutating func add(_ node: Node) throws(EngineError) -> NodeID {
-    let id = NodeID(number: try number(behind: nodes.count))
+    let id = NodeID(number: try number(after: nodes.count))
     nodes.append(node)
     return id
   }
@@ -56,7 +56,7 @@ struct VirtualGraph {
   }
 
   mutating func add(_ relationship: Relationship) throws(EngineError) -> RelationshipID {
-    let id = RelationshipID(number: try number(behind: relationships.count))
+    let id = RelationshipID(number: try number(after: relationships.count))
     relationships.append(relationship)
     return id
   }
@@ -75,7 +75,7 @@ extension RelationshipID {
 
 extension GraphStore {
   /// Whether the node exists, either stored or virtual.
-  func isKnown(_ id: NodeID) -> Bool { isThere(id) || virtual[id] != nil }
+  func isKnown(_ id: NodeID) -> Bool { contains(id) || virtual[id] != nil }
 
-  func isKnown(_ id: RelationshipID) -> Bool { isThere(id) || virtual[id] != nil }
+  func isKnown(_ id: RelationshipID) -> Bool { contains(id) || virtual[id] != nil }
 }

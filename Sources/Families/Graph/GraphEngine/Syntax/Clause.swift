@@ -1,7 +1,7 @@
 /// A clause of a query. Each clause consumes rows and produces rows.
 enum Clause: Equatable, Sendable {
   case match(Match)
-  case unwind(Expression, variable: String, Place)
+  case unwind(Expression, variable: String, CypherSpan)
   case project(Projection)
   case create([PathPattern])
   case merge(Merge)
@@ -34,7 +34,7 @@ extension Clause {
   }
 
   /// The subquery call, if this clause is `CALL { … } IN TRANSACTIONS`.
-  var parts: SubqueryCall? {
+  var batchedCall: SubqueryCall? {
     if case .subquery(let call) = self, call.transactions != nil { call } else { nil }
   }
 }
@@ -44,7 +44,7 @@ struct Match: Equatable, Sendable {
   var patterns: [PathPattern]
   var condition: Expression?
   var hints: [PlannerHint] = []
-  var place: Place
+  var span: CypherSpan
 }
 
 /// `USING INDEX n:Label(key)`, `USING SCAN n:Label` or `USING JOIN ON n`.
@@ -58,7 +58,7 @@ struct PlannerHint: Equatable, Sendable {
 
   var variable: String
   var access: Access
-  var place: Place
+  var span: CypherSpan
 }
 
 /// A `WITH` or `RETURN` clause.
@@ -81,20 +81,20 @@ struct Projection: Equatable, Sendable {
   var isImplicit = false
   var isDistinct = false
   /// Whether the projection includes `*`.
-  var takesAll = false
+  var includesStar = false
   var items: [Item] = []
   var order: [SortItem] = []
   var skip: Expression?
   var limit: Expression?
   var condition: Expression?
-  var place: Place
+  var span: CypherSpan
 }
 
 struct Merge: Equatable, Sendable {
   var pattern: PathPattern
   var onCreate: [SetItem] = []
   var onMatch: [SetItem] = []
-  var place: Place
+  var span: CypherSpan
 }
 
 enum SetItem: Equatable, Sendable {
@@ -102,23 +102,23 @@ enum SetItem: Equatable, Sendable {
   /// `n[key] = value`
   case dynamicProperty(Expression, Expression, Expression)
   /// `n = {…}`, or `n += {…}`, which keeps the other properties.
-  case properties(String, Expression, keepsOthers: Bool, Place)
+  case properties(String, Expression, keepsOthers: Bool, CypherSpan)
   /// `n:A:$(name)`. A static label is represented as a string literal.
-  case labels(String, [Expression], Place)
+  case labels(String, [Expression], CypherSpan)
 }
 
 enum RemoveItem: Equatable, Sendable {
   case property(Expression, String)
   /// `n[key]`
   case dynamicProperty(Expression, Expression)
-  case labels(String, [Expression], Place)
+  case labels(String, [Expression], CypherSpan)
 }
 
 struct ProcedureCall: Equatable, Sendable {
   struct Yield: Equatable, Sendable {
     var column: String
     var variable: String
-    var place: Place
+    var span: CypherSpan
   }
 
   var name: String
@@ -130,7 +130,7 @@ struct ProcedureCall: Equatable, Sendable {
   /// The call is the whole statement, and returns the columns that it yields.
   var isStandalone = false
   var isOptional = false
-  var place: Place
+  var span: CypherSpan
 }
 
 /// A `CALL { … }` subquery.
@@ -138,20 +138,20 @@ struct SubqueryCall: Equatable, Sendable {
   var query: Query
   /// The variables of `CALL (a, b) { … }`; nil if the subquery uses an importing WITH instead.
   var imports: [String]?
-  var transactions: TransactionParts?
+  var transactions: TransactionBatching?
   var isOptional = false
-  var place: Place
+  var span: CypherSpan
 }
 
 /// The options of `IN TRANSACTIONS OF 100 ROWS ON ERROR CONTINUE REPORT STATUS AS s`.
-struct TransactionParts: Equatable, Sendable {
-  enum Failure: Sendable {
+struct TransactionBatching: Equatable, Sendable {
+  enum ErrorBehavior: Sendable {
     /// `ON ERROR FAIL`: the query fails, but earlier batches stay committed.
-    case ends
+    case failQuery
     /// `ON ERROR CONTINUE`: execution continues with the next batch.
-    case isSkipped
+    case skipBatch
     /// `ON ERROR BREAK`: the remaining batches are skipped, but the query continues.
-    case stopsParts
+    case skipRemainingBatches
   }
 
   /// The batch size; nil for the default of 1,000 rows.
@@ -159,7 +159,7 @@ struct TransactionParts: Equatable, Sendable {
   /// The count in `IN 4 CONCURRENT TRANSACTIONS`. It is only validated, as batches run one at a
   /// time.
   var concurrency: Expression?
-  var failure = Failure.ends
+  var onError = ErrorBehavior.failQuery
   var statusVariable: String?
 }
 
@@ -168,14 +168,14 @@ struct LoadCSV: Equatable, Sendable {
   var address: Expression
   var variable: String
   var separator: UInt8
-  var place: Place
+  var span: CypherSpan
 }
 
 /// A query: one or more clause sequences joined by UNION.
 struct Query: Equatable, Sendable {
   struct Part: Equatable, Sendable {
     var clauses: [Clause]
-    var place: Place
+    var span: CypherSpan
   }
 
   var parts: [Part]

@@ -24,7 +24,7 @@ struct Expression: Equatable, Sendable {
     case isType(Expression, CypherType, isNegated: Bool)
     case function(String, [Expression], isDistinct: Bool)
     case countAll
-    case choice(Choice)
+    case caseExpression(CypherCase)
     case comprehension(Comprehension)
     case quantified(Quantifier, variable: String, in: Expression, where: Expression?)
     case reduce(Reduction)
@@ -34,13 +34,13 @@ struct Expression: Equatable, Sendable {
   }
 
   let kind: Kind
-  var place: Place
+  var span: CypherSpan
   /// The height of this expression tree.
   let depth: Int
 
-  init(_ kind: Kind, at place: Place) {
+  init(_ kind: Kind, at span: CypherSpan) {
     self.kind = kind
-    self.place = place
+    self.span = span
     depth = 1 + (kind.parts.lazy.map(\.depth).max() ?? 0)
   }
 }
@@ -83,7 +83,7 @@ struct Comparison: Equatable, Sendable {
 }
 
 /// A CASE expression: `CASE x WHEN 1, > 5 THEN … ELSE … END`.
-struct Choice: Equatable, Sendable {
+struct CypherCase: Equatable, Sendable {
   struct Branch: Equatable, Sendable {
     /// The branch is taken if one of these predicates is true.
     var conditions: [Expression]
@@ -130,7 +130,7 @@ enum ProjectedField: Equatable, Sendable {
   case property(String)
   case allProperties
   case value(String, Expression)
-  case variable(String, Place)
+  case variable(String, CypherSpan)
 }
 
 enum SubqueryUse: String, Sendable { case exists, count, collect }

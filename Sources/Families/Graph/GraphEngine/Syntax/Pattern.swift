@@ -26,7 +26,7 @@ struct PathPattern: Equatable, Sendable {
   var hops: [Hop] = []
   /// The WHERE predicate inside the pattern's own parentheses.
   var condition: Expression?
-  var place: Place
+  var span: CypherSpan
 }
 
 extension PathPattern {
@@ -40,7 +40,7 @@ struct NodePattern: Equatable, Sendable {
   /// A map literal or a parameter.
   var properties: Expression?
   var condition: Expression?
-  var place: Place
+  var span: CypherSpan
 }
 
 struct RelationshipPattern: Equatable, Sendable {
@@ -72,7 +72,7 @@ struct RelationshipPattern: Equatable, Sendable {
   var length: Length?
   /// The quantified path pattern used instead of a relationship; `length` is its quantifier.
   var group: RepeatedPath?
-  var place: Place
+  var span: CypherSpan
 }
 
 /// A quantified path pattern such as `((a)-[r]->(b) WHERE a.x < b.x){1,3}`. Outside the pattern,

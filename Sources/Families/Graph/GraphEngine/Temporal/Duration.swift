@@ -75,9 +75,9 @@ struct Duration: Equatable, Sendable {
     if months % 12 != 0 { date += "\(months % 12)M" }
     if days != 0 { date += "\(days)D" }
     // A negative duration is printed with negative components.
-    let isBelow = seconds < 0 && nanoseconds > 0
-    let whole = isBelow ? seconds + 1 : seconds
-    let nanos = isBelow ? nanoseconds - 1_000_000_000 : nanoseconds
+    let hasNegativeFraction = seconds < 0 && nanoseconds > 0
+    let whole = hasNegativeFraction ? seconds + 1 : seconds
+    let nanos = hasNegativeFraction ? nanoseconds - 1_000_000_000 : nanoseconds
     var time = ""
     if whole / 3600 != 0 { time += "\(whole / 3600)H" }
     if whole / 60 % 60 != 0 { time += "\(whole / 60 % 60)M" }

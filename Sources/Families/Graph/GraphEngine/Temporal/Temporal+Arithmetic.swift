@@ -75,11 +75,12 @@ extension Temporal {
     // A value without a date takes the other value's date.
     let firstDay = first.day ?? second.day ?? 0
     let secondDay = second.day ?? firstDay
-    let start = Moment(firstDay, first.nanoseconds ?? 0, first.zone ?? local(zone, first, firstDay))
-    var end = Moment(
+    let start = ZonedDateTime(
+      firstDay, first.nanoseconds ?? 0, first.zone ?? local(zone, first, firstDay))
+    var end = ZonedDateTime(
       secondDay, second.nanoseconds ?? 0, second.zone ?? local(zone, second, secondDay))
-    if parts == .seconds { return start.exactly(until: end) }
-    if first.zone != nil, second.zone != nil { end = end.moved(to: start.zone) }
+    if parts == .seconds { return start.exactDuration(until: end) }
+    if first.zone != nil, second.zone != nil { end = end.converted(to: start.zone) }
     var rest = start
     var duration = Duration.zero
     if parts != .days {
@@ -90,7 +91,7 @@ extension Temporal {
     duration.days = rest.wholeDays(until: end)
     if parts == .days { return duration }
     rest = rest.adding(days: duration.days)
-    let exact = rest.exactly(until: end)
+    let exact = rest.exactDuration(until: end)
     return Duration(
       months: duration.months, days: duration.days, seconds: exact.seconds,
       nanoseconds: exact.nanoseconds)
@@ -104,7 +105,7 @@ extension Temporal {
 }
 
 /// A local date and time together with its zone.
-private struct Moment {
+private struct ZonedDateTime {
   var day: Int
   var nanoseconds: Int64
   var zone: Temporal.Zone
@@ -115,29 +116,31 @@ private struct Moment {
     self.zone = zone
   }
 
-  private func precedes(_ other: Moment) -> Bool {
+  private func precedes(_ other: ZonedDateTime) -> Bool {
     (day, nanoseconds) < (other.day, other.nanoseconds)
   }
 
-  func moved(to target: Temporal.Zone) -> Moment {
+  func converted(to target: Temporal.Zone) -> ZonedDateTime {
     let (seconds, nanos) = Temporal.instant(day, nanoseconds, zone)
     let moved = Temporal.dateTime(unixSeconds: seconds, nanoseconds: nanos, zone: target)
-    return Moment(moved.day ?? day, moved.nanoseconds ?? nanoseconds, moved.zone ?? target)
+    return ZonedDateTime(moved.day ?? day, moved.nanoseconds ?? nanoseconds, moved.zone ?? target)
   }
 
-  func adding(months: Int) -> Moment {
+  func adding(months: Int) -> ZonedDateTime {
     let later = CivilDate(daysSince1970: day).adding(months: months).daysSince1970
-    return Moment(later, nanoseconds, resolved(later))
+    return ZonedDateTime(later, nanoseconds, resolved(later))
   }
 
-  func adding(days: Int) -> Moment { Moment(day + days, nanoseconds, resolved(day + days)) }
+  func adding(days: Int) -> ZonedDateTime {
+    ZonedDateTime(day + days, nanoseconds, resolved(day + days))
+  }
 
   private func resolved(_ day: Int) -> Temporal.Zone {
     guard let name = zone.name else { return zone }
     return Temporal.Zone.named(name, day: day, nanoseconds: nanoseconds) ?? zone
   }
 
-  func wholeMonths(until end: Moment) -> Int {
+  func wholeMonths(until end: ZonedDateTime) -> Int {
     let (first, last) = (CivilDate(daysSince1970: day), CivilDate(daysSince1970: end.day))
     let months = (last.year - first.year) * 12 + last.month - first.month
     if months > 0, end.isBefore(first.day, nanoseconds, last.day) { return months - 1 }
@@ -145,22 +148,22 @@ private struct Moment {
     return months
   }
 
-  private func isBefore(_ startDay: Int, _ startTime: Int64, _ ownDay: Int) -> Bool {
-    (ownDay, nanoseconds) < (startDay, startTime)
+  private func isBefore(_ startDay: Int, _ startTime: Int64, _ currentDay: Int) -> Bool {
+    (currentDay, nanoseconds) < (startDay, startTime)
   }
 
-  private func isAfter(_ startDay: Int, _ startTime: Int64, _ ownDay: Int) -> Bool {
-    (ownDay, nanoseconds) > (startDay, startTime)
+  private func isAfter(_ startDay: Int, _ startTime: Int64, _ currentDay: Int) -> Bool {
+    (currentDay, nanoseconds) > (startDay, startTime)
   }
 
-  func wholeDays(until end: Moment) -> Int {
+  func wholeDays(until end: ZonedDateTime) -> Int {
     let days = end.day - day
     if days > 0, end.nanoseconds < nanoseconds { return days - 1 }
     if days < 0, end.nanoseconds > nanoseconds { return days + 1 }
     return days
   }
 
-  func exactly(until end: Moment) -> Duration {
+  func exactDuration(until end: ZonedDateTime) -> Duration {
     let (first, firstNanos) = Temporal.instant(day, nanoseconds, zone)
     let (last, lastNanos) = Temporal.instant(end.day, end.nanoseconds, end.zone)
     return Duration(months: 0, days: 0, seconds: last - first, nanoseconds: lastNanos - firstNanos)

@@ -150,14 +150,14 @@ enum Temporal: Equatable, Sendable {
 
   /// Compares two values of the same kind for sorting.
   static func compare(_ a: Temporal, _ b: Temporal) -> Int {
-    let (first, second) = (a.orderNumbers, b.orderNumbers)
+    let (first, second) = (a.sortKey, b.sortKey)
     if first != second { return first.lexicographicallyPrecedes(second) ? -1 : 1 }
     let (one, other) = (a.zone?.name ?? "", b.zone?.name ?? "")
     return one == other ? 0 : one < other ? -1 : 1
   }
 
   /// A sort key that is compared lexicographically.
-  private var orderNumbers: [Int] {
+  private var sortKey: [Int] {
     switch self {
     case .date(let day): return [day]
     case .localTime(let time): return [Int(time)]
@@ -175,7 +175,7 @@ enum Temporal: Equatable, Sendable {
   /// Appends an order-preserving key. Equal values have equal keys.
   func appendKey(to bytes: inout [UInt8]) {
     bytes.append(UInt8(rank))
-    for number in orderNumbers { OrderedEncoding.append(Int64(number), to: &bytes) }
+    for number in sortKey { OrderedEncoding.append(Int64(number), to: &bytes) }
     OrderedEncoding.append((zone?.name ?? "").utf8, to: &bytes)
   }
 
@@ -195,7 +195,7 @@ enum Temporal: Equatable, Sendable {
     bytes.append(text: zone?.name ?? "")
   }
 
-  init(readingStored reader: inout RecordReader) throws(RecordFault) {
+  init(readingStored reader: inout RecordReader) throws(RecordError) {
     let rank = try reader.byte()
     if rank == 5 {
       let months: Int = try reader.number()
@@ -206,7 +206,7 @@ enum Temporal: Equatable, Sendable {
       return
     }
     let kinds: [Kind] = [.dateTime, .localDateTime, .date, .time, .localTime]
-    guard rank < kinds.count else { throw reader.fault("unknown kind of time") }
+    guard rank < kinds.count else { throw reader.makeError("unknown kind of time") }
     let day: Int = try reader.number()
     let nanoseconds: Int64 = try reader.number()
     let offset: Int = try reader.number()

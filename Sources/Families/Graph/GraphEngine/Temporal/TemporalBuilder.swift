@@ -72,7 +72,7 @@ struct TemporalBuilder {
   }
 
   /// The instant given by `epochSeconds` or `epochMillis`; nil if the map has neither.
-  private func moment() throws(EngineError) -> Temporal? {
+  private func epochInstant() throws(EngineError) -> Temporal? {
     guard kind == .dateTime, let value = map["epochSeconds"] ?? map["epochMillis"] else {
       return nil
     }
@@ -94,7 +94,7 @@ struct TemporalBuilder {
   /// Copies components from the base values. A zoned time is converted to the requested zone; a
   /// local time is used unchanged.
   private mutating func selectBases() throws(EngineError) {
-    var whole = try moment()
+    var whole = try epochInstant()
     if whole == nil { whole = try base("datetime") }
     if let dayBase = try base("date") ?? whole {
       guard let day = dayBase.day else {

@@ -11,8 +11,8 @@ struct TemporalFields {
   private static let timeNames = [
     "time", "hour", "minute", "second", "millisecond", "microsecond", "nanosecond",
   ]
-  private static let momentNames = ["epochSeconds", "epochMillis"]
-  private static let names = dayNames + timeNames + momentNames + ["datetime", "timezone"]
+  private static let epochNames = ["epochSeconds", "epochMillis"]
+  private static let names = dayNames + timeNames + epochNames + ["datetime", "timezone"]
 
   private var map = GraphMap()
 
@@ -40,7 +40,7 @@ struct TemporalFields {
     self.map = map
     let foreign =
       first(of: kind.hasDay ? [] : Self.dayNames) ?? first(of: kind.hasTime ? [] : Self.timeNames)
-      ?? first(of: kind == .dateTime ? [] : Self.momentNames)
+      ?? first(of: kind == .dateTime ? [] : Self.epochNames)
     if let foreign { throw .argument("Cannot assign \(foreign) of a \(kind.name)") }
     if !kind.hasZone, map["timezone"] != nil {
       throw .argument("Cannot assign time zone if also assigning other fields.")

@@ -63,6 +63,6 @@ extension Temporal.Zone {
   func at(unixSeconds: Int) -> Temporal.Zone {
     guard let name, let rules = TimeZoneTable.zone(named: name)?.rules else { return self }
     return Temporal.Zone(
-      name: name, offsetSeconds: rules.kind(atUnixSeconds: unixSeconds).secondsEast)
+      name: name, offsetSeconds: rules.localTimeType(atUnixSeconds: unixSeconds).secondsEast)
   }
 }

@@ -9,13 +9,13 @@ extension GraphTransaction {
       if constraint.isForRelationships {
         for number in relationships {
           let id = RelationshipID(number: number)
-          guard store.isThere(id), store.type(of: id) == constraint.label else { continue }
+          guard store.contains(id), store.type(of: id) == constraint.label else { continue }
           try store.check(
             store.relationshipProperties[Int(number)], number, constraint, "Relationship(\(number))"
           )
         }
       } else if let label = store.labels.number(of: constraint.label) {
-        for number in nodes where store.isThere(NodeID(number: number)) {
+        for number in nodes where store.contains(NodeID(number: number)) {
           guard store.hasLabel(label, number) else { continue }
           try store.check(
             store.nodeProperties[Int(number)], number, constraint, "Node(\(number))")
@@ -29,7 +29,7 @@ extension GraphStore {
   /// - Parameter entityDescription: the entity's description in error messages.
   func check(
     _ properties: PropertyList, _ number: UInt32, _ constraint: ConstraintDefinition,
-    _ who: @autoclosure () -> String
+    _ entityDescription: @autoclosure () -> String
   ) throws(EngineError) {
     var names: String { constraint.keys.joined(separator: ", ") }
     let label = constraint.label
@@ -39,13 +39,15 @@ extension GraphStore {
     if constraint.kind == .exists || constraint.kind == .isKey,
       values.contains(where: { $0 == nil })
     {
-      throw .constraint("\(who()) with label `\(label)` must have the property `\(names)`")
+      throw .constraint(
+        "\(entityDescription()) with label `\(label)` must have the property `\(names)`")
     }
     if case .hasType(let type) = constraint.kind, let value = values[0],
       CypherType(named: type)?.holds(value) == false
     {
       throw .constraint(
-        "\(who()) with label `\(label)` must have the property `\(names)` of type \(type)")
+        "\(entityDescription()) with label `\(label)` must have the property `\(names)` of type \(type)"
+      )
     }
     guard constraint.kind == .isUnique || constraint.kind == .isKey,
       let index = indexes.first(where: { $0.definition.constraint == constraint.name }),

@@ -53,13 +53,13 @@ extension GraphTransaction {
     let before = statesBefore
     _ = exchange(before.nodes, before.relationships)
     store.truncate(nodes: firstNew.node, relationships: firstNew.relationship)
-    counts = settledCounts
-    settle()
+    counts = committedCounts
+    markCommitted()
   }
 
   /// Runs `body` with this transaction's changes hidden.
   /// - Parameter budget: charged for the memory of a copy; nil to forbid copying.
-  func aside<Result, Failure>(
+  func withChangesHidden<Result, Failure>(
     copyingWithin budget: StatementBudget? = nil, _ body: () throws(Failure) -> Result
   ) throws(Failure) -> Result {
     guard hasChanges else { return try body() }

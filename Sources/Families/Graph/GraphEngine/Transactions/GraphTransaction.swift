@@ -35,7 +35,7 @@ final class GraphTransaction {
   let store: GraphStore
   var counts = Counts()
   /// The counters as of the last commit.
-  private(set) var settledCounts = Counts()
+  private(set) var committedCounts = Counts()
   /// Before-images of the existing nodes that this transaction has modified.
   private(set) var nodesBefore: [UInt32: NodeState] = [:]
   private(set) var relationshipsBefore: [UInt32: RelationshipState] = [:]
@@ -58,7 +58,7 @@ final class GraphTransaction {
   }
 
   /// Resets the update counters, which are per statement.
-  func beginStatement() { (counts, settledCounts) = (Counts(), Counts()) }
+  func beginStatement() { (counts, committedCounts) = (Counts(), Counts()) }
 
   private func begin() -> (node: Int, relationship: Int) {
     let numbers = firstNew ?? (store.nextNode, store.nextRelationship)
@@ -81,8 +81,8 @@ final class GraphTransaction {
   /// stores a copy for each.
   private var hasLargeValues = false
 
-  private func note(_ properties: [Property]) {
-    if properties.contains(where: { $0.value.ownSizeBytes > 256 }) { hasLargeValues = true }
+  private func noteLargeValues(_ properties: [Property]) {
+    if properties.contains(where: { $0.value.shallowSizeBytes > 256 }) { hasLargeValues = true }
   }
 
   /// Checks that there is memory for ``record`` and for the log's copy of it.
@@ -91,10 +91,10 @@ final class GraphTransaction {
     var sizeBytes = 0
     func add(_ properties: [Property]?) throws(EngineError) {
       for property in properties ?? [] {
-        sizeBytes += property.value.ownSizeBytes
+        sizeBytes += property.value.shallowSizeBytes
         guard case .list(let values) = property.value else { continue }
         try budget.checkLimits()
-        for value in values { sizeBytes += value.ownSizeBytes }
+        for value in values { sizeBytes += value.shallowSizeBytes }
       }
     }
     for number in changedNodes { try add(state(of: NodeID(number: number))?.properties) }
@@ -115,34 +115,34 @@ final class GraphTransaction {
       + (firstNew.map { ($0.relationship..<store.nextRelationship).map { UInt32($0) } } ?? [])
   }
 
-  func commitPart() throws(EngineError) {
-    guard commitsParts else {
+  func commitBatch() throws(EngineError) {
+    guard canCommitBatches else {
       throw EngineError(
         "TransactionStartFailed", .usage,
         "CALL { … } IN TRANSACTIONS can only be executed in an implicit transaction",
         hint: "Commit or roll back the one that is open.")
     }
-    try commitPartIfOwn()
+    try commitBatchIfAutoCommit()
   }
 
   /// Whether the transaction may commit batches before its statement ends.
-  var commitsParts: Bool { database != nil }
+  var canCommitBatches: Bool { database != nil }
 
-  func commitPartIfOwn() throws(EngineError) {
+  func commitBatchIfAutoCommit() throws(EngineError) {
     guard let database else { return }
     try checkConstraints()
     try database.commit(self)
   }
 
   /// Discards the before-images after a commit.
-  func settle() {
+  func markCommitted() {
     nodesBefore = [:]
     relationshipsBefore = [:]
     firstNew = nil
     hasLargeValues = false
     unchecked = ([], [])
     (revertedCount, committedCopy) = (0, nil)
-    settledCounts = counts
+    committedCounts = counts
   }
 
   /// Marks the changes as committed, and returns a transaction that can still roll them back after
@@ -152,34 +152,34 @@ final class GraphTransaction {
     detached.nodesBefore = nodesBefore
     detached.relationshipsBefore = relationshipsBefore
     detached.firstNew = firstNew
-    settle()
+    markCommitted()
     return detached
   }
 
   // Before-images.
 
   func state(of id: NodeID) -> NodeState? {
-    guard store.isThere(id) else { return nil }
+    guard store.contains(id) else { return nil }
     let index = Int(id.number)
     return NodeState(
       labelSet: store.labelSetOfNode[index], properties: store.properties(of: id))
   }
 
   func state(of id: RelationshipID) -> RelationshipState? {
-    guard store.isThere(id) else { return nil }
+    guard store.contains(id) else { return nil }
     let (start, end) = store.ends(of: id)
     return RelationshipState(
       type: store.relationships[Int(id.number)].type, start: start, end: end,
       properties: store.properties(of: id))
   }
 
-  private func touch(_ id: NodeID) {
+  private func saveBeforeImage(_ id: NodeID) {
     if !store.constraints.isEmpty { unchecked.nodes.append(id.number) }
     guard id.number < begin().node, nodesBefore[id.number] == nil else { return }
     nodesBefore[id.number] = state(of: id)
   }
 
-  private func touch(_ id: RelationshipID) {
+  private func saveBeforeImage(_ id: RelationshipID) {
     if !store.constraints.isEmpty { unchecked.relationships.append(id.number) }
     guard id.number < begin().relationship, relationshipsBefore[id.number] == nil else { return }
     relationshipsBefore[id.number] = state(of: id)
@@ -194,19 +194,20 @@ final class GraphTransaction {
     let firstNew = firstNew ?? (.max, .max)
     // Relationships are deleted before their nodes and created after them. Entities that were
     // created and then deleted are not logged.
-    for id in relationships where !store.isThere(id) && id.number < firstNew.relationship {
+    for id in relationships where !store.contains(id) && id.number < firstNew.relationship {
       store.appendChange(of: id, to: &bytes)
     }
-    for id in nodes where store.isThere(id) { store.appendChange(of: id, to: &bytes) }
-    for id in relationships where store.isThere(id) { store.appendChange(of: id, to: &bytes) }
-    for id in nodes where !store.isThere(id) && id.number < firstNew.node {
+    for id in nodes where store.contains(id) { store.appendChange(of: id, to: &bytes) }
+    for id in relationships where store.contains(id) { store.appendChange(of: id, to: &bytes) }
+    for id in nodes where !store.contains(id) && id.number < firstNew.node {
       store.appendChange(of: id, to: &bytes)
     }
     // The IDs of such entities must still never be reused.
-    let isLastGone =
-      nodes.last.map { !store.isThere($0) && $0.number >= firstNew.node } == true
-      || relationships.last.map { !store.isThere($0) && $0.number >= firstNew.relationship } == true
-    if isLastGone {
+    let isLastDeleted =
+      nodes.last.map { !store.contains($0) && $0.number >= firstNew.node } == true
+      || relationships.last.map { !store.contains($0) && $0.number >= firstNew.relationship }
+        == true
+    if isLastDeleted {
       GraphChange.numbers(nodes: store.nextNode, relationships: store.nextRelationship)
         .append(to: &bytes)
     }
@@ -221,8 +222,8 @@ final class GraphTransaction {
         "LimitExceeded", .limit, "a graph can have at most \(VirtualGraph.firstNumber) nodes")
     }
     let id = NodeID(number: UInt32(store.nextNode))
-    touch(id)
-    note(properties)
+    saveBeforeImage(id)
+    noteLargeValues(properties)
     store.put(id, labelSet: labelSet, properties: properties)
     counts.nodesCreated += 1
     counts.labelsAdded += store.labelSets[Int(labelSet)].count
@@ -233,9 +234,9 @@ final class GraphTransaction {
   func createRelationship(
     _ type: UInt32, from start: NodeID, to end: NodeID, properties: [Property]
   ) throws(EngineError) -> RelationshipID {
-    guard store.isThere(start), store.isThere(end) else {
-      let gone = store.isThere(start) ? end : start
-      throw gone.isVirtual ? .madeUp() : .deleted("Node with id \(gone.number)")
+    guard store.contains(start), store.contains(end) else {
+      let gone = store.contains(start) ? end : start
+      throw gone.isVirtual ? .virtualEntity() : .deleted("Node with id \(gone.number)")
     }
     guard store.nextRelationship < Int(VirtualGraph.firstNumber) else {
       throw EngineError(
@@ -243,8 +244,8 @@ final class GraphTransaction {
         "a graph can have at most \(VirtualGraph.firstNumber) relationships")
     }
     let id = RelationshipID(number: UInt32(store.nextRelationship))
-    touch(id)
-    note(properties)
+    saveBeforeImage(id)
+    noteLargeValues(properties)
     store.put(
       id, type: type, from: start, to: end, properties: properties)
     counts.relationshipsCreated += 1
@@ -253,15 +254,15 @@ final class GraphTransaction {
   }
 
   func delete(_ id: RelationshipID) throws(EngineError) {
-    guard store.isThere(id) else { return }
-    touch(id)
+    guard store.contains(id) else { return }
+    saveBeforeImage(id)
     store.remove(id)
     counts.relationshipsDeleted += 1
   }
 
   /// Deletes all relationships of a node.
   func detach(_ id: NodeID) throws(EngineError) {
-    guard store.isThere(id) else { return }
+    guard store.contains(id) else { return }
     let index = Int(id.number)
     for column in [store.outgoing, store.incoming] {
       // Delete from the end of the list, so that no links have to be moved.
@@ -272,22 +273,22 @@ final class GraphTransaction {
   }
 
   func delete(_ id: NodeID) throws(EngineError) {
-    guard store.isThere(id) else { return }
+    guard store.contains(id) else { return }
     let index = Int(id.number)
     guard store.outgoing.degree(of: index) == 0, store.incoming.degree(of: index) == 0 else {
       throw .stillConnected(id)
     }
-    touch(id)
+    saveBeforeImage(id)
     store.remove(id)
     counts.nodesDeleted += 1
   }
 
   func setLabels(of id: NodeID, to labelSet: UInt32) throws(EngineError) {
-    guard store.isThere(id) else { throw .deleted("Node with id \(id.number)") }
+    guard store.contains(id) else { throw .deleted("Node with id \(id.number)") }
     let index = Int(id.number)
     let old = store.labelSetOfNode[index]
     guard old != labelSet else { return }
-    touch(id)
+    saveBeforeImage(id)
     let (before, after) = (store.labelSets[Int(old)], store.labelSets[Int(labelSet)])
     counts.labelsAdded += after.count { !before.contains($0) }
     counts.labelsRemoved += before.count { !after.contains($0) }
@@ -326,23 +327,23 @@ final class GraphTransaction {
   {
     switch entity {
     case .node(let id):
-      guard store.isThere(id) else {
-        throw id.isVirtual ? .madeUp() : .deleted("Node with id \(id.number)")
+      guard store.contains(id) else {
+        throw id.isVirtual ? .virtualEntity() : .deleted("Node with id \(id.number)")
       }
       var properties = store.properties(of: id)
       guard change(&properties) else { return }
-      note(properties)
-      touch(id)
+      noteLargeValues(properties)
+      saveBeforeImage(id)
       counts.propertiesSet += 1
       store.put(id, labelSet: store.labelSetOfNode[Int(id.number)], properties: properties)
     case .relationship(let id):
-      guard store.isThere(id) else {
-        throw id.isVirtual ? .madeUp() : .deleted("Relationship with id \(id.number)")
+      guard store.contains(id) else {
+        throw id.isVirtual ? .virtualEntity() : .deleted("Relationship with id \(id.number)")
       }
       var properties = store.properties(of: id)
       guard change(&properties) else { return }
-      note(properties)
-      touch(id)
+      noteLargeValues(properties)
+      saveBeforeImage(id)
       counts.propertiesSet += 1
       let (start, end) = store.ends(of: id)
       store.put(

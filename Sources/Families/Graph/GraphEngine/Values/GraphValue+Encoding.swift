@@ -112,9 +112,9 @@ extension GraphValue {
     }
   }
 
-  init(readingStored reader: inout RecordReader) throws(RecordFault) {
+  init(readingStored reader: inout RecordReader) throws(RecordError) {
     guard let kind = StoredKind(rawValue: try reader.byte()) else {
-      throw reader.fault("unknown kind of value")
+      throw reader.makeError("unknown kind of value")
     }
     switch kind {
     case .null: self = .null
@@ -126,11 +126,11 @@ extension GraphValue {
     case .bytes: self = .bytes(try reader.array())
     case .list:
       self = .list(
-        try reader.list { (reader) throws(RecordFault) in try GraphValue(readingStored: &reader) })
+        try reader.list { (reader) throws(RecordError) in try GraphValue(readingStored: &reader) })
     case .temporal: self = .temporal(try Temporal(readingStored: &reader))
     case .point:
       guard let system = Point.System(rawValue: Int(try reader.varint())) else {
-        throw reader.fault("unknown coordinate system")
+        throw reader.makeError("unknown coordinate system")
       }
       var coordinates: [Double] = []
       for _ in 0..<system.dimensionCount {

@@ -30,7 +30,8 @@ enum ValueText {
 
   /// The literal for an error message; only the type of a large or nested value.
   static func excerpt(of value: GraphValue) -> String {
-    value.ownSizeBytes > 1024 || value.isNested(deeperThan: 2) ? value.typeName : text(of: value)
+    value.shallowSizeBytes > 1024 || value.isNested(deeperThan: 2)
+      ? value.typeName : text(of: value)
   }
 
   /// An identifier, quoted with backticks if necessary.

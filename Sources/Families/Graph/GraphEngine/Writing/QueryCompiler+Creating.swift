@@ -14,7 +14,7 @@ extension QueryCompiler {
   private func create(_ pattern: PathPattern, in scope: inout Scope) throws(EngineError) -> Change {
     guard pattern.selector == .all else {
       throw .syntax(
-        "A path selector or shortestPath(…) can only be used in MATCH", at: pattern.place)
+        "A path selector or shortestPath(…) can only be used in MATCH", at: pattern.span)
     }
     var changes: [Change] = []
     // Create the nodes first, because relationships depend on them.
@@ -34,7 +34,7 @@ extension QueryCompiler {
     }
     if let variable = pattern.variable {
       guard scope[variable] == nil else {
-        throw .syntax("Variable `\(variable)` already declared", at: pattern.place)
+        throw .syntax("Variable `\(variable)` already declared", at: pattern.span)
       }
       let slot = makeSlot()
       scope.add(variable, slot: slot, type: .path)
@@ -66,14 +66,14 @@ extension QueryCompiler {
   {
     if let name = node.variable, let variable = scope[name] {
       guard variable.type.mayBe(.node) else {
-        throw conflict(name, "Node", variable.type, at: node.place)
+        throw conflict(name, "Node", variable.type, at: node.span)
       }
       guard !isAlone, node.labels == nil, node.properties == nil else {
-        throw .syntax("Variable `\(name)` already declared", at: node.place)
+        throw .syntax("Variable `\(name)` already declared", at: node.span)
       }
       return (variable.slot, nil)
     }
-    let labels = try labelNames(node.labels, at: node.place)
+    let labels = try labelNames(node.labels, at: node.span)
     let properties = try propertyWriter(node.properties, in: scope)
     let slot = makeSlot()
     if let name = node.variable { scope.add(name, slot: slot, type: .node) }
@@ -88,7 +88,7 @@ extension QueryCompiler {
     )
   }
 
-  private func labelNames(_ expression: LabelExpression?, at place: Place) throws(EngineError)
+  private func labelNames(_ expression: LabelExpression?, at span: CypherSpan) throws(EngineError)
     -> [String]
   {
     guard let expression else { return [] }
@@ -102,7 +102,7 @@ extension QueryCompiler {
       }
     }
     guard let names = names(expression) else {
-      throw .syntax("Label expressions in patterns are not allowed in CREATE", at: place)
+      throw .syntax("Label expressions in patterns are not allowed in CREATE", at: span)
     }
     return names
   }
@@ -111,18 +111,18 @@ extension QueryCompiler {
     _ link: RelationshipPattern, from start: Int, to end: Int, in scope: inout Scope
   ) throws(EngineError) -> (slot: Int, change: Change) {
     guard link.length == nil else {
-      throw .syntax("Variable length relationships cannot be used in CREATE", at: link.place)
+      throw .syntax("Variable length relationships cannot be used in CREATE", at: link.span)
     }
     guard link.direction != .either else {
-      throw .syntax("Only directed relationships are supported in CREATE", at: link.place)
+      throw .syntax("Only directed relationships are supported in CREATE", at: link.span)
     }
     guard let types = link.types?.alternatives, types.count == 1 else {
       throw .syntax(
         "Exactly one relationship type must be specified for CREATE. "
-          + "Did you forget to prefix your relationship type with a ':'?", at: link.place)
+          + "Did you forget to prefix your relationship type with a ':'?", at: link.span)
     }
     if let name = link.variable, scope[name] != nil {
-      throw .syntax("Variable `\(name)` already declared", at: link.place)
+      throw .syntax("Variable `\(name)` already declared", at: link.span)
     }
     let properties = try propertyWriter(link.properties, in: scope)
     let slot = makeSlot()

@@ -13,7 +13,7 @@ extension QueryCompiler {
     }
     let (create, createScope) = try create([directed], in: scope)
     // A property may refer to an earlier node of the pattern, which may not exist yet.
-    let created = Set(pattern.ownVariables + [pattern.variable].compactMap { $0 })
+    let created = Set(pattern.elementVariables + [pattern.variable].compactMap { $0 })
       .filter { scope[$0] == nil }
     let copies = created.compactMap { name -> (from: Int, to: Int)? in
       guard let source = createScope[name], let target = matchScope[name] else { return nil }
@@ -60,15 +60,15 @@ extension QueryCompiler {
     for node in [pattern.start] + pattern.hops.map(\.node) {
       guard let name = node.variable, scope[name] != nil else { continue }
       guard !pattern.hops.isEmpty, node.labels == nil, node.properties == nil else {
-        throw .syntax("Variable `\(name)` already declared", at: node.place)
+        throw .syntax("Variable `\(name)` already declared", at: node.span)
       }
     }
     for link in pattern.hops.map(\.link) {
       if let name = link.variable, scope[name] != nil {
-        throw .syntax("Variable `\(name)` already declared", at: link.place)
+        throw .syntax("Variable `\(name)` already declared", at: link.span)
       }
       guard link.length == nil, link.types?.alternatives?.count == 1 else {
-        throw .syntax("Exactly one relationship type must be specified for MERGE", at: link.place)
+        throw .syntax("Exactly one relationship type must be specified for MERGE", at: link.span)
       }
     }
   }
@@ -84,7 +84,7 @@ extension QueryCompiler {
       + pattern.hops.flatMap { [$0.link.properties, $0.node.properties] }
     for map in maps.compactMap({ $0 }) {
       guard case .map(let items) = map.kind else {
-        throw .syntax("Parameter maps cannot be used in MERGE patterns", at: map.place)
+        throw .syntax("Parameter maps cannot be used in MERGE patterns", at: map.span)
       }
       for item in items where isChecked(item.value.freeVariables) {
         values.append((item.name, try compile(item.value, in: scope).evaluate))

@@ -12,7 +12,7 @@ extension QueryCompiler {
     case .property(let owner, let name, let value):
       let (target, value) = (try compile(owner, in: scope), try compile(value, in: scope))
       guard target.type.mayBe(.node, .relationship, .map) else {
-        throw mismatch("Node or Relationship", target.type, at: owner.place)
+        throw mismatch("Node or Relationship", target.type, at: owner.span)
       }
       let key = store.keys.intern(name)
       return { (frame) throws(EngineError) in
@@ -34,10 +34,10 @@ extension QueryCompiler {
           frame.store.keys.intern(String(decoding: name, as: UTF8.self)), of: entity,
           to: try Self.storable(try value.evaluate(frame)))
       }
-    case .properties(let name, let map, let keepsOthers, let place):
-      let variable = try variable(name, at: place, in: scope)
+    case .properties(let name, let map, let keepsOthers, let span):
+      let variable = try variable(name, at: span, in: scope)
       guard variable.type.mayBe(.node, .relationship) else {
-        throw conflict(name, "Node or Relationship", variable.type, at: place)
+        throw conflict(name, "Node or Relationship", variable.type, at: span)
       }
       let value = try compile(map, in: scope)
       return { (frame) throws(EngineError) in
@@ -52,18 +52,18 @@ extension QueryCompiler {
             (frame.store.keys.intern(entry.name), try Self.storable(entry.value))
           })
       }
-    case .labels(let name, let labels, let place):
-      return try changeLabels(name, labels, place, in: scope) { names, labels in names + labels }
+    case .labels(let name, let labels, let span):
+      return try changeLabels(name, labels, span, in: scope) { names, labels in names + labels }
     }
   }
 
   private func changeLabels(
-    _ name: String, _ labels: [Expression], _ place: Place, in scope: Scope,
+    _ name: String, _ labels: [Expression], _ span: CypherSpan, in scope: Scope,
     _ change: @escaping ([String], [String]) -> [String]
   ) throws(EngineError) -> Change {
-    let variable = try variable(name, at: place, in: scope)
+    let variable = try variable(name, at: span, in: scope)
     guard variable.type.mayBe(.node) else {
-      throw conflict(name, "Node", variable.type, at: place)
+      throw conflict(name, "Node", variable.type, at: span)
     }
     let labels = try labelNames(labels, in: scope)
     return { (frame) throws(EngineError) in
@@ -102,10 +102,10 @@ extension QueryCompiler {
 
   func remove(_ items: [RemoveItem], in scope: Scope) throws(EngineError) -> Change {
     let changes = try items.map { (item) throws(EngineError) -> Change in
-      guard case .labels(let name, let labels, let place) = item else {
+      guard case .labels(let name, let labels, let span) = item else {
         return try set(item.assignment, in: scope)
       }
-      return try changeLabels(name, labels, place, in: scope) { names, labels in
+      return try changeLabels(name, labels, span, in: scope) { names, labels in
         names.filter { !labels.contains($0) }
       }
     }
@@ -117,10 +117,10 @@ extension RemoveItem {
   /// The SET that writes the same data. Removing a property is setting it to null.
   var assignment: SetItem {
     switch self {
-    case .property(let owner, let name): .property(owner, name, Expression(.null, at: owner.place))
+    case .property(let owner, let name): .property(owner, name, Expression(.null, at: owner.span))
     case .dynamicProperty(let owner, let name):
-      .dynamicProperty(owner, name, Expression(.null, at: owner.place))
-    case .labels(let name, let labels, let place): .labels(name, labels, place)
+      .dynamicProperty(owner, name, Expression(.null, at: owner.span))
+    case .labels(let name, let labels, let span): .labels(name, labels, span)
     }
   }
 }

@@ -36,7 +36,7 @@ extension QueryCompiler {
       guard let condition = conditions.compactMap({ $0 }).first else { continue }
       throw .syntax(
         "Pattern predicates are not allowed in a \(clause) clause, but only in a MATCH clause or "
-          + "inside a pattern comprehension", at: condition.place)
+          + "inside a pattern comprehension", at: condition.span)
     }
   }
 
@@ -58,10 +58,10 @@ extension QueryCompiler {
     let targets = try expressions.map { (expression) throws(EngineError) in
       let compiled = try compile(expression, in: scope)
       if case .hasLabels = expression.kind {
-        throw .syntax("DELETE doesn't support removing labels. Try REMOVE.", at: expression.place)
+        throw .syntax("DELETE doesn't support removing labels. Try REMOVE.", at: expression.span)
       }
       guard compiled.type.mayBe(.node, .relationship, .path) else {
-        throw mismatch("Node, Path or Relationship", compiled.type, at: expression.place)
+        throw mismatch("Node, Path or Relationship", compiled.type, at: expression.span)
       }
       return compiled.evaluate
     }

@@ -57,8 +57,8 @@ extension GraphCluster {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     guard arguments.isEmpty else { throw .cluster("usage: \\view cypher.replication") }
-    return GraphReplicationSnapshot(self)
+    return GraphReplicationViewModel(self)
   }
 }

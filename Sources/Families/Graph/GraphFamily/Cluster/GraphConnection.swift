@@ -47,33 +47,37 @@ final class GraphConnection: ClusterConnection {
         }
       (isReading, required) = (options.isReadOnly, options.requiredTransactionID)
     }
-    pending.patience = 2 * model.settings.failoverTimeout + 2 * GraphClusterSettings.bookmarkTimeout
-    route(pending, Demand(isReading: isReading, transactionID: required))
+    pending.timeout = 2 * model.settings.failoverTimeout + 2 * GraphClusterSettings.bookmarkTimeout
+    route(pending, RoutingRequirement(isReading: isReading, transactionID: required))
   }
 
   // MARK: - Routing
 
   /// The access mode and bookmark that a server must satisfy to run a statement.
-  private struct Demand {
+  private struct RoutingRequirement {
     let isReading: Bool
     let transactionID: Int
   }
 
-  private func route(_ pending: PendingStatement, _ demand: Demand, waited: Tick = 0) {
+  private func route(
+    _ pending: PendingStatement, _ requirement: RoutingRequirement, waited: Tick = 0
+  ) {
     guard !pending.isFinished else { return }
     if session.isInTransaction, node.flatMap({ model.servers[$0] })?.replica !== session.replica {
       return endLostTransaction(pending)
     }
     let fixed = client.node ?? (session.isInTransaction ? node : nil)
-    guard let target = fixed ?? (demand.isReading ? nextReader : model.writer) else {
+    guard let target = fixed ?? (requirement.isReading ? nextReader : model.writer) else {
       let (timeout, delay) = (model.settings.failoverTimeout, model.settings.heartbeatInterval / 10)
-      guard waited < timeout else { return pending.fail(.noServer(forWriting: !demand.isReading)) }
+      guard waited < timeout else {
+        return pending.fail(.noServer(forWriting: !requirement.isReading))
+      }
       return model.network.after(delay, on: nil) {
-        self.route(pending, demand, waited: waited + delay)
+        self.route(pending, requirement, waited: waited + delay)
       }
     }
     model.cluster.deliver(pending, to: target) { [self] in
-      if let server = model.servers[target] { awaitBookmark(pending, demand, on: server) }
+      if let server = model.servers[target] { awaitBookmark(pending, requirement, on: server) }
     }
   }
 
@@ -101,9 +105,10 @@ final class GraphConnection: ClusterConnection {
 
   // MARK: - On the server
 
-  private func awaitBookmark(_ pending: PendingStatement, _ demand: Demand, on server: GraphServer)
-  {
-    let id = demand.transactionID
+  private func awaitBookmark(
+    _ pending: PendingStatement, _ requirement: RoutingRequirement, on server: GraphServer
+  ) {
+    let id = requirement.transactionID
     guard server.replica.transactionID < id, !session.isInTransaction else {
       return run(pending, on: server)
     }
@@ -153,7 +158,7 @@ final class GraphConnection: ClusterConnection {
     _ pending: PendingStatement, heldBy holder: String, on server: GraphServer
   ) {
     // Only its client can end an open transaction, so the prompt does not advance the clock.
-    if server.replica.hasWriter { (pending.patience, pending.waitsFor) = (0, holder) }
+    if server.replica.hasWriter { (pending.timeout, pending.waitsFor) = (0, holder) }
     let error: (GraphServer) -> EngineError = { _ in CypherRequest.lockTimeout }
     server.suspend(
       pending, until: { !$0.replica.hasWriter && $0.replica.committer == nil },

@@ -12,7 +12,7 @@ extension ReplicationSupport {
     support.errors.unconfirmed = (
       "Neo.TransientError.Cluster.ReplicationFailure", "Replication failure: no quorum"
     )
-    support.errors.unread = (
+    support.errors.unconfirmedRead = (
       "Neo.TransientError.General.DatabaseUnavailable", "The database is not currently available"
     )
     support.localTags = ["BEGIN", "ROLLBACK"]

@@ -117,11 +117,11 @@ enum BitField {
   private static func write(_ value: UInt64, to blob: Blob, _ operation: Operation) {
     for position in 0..<operation.width {
       let bit = operation.offset + position
-      let place = blob.start + bit / 8
+      let address = blob.start + bit / 8
       let mask = UInt8(0x80) >> UInt8(bit % 8)
       let isOne = value >> UInt64(operation.width - 1 - position) & 1 == 1
-      let byte = place.load(as: UInt8.self)
-      place.storeBytes(of: isOne ? byte | mask : byte & ~mask, as: UInt8.self)
+      let byte = address.load(as: UInt8.self)
+      address.storeBytes(of: isOne ? byte | mask : byte & ~mask, as: UInt8.self)
     }
   }
 

@@ -36,10 +36,10 @@ enum BitCommands {
     guard let bit = call[3].integer, bit == 0 || bit == 1 else { throw bitError }
     let isGrowing = try isGrowing(call, call[1], to: offset / 8 + 1)
     let blob = try blobForWriting(call, call[1], size: offset / 8 + 1)
-    let place = blob.start + offset / 8
+    let address = blob.start + offset / 8
     let mask = UInt8(0x80) >> UInt8(offset % 8)
-    let old = place.load(as: UInt8.self)
-    place.storeBytes(of: bit == 1 ? old | mask : old & ~mask, as: UInt8.self)
+    let old = address.load(as: UInt8.self)
+    address.storeBytes(of: bit == 1 ? old | mask : old & ~mask, as: UInt8.self)
     let isSame = (old & mask != 0) == (bit == 1)
     if isGrowing || !isSame { call.changed(call[1], "setbit", .string) }
     return .integer(old & mask == 0 ? 0 : 1)
@@ -77,7 +77,9 @@ enum BitCommands {
   static func count(_ call: Call) throws(EngineError) -> Reply {
     guard let entry = try call.findString(call[1]) else { return .integer(0) }
     guard call.count == 2 || call.count == 4 || call.count == 5 else { throw .syntax }
-    guard call.count > 2 else { return entry.withString { .integer(ones($0, 0..<$0.count * 8)) } }
+    guard call.count > 2 else {
+      return entry.withString { .integer(populationCount($0, 0..<$0.count * 8)) }
+    }
     let start = try call.integer(at: 2)
     let end = try call.integer(at: 3)
     // As in Redis, an empty range returns 0 before the unit argument is validated.
@@ -89,7 +91,7 @@ enum BitCommands {
         return .integer(0)
       }
       let bits = isBits ? range : range.lowerBound * 8..<range.upperBound * 8
-      return .integer(ones(bytes, bits))
+      return .integer(populationCount(bytes, bits))
     }
   }
 
@@ -100,7 +102,7 @@ enum BitCommands {
   }
 
   /// Counts the set bits in a range.
-  private static func ones(_ bytes: Word, _ bits: Range<Int>) -> Int64 {
+  private static func populationCount(_ bytes: Word, _ bits: Range<Int>) -> Int64 {
     guard !bits.isEmpty else { return 0 }
     let (first, last) = (bits.lowerBound / 8, (bits.upperBound - 1) / 8)
     let firstMask = UInt8(0xFF) >> UInt8(bits.lowerBound % 8)

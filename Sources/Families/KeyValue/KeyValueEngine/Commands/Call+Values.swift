@@ -6,10 +6,10 @@ extension Call {
     _ key: Word, to value: Word, present: Entry?, expiry: Int64?, event: StaticString = "set",
     as form: StringForm = .compact
   ) {
-    if present?.kind == .stream { becameReady(key) }
+    if present?.kind == .stream { signalKeyAsReady(key) }
     let entry = database.pointee.setString(
       key, to: value, present: present, expiry: expiry, as: form)
-    if present == nil { madeNew(entry) }
+    if present == nil { didCreate(entry) }
     changed(key, event, .string)
   }
 
@@ -18,13 +18,13 @@ extension Call {
   @discardableResult
   func insert(_ key: Word, kind: Entry.Kind, payload: UInt64) -> Entry {
     let entry = database.pointee.insert(key, kind: kind, payload: payload)
-    madeNew(entry)
+    didCreate(entry)
     return entry
   }
 
   /// Called for every newly created key.
   @inline(__always)
-  func madeNew(_ entry: Entry) {
+  func didCreate(_ entry: Entry) {
     keyspace.markNew(entry, now: now)
     if keyspace.settings.pointee.notifications.contains(.new) { notify(entry.key, "new", .new) }
   }

@@ -66,7 +66,7 @@ struct Call {
 
   /// Deletes a key on behalf of a command. If it is a stream, its blocked readers are woken.
   func remove(_ entry: Entry) {
-    if entry.kind == .stream { becameReady(entry.key) }
+    if entry.kind == .stream { signalKeyAsReady(entry.key) }
     client.lastTrace.noteRemoval(of: entry)
     database.pointee.remove(entry)
   }
@@ -79,8 +79,8 @@ struct Call {
   }
 
   /// Marks a key as ready, so that clients blocked on it are retried.
-  func becameReady(_ key: Word) {
-    keyspace.waits.becameReady(key, databaseIndex: client.databaseIndex)
+  func signalKeyAsReady(_ key: Word) {
+    keyspace.waits.signalKeyAsReady(key, databaseIndex: client.databaseIndex)
   }
 
   /// Logs these commands instead of the running one. Call it only if something changed.

@@ -113,9 +113,9 @@ extension ClientCommand {
     guard call.count == 3 else { throw .wrongArgumentCount("client|reply") }
     let session = call.client
     switch call[2].text.lowercased() {
-    case "on": session.silence = .none
-    case "off": session.silence = .all
-    case "skip": if session.silence != .all { session.silence = .thisAndNext }
+    case "on": session.replyMode = .none
+    case "off": session.replyMode = .all
+    case "skip": if session.replyMode != .all { session.replyMode = .thisAndNext }
     default: throw .syntax
     }
     return .ok
@@ -130,18 +130,18 @@ struct Pause: Equatable {
 }
 
 /// The replies that CLIENT REPLY suppresses.
-enum Silence {
+enum ReplySuppression {
   case none, all, thisAndNext, next
 }
 
 extension KeyValueSession {
   /// Whether to suppress the current reply. Also advances the state of CLIENT REPLY SKIP.
-  func isSilent() -> Bool {
-    switch silence {
+  func shouldSuppressReply() -> Bool {
+    switch replyMode {
     case .none: return false
     case .all: return true
-    case .thisAndNext: silence = .next
-    case .next: silence = .none
+    case .thisAndNext: replyMode = .next
+    case .next: replyMode = .none
     }
     return true
   }
@@ -168,7 +168,7 @@ extension KeyValueEngine {
 
   private func writes(_ name: Word) -> Bool {
     guard let command = CommandTable.shared.command(name) else { return false }
-    return !command.flags.isDisjoint(with: [.write, .step]) || command.isReplicated
+    return !command.flags.isDisjoint(with: [.write, .executionUnit]) || command.isReplicated
   }
 
   func postpone(_ words: Words, for session: KeyValueSession) {
@@ -221,7 +221,7 @@ extension KeyValueEngine {
     session.databaseIndex = 0
     session.protocolVersion = 2
     session.clientName = []
-    session.silence = .none
+    session.replyMode = .none
     session.touchesKeys = true
     (session.isAsking, session.readsFromReplica) = (false, false)
     session.isMonitoring = false

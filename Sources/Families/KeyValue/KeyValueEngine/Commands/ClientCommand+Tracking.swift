@@ -59,7 +59,7 @@ extension ClientCommand {
       } else if call.isWord(index, "optout") {
         isOptOut = true
       } else if call.isWord(index, "noloop") {
-        options.omitsOwn = true
+        options.isNoLoop = true
       } else {
         throw .syntax
       }
@@ -106,7 +106,7 @@ extension ClientCommand {
       if options.isNextMarked {
         flags.append(options.mode == .optIn ? "caching-yes" : "caching-no")
       }
-      if options.omitsOwn { flags.append("noloop") }
+      if options.isNoLoop { flags.append("noloop") }
     }
     let texts = flags.map(Reply.text)
     return session.fields([
@@ -128,7 +128,7 @@ extension ClientCommand {
     for prefix in options.prefixes { words.append("PREFIX \(QuotedBytes.text(of: prefix))") }
     if options.isBroadcast { words.append("BCAST") }
     if options.mode != .all { words.append(options.mode == .optIn ? "OPTIN" : "OPTOUT") }
-    if options.omitsOwn { words.append("NOLOOP") }
+    if options.isNoLoop { words.append("NOLOOP") }
     return words.joined(separator: " ")
   }
 }

@@ -137,7 +137,7 @@ enum ClientCommand {
       session,
       withError
         ? .failure(.reply("UNBLOCKED client unblocked via CLIENT UNBLOCK"))
-        : .success(.reply(session.inProtocol(wait.timeoutReply))))
+        : .success(.reply(session.adaptedToProtocol(wait.timeoutReply))))
     return .integer(1)
   }
 }

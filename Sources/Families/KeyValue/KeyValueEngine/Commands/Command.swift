@@ -24,7 +24,7 @@ final class Command: Sendable {
     /// Allowed in a RESP2 session that has subscriptions.
     static let whileSubscribed = Flags(rawValue: 1 << 9)
     /// The command runs other commands, which are logged as one record.
-    static let step = Flags(rawValue: 1 << 10)
+    static let executionUnit = Flags(rawValue: 1 << 10)
   }
 
   /// Keys whose positions depend on the arguments, in addition to those in the fixed range.

@@ -134,12 +134,12 @@ extension Command {
       (.publishSubscribe, "pubsub"), (.blocking, "blocking"),
     ]
     let speed = flags.contains(.fast) ? "fast" : "slow"
-    let told = CommandTraits.names(in: CommandTraits.categories, of: name)
+    let listed = CommandTraits.names(in: CommandTraits.categories, of: name)
     // Flags imply no categories for container commands, EXEC or scripts.
-    let own =
-      CommandTraits.subcommands[name] == nil && !flags.contains(.step)
+    let fromFlags =
+      CommandTraits.subcommands[name] == nil && !flags.contains(.executionUnit)
       ? implied.filter { flags.contains($0.0) }.map(\.1) : []
-    return told + own + [speed]
+    return listed + fromFlags + [speed]
   }
 
   /// Whether scripts are forbidden to call this command.

@@ -28,7 +28,7 @@ final class CommandTable: Sendable {
     self.commands = commands
     isPipelined = commands.map {
       !$0.flags.isDisjoint(with: [.write, .readOnly])
-        && $0.flags.isDisjoint(with: [.blocking, .step, .notQueued, .admin])
+        && $0.flags.isDisjoint(with: [.blocking, .executionUnit, .notQueued, .admin])
     }
     var slotCount = 64
     while slotCount < commands.count * 3 { slotCount *= 2 }
@@ -49,16 +49,16 @@ final class CommandTable: Sendable {
   func index(of name: Word) -> Int? {
     guard name.count <= 32 else { return nil }
     let key = Self.key(name)
-    var place = Self.hash(key) & mask
+    var position = Self.hash(key) & mask
     while true {
-      let slot = slots[place]
+      let slot = slots[position]
       if slot.index < 0 { return nil }
       if slot.key == key, Int(slot.nameCount) == name.count,
         name.count <= 8 || isName(name, of: commands[Int(slot.index)])
       {
         return Int(slot.index)
       }
-      place = (place + 1) & mask
+      position = (position + 1) & mask
     }
   }
 

@@ -80,13 +80,13 @@ enum ConfigCommand {
   private static let large = 1 << 40
 
   private static let parameters =
-    effective + IdleSettings.fixed.map { .fixed($0.name, $0.value) }
-    + IdleSettings.all.map { setting in
+    effective + InertSettings.fixed.map { .fixed($0.name, $0.value) }
+    + InertSettings.all.map { setting in
       Parameter(
-        setting.name, get: { $0.idle[setting.name] ?? setting.value },
+        setting.name, get: { $0.inert[setting.name] ?? setting.value },
         set: { settings, word in
-          if let fault = setting.fault(in: word) { return fault }
-          settings.idle[setting.name] = word.text == setting.value ? nil : word.text
+          if let fault = setting.validationError(in: word) { return fault }
+          settings.inert[setting.name] = word.text == setting.value ? nil : word.text
           return nil
         })
     }
@@ -195,7 +195,9 @@ enum ConfigCommand {
     _ parameter: Parameter, to word: Word, in settings: inout Settings, _ call: Call
   ) -> String? {
     guard call.client.engine.delegate != nil else { return parameter.set(&settings, word) }
-    if let own = ReplicationSetting(name: parameter.name) { return own.set(&settings, to: word) }
+    if let replicationSetting = ReplicationSetting(name: parameter.name) {
+      return replicationSetting.set(&settings, to: word)
+    }
     guard ReplicationSetting.concernsReplication(parameter.name) else {
       return parameter.set(&settings, word)
     }

@@ -69,7 +69,7 @@ enum ConnectionCommands {
     let mode = engine.delegate != nil && engine.clusterMode != nil ? "cluster" : "standalone"
     let role = call.keyspace.isReplica ? "replica" : "master"
     let fields: [Reply] = [
-      .text("server"), .text("redis"), .text("version"), .text(ServerFacts.version),
+      .text("server"), .text("redis"), .text("version"), .text(ServerIdentity.version),
       .text("proto"), .integer(Int64(version)), .text("id"), .integer(call.client.id),
       .text("mode"), .text(mode), .text("role"), .text(role),
       .text("modules"), .array([]),

@@ -30,7 +30,7 @@ enum GeoReading {
     defer { splitter.destroy() }
     let adding = Call(
       keyspace: call.keyspace, client: call.client, words: splitter.copy(words), now: call.now)
-    return try SortedSetAdding.run(adding, rules: [])
+    return try SortedSetAddCommands.run(adding, rules: [])
   }
 
   /// Parses a longitude and a latitude, which must be within the Web Mercator bounds.
@@ -85,7 +85,7 @@ enum GeoReading {
     throw .reply("ERR unsupported unit provided. please use M, KM, FT, MI")
   }
 
-  static func texts(_ call: Call) throws(EngineError) -> Reply {
+  static func geohashes(_ call: Call) throws(EngineError) -> Reply {
     let set = try call.findSortedSet(call[1])
     return .array(
       call.words(from: 2).map { member in

@@ -23,7 +23,7 @@ enum GeoSearch {
     var hasDistances = false
     var hasHashes = false
     var hasPositions = false
-    var takesAny = false
+    var hasAnyOption = false
     /// The maximum number of results; 0 for no limit.
     var count = 0
     /// True for nearest first, false for farthest first, nil for unsorted.
@@ -45,12 +45,12 @@ enum GeoSearch {
     let source = form == .searchStore ? call[2] : call[1]
     let set = try call.findSortedSet(source)
     var request = Request()
-    let first = try start(call, form, set, &request)
+    let first = try parsePositionalArguments(call, form, set, &request)
     try GeoSearch.parseOptions(call, form, set, from: first, into: &request)
     try check(call, form, request)
     guard let set else {
       guard let key = request.storeKey else { return .array([]) }
-      call.removeStored(key)
+      call.removeDestination(key)
       return .integer(0)
     }
     let matches = matches(in: set, request)
@@ -69,7 +69,7 @@ enum GeoSearch {
 
   /// Parses the positional arguments that precede the options.
   /// - Returns: the index of the first option.
-  private static func start(
+  private static func parsePositionalArguments(
     _ call: Call, _ form: Form, _ set: SortedSet?, _ request: inout Request
   ) throws(EngineError) -> Int {
     switch form {
@@ -103,7 +103,7 @@ enum GeoSearch {
     if form.isSearch, !request.hasRadius, !request.hasBox {
       throw .reply("ERR exactly one of BYRADIUS and BYBOX can be specified for \(call[0].text)")
     }
-    if request.takesAny, request.count == 0 {
+    if request.hasAnyOption, request.count == 0 {
       throw .reply("ERR the ANY argument requires COUNT argument")
     }
   }
@@ -112,7 +112,7 @@ enum GeoSearch {
 
   private static func matches(in set: SortedSet, _ request: Request) -> [Match] {
     var matches: [Match] = []
-    let limit = request.takesAny ? request.count : Int.max
+    let limit = request.hasAnyOption ? request.count : Int.max
     let hashes = request.shape.hashes
     var previous: GeoHash?
     for (index, hash) in hashes.enumerated() {
@@ -130,7 +130,7 @@ enum GeoSearch {
       }
       if index > 0 { previous = hash }
     }
-    let needsOrder = request.count > 0 && !request.takesAny
+    let needsOrder = request.count > 0 && !request.hasAnyOption
     if let isAscending = request.isAscending ?? (needsOrder ? true : nil) {
       sort(&matches, isAscending: isAscending)
     }

@@ -40,7 +40,7 @@ extension GeoSearch {
     } else if call.isWord(index, "withcoord") {
       request.hasPositions = true
     } else if call.isWord(index, "any") {
-      request.takesAny = true
+      request.hasAnyOption = true
     } else if call.isWord(index, "asc") {
       request.isAscending = true
     } else if call.isWord(index, "desc") {

@@ -13,7 +13,7 @@ extension CommandTable {
       try GeoReading.distance(call)
     },
     Command("geohash", -2, .readOnly, .one) { (call) throws(EngineError) in
-      try GeoReading.texts(call)
+      try GeoReading.geohashes(call)
     },
     search("geosearch", -7, .readOnly, .one, .search),
     search("geosearchstore", -8, [.write, .denyOutOfMemory], .two, .searchStore),

@@ -52,12 +52,12 @@ enum HashReads {
     let withValues = call.count == 4
     if withValues, count.magnitude > UInt(Int.max / 2) { throw .valueOutOfRange }
     guard let hash = try call.findHash(call[1]), count != 0 else { return .array([]) }
-    guard count >= -SetDraws.repeatedCountMax else { throw .valueOutOfRange }
-    return reply(try draw(hash, count, call), withValues, call)
+    guard count >= -SetSampling.repeatedCountMax else { throw .valueOutOfRange }
+    return reply(try sample(hash, count, call), withValues, call)
   }
 
   /// Samples `count` distinct fields or, if `count` is negative, that many fields with repetition.
-  private static func draw(
+  private static func sample(
     _ hash: HashValue, _ count: Int, _ call: Call
   ) throws(EngineError) -> [Pair] {
     let keyspace = call.keyspace
@@ -75,11 +75,11 @@ enum HashReads {
       let fields =
         count * 2 <= hash.count
         ? table.randomEntries(count, &keyspace.random)
-        : SetDraws.shuffledPrefix(table.entriesByHash, count, &keyspace.random)
+        : SetSampling.shuffledPrefix(table.entriesByHash, count, &keyspace.random)
       return fields.map { (.bulk($0.key.copied), .bulk(HashValue.value($0).copied)) }
     }
     hash.visit { pairs.append((.bulk($0.copied), .bulk($1.copied))) }
-    return count < pairs.count ? SetDraws.shuffledPrefix(pairs, count, &keyspace.random) : pairs
+    return count < pairs.count ? SetSampling.shuffledPrefix(pairs, count, &keyspace.random) : pairs
   }
 
   private static func reply(_ pairs: [Pair], _ withValues: Bool, _ call: Call) -> Reply {

@@ -13,7 +13,7 @@ extension CommandTable {
 
 /// HyperLogLog commands, which estimate the number of distinct elements in at most 12 KiB.
 enum HyperLogLogCommands {
-  private static let notOne = EngineError.reply(
+  private static let notHyperLogLog = EngineError.reply(
     "WRONGTYPE Key is not a valid HyperLogLog string value.", .conflict)
   private static let damaged = EngineError.reply(
     "INVALIDOBJ Corrupted HLL object detected", .corruption)
@@ -28,20 +28,20 @@ enum HyperLogLogCommands {
     }
     store(entryBlob, call)
     guard isChanged else { return .integer(0) }
-    markOutOfDate(entryBlob)
+    invalidateCache(entryBlob)
     call.changed(call[1], "pfadd", .string)
     return .integer(1)
   }
 
   static func count(_ call: Call) throws(EngineError) -> Reply {
     if call.count == 2 {
-      guard let entry = try findOne(call, call[1]) else { return .integer(0) }
+      guard let entry = try findHyperLogLog(call, call[1]) else { return .integer(0) }
       let bytes = entry.withString(\.copied)
-      return try withCached(bytes, entry, call)
+      return try cachedCardinality(bytes, entry, call)
     }
     var merged = [UInt8](repeating: 0, count: HyperLogLog.registerCount)
     for key in call.words(from: 1) {
-      guard let entry = try findOne(call, key) else { continue }
+      guard let entry = try findHyperLogLog(call, key) else { continue }
       try fold(entry, into: &merged)
     }
     return .integer(Int64(HyperLogLog.estimate(merged)))
@@ -51,7 +51,7 @@ enum HyperLogLogCommands {
     var merged = [UInt8](repeating: 0, count: HyperLogLog.registerCount)
     var usesDense = false
     for key in call.words(from: 1) {
-      guard let entry = try findOne(call, key) else { continue }
+      guard let entry = try findHyperLogLog(call, key) else { continue }
       if entry.withString(HyperLogLog.isDense) { usesDense = true }
       try fold(entry, into: &merged)
     }
@@ -61,13 +61,13 @@ enum HyperLogLogCommands {
       _ = try raise(index, to: value, in: &blob, call)
     }
     store(blob, call)
-    markOutOfDate(blob)
+    invalidateCache(blob)
     call.changed(call[1], "pfadd", .string)
     return .ok
   }
 
   static func debug(_ call: Call) throws(EngineError) -> Reply {
-    guard let entry = try findOne(call, call[2]) else {
+    guard let entry = try findHyperLogLog(call, call[2]) else {
       throw .reply("ERR The specified key does not exist", .reference)
     }
     let bytes = entry.withString(\.copied)
@@ -90,15 +90,15 @@ enum HyperLogLogCommands {
 
   // MARK: - Key lookup
 
-  private static func findOne(_ call: Call, _ key: Word) throws(EngineError) -> Entry? {
+  private static func findHyperLogLog(_ call: Call, _ key: Word) throws(EngineError) -> Entry? {
     guard let entry = try call.findString(key) else { return nil }
-    guard entry.withString(HyperLogLog.isValid) else { throw notOne }
+    guard entry.withString(HyperLogLog.isValid) else { throw notHyperLogLog }
     return entry
   }
 
   /// The writable blob of a key. Creates an empty HyperLogLog if the key is missing.
   private static func open(_ call: Call, _ key: Word) throws(EngineError) -> (Blob, isNew: Bool) {
-    if let entry = try findOne(call, key) {
+    if let entry = try findHyperLogLog(call, key) {
       let (target, blob) = call.database.pointee.blobForWriting(entry, reserving: entry.stringSize)
       target.payload = blob.payload
       return (blob, false)
@@ -122,7 +122,7 @@ enum HyperLogLogCommands {
   // MARK: - Cardinality
 
   /// Returns the cardinality cached in the header, or recomputes and caches it if it is stale.
-  private static func withCached(
+  private static func cachedCardinality(
     _ bytes: [UInt8], _ entry: Entry, _ call: Call
   ) throws(EngineError) -> Reply {
     if bytes[15] & 0x80 == 0 {
@@ -135,12 +135,12 @@ enum HyperLogLogCommands {
       Blob(payload: entry.payload).start.storeBytes(
         of: estimate.littleEndian, toByteOffset: 8, as: UInt64.self)
       // Caching the count changes the string's bytes.
-      call.keyspace.watches.touched(entry.key, databaseIndex: call.client.databaseIndex)
+      call.keyspace.watches.signalModifiedKey(entry.key, databaseIndex: call.client.databaseIndex)
     }
     return .integer(Int64(estimate))
   }
 
-  private static func markOutOfDate(_ blob: Blob) {
+  private static func invalidateCache(_ blob: Blob) {
     let byte = blob.start.load(fromByteOffset: 15, as: UInt8.self)
     blob.start.storeBytes(of: byte | 0x80, toByteOffset: 15, as: UInt8.self)
   }

@@ -46,7 +46,7 @@ enum InfoCommand {
     case "server":
       let uptime = max(0, call.now - statistics.openedMilliseconds) / 1000
       return [
-        "redis_version:\(ServerFacts.version)", "redis_git_sha1:00000000", "redis_git_dirty:0",
+        "redis_version:\(ServerIdentity.version)", "redis_git_sha1:00000000", "redis_git_dirty:0",
         "redis_mode:standalone", "os:Loupe", "arch_bits:64",
         "run_id:\(runID(call.keyspace.hashSeed))", "tcp_port:0",
         "server_time_usec:\(call.now * 1000)", "uptime_in_seconds:\(uptime)",
@@ -56,7 +56,7 @@ enum InfoCommand {
     case "clients":
       return [
         "connected_clients:\(call.client.engine.sessions.count)", "cluster_connections:0",
-        "maxclients:\(call.keyspace.settings.pointee.idle["maxclients"] ?? "10000")",
+        "maxclients:\(call.keyspace.settings.pointee.inert["maxclients"] ?? "10000")",
         "blocked_clients:\(call.keyspace.waits.count)",
         "tracking_clients:\(call.keyspace.watches.tracking.sessions.count)",
         "clients_in_timeout_table:0",
@@ -138,7 +138,7 @@ enum InfoCommand {
       "rdb_current_bgsave_time_sec:-1", "aof_enabled:1", "aof_rewrite_in_progress:0",
       "aof_rewrite_scheduled:0", "aof_last_rewrite_time_sec:0",
       "aof_current_rewrite_time_sec:-1",
-      "aof_last_write_status:\(call.client.engine.store.health.isWell ? "ok" : "err")",
+      "aof_last_write_status:\(call.client.engine.store.health.isHealthy ? "ok" : "err")",
       "aof_last_bgrewrite_status:"
         + (call.client.engine.store.rewriteFailure == nil ? "ok" : "err"),
       "aof_current_size:\(log?.segmentSizeBytes ?? 0)",

@@ -13,8 +13,8 @@ enum KeyMoves {
     call.notify(call[2], "new", .new)
     call.changed(call[1], "rename_from", .generic)
     call.changed(call[2], "rename_to", .generic)
-    call.becameReady(call[1])
-    call.becameReady(call[2])
+    call.signalKeyAsReady(call[1])
+    call.signalKeyAsReady(call[2])
     return onlyIfAbsent ? .integer(1) : .ok
   }
 
@@ -33,7 +33,7 @@ enum KeyMoves {
     call.keyspace.notify(call[1], databaseIndex: Int(index), "new", .new)
     call.changed(call[1], "move_from", .generic)
     call.keyspace.changed(call[1], databaseIndex: Int(index), "move_to", .generic)
-    call.keyspace.waits.becameReady(call[1], databaseIndex: Int(index))
+    call.keyspace.waits.signalKeyAsReady(call[1], databaseIndex: Int(index))
     return .integer(1)
   }
 
@@ -53,17 +53,17 @@ enum KeyMoves {
   static func copy(_ call: Call) throws(EngineError) -> Reply {
     var replaces = false
     var index = Int64(call.client.databaseIndex)
-    var place = 3
-    while place < call.count {
-      if call.isWord(place, "replace") {
+    var position = 3
+    while position < call.count {
+      if call.isWord(position, "replace") {
         replaces = true
-      } else if call.isWord(place, "db"), place + 1 < call.count {
-        index = try KeyCommands.databaseIndex(call, at: place + 1)
-        place += 1
+      } else if call.isWord(position, "db"), position + 1 < call.count {
+        index = try KeyCommands.databaseIndex(call, at: position + 1)
+        position += 1
       } else {
         throw .syntax
       }
-      place += 1
+      position += 1
     }
     if index != 0 {
       try call.refuseInCluster("Copying to another database is not allowed in cluster mode")
@@ -86,7 +86,7 @@ enum KeyMoves {
     call.keyspace.markNew(copy, now: call.now)
     call.keyspace.notify(call[2], databaseIndex: Int(index), "new", .new)
     call.keyspace.changed(call[2], databaseIndex: Int(index), "copy_to", .generic)
-    call.keyspace.waits.becameReady(call[2], databaseIndex: Int(index))
+    call.keyspace.waits.signalKeyAsReady(call[2], databaseIndex: Int(index))
     return .integer(1)
   }
 
@@ -114,7 +114,7 @@ enum KeyMoves {
         target.pointee.insert(
           key, kind: value.kind, payload: value.payload, inlineValue: $0, expiry: expiry)
       }
-      call.madeNew(entry)
+      call.didCreate(entry)
       return true
     }
   }
@@ -128,7 +128,7 @@ enum KeyMoves {
 
   /// The version of Loupe's former DUMP format, which logs may still contain: a value in snapshot
   /// encoding, this version byte and a four-byte checksum.
-  private static let ownDumpVersion: UInt8 = 1
+  private static let legacyDumpVersion: UInt8 = 1
   private static let badDump = EngineError.reply(
     "ERR DUMP payload version or checksum are wrong",
     hint: "Pass the complete reply of DUMP.")
@@ -157,9 +157,9 @@ enum KeyMoves {
       return .ok
     }
     try replace(present, call) { install(value, expiry: expiry, call) }
-    note(options, call)
+    applyAccessClock(options, call)
     call.changed(call[1], "restore", .generic)
-    call.becameReady(call[1])
+    call.signalKeyAsReady(call[1])
     return .ok
   }
 
@@ -184,7 +184,7 @@ enum KeyMoves {
     guard isInstalled else { throw .reply("ERR Bad data format") }
   }
 
-  private static func note(_ options: RestoreOptions, _ call: Call) {
+  private static func applyAccessClock(_ options: RestoreOptions, _ call: Call) {
     guard let entry = call.database.pointee.find(call[1]) else { return }
     if let idle = options.idleSeconds {
       entry.accessClock = Keyspace.secondsClock(call.now - min(idle, call.now / 1000) * 1000)
@@ -196,14 +196,14 @@ enum KeyMoves {
 
   private enum DumpedValue {
     /// A value in Loupe's snapshot encoding.
-    case own([UInt8])
+    case legacy([UInt8])
     /// The commands that rebuild the value.
     case commands([[[UInt8]]])
   }
 
   private static func install(_ value: DumpedValue, expiry: Int64?, _ call: Call) -> Bool {
     switch value {
-    case .own(let bytes):
+    case .legacy(let bytes):
       return install(call, bytes, key: call[1], in: call.database, expiry: expiry)
     case .commands(let commands):
       guard run(commands, call) else {
@@ -251,10 +251,10 @@ enum KeyMoves {
     guard bytes.count >= 6 else { throw badDump }
     let end = bytes.count - 4
     let checksum = UInt32(littleEndian: bytes.loadUnaligned(fromByteOffset: end, as: UInt32.self))
-    guard bytes[end - 1] == ownDumpVersion,
+    guard bytes[end - 1] == legacyDumpVersion,
       CRC32C.checksum(Word(rebasing: bytes[..<end])) == checksum
     else { throw badDump }
-    return .own(Array(bytes[..<(end - 1)]))
+    return .legacy(Array(bytes[..<(end - 1)]))
   }
 
   private static func restoreOptions(_ call: Call) throws(EngineError) -> RestoreOptions {

@@ -74,7 +74,9 @@ enum KeyCommands {
     var keys: [Reply] = []
     for (number, entry) in call.database.pointee.table.entries.enumerated() {
       if number % 1024 == 0 { try call.stopIfInterrupted() }
-      if Glob.matches(call[1], entry.key, interrupt: call.keyspace.interrupt), !isDue(entry, call) {
+      if Glob.matches(call[1], entry.key, interrupt: call.keyspace.interrupt),
+        !isExpired(entry, call)
+      {
         keys.append(.bulk(entry.key.copied))
       }
     }
@@ -88,7 +90,7 @@ enum KeyCommands {
     var found: [Entry] = []
     let next = options.scan(call.database.pointee.table, from: cursor) { found.append($0) }
     var keys: [Reply] = []
-    for entry in found where options.matches(entry.key) && !isDue(entry, call) {
+    for entry in found where options.matches(entry.key) && !isExpired(entry, call) {
       if let typeName, entry.typeName != typeName { continue }
       keys.append(.bulk(entry.key.copied))
     }
@@ -102,7 +104,7 @@ enum KeyCommands {
         return .null
       }
       let key = entry.key.copied
-      if isDue(entry, call) {
+      if isExpired(entry, call) {
         call.keyspace.expire(entry, in: call.database)
         continue
       }
@@ -129,15 +131,15 @@ enum KeyCommands {
     guard first != second else { return .ok }
     let indexes = [Int(first), Int(second)]
     call.keyspace.swap(indexes[0], indexes[1])
-    call.keyspace.watches.touchedAll(inDatabases: indexes)
-    call.keyspace.waits.allBecameReady(inDatabases: indexes)
+    call.keyspace.watches.invalidateAll(inDatabases: indexes)
+    call.keyspace.waits.signalAllKeysAsReady(inDatabases: indexes)
     call.keyspace.statistics.pointee.changeCount += 1
     return .ok
   }
 
   /// Parses a database index argument.
-  static func databaseIndex(_ call: Call, at place: Int) throws(EngineError) -> Int64 {
-    let index = try call.integer(at: place)
+  static func databaseIndex(_ call: Call, at position: Int) throws(EngineError) -> Int64 {
+    let index = try call.integer(at: position)
     guard Int32(exactly: index) != nil else {
       throw .reply(
         "ERR value is out of range, value must between \(Int32.min) and \(Int32.max)")
@@ -157,12 +159,12 @@ enum KeyCommands {
       throw .syntax
     }
     for index in databases { call.keyspace.flush(index) }
-    call.keyspace.waits.allBecameReady(inDatabases: databases)
+    call.keyspace.waits.signalAllKeysAsReady(inDatabases: databases)
     call.keyspace.statistics.pointee.changeCount += 1
     return .ok
   }
 
-  static func isDue(_ entry: Entry, _ call: Call) -> Bool {
+  static func isExpired(_ entry: Entry, _ call: Call) -> Bool {
     entry.expiry.map { $0 <= call.now } ?? false
   }
 }

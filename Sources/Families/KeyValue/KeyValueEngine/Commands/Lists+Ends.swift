@@ -53,7 +53,7 @@ enum ListCommands {
       }
     }
     call.changed(key, event, .list)
-    call.becameReady(key)
+    call.signalKeyAsReady(key)
     return .integer(Int64(list.count))
   }
 

@@ -25,7 +25,7 @@ enum ListMoves {
       }
     }
     call.changed(call[2], destination.pushEvent, .list)
-    call.becameReady(call[2])
+    call.signalKeyAsReady(call[2])
     call.popped(call[1], source, entry, list)
     return .bulk(bytes)
   }

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension CommandTable {
-  static let lists: [Command] = listEnds + listPlaces + listMoves
+  static let lists: [Command] = listEnds + listPositions + listMoves
 
   private static let writing: Command.Flags = [.write, .denyOutOfMemory]
   private static let writingFast: Command.Flags = [.write, .denyOutOfMemory, .fast]
@@ -30,7 +30,7 @@ extension CommandTable {
     },
   ]
 
-  private static let listPlaces: [Command] = [
+  private static let listPositions: [Command] = [
     Command("lindex", 3, .readOnly, .one) { (call) throws(EngineError) in
       try ListCommands.element(call)
     },

@@ -42,13 +42,13 @@ enum LongestCommonSubsequence {
     }
     let length = Int64(table[first.count * columns + second.count])
     if options.onlyLength { return .integer(length) }
-    let (bytes, matches) = walk(first, second, table, options)
+    let (bytes, matches) = backtrack(first, second, table, options)
     guard options.asRanges else { return .bulk(bytes) }
-    return answer(matches, length: length, options, asMap: call.client.protocolVersion == 3)
+    return reply(matches, length: length, options, asMap: call.client.protocolVersion == 3)
   }
 
   /// Backtracks through the table, collecting the subsequence and its contiguous ranges.
-  private static func walk(
+  private static func backtrack(
     _ first: [UInt8], _ second: [UInt8], _ table: [UInt32], _ options: Options
   ) -> ([UInt8], [Match]) {
     let columns = second.count + 1
@@ -78,7 +78,7 @@ enum LongestCommonSubsequence {
     return (bytes.reversed(), matches.filter { Int64($0.first.count) >= options.matchLengthMin })
   }
 
-  private static func answer(
+  private static func reply(
     _ matches: [Match], length: Int64, _ options: Options, asMap: Bool
   ) -> Reply {
     let items = matches.map { match -> Reply in

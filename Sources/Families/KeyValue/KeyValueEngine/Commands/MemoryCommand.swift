@@ -60,11 +60,12 @@ enum MemoryCommand {
 extension Entry {
   /// The memory used by the key, its value, its hash table slot and its expiry queue entry.
   var memoryBytes: Int {
-    let own = Heap.chunkSize(of: sizeBytes) + 8 + (hasExpiry ? 8 : 0)
+    let entryBytes = Heap.chunkSize(of: sizeBytes) + 8 + (hasExpiry ? 8 : 0)
     switch kind {
-    case .none, .score, .inlineString, .integerString: return own
-    case .blobString: return own + Heap.chunkSize(of: Blob(payload: payload).allocatedSizeBytes)
-    default: return own + collectionSizeBytes
+    case .none, .score, .inlineString, .integerString: return entryBytes
+    case .blobString:
+      return entryBytes + Heap.chunkSize(of: Blob(payload: payload).allocatedSizeBytes)
+    default: return entryBytes + collectionSizeBytes
     }
   }
 }

@@ -71,17 +71,17 @@ struct ScanOptions {
   /// - Returns: the next cursor, or 0 when the scan is complete.
   func scan(_ table: EntryTable, from start: UInt64, _ visit: (Entry) -> Void) -> UInt64 {
     var cursor = start
-    var metCount = 0
+    var visitedCount = 0
     // As in Redis, limit the slots visited so that a sparse table cannot make one call slow.
     var slotsLeft = min(count, 1 << 32) * 10
     repeat {
-      let stretch = max(1, count - metCount)
+      let stretch = max(1, count - visitedCount)
       cursor = table.scan(from: cursor, count: stretch) { entry in
-        metCount += 1
+        visitedCount += 1
         visit(entry)
       }
       slotsLeft -= stretch
-    } while cursor != 0 && metCount < count && slotsLeft > 0
+    } while cursor != 0 && visitedCount < count && slotsLeft > 0
     return cursor
   }
 

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// The identity that the server reports to clients.
-enum ServerFacts {
+enum ServerIdentity {
   /// The Redis release whose commands Loupe implements. Clients enable features based on it.
   static let version = "7.4.7"
 }
@@ -48,9 +48,9 @@ extension CommandTable {
       },
       Command("waitaof", 4, [], .none, waitForLog),
       Command("lolwut", -1, [.readOnly, .fast], .none) { _ in
-        .text("Redis ver. \(ServerFacts.version), as implemented by Loupe\n")
+        .text("Redis ver. \(ServerIdentity.version), as implemented by Loupe\n")
       },
-    ] + absent
+    ] + unsupported
 
   /// WAITAOF numlocal numreplicas timeout. It syncs the log instead of waiting for the next sync.
   private static func waitForLog(_ call: Call) throws(EngineError) -> Reply {
@@ -70,7 +70,7 @@ extension CommandTable {
   }
 
   /// Redis commands that Loupe does not implement. Each fails with an explanatory error.
-  private static let absent: [Command] = [
+  private static let unsupported: [Command] = [
     ("acl", "access control"),
     ("module", "loading modules"), ("replicaof", "replication by command"),
     ("slaveof", "replication by command"), ("psync", "replication by command"),
@@ -90,7 +90,7 @@ extension CommandTable {
       case ("acl", "list"): return .array([.text("user default on nopass ~* &* +@all")])
       case ("acl", "cat"): return .array(CommandTraits.allCategories.map(Reply.text))
       case ("module", "list"): return .array([])
-      default: throw .notPartOfFamily(name, what)
+      default: throw .unsupportedCommand(name, what)
       }
     }
   }

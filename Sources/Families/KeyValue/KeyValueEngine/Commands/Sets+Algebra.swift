@@ -14,7 +14,7 @@ enum SetAlgebra {
     }
   }
 
-  static func answer(_ call: Call, _ operation: Operation) throws(EngineError) -> Reply {
+  static func reply(_ call: Call, _ operation: Operation) throws(EngineError) -> Reply {
     let sets = try find(call, call.words(from: 1))
     let result = try result(call, Word(start: nil, count: 0), sets, operation)
     defer { free(result, call) }

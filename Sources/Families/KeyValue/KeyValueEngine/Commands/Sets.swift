@@ -32,10 +32,10 @@ extension CommandTable {
       try SetCommands.move(call)
     },
     Command("spop", -2, [.write, .fast], .one) { (call) throws(EngineError) in
-      try SetDraws.pop(call)
+      try SetSampling.pop(call)
     },
     Command("srandmember", -2, .readOnly, .one) { (call) throws(EngineError) in
-      try SetDraws.random(call)
+      try SetSampling.random(call)
     },
     Command("sscan", -3, .readOnly, .one) { (call) throws(EngineError) in
       try SetCommands.scan(call)
@@ -44,7 +44,7 @@ extension CommandTable {
 
   private static let setAlgebra: [Command] = [
     Command("sinter", -2, .readOnly, .all) { (call) throws(EngineError) in
-      try SetAlgebra.answer(call, .intersection)
+      try SetAlgebra.reply(call, .intersection)
     },
     Command("sinterstore", -3, [.write, .denyOutOfMemory], .all) { (call) throws(EngineError) in
       try SetAlgebra.store(call, .intersection)
@@ -53,13 +53,13 @@ extension CommandTable {
       try SetAlgebra.countIntersection(call)
     },
     Command("sunion", -2, .readOnly, .all) { (call) throws(EngineError) in
-      try SetAlgebra.answer(call, .union)
+      try SetAlgebra.reply(call, .union)
     },
     Command("sunionstore", -3, [.write, .denyOutOfMemory], .all) { (call) throws(EngineError) in
       try SetAlgebra.store(call, .union)
     },
     Command("sdiff", -2, .readOnly, .all) { (call) throws(EngineError) in
-      try SetAlgebra.answer(call, .difference)
+      try SetAlgebra.reply(call, .difference)
     },
     Command("sdiffstore", -3, [.write, .denyOutOfMemory], .all) { (call) throws(EngineError) in
       try SetAlgebra.store(call, .difference)

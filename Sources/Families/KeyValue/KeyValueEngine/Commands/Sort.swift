@@ -59,9 +59,9 @@ enum SortCommand {
     try call.stopIfInterrupted()
     let slice = elements[range(options, count: elements.count)]
     guard let destination = options.destination else {
-      return .array(try answers(slice, options, call))
+      return .array(try outputValues(slice, options, call))
     }
-    return store(try answers(slice, options, call), in: destination, call)
+    return store(try outputValues(slice, options, call), in: destination, call)
   }
 
   // MARK: - Options
@@ -114,7 +114,7 @@ enum SortCommand {
   // MARK: - Replies
 
   /// The elements or, with GET, each pattern's value for each element.
-  private static func answers(
+  private static func outputValues(
     _ elements: ArraySlice<[UInt8]>, _ options: Options, _ call: Call
   ) throws(EngineError) -> [Reply] {
     guard !options.getPatterns.isEmpty else { return elements.map { .bulk($0) } }
@@ -146,7 +146,7 @@ enum SortCommand {
       withWord(bytes) { list.append($0, limit: call.nodeLimit, heap: call.heap) }
     }
     call.changed(key, "sortstore", .list)
-    call.becameReady(key)
+    call.signalKeyAsReady(key)
     return .integer(Int64(replies.count))
   }
 }

@@ -1,15 +1,15 @@
 import EngineAPI
 
 /// ZADD and ZINCRBY.
-enum SortedSetAdding {
+enum SortedSetAddCommands {
   private struct Options {
-    var rules: SortedSet.Rules
+    var rules: SortedSet.AddOptions
     var countsChanges = false
     /// The index of the first score argument.
     var firstIndex = 2
   }
 
-  static func run(_ call: Call, rules: SortedSet.Rules) throws(EngineError) -> Reply {
+  static func run(_ call: Call, rules: SortedSet.AddOptions) throws(EngineError) -> Reply {
     // Fast path for the common case: one member and no options.
     if call.count == 4, rules.isEmpty, let score = NumberText.plainDecimal(call[2]) {
       return try addOne(call, score)
@@ -28,7 +28,7 @@ enum SortedSetAdding {
     switch set.add(call[3], score, []) {
     case .added:
       call.changed(call[1], "zadd", .sortedSet)
-      call.becameReady(call[1])
+      call.signalKeyAsReady(call[1])
       return .integer(1)
     case .updated:
       call.changed(call[1], "zadd", .sortedSet)
@@ -111,7 +111,7 @@ enum SortedSetAdding {
       } else {
         call.changed(call[1], "zadd", .sortedSet)
       }
-      if added > 0 { call.becameReady(call[1]) }
+      if added > 0 { call.signalKeyAsReady(call[1]) }
     }
     if increments { return result.map(call.scoreReply) ?? .null }
     return .integer(Int64(options.countsChanges ? added + updated : added))

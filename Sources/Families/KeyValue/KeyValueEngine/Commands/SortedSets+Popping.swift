@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// ZPOPMIN, ZPOPMAX, ZMPOP and their blocking forms.
-enum SortedSetPopping {
+enum SortedSetPopCommands {
   enum End {
     case lowest, highest
 
@@ -44,7 +44,7 @@ enum SortedSetPopping {
       pairs.append(call.scoreReply(score))
     }
     set.remove(ranks)
-    SortedSetRemoving.finish(call, set, end == .lowest ? "zpopmin" : "zpopmax")
+    SortedSetRemoveCommands.finish(call, set, end == .lowest ? "zpopmin" : "zpopmax")
     return pairs
   }
 
@@ -61,7 +61,7 @@ enum SortedSetPopping {
     let isBlocking = countIndex == 2
     let timeout = isBlocking ? try call.timeoutMilliseconds(at: 1) : 0
     for key in call.servableKeys(keys) {
-      guard let set = try servable(call, key) else { continue }
+      guard let set = try findServableSet(call, key) else { continue }
       let pairs = take(call, set, count ?? 1, end)
       if isBlocking { logPop(call, key, pairs.count / 2, end) }
       return .array([.bulk(key.copied), call.flattened(pairs, isNested: true)])
@@ -88,7 +88,7 @@ enum SortedSetPopping {
     let timeout = try call.timeoutMilliseconds(at: call.count - 1)
     let keys = Array(call.words[1..<call.count - 1])
     for key in call.servableKeys(keys) {
-      guard let set = try servable(call, key) else { continue }
+      guard let set = try findServableSet(call, key) else { continue }
       let pairs = take(call, set, 1, end)
       logPop(call, key, 1, end)
       return .array([.bulk(key.copied)] + pairs)
@@ -97,7 +97,7 @@ enum SortedSetPopping {
   }
 
   /// The sorted set at a key. A blocked command stays blocked if the key now holds another type.
-  private static func servable(_ call: Call, _ key: Word) throws(EngineError) -> SortedSet? {
+  private static func findServableSet(_ call: Call, _ key: Word) throws(EngineError) -> SortedSet? {
     if call.client.retriedKey != nil, call.findForWriting(key)?.isSortedSet == false { return nil }
     return try call.findSortedSetForWriting(key)
   }

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// ZREM and the ZREMRANGEBY commands.
-enum SortedSetRemoving {
+enum SortedSetRemoveCommands {
   static func remove(_ call: Call) throws(EngineError) -> Reply {
     guard let set = try call.findSortedSetForWriting(call[1]) else { return .integer(0) }
     var count: Int64 = 0

@@ -23,7 +23,7 @@ enum SortedSetSampling {
       if hasScores { replies.append(call.scoreReply(score)) }
     }
     if count < 0 {
-      guard count >= -Int64(SetDraws.repeatedCountMax) else { throw .valueOutOfRange }
+      guard count >= -Int64(SetSampling.repeatedCountMax) else { throw .valueOutOfRange }
       var drawnCount = 0
       while drawnCount < count.magnitude {
         drawnCount += 1

@@ -42,7 +42,7 @@ extension Call {
       insert(key, kind: value.kind, payload: value.payload)
     }
     changed(key, event, kind)
-    becameReady(key)
+    signalKeyAsReady(key)
   }
 
   /// Stores a computed sorted set. An empty result deletes the key.
@@ -56,13 +56,13 @@ extension Call {
         key, TreeSortedSet.finish(set, keyspace.settings.pointee), event, .sortedSet)
     } else {
       TreeSortedSet.free(set)
-      removeStored(key)
+      removeDestination(key)
     }
     return .integer(Int64(count))
   }
 
   /// Deletes the destination key of a command whose result is empty.
-  func removeStored(_ key: Word) {
+  func removeDestination(_ key: Word) {
     guard let present = findForWriting(key) else { return }
     remove(present)
     changed(key, "del", .generic)

@@ -9,40 +9,40 @@ extension CommandTable {
 
   private static let sortedSetChanges: [Command] = [
     Command("zadd", -4, adding, .one) { (call) throws(EngineError) in
-      try SortedSetAdding.run(call, rules: [])
+      try SortedSetAddCommands.run(call, rules: [])
     },
     Command("zincrby", 4, adding, .one) { (call) throws(EngineError) in
-      try SortedSetAdding.run(call, rules: .increments)
+      try SortedSetAddCommands.run(call, rules: .increments)
     },
     Command("zrem", -3, [.write, .fast], .one) { (call) throws(EngineError) in
-      try SortedSetRemoving.remove(call)
+      try SortedSetRemoveCommands.remove(call)
     },
     Command("zremrangebyrank", 4, .write, .one) { (call) throws(EngineError) in
-      try SortedSetRemoving.removeByRank(call)
+      try SortedSetRemoveCommands.removeByRank(call)
     },
     Command("zremrangebyscore", 4, .write, .one) { (call) throws(EngineError) in
-      try SortedSetRemoving.removeByScore(call)
+      try SortedSetRemoveCommands.removeByScore(call)
     },
     Command("zremrangebylex", 4, .write, .one) { (call) throws(EngineError) in
-      try SortedSetRemoving.removeByMember(call)
+      try SortedSetRemoveCommands.removeByMember(call)
     },
     Command("zpopmin", -2, [.write, .fast], .one) { (call) throws(EngineError) in
-      try SortedSetPopping.pop(call, .lowest)
+      try SortedSetPopCommands.pop(call, .lowest)
     },
     Command("zpopmax", -2, [.write, .fast], .one) { (call) throws(EngineError) in
-      try SortedSetPopping.pop(call, .highest)
+      try SortedSetPopCommands.pop(call, .highest)
     },
     Command("zmpop", -4, .write, .counted(at: 1)) { (call) throws(EngineError) in
-      try SortedSetPopping.popFromFirst(call, countIndex: 1)
+      try SortedSetPopCommands.popFromFirst(call, countIndex: 1)
     },
     Command("bzpopmin", -3, [.write, .fast, .blocking], .allButLast) { (call) throws(EngineError) in
-      try SortedSetPopping.popBlocking(call, .lowest)
+      try SortedSetPopCommands.popBlocking(call, .lowest)
     },
     Command("bzpopmax", -3, [.write, .fast, .blocking], .allButLast) { (call) throws(EngineError) in
-      try SortedSetPopping.popBlocking(call, .highest)
+      try SortedSetPopCommands.popBlocking(call, .highest)
     },
     Command("bzmpop", -5, [.write, .blocking], .counted(at: 2)) { (call) throws(EngineError) in
-      try SortedSetPopping.popFromFirst(call, countIndex: 2)
+      try SortedSetPopCommands.popFromFirst(call, countIndex: 2)
     },
   ]
 

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// XADD, XDEL, XTRIM and XSETID.
-enum StreamAdding {
+enum StreamWriteCommands {
   static func add(_ call: Call) throws(EngineError) -> Reply {
     let options = try StreamTrimOptions(call, isAdding: true)
     let firstIndex = options.idIndex + 1
@@ -25,7 +25,7 @@ enum StreamAdding {
       if options.trim(stream) > 0 { call.notify(call[1], "xtrim", .stream) }
       if options.isApproximate { logExactly(call, options, stream.pointee) }
     }
-    call.becameReady(call[1])
+    call.signalKeyAsReady(call[1])
     return id.reply
   }
 

@@ -1,14 +1,14 @@
 import EngineAPI
 
 /// XCLAIM and XAUTOCLAIM.
-enum StreamClaiming {
+enum StreamClaimCommands {
   private struct Request {
     var minimumIdle: Int64
     var ids: [StreamID] = []
     /// The delivery time set by the IDLE or TIME option.
     var deliveryTime: Int64?
     var retryCount: Int64 = -1
-    var forces = false
+    var isForced = false
     var isOnlyIDs = false
     var lastID = StreamID.zero
   }
@@ -32,7 +32,7 @@ enum StreamClaiming {
         continue
       }
       let present = group.pointee.pending.find(id)
-      guard present != nil || request.forces else { continue }
+      guard present != nil || request.isForced else { continue }
       if let present, request.minimumIdle > 0,
         call.now - present.deliveryTime < request.minimumIdle
       {
@@ -69,7 +69,7 @@ enum StreamClaiming {
     while index < call.count {
       let left = call.count - 1 - index
       if call.isWord(index, "force") {
-        request.forces = true
+        request.isForced = true
         index += 1
       } else if call.isWord(index, "justid") {
         request.isOnlyIDs = true

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// XGROUP and XACK.
-enum StreamGrouping {
+enum StreamGroupCommands {
   private static let helpLines = [
     "XGROUP <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
     "CREATE <key> <groupname> <id|$> [option]",
@@ -53,7 +53,7 @@ enum StreamGrouping {
   }
 
   private struct Options {
-    var makesStream = false
+    var createsStream = false
     /// The ENTRIESREAD option. Nil means unknown, which Redis writes as -1.
     var entriesRead: Int64?
   }
@@ -63,7 +63,7 @@ enum StreamGrouping {
     var index = 5
     while index < call.count {
       if isCreate, call.isWord(index, "mkstream") {
-        options.makesStream = true
+        options.createsStream = true
         index += 1
       } else if index + 1 < call.count, call.isWord(index, "entriesread") {
         let value = try call.integer(at: index + 1)
@@ -103,10 +103,10 @@ enum StreamGrouping {
     let options = try options(call, isCreate: true)
     guard call.count <= 8 else { throw .subcommandSyntax(call[1], of: "xgroup") }
     var stream = try call.findStreamForWriting(call[2])
-    if stream == nil, !options.makesStream { stream = try existing(call) }
+    if stream == nil, !options.createsStream { stream = try existing(call) }
     var id = stream?.pointee.lastID ?? .zero
     if !call.isWord(4, "$") { id = try call.streamID(at: 4) }
-    if stream == nil { keyMade(call) }
+    if stream == nil { signalKeyCreated(call) }
     let target = stream ?? call.insertStream(call[2])
     guard target.pointee.groups.find(call[3]) == nil else {
       throw .reply("BUSYGROUP Consumer Group name already exists", .conflict)
@@ -119,8 +119,8 @@ enum StreamGrouping {
   }
 
   /// Creating a stream with MKSTREAM notifies watchers but publishes no event.
-  private static func keyMade(_ call: Call) {
-    call.keyspace.watches.touched(call[2], databaseIndex: call.client.databaseIndex)
+  private static func signalKeyCreated(_ call: Call) {
+    call.keyspace.watches.signalModifiedKey(call[2], databaseIndex: call.client.databaseIndex)
   }
 
   private static func setID(_ call: Call) throws(EngineError) -> Reply {
@@ -151,7 +151,7 @@ enum StreamGrouping {
     StreamGroup.free(group, call.heap)
     call.changedQuietly(call[2], "xgroup-destroy")
     // Wake the clients blocked on this group so that they get an error.
-    call.becameReady(call[2])
+    call.signalKeyAsReady(call[2])
     return .integer(1)
   }
 

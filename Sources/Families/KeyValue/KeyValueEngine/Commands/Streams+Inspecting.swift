@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// XINFO and its subcommands.
-enum StreamInspecting {
+enum StreamInfoCommand {
   private static let helpLines = [
     "XINFO <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
     "CONSUMERS <key> <groupname>",

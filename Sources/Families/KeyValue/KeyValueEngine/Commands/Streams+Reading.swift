@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// XREAD and XREADGROUP.
-enum StreamReading {
+enum StreamReadCommands {
   /// The default COUNT of a read that has blocked.
   private static let blockedCountMax = 1000
 
@@ -11,7 +11,7 @@ enum StreamReading {
     var timeoutMilliseconds: Int64?
     var group: Word?
     var consumer: Word?
-    var acknowledges = false
+    var isNoAck = false
     var keyIndex = 0
     var keyCount = 0
   }
@@ -28,8 +28,8 @@ enum StreamReading {
     if call.client.retriedKey != nil { return try retry(call, request) }
     let starts = try starts(call, request)
     var replies: [Reply] = []
-    for (place, start) in starts.enumerated() {
-      let key = call[request.keyIndex + place]
+    for (streamIndex, start) in starts.enumerated() {
+      let key = call[request.keyIndex + streamIndex]
       guard let stream = try call.findStream(key) else { continue }
       guard let entries = try read(call, request, stream, key, start) else { continue }
       replies.append(.bulk(key.copied))
@@ -80,7 +80,7 @@ enum StreamReading {
         index += 3
       } else if call.isWord(index, "noack") {
         try check(isGroup, "NOACK")
-        request.acknowledges = true
+        request.isNoAck = true
         index += 1
       } else {
         throw .syntax
@@ -107,9 +107,9 @@ enum StreamReading {
 
   private static func starts(_ call: Call, _ request: Request) throws(EngineError) -> [Start] {
     var starts: [Start] = []
-    for place in 0..<request.keyCount {
-      let key = call[request.keyIndex + place]
-      let word = call[request.keyIndex + request.keyCount + place]
+    for streamIndex in 0..<request.keyCount {
+      let key = call[request.keyIndex + streamIndex]
+      let word = call[request.keyIndex + request.keyCount + streamIndex]
       let stream = try call.findStream(key)
       if let group = request.group, stream?.pointee.groups.find(group) == nil {
         throw .noStreamGroup(key: key, group: group, suffix: " in XREADGROUP with GROUP option")
@@ -181,7 +181,7 @@ enum StreamReading {
     stream.pointee.forEach(from: group.pointee.lastID.next ?? .highest) { element, _ in
       stream.pointee.advance(group, to: element.id)
       replies.append(element.reply)
-      if !request.acknowledges {
+      if !request.isNoAck {
         group.pointee.deliver(element.id, to: consumer, at: call.now, heap: call.heap)
       }
       return replies.count != count
@@ -217,9 +217,9 @@ enum StreamReading {
     _ call: Call, _ request: Request, _ starts: [Start], _ timeout: Int64
   ) -> Reply {
     var words = call.words.map(\.copied)
-    for (place, start) in starts.enumerated() {
+    for (streamIndex, start) in starts.enumerated() {
       if case .after(let id) = start {
-        words[request.keyIndex + request.keyCount + place] = id.bytes
+        words[request.keyIndex + request.keyCount + streamIndex] = id.bytes
       }
     }
     var splitter = WordSplitter()
@@ -240,7 +240,7 @@ enum StreamReading {
     let call = Call(
       keyspace: wait.session.engine.keyspace, client: wait.session,
       words: splitter.copy(wait.words), now: now)
-    let place = wait.keys.firstIndex(of: key) ?? 0
+    let streamIndex = wait.keys.firstIndex(of: key) ?? 0
     guard let request = try? parse(call, isGroup: call[0].isWord("xreadgroup")) else {
       return (nil, false)
     }
@@ -251,7 +251,7 @@ enum StreamReading {
       let delivered = stream?.pointee.groups.find(group)?.pointee.lastID ?? .zero
       return (group.copied, delivered < added)
     }
-    let start = StreamID(call[request.keyIndex + request.keyCount + place]) ?? .zero
+    let start = StreamID(call[request.keyIndex + request.keyCount + streamIndex]) ?? .zero
     return (nil, start < added)
   }
 
@@ -266,7 +266,7 @@ enum StreamReading {
       call.block(on: keys, timeoutMilliseconds: 0, timeoutReply: .nullArray)
     }
     guard let key = call.servableKeys(keys).first,
-      let place = keys.firstIndex(where: { $0.equals(key) })
+      let streamIndex = keys.firstIndex(where: { $0.equals(key) })
     else { return stayBlocked() }
     guard let entry = call.findForWriting(key), entry.kind == .stream else {
       guard request.group != nil else { return stayBlocked() }
@@ -285,7 +285,7 @@ enum StreamReading {
       let entries = deliver(call, request, stream, group, consumer, count: count)
       return reply(call, [.bulk(key.copied), .array(entries)])
     }
-    guard let id = StreamID(call[request.keyIndex + request.keyCount + place]),
+    guard let id = StreamID(call[request.keyIndex + request.keyCount + streamIndex]),
       stream.pointee.lastID > id
     else { return stayBlocked() }
     let entries = stream.pointee.replies(from: id.next ?? .zero, count: count)
@@ -299,7 +299,7 @@ enum StreamReading {
     words.append(request.consumer?.copied ?? [])
     words.append(Array("COUNT".utf8))
     words.append(Array(String(count).utf8))
-    if request.acknowledges { words.append(Array("NOACK".utf8)) }
+    if request.isNoAck { words.append(Array("NOACK".utf8)) }
     call.logInstead(words + [Array("STREAMS".utf8), key.copied, [UInt8(ascii: ">")]])
   }
 }

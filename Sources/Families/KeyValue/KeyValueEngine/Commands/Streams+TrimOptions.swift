@@ -15,7 +15,7 @@ struct StreamTrimOptions {
   /// The index of XADD's ID argument; past the last word for XTRIM.
   private(set) var idIndex: Int
   private(set) var isOnlyPresent = false
-  private(set) var bound: Stream.Bound?
+  private(set) var bound: Stream.TrimThreshold?
   /// The index of the MAXLEN or MINID threshold.
   private(set) var boundIndex = 0
   private(set) var isApproximate = false

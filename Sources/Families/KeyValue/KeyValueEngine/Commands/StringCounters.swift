@@ -8,7 +8,7 @@ enum StringCounters {
     let (sum, overflow) = old.addingReportingOverflow(delta)
     if overflow { throw .overflow }
     let entry = call.database.pointee.setInteger(call[1], to: sum, present: present)
-    if present == nil { call.madeNew(entry) }
+    if present == nil { call.didCreate(entry) }
     call.changed(call[1], "incrby", .string)
     return .integer(sum)
   }

@@ -39,7 +39,7 @@ enum TransactionCommands {
       // Expire the key now if it is due, so that its later removal does not count as a change.
       _ = call.keyspace.peek(key, in: call.database, now: call.now)
       call.keyspace.watches.watch(
-        KeyPlace(databaseIndex: call.client.databaseIndex, key: key.copied), by: call.client)
+        DatabaseKey(databaseIndex: call.client.databaseIndex, key: key.copied), by: call.client)
     }
     return .ok
   }
@@ -49,14 +49,14 @@ extension KeyValueEngine {
   /// Runs a session's queued commands atomically and logs them as one record.
   func executeTransaction(of session: KeyValueSession, at now: Int64) throws(EngineError) -> Reply {
     guard let commands = session.queuedCommands else { throw .reply("ERR EXEC without MULTI") }
-    let isBroken = session.isQueueBroken
+    let isBroken = session.isDirtyExec
     // A watched key may have expired without being accessed, so check each one.
     for key in session.watchedKeys {
       withWord(key.key) { word in
         _ = keyspace.peek(word, in: keyspace.databases[key.databaseIndex], now: now)
       }
     }
-    let isStale = session.isWatchBroken
+    let isStale = session.isDirtyCAS
     session.endTransaction()
     try prepareLog(for: commands)
     try checkMemory(for: commands)
@@ -65,12 +65,12 @@ extension KeyValueEngine {
     }
     if isStale { return session.protocolVersion == 3 ? .null : .nullArray }
     transactionRecord = []
-    logRefusal = nil
-    stepMilliseconds = now
+    logWriteError = nil
+    executionUnitMilliseconds = now
     session.isExecutingTransaction = true
     defer {
       session.isExecutingTransaction = false
-      stepMilliseconds = nil
+      executionUnitMilliseconds = nil
     }
     var splitter = WordSplitter()
     defer { splitter.destroy() }
@@ -84,8 +84,8 @@ extension KeyValueEngine {
 
   /// A transaction that may write needs a writable log, as each write command does.
   private func prepareLog(for commands: [[[UInt8]]]) throws(EngineError) {
-    guard store.needsCare(keyspace.settings.pointee.logSync) else { return }
-    guard areAny(commands, [.write, .step]) else { return }
+    guard store.needsPreparation(keyspace.settings.pointee.logSync) else { return }
+    guard anyHasFlag(commands, [.write, .executionUnit]) else { return }
     do throws(EngineError) { try prepareLog() } catch {
       throw .reply("EXECABORT Transaction discarded because of: \(error.message)", .device)
     }
@@ -95,14 +95,14 @@ extension KeyValueEngine {
   /// EXEC.
   private func checkMemory(for commands: [[[UInt8]]]) throws(EngineError) {
     let limit = keyspace.settings.pointee.maxMemoryBytes
-    guard limit > 0, keyspace.heap.usedBytes > limit, areAny(commands, .denyOutOfMemory) else {
+    guard limit > 0, keyspace.heap.usedBytes > limit, anyHasFlag(commands, .denyOutOfMemory) else {
       return
     }
     throw .reply(
       "EXECABORT Transaction discarded because of: \(EngineError.outOfMemory.message)", .limit)
   }
 
-  private func areAny(_ commands: [[[UInt8]]], _ flag: Command.Flags) -> Bool {
+  private func anyHasFlag(_ commands: [[[UInt8]]], _ flag: Command.Flags) -> Bool {
     commands.contains { words in
       withWord(words[0]) { word in
         CommandTable.shared.command(word).map { !$0.flags.isDisjoint(with: flag) } ?? false
@@ -117,7 +117,7 @@ extension KeyValueEngine {
       let command = CommandTable.shared.commands[index]
       let reply = try perform(command, index, words, for: session)
       // EXEC holds all of its replies at once.
-      if command.flags.contains(.readOnly), command.flags.isDisjoint(with: .step) {
+      if command.flags.contains(.readOnly), command.flags.isDisjoint(with: .executionUnit) {
         try Call(keyspace: keyspace, client: session, words: words, now: 0).reserveIfLarge(
           reply.sizeBytes)
       }
@@ -135,7 +135,7 @@ extension KeyValueSession {
   /// Discards the queued commands and unwatches all keys.
   func endTransaction() {
     queuedCommands = nil
-    isQueueBroken = false
+    isDirtyExec = false
     engine.keyspace.watches.unwatch(self)
   }
 }

@@ -86,7 +86,7 @@ struct DumpReader {
       guard let packed = count(), let size = length(), size <= UInt64(Blob.sizeMax),
         let text = take(packed)
       else { return nil }
-      return LZF.unpacked(text, size: Int(size))
+      return LZF.decompress(text, size: Int(size))
     case .encoded: return nil
     }
   }
@@ -103,7 +103,7 @@ struct DumpReader {
 /// **Source:** Marc Lehmann, LibLZF.
 enum LZF {
   /// - Returns: nil unless the input decompresses to exactly `size` bytes.
-  static func unpacked(_ packed: Word, size: Int) -> [UInt8]? {
+  static func decompress(_ packed: Word, size: Int) -> [UInt8]? {
     var output: [UInt8] = []
     output.reserveCapacity(min(size, packed.count * 8))
     var index = 0
@@ -126,7 +126,7 @@ enum LZF {
       let start = output.count - (control & 31) << 8 - Int(packed[index]) - 1
       index += 1
       guard start >= 0, output.count + length + 2 <= size else { return nil }
-      for place in start..<start + length + 2 { output.append(output[place]) }
+      for source in start..<start + length + 2 { output.append(output[source]) }
     }
     return output.count == size ? output : nil
   }

@@ -13,7 +13,7 @@ enum DumpWriter {
   /// the oldest version that can read it.
   static let version: UInt16 = 10
   /// The size of the trailing version and checksum.
-  static let endLength = 10
+  static let footerSizeBytes = 10
 
   static func append(length: Int, to output: inout [UInt8]) {
     switch length {
@@ -42,7 +42,7 @@ enum DumpWriter {
   }
 
   /// Appends the version and the checksum.
-  static func close(_ output: inout [UInt8], version: UInt16 = version) {
+  static func appendFooter(_ output: inout [UInt8], version: UInt16 = version) {
     append(littleEndian: version, to: &output)
     append(littleEndian: output.withUnsafeBytes(CRC64.checksum), to: &output)
   }

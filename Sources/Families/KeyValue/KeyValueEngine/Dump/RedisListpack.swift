@@ -36,8 +36,8 @@ struct RedisListpack {
     appendSize(from: start)
   }
 
-  private mutating func append(_ letter: UInt8, _ number: Int64, _ size: Int) {
-    bytes.append(letter)
+  private mutating func append(_ encoding: UInt8, _ number: Int64, _ size: Int) {
+    bytes.append(encoding)
     withUnsafeBytes(of: number.littleEndian) { bytes.append(contentsOf: $0.prefix(size)) }
   }
 
@@ -61,9 +61,9 @@ struct RedisListpack {
   /// high bit set in all but the first byte.
   private mutating func appendSize(from start: Int) {
     let size = bytes.count - start
-    for place in (0..<Self.backwardSize(size)).reversed() {
-      let bits = UInt8(truncatingIfNeeded: size >> (7 * place)) & 0x7F
-      bytes.append(place == Self.backwardSize(size) - 1 ? bits : bits | 0x80)
+    for byteIndex in (0..<Self.backwardSize(size)).reversed() {
+      let bits = UInt8(truncatingIfNeeded: size >> (7 * byteIndex)) & 0x7F
+      bytes.append(byteIndex == Self.backwardSize(size) - 1 ? bits : bits | 0x80)
     }
     count += 1
   }
@@ -73,7 +73,7 @@ struct RedisListpack {
   }
 
   /// The complete listpack, with its header and terminator.
-  var closed: [UInt8] {
+  var encoded: [UInt8] {
     var closed = bytes + [0xFF]
     withUnsafeBytes(of: UInt32(closed.count).littleEndian) {
       closed.replaceSubrange(0..<4, with: $0)
@@ -94,9 +94,9 @@ struct RedisListpack {
         reader.number(UInt16.self) != nil
       else { return nil }
       var elements: [[UInt8]] = []
-      while let letter = reader.byte(), letter != 0xFF {
+      while let encoding = reader.byte(), encoding != 0xFF {
         let start = reader.offset - 1
-        guard let element = element(letter, &reader),
+        guard let element = element(encoding, &reader),
           reader.take(backwardSize(reader.offset - start)) != nil
         else { return nil }
         elements.append(element)
@@ -105,20 +105,20 @@ struct RedisListpack {
     }
   }
 
-  private static func element(_ letter: UInt8, _ reader: inout DumpReader) -> [UInt8]? {
-    switch letter {
-    case 0..<0x80: return digits(Int64(letter))
-    case 0x80..<0xC0: return reader.take(Int(letter & 63))?.copied
+  private static func element(_ encoding: UInt8, _ reader: inout DumpReader) -> [UInt8]? {
+    switch encoding {
+    case 0..<0x80: return digits(Int64(encoding))
+    case 0x80..<0xC0: return reader.take(Int(encoding & 63))?.copied
     case 0xC0..<0xE0:
       return reader.byte().map { low in
-        let bits = Int64(letter & 31) << 8 | Int64(low)
+        let bits = Int64(encoding & 31) << 8 | Int64(low)
         return digits(bits < 4096 ? bits : bits - 8192)
       }
     case 0xE0..<0xF0:
-      return reader.byte().flatMap { reader.take(Int(letter & 15) << 8 | Int($0)) }?.copied
+      return reader.byte().flatMap { reader.take(Int(encoding & 15) << 8 | Int($0)) }?.copied
     case 0xF0: return reader.number(UInt32.self).flatMap { reader.take(Int($0)) }?.copied
     case 0xF1: return reader.number(Int16.self).map { digits(Int64($0)) }
-    case 0xF2: return reader.shortInteger().map(digits)
+    case 0xF2: return reader.int24().map(digits)
     case 0xF3: return reader.number(Int32.self).map { digits(Int64($0)) }
     case 0xF4: return reader.number(Int64.self).map(digits)
     default: return nil
@@ -144,27 +144,29 @@ enum Ziplist {
       var elements: [[UInt8]] = []
       while let previous = reader.byte(), previous != 0xFF {
         if previous == 0xFE { guard reader.take(4) != nil else { return nil } }
-        guard let letter = reader.byte(), let element = element(letter, &reader) else { return nil }
+        guard let encoding = reader.byte(), let element = element(encoding, &reader) else {
+          return nil
+        }
         elements.append(element)
       }
       return reader.isAtEnd ? elements : nil
     }
   }
 
-  private static func element(_ letter: UInt8, _ reader: inout DumpReader) -> [UInt8]? {
+  private static func element(_ encoding: UInt8, _ reader: inout DumpReader) -> [UInt8]? {
     func digits(_ number: some BinaryInteger) -> [UInt8] { Array(String(number).utf8) }
-    switch letter {
-    case 0..<0x40: return reader.take(Int(letter))?.copied
+    switch encoding {
+    case 0..<0x40: return reader.take(Int(encoding))?.copied
     case 0x40..<0x80:
-      return reader.byte().flatMap { reader.take(Int(letter & 63) << 8 | Int($0)) }?.copied
+      return reader.byte().flatMap { reader.take(Int(encoding & 63) << 8 | Int($0)) }?.copied
     case 0x80:
       return reader.number(UInt32.self).flatMap { reader.take(Int(UInt32(bigEndian: $0))) }?.copied
     case 0xC0: return reader.number(Int16.self).map(digits)
     case 0xD0: return reader.number(Int32.self).map(digits)
     case 0xE0: return reader.number(Int64.self).map(digits)
-    case 0xF0: return reader.shortInteger().map(digits)
+    case 0xF0: return reader.int24().map(digits)
     case 0xFE: return reader.number(Int8.self).map(digits)
-    case 0xF1...0xFD: return digits(letter - 0xF1)
+    case 0xF1...0xFD: return digits(encoding - 0xF1)
     default: return nil
     }
   }
@@ -172,7 +174,7 @@ enum Ziplist {
 
 extension DumpReader {
   /// Reads a signed 24-bit integer.
-  mutating func shortInteger() -> Int64? {
+  mutating func int24() -> Int64? {
     take(3).map { bytes in
       let bits = Int64(bytes[0]) | Int64(bytes[1]) << 8 | Int64(bytes[2]) << 16
       return bits < 0x80_0000 ? bits : bits - 0x100_0000

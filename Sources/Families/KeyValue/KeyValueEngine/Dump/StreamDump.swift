@@ -72,7 +72,7 @@ enum StreamDump {
       }
       pack.append(Int64(element.pairCount * 2 + 4))
     }
-    return pack.closed
+    return pack.encoded
   }
 
   private static func append(_ group: StreamGroup, to output: inout [UInt8]) {
@@ -161,35 +161,35 @@ enum StreamDump {
 
   /// Decodes the entries of a node, skipping deleted ones.
   private static func entries(_ elements: [[UInt8]], master: StreamID) -> [Entry]? {
-    var place = 0
+    var cursor = 0
     func number() -> Int? {
-      guard place < elements.count else { return nil }
-      defer { place += 1 }
-      return withWord(elements[place]) { $0.integer }.map { Int($0) }
+      guard cursor < elements.count else { return nil }
+      defer { cursor += 1 }
+      return withWord(elements[cursor]) { $0.integer }.map { Int($0) }
     }
     guard number() != nil, number() != nil, let fieldCount = number(), fieldCount >= 0,
-      fieldCount <= elements.count - place
+      fieldCount <= elements.count - cursor
     else { return nil }
-    let fields = Array(elements[place..<place + fieldCount])
-    place += fieldCount + 1
+    let fields = Array(elements[cursor..<cursor + fieldCount])
+    cursor += fieldCount + 1
     var entries: [Entry] = []
-    while place < elements.count {
+    while cursor < elements.count {
       guard let flags = number(), let milliseconds = number(), let sequence = number() else {
         return nil
       }
       var pairs: [[UInt8]] = []
       if flags & hasMasterFields != 0 {
-        guard fieldCount <= elements.count - place else { return nil }
-        for (field, value) in zip(fields, elements[place...]) { pairs += [field, value] }
-        place += fieldCount
+        guard fieldCount <= elements.count - cursor else { return nil }
+        for (field, value) in zip(fields, elements[cursor...]) { pairs += [field, value] }
+        cursor += fieldCount
       } else {
-        guard let count = number(), count >= 0, count <= (elements.count - place) / 2 else {
+        guard let count = number(), count >= 0, count <= (elements.count - cursor) / 2 else {
           return nil
         }
-        pairs = Array(elements[place..<place + count * 2])
-        place += count * 2
+        pairs = Array(elements[cursor..<cursor + count * 2])
+        cursor += count * 2
       }
-      place += 1
+      cursor += 1
       guard flags & isDeleted == 0 else { continue }
       entries.append(
         Entry(

@@ -53,7 +53,7 @@ enum ValueDump {
     case .stream: StreamDump.append(Stream.at(payload: entry.payload).pointee, to: &output)
     }
     let version = entry.kind == .expiringHash ? HashExpiryDump.version : DumpWriter.version
-    DumpWriter.close(&output, version: version)
+    DumpWriter.appendFooter(&output, version: version)
     return output
   }
 

@@ -42,7 +42,7 @@ extension EngineError {
   }
 
   /// The error for a Redis command that Loupe deliberately omits.
-  static func notPartOfFamily(_ command: String, _ what: String) -> EngineError {
+  static func unsupportedCommand(_ command: String, _ what: String) -> EngineError {
     reply(
       "ERR \(command.uppercased()): \(what) is not supported by Loupe", .unsupported)
   }

@@ -34,40 +34,40 @@ extension KeyValueEngine {
   }
 
   /// The first keys that a view accepts, for completion.
-  private func names(where isFit: (Entry) -> Bool) -> [String] {
-    keyspace.databases[0].pointee.table.entries.lazy.filter(isFit)
+  private func names(where isEligible: (Entry) -> Bool) -> [String] {
+    keyspace.databases[0].pointee.table.entries.lazy.filter(isEligible)
       .prefix(Self.argumentsOfferedMax).map { String(decoding: $0.key, as: UTF8.self) }
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     let now = environment.time.nowMilliseconds
     switch topic {
     case "kv.keyspace":
       let index = try database(arguments, at: 0)
-      let recent = sessions.suffix(KeyspaceSnapshot.keysShownMax).map(\.lastTrace).filter {
-        $0.commandIndex >= 0 && $0.databaseIndex == index && !$0.isKeyCut && !$0.key.isEmpty
+      let recent = sessions.suffix(KeyspaceViewModel.keysShownMax).map(\.lastTrace).filter {
+        $0.commandIndex >= 0 && $0.databaseIndex == index && !$0.isKeyTruncated && !$0.key.isEmpty
       }
-      return KeyspaceSnapshot(
+      return KeyspaceViewModel(
         keyspace, databaseIndex: index, recentKeys: recent.map(\.key), now: now)
     case "kv.expiry":
-      return ExpirySnapshot(keyspace, databaseIndex: try database(arguments, at: 0), now: now)
+      return ExpiryViewModel(keyspace, databaseIndex: try database(arguments, at: 0), now: now)
     case "kv.wal":
-      guard let snapshot = try LogSnapshot(self) else {
+      guard let viewModel = try LogViewModel(self) else {
         throw EngineError("view", .reference, "there is no log")
       }
-      return snapshot
+      return viewModel
     case "kv.encoding":
       let (entry, index) = try entry(arguments, topic, now: now)
-      return EncodingSnapshot(entry, keyspace, databaseIndex: index)
+      return EncodingViewModel(entry, keyspace, databaseIndex: index)
     case "kv.stream":
       let (entry, index) = try entry(arguments, topic, now: now)
       guard entry.kind == .stream else {
         throw EngineError(
           "view", .reference, "'\(arguments[0])' is a \(entry.typeName), not a stream")
       }
-      return StreamSnapshot(entry, keyspace, databaseIndex: index, now: now)
-    case "kv.pubsub": return PublicationSnapshot(keyspace, now: now)
-    case "kv.memory": return MemorySnapshot(keyspace)
+      return StreamViewModel(entry, keyspace, databaseIndex: index, now: now)
+    case "kv.pubsub": return PublicationViewModel(keyspace, now: now)
+    case "kv.memory": return MemoryViewModel(keyspace)
     case "kv.recovery": return recoveryReport
     default:
       throw EngineError(

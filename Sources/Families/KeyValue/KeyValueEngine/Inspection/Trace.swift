@@ -11,10 +11,10 @@ struct Trace {
   var commandIndex = -1
   var databaseIndex = 0
   /// Inline storage whose first `keySize` bytes are ``key``.
-  private var keyRoom = SIMD64<UInt8>()
+  private var keyStorage = SIMD64<UInt8>()
   private var keySize = 0
   /// Whether the key was longer than ``keySizeMax``.
-  var isKeyCut = false
+  var isKeyTruncated = false
   var changeCount = 0
   var nanoseconds: UInt64 = 0
   /// The log range of the command's record, which for EXEC covers all its commands. Empty if
@@ -28,7 +28,7 @@ struct Trace {
   var scriptedCommandCount = 0
 
   /// The command's first key; empty if it has none.
-  var key: [UInt8] { withUnsafeBytes(of: keyRoom) { Array($0[..<keySize]) } }
+  var key: [UInt8] { withUnsafeBytes(of: keyStorage) { Array($0[..<keySize]) } }
 
   enum ScriptStep: Equatable {
     /// The command's index in the ``CommandTable``.
@@ -70,19 +70,19 @@ struct Trace {
     self.changeCount = changeCount
     self.nanoseconds = nanoseconds
     keySize = 0
-    isKeyCut = false
+    isKeyTruncated = false
     if keyIndex > 0, keyIndex < words.count {
       let kept = Word(
         start: words[keyIndex].baseAddress, count: min(words[keyIndex].count, Self.keySizeMax))
-      withUnsafeMutableBytes(of: &keyRoom) { $0.copyMemory(from: kept) }
+      withUnsafeMutableBytes(of: &keyStorage) { $0.copyMemory(from: kept) }
       keySize = kept.count
-      isKeyCut = words[keyIndex].count > Self.keySizeMax
+      isKeyTruncated = words[keyIndex].count > Self.keySizeMax
     }
   }
 }
 
 /// `\why` for the kv engine: how the last command was executed.
-struct TraceSnapshot: Snapshot {
+struct TraceViewModel: ViewModel {
   var session: String
   var command: String
   var key: String
@@ -103,11 +103,11 @@ struct TraceSnapshot: Snapshot {
   /// The end of the part of the log that would survive a power failure.
   var durableLSN: UInt64
   /// The key's expiry; nil if it has no TTL or does not exist.
-  var expiry: ExpirySnapshot.Key?
+  var expiry: ExpiryViewModel.Key?
   var databaseIndex: Int
   /// Whether the trace holds the whole key rather than a prefix.
   var isKeyWhole: Bool
-  var bound: MemoryBound
+  var bound: MemoryLimit
   var durationNanoseconds: UInt64
   /// A script's commands and output lines.
   var script: [String] = []
@@ -133,14 +133,14 @@ struct TraceSnapshot: Snapshot {
   /// The view's prediction. In order of priority: blocking, durability, then the key's future.
   var claim: Claim? {
     if isWaiting { return waitClaim }
-    guard let isDurable else { return fate }
+    guard let isDurable else { return keyLifetimeClaim }
     return Claim(
       "this change would \(isDurable ? "survive" : "be lost in") a power failure now",
-      afterPowerCut: [.look("endLSN", of: "kv.wal", due: durableLSN)])
+      afterPowerCut: [.inspect("endLSN", of: "kv.wal", due: durableLSN)])
   }
 
   /// A prediction for the key if no command changes it.
-  private var fate: Claim? {
+  private var keyLifetimeClaim: Claim? {
     guard isKeyWhole, !isRingNode, !bound.isEvictionDue else { return nil }
     let start = Experiment.Step.selecting(databaseIndex)
     if let expiry { return expiry.claim(after: start, bound) }
@@ -165,7 +165,7 @@ struct TraceSnapshot: Snapshot {
         "the client blocks until data arrives, with no timeout",
         shownBy: [Experiment.Step(.pass(milliseconds: 86_400_000)), look(true)])
     }
-    let time = ExpirySnapshot.duration(waitMilliseconds)
+    let time = ExpiryViewModel.duration(waitMilliseconds)
     return Claim(
       "the command will time out in \(time) if no data arrives",
       shownBy: [Experiment.Step(.pass(milliseconds: waitMilliseconds)), look(false)])
@@ -174,40 +174,41 @@ struct TraceSnapshot: Snapshot {
 
 extension KeyValueEngine {
   /// Builds the `\why` view from a session's trace and the current keyspace.
-  func explain(_ trace: Trace, of session: KeyValueSession) -> TraceSnapshot? {
+  func explain(_ trace: Trace, of session: KeyValueSession) -> TraceViewModel? {
     guard trace.commandIndex >= 0 else { return nil }
     let now = environment.time.nowMilliseconds
     let database = keyspace.databases[trace.databaseIndex].pointee
     let entry =
-      trace.key.isEmpty || trace.isKeyCut ? nil : withWord(trace.key) { database.table.find($0) }
-    let place = withWord(trace.key) { database.table.place(of: $0) }
+      trace.key.isEmpty || trace.isKeyTruncated
+      ? nil : withWord(trace.key) { database.table.find($0) }
+    let probe = withWord(trace.key) { database.table.traceLookup(of: $0) }
     var lookup = [
-      "hash \(String(place.hash >> 48, radix: 16)), home slot \(place.home) of "
+      "hash \(String(probe.hash >> 48, radix: 16)), home slot \(probe.home) of "
         + "\(database.table.main.slotCount)",
-      counted(place.probes, "slot probed", "slots probed"),
+      counted(probe.probes, "slot probed", "slots probed"),
     ]
-    if place.searchedOld {
+    if probe.searchedOld {
       lookup.append("a rehash is in progress: the old table was searched too")
     }
     if entry == nil, trace.removedCount == 0 {
-      lookup.append(absence(of: trace.key))
+      lookup.append(missingKeyDescription(of: trace.key))
       if !trace.key.isEmpty {
         lookup += similarKeys(to: trace.key, in: trace.databaseIndex, now: now)
       }
     }
-    if trace.isKeyCut { lookup = ["the key is too long to look up again"] }
+    if trace.isKeyTruncated { lookup = ["the key is too long to look up again"] }
     let wait = session.wait
     let expiry = entry.flatMap { entry in
       entry.expiry.map { end in
-        ExpirySnapshot.Key(
+        ExpiryViewModel.Key(
           key: QuotedBytes.plain(trace.key), type: entry.typeName, remainingMilliseconds: end - now)
       }
     }
-    return TraceSnapshot(
+    return TraceViewModel(
       session: session.name,
       command: CommandTable.shared.commands[trace.commandIndex].name.uppercased(),
       key: trace.key.isEmpty ? "" : QuotedBytes.plain(trace.key), lookup: lookup,
-      searchesBothTables: place.searchedOld,
+      searchesBothTables: probe.searchedOld,
       value: entry.map {
         "\($0.typeName) as \($0.encodingName), \(counted($0.usageBytes, "byte"))"
       },
@@ -219,8 +220,8 @@ extension KeyValueEngine {
         ? nil : store.log.map { trace.logged.upperBound <= $0.durableLSN },
       durableLSN: store.log?.durableLSN ?? 0,
       expiry: expiry, databaseIndex: trace.databaseIndex,
-      isKeyWhole: !trace.key.isEmpty && !trace.isKeyCut,
-      bound: MemoryBound(keyspace), durationNanoseconds: trace.nanoseconds,
+      isKeyWhole: !trace.key.isEmpty && !trace.isKeyTruncated,
+      bound: MemoryLimit(keyspace), durationNanoseconds: trace.nanoseconds,
       script: scriptSteps(trace), isRingNode: isRingNode)
   }
 
@@ -273,11 +274,11 @@ extension KeyValueEngine {
     return findings
   }
 
-  private func absence(of key: [UInt8]) -> String {
-    guard let departure = keyspace.departures.events.last(where: { $0.key == key }) else {
+  private func missingKeyDescription(of key: [UInt8]) -> String {
+    guard let departure = keyspace.recentRemovals.events.last(where: { $0.key == key }) else {
       return "not found"
     }
-    let ago = ExpirySnapshot.duration(environment.time.nowMilliseconds - departure.time)
+    let ago = ExpiryViewModel.duration(environment.time.nowMilliseconds - departure.time)
     return "not found: \(departure.reason) \(ago) ago"
   }
 
@@ -291,7 +292,7 @@ extension KeyValueEngine {
 }
 
 /// A key that expired or was evicted, rather than being deleted by a command.
-struct Departure: Equatable, Sendable {
+struct KeyRemoval: Equatable, Sendable {
   var key: [UInt8]
   /// `expired` or `evicted`.
   var reason: String
@@ -300,7 +301,7 @@ struct Departure: Equatable, Sendable {
 
 extension EntryTable {
   /// Describes the lookup of a key: its hash, its home slot and the number of slots probed.
-  func place(of key: Word) -> (hash: UInt64, home: Int, probes: Int, searchedOld: Bool) {
+  func traceLookup(of key: Word) -> (hash: UInt64, home: Int, probes: Int, searchedOld: Bool) {
     let hash = hash(key)
     let home = Int(truncatingIfNeeded: hash >> main.shift)
     var index = home

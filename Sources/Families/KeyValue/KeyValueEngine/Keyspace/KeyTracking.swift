@@ -14,7 +14,7 @@ struct KeyTracking {
     var prefixes: [[UInt8]] = []
     var mode = Mode.all
     /// NOLOOP: send no invalidations for the session's own writes.
-    var omitsOwn = false
+    var isNoLoop = false
     /// Set by CLIENT CACHING for the next command.
     var isNextMarked = false
   }
@@ -65,22 +65,24 @@ struct KeyTracking {
   }
 
   /// Sends invalidation messages for a changed key.
-  mutating func touched(_ key: Word) {
+  mutating func invalidate(_ key: Word) {
     guard isOn else { return }
     let bytes = key.copied
-    var told = readers.removeValue(forKey: bytes) ?? []
-    told += sessions.filter { session in
+    var recipients = readers.removeValue(forKey: bytes) ?? []
+    recipients += sessions.filter { session in
       guard let options = session.tracking, options.isBroadcast else { return false }
       return options.prefixes.isEmpty || options.prefixes.contains { bytes.starts(with: $0) }
     }
-    for session in told {
+    for session in recipients {
       guard let options = session.tracking else { continue }
-      if options.omitsOwn, session.id == changingSessionID { continue }
-      Self.tell(session, options, of: bytes)
+      if options.isNoLoop, session.id == changingSessionID { continue }
+      Self.sendInvalidation(session, options, of: bytes)
     }
   }
 
-  private static func tell(_ session: KeyValueSession, _ options: Options, of key: [UInt8]) {
+  private static func sendInvalidation(
+    _ session: KeyValueSession, _ options: Options, of key: [UInt8]
+  ) {
     guard let id = options.redirectID else {
       if session.protocolVersion == 3 { session.push([.text("invalidate"), .array([.bulk(key)])]) }
       return

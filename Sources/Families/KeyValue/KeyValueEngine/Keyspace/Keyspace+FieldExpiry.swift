@@ -34,12 +34,12 @@ extension Keyspace {
     statistics.pointee.expiredFields += names.count
     let isEmptied = hash.count == 0
     if isEmptied {
-      departures.append(Departure(key: key, reason: "expired", time: lastExpiry))
+      recentRemovals.append(KeyRemoval(key: key, reason: "expired", time: lastExpiry))
       database.pointee.remove(entry)
     }
     didExpire?([Array("HDEL".utf8), key] + names, index)
     withWord(key) { key in
-      watches.touched(key, databaseIndex: index)
+      watches.signalModifiedKey(key, databaseIndex: index)
       notify(key, databaseIndex: index, "hexpired", .hash)
       if isEmptied { notify(key, databaseIndex: index, "del", .generic) }
     }

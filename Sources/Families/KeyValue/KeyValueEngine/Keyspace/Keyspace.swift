@@ -15,7 +15,7 @@ final class Keyspace {
   let settings: UnsafeMutablePointer<Settings>
   let waits: WaitQueues
   let watches: WatchTable
-  let publications: Publications
+  let publications: PubSubRegistry
   /// The commands to log instead of the running command.
   var replacedLogCommands: [[[UInt8]]]?
   /// Set during log replay, which has no notifications or evictions and does not expire keys by the
@@ -45,14 +45,14 @@ final class Keyspace {
   /// The loaded function libraries, ordered by name.
   var libraries: [FunctionLibrary] = []
   /// The most recently expired or evicted keys, for `\why`.
-  var departures: EventLog<Departure>
-  private static let departuresMax = 64
+  var recentRemovals: EventLog<KeyRemoval>
+  private static let recentRemovalsMax = 64
 
   /// - Parameter previous: the keyspace whose sessions and settings carry over, if any.
   init(environment: Environment, hashSeed: UInt64, succeeding previous: Keyspace? = nil) {
     waits = previous?.waits ?? WaitQueues()
     watches = previous?.watches ?? WatchTable()
-    publications = previous?.publications ?? Publications()
+    publications = previous?.publications ?? PubSubRegistry()
     self.hashSeed = hashSeed
     random = previous?.random ?? environment.random(for: "kv.random")
     frequencyRandom = previous?.frequencyRandom ?? environment.random(for: "kv.frequency")
@@ -62,7 +62,7 @@ final class Keyspace {
     budget = environment.budget
     slowlog = previous?.slowlog ?? Slowlog()
     latency = previous?.latency ?? LatencyMonitor()
-    departures = previous?.departures ?? EventLog(countMax: Self.departuresMax)
+    recentRemovals = previous?.recentRemovals ?? EventLog(countMax: Self.recentRemovalsMax)
     databases = .allocate(capacity: Self.databaseCount)
     for index in 0..<Self.databaseCount {
       let database = UnsafeMutablePointer<Database>.allocate(capacity: 1)
@@ -119,7 +119,7 @@ final class Keyspace {
     touches: Bool = true
   ) -> Entry? {
     guard let entry = peek(key, in: database, now: now) else {
-      if isRead { missed(key, in: database) }
+      if isRead { recordMiss(key, in: database) }
       return nil
     }
     if isRead { statistics.pointee.keyspaceHits += 1 }
@@ -146,20 +146,20 @@ final class Keyspace {
     guard !isReplica || isReplaying else { return }
     let key = entry.key.copied
     let isStream = entry.kind == .stream
-    departures.append(Departure(key: key, reason: "expired", time: entry.expiry ?? 0))
+    recentRemovals.append(KeyRemoval(key: key, reason: "expired", time: entry.expiry ?? 0))
     expiredUntil = max(expiredUntil, entry.expiry ?? 0)
     database.pointee.remove(entry)
     statistics.pointee.expiredKeys += 1
     let index = self.index(of: database)
     didExpire?([Array("DEL".utf8), key], index)
     withWord(key) { key in
-      watches.touched(key, databaseIndex: index)
-      if isStream { waits.becameReady(key, databaseIndex: index) }
+      watches.signalModifiedKey(key, databaseIndex: index)
+      if isStream { waits.signalKeyAsReady(key, databaseIndex: index) }
       notify(key, databaseIndex: index, "expired", .expired)
     }
   }
 
-  private func missed(_ key: Word, in database: UnsafeMutablePointer<Database>) {
+  private func recordMiss(_ key: Word, in database: UnsafeMutablePointer<Database>) {
     statistics.pointee.keyspaceMisses += 1
     guard settings.pointee.notifications.contains(.missed) else { return }
     notify(key, databaseIndex: index(of: database), "keymiss", .missed)
@@ -172,9 +172,9 @@ final class Keyspace {
 
   /// Brings the keyspace to the state of a freshly loaded one: removes expired keys and sizes each
   /// table to fit its keys.
-  func settle(now: Int64) {
+  func normalize(now: Int64) {
     expireDue(now: now, limit: .max)
-    for index in 0..<Self.databaseCount { databases[index].pointee.table.settle() }
+    for index in 0..<Self.databaseCount { databases[index].pointee.table.normalize() }
   }
 
   // MARK: - Changes
@@ -182,7 +182,7 @@ final class Keyspace {
   @inline(__always)
   func changed(_ key: Word, databaseIndex: Int, _ event: StaticString, _ kind: EventClass) {
     statistics.pointee.changeCount += 1
-    if !watches.isEmpty { watches.touched(key, databaseIndex: databaseIndex) }
+    if !watches.isEmpty { watches.signalModifiedKey(key, databaseIndex: databaseIndex) }
     if !settings.pointee.notifications.isEmpty {
       notify(key, databaseIndex: databaseIndex, event, kind)
     }
@@ -205,7 +205,7 @@ final class Keyspace {
   func flush(_ index: Int) {
     if !watches.isEmpty {
       for entry in databases[index].pointee.table.entries {
-        watches.touched(entry.key, databaseIndex: index)
+        watches.signalModifiedKey(entry.key, databaseIndex: index)
       }
     }
     databases[index].pointee.removeAll()

@@ -15,18 +15,20 @@ struct LatencyMonitor {
 
   mutating func add(_ event: String, nanoseconds: UInt64, now: Int64) {
     let sample = Sample(time: now / 1000, milliseconds: Int64(nanoseconds / 1_000_000))
-    let place = events.firstIndex { $0.name >= event } ?? events.count
-    if place == events.count || events[place].name != event {
-      events.insert((event, [], 0), at: place)
+    let position = events.firstIndex { $0.name >= event } ?? events.count
+    if position == events.count || events[position].name != event {
+      events.insert((event, [], 0), at: position)
     }
-    events[place].greatest = max(events[place].greatest, sample.milliseconds)
-    if let last = events[place].samples.last, last.time == sample.time {
-      let index = events[place].samples.count - 1
-      events[place].samples[index].milliseconds = max(last.milliseconds, sample.milliseconds)
+    events[position].greatest = max(events[position].greatest, sample.milliseconds)
+    if let last = events[position].samples.last, last.time == sample.time {
+      let index = events[position].samples.count - 1
+      events[position].samples[index].milliseconds = max(last.milliseconds, sample.milliseconds)
       return
     }
-    events[place].samples.append(sample)
-    if events[place].samples.count > Self.sampleCountMax { events[place].samples.removeFirst() }
+    events[position].samples.append(sample)
+    if events[position].samples.count > Self.sampleCountMax {
+      events[position].samples.removeFirst()
+    }
   }
 
   /// - Returns: the number of events removed.

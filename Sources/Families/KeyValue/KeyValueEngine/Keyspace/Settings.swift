@@ -30,7 +30,7 @@ struct Settings: Equatable, Sendable {
   /// How long a script may run before other clients get BUSY; with 0 they always wait.
   var busyThresholdMilliseconds = 5000
   /// The values of ``InertSettings`` that differ from Redis's defaults, by name.
-  var idle: [String: String] = [:]
+  var inert: [String: String] = [:]
 }
 
 /// The `appendfsync` policy: when the log is synced to disk.

@@ -18,9 +18,9 @@ struct Wait {
 /// A FIFO queue of blocked commands per key, and the keys that have become ready since the last
 /// check, in order.
 final class WaitQueues {
-  private var queues: [KeyPlace: [Wait]] = [:]
+  private var queues: [DatabaseKey: [Wait]] = [:]
   private var deadlines: [Wait] = []
-  private var ready: [KeyPlace] = []
+  private var ready: [DatabaseKey] = []
   private(set) var count = 0
 
   var hasReadyKeys: Bool { !ready.isEmpty }
@@ -31,20 +31,20 @@ final class WaitQueues {
   func add(_ wait: Wait) {
     count += 1
     for key in Set(wait.keys) {
-      queues[KeyPlace(databaseIndex: wait.databaseIndex, key: key), default: []].append(wait)
+      queues[DatabaseKey(databaseIndex: wait.databaseIndex, key: key), default: []].append(wait)
     }
     if let deadline = wait.deadline {
-      let place = deadlines.firstIndex { ($0.deadline ?? .max) > deadline } ?? deadlines.count
-      deadlines.insert(wait, at: place)
+      let position = deadlines.firstIndex { ($0.deadline ?? .max) > deadline } ?? deadlines.count
+      deadlines.insert(wait, at: position)
     }
   }
 
   func remove(_ session: KeyValueSession) {
     guard let wait = session.wait else { return }
     for key in Set(wait.keys) {
-      let place = KeyPlace(databaseIndex: wait.databaseIndex, key: key)
-      queues[place]?.removeAll { $0.session === session }
-      if queues[place]?.isEmpty == true { queues[place] = nil }
+      let databaseKey = DatabaseKey(databaseIndex: wait.databaseIndex, key: key)
+      queues[databaseKey]?.removeAll { $0.session === session }
+      if queues[databaseKey]?.isEmpty == true { queues[databaseKey] = nil }
     }
     deadlines.removeAll { $0.session === session }
     session.wait = nil
@@ -52,17 +52,17 @@ final class WaitQueues {
   }
 
   @inline(__always)
-  func becameReady(_ key: Word, databaseIndex: Int) {
+  func signalKeyAsReady(_ key: Word, databaseIndex: Int) {
     if count > 0 { noteReady(key, databaseIndex: databaseIndex) }
   }
 
   private func noteReady(_ key: Word, databaseIndex: Int) {
-    let place = KeyPlace(databaseIndex: databaseIndex, key: key.copied)
-    if queues[place] != nil, !ready.contains(place) { ready.append(place) }
+    let databaseKey = DatabaseKey(databaseIndex: databaseIndex, key: key.copied)
+    if queues[databaseKey] != nil, !ready.contains(databaseKey) { ready.append(databaseKey) }
   }
 
   /// Marks every key with waiters in these databases as ready, after a bulk change such as SWAPDB.
-  func allBecameReady(inDatabases indexes: [Int]) {
+  func signalAllKeysAsReady(inDatabases indexes: [Int]) {
     for key in queues.keys.filter({ indexes.contains($0.databaseIndex) })
       .sorted(by: { $0.key.lexicographicallyPrecedes($1.key) })
     where !ready.contains(key) {
@@ -70,13 +70,13 @@ final class WaitQueues {
     }
   }
 
-  func takeReadyKeys() -> [KeyPlace] {
+  func takeReadyKeys() -> [DatabaseKey] {
     defer { ready.removeAll() }
     return ready
   }
 
   /// The commands blocked on a key, in FIFO order.
-  func waits(on key: KeyPlace) -> [Wait] { queues[key] ?? [] }
+  func waits(on key: DatabaseKey) -> [Wait] { queues[key] ?? [] }
 
   /// The commands postponed by CLIENT PAUSE, in FIFO order.
   var postponed: [Wait] { deadlines.filter(\.isPostponed) }
@@ -87,7 +87,7 @@ final class WaitQueues {
   }
 
   /// All waits, sorted by key, for views.
-  var all: [(key: KeyPlace, waits: [Wait])] {
+  var all: [(key: DatabaseKey, waits: [Wait])] {
     queues.map { (key: $0.key, waits: $0.value) }
       .sorted { $0.key.isBefore($1.key) }
   }

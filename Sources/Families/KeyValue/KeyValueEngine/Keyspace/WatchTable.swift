@@ -1,6 +1,6 @@
 /// The keys that each session watches. Changing a watched key aborts the session's transaction.
 final class WatchTable {
-  private var watchers: [KeyPlace: [KeyValueSession]] = [:]
+  private var watchers: [DatabaseKey: [KeyValueSession]] = [:]
 
   /// The client-side caching state for CLIENT TRACKING.
   var tracking = KeyTracking()
@@ -8,7 +8,7 @@ final class WatchTable {
   /// Whether no session needs to be notified of changes.
   var isEmpty: Bool { watchers.isEmpty && !tracking.isOn }
 
-  func watch(_ key: KeyPlace, by session: KeyValueSession) {
+  func watch(_ key: DatabaseKey, by session: KeyValueSession) {
     if watchers[key, default: []].contains(where: { $0 === session }) { return }
     watchers[key, default: []].append(session)
     session.watchedKeys.append(key)
@@ -21,27 +21,27 @@ final class WatchTable {
       if watchers[key]?.isEmpty == true { watchers[key] = nil }
     }
     session.watchedKeys.removeAll()
-    session.isWatchBroken = false
+    session.isDirtyCAS = false
   }
 
   /// The watched keys with their sessions, sorted by key, for views.
-  var all: [(key: KeyPlace, sessions: [String])] {
+  var all: [(key: DatabaseKey, sessions: [String])] {
     watchers.map { (key: $0.key, sessions: $0.value.map(\.name)) }
       .sorted { $0.key.isBefore($1.key) }
   }
 
-  func touched(_ key: Word, databaseIndex: Int) {
-    tracking.touched(key)
+  func signalModifiedKey(_ key: Word, databaseIndex: Int) {
+    tracking.invalidate(key)
     guard !watchers.isEmpty else { return }
-    for session in watchers[KeyPlace(databaseIndex: databaseIndex, key: key.copied)] ?? [] {
-      session.isWatchBroken = true
+    for session in watchers[DatabaseKey(databaseIndex: databaseIndex, key: key.copied)] ?? [] {
+      session.isDirtyCAS = true
     }
   }
 
   /// Invalidates every watch on a key in these databases, after SWAPDB.
-  func touchedAll(inDatabases indexes: [Int]) {
+  func invalidateAll(inDatabases indexes: [Int]) {
     for (key, sessions) in watchers where indexes.contains(key.databaseIndex) {
-      for session in sessions { session.isWatchBroken = true }
+      for session in sessions { session.isDirtyCAS = true }
     }
   }
 }

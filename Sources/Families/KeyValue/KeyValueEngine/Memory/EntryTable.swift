@@ -114,9 +114,9 @@ struct EntryTable {
 
   /// Inserts an entry whose key is known to be absent.
   mutating func insert(_ entry: Entry, hash: UInt64) {
-    if old != nil { moveSome() }
+    if old != nil { rehashStep() }
     if (mainCount + 1) * 4 > main.slotCount * 3 { resize(to: main.slotCount * 2) }
-    place(entry, hash: hash)
+    insertIntoMain(entry, hash: hash)
     count += 1
   }
 
@@ -132,7 +132,7 @@ struct EntryTable {
 
   /// Removes an entry and returns it. The caller must free it.
   mutating func remove(_ key: Word, hash: UInt64) -> Entry? {
-    if old != nil { moveSome() }
+    if old != nil { rehashStep() }
     if let slot = Self.slot(of: key, hash: hash, in: main) {
       let entry = Self.entry(main.memory[slot])
       closeGap(at: slot)
@@ -190,7 +190,7 @@ struct EntryTable {
     return nil
   }
 
-  private mutating func place(_ entry: Entry, hash: UInt64) {
+  private mutating func insertIntoMain(_ entry: Entry, hash: UInt64) {
     var index = Int(truncatingIfNeeded: hash >> main.shift)
     while main.memory[index] != 0 { index = index + 1 == main.slotCount ? 0 : index + 1 }
     main.memory[index] = Self.pack(entry, hash: hash)
@@ -219,19 +219,19 @@ struct EntryTable {
   // MARK: - Resizing
 
   private mutating func resize(to slotCount: Int) {
-    while old != nil { moveSome() }
+    while old != nil { rehashStep() }
     old = main
     movedCount = 0
     main = Slots(slotCount: slotCount, heap: heap)
     mainCount = 0
-    moveSome()
+    rehashStep()
   }
 
   /// Resizes the table to fit its entries and finishes any rehash, like a freshly built table.
-  mutating func settle() {
+  mutating func normalize() {
     let slotCount = Self.slotCount(for: count)
     if main.slotCount != slotCount { resize(to: slotCount) }
-    while old != nil { moveSome() }
+    while old != nil { rehashStep() }
   }
 
   private mutating func shrinkIfSparse() {
@@ -240,7 +240,7 @@ struct EntryTable {
   }
 
   /// Migrates the next few slots of the old table, and frees it after the last one.
-  mutating func moveSome() {
+  mutating func rehashStep() {
     guard let source = old else { return }
     let end = min(movedCount + Self.movedSlotsPerOperation, source.slotCount)
     while movedCount < end {
@@ -250,7 +250,7 @@ struct EntryTable {
       let slot = source.memory[movedCount]
       if Self.isFull(slot) {
         let entry = Self.entry(slot)
-        place(entry, hash: hash(entry.key))
+        insertIntoMain(entry, hash: hash(entry.key))
         source.memory[movedCount] = Self.moved
       }
       movedCount += 1

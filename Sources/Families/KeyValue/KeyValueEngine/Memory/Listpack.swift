@@ -65,14 +65,14 @@ struct Listpack {
   /// The offset of the first element equal to `word`, checking every `step`-th element from
   /// `offset`.
   func find(_ word: Word, from offset: Int = 0, step: Int = 1) -> Int? {
-    var place = offset
+    var cursor = offset
     let end = endOffset
-    while place < end {
-      let (dataOffset, size) = header(at: place)
+    while cursor < end {
+      let (dataOffset, size) = header(at: cursor)
       if size == word.count, Word(start: blob.start + dataOffset, count: size).equals(word) {
-        return place
+        return cursor
       }
-      for _ in 0..<step where place < end { place = next(place) }
+      for _ in 0..<step where cursor < end { cursor = next(cursor) }
     }
     return nil
   }
@@ -107,8 +107,10 @@ struct Listpack {
       blob.extendFront(by: size, heap: heap)
     } else {
       blob.reserve(oldCount + size, heap: heap)
-      let place = blob.start + offset
-      if offset < oldCount { (place + size).copyMemory(from: place, byteCount: oldCount - offset) }
+      let address = blob.start + offset
+      if offset < oldCount {
+        (address + size).copyMemory(from: address, byteCount: oldCount - offset)
+      }
       blob.setCount(oldCount + size)
     }
     write(word, front: front, to: blob.start + offset)
@@ -135,25 +137,25 @@ struct Listpack {
     insert(word, at: offset, heap: heap)
   }
 
-  private func write(_ word: Word, front: Int, to place: UnsafeMutableRawPointer) {
+  private func write(_ word: Word, front: Int, to address: UnsafeMutableRawPointer) {
     var position = 0
     if word.count < 254 {
-      place.storeBytes(of: UInt8(word.count), as: UInt8.self)
+      address.storeBytes(of: UInt8(word.count), as: UInt8.self)
       position = 1
     } else {
-      place.storeBytes(of: 254, as: UInt8.self)
-      place.storeBytes(of: UInt32(word.count), toByteOffset: 1, as: UInt32.self)
+      address.storeBytes(of: 254, as: UInt8.self)
+      address.storeBytes(of: UInt32(word.count), toByteOffset: 1, as: UInt32.self)
       position = 5
     }
     if let source = word.baseAddress {
-      (place + position).copyMemory(from: source, byteCount: word.count)
+      (address + position).copyMemory(from: source, byteCount: word.count)
     }
     position += word.count
     if front < 254 {
-      place.storeBytes(of: UInt8(front), toByteOffset: position, as: UInt8.self)
+      address.storeBytes(of: UInt8(front), toByteOffset: position, as: UInt8.self)
     } else {
-      place.storeBytes(of: UInt32(front), toByteOffset: position, as: UInt32.self)
-      place.storeBytes(of: 254, toByteOffset: position + 4, as: UInt8.self)
+      address.storeBytes(of: UInt32(front), toByteOffset: position, as: UInt32.self)
+      address.storeBytes(of: 254, toByteOffset: position + 4, as: UInt8.self)
     }
   }
 }

@@ -19,7 +19,7 @@ final class CommandLog {
   let disk: any Disk
   var log: WriteAheadLog?
   /// The recovery work that is pending after a disk error.
-  var health = LogHealth.well
+  var health = LogHealth.healthy
   /// The earliest time, on the environment's clock, at which a snapshot may be retried.
   var nextRewriteMilliseconds: Int64 = 0
   /// The error of the last automatic log rewrite; nil if it succeeded.
@@ -60,7 +60,7 @@ final class CommandLog {
     _ putCommands: (inout ByteWriter) -> Void
   ) -> Range<UInt64> {
     guard let log else { return 0..<0 }
-    return ByteWriter.with(room: room) { record in
+    return ByteWriter.with(capacity: room) { record in
       record.put(signed: now)
       record.put(varint: UInt64(databaseIndex))
       record.put(varint: UInt64(commandCount))
@@ -71,9 +71,9 @@ final class CommandLog {
 
   /// Whether the log needs work before the next change; see ``KeyValueEngine/prepareLog()``.
   @inline(__always)
-  func needsCare(_ setting: LogSync) -> Bool {
+  func needsPreparation(_ setting: LogSync) -> Bool {
     guard let log else { return false }
-    return !health.isWell || log.bufferedSizeBytes >= Self.bufferSizeMax
+    return !health.isHealthy || log.bufferedSizeBytes >= Self.bufferSizeMax
       || setting.isAlways && log.durableLSN < log.endLSN
   }
 
@@ -118,11 +118,11 @@ final class CommandLog {
   static func decode(_ payload: [UInt8]) -> Record? {
     payload.withUnsafeBytes { bytes in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) {
+      do throws(RecordError) {
         let time = try reader.signed()
         let database = try reader.varint()
-        let commands = try reader.list { (reader) throws(RecordFault) in
-          try reader.list { (reader) throws(RecordFault) in try reader.array() }
+        let commands = try reader.list { (reader) throws(RecordError) in
+          try reader.list { (reader) throws(RecordError) in try reader.array() }
         }
         try reader.finish()
         guard database < Keyspace.databaseCount, commands.allSatisfy({ !$0.isEmpty }) else {
@@ -146,7 +146,7 @@ extension CommandLog {
   /// When the next periodic sync is due; nil if there is nothing to sync.
   func nextSync(_ setting: LogSync) -> Int64? {
     guard let log else { return nil }
-    if !health.isWell { return log.lastSyncMilliseconds + Self.syncIntervalMilliseconds }
+    if !health.isHealthy { return log.lastSyncMilliseconds + Self.syncIntervalMilliseconds }
     return setting.isEverySecond ? log.nextSyncMilliseconds : nil
   }
 }

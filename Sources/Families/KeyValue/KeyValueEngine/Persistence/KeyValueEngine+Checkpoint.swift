@@ -6,7 +6,7 @@ extension KeyValueEngine {
   /// Writes a full snapshot and deletes the log records that precede it.
   func checkpoint() throws(EngineError) {
     do throws(StorageError) {
-      try heal()
+      try repairLog()
       try writeSnapshot()
     } catch {
       throw .notLogged(error)

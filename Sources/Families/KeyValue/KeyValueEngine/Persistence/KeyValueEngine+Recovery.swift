@@ -5,12 +5,12 @@ import Storage
 extension KeyValueEngine {
   /// Rebuilds the keyspace from disk.
   func recover() throws(EngineError) {
-    do throws(StorageError) { try read() } catch { throw error.engineError }
+    do throws(StorageError) { try reload() } catch { throw error.engineError }
   }
 
   /// Reloads the keyspace from disk, as at startup. Sessions keep their waits, watches and
   /// subscriptions, and settings and statistics carry over. On error the keyspace is unchanged.
-  func read() throws(StorageError) {
+  func reload() throws(StorageError) {
     let previous = keyspace
     keyspace = Keyspace(
       environment: environment, hashSeed: previous.hashSeed, succeeding: previous)
@@ -49,7 +49,7 @@ extension KeyValueEngine {
   }
 
   private func readDisk() throws(StorageError) {
-    recoveryReport = RecoverySnapshot()
+    recoveryReport = RecoveryViewModel()
     let snapshot = try SnapshotFile.loadNewest(into: keyspace, from: environment.disk)
     recoveryReport.snapshotFile = snapshot?.fileName
     if snapshot != nil { recoveryReport.snapshotKeyCount = keyspace.keyCount }
@@ -63,16 +63,16 @@ extension KeyValueEngine {
       now: environment.time.nowMilliseconds
     ) { lsn, payload in
       guard let record = CommandLog.decode(payload) else {
-        throw RecordFault(offset: 0, reason: "a record is not one of commands")
+        throw RecordError(offset: 0, reason: "a record is not one of commands")
       }
       replay(record, for: replayer)
-      if newest.count == RecoverySnapshot.recordsShownMax { newest.removeFirst() }
+      if newest.count == RecoveryViewModel.recordsShownMax { newest.removeFirst() }
       newest.append((lsn, record))
     }
     recoveryReport.newestRecords = newest.map {
-      RecoverySnapshot.Line(lsn: $0.lsn, text: RecoverySnapshot.text($0.record))
+      RecoveryViewModel.Line(lsn: $0.lsn, text: RecoveryViewModel.text($0.record))
     }
-    keyspace.settle(now: environment.time.nowMilliseconds)
+    keyspace.normalize(now: environment.time.nowMilliseconds)
     recoveryReport.keyCount = keyspace.keyCount
   }
 

@@ -8,7 +8,7 @@ import Storage
 /// writes are rejected in the meantime. **Differs:** under `always` Redis exits; Loupe rolls back
 /// the change that could not be made durable.
 enum LogHealth {
-  case well
+  case healthy
   /// Writing the buffer failed and must be retried.
   case writeDue(StorageError)
   /// A sync failed, so the file's contents are unknown. A full snapshot and a new log are needed.
@@ -18,12 +18,12 @@ enum LogHealth {
 
   var error: StorageError? {
     switch self {
-    case .well: nil
+    case .healthy: nil
     case .writeDue(let error), .rewriteDue(let error), .rollBackDue(let error): error
     }
   }
 
-  var isWell: Bool { if case .well = self { true } else { false } }
+  var isHealthy: Bool { if case .healthy = self { true } else { false } }
 }
 
 extension KeyValueEngine {
@@ -35,7 +35,7 @@ extension KeyValueEngine {
   /// - Throws: `MISCONF` while the disk is failing.
   func prepareLog() throws(EngineError) {
     do throws(StorageError) {
-      try heal()
+      try repairLog()
       let isSynced = keyspace.settings.pointee.logSync.isAlways
       try isSynced ? store.sync(at: environment.time.nowMilliseconds) : store.write()
     } catch {
@@ -44,23 +44,23 @@ extension KeyValueEngine {
   }
 
   /// Performs the recovery work that is pending after a disk error.
-  func heal() throws(StorageError) {
+  func repairLog() throws(StorageError) {
     switch store.health {
-    case .well: return
+    case .healthy: return
     case .writeDue: try store.write()
     case .rewriteDue(let error):
       let now = environment.time.nowMilliseconds
       guard now >= store.nextRewriteMilliseconds else { throw error }
       store.nextRewriteMilliseconds = now + Self.rewriteIntervalMilliseconds
-      try beginLogAnew()
+      try startNewLog()
       store.nextRewriteMilliseconds = 0
-    case .rollBackDue: try readBack()
+    case .rollBackDue: try truncateAndReload()
     }
-    store.health = .well
+    store.health = .healthy
   }
 
   /// Writes a full snapshot and starts a new log at an LSN past anything that the old log may hold.
-  private func beginLogAnew() throws(StorageError) {
+  private func startNewLog() throws(StorageError) {
     guard let log = store.log else { return }
     let lsn = log.nextBase()
     try SnapshotFile.format.write(lsn: lsn, on: environment.disk) { (writer) throws(StorageError) in
@@ -77,18 +77,18 @@ extension KeyValueEngine {
 
   /// Rolls back a change that could not be made durable and must not be acknowledged, by reloading
   /// the keyspace from disk, which never held the change.
-  func takeBack(after error: StorageError) {
+  func rollBack(after error: StorageError) {
     store.health = .rollBackDue(error)
     do throws(StorageError) {
-      try readBack()
-      store.health = .well
+      try truncateAndReload()
+      store.health = .healthy
     } catch {
       // The rollback is retried before the next change.
     }
   }
 
-  private func readBack() throws(StorageError) {
+  private func truncateAndReload() throws(StorageError) {
     try store.log?.rollBackToDurable()
-    try read()
+    try reload()
   }
 }

@@ -60,7 +60,7 @@ enum SnapshotFile {
           ? loadChunk(bytes, into: keyspace) : loadCounts(bytes, into: keyspace, size: fileSize)
       }
       areCountsRead = true
-      if let fault { throw RecordFault(offset: fault, reason: "no key can be read here") }
+      if let fault { throw RecordError(offset: fault, reason: "no key can be read here") }
     }
   }
 

@@ -17,7 +17,7 @@ extension ValueCodec {
     }
     var pack = Listpack(heap: heap)
     for _ in 0..<count {
-      guard let (member, score) = Self.scored(bytes, at: &offset) else {
+      guard let (member, score) = Self.readScoredMember(bytes, at: &offset) else {
         pack.free(heap)
         return nil
       }
@@ -32,7 +32,7 @@ extension ValueCodec {
     }
     let set = TreeSortedSet.make(heap: heap, seed: hashSeed, capacity: Int(count))
     for _ in 0..<count {
-      guard let (member, score) = Self.scored(bytes, at: &offset) else {
+      guard let (member, score) = Self.readScoredMember(bytes, at: &offset) else {
         TreeSortedSet.free(set)
         return nil
       }
@@ -41,7 +41,7 @@ extension ValueCodec {
     return Decoded(kind: .treeSortedSet, payload: UInt64(UInt(bitPattern: set)))
   }
 
-  private static func scored(_ bytes: Word, at offset: inout Int) -> (Word, Double)? {
+  private static func readScoredMember(_ bytes: Word, at offset: inout Int) -> (Word, Double)? {
     guard let member = word(bytes, at: &offset), bytes.count - offset >= 8 else { return nil }
     let bits = UInt64(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
     offset += 8

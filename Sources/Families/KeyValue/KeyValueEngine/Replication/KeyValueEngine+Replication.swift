@@ -25,7 +25,7 @@ extension KeyValueEngine {
     }
     do throws(EngineError) { try server.admit(admission) } catch {
       guard queued != nil else {
-        session.breakQueue()
+        session.flagTransaction()
         throw error
       }
       session.endTransaction()

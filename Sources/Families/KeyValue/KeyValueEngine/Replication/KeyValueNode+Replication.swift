@@ -62,7 +62,7 @@ extension KeyValueNode {
   private func commit(_ commands: [[[UInt8]]], databaseIndex: Int, at time: Int64)
     throws(EngineError)
   {
-    if base.store.needsCare(base.keyspace.settings.pointee.logSync) { try base.prepareLog() }
+    if base.store.needsPreparation(base.keyspace.settings.pointee.logSync) { try base.prepareLog() }
     let keyspace = base.keyspace
     (keyspace.isReplaying, keyspace.notifiesWhileReplaying) = (true, true)
     base.replay(
@@ -125,7 +125,7 @@ extension KeyValueNode {
   }
 
   /// Fails each blocked command for whose keys `error` returns an error.
-  package func endWaits(_ error: ([[UInt8]]) -> EngineError?) {
+  package func failBlockedCommands(_ error: ([[UInt8]]) -> EngineError?) {
     for session in base.sessions {
       guard let wait = session.wait, let error = error(wait.keys) else { continue }
       session.cancelWait()

@@ -26,7 +26,7 @@ package enum ReplicationSetting: String, Sendable {
     ["repl-", "replica", "slave", "cluster-"].contains { name.hasPrefix($0) }
   }
 
-  private var standard: String {
+  private var defaultValue: String {
     switch self {
     case .minReplicasToWrite: "0"
     case .minReplicasMaxLag, .pingPeriod, .validityFactor: "10"
@@ -48,7 +48,7 @@ package enum ReplicationSetting: String, Sendable {
     }
   }
 
-  func text(in settings: Settings) -> String { settings.idle[rawValue] ?? standard }
+  func text(in settings: Settings) -> String { settings.inert[rawValue] ?? defaultValue }
 
   func value(in settings: Settings) -> Int {
     let text = text(in: settings)
@@ -58,7 +58,7 @@ package enum ReplicationSetting: String, Sendable {
   /// - Returns: a validation error, or nil if the setting was changed.
   func set(_ settings: inout Settings, to word: Word) -> String? {
     var text = word.text.lowercased()
-    if Int(standard) == nil {
+    if Int(defaultValue) == nil {
       guard text == "yes" || text == "no" else { return "argument must be 'yes' or 'no'" }
     } else {
       let number = self == .backlogSize ? MemorySize.bytes(word) : word.integer.map { Int($0) }
@@ -68,7 +68,7 @@ package enum ReplicationSetting: String, Sendable {
       }
       text = String(number)
     }
-    settings.idle[rawValue] = text == standard ? nil : text
+    settings.inert[rawValue] = text == defaultValue ? nil : text
     return nil
   }
 }

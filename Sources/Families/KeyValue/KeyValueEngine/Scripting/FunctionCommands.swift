@@ -31,10 +31,10 @@ enum FunctionCommands {
     case "delete":
       try check(call.count == 3)
       let libraries = call.keyspace.libraries
-      guard let place = libraries.firstIndex(where: { $0.name == call[2].text }) else {
+      guard let index = libraries.firstIndex(where: { $0.name == call[2].text }) else {
         throw .reply("ERR Library not found", .reference)
       }
-      call.keyspace.libraries.remove(at: place)
+      call.keyspace.libraries.remove(at: index)
       call.changedQuietly()
       return .ok
     case "flush":

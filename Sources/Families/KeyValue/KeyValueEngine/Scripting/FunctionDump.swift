@@ -3,15 +3,15 @@ import EngineAPI
 /// The FUNCTION DUMP payload: opcode 0xF5 and the source of each library, then the standard Redis
 /// DUMP footer.
 enum FunctionDump {
-  private static let letter: UInt8 = 0xF5
+  private static let functionOpcode: UInt8 = 0xF5
 
   static func payload(of libraries: [FunctionLibrary]) -> [UInt8] {
     var output: [UInt8] = []
     for library in libraries {
-      output.append(letter)
+      output.append(functionOpcode)
       withWord(library.text) { DumpWriter.append(string: $0, to: &output) }
     }
-    DumpWriter.close(&output)
+    DumpWriter.appendFooter(&output)
     return output
   }
 
@@ -22,7 +22,7 @@ enum FunctionDump {
     var reader = DumpReader(body)
     var libraries: [FunctionLibrary] = []
     while !reader.isAtEnd {
-      guard reader.byte() == letter, let text = reader.string() else {
+      guard reader.byte() == functionOpcode, let text = reader.string() else {
         throw .reply("ERR given type is not a function")
       }
       let library = try FunctionLibrary(text)

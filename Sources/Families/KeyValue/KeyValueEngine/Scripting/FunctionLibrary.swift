@@ -51,7 +51,7 @@ final class FunctionLibrary {
       name = Self.unquoted(String(word.dropFirst("name=".count)))
     }
     guard let name else { throw .reply("ERR Library name was not given", .syntax) }
-    guard Self.isName(name) else { throw .reply("ERR " + Self.badName, .syntax) }
+    guard Self.isValidName(name) else { throw .reply("ERR " + Self.badName, .syntax) }
     self.name = name
     self.text = text
     start = end
@@ -67,7 +67,7 @@ final class FunctionLibrary {
     return name
   }
 
-  static func isName(_ name: String) -> Bool {
+  static func isValidName(_ name: String) -> Bool {
     !name.isEmpty && name.utf8.allSatisfy { ASCII.isWord($0) && $0 < 0x80 }
   }
 }

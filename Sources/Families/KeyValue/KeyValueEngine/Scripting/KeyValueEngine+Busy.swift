@@ -7,14 +7,14 @@ import EngineAPI
 /// **Differs:** transactions wait instead of failing. A `BUSY` reply is not in the undo journal,
 /// so a replay would not know that it had aborted a transaction.
 extension KeyValueEngine: InterleavingEngine {
-  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+  func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
     switch work {
     case .open, .resume: return .run
     case .close(let session):
       guard let session = session as? KeyValueSession else { return .wait }
       return session.isDetached && !paused.contains { $0.session === session } ? .run : .wait
     // Repairing the log may write a snapshot, which must not have half of a script's changes.
-    case .settle: return store.health.isWell ? .run : .wait
+    case .flushBuffers: return store.health.isHealthy ? .run : .wait
     case .text(let text, let session):
       guard let (session, script) = busyScript(for: session, paused) else { return .wait }
       return withWord(text) { text in
@@ -44,7 +44,7 @@ extension KeyValueEngine: InterleavingEngine {
       let script = paused.first(where: { $0.session === caller }),
       script.elapsedMilliseconds >= threshold,
       let client = session as? KeyValueSession, client !== caller, client.queuedCommands == nil,
-      client.silence == .none
+      client.replyMode == .none
     else { return nil }
     return (client, script)
   }
@@ -64,11 +64,11 @@ extension KeyValueEngine: InterleavingEngine {
     case ("reset", _): return session.isDetached ? .run : .wait
     case ("multi", _), ("watch", _): return .wait
     case ("script", "kill"), ("function", "kill"):
-      if run.hasCalledWrite { return .answer(.failure(.unkillable)) }
+      if run.hasCalledWrite { return .respond(.failure(.unkillable)) }
       guard run.isFunction == (command.name == "function") else { break }
       scriptRuntime.run?.isKilled = true
       script.interrupt()
-      return .answer(.success(.reply(.ok)))
+      return .respond(.success(.reply(.ok)))
     case ("function", "stats") where run.isFunction:
       let running = session.fields([
         .text("name"), .text(run.name), .text("command"),
@@ -76,10 +76,10 @@ extension KeyValueEngine: InterleavingEngine {
         .text("duration_ms"), .integer(Int64(script.elapsedMilliseconds)),
       ])
       let reply = FunctionCommands.statistics(of: keyspace.libraries, running: running, session)
-      return .answer(.success(.reply(reply)))
+      return .respond(.success(.reply(reply)))
     default: break
     }
-    return .answer(.failure(.busy(isFunction: run.isFunction)))
+    return .respond(.failure(.busy(isFunction: run.isFunction)))
   }
 }
 

@@ -20,7 +20,7 @@ extension KeyValueEngine {
     if run.isReadOnly, command.flags.contains(.write) || command.isReplicated {
       throw .reply("ERR Write commands are not allowed from read-only scripts.")
     }
-    if command.flags.contains(.write), let logRefusal { throw logRefusal }
+    if command.flags.contains(.write), let logWriteError { throw logWriteError }
     if command.flags.contains(.write), !run.hasWritten, run.caller.needsAdmission {
       try delegate?.admitWrite()
     }
@@ -40,14 +40,14 @@ extension KeyValueEngine {
 
   /// Rolls back the running script. Its changes are not logged yet, so reloading from disk restores
   /// the previous state.
-  func takeBackStep(since changeCount: Int) throws(EngineError) {
+  func rollBackScript(since changeCount: Int) throws(EngineError) {
     let isUntouched = keyspace.changeCount == changeCount && (transactionRecord ?? []).isEmpty
     transactionRecord = nil
     guard !isUntouched else { return }
     do throws(StorageError) {
-      try heal()
+      try repairLog()
       try store.write()
-      try read()
+      try reload()
     } catch {
       throw .notLogged(error)
     }

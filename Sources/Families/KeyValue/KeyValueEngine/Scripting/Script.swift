@@ -32,7 +32,7 @@ struct Script {
   let start: Int
 
   init(_ text: Word) throws(EngineError) {
-    self.init(name: SHA1.text(of: text), text: text.copied, try Self.head(of: text))
+    self.init(name: SHA1.text(of: text), text: text.copied, try Self.parseShebang(of: text))
   }
 
   private init(name: String, text: [UInt8], _ head: (flags: ScriptFlags?, start: Int)) {
@@ -42,7 +42,7 @@ struct Script {
     start = head.start
   }
 
-  private static func head(of text: Word) throws(EngineError) -> (ScriptFlags?, Int) {
+  private static func parseShebang(of text: Word) throws(EngineError) -> (ScriptFlags?, Int) {
     guard text.starts(with: "#!".utf8) else { return (nil, 0) }
     guard let end = text.firstIndex(of: 0x0A) else {
       throw .reply("ERR Invalid script shebang", .syntax)
@@ -79,8 +79,8 @@ struct ScriptCache {
 
   private var scripts: [String: Script] = [:]
   /// The digests of scripts exempt from eviction, in insertion order.
-  private var kept: [String] = []
-  private var keptNames: Set<String> = []
+  private var pinned: [String] = []
+  private var pinnedNames: Set<String> = []
   private var evaluated: [String] = []
 
   var count: Int { scripts.count }
@@ -89,10 +89,10 @@ struct ScriptCache {
   subscript(name: String) -> Script? { scripts[name] }
 
   /// Caches a script and exempts it from eviction.
-  mutating func keep(_ script: Script) {
-    guard keptNames.insert(script.name).inserted else { return }
+  mutating func pin(_ script: Script) {
+    guard pinnedNames.insert(script.name).inserted else { return }
     scripts[script.name] = script
-    kept.append(script.name)
+    pinned.append(script.name)
     evaluated.removeAll { $0 == script.name }
   }
 
@@ -110,7 +110,7 @@ struct ScriptCache {
 
   /// The SCRIPT LOAD commands that restore this cache in a new engine.
   var statements: [String] {
-    (kept + evaluated).compactMap { scripts[$0] }.map {
+    (pinned + evaluated).compactMap { scripts[$0] }.map {
       "SCRIPT LOAD \(QuotedBytes.text(of: $0.text))"
     }
   }

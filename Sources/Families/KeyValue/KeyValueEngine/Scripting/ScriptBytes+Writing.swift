@@ -18,19 +18,19 @@ extension ScriptBytes {
 
   mutating func append(word: UInt64) { withUnsafeBytes(of: word) { append($0) } }
 
-  mutating func append(letter: Unicode.Scalar) { append(byte: UInt8(ascii: letter)) }
+  mutating func append(tag: Unicode.Scalar) { append(byte: UInt8(ascii: tag)) }
 
-  mutating func appendNil() { append(letter: "n") }
+  mutating func appendNil() { append(tag: "n") }
 
-  mutating func append(_ value: Bool) { append(letter: value ? "t" : "f") }
+  mutating func append(_ value: Bool) { append(tag: value ? "t" : "f") }
 
   mutating func append(_ number: Double) {
-    append(letter: "d")
+    append(tag: "d")
     append(word: number.bitPattern)
   }
 
   mutating func append(string: Word) {
-    append(letter: "s")
+    append(tag: "s")
     append(word: UInt64(string.count))
     append(string)
   }
@@ -42,13 +42,13 @@ extension ScriptBytes {
 
   /// Writes a list header. The values for indexes 1 to `count` must follow.
   mutating func beginList(count: Int) {
-    append(letter: "[")
+    append(tag: "[")
     append(word: UInt64(count))
   }
 
   /// Writes a table header. `count` key-value pairs must follow.
   mutating func beginTable(count: Int) {
-    append(letter: "{")
+    append(tag: "{")
     append(word: UInt64(count))
     append(word: 0)
   }
@@ -56,7 +56,7 @@ extension ScriptBytes {
   /// Starts a string or table whose size is not known yet.
   /// - Returns: the start offset to pass to ``end(_:size:)``.
   mutating func begin(_ letter: Unicode.Scalar) -> Int {
-    append(letter: letter)
+    append(tag: letter)
     append(word: 0)
     if letter == "{" { append(word: 0) }
     return count
@@ -64,10 +64,10 @@ extension ScriptBytes {
 
   /// Backpatches the size of a value started with `begin`.
   /// - Parameter size: nil for a string, whose size is the number of bytes written since `start`.
-  mutating func end(_ start: Int, letter: Unicode.Scalar = "s", size: Int? = nil) {
+  mutating func end(_ start: Int, tag: Unicode.Scalar = "s", size: Int? = nil) {
     guard !isCut else { return }
-    let place = start - (letter == "{" ? 16 : 8)
-    UnsafeMutableRawPointer(bytes + place).storeBytes(
+    let sizeOffset = start - (tag == "{" ? 16 : 8)
+    UnsafeMutableRawPointer(bytes + sizeOffset).storeBytes(
       of: UInt64(size ?? count - start), as: UInt64.self)
   }
 

@@ -2,23 +2,26 @@ import EngineAPI
 
 extension CommandTable {
   static let scripting: [Command] = [
-    Command("eval", -3, .step, .counted(at: 2)) { (call) throws(EngineError) in
+    Command("eval", -3, .executionUnit, .counted(at: 2)) { (call) throws(EngineError) in
       try ScriptCommands.evaluate(call, isReadOnly: false)
     },
-    Command("eval_ro", -3, [.step, .readOnly], .counted(at: 2)) { (call) throws(EngineError) in
+    Command("eval_ro", -3, [.executionUnit, .readOnly], .counted(at: 2)) {
+      (call) throws(EngineError) in
       try ScriptCommands.evaluate(call, isReadOnly: true)
     },
-    Command("evalsha", -3, .step, .counted(at: 2)) { (call) throws(EngineError) in
-      try ScriptCommands.evaluateNamed(call, isReadOnly: false)
+    Command("evalsha", -3, .executionUnit, .counted(at: 2)) { (call) throws(EngineError) in
+      try ScriptCommands.evaluateByDigest(call, isReadOnly: false)
     },
-    Command("evalsha_ro", -3, [.step, .readOnly], .counted(at: 2)) { (call) throws(EngineError) in
-      try ScriptCommands.evaluateNamed(call, isReadOnly: true)
+    Command("evalsha_ro", -3, [.executionUnit, .readOnly], .counted(at: 2)) {
+      (call) throws(EngineError) in
+      try ScriptCommands.evaluateByDigest(call, isReadOnly: true)
     },
     Command("script", -2, [], .none, ScriptCommands.manage),
-    Command("fcall", -3, .step, .counted(at: 2)) { (call) throws(EngineError) in
+    Command("fcall", -3, .executionUnit, .counted(at: 2)) { (call) throws(EngineError) in
       try FunctionCommands.call(call, isReadOnly: false)
     },
-    Command("fcall_ro", -3, [.step, .readOnly], .counted(at: 2)) { (call) throws(EngineError) in
+    Command("fcall_ro", -3, [.executionUnit, .readOnly], .counted(at: 2)) {
+      (call) throws(EngineError) in
       try FunctionCommands.call(call, isReadOnly: true)
     },
     Command("function", -2, .write, .none, FunctionCommands.manage),
@@ -42,7 +45,7 @@ enum ScriptCommands {
     return try run(script, call, keys, arguments, isReadOnly: isReadOnly)
   }
 
-  static func evaluateNamed(_ call: Call, isReadOnly: Bool) throws(EngineError) -> Reply {
+  static func evaluateByDigest(_ call: Call, isReadOnly: Bool) throws(EngineError) -> Reply {
     let (keys, arguments) = try input(call, isFunction: false)
     let engine = call.client.engine
     guard call[1].count == 40, let script = engine.scripts[call[1].text.lowercased()] else {
@@ -50,7 +53,7 @@ enum ScriptCommands {
         "NOSCRIPT No matching script. Please use EVAL.", .reference,
         hint: "SCRIPT LOAD returns the digest of a script.")
     }
-    engine.scripts.keep(script)
+    engine.scripts.pin(script)
     return try run(script, call, keys, arguments, isReadOnly: isReadOnly)
   }
 
@@ -116,7 +119,7 @@ enum ScriptCommands {
       try check(call.count == 3)
       let script = try Script(call[2])
       try engine.scriptRuntime.compile(script)
-      engine.scripts.keep(script)
+      engine.scripts.pin(script)
       return .text(script.name)
     case "exists":
       try check(call.count >= 3)
@@ -145,7 +148,7 @@ enum ScriptCommands {
     }
   }
 
-  /// While a script runs, ``KeyValueEngine/admission(of:beside:)`` replies instead.
+  /// While a script runs, ``KeyValueEngine/admission(of:alongside:)`` replies instead.
   static let notBusy = EngineError.reply(
     "NOTBUSY No scripts in execution right now.", .reference,
     hint: "Ctrl-C stops a script and rolls back its changes.")

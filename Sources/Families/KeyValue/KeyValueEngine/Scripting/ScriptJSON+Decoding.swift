@@ -3,18 +3,18 @@ import EngineAPI
 
 extension ScriptJSON {
   /// `decode(text)`
-  func decode(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  func decode(_ arguments: ScriptReader, _ output: inout ScriptBytes) throws(ScriptError) {
     var arguments = arguments
     var count = arguments
     count.skip()
     guard !arguments.isAtEnd, count.isAtEnd else {
-      throw ScriptFault(argument: 1, of: "decode", "expected 1 argument")
+      throw ScriptError(argument: 1, of: "decode", "expected 1 argument")
     }
     let text = try arguments.string(at: 1, of: "decode")
-    let result = text.withUnsafeBytes { (text) -> Result<Void, ScriptFault> in
-      do throws(ScriptFault) {
+    let result = text.withUnsafeBytes { (text) -> Result<Void, ScriptError> in
+      do throws(ScriptError) {
         var parser = ScriptJSONParser(text, self)
-        try parser.parse(into: &answer)
+        try parser.parse(into: &output)
         return .success(())
       } catch { return .failure(error) }
     }
@@ -54,7 +54,7 @@ struct ScriptJSONParser {
   /// The offset of the current token, or of the error inside it.
   private var tokenOffset = 0
   private var number = 0.0
-  private var truth = false
+  private var boolean = false
   private var string: [UInt8] = []
 
   init(_ text: Word, _ settings: ScriptJSON) {
@@ -62,71 +62,71 @@ struct ScriptJSONParser {
     self.settings = settings
   }
 
-  mutating func parse(into answer: inout ScriptBytes) throws(ScriptFault) {
+  mutating func parse(into output: inout ScriptBytes) throws(ScriptError) {
     advance()
-    try value(depth: 0, &answer)
+    try value(depth: 0, &output)
     advance()
     guard case .end = token else { throw unexpected("the end") }
   }
 
-  private func unexpected(_ expected: String) -> ScriptFault {
-    ScriptFault("Expected \(expected) but found \(token.name) at character \(tokenOffset + 1)")
+  private func unexpected(_ expected: String) -> ScriptError {
+    ScriptError("Expected \(expected) but found \(token.name) at character \(tokenOffset + 1)")
   }
 
   /// Writes the value that starts at the current token.
-  private mutating func value(depth: Int, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  private mutating func value(depth: Int, _ output: inout ScriptBytes) throws(ScriptError) {
     switch token {
-    case .string: string.withUnsafeBytes { answer.append(string: $0) }
-    case .number: answer.append(number)
-    case .boolean: answer.append(truth)
-    case .null: answer.append(letter: "z")
+    case .string: string.withUnsafeBytes { output.append(string: $0) }
+    case .number: output.append(number)
+    case .boolean: output.append(boolean)
+    case .null: output.append(tag: "z")
     case .arrayBegin:
       try check(depth + 1)
-      try array(depth: depth + 1, &answer)
+      try array(depth: depth + 1, &output)
     case .objectBegin:
       try check(depth + 1)
-      try object(depth: depth + 1, &answer)
+      try object(depth: depth + 1, &output)
     default: throw unexpected("value")
     }
   }
 
-  private func check(_ depth: Int) throws(ScriptFault) {
+  private func check(_ depth: Int) throws(ScriptError) {
     guard depth <= settings.decodingDepthMax else {
-      throw ScriptFault(
+      throw ScriptError(
         "Found too many nested data structures (\(depth)) at character \(tokenOffset + 1)")
     }
   }
 
-  private mutating func array(depth: Int, _ answer: inout ScriptBytes) throws(ScriptFault) {
-    let start = answer.begin("[")
+  private mutating func array(depth: Int, _ output: inout ScriptBytes) throws(ScriptError) {
+    let start = output.begin("[")
     var count = 0
     advance()
-    if case .arrayEnd = token { return answer.end(start, letter: "[", size: 0) }
+    if case .arrayEnd = token { return output.end(start, tag: "[", size: 0) }
     while true {
-      try value(depth: depth, &answer)
+      try value(depth: depth, &output)
       count += 1
       advance()
-      if case .arrayEnd = token { return answer.end(start, letter: "[", size: count) }
+      if case .arrayEnd = token { return output.end(start, tag: "[", size: count) }
       guard case .comma = token else { throw unexpected("comma or array end") }
       advance()
     }
   }
 
-  private mutating func object(depth: Int, _ answer: inout ScriptBytes) throws(ScriptFault) {
-    let start = answer.begin("{")
+  private mutating func object(depth: Int, _ output: inout ScriptBytes) throws(ScriptError) {
+    let start = output.begin("{")
     var count = 0
     advance()
-    if case .objectEnd = token { return answer.end(start, letter: "{", size: 0) }
+    if case .objectEnd = token { return output.end(start, tag: "{", size: 0) }
     while true {
       guard case .string = token else { throw unexpected("object key string") }
-      string.withUnsafeBytes { answer.append(string: $0) }
+      string.withUnsafeBytes { output.append(string: $0) }
       advance()
       guard case .colon = token else { throw unexpected("colon") }
       advance()
-      try value(depth: depth, &answer)
+      try value(depth: depth, &output)
       count += 1
       advance()
-      if case .objectEnd = token { return answer.end(start, letter: "{", size: count) }
+      if case .objectEnd = token { return output.end(start, tag: "{", size: count) }
       guard case .comma = token else { throw unexpected("comma or object end") }
       advance()
     }
@@ -163,7 +163,7 @@ struct ScriptJSONParser {
   private mutating func readWord() {
     for (word, found) in [("true", Token.boolean), ("false", .boolean), ("null", .null)]
     where isNext(word) {
-      truth = word == "true"
+      boolean = word == "true"
       token = found
       offset += word.utf8.count
       return
@@ -193,9 +193,9 @@ struct ScriptJSONParser {
 
   private mutating func readNumber() {
     var end = offset
-    func isDigit(_ place: Int) -> Bool { place < text.count && ASCII.isDigit(text[place]) }
-    func isByte(_ place: Int, _ letters: String) -> Bool {
-      place < text.count && letters.utf8.contains(text[place])
+    func isDigit(_ index: Int) -> Bool { index < text.count && ASCII.isDigit(text[index]) }
+    func isByte(_ index: Int, _ letters: String) -> Bool {
+      index < text.count && letters.utf8.contains(text[index])
     }
     let isNegative = text[end] == UInt8(ascii: "-")
     if isByte(end, "+-") { end += 1 }
@@ -203,7 +203,7 @@ struct ScriptJSONParser {
     if isByte(end, "0"), isByte(end + 1, "xX") {
       end += 2
       while end < text.count, Hexadecimal.isDigit(text[end]) { end += 1 }
-      return finishNumber(end, isPlain: false)
+      return finishNumber(end, isStandard: false)
     }
     while isDigit(end) { end += 1 }
     if end == first {
@@ -230,12 +230,12 @@ struct ScriptJSONParser {
         while isDigit(end) { end += 1 }
       }
     }
-    finishNumber(end, isPlain: isPlain)
+    finishNumber(end, isStandard: isPlain)
   }
 
   /// - Parameter isStandard: whether the number is valid in standard JSON.
-  private mutating func finishNumber(_ end: Int, isPlain: Bool) {
-    guard isPlain || settings.readsInvalidNumbers else {
+  private mutating func finishNumber(_ end: Int, isStandard: Bool) {
+    guard isStandard || settings.readsInvalidNumbers else {
       token = .invalid("invalid number")
       return
     }

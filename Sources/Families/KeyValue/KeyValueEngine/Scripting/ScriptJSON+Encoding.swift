@@ -3,21 +3,21 @@ import EngineAPI
 
 extension ScriptJSON {
   /// `encode(value)`
-  func encode(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  func encode(_ arguments: ScriptReader, _ output: inout ScriptBytes) throws(ScriptError) {
     var arguments = arguments
     var count = arguments
     count.skip()
     guard !arguments.isAtEnd, count.isAtEnd else {
-      throw ScriptFault(argument: 1, of: "encode", "expected 1 argument")
+      throw ScriptError(argument: 1, of: "encode", "expected 1 argument")
     }
-    let start = answer.begin("s")
-    try write(&arguments, depth: 0, to: &answer)
-    answer.end(start)
+    let start = output.begin("s")
+    try write(&arguments, depth: 0, to: &output)
+    output.end(start)
   }
 
   private func write(
     _ reader: inout ScriptReader, depth: Int, to output: inout ScriptBytes
-  ) throws(ScriptFault) {
+  ) throws(ScriptError) {
     let value = reader.next()
     switch value {
     case .missing, .null: output.append(text: "null")
@@ -26,12 +26,12 @@ extension ScriptJSON {
     case .string(let word): Self.write(word, to: &output)
     case .list(let count):
       try check(depth + 1)
-      output.append(letter: "[")
+      output.append(tag: "[")
       for index in 0..<count {
-        if index > 0 { output.append(letter: ",") }
+        if index > 0 { output.append(tag: ",") }
         try write(&reader, depth: depth + 1, to: &output)
       }
-      output.append(letter: "]")
+      output.append(tag: "]")
     case .table(let count, let greatest):
       try check(depth + 1)
       if try isArray(count, greatest) {
@@ -41,24 +41,24 @@ extension ScriptJSON {
       }
     case .tooDeep: try check(Self.depthMax + 1)
     case .other:
-      throw ScriptFault("Cannot serialise \(ScriptType.name(of: value)): type not supported")
+      throw ScriptError("Cannot serialise \(ScriptType.name(of: value)): type not supported")
     }
   }
 
-  private func check(_ depth: Int) throws(ScriptFault) {
+  private func check(_ depth: Int) throws(ScriptError) {
     guard depth <= encodingDepthMax else {
-      throw ScriptFault("Cannot serialise, excessive nesting (\(depth))")
+      throw ScriptError("Cannot serialise, excessive nesting (\(depth))")
     }
   }
 
   /// A table whose keys are all positive integers is an array, unless it is excessively sparse.
-  private func isArray(_ count: Int, _ greatest: Double) throws(ScriptFault) -> Bool {
+  private func isArray(_ count: Int, _ greatest: Double) throws(ScriptError) -> Bool {
     guard greatest > 0 else { return false }
     guard sparseRatio > 0, greatest > Double(count) * sparseRatio, greatest > sparseSafeCount else {
       return true
     }
     guard convertsSparseArrays else {
-      throw ScriptFault("Cannot serialise table: excessively sparse array")
+      throw ScriptError("Cannot serialise table: excessively sparse array")
     }
     return false
   }
@@ -68,20 +68,20 @@ extension ScriptJSON {
   private func writeSparse(
     _ count: Int, _ greatest: Int, _ reader: inout ScriptReader, depth: Int,
     to output: inout ScriptBytes
-  ) throws(ScriptFault) {
+  ) throws(ScriptError) {
     var offsets: [Int: Int] = [:]
     for _ in 0..<count {
       if case .number(let key) = reader.next() { offsets[Int(key)] = reader.offset }
       reader.skip()
     }
-    output.append(letter: "[")
+    output.append(tag: "[")
     for index in 1...greatest {
       // A table with only two keys can encode as an arbitrarily long array, so poll the budget.
       if index % Self.pollInterval == 0 {
-        if let stop = budget.poll(taking: Self.pollInterval * 5) { throw ScriptFault(stop) }
-        if output.isCut { throw ScriptFault("not enough memory") }
+        if let stop = budget.poll(taking: Self.pollInterval * 5) { throw ScriptError(stop) }
+        if output.isCut { throw ScriptError("not enough memory") }
       }
-      if index > 1 { output.append(letter: ",") }
+      if index > 1 { output.append(tag: ",") }
       guard let offset = offsets[index] else {
         output.append(text: "null")
         continue
@@ -89,36 +89,36 @@ extension ScriptJSON {
       var element = reader.moved(to: offset)
       try write(&element, depth: depth, to: &output)
     }
-    output.append(letter: "]")
+    output.append(tag: "]")
   }
 
   private func writeObject(
     _ count: Int, _ reader: inout ScriptReader, depth: Int, to output: inout ScriptBytes
-  ) throws(ScriptFault) {
-    output.append(letter: "{")
+  ) throws(ScriptError) {
+    output.append(tag: "{")
     for index in 0..<count {
-      if index > 0 { output.append(letter: ",") }
+      if index > 0 { output.append(tag: ",") }
       let key = reader.next()
       switch key {
       case .string(let name): Self.write(name, to: &output)
       case .number(let number):
-        output.append(letter: "\"")
+        output.append(tag: "\"")
         output.append(text: ScriptNumber.text(number, significantDigits: precision))
-        output.append(letter: "\"")
+        output.append(tag: "\"")
       default:
         let type = ScriptType.name(of: key)
-        throw ScriptFault("Cannot serialise \(type): table key must be a number or string")
+        throw ScriptError("Cannot serialise \(type): table key must be a number or string")
       }
-      output.append(letter: ":")
+      output.append(tag: ":")
       try write(&reader, depth: depth, to: &output)
     }
-    output.append(letter: "}")
+    output.append(tag: "}")
   }
 
-  private func write(_ number: Double, to output: inout ScriptBytes) throws(ScriptFault) {
+  private func write(_ number: Double, to output: inout ScriptBytes) throws(ScriptError) {
     if !number.isFinite {
       switch invalidNumbers {
-      case .refused: throw ScriptFault("Cannot serialise number: must not be NaN or Inf")
+      case .refused: throw ScriptError("Cannot serialise number: must not be NaN or Inf")
       case .null: return output.append(text: "null")
       case .written: return output.append(text: number.isNaN ? "nan" : number > 0 ? "inf" : "-inf")
       }
@@ -127,12 +127,12 @@ extension ScriptJSON {
   }
 
   private static func write(_ text: Word, to output: inout ScriptBytes) {
-    output.append(letter: "\"")
+    output.append(tag: "\"")
     var start = 0
     for (index, byte) in text.enumerated() where isEscaped(byte) {
       output.append(Word(rebasing: text[start..<index]))
       start = index + 1
-      output.append(letter: "\\")
+      output.append(tag: "\\")
       if let letter = letter(of: byte) {
         output.append(byte: letter)
       } else {
@@ -141,7 +141,7 @@ extension ScriptJSON {
       }
     }
     output.append(Word(rebasing: text[start...]))
-    output.append(letter: "\"")
+    output.append(tag: "\"")
   }
 
   private static func isEscaped(_ byte: UInt8) -> Bool {

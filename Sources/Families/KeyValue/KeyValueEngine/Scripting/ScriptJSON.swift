@@ -29,8 +29,8 @@ struct ScriptJSON {
 
   /// `encode_sparse_array([convert [, ratio [, safe]]])`
   mutating func setSparseArrays(
-    _ arguments: ScriptReader, _ answer: inout ScriptBytes
-  ) throws(ScriptFault) {
+    _ arguments: ScriptReader, _ output: inout ScriptBytes
+  ) throws(ScriptError) {
     var arguments = arguments
     if !arguments.isAtEnd {
       let name = "encode_sparse_array"
@@ -41,35 +41,35 @@ struct ScriptJSON {
         try Self.integer(&arguments, at: 3, of: name, in: 0...Int(Int32.max))
           ?? Int(sparseSafeCount))
     }
-    answer.append(convertsSparseArrays)
-    answer.append(sparseRatio)
-    answer.append(sparseSafeCount)
+    output.append(convertsSparseArrays)
+    output.append(sparseRatio)
+    output.append(sparseSafeCount)
   }
 
   mutating func set(
     _ setting: WritableKeyPath<ScriptJSON, Int>, _ name: String, greatest: Int,
-    _ arguments: ScriptReader, _ answer: inout ScriptBytes
-  ) throws(ScriptFault) {
+    _ arguments: ScriptReader, _ output: inout ScriptBytes
+  ) throws(ScriptError) {
     var arguments = arguments
     if let value = try Self.integer(&arguments, at: 1, of: name, in: 1...greatest) {
       self[keyPath: setting] = value
     }
-    answer.append(Double(self[keyPath: setting]))
+    output.append(Double(self[keyPath: setting]))
   }
 
   mutating func set(
     _ setting: WritableKeyPath<ScriptJSON, Bool>, _ name: String, _ arguments: ScriptReader,
-    _ answer: inout ScriptBytes
-  ) throws(ScriptFault) {
+    _ output: inout ScriptBytes
+  ) throws(ScriptError) {
     var arguments = arguments
     if !arguments.isAtEnd { self[keyPath: setting] = try Self.flag(&arguments, of: name) }
-    answer.append(self[keyPath: setting])
+    output.append(self[keyPath: setting])
   }
 
   /// `encode_invalid_numbers([true | false | "null"])`
   mutating func setInvalidNumbers(
-    _ arguments: ScriptReader, _ answer: inout ScriptBytes
-  ) throws(ScriptFault) {
+    _ arguments: ScriptReader, _ output: inout ScriptBytes
+  ) throws(ScriptError) {
     var arguments = arguments
     if !arguments.isAtEnd {
       var named = arguments
@@ -81,15 +81,15 @@ struct ScriptJSON {
       }
     }
     switch invalidNumbers {
-    case .null: answer.append("null")
-    case .written: answer.append(true)
-    case .refused: answer.append(false)
+    case .null: output.append("null")
+    case .written: output.append(true)
+    case .refused: output.append(false)
     }
   }
 
   private static func flag(
     _ arguments: inout ScriptReader, of function: String
-  ) throws(ScriptFault) -> Bool {
+  ) throws(ScriptError) -> Bool {
     switch arguments.next() {
     case .boolean(let value): return value
     case .string(let word) where word.isWord("on") || word.isWord("off"): return word.isWord("on")
@@ -100,10 +100,10 @@ struct ScriptJSON {
 
   private static func integer(
     _ arguments: inout ScriptReader, at index: Int, of function: String, in range: ClosedRange<Int>
-  ) throws(ScriptFault) -> Int? {
+  ) throws(ScriptError) -> Int? {
     guard let number = try arguments.number(at: index, of: function) else { return nil }
     guard let value = Int(exactly: number.rounded(.towardZero)), range.contains(value) else {
-      throw ScriptFault(
+      throw ScriptError(
         argument: index, of: function,
         "expected integer between \(range.lowerBound) and \(range.upperBound)")
     }

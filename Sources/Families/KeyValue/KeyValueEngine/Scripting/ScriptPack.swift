@@ -7,14 +7,14 @@ enum ScriptPack {
   private static let decodingDepthMax = 500
 
   /// `pack(value, …)`: encodes all arguments into one string.
-  static func pack(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  static func pack(_ arguments: ScriptReader, _ output: inout ScriptBytes) throws(ScriptError) {
     var arguments = arguments
     guard !arguments.isAtEnd else {
-      throw ScriptFault(argument: 0, of: "pack", "MessagePack pack needs input.")
+      throw ScriptError(argument: 0, of: "pack", "MessagePack pack needs input.")
     }
-    let start = answer.begin("s")
-    while !arguments.isAtEnd { write(&arguments, to: &answer) }
-    answer.end(start)
+    let start = output.begin("s")
+    while !arguments.isAtEnd { write(&arguments, to: &output) }
+    output.end(start)
   }
 
   private static func write(_ reader: inout ScriptReader, to output: inout ScriptBytes) {
@@ -73,59 +73,59 @@ enum ScriptPack {
   // MARK: - Unpacking
 
   /// `unpack(text)`: decodes all values in the string.
-  static func unpack(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  static func unpack(_ arguments: ScriptReader, _ output: inout ScriptBytes) throws(ScriptError) {
     var arguments = arguments
     let text = try arguments.string(at: 1, of: "unpack")
-    _ = try read(text, from: 0, limit: .max, &answer)
+    _ = try read(text, from: 0, limit: .max, &output)
   }
 
   /// `unpack_one(text, [offset])` and `unpack_limit(text, limit, [offset])`: return the offset of
   /// the next value (-1 at the end), then the decoded values.
   static func unpack(
-    _ arguments: ScriptReader, hasLimit: Bool, _ answer: inout ScriptBytes
-  ) throws(ScriptFault) {
+    _ arguments: ScriptReader, hasLimit: Bool, _ output: inout ScriptBytes
+  ) throws(ScriptError) {
     var arguments = arguments
     let name = hasLimit ? "unpack_limit" : "unpack_one"
     let text = try arguments.string(at: 1, of: name)
     var limit = 1
     if hasLimit {
       guard let number = try arguments.number(at: 2, of: name) else {
-        throw ScriptFault(argument: 2, of: name, "number expected, got no value")
+        throw ScriptError(argument: 2, of: name, "number expected, got no value")
       }
       limit = Int(ScriptNumber.integer(number))
     }
     let offset = Int(
       ScriptNumber.integer(try arguments.number(at: hasLimit ? 3 : 2, of: name) ?? 0))
     guard offset >= 0, limit >= 0 else {
-      throw ScriptFault(
+      throw ScriptError(
         "Invalid request to unpack with offset of \(offset) and limit of \(text.count).")
     }
     guard offset <= text.count else {
-      throw ScriptFault("Start offset \(offset) greater than input length \(text.count).")
+      throw ScriptError("Start offset \(offset) greater than input length \(text.count).")
     }
     // A limit of 0 decodes everything and returns no offset.
     if limit == 0 {
-      _ = try read(text, from: offset, limit: .max, &answer)
+      _ = try read(text, from: offset, limit: .max, &output)
       return
     }
-    let place = answer.count + 1
-    answer.append(-1.0)
-    let end = try read(text, from: offset, limit: limit, &answer)
-    guard end < text.count, !answer.isCut else { return }
-    UnsafeMutableRawPointer(answer.bytes + place).storeBytes(
+    let resultOffset = output.count + 1
+    output.append(-1.0)
+    let end = try read(text, from: offset, limit: limit, &output)
+    guard end < text.count, !output.isCut else { return }
+    UnsafeMutableRawPointer(output.bytes + resultOffset).storeBytes(
       of: Double(end).bitPattern, as: UInt64.self)
   }
 
   /// - Returns: the offset after the last decoded value.
   private static func read(
-    _ text: [UInt8], from offset: Int, limit: Int, _ answer: inout ScriptBytes
-  ) throws(ScriptFault) -> Int {
-    let result = text.withUnsafeBytes { (text) -> Result<Int, ScriptFault> in
-      do throws(ScriptFault) {
+    _ text: [UInt8], from offset: Int, limit: Int, _ output: inout ScriptBytes
+  ) throws(ScriptError) -> Int {
+    let result = text.withUnsafeBytes { (text) -> Result<Int, ScriptError> in
+      do throws(ScriptError) {
         var reader = PackReader(text: text, offset: offset)
         var count = 0
         while reader.offset < text.count, count < limit {
-          try reader.value(depth: 0, &answer)
+          try reader.value(depth: 0, &output)
           count += 1
         }
         return .success(reader.offset)
@@ -138,71 +138,71 @@ enum ScriptPack {
     let text: Word
     var offset: Int
 
-    private static let missing = ScriptFault("Missing bytes in input.")
-    private static let bad = ScriptFault("Bad data format in input.")
+    private static let missing = ScriptError("Missing bytes in input.")
+    private static let bad = ScriptError("Bad data format in input.")
 
     mutating func number<Number: FixedWidthInteger>(
       _ type: Number.Type
-    ) throws(ScriptFault) -> Number {
+    ) throws(ScriptError) -> Number {
       let size = Number.bitWidth / 8
       guard text.count - offset >= size else { throw Self.missing }
       defer { offset += size }
       return Number(bigEndian: text.loadUnaligned(fromByteOffset: offset, as: type))
     }
 
-    mutating func value(depth: Int, _ answer: inout ScriptBytes) throws(ScriptFault) {
+    mutating func value(depth: Int, _ output: inout ScriptBytes) throws(ScriptError) {
       let head = try number(UInt8.self)
       switch head {
-      case 0..<0x80: answer.append(Double(head))
-      case 0xE0...: answer.append(Double(Int8(bitPattern: head)))
-      case 0x80..<0x90: try pairs(Int(head & 15), depth: depth, &answer)
-      case 0x90..<0xA0: try list(Int(head & 15), depth: depth, &answer)
-      case 0xA0..<0xC0: try string(Int(head & 31), &answer)
-      case 0xC0: answer.appendNil()
-      case 0xC2, 0xC3: answer.append(head == 0xC3)
-      case 0xCA: answer.append(Double(Float(bitPattern: try number(UInt32.self))))
-      case 0xCB: answer.append(Double(bitPattern: try number(UInt64.self)))
-      case 0xCC: answer.append(Double(try number(UInt8.self)))
-      case 0xCD: answer.append(Double(try number(UInt16.self)))
-      case 0xCE: answer.append(Double(try number(UInt32.self)))
-      case 0xCF: answer.append(Double(try number(UInt64.self)))
-      case 0xD0: answer.append(Double(try number(Int8.self)))
-      case 0xD1: answer.append(Double(try number(Int16.self)))
-      case 0xD2: answer.append(Double(try number(Int32.self)))
-      case 0xD3: answer.append(Double(try number(Int64.self)))
-      case 0xD9: try string(Int(try number(UInt8.self)), &answer)
-      case 0xDA: try string(Int(try number(UInt16.self)), &answer)
-      case 0xDB: try string(Int(try number(UInt32.self)), &answer)
-      case 0xDC: try list(Int(try number(UInt16.self)), depth: depth, &answer)
-      case 0xDD: try list(Int(try number(UInt32.self)), depth: depth, &answer)
-      case 0xDE: try pairs(Int(try number(UInt16.self)), depth: depth, &answer)
-      case 0xDF: try pairs(Int(try number(UInt32.self)), depth: depth, &answer)
+      case 0..<0x80: output.append(Double(head))
+      case 0xE0...: output.append(Double(Int8(bitPattern: head)))
+      case 0x80..<0x90: try pairs(Int(head & 15), depth: depth, &output)
+      case 0x90..<0xA0: try list(Int(head & 15), depth: depth, &output)
+      case 0xA0..<0xC0: try string(Int(head & 31), &output)
+      case 0xC0: output.appendNil()
+      case 0xC2, 0xC3: output.append(head == 0xC3)
+      case 0xCA: output.append(Double(Float(bitPattern: try number(UInt32.self))))
+      case 0xCB: output.append(Double(bitPattern: try number(UInt64.self)))
+      case 0xCC: output.append(Double(try number(UInt8.self)))
+      case 0xCD: output.append(Double(try number(UInt16.self)))
+      case 0xCE: output.append(Double(try number(UInt32.self)))
+      case 0xCF: output.append(Double(try number(UInt64.self)))
+      case 0xD0: output.append(Double(try number(Int8.self)))
+      case 0xD1: output.append(Double(try number(Int16.self)))
+      case 0xD2: output.append(Double(try number(Int32.self)))
+      case 0xD3: output.append(Double(try number(Int64.self)))
+      case 0xD9: try string(Int(try number(UInt8.self)), &output)
+      case 0xDA: try string(Int(try number(UInt16.self)), &output)
+      case 0xDB: try string(Int(try number(UInt32.self)), &output)
+      case 0xDC: try list(Int(try number(UInt16.self)), depth: depth, &output)
+      case 0xDD: try list(Int(try number(UInt32.self)), depth: depth, &output)
+      case 0xDE: try pairs(Int(try number(UInt16.self)), depth: depth, &output)
+      case 0xDF: try pairs(Int(try number(UInt32.self)), depth: depth, &output)
       default: throw Self.bad
       }
     }
 
-    private mutating func string(_ count: Int, _ answer: inout ScriptBytes) throws(ScriptFault) {
+    private mutating func string(_ count: Int, _ output: inout ScriptBytes) throws(ScriptError) {
       guard text.count - offset >= count else { throw Self.missing }
-      answer.append(string: Word(rebasing: text[offset..<offset + count]))
+      output.append(string: Word(rebasing: text[offset..<offset + count]))
       offset += count
     }
 
     private mutating func list(
-      _ count: Int, depth: Int, _ answer: inout ScriptBytes
-    ) throws(ScriptFault) {
+      _ count: Int, depth: Int, _ output: inout ScriptBytes
+    ) throws(ScriptError) {
       guard depth < decodingDepthMax else { throw Self.bad }
       guard count <= text.count - offset else { throw Self.missing }
-      answer.beginList(count: count)
-      for _ in 0..<count { try value(depth: depth + 1, &answer) }
+      output.beginList(count: count)
+      for _ in 0..<count { try value(depth: depth + 1, &output) }
     }
 
     private mutating func pairs(
-      _ count: Int, depth: Int, _ answer: inout ScriptBytes
-    ) throws(ScriptFault) {
+      _ count: Int, depth: Int, _ output: inout ScriptBytes
+    ) throws(ScriptError) {
       guard depth < decodingDepthMax else { throw Self.bad }
       guard count * 2 <= text.count - offset else { throw Self.missing }
-      answer.beginTable(count: count)
-      for _ in 0..<count * 2 { try value(depth: depth + 1, &answer) }
+      output.beginTable(count: count)
+      for _ in 0..<count * 2 { try value(depth: depth + 1, &output) }
     }
   }
 }

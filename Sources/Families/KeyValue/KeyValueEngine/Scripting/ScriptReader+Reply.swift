@@ -11,7 +11,7 @@ import EngineAPI
 /// | any other table | array of the values of 1, 2, 3 … up to the first `nil` |
 ///
 /// **Source:** Redis documentation, "Lua to RESP2 type conversion" and "… to RESP3 …".
-struct ScriptReplies {
+struct ScriptReplyConverter {
   /// The RESP version of the calling client.
   var clientProtocol: Int
   /// The RESP version that the script selected with `redis.setresp`.

@@ -4,12 +4,14 @@ import EngineAPI
 /// Host functions: the `redis` table and the libraries implemented in Swift.
 extension ScriptRuntime {
   /// Runs a host function. Arguments and results are passed through the Lua VM's buffers.
-  func answer(_ function: Int) -> Int {
+  func dispatch(_ function: Int) -> Int {
     guard let machine else { return ScriptAnswerValues }
     let arguments = ScriptReader(machine.pointee.arguments)
-    do throws(ScriptFault) {
-      if let kind = answerRedis(function, arguments, &machine.pointee.answer) { return kind }
-      if try answerJSON(function, arguments, &machine.pointee.answer) { return ScriptAnswerValues }
+    do throws(ScriptError) {
+      if let kind = dispatchRedis(function, arguments, &machine.pointee.answer) { return kind }
+      if try dispatchJSON(function, arguments, &machine.pointee.answer) {
+        return ScriptAnswerValues
+      }
       switch function {
       case ScriptFunctionPack: try ScriptPack.pack(arguments, &machine.pointee.answer)
       case ScriptFunctionUnpack: try ScriptPack.unpack(arguments, &machine.pointee.answer)
@@ -24,7 +26,7 @@ extension ScriptRuntime {
       }
       return ScriptAnswerValues
     } catch {
-      if let stop = error.stop { end(stop) }
+      if let stop = error.stop { abort(stop) }
       machine.pointee.answer.count = 0
       machine.pointee.answer.append(error.text)
       return ScriptAnswerFault
@@ -32,31 +34,31 @@ extension ScriptRuntime {
   }
 
   /// Aborts the script when the current host function returns.
-  private func end(_ stop: StatementBudget.Stop) {
+  private func abort(_ stop: StatementBudget.Stop) {
     run?.stop = stop
     machine?.pointee.isStopped = true
   }
 
-  private func answerJSON(
-    _ function: Int, _ arguments: ScriptReader, _ answer: inout ScriptBytes
-  ) throws(ScriptFault) -> Bool {
+  private func dispatchJSON(
+    _ function: Int, _ arguments: ScriptReader, _ output: inout ScriptBytes
+  ) throws(ScriptError) -> Bool {
     switch function {
-    case ScriptFunctionJSONEncode: try json.encode(arguments, &answer)
-    case ScriptFunctionJSONDecode: try json.decode(arguments, &answer)
-    case ScriptFunctionJSONSparseArray: try json.setSparseArrays(arguments, &answer)
+    case ScriptFunctionJSONEncode: try json.encode(arguments, &output)
+    case ScriptFunctionJSONDecode: try json.decode(arguments, &output)
+    case ScriptFunctionJSONSparseArray: try json.setSparseArrays(arguments, &output)
     case ScriptFunctionJSONEncodeDepth:
       try json.set(
-        \.encodingDepthMax, "encode_max_depth", greatest: ScriptJSON.depthMax, arguments, &answer)
+        \.encodingDepthMax, "encode_max_depth", greatest: ScriptJSON.depthMax, arguments, &output)
     case ScriptFunctionJSONDecodeDepth:
       try json.set(
-        \.decodingDepthMax, "decode_max_depth", greatest: ScriptJSON.depthMax, arguments, &answer)
+        \.decodingDepthMax, "decode_max_depth", greatest: ScriptJSON.depthMax, arguments, &output)
     case ScriptFunctionJSONPrecision:
-      try json.set(\.precision, "encode_number_precision", greatest: 14, arguments, &answer)
+      try json.set(\.precision, "encode_number_precision", greatest: 14, arguments, &output)
     case ScriptFunctionJSONKeepBuffer:
-      try json.set(\.keepsBuffer, "encode_keep_buffer", arguments, &answer)
-    case ScriptFunctionJSONEncodeInvalid: try json.setInvalidNumbers(arguments, &answer)
+      try json.set(\.keepsBuffer, "encode_keep_buffer", arguments, &output)
+    case ScriptFunctionJSONEncodeInvalid: try json.setInvalidNumbers(arguments, &output)
     case ScriptFunctionJSONDecodeInvalid:
-      try json.set(\.readsInvalidNumbers, "decode_invalid_numbers", arguments, &answer)
+      try json.set(\.readsInvalidNumbers, "decode_invalid_numbers", arguments, &output)
     default: return false
     }
     return true
@@ -64,89 +66,89 @@ extension ScriptRuntime {
 
   // MARK: - redis
 
-  private func raise(_ text: String, _ answer: inout ScriptBytes) -> Int {
-    answer.append(.error("ERR " + text))
+  private func raise(_ text: String, _ output: inout ScriptBytes) -> Int {
+    output.append(.error("ERR " + text))
     return ScriptAnswerError
   }
 
   /// - Returns: nil if the function belongs to another library.
-  private func answerRedis(
-    _ function: Int, _ arguments: ScriptReader, _ answer: inout ScriptBytes
+  private func dispatchRedis(
+    _ function: Int, _ arguments: ScriptReader, _ output: inout ScriptBytes
   ) -> Int? {
     var arguments = arguments
     switch function {
-    case ScriptFunctionCall: return call(arguments, isProtected: false, &answer)
-    case ScriptFunctionProtectedCall: return call(arguments, isProtected: true, &answer)
+    case ScriptFunctionCall: return call(arguments, isProtected: false, &output)
+    case ScriptFunctionProtectedCall: return call(arguments, isProtected: true, &output)
     case ScriptFunctionErrorReply, ScriptFunctionStatusReply:
       guard case .string(let word) = arguments.next(), arguments.isAtEnd else {
-        answer.append(.error("ERR wrong number or type of arguments"))
+        output.append(.error("ERR wrong number or type of arguments"))
         return ScriptAnswerValues
       }
       let isStatus = function == ScriptFunctionStatusReply
-      answer.append(isStatus ? .status(word.text) : .error(Self.coded(word.text)))
+      output.append(isStatus ? .status(word.text) : .error(Self.withErrorCode(word.text)))
       return ScriptAnswerValues
     case ScriptFunctionSHA1:
       var others = arguments
       others.skip()
       guard !arguments.isAtEnd, others.isAtEnd else {
-        return raise("wrong number of arguments", &answer)
+        return raise("wrong number of arguments", &output)
       }
-      answer.append((arguments.text() ?? []).withUnsafeBytes(SHA1.text))
+      output.append((arguments.text() ?? []).withUnsafeBytes(SHA1.text))
       return ScriptAnswerValues
-    case ScriptFunctionLog: return log(arguments, &answer)
-    case ScriptFunctionSetProtocol: return setProtocol(arguments, &answer)
+    case ScriptFunctionLog: return log(arguments, &output)
+    case ScriptFunctionSetProtocol: return setProtocol(arguments, &output)
     case ScriptFunctionSetReplication:
       guard case .number(let flags) = arguments.next(), arguments.isAtEnd else {
-        return raise("redis.set_repl() requires two arguments.", &answer)
+        return raise("redis.set_repl() requires two arguments.", &output)
       }
       // The flags are validated but ignored. Every change is logged, or `\crash` would lose it.
       guard (0...3).contains(flags) else {
         return raise(
-          "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.", &answer)
+          "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.", &output)
       }
       return ScriptAnswerValues
     case ScriptFunctionCheckAccess:
       guard case .string(let name) = arguments.next(),
         CommandTable.shared.index(of: name) != nil
-      else { return raise("Invalid command passed to redis.acl_check_cmd()", &answer) }
-      answer.append(true)
+      else { return raise("Invalid command passed to redis.acl_check_cmd()", &output) }
+      output.append(true)
       return ScriptAnswerValues
     case ScriptFunctionRegister:
       guard let fault = register(arguments) else { return ScriptAnswerValues }
-      return raise(fault, &answer)
+      return raise(fault, &output)
     default: return nil
     }
   }
 
   /// Prefixes an error message with `ERR` unless it already has an error code.
-  private static func coded(_ text: String) -> String {
+  private static func withErrorCode(_ text: String) -> String {
     let text = text.hasPrefix("-") ? String(text.dropFirst()) : text
     return text.contains(" ") ? text : "ERR " + text
   }
 
-  private func setProtocol(_ arguments: ScriptReader, _ answer: inout ScriptBytes) -> Int {
+  private func setProtocol(_ arguments: ScriptReader, _ output: inout ScriptBytes) -> Int {
     var arguments = arguments
     guard !arguments.isAtEnd else {
-      return raise("redis.setresp() requires one argument.", &answer)
+      return raise("redis.setresp() requires one argument.", &output)
     }
     guard case .number(let version) = arguments.next(), version == 2 || version == 3 else {
-      return raise("RESP version must be 2 or 3.", &answer)
+      return raise("RESP version must be 2 or 3.", &output)
     }
     session.protocolVersion = Int(version)
     return ScriptAnswerValues
   }
 
   /// Implements `redis.log`. There is no log file; `\why` shows the messages.
-  private func log(_ arguments: ScriptReader, _ answer: inout ScriptBytes) -> Int {
+  private func log(_ arguments: ScriptReader, _ output: inout ScriptBytes) -> Int {
     var arguments = arguments
     let level = arguments.next()
     guard !arguments.isAtEnd else {
-      return raise("redis.log() requires two arguments or more.", &answer)
+      return raise("redis.log() requires two arguments or more.", &output)
     }
     guard case .number(let level) = level else {
-      return raise("First argument must be a number (log level).", &answer)
+      return raise("First argument must be a number (log level).", &output)
     }
-    guard (0...3).contains(level) else { return raise("Invalid debug level.", &answer) }
+    guard (0...3).contains(level) else { return raise("Invalid debug level.", &output) }
     var parts: [String] = []
     while !arguments.isAtEnd {
       if let text = arguments.text() { parts.append(String(decoding: text, as: UTF8.self)) }
@@ -156,7 +158,7 @@ extension ScriptRuntime {
   }
 
   private func call(
-    _ arguments: ScriptReader, isProtected: Bool, _ answer: inout ScriptBytes
+    _ arguments: ScriptReader, isProtected: Bool, _ output: inout ScriptBytes
   ) -> Int {
     do throws(EngineError) {
       guard !arguments.isAtEnd else {
@@ -166,20 +168,20 @@ extension ScriptRuntime {
         throw .reply("ERR Lua redis lib command arguments must be strings or integers")
       }
       let usedBytes = engine.keyspace.heap.usedBytes
-      answer.append(session.inProtocol(try engine.runScripted(words, in: self)))
+      output.append(session.adaptedToProtocol(try engine.runScripted(words, in: self)))
       // The keyspace and the script's log record grow outside of Lua's allocator.
       let growth = max(0, engine.keyspace.heap.usedBytes - usedBytes)
       if let stop = engine.environment.budget.poll(
         taking: words.reduce(growth) { $0 + $1.count + 64 })
       {
-        end(stop)
+        abort(stop)
       }
       return ScriptAnswerValues
     } catch {
       if error.category == .interrupted {
-        end(.interrupted(engine.environment.interrupt.cause ?? .request))
+        abort(.interrupted(engine.environment.interrupt.cause ?? .request))
       }
-      answer.append(.error(error.message))
+      output.append(.error(error.message))
       return isProtected ? ScriptAnswerValues : ScriptAnswerError
     }
   }
@@ -219,7 +221,7 @@ extension ScriptRuntime {
       }
       new.reference = reference
     }
-    guard FunctionLibrary.isName(new.name) else { return FunctionLibrary.badName }
+    guard FunctionLibrary.isValidName(new.name) else { return FunctionLibrary.badName }
     guard !registered.contains(where: { $0.isNamed(new.name) }) else {
       return "Function already exists in the library"
     }

@@ -53,7 +53,7 @@ final class ScriptRuntime {
       call: { context, function in
         guard let context else { return Int32(ScriptAnswerValues) }
         let runtime = Unmanaged<ScriptRuntime>.fromOpaque(context).takeUnretainedValue()
-        return Int32(runtime.answer(Int(function)))
+        return Int32(runtime.dispatch(Int(function)))
       },
       checkLimits: { context, sizeBytes in
         guard let context else { return true }
@@ -83,7 +83,7 @@ final class ScriptRuntime {
     if let reference = references[script.name] { return reference }
     let reference = compile(script.text[script.start...], ScriptKindEvaluated, machine)
     guard reference != 0 else {
-      throw .reply("ERR Error compiling script (new function): \(answeredText(machine))", .syntax)
+      throw .reply("ERR Error compiling script (new function): \(resultText(machine))", .syntax)
     }
     references[script.name] = reference
     return reference
@@ -95,7 +95,7 @@ final class ScriptRuntime {
     text.withUnsafeBytes { script_compile(machine, $0.baseAddress, $0.count, Int32(kind)) }
   }
 
-  private func answeredText(_ machine: UnsafeMutablePointer<ScriptMachine>) -> String {
+  private func resultText(_ machine: UnsafeMutablePointer<ScriptMachine>) -> String {
     var reader = ScriptReader(machine.pointee.answer)
     return String(decoding: reader.text() ?? [], as: UTF8.self)
   }
@@ -119,7 +119,7 @@ final class ScriptRuntime {
     let machine = try open()
     let reference = compile(library.text[library.start...], ScriptKindLibrary, machine)
     guard reference != 0 else {
-      throw .reply("ERR Error compiling function: \(answeredText(machine))", .syntax)
+      throw .reply("ERR Error compiling function: \(resultText(machine))", .syntax)
     }
     defer { script_release(machine, reference) }
     registered = []
@@ -130,7 +130,7 @@ final class ScriptRuntime {
     guard isWell, run?.stop == nil else {
       registered.forEach { script_release(machine, $0.reference) }
       if let stop = run?.stop { throw stop.scriptError }
-      throw .reply("ERR Error registering functions: \(answeredText(machine))")
+      throw .reply("ERR Error registering functions: \(resultText(machine))")
     }
     guard !registered.isEmpty else { throw .reply("ERR No functions registered") }
     return registered
@@ -159,9 +159,9 @@ final class ScriptRuntime {
     let isOwnStep = engine.transactionRecord == nil
     if isOwnStep {
       engine.transactionRecord = []
-      engine.stepMilliseconds = now
+      engine.executionUnitMilliseconds = now
     }
-    defer { if isOwnStep { engine.stepMilliseconds = nil } }
+    defer { if isOwnStep { engine.executionUnitMilliseconds = nil } }
     let isWell = script_run(
       machine, reference, Int32(isFunction ? ScriptInputArguments : ScriptInputGlobals),
       UInt32(truncatingIfNeeded: engine.keyspace.scriptRandom.next()))
@@ -169,24 +169,25 @@ final class ScriptRuntime {
     if let stop = self.run?.stop {
       var error = stop.scriptError
       if self.run?.isKilled == true {
-        let place = isWell ? "script: \(run.name)" : fault(&reader, of: run.name).place
-        error = .reply("ERR Script killed by user with SCRIPT KILL... \(place)", .interrupted)
+        let location = isWell ? "script: \(run.name)" : readError(&reader, of: run.name).location
+        error = .reply("ERR Script killed by user with SCRIPT KILL... \(location)", .interrupted)
       }
-      try engine.takeBackStep(since: changeCount)
+      try engine.rollBackScript(since: changeCount)
       throw error
     }
-    let replies = ScriptReplies(
+    let replies = ScriptReplyConverter(
       clientProtocol: run.caller.protocolVersion, scriptProtocol: session.protocolVersion)
-    let failure = isWell ? nil : fault(&reader, of: run.name)
-    let reply = failure.map { Reply.error("\($0.text) \($0.place)") } ?? replies.reply(&reader)
+    let failure = isWell ? nil : readError(&reader, of: run.name)
+    let reply = failure.map { Reply.error("\($0.text) \($0.location)") } ?? replies.reply(&reader)
     if isOwnStep { try engine.logTransaction(of: run.caller, at: now) }
     if case .error(let text) = reply { throw .reply(text) }
     return reply
   }
 
   /// Reads an error's message and its location in the script.
-  private func fault(_ reader: inout ScriptReader, of name: String) -> (text: String, place: String)
-  {
+  private func readError(_ reader: inout ScriptReader, of name: String) -> (
+    text: String, location: String
+  ) {
     let text = String(decoding: reader.text() ?? Array("ERR unknown error".utf8), as: UTF8.self)
     guard case .string(let source) = reader.next(), case .number(let line) = reader.next() else {
       return (text, "script: \(name)")

@@ -48,7 +48,7 @@ struct ScriptStruct {
   }
 
   /// The next format item, and the number of padding bytes before it.
-  private mutating func next(at position: Int) throws(ScriptFault) -> (item: Item, gap: Int)? {
+  private mutating func next(at position: Int) throws(ScriptError) -> (item: Item, gap: Int)? {
     while offset < format.count {
       let letter = format[offset]
       offset += 1
@@ -62,7 +62,7 @@ struct ScriptStruct {
   }
 
   /// - Returns: nil for options that only set byte order or alignment.
-  private mutating func item(_ letter: UInt8) throws(ScriptFault) -> Item? {
+  private mutating func item(_ letter: UInt8) throws(ScriptError) -> Item? {
     switch letter {
     case UInt8(ascii: " "): return nil
     case UInt8(ascii: "<"): isBigEndian = false
@@ -70,7 +70,7 @@ struct ScriptStruct {
     case UInt8(ascii: "!"):
       let size = try number(else: 8)
       guard size > 0, size & (size - 1) == 0 else {
-        throw ScriptFault("alignment \(size) is not a power of 2")
+        throw ScriptError("alignment \(size) is not a power of 2")
       }
       alignment = size
     case UInt8(ascii: "x"): return .padding
@@ -88,22 +88,22 @@ struct ScriptStruct {
     case UInt8(ascii: "i"), UInt8(ascii: "I"):
       let size = try number(else: 4)
       guard size <= Self.integerSizeMax else {
-        throw ScriptFault(
+        throw ScriptError(
           "integral size \(size) is larger than limit of \(Self.integerSizeMax)")
       }
       return .integer(size: size, isSigned: letter > 0x60)
     default:
       let name = String(decoding: [letter], as: UTF8.self)
-      throw ScriptFault(argument: 1, of: function, "invalid format option '\(name)'")
+      throw ScriptError(argument: 1, of: function, "invalid format option '\(name)'")
     }
     return nil
   }
 
-  private mutating func number(else standard: Int) throws(ScriptFault) -> Int {
+  private mutating func number(else standard: Int) throws(ScriptError) -> Int {
     guard offset < format.count, ASCII.isDigit(format[offset]) else { return standard }
     var number = 0
     while offset < format.count, ASCII.isDigit(format[offset]) {
-      guard number < Int(Int32.max) / 10 else { throw ScriptFault("integral size overflow") }
+      guard number < Int(Int32.max) / 10 else { throw ScriptError("integral size overflow") }
       number = number * 10 + Int(format[offset] - UInt8(ascii: "0"))
       offset += 1
     }
@@ -113,26 +113,26 @@ struct ScriptStruct {
   // MARK: - Packing
 
   /// `pack(format, value, …)`
-  static func pack(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  static func pack(_ arguments: ScriptReader, _ output: inout ScriptBytes) throws(ScriptError) {
     var arguments = arguments
     var format = ScriptStruct(try arguments.string(at: 1, of: "pack"), "pack")
-    let start = answer.begin("s")
+    let start = output.begin("s")
     var index = 2
-    while let (item, gap) = try format.next(at: answer.count - start) {
-      for _ in 0..<gap { answer.append(byte: 0) }
+    while let (item, gap) = try format.next(at: output.count - start) {
+      for _ in 0..<gap { output.append(byte: 0) }
       if case .padding = item {
-        answer.append(byte: 0)
+        output.append(byte: 0)
         continue
       }
-      try format.write(item, &arguments, at: index, to: &answer)
+      try format.write(item, &arguments, at: index, to: &output)
       index += 1
     }
-    answer.end(start)
+    output.end(start)
   }
 
   private func write(
     _ item: Item, _ arguments: inout ScriptReader, at index: Int, to output: inout ScriptBytes
-  ) throws(ScriptFault) {
+  ) throws(ScriptError) {
     switch item {
     case .padding: return
     case .bytes, .terminated:
@@ -140,7 +140,7 @@ struct ScriptStruct {
       var count = text.count
       if case .bytes(let wanted) = item, wanted > 0 {
         guard text.count >= wanted else {
-          throw ScriptFault(argument: index + 1, of: "pack", "string too short")
+          throw ScriptError(argument: index + 1, of: "pack", "string too short")
         }
         count = wanted
       }
@@ -161,16 +161,16 @@ struct ScriptStruct {
 
   private static func number(
     _ arguments: inout ScriptReader, at index: Int
-  ) throws(ScriptFault) -> Double {
+  ) throws(ScriptError) -> Double {
     guard let number = try arguments.number(at: index, of: "pack") else {
-      throw ScriptFault(argument: index, of: "pack", "number expected, got nil")
+      throw ScriptError(argument: index, of: "pack", "number expected, got nil")
     }
     return number
   }
 
   private func write(_ bits: UInt64, size: Int, to output: inout ScriptBytes) {
-    for place in 0..<size {
-      let index = isBigEndian ? size - 1 - place : place
+    for byteIndex in 0..<size {
+      let index = isBigEndian ? size - 1 - byteIndex : byteIndex
       output.append(byte: index < 8 ? UInt8(truncatingIfNeeded: bits >> (index * 8)) : 0)
     }
   }
@@ -178,43 +178,43 @@ struct ScriptStruct {
   // MARK: - Unpacking
 
   /// `unpack(format, text, [position])`: returns the values, then the position after them.
-  static func unpack(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  static func unpack(_ arguments: ScriptReader, _ output: inout ScriptBytes) throws(ScriptError) {
     var arguments = arguments
     var format = ScriptStruct(try arguments.string(at: 1, of: "unpack"), "unpack")
     let text = try arguments.string(at: 2, of: "unpack")
     let position = ScriptNumber.integer(try arguments.number(at: 3, of: "unpack") ?? 1)
     guard position >= 1 else {
-      throw ScriptFault(argument: 3, of: "unpack", "offset must be 1 or greater")
+      throw ScriptError(argument: 3, of: "unpack", "offset must be 1 or greater")
     }
-    var place = Int(min(position - 1, Int64(text.count + 1)))
+    var cursor = Int(min(position - 1, Int64(text.count + 1)))
     var lastNumber: Double?
-    while let (item, gap) = try format.next(at: place) {
-      place += gap
-      let size = try format.size(of: item, text, at: place, lastNumber)
+    while let (item, gap) = try format.next(at: cursor) {
+      cursor += gap
+      let size = try format.size(of: item, text, at: cursor, lastNumber)
       // The length prefix of a `c0` string is not returned as a value.
-      if case .bytes(0) = item { answer.count -= Self.numberSize }
-      guard size <= text.count - place else {
-        throw ScriptFault(argument: 2, of: "unpack", "data string too short")
+      if case .bytes(0) = item { output.count -= Self.numberSize }
+      guard size <= text.count - cursor else {
+        throw ScriptError(argument: 2, of: "unpack", "data string too short")
       }
-      lastNumber = format.read(item, text[place..<place + size], into: &answer)
-      place += size
+      lastNumber = format.read(item, text[cursor..<cursor + size], into: &output)
+      cursor += size
     }
-    answer.append(Double(place + 1))
+    output.append(Double(cursor + 1))
   }
 
   private func size(
-    of item: Item, _ text: [UInt8], at place: Int, _ lastNumber: Double?
-  ) throws(ScriptFault) -> Int {
+    of item: Item, _ text: [UInt8], at cursor: Int, _ lastNumber: Double?
+  ) throws(ScriptError) -> Int {
     switch item {
     case .padding: return 1
     case .terminated:
-      guard place <= text.count, let end = text[place...].firstIndex(of: 0) else {
-        throw ScriptFault("unfinished string in data")
+      guard cursor <= text.count, let end = text[cursor...].firstIndex(of: 0) else {
+        throw ScriptError("unfinished string in data")
       }
-      return end - place + 1
+      return end - cursor + 1
     case .bytes(0):
       guard let lastNumber, let count = Int(exactly: lastNumber), count >= 0 else {
-        throw ScriptFault("format 'c0' needs a previous size")
+        throw ScriptError("format 'c0' needs a previous size")
       }
       return count
     case .bytes(let count): return count
@@ -223,7 +223,7 @@ struct ScriptStruct {
   }
 
   /// - Returns: the value if it is a number, since it may be the length of a following `c0` string.
-  private func read(_ item: Item, _ bytes: ArraySlice<UInt8>, into answer: inout ScriptBytes)
+  private func read(_ item: Item, _ bytes: ArraySlice<UInt8>, into output: inout ScriptBytes)
     -> Double?
   {
     switch item {
@@ -231,17 +231,17 @@ struct ScriptStruct {
     case .bytes, .terminated:
       var text = bytes
       if case .terminated = item { text = text.dropLast() }
-      text.withUnsafeBytes { answer.append(string: $0) }
+      text.withUnsafeBytes { output.append(string: $0) }
       return nil
     case .integer(let size, let isSigned):
       let number = integer(bytes, size: size, isSigned: isSigned)
-      answer.append(number)
+      output.append(number)
       return number
     case .float:
-      answer.append(Double(Float(bitPattern: UInt32(truncatingIfNeeded: bits(bytes)))))
+      output.append(Double(Float(bitPattern: UInt32(truncatingIfNeeded: bits(bytes)))))
       return nil
     case .double:
-      answer.append(Double(bitPattern: bits(bytes)))
+      output.append(Double(bitPattern: bits(bytes)))
       return nil
     }
   }
@@ -262,7 +262,7 @@ struct ScriptStruct {
   }
 
   /// `size(format)`
-  static func size(_ arguments: ScriptReader, _ answer: inout ScriptBytes) throws(ScriptFault) {
+  static func size(_ arguments: ScriptReader, _ output: inout ScriptBytes) throws(ScriptError) {
     var arguments = arguments
     var format = ScriptStruct(try arguments.string(at: 1, of: "size"), "size")
     var size = 0
@@ -270,12 +270,12 @@ struct ScriptStruct {
       switch item {
       case .terminated, .bytes(0):
         let name = if case .terminated = item { "s" } else { "c0" }
-        throw ScriptFault(argument: 1, of: "size", "option '\(name)' has no fixed size")
+        throw ScriptError(argument: 1, of: "size", "option '\(name)' has no fixed size")
       case .padding: size += 1
       case .bytes(let count): size += count
       case .integer, .float, .double: size += gap + (item.alignedSize ?? 0)
       }
     }
-    answer.append(Double(size))
+    output.append(Double(size))
   }
 }

@@ -25,15 +25,15 @@ struct ScriptWords {
       case .string(let word): words[count] = word
       // `digits` may be reallocated, so the pointer is set after all arguments are read.
       case .number(let number):
-        guard let place = append(number) else { return nil }
+        guard let range = append(number) else { return nil }
         words[count] = Word(start: nil, count: 0)
-        offsets.append((count, place))
+        offsets.append((count, range))
       default: return nil
       }
       count += 1
     }
-    for (index, place) in offsets {
-      words[index] = Word(start: digits.bytes + place.lowerBound, count: place.count)
+    for (index, range) in offsets {
+      words[index] = Word(start: digits.bytes + range.lowerBound, count: range.count)
     }
     offsets.removeAll(keepingCapacity: true)
     return Words(start: words, count: count)

@@ -104,7 +104,7 @@ package protocol ClusterNodeSession: Session {
 extension KeyValueSession: ClusterNodeSession {
   func requireAdmission() { needsAdmission = true }
 
-  var isTransactionBound: Bool { isQueueBroken || !watchedKeys.isEmpty }
+  var isTransactionBound: Bool { isDirtyExec || !watchedKeys.isEmpty }
 
   var isSubscriber: Bool { protocolVersion == 2 && subscriptionCount + shardChannels.count > 0 }
 

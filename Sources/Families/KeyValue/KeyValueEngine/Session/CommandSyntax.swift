@@ -139,16 +139,16 @@ struct CommandSyntax: Sendable {
   // MARK: - FIRST sets
 
   /// Whether a node can begin with the literal `word`.
-  func beginsLiterally(_ node: Int, with word: Word) -> Bool {
+  func beginsWithLiteral(_ node: Int, with word: Word) -> Bool {
     switch nodes[node].kind {
     case .literal: return isLiteral(node, word)
     case .argument: return false
-    case .optional, .repeated: return beginsLiterally(nodes[node].firstChild, with: word)
+    case .optional, .repeated: return beginsWithLiteral(nodes[node].firstChild, with: word)
     case .sequence, .choice:
       let isSequence = nodes[node].kind == .sequence
       var child = nodes[node].firstChild
       while child >= 0 {
-        if beginsLiterally(child, with: word) { return true }
+        if beginsWithLiteral(child, with: word) { return true }
         if isSequence, !isOptional(child) { return false }
         child = nodes[child].nextSibling
       }
@@ -175,15 +175,15 @@ struct CommandSyntax: Sendable {
   }
 
   /// Collects a node's FIRST set: the literals and placeholders it can begin with.
-  func collectBeginnings(of node: Int, into beginnings: inout [Int]) {
+  func collectFirstSet(of node: Int, into beginnings: inout [Int]) {
     switch nodes[node].kind {
     case .literal, .argument: beginnings.append(node)
-    case .optional, .repeated: collectBeginnings(of: nodes[node].firstChild, into: &beginnings)
+    case .optional, .repeated: collectFirstSet(of: nodes[node].firstChild, into: &beginnings)
     case .sequence, .choice:
       let isSequence = nodes[node].kind == .sequence
       var child = nodes[node].firstChild
       while child >= 0 {
-        collectBeginnings(of: child, into: &beginnings)
+        collectFirstSet(of: child, into: &beginnings)
         if isSequence, !isOptional(child) { return }
         child = nodes[child].nextSibling
       }

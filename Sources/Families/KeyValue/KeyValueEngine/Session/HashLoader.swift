@@ -11,7 +11,7 @@ import EngineAPI
 final class HashLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
-  private(set) var assumptions: [Assumption]
+  private(set) var inferredSettings: [InferredSetting]
   private let session: KeyValueSession
   private let prefix: [UInt8]
   private let keyIndex: Int?
@@ -19,7 +19,7 @@ final class HashLoader: DetailedLoader {
   private let keysPerRemoval: Int
   private var rowCount = 0
   /// The keys created so far, for rollback.
-  private var made = RowBatch(columnCount: 1)
+  private var createdKeys = RowBatch(columnCount: 1)
 
   init(_ table: TableShape, in session: KeyValueSession) throws(EngineError) {
     guard session.queuedCommands == nil else {
@@ -32,8 +32,8 @@ final class HashLoader: DetailedLoader {
     prefix = Array("\(table.name):".utf8)
     let names = table.keyIndex.map { "\(table.name):<\(table.columns[$0].name)>" }
     target = "hashes \(names ?? "\(table.name):<number of the row>")"
-    assumptions = [
-      Assumption(
+    inferredSettings = [
+      InferredSetting(
         table.keyIndex.map {
           "\(table.columns[$0].name) is the key of each hash, because it is unique"
         }
@@ -42,9 +42,9 @@ final class HashLoader: DetailedLoader {
     ]
   }
 
-  var storedCount: Int? { made.rowCount }
+  var storedCount: Int? { createdKeys.rowCount }
 
-  var opening: [RawStatement] { [] }
+  var setupStatements: [RawStatement] { [] }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     let fields = columns.map { Array($0.name.utf8) }
@@ -64,36 +64,37 @@ final class HashLoader: DetailedLoader {
         if let cell = batch.cell(row: row, column: column) { words += [field, Array(cell)] }
       }
       guard words.count > 2 else {
-        let note = Assumption("rows without any value are skipped, because a hash cannot be empty")
-        if !assumptions.contains(note) { assumptions.append(note) }
+        let note = InferredSetting(
+          "rows without any value are skipped, because a hash cannot be empty")
+        if !inferredSettings.contains(note) { inferredSettings.append(note) }
         continue
       }
-      made.append(key)
+      createdKeys.append(key)
       statements.append(.words(words))
     }
     return statements
   }
 
-  var closing: [RawStatement] { [] }
+  var finishStatements: [RawStatement] { [] }
 
-  var abandoning: [RawStatement] {
-    stride(from: 0, to: made.rowCount, by: keysPerRemoval).map { start in
-      let end = min(start + keysPerRemoval, made.rowCount)
+  var rollbackStatements: [RawStatement] {
+    stride(from: 0, to: createdKeys.rowCount, by: keysPerRemoval).map { start in
+      let end = min(start + keysPerRemoval, createdKeys.rowCount)
       return .words(
         [Array("UNLINK".utf8)]
-          + (start..<end).compactMap { made.cell(row: $0, column: 0).map { Array($0) } })
+          + (start..<end).compactMap { createdKeys.cell(row: $0, column: 0).map { Array($0) } })
     }
   }
 }
 
 extension KeyValueSession {
-  var wantsKeys: Bool { true }
+  var requiresKeys: Bool { true }
 
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try HashLoader(table, in: self)
   }
 
-  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
     .rows(try HashRows(named: text, in: sessionOverAllKeys()))
   }
 }

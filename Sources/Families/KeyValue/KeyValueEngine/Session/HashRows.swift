@@ -39,20 +39,20 @@ final class HashRows: RowSource {
     self.keys = keys
     var names: [[UInt8]] = []
     var indexes: [[UInt8]: Int] = [:]
-    var isKeyTold = true
+    var isKeyRedundant = true
     for key in keys {
-      var isTold = false
+      var hasKeyField = false
       Self.visit(prefix + key, session) { field, value in
-        if value.elementsEqual(key) { isTold = true }
+        if value.elementsEqual(key) { hasKeyField = true }
         let field = Array(field)
         guard indexes[field] == nil else { return }
         indexes[field] = names.count
         names.append(field)
       }
-      isKeyTold = isKeyTold && isTold
+      isKeyRedundant = isKeyRedundant && hasKeyField
     }
     let isCounted = keys.enumerated().allSatisfy { Array(String($0 + 1).utf8) == $1 }
-    hasKeyColumn = !isKeyTold && !isCounted
+    hasKeyColumn = !isKeyRedundant && !isCounted
     self.indexes = indexes
     columns = ((hasKeyColumn ? ["key"] : []) + names.map { String(decoding: $0, as: UTF8.self) })
       .map { Column($0, type: "text", kind: .text) }

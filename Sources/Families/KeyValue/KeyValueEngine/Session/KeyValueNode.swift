@@ -87,7 +87,9 @@ package final class KeyValueNode {
     if let entry = entry(at: address) { keyspace.databases[address.database].pointee.remove(entry) }
     if let value { try insert(value, at: address) }
     guard !keyspace.watches.isEmpty else { return }
-    withWord(address.key) { keyspace.watches.touched($0, databaseIndex: address.database) }
+    withWord(address.key) {
+      keyspace.watches.signalModifiedKey($0, databaseIndex: address.database)
+    }
   }
 
   private func entry(at address: KeyAddress) -> Entry? {
@@ -120,7 +122,7 @@ package final class KeyValueNode {
       guard let entry = entry(at: address) else { return ("none", []) }
       if entry.isString { return (entry.typeName, [entry.withString(\.copied)]) }
       if entry.kind == .expiringHash { return ("expiring hash", []) }
-      let payload = ValueDump.payload(of: entry).dropLast(DumpWriter.endLength)
+      let payload = ValueDump.payload(of: entry).dropLast(DumpWriter.footerSizeBytes)
       let commands = payload.withUnsafeBytes { ValueDump.commands($0, key: []) } ?? []
       return (entry.typeName, commands.flatMap { $0.dropFirst(2) })
     }

@@ -3,7 +3,7 @@ import EngineAPI
 /// Tab completion of commands, subcommands, options, settings and keys.
 extension KeyValueSession {
   /// The maximum number of keys scanned for one completion, matching or not.
-  private static let keysLookedAtMax = 2_000
+  private static let scannedKeysMax = 2_000
   /// The number of hash table slots scanned per step. `stepCountMax` limits the steps.
   private static let slotsPerStep = 256
   private static let stepCountMax = 64
@@ -36,7 +36,7 @@ extension KeyValueSession {
       parts.removeLast()
     }
     // There is nothing to complete after a closing quote.
-    if current.isBroken || current.isQuoted && !current.isOpen { return none }
+    if current.isMalformed || current.isQuoted && !current.isOpen { return none }
     let words = parts.map { Word(rebasing: text[$0.range]) }
     let prefix = current.content(in: text)
     let completion = Completion(
@@ -44,7 +44,7 @@ extension KeyValueSession {
       isQuoted: current.isQuoted,
       isLowercase: Self.isLowercase(prefix.isEmpty ? words.first.map(Array.init) ?? [] : prefix))
     let (candidates, isCut) = self.candidates(after: words[...], completion)
-    return CompletionList(replaced: current.range, candidates: candidates, isCut: isCut)
+    return CompletionList(replaced: current.range, candidates: candidates, isTruncated: isCut)
   }
 
   /// The partially typed word being completed.
@@ -60,12 +60,12 @@ extension KeyValueSession {
     func name(_ name: String) -> String? {
       let fits =
         name.utf8.count >= prefix.count
-        && zip(name.utf8, prefix).allSatisfy { Self.capital($0) == Self.capital($1) }
+        && zip(name.utf8, prefix).allSatisfy { Self.uppercased($0) == Self.uppercased($1) }
       guard fits else { return nil }
       return isLowercase ? name.lowercased() : name
     }
 
-    private static func capital(_ byte: UInt8) -> UInt8 {
+    private static func uppercased(_ byte: UInt8) -> UInt8 {
       byte >= UInt8(ascii: "a") && byte <= UInt8(ascii: "z") ? byte &- 0x20 : byte
     }
   }
@@ -151,19 +151,19 @@ extension KeyValueSession {
     let table = engine.keyspace.databases[databaseIndex].pointee.table
     let now = engine.environment.time.nowMilliseconds
     var found: [(key: [UInt8], type: String)] = []
-    var lookedAt = 0
+    var scannedCount = 0
     var cursor: UInt64 = 0
     var stepCount = 0
     repeat {
       cursor = table.scan(from: cursor, count: Self.slotsPerStep) { entry in
-        lookedAt += 1
+        scannedCount += 1
         guard entry.key.starts(with: completion.prefix), entry.expiry.map({ $0 > now }) ?? true,
           type == nil || type == entry.typeName
         else { return }
         found.append((entry.key.copied, entry.typeName))
       }
       stepCount += 1
-    } while cursor != 0 && lookedAt < Self.keysLookedAtMax && stepCount < Self.stepCountMax
+    } while cursor != 0 && scannedCount < Self.scannedKeysMax && stepCount < Self.stepCountMax
     found.sort { $0.key.lexicographicallyPrecedes($1.key) }
     let candidates = found.prefix(Self.keyCandidatesMax).map { key, type in
       CompletionList.Candidate(

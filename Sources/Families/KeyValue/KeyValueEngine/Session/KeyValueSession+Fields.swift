@@ -3,7 +3,7 @@ import EngineAPI
 /// Tab completion of hash fields, as after `HGET key`.
 extension KeyValueSession {
   /// The approximate maximum number of hash fields scanned for one completion.
-  private static let fieldsLookedAtMax = 2_000
+  private static let scannedFieldsMax = 2_000
   private static let fieldCandidatesMax = 50
 
   /// The fields that match the prefix, sorted.
@@ -31,7 +31,7 @@ extension KeyValueSession {
       }
     case .tableHash, .expiringHash:
       let table = TableValue(payload: entry.payload).table
-      isCut = table.pointee.scan(from: 0, count: Self.fieldsLookedAtMax) { add($0.key) } != 0
+      isCut = table.pointee.scan(from: 0, count: Self.scannedFieldsMax) { add($0.key) } != 0
     default: return ([], false)
     }
     fields.sort { $0.lexicographicallyPrecedes($1) }

@@ -16,6 +16,6 @@ extension KeyValueSession: RemoteExecution {
   }
 
   func relay(words: [[UInt8]], to server: any RemoteServer) throws(EngineError) -> Outcome {
-    words.isEmpty ? .reply(.null) : try server.ask(words)
+    words.isEmpty ? .reply(.null) : try server.sendRequest(words)
   }
 }

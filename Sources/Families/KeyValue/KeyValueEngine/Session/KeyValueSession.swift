@@ -2,7 +2,7 @@ import EngineAPI
 
 /// A client of the kv engine: its selected database, RESP version, transaction, subscriptions and
 /// blocked command.
-final class KeyValueSession: Session, Prompting, ImportExportSupport {
+final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
   let name: String
   /// The ID that CLIENT ID returns.
   var id: Int64
@@ -19,10 +19,10 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
   /// Commands since MULTI; nil outside of a transaction.
   var queuedCommands: [[[UInt8]]]?
   /// Whether a command failed to queue, so that EXEC will abort (`CLIENT_DIRTY_EXEC`).
-  var isQueueBroken = false
-  var watchedKeys: [KeyPlace] = []
+  var isDirtyExec = false
+  var watchedKeys: [DatabaseKey] = []
   /// Whether a watched key was modified, so that EXEC will run nothing (`CLIENT_DIRTY_CAS`).
-  var isWatchBroken = false
+  var isDirtyCAS = false
   var channels: [[UInt8]] = []
   var patterns: [[UInt8]] = []
   var shardChannels: [[UInt8]] = []
@@ -41,7 +41,7 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     didSet { if isMonitoring != oldValue { engine.monitorCount += isMonitoring ? 1 : -1 } }
   }
   /// The reply suppression mode set by CLIENT REPLY.
-  var silence = Silence.none
+  var replyMode = ReplySuppression.none
   /// Whether the server's role restricts this session. The experiments of `\prove` are exempt.
   var needsAdmission = false
   /// Set by ASKING, for the next command.
@@ -139,20 +139,20 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
   func close() { engine.closeSession(self) }
 
   /// Marks the open transaction so that EXEC aborts, after a command failed to queue.
-  func breakQueue() { if queuedCommands != nil { isQueueBroken = true } }
+  func flagTransaction() { if queuedCommands != nil { isDirtyExec = true } }
 
   /// Adapts the nulls in a reply to the session's protocol. RESP3 has a single null type.
   @inline(__always)
-  func inProtocol(_ reply: Reply) -> Reply {
-    protocolVersion == 2 ? reply : Self.withOneNull(reply)
+  func adaptedToProtocol(_ reply: Reply) -> Reply {
+    protocolVersion == 2 ? reply : Self.withRESP3Nulls(reply)
   }
 
-  private static func withOneNull(_ reply: Reply) -> Reply {
+  private static func withRESP3Nulls(_ reply: Reply) -> Reply {
     switch reply {
     case .null, .nullArray: .nothing
-    case .array(let elements): .array(elements.map(withOneNull))
-    case .map(let elements): .map(elements.map(withOneNull))
-    case .set(let elements): .set(elements.map(withOneNull))
+    case .array(let elements): .array(elements.map(withRESP3Nulls))
+    case .map(let elements): .map(elements.map(withRESP3Nulls))
+    case .set(let elements): .set(elements.map(withRESP3Nulls))
     default: reply
     }
   }
@@ -167,7 +167,7 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     (databaseIndex == 0 ? "" : "[\(databaseIndex)]") + (queuedCommands == nil ? "" : "(TX)")
   }
 
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     guard queuedCommands == nil, watchedKeys.isEmpty, wait == nil else { return nil }
     var statements: [String] = []
     if protocolVersion == 3 { statements.append("HELLO 3") }
@@ -194,13 +194,13 @@ final class KeyValueSession: Session, Prompting, ImportExportSupport {
     }
     if let tracking { statements.append(ClientCommand.statement(for: tracking)) }
     if isMonitoring { statements.append("MONITOR") }
-    if silence == .all { statements.append("CLIENT REPLY OFF") }
+    if replyMode == .all { statements.append("CLIENT REPLY OFF") }
     return statements
   }
 
-  func why() -> (any Snapshot)? {
-    if let wait, wait.isPostponed { return PauseSnapshot(wait, engine) }
-    if let queuedCommands { return TransactionSnapshot(self, queuedCommands, engine.keyspace) }
+  func why() -> (any ViewModel)? {
+    if let wait, wait.isPostponed { return PauseViewModel(wait, engine) }
+    if let queuedCommands { return TransactionViewModel(self, queuedCommands, engine.keyspace) }
     return engine.explain(lastTrace, of: self)
   }
 

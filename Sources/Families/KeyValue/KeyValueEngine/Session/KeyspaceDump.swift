@@ -13,7 +13,7 @@ final class KeyspaceDump: RowSource {
 
   private let keyspace: Keyspace
   private let nowMilliseconds: Int64
-  private var places: ArraySlice<(database: Int, key: [UInt8])>
+  private var addresses: ArraySlice<(database: Int, key: [UInt8])>
   /// The database selected by the last emitted command.
   private var database = 0
   private var hasBegun = false
@@ -21,17 +21,17 @@ final class KeyspaceDump: RowSource {
   init(_ keyspace: Keyspace, nowMilliseconds: Int64) {
     self.keyspace = keyspace
     self.nowMilliseconds = nowMilliseconds
-    var places: [(database: Int, key: [UInt8])] = []
+    var addresses: [(database: Int, key: [UInt8])] = []
     for database in 0..<Keyspace.databaseCount {
       let keys = keyspace.databases[database].pointee.table.entries.map(\.key.copied)
         .sorted { $0.lexicographicallyPrecedes($1) }
-      places += keys.map { (database, $0) }
+      addresses += keys.map { (database, $0) }
     }
-    self.places = places[...]
+    self.addresses = addresses[...]
   }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
-    guard !places.isEmpty || !hasBegun else { return nil }
+    guard !addresses.isEmpty || !hasBegun else { return nil }
     var batch = RowBatch(columnCount: 1)
     if !hasBegun {
       hasBegun = true
@@ -39,8 +39,10 @@ final class KeyspaceDump: RowSource {
         append(["FUNCTION", "LOAD", "REPLACE"].map { Array($0.utf8) } + [library.text], to: &batch)
       }
     }
-    for place in places.prefix(Self.batchKeyCount) { write(place.database, place.key, to: &batch) }
-    places = places.dropFirst(Self.batchKeyCount)
+    for address in addresses.prefix(Self.batchKeyCount) {
+      write(address.database, address.key, to: &batch)
+    }
+    addresses = addresses.dropFirst(Self.batchKeyCount)
     return batch
   }
 
@@ -51,7 +53,7 @@ final class KeyspaceDump: RowSource {
       self.database = database
       append([Array("SELECT".utf8), Array("\(database)".utf8)], to: &batch)
     }
-    let payload = ValueDump.payload(of: entry).dropLast(DumpWriter.endLength)
+    let payload = ValueDump.payload(of: entry).dropLast(DumpWriter.footerSizeBytes)
     let commands = payload.withUnsafeBytes { ValueDump.commands($0, key: key) } ?? []
     for command in commands { append(command, to: &batch) }
     if let expiry = entry.expiry {

@@ -43,7 +43,7 @@ struct PromptTokenizer {
     while let part = PromptWord.next(in: text, from: &offset, end: line.upperBound) { add(part) }
     let nameCount = addName()
     guard nameCount > 0, let (page, _) = commands.page(of: words[...]) else {
-      for part in parts.dropFirst() { addByLook(part) }
+      for part in parts.dropFirst() { addLexicalToken(part) }
       return
     }
     let walk = SyntaxWalk(commands.syntaxes[page], words[nameCount...], isComplete: true)
@@ -78,12 +78,12 @@ struct PromptTokenizer {
   }
 
   private mutating func add(_ part: PromptWord, _ role: SyntaxWalk.Role) {
-    if part.isQuoted || role == .value { return addByLook(part) }
+    if part.isQuoted || role == .value { return addLexicalToken(part) }
     tokens.append(Token(part.range, role == .key ? .identifier : .keyword))
   }
 
-  private mutating func addByLook(_ part: PromptWord) {
-    if part.isBroken {
+  private mutating func addLexicalToken(_ part: PromptWord) {
+    if part.isMalformed {
       tokens.append(Token(part.range, .error))
     } else if part.isQuoted {
       tokens.append(Token(part.range, .string))

@@ -12,7 +12,7 @@ struct PromptWord {
   /// Whether the last quote is still unclosed.
   var isOpen = false
   /// Whether a character directly follows a closing quote.
-  var isBroken = false
+  var isMalformed = false
 
   var isQuoted: Bool { quoteOffset != nil }
 
@@ -29,9 +29,9 @@ struct PromptWord {
       let byte = text[offset]
       offset += 1
       guard byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'") else { continue }
-      if word.quoteOffset == nil { word.quoteOffset = offset - 1 } else { word.isBroken = true }
+      if word.quoteOffset == nil { word.quoteOffset = offset - 1 } else { word.isMalformed = true }
       skipQuoted(text, quote: byte, from: &offset, end: end, isOpen: &word.isOpen)
-      if offset < end, !ASCII.isSpace(text[offset]) { word.isBroken = true }
+      if offset < end, !ASCII.isSpace(text[offset]) { word.isMalformed = true }
     }
     word.range = word.range.lowerBound..<offset
     return word

@@ -31,17 +31,17 @@ struct ProtocolReader {
   private mutating func anyHeader() -> Int? {
     let isNegative = text[offset &+ 1] == UInt8(ascii: "-")
     let first = offset &+ 1 &+ Int(counting: isNegative)
-    var (place, number) = (first, 0)
-    while place < text.count, text[place] &- 0x30 < 10, number <= Self.bulkSizeMax {
-      number = number &* 10 &+ Int(text[place] &- 0x30)
-      place &+= 1
+    var (cursor, number) = (first, 0)
+    while cursor < text.count, text[cursor] &- 0x30 < 10, number <= Self.bulkSizeMax {
+      number = number &* 10 &+ Int(text[cursor] &- 0x30)
+      cursor &+= 1
     }
-    guard place > first, isNegative ? number == 1 : number <= Self.bulkSizeMax,
-      text[first] != 0x30 || place == first &+ 1
+    guard cursor > first, isNegative ? number == 1 : number <= Self.bulkSizeMax,
+      text[first] != 0x30 || cursor == first &+ 1
     else { return nil }
-    if place < text.count, text[place] == 0x0D { place &+= 1 }
-    guard place < text.count, text[place] == 0x0A else { return nil }
-    offset = place &+ 1
+    if cursor < text.count, text[cursor] == 0x0D { cursor &+= 1 }
+    guard cursor < text.count, text[cursor] == 0x0A else { return nil }
+    offset = cursor &+ 1
     return isNegative ? -1 : number
   }
 

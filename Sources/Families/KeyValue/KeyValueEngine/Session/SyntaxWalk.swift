@@ -44,7 +44,7 @@ struct SyntaxWalk {
   var expected: [Int] {
     var beginnings: [Int] = []
     for node in rest {
-      syntax.collectBeginnings(of: node, into: &beginnings)
+      syntax.collectFirstSet(of: node, into: &beginnings)
       if !syntax.isOptional(node) { break }
     }
     return beginnings
@@ -98,7 +98,7 @@ struct SyntaxWalk {
     var fallback: Int?
     var node = syntax.nodes[choice].firstChild
     while node >= 0 {
-      if syntax.beginsLiterally(node, with: word) { return node }
+      if syntax.beginsWithLiteral(node, with: word) { return node }
       if fallback == nil, syntax.beginsWithArgument(node) { fallback = node }
       node = syntax.nodes[node].nextSibling
     }
@@ -145,18 +145,18 @@ struct SyntaxWalk {
     var node = first
     while node != follower {
       if used & bit == 0 {
-        if syntax.beginsLiterally(node, with: word) { return (node, bit) }
-        if withArgument == nil, mayTake(node, before: follower) { withArgument = (node, bit) }
+        if syntax.beginsWithLiteral(node, with: word) { return (node, bit) }
+        if withArgument == nil, canMatchValue(node, before: follower) { withArgument = (node, bit) }
       }
       node = syntax.nodes[node].nextSibling
       bit &<<= 1
     }
-    if follower >= 0, syntax.beginsLiterally(follower, with: word) { return nil }
+    if follower >= 0, syntax.beginsWithLiteral(follower, with: word) { return nil }
     return withArgument
   }
 
   /// Whether a word that is not an option name can be the first value of the optional `node`.
-  private func mayTake(_ node: Int, before follower: Int) -> Bool {
+  private func canMatchValue(_ node: Int, before follower: Int) -> Bool {
     guard syntax.beginsWithArgument(node), mayRepeat(node) else { return false }
     if follower < 0 || syntax.nodes[node].kind == .repeated && !isComplete { return true }
     return words.endIndex - position > syntax.wordCountMin(from: follower)

@@ -6,7 +6,7 @@ import EngineAPI
 /// **Source:** Redis, object.c, objectComputeSize.
 extension Entry {
   /// Values with at most this many elements are measured exactly.
-  private static let countedMax = 128
+  private static let exactCountMax = 128
   /// The default SAMPLES count of MEMORY USAGE.
   static let sampleCountDefault = 5
 
@@ -17,23 +17,24 @@ extension Entry {
   /// - Parameter sampleCount: the number of elements to sample, or 0 for all.
   /// - Complexity: O(sampleCount).
   func memoryBytes(sampleCount: Int) -> Int {
-    guard sampleCount > 0, elementCount > max(Self.countedMax, sampleCount) else {
+    guard sampleCount > 0, elementCount > max(Self.exactCountMax, sampleCount) else {
       return memoryBytes
     }
-    let own = Heap.chunkSize(of: sizeBytes) + 8 + (hasExpiry ? 8 : 0)
+    let overhead = Heap.chunkSize(of: sizeBytes) + 8 + (hasExpiry ? 8 : 0)
     switch kind {
-    case .quickList: return own + QuickList(payload: payload).sizeBytes(sampleCount: sampleCount)
+    case .quickList:
+      return overhead + QuickList(payload: payload).sizeBytes(sampleCount: sampleCount)
     case .tableSet, .tableHash, .expiringHash:
       let extra = kind == .expiringHash ? ExpiringHash(payload: payload).extraSizeBytes : 0
-      return own + extra + Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
+      return overhead + extra + Heap.chunkSize(of: MemoryLayout<EntryTable>.size)
         + TableValue(payload: payload).table.pointee.sizeBytes(sampleCount: sampleCount)
     case .treeSortedSet:
       let set = TreeSortedSet.at(payload: payload)
-      return own + Heap.chunkSize(of: MemoryLayout<TreeSortedSet>.size)
+      return overhead + Heap.chunkSize(of: MemoryLayout<TreeSortedSet>.size)
         + set.pointee.scores.estimatedSizeBytes
         + set.pointee.members.sizeBytes(sampleCount: sampleCount)
     case .stream:
-      return own + Stream.at(payload: payload).pointee.sizeBytes(sampleCount: sampleCount)
+      return overhead + Stream.at(payload: payload).pointee.sizeBytes(sampleCount: sampleCount)
     default: return memoryBytes
     }
   }

@@ -78,23 +78,23 @@ enum HyperLogLog {
 
   static func denseRegister(_ bytes: Word, _ index: Int) -> UInt8 {
     let bit = index * registerBits
-    let place = headerSize + bit / 8
-    let low = UInt16(bytes[place])
-    let high = place + 1 < bytes.count ? UInt16(bytes[place + 1]) : 0
+    let offset = headerSize + bit / 8
+    let low = UInt16(bytes[offset])
+    let high = offset + 1 < bytes.count ? UInt16(bytes[offset + 1]) : 0
     return UInt8(truncatingIfNeeded: (high << 8 | low) >> UInt16(bit % 8)) & 63
   }
 
   static func setDenseRegister(_ start: UnsafeMutableRawPointer, _ index: Int, _ value: UInt8) {
     let bit = index * registerBits
-    let place = start + headerSize + bit / 8
+    let address = start + headerSize + bit / 8
     let shift = UInt16(bit % 8)
     let isLastByte = headerSize + bit / 8 + 1 >= denseSize
-    let high: UInt16 = isLastByte ? 0 : UInt16(place.load(fromByteOffset: 1, as: UInt8.self))
-    var both = high << 8 | UInt16(place.load(as: UInt8.self))
+    let high: UInt16 = isLastByte ? 0 : UInt16(address.load(fromByteOffset: 1, as: UInt8.self))
+    var both = high << 8 | UInt16(address.load(as: UInt8.self))
     both = both & ~(63 << shift) | UInt16(value) << shift
-    place.storeBytes(of: UInt8(truncatingIfNeeded: both), as: UInt8.self)
+    address.storeBytes(of: UInt8(truncatingIfNeeded: both), as: UInt8.self)
     if !isLastByte {
-      place.storeBytes(of: UInt8(truncatingIfNeeded: both >> 8), toByteOffset: 1, as: UInt8.self)
+      address.storeBytes(of: UInt8(truncatingIfNeeded: both >> 8), toByteOffset: 1, as: UInt8.self)
     }
   }
 

@@ -53,8 +53,8 @@ struct IntegerSet {
   }
 
   func contains(_ value: Int64) -> Bool {
-    let place = firstIndex(notBelow: value)
-    return place < count && self[place] == value
+    let index = firstIndex(notBelow: value)
+    return index < count && self[index] == value
   }
 
   /// - Returns: whether the integer is new.
@@ -62,25 +62,25 @@ struct IntegerSet {
     let neededWidth = Self.width(of: value)
     if neededWidth > width { widen(to: neededWidth, heap: heap) }
     let count = count
-    let place = count > 0 && self[count - 1] < value ? count : firstIndex(notBelow: value)
-    if place < count, self[place] == value { return false }
+    let index = count > 0 && self[count - 1] < value ? count : firstIndex(notBelow: value)
+    if index < count, self[index] == value { return false }
     let width = width
     blob.reserve(blob.count + width, heap: heap)
-    let address = blob.start + place * width
-    if place < count {
-      (address + width).copyMemory(from: address, byteCount: (count - place) * width)
+    let address = blob.start + index * width
+    if index < count {
+      (address + width).copyMemory(from: address, byteCount: (count - index) * width)
     }
     blob.setCount(blob.count + width)
-    store(value, at: place)
+    store(value, at: index)
     return true
   }
 
   /// - Returns: whether the integer was present.
   mutating func remove(_ value: Int64, heap: Heap) -> Bool {
-    let place = firstIndex(notBelow: value)
-    guard place < count, self[place] == value else { return false }
-    let address = blob.start + place * width
-    address.copyMemory(from: address + width, byteCount: (count - place - 1) * width)
+    let index = firstIndex(notBelow: value)
+    guard index < count, self[index] == value else { return false }
+    let address = blob.start + index * width
+    address.copyMemory(from: address + width, byteCount: (count - index - 1) * width)
     blob.setCount(blob.count - width)
     if blob.capacity > 128, blob.count * 4 < blob.capacity { blob.shrinkToFit(heap: heap) }
     return true

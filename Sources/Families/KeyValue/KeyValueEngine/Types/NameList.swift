@@ -25,16 +25,16 @@ struct NameList<Element: Named> {
   }
 
   func find(_ name: Word) -> UnsafeMutablePointer<Element>? {
-    let (index, isPresent) = place(of: name)
+    let (index, isPresent) = search(of: name)
     return isPresent ? self[index] : nil
   }
 
   func index(of name: Word) -> Int? {
-    let (index, isPresent) = place(of: name)
+    let (index, isPresent) = search(of: name)
     return isPresent ? index : nil
   }
 
-  private func place(of name: Word) -> (index: Int, isPresent: Bool) {
+  private func search(of name: Word) -> (index: Int, isPresent: Bool) {
     var low = 0
     var high = count
     while low < high {
@@ -48,7 +48,7 @@ struct NameList<Element: Named> {
 
   /// Inserts an element whose name is not in the list. The list's owner must free it.
   mutating func insert(_ element: UnsafeMutablePointer<Element>, heap: Heap) {
-    let index = place(of: element.pointee.name.bytes).index
+    let index = search(of: element.pointee.name.bytes).index
     if count == capacity {
       let newCapacity = max(4, capacity * 2)
       let bigger = heap.allocate(newCapacity * 8)

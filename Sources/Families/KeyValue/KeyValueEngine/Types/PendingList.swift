@@ -74,7 +74,7 @@ struct PendingList {
     var items: UnsafeMutablePointer<Item> { (base + 8).assumingMemoryBound(to: Item.self) }
 
     /// The index of the first item whose ID is at least `id`.
-    func place(of id: StreamID) -> Int {
+    func lowerBound(of id: StreamID) -> Int {
       if count > 0, items[count - 1].id < id { return count }
       var low = 0
       var high = count
@@ -106,7 +106,7 @@ struct PendingList {
 
   /// Frees the list, but not its entries.
   func destroy() {
-    for place in 0..<index.count { index.heap.free(index[place].node, size: Node.size) }
+    for slot in 0..<index.count { index.heap.free(index[slot].node, size: Node.size) }
     index.destroy()
   }
 
@@ -124,8 +124,8 @@ struct PendingList {
     var slot = index.indexOfNode(for: id) ?? 0
     guard slot < index.count else { return nil }
     let node = node(slot)
-    let place = node.place(of: id)
-    if place < node.count { return (node.items[place].id, node.items[place].entry) }
+    let position = node.lowerBound(of: id)
+    if position < node.count { return (node.items[position].id, node.items[position].entry) }
     slot += 1
     guard slot < index.count else { return nil }
     return (self.node(slot).items[0].id, self.node(slot).items[0].entry)
@@ -141,7 +141,7 @@ struct PendingList {
   func forEach(_ body: (StreamID, PendingEntry) -> Void) {
     for slot in 0..<index.count {
       let node = node(slot)
-      for place in 0..<node.count { body(node.items[place].id, node.items[place].entry) }
+      for position in 0..<node.count { body(node.items[position].id, node.items[position].entry) }
     }
   }
 
@@ -167,7 +167,7 @@ struct PendingList {
       slot = index.indexOfNode(for: id) ?? 0
       node = self.node(slot)
     }
-    node.insert(Item(id: id, entry: entry), at: node.place(of: id))
+    node.insert(Item(id: id, entry: entry), at: node.lowerBound(of: id))
     if id < index[slot].firstID { index[slot].firstID = id }
   }
 
@@ -176,10 +176,10 @@ struct PendingList {
   mutating func remove(_ id: StreamID) -> PendingEntry? {
     guard let slot = index.indexOfNode(for: id) else { return nil }
     let node = node(slot)
-    let place = node.place(of: id)
-    guard place < node.count, node.items[place].id == id else { return nil }
-    let entry = node.items[place].entry
-    node.remove(at: place)
+    let position = node.lowerBound(of: id)
+    guard position < node.count, node.items[position].id == id else { return nil }
+    let entry = node.items[position].entry
+    node.remove(at: position)
     count -= 1
     if node.count == 0 {
       index.heap.free(node.base, size: Node.size)
@@ -218,8 +218,8 @@ struct PendingList {
       precondition(node(slot).count > 0, "no node is empty")
       precondition(index[slot].firstID <= node(slot).items[0].id, "a slot is not above its node")
       precondition(last.map { $0 < index[slot].firstID } ?? true, "nodes do not overlap")
-      for place in 0..<node(slot).count {
-        let id = node(slot).items[place].id
+      for position in 0..<node(slot).count {
+        let id = node(slot).items[position].id
         precondition(last.map { $0 < id } ?? true, "IDs ascend")
         last = id
         found += 1

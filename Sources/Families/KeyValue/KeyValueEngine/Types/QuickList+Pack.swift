@@ -27,10 +27,10 @@ extension Listpack {
 
   /// The number of elements before a byte offset.
   func count(before offset: Int) -> Int {
-    var place = 0
+    var cursor = 0
     var count = 0
-    while place < offset {
-      place = next(place)
+    while cursor < offset {
+      cursor = next(cursor)
       count += 1
     }
     return count
@@ -56,9 +56,9 @@ extension Listpack {
     var offset = 0
     var found = 0
     while offset < endOffset {
-      let behind = next(offset)
-      precondition(previous(behind) == offset, "an element reads backwards")
-      offset = behind
+      let nextOffset = next(offset)
+      precondition(previous(nextOffset) == offset, "an element reads backwards")
+      offset = nextOffset
       found += 1
     }
     precondition(offset == endOffset, "the last element ends where the pack does")

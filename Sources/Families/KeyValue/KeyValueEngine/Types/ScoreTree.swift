@@ -26,7 +26,7 @@ struct ScoreTree {
   /// The maximum number of elements in a leaf, or of children in a branch.
   static let capacity = 64
   /// The underflow threshold: a node with fewer items is merged with a sibling if they fit.
-  static let countLow = capacity / 4
+  static let underflowCount = capacity / 4
 
   /// A tree node in raw memory.
   ///

@@ -89,7 +89,7 @@ struct SetValue {
     if entry.kind == .tableSet, wanted * 2 <= count {
       return table.pointee.randomEntries(wanted, &random).map(\.key.copied)
     }
-    return SetDraws.shuffledPrefix(membersInOrder, wanted, &random)
+    return SetSampling.shuffledPrefix(membersInOrder, wanted, &random)
   }
 
   /// All members, in an order that is independent of the table's physical layout.

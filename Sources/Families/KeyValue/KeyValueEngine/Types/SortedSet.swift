@@ -13,16 +13,16 @@ struct SortedSet {
   let seed: UInt64
 
   /// The ZADD options NX, XX, GT, LT and INCR.
-  struct Rules: OptionSet {
+  struct AddOptions: OptionSet {
     let rawValue: Int
-    static let onlyNew = Rules(rawValue: 1 << 0)
-    static let onlyPresent = Rules(rawValue: 1 << 1)
-    static let onlyGreater = Rules(rawValue: 1 << 2)
-    static let onlyLess = Rules(rawValue: 1 << 3)
-    static let increments = Rules(rawValue: 1 << 4)
+    static let onlyNew = AddOptions(rawValue: 1 << 0)
+    static let onlyPresent = AddOptions(rawValue: 1 << 1)
+    static let onlyGreater = AddOptions(rawValue: 1 << 2)
+    static let onlyLess = AddOptions(rawValue: 1 << 3)
+    static let increments = AddOptions(rawValue: 1 << 4)
   }
 
-  enum Addition: Equatable {
+  enum AddResult: Equatable {
     case added(Double)
     case updated(Double)
     /// The member already had this score.
@@ -87,7 +87,7 @@ struct SortedSet {
   // MARK: - Mutation
 
   /// Adds a member or updates its score, subject to the ZADD options.
-  func add(_ member: Word, _ score: Double, _ rules: Rules) -> Addition {
+  func add(_ member: Word, _ score: Double, _ rules: AddOptions) -> AddResult {
     if score.isNaN { return .notANumber }
     if isPacked {
       let pack = pack
@@ -108,7 +108,7 @@ struct SortedSet {
     return addToTree(member, score, rules)
   }
 
-  private func addToTree(_ member: Word, _ score: Double, _ rules: Rules) -> Addition {
+  private func addToTree(_ member: Word, _ score: Double, _ rules: AddOptions) -> AddResult {
     let tree = tree
     let hash = tree.pointee.members.hash(member)
     tree.pointee.members.prefetchSlot(hash: hash)
@@ -125,7 +125,7 @@ struct SortedSet {
 
   /// The result of adding a member that already exists.
   @inline(__always)
-  private static func change(_ present: Double, _ score: Double, _ rules: Rules) -> Addition {
+  private static func change(_ present: Double, _ score: Double, _ rules: AddOptions) -> AddResult {
     if rules.isEmpty { return present == score ? .same(score) : .updated(score) }
     if rules.contains(.onlyNew) { return .refused }
     let newScore = rules.contains(.increments) ? present + score : score

@@ -191,7 +191,7 @@ struct Stream {
   // MARK: - Trimming
 
   /// The trim threshold: MAXLEN or MINID.
-  enum Bound: Equatable {
+  enum TrimThreshold: Equatable {
     case length(Int)
     case firstID(StreamID)
   }
@@ -201,7 +201,7 @@ struct Stream {
   ///   - isApproximate: removes whole nodes only.
   ///   - limit: the maximum number of entries to remove, in whole nodes; 0 for no limit.
   /// - Returns: the number of entries removed.
-  mutating func trim(to bound: Bound, isApproximate: Bool, limit: Int) -> Int {
+  mutating func trim(to bound: TrimThreshold, isApproximate: Bool, limit: Int) -> Int {
     var removed = 0
     while nodes.count > 0 {
       if case .length(let kept) = bound, length <= kept { break }
@@ -228,7 +228,7 @@ struct Stream {
     return removed
   }
 
-  private mutating func trimInside(_ node: StreamNode, to bound: Bound) -> Int {
+  private mutating func trimInside(_ node: StreamNode, to bound: TrimThreshold) -> Int {
     var removed = 0
     var offset = node.firstOffset
     while offset < node.endOffset {

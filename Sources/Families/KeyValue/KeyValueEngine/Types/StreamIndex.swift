@@ -59,12 +59,12 @@ struct StreamIndex {
 
   mutating func insert(_ slot: Slot, at index: Int) {
     if start + count == capacity { makeRoom() }
-    let place = slots + index
+    let address = slots + index
     if index < count {
-      UnsafeMutableRawPointer(place + 1).copyMemory(
-        from: place, byteCount: (count - index) * MemoryLayout<Slot>.stride)
+      UnsafeMutableRawPointer(address + 1).copyMemory(
+        from: address, byteCount: (count - index) * MemoryLayout<Slot>.stride)
     }
-    place.initialize(to: slot)
+    address.initialize(to: slot)
     count += 1
   }
 
@@ -73,9 +73,9 @@ struct StreamIndex {
     if index == 0 {
       start = count == 0 ? 0 : start + 1
     } else if index < count {
-      let place = slots + index
-      UnsafeMutableRawPointer(place).copyMemory(
-        from: place + 1, byteCount: (count - index) * MemoryLayout<Slot>.stride)
+      let address = slots + index
+      UnsafeMutableRawPointer(address).copyMemory(
+        from: address + 1, byteCount: (count - index) * MemoryLayout<Slot>.stride)
     }
   }
 

@@ -1,19 +1,19 @@
 /// Reads varints and length-prefixed strings without bounds checks.
 struct RawReader {
-  private var place: UnsafeMutableRawPointer
+  private var cursor: UnsafeMutableRawPointer
 
-  init(_ place: UnsafeMutableRawPointer) { self.place = place }
+  init(_ cursor: UnsafeMutableRawPointer) { self.cursor = cursor }
 
   @inline(__always)
   mutating func varint() -> UInt64 {
-    var byte = place.load(as: UInt8.self)
-    place += 1
+    var byte = cursor.load(as: UInt8.self)
+    cursor += 1
     if byte < 0x80 { return UInt64(byte) }
     var value = UInt64(byte & 0x7F)
     var shift: UInt64 = 7
     repeat {
-      byte = place.load(as: UInt8.self)
-      place += 1
+      byte = cursor.load(as: UInt8.self)
+      cursor += 1
       value |= UInt64(byte & 0x7F) << shift
       shift += 7
     } while byte >= 0x80
@@ -23,43 +23,43 @@ struct RawReader {
   @inline(__always)
   mutating func word() -> Word {
     let size = Int(varint())
-    let word = Word(start: place, count: size)
-    place += size
+    let word = Word(start: cursor, count: size)
+    cursor += size
     return word
   }
 }
 
 /// Writes varints and length-prefixed strings without bounds checks.
 struct RawWriter {
-  private var place: UnsafeMutableRawPointer
+  private var cursor: UnsafeMutableRawPointer
 
-  init(_ place: UnsafeMutableRawPointer) { self.place = place }
+  init(_ cursor: UnsafeMutableRawPointer) { self.cursor = cursor }
 
   @inline(__always)
   mutating func head(_ value: UInt32) {
-    place.storeBytes(of: value, as: UInt32.self)
-    place += 4
+    cursor.storeBytes(of: value, as: UInt32.self)
+    cursor += 4
   }
 
   @inline(__always)
   mutating func varint(_ value: UInt64) {
     var rest = value
     while rest >= 0x80 {
-      place.storeBytes(of: UInt8(truncatingIfNeeded: rest) | 0x80, as: UInt8.self)
-      place += 1
+      cursor.storeBytes(of: UInt8(truncatingIfNeeded: rest) | 0x80, as: UInt8.self)
+      cursor += 1
       rest >>= 7
     }
-    place.storeBytes(of: UInt8(rest), as: UInt8.self)
-    place += 1
+    cursor.storeBytes(of: UInt8(rest), as: UInt8.self)
+    cursor += 1
   }
 
   @inline(__always)
   mutating func word(_ word: Word) {
     varint(UInt64(word.count))
     if let source = word.baseAddress, word.count > 0 {
-      place.copyMemory(from: source, byteCount: word.count)
+      cursor.copyMemory(from: source, byteCount: word.count)
     }
-    place += word.count
+    cursor += word.count
   }
 }
 

@@ -24,26 +24,26 @@ struct KeyValueTarget: ChangeTarget {
   func isReserved(_ shape: FlowShape) -> Bool { shape.plainName == "flow" }
 
   func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool {
-    let answer = try databases.run(words(["KEYS", shape.plainName + ":*"]), in: family)
-    guard case .reply(.array(let keys)) = answer else { return false }
+    let reply = try databases.run(words(["KEYS", shape.plainName + ":*"]), in: family)
+    guard case .reply(.array(let keys)) = reply else { return false }
     return !keys.isEmpty
   }
 
   func open(_ shape: FlowShape, _ databases: any Databases) {}
 
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
+  func storedOffset(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
     let key = "flow:\(shape.plainName)"
-    let answer = try databases.run(words(["GET", key]), in: family)
-    guard case .reply(.bulk(let digits)) = answer else { return nil }
-    guard let place = Int(String(decoding: digits, as: UTF8.self)), place >= 0 else {
+    let reply = try databases.run(words(["GET", key]), in: family)
+    guard case .reply(.bulk(let digits)) = reply else { return nil }
+    guard let position = Int(String(decoding: digits, as: UTF8.self)), position >= 0 else {
       throw EngineError(
         "flow", .conflict, "the flow stores its offset in the key \(key), which holds other data",
         hint: "RENAME that key.")
     }
-    return place
+    return position
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
-    words(["SET", "flow:\(shape.plainName)", "\(place)"])
+  func saving(offset: Int, _ shape: FlowShape) -> RawStatement {
+    words(["SET", "flow:\(shape.plainName)", "\(offset)"])
   }
 }

@@ -242,7 +242,7 @@ extension EngineError {
   /// Converts the read error CLUSTERDOWN to the write error NOREPLICAS.
   var asWriteFailure: EngineError {
     let errors = ReplicationSupport.redis.errors
-    guard code == errors.unread.code else { return self }
+    guard code == errors.unconfirmedRead.code else { return self }
     return EngineError(errors.unconfirmed.code, .conflict, errors.unconfirmed.message, hint: hint)
   }
 }

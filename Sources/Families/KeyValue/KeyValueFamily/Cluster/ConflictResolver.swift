@@ -6,7 +6,7 @@ import Topologies
 struct ConflictResolver {
   private static let textLengthMax = 60
 
-  let merging: RingSettings.Merging
+  let merging: RingSettings.ConflictResolution
   /// An empty engine that encodes and decodes values.
   let codec: KeyValueNode
 
@@ -43,7 +43,7 @@ struct ConflictResolver {
   }
 }
 
-extension RingSettings.Merging {
+extension RingSettings.ConflictResolution {
   func merge(_ one: KeyState, _ other: KeyState) -> KeyState {
     self == .lastWriteWins ? one.newer(other) : one.joined(with: other)
   }

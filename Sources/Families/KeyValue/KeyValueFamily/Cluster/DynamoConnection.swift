@@ -23,7 +23,7 @@ final class DynamoConnection: RingConnection {
     session = node.openSession(named: name)
     let client = ClusterCommand.client(of: name)
     if client == name {
-      ring.clientSettings[name] = { [weak self] in self?.session.preamble }
+      ring.clientSettings[name] = { [weak self] in self?.session.restoreStatements }
     } else {
       try apply(ring.clientSettings[client]?() ?? [])
     }
@@ -40,7 +40,7 @@ final class DynamoConnection: RingConnection {
       throw ReplicationErrors.down(coordinator.id)
     }
     guard target !== node else { return }
-    let settings = session.preamble ?? []
+    let settings = session.restoreStatements ?? []
     session.close()
     (session, node) = (target.openSession(named: name), target)
     try apply(settings)

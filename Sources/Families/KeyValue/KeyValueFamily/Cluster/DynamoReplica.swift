@@ -34,7 +34,7 @@ final class DynamoReplica: Replica {
       }
     } catch { throw error.engineError }
     try forEachPartition(of: KeyAddress.table) { (partition) throws(EngineError) in
-      try show(try KeyState(partition.cells), at: KeyAddress(partition))
+      try materialize(try KeyState(partition.cells), at: KeyAddress(partition))
     }
   }
 
@@ -64,7 +64,7 @@ final class DynamoReplica: Replica {
     batch.put([Self.timestampTag], time.latestTimestamp.orderedBytes)
     try write(batch)
     if !isBulkLoad { try sync() }
-    try show(merged, at: address)
+    try materialize(merged, at: address)
     return []
   }
 
@@ -82,7 +82,7 @@ final class DynamoReplica: Replica {
     do throws(StorageError) { _ = try tree.write(batch) } catch { throw error.engineError }
   }
 
-  private func show(_ state: KeyState, at address: KeyAddress) throws(EngineError) {
+  private func materialize(_ state: KeyState, at address: KeyAddress) throws(EngineError) {
     try node.setValue(try resolver.value(of: state, at: time.nowMilliseconds), at: address)
   }
 

@@ -15,7 +15,7 @@ final class DynamoRing: RingDatabase {
   var clientSettings: [String: () -> [String]?] = [:]
   private let settings: RingSettings
   private let replicaCount: Int
-  private var madeResolver: ConflictResolver?
+  private var cachedResolver: ConflictResolver?
 
   init(_ settings: RingSettings) {
     self.settings = settings
@@ -36,10 +36,10 @@ final class DynamoRing: RingDatabase {
   }
 
   func resolver(_ cluster: RingCluster) throws(EngineError) -> ConflictResolver {
-    if let madeResolver { return madeResolver }
+    if let cachedResolver { return cachedResolver }
     let resolver = ConflictResolver(
       merging: settings.merging, codec: try KeyValueNode(cluster.environment.withEmptyDisk))
-    madeResolver = resolver
+    cachedResolver = resolver
     return resolver
   }
 

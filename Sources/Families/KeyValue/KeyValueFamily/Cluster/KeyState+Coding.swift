@@ -23,15 +23,15 @@ extension KeyState {
   init(_ cells: [ReplicaCell]) throws(EngineError) {
     self.init()
     guard let cell = cells.first else { return }
-    do throws(RecordFault) { self = try RecordReader.read(cell.value, Self.read) } catch {
+    do throws(RecordError) { self = try RecordReader.read(cell.value, Self.read) } catch {
       throw EngineError("corruption", .corruption, "a key's versions are damaged: \(error.reason)")
     }
   }
 
-  private static func read(_ reader: inout RecordReader) throws(RecordFault) -> KeyState {
+  private static func read(_ reader: inout RecordReader) throws(RecordError) -> KeyState {
     KeyState(
       clock: try .read(&reader),
-      versions: try reader.list { (reader) throws(RecordFault) in
+      versions: try reader.list { (reader) throws(RecordError) in
         Version(
           content: try .read(&reader), timestamp: try reader.number(),
           dot: Dot(node: Int(try reader.number(UInt8.self)), counter: try reader.number()),
@@ -62,8 +62,8 @@ extension KeyState.Content {
     }
   }
 
-  fileprivate static func read(_ reader: inout RecordReader) throws(RecordFault) -> Self {
-    func time(_ reader: inout RecordReader) throws(RecordFault) -> Int64 { try reader.number() }
+  fileprivate static func read(_ reader: inout RecordReader) throws(RecordError) -> Self {
+    func time(_ reader: inout RecordReader) throws(RecordError) -> Int64 { try reader.number() }
     switch try reader.byte() {
     case 0: return .value(EncodedValue(try reader.array(), expiry: try reader.optional(time)))
     case 1: return .tombstone
@@ -71,7 +71,7 @@ extension KeyState.Content {
     case 3: return .field(try reader.array(), value: try reader.array())
     case 4: return .counter
     case 5: return .expiry(try reader.optional(time))
-    default: throw reader.fault("unknown kind of version")
+    default: throw reader.makeError("unknown kind of version")
     }
   }
 }
@@ -81,8 +81,8 @@ extension VersionVector {
     bytes.append(list: counters) { $0.append(number: $1) }
   }
 
-  fileprivate static func read(_ reader: inout RecordReader) throws(RecordFault) -> Self {
-    let counters = try reader.list { (reader) throws(RecordFault) in try reader.number(Int.self) }
+  fileprivate static func read(_ reader: inout RecordReader) throws(RecordError) -> Self {
+    let counters = try reader.list { (reader) throws(RecordError) in try reader.number(Int.self) }
     var vector = Self()
     for (node, counter) in counters.enumerated() {
       vector.insert(Dot(node: node, counter: counter))
@@ -100,9 +100,9 @@ extension PNCounter {
     }
   }
 
-  fileprivate static func read(_ reader: inout RecordReader) throws(RecordFault) -> Self {
+  fileprivate static func read(_ reader: inout RecordReader) throws(RecordError) -> Self {
     Self(
-      slots: try reader.list { (reader) throws(RecordFault) in
+      slots: try reader.list { (reader) throws(RecordError) in
         Slot(
           updateCount: try reader.number(), added: try reader.number(),
           subtracted: try reader.number())

@@ -111,8 +111,8 @@ struct KeyState: Equatable {
 
   /// Last write wins.
   func newer(_ other: KeyState) -> KeyState {
-    guard let own = versions.last else { return other }
-    return other.versions.last.map(own.precedes) == true ? other : self
+    guard let leaderState = versions.last else { return other }
+    return other.versions.last.map(leaderState.precedes) == true ? other : self
   }
 
   /// Keeps each version unless the other side has seen it and dropped it.
@@ -155,8 +155,8 @@ struct KeyUpdate {
   var history: VersionVector?
 
   /// The leader's state includes all of its earlier writes, so its next dot is unused.
-  func applied(to own: KeyState, at node: Int, timestamp: Int64) -> KeyState {
-    var state = own.joined(with: base)
+  func applied(to leaderState: KeyState, at node: Int, timestamp: Int64) -> KeyState {
+    var state = leaderState.joined(with: base)
     for content in additions {
       let dot = state.clock.advance(node)
       var version = KeyState.Version(content: content, timestamp: timestamp, dot: dot)

@@ -8,7 +8,7 @@ extension ReplicationSupport {
     var support = ReplicationSupport()
     support.errors.readOnly = ("READONLY", "You can't write against a read only replica.")
     support.errors.unconfirmed = ("NOREPLICAS", "Not enough good replicas to write.")
-    support.errors.unread = ("CLUSTERDOWN", "The cluster is down")
+    support.errors.unconfirmedRead = ("CLUSTERDOWN", "The cluster is down")
     support.rollbackStatements = ["DISCARD", "UNWATCH"]
     support.sessionStatuses = ["OK", "QUEUED"]
     // EXEC cannot be retried, because it ends its transaction even if that only read.
@@ -28,7 +28,7 @@ extension RingSupport {
   static var dynamo: RingSupport {
     var support = RingSupport { DynamoRing($0) }
     support.settingNames = ["n", "merge", "sloppy"]
-    support.unavailable = { _ in ReplicationSupport.redis.errors.unread }
+    support.unavailable = { _ in ReplicationSupport.redis.errors.unconfirmedRead }
     return support
   }
 }

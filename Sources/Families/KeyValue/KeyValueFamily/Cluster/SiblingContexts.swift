@@ -7,7 +7,7 @@ final class SiblingContexts {
   private struct Context {
     var clock = VersionVector()
     /// The session's last write, if siblings remained after it.
-    var ownWrite: Dot?
+    var lastWrite: Dot?
   }
 
   private var contexts: [KeyAddress: Context] = [:]
@@ -33,14 +33,14 @@ final class SiblingContexts {
     }
     var update = Self.replacing(KeyState(clock: context.clock), with: value)
     update.base = state.joined(with: update.base)
-    update.base.versions.removeAll { $0.dot == context.ownWrite }
+    update.base.versions.removeAll { $0.dot == context.lastWrite }
     return update
   }
 
   /// - Parameter state: the leader's state after the write.
   func noteWrite(by leader: Int, resultingIn state: KeyState, at address: KeyAddress, now: Int64) {
     guard state.siblings(at: now).count > 1 else { return contexts[address] = nil }
-    contexts[address, default: Context()].ownWrite =
+    contexts[address, default: Context()].lastWrite =
       state.versions.map(\.dot).filter { $0.node == leader }.max { $0.counter < $1.counter }
   }
 }

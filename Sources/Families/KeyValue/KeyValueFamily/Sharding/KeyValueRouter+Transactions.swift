@@ -23,7 +23,7 @@ extension KeyValueRouter {
     guard isOpen || ["multi", "watch", "unwatch"].contains(command.name) else { return nil }
     let queued = client.queue.flatMap { _ in client.routerState as? QueuedCommands } ?? .init()
     client.routerState = queued
-    var node = if let bound = client.queue?.node { bound } else { try cluster.home() }
+    var node = if let bound = client.queue?.node { bound } else { try cluster.homeShard() }
     client.route.reason = "a transaction runs on one shard, which its keys determine"
     switch command.name {
     case "multi" where !isOpen: client.queue = .init(node: node, isOpen: true)

@@ -21,8 +21,9 @@ final class KeyValueRouter: ShardRouter {
   private static let countPerDeletion = 1000
 
   func prepare(_ cluster: ShardedEngine) throws(EngineError) {
-    let answer = try cluster.keeper(at: try cluster.home()).execute("INFO keyspace")
-    guard case .reply(let reply) = answer, let text = reply.words else { return }
+    let outcome = try cluster.maintenanceSession(at: try cluster.homeShard()).execute(
+      "INFO keyspace")
+    guard case .reply(let reply) = outcome, let text = reply.stringValue else { return }
     let others = text.split(whereSeparator: \.isNewline)
       .filter { $0.hasPrefix("db") && !$0.hasPrefix("db0:") }
     guard let other = others.first else { return }
@@ -42,22 +43,22 @@ final class KeyValueRouter: ShardRouter {
     if let outcome = try runAtAllShards(command, statement, client, cluster) { return outcome }
     let owner = try node(of: command.keys, client, cluster)
     if owner == nil { client.route.reason = "the command has no key, so any shard can run it" }
-    let node = if let owner { owner } else { try cluster.home() }
+    let node = if let owner { owner } else { try cluster.homeShard() }
     return try run(statement, at: node, client, cluster)
   }
 
   private func describe(_ statement: ClientStatement, _ cluster: ShardedEngine) throws(EngineError)
     -> CommandDescription
   {
-    let session = try keeper(at: try cluster.home(), cluster)
+    let session = try maintenanceSession(at: try cluster.homeShard(), cluster)
     return statement.text.map(session.describe(text:))
       ?? session.describe(words: statement.allWords)
   }
 
-  private func keeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
+  private func maintenanceSession(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
     -> any ClusterNodeSession
   {
-    guard let session = try cluster.keeper(at: node) as? any ClusterNodeSession else {
+    guard let session = try cluster.maintenanceSession(at: node) as? any ClusterNodeSession else {
       throw EngineError("ERR", .unsupported, "this engine has no cluster mode")
     }
     return session
@@ -70,18 +71,18 @@ final class KeyValueRouter: ShardRouter {
       let key = map.key(of: name)
       return map.shard(of: key) == node ? map.slot(of: key) : nil
     }
-    try keeper(at: node, cluster).enter(mode)
+    try maintenanceSession(at: node, cluster).enter(mode)
   }
 
   func run(
     _ statement: ClientStatement, at node: Int, _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
-    let answers = cluster.ask([node], statement.label, for: client) {
+    let replies = cluster.dispatch([node], statement.label, for: client) {
       (node) throws(EngineError) in
       try enterClusterMode(at: node, cluster)
       return try cluster.run(statement, at: node, for: client)
     }
-    return try cluster.results(answers)[0]
+    return try cluster.results(replies)[0]
   }
 
   /// Subscribers are at the home shard. Any other shard relays its keyspace notifications, and the
@@ -89,7 +90,7 @@ final class KeyValueRouter: ShardRouter {
   func didStart(_ engine: any Engine, at node: Int, of cluster: ShardedEngine) {
     guard let engine = engine as? any PublishingEngine else { return }
     engine.relay = { [weak cluster] message, channel in
-      guard let cluster, let home = try? cluster.home(), home != node else { return }
+      guard let cluster, let home = try? cluster.homeShard(), home != node else { return }
       Self.engine(at: home, cluster)?.deliver(message, to: channel)
     }
     // CONFIG SET is not persisted, so a new or restarted shard copies the setting from another one.
@@ -111,7 +112,7 @@ final class KeyValueRouter: ShardRouter {
     let mask = engine?.notificationMask ?? 0
     engine?.notificationMask = 0
     defer { engine?.notificationMask = mask }
-    _ = try cluster.keeper(at: node).execute(words: words)
+    _ = try cluster.maintenanceSession(at: node).execute(words: words)
   }
 
   /// - Returns: nil for a command that one shard runs.
@@ -123,10 +124,10 @@ final class KeyValueRouter: ShardRouter {
       client.route.reason = "the command has no key, so it runs on all shards"
       // A stopped shard must fail the command before any other shard has run it.
       for node in cluster.serving { _ = try cluster.running(at: node) }
-      let answers = cluster.ask(cluster.serving, statement.label, for: client) {
+      let replies = cluster.dispatch(cluster.serving, statement.label, for: client) {
         (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
       }
-      return try cluster.results(answers)
+      return try cluster.results(replies)
     }
     func replies() throws(EngineError) -> [Reply] {
       try outcomes().compactMap { if case .reply(let reply) = $0 { reply } else { nil } }
@@ -137,16 +138,16 @@ final class KeyValueRouter: ShardRouter {
     case "keys": return .reply(.array(try replies().flatMap(\.elements)))
     case "randomkey":
       let replies = try replies()
-      return .reply(replies.first { $0.words != nil } ?? replies.first ?? .null)
+      return .reply(replies.first { $0.stringValue != nil } ?? replies.first ?? .null)
     case "scan": return .reply(try scan(command.words, client, cluster))
-    case _ where words.first == "cluster": return .reply(try tellOfCluster(command.words, cluster))
+    case _ where words.first == "cluster": return .reply(try clusterReply(command.words, cluster))
     case let name? where Self.broadcast.contains(name):
       let outcome = try outcomes()[0]
       // A shard that is added or restarted later needs the connection's settings, too.
       if ["hello", "auth", "reset"].contains(name)
         || name == "client" && Self.clientSettings.contains(words[1])
       {
-        client.note(setting: statement, of: words.prefix(2).joined(separator: " "))
+        client.record(setting: statement, of: words.prefix(2).joined(separator: " "))
       }
       return outcome
     default: return nil
@@ -166,14 +167,14 @@ final class KeyValueRouter: ShardRouter {
     var words = words
     words[1] = Array("\(cursor / 100)".utf8)
     guard case .reply(.array(let parts)) = try run(.init(words: words), at: node, client, cluster),
-      parts.count == 2, let next = parts[0].words.flatMap({ UInt64($0) })
+      parts.count == 2, let next = parts[0].stringValue.flatMap({ UInt64($0) })
     else { throw invalid }
     let after = cluster.serving.first { $0 > node }
     let new = next == 0 ? UInt64(after ?? 0) : next * 100 + UInt64(node)
     return .array([.text("\(new)"), parts[1]])
   }
 
-  private func tellOfCluster(_ command: [[UInt8]], _ cluster: ShardedEngine) throws(EngineError)
+  private func clusterReply(_ command: [[UInt8]], _ cluster: ShardedEngine) throws(EngineError)
     -> Reply
   {
     let words = command.map { String(decoding: $0, as: UTF8.self) }
@@ -202,11 +203,11 @@ final class KeyValueRouter: ShardRouter {
     guard let first = keys.first.map(map.key(of:)) else { return nil }
     let (node, slot) = (map.shard(of: first), map.slot(of: first))
     guard keys.allSatisfy({ map.slot(of: map.key(of: $0)) == slot }) else { throw Self.crossSlot() }
-    cluster.load.note(first, at: map.point(of: first), on: node)
+    cluster.load.record(first, at: map.point(of: first), on: node)
     client.route.reason =
-      map.spread == .hash
-      ? "'\(first.words)' is in slot \(first.slot), which n\(node + 1) owns"
-      : "n\(node + 1) has '\(first.words)'"
+      map.partitioning == .hash
+      ? "'\(first.displayText)' is in slot \(first.slot), which n\(node + 1) owns"
+      : "n\(node + 1) has '\(first.displayText)'"
     return node
   }
 
@@ -232,21 +233,25 @@ final class KeyValueRouter: ShardRouter {
   }
 
   func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
-    try names(at: node, cluster).map(cluster.map.key(of:))
+    try keyNames(at: node, cluster).map(cluster.map.key(of:))
   }
 
-  private func names(at node: Int, _ cluster: ShardedEngine) throws(EngineError) -> [[UInt8]] {
-    guard case .reply(let reply) = try cluster.keeper(at: node).execute("KEYS *") else { return [] }
+  private func keyNames(at node: Int, _ cluster: ShardedEngine) throws(EngineError) -> [[UInt8]] {
+    guard case .reply(let reply) = try cluster.maintenanceSession(at: node).execute("KEYS *") else {
+      return []
+    }
     return reply.elements.compactMap { if case .bulk(let name) = $0 { name } else { nil } }
   }
 
   func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
-    guard case .reply(let reply) = try cluster.keeper(at: node).execute("DBSIZE") else { return 0 }
+    guard case .reply(let reply) = try cluster.maintenanceSession(at: node).execute("DBSIZE") else {
+      return 0
+    }
     return Int(reply.count ?? 0)
   }
 
   func removeForeignRows(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Bool {
-    let foreign = try names(at: node, cluster).filter {
+    let foreign = try keyNames(at: node, cluster).filter {
       cluster.map.shard(of: cluster.map.key(of: $0)) != node
     }
     for start in stride(from: 0, to: foreign.count, by: Self.countPerDeletion) {
@@ -257,8 +262,8 @@ final class KeyValueRouter: ShardRouter {
   }
 
   func addRows(of source: Int, to target: Int, of cluster: ShardedEngine) throws(EngineError) {
-    let old = try cluster.keeper(at: source)
-    for name in try names(at: source, cluster) {
+    let old = try cluster.maintenanceSession(at: source)
+    for name in try keyNames(at: source, cluster) {
       guard case .reply(.bulk(let value)) = try old.execute(words: [Array("DUMP".utf8), name]),
         case .reply(let end) = try old.execute(words: [Array("PEXPIRETIME".utf8), name])
       else { continue }
@@ -276,10 +281,12 @@ final class KeyValueRouter: ShardRouter {
 extension ShardMap {
   /// With `list=`, the shard key is the prefix up to the first colon: `eu` for `eu:cart:7`.
   fileprivate func key(of name: [UInt8]) -> ShardKey {
-    let part = spread == .list ? name.prefix { $0 != UInt8(ascii: ":") } : name[...]
+    let part = partitioning == .list ? name.prefix { $0 != UInt8(ascii: ":") } : name[...]
     return ShardKey(String(decoding: part, as: UTF8.self))
   }
 
   /// The unit that the keys of one command must share. Without hashing, that is the whole shard.
-  fileprivate func slot(of key: ShardKey) -> Int { spread == .hash ? key.slot : shard(of: key) }
+  fileprivate func slot(of key: ShardKey) -> Int {
+    partitioning == .hash ? key.slot : shard(of: key)
+  }
 }

@@ -5,7 +5,7 @@ import EngineAPI
 enum AdminTool {
   static let name = "rabbitmqadmin"
   /// What each `ackmode` does with the fetched messages.
-  static let verdicts: [String: Transaction.Verdict] = [
+  static let dispositions: [String: Transaction.Disposition] = [
     "ack_requeue_true": .requeue, "ack_requeue_false": .acknowledge,
     "reject_requeue_true": .requeue, "reject_requeue_false": .discard,
   ]
@@ -13,13 +13,13 @@ enum AdminTool {
   static func run(_ parts: ArraySlice<[UInt8]>, _ session: QueueSession) throws(EngineError)
     -> Outcome
   {
-    let line = try AdminLine(parts)
+    let line = try AdminCommandLine(parts)
     let broker = session.engine.broker
     let host = line.named("vhost") ?? VirtualHost.defaultName
     let user = line.arguments.option("--username") ?? User.guestName
     do throws(EngineError) {
       if let password = line.loginPassword,
-        !Password.isRight(password, for: broker.users[user]?.passwordHash ?? [])
+        !Password.matches(password, for: broker.users[user]?.passwordHash ?? [])
       {
         throw Broker.loginRefused
       }
@@ -40,7 +40,7 @@ enum AdminTool {
   }
 
   /// The real tool calls the management API, so the user needs the tag that the API requires.
-  private static func checkTags(of user: User, _ line: AdminLine) throws(EngineError) {
+  private static func checkTags(of user: User, _ line: AdminCommandLine) throws(EngineError) {
     let (tag, hasTag) =
       switch (line.verb, line.kind) {
       case (_, "vhost"), (_, "user"), (_, "users"), (_, "permission"), (_, "permissions"),
@@ -55,7 +55,7 @@ enum AdminTool {
       hint: "rabbitmqctl set_user_tags \(user.name) \(tag)")
   }
 
-  private static func run(_ line: AdminLine, _ session: QueueSession)
+  private static func run(_ line: AdminCommandLine, _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
     let kind = line.kind
@@ -65,33 +65,35 @@ enum AdminTool {
     case "publish": return try publish(line, session)
     case "get": return try get(line, session)
     case "purge":
-      try session.perform(QueueRequest(.queuePurge, [.queue: try needed("name", line)]))
+      try session.perform(QueueRequest(.queuePurge, [.queue: try requiredArgument("name", line)]))
       return .tag("queue purged", notices: [])
     case "close":
-      return try control(["close_connection", try needed("name", line)], line, session)
+      return try control(["close_connection", try requiredArgument("name", line)], line, session)
     default: return try control(["list_\(kind)"] + line.columns, line, session)
     }
   }
 
-  private static func needed(_ name: String, _ line: AdminLine) throws(EngineError) -> String {
+  private static func requiredArgument(_ name: String, _ line: AdminCommandLine) throws(EngineError)
+    -> String
+  {
     if let value = line.named(name) { return value }
     throw .usage("mandatory argument \"\(name)\" required", hint: "\(name)=…")
   }
 
   /// Forwards the named arguments that are present, as `name=value` words.
-  private static func passed(_ names: [String], _ line: AdminLine) -> [String] {
+  private static func forwardedArguments(_ names: [String], _ line: AdminCommandLine) -> [String] {
     names.compactMap { name in line.named(name).map { "\(name)=\($0)" } }
   }
 
   private static func control(
-    _ words: [String], options: [String] = [], _ line: AdminLine, _ session: QueueSession
+    _ words: [String], options: [String] = [], _ line: AdminCommandLine, _ session: QueueSession
   ) throws(EngineError) -> Outcome {
     let host = line.named("vhost").map { ["-p", $0] } ?? []
     let parts = (options + host + ["--"] + words).map { Array($0.utf8) }
     return try ControlTool.run(parts[...], [], session)
   }
 
-  private static func declare(_ kind: String, _ line: AdminLine, _ session: QueueSession)
+  private static func declare(_ kind: String, _ line: AdminCommandLine, _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
     // Objects declared with this tool are durable by default.
@@ -99,37 +101,38 @@ enum AdminTool {
     switch kind {
     case "exchange":
       _ = try session.perform(
-        ["exchange.declare", try needed("name", line), durable]
-          + passed(["type", "auto_delete", "internal", "arguments"], line))
+        ["exchange.declare", try requiredArgument("name", line), durable]
+          + forwardedArguments(["type", "auto_delete", "internal", "arguments"], line))
     case "queue":
       _ = try session.perform(
-        ["queue.declare", "", "name=\(try needed("name", line))", durable]
-          + passed(["auto_delete", "arguments"], line)
+        ["queue.declare", "", "name=\(try requiredArgument("name", line))", durable]
+          + forwardedArguments(["auto_delete", "arguments"], line)
           + (line.named("queue_type").map { ["x-queue-type=\($0)"] } ?? []))
     case "binding":
       let isExchange = line.named("destination_type") == "exchange"
       _ = try session.perform(
         [
-          isExchange ? "exchange.bind" : "queue.bind", try needed("destination", line),
-          try needed("source", line),
-        ] + passed(["routing_key", "arguments"], line))
-    case "vhost": _ = try control(["add_vhost", try needed("name", line)], line, session)
+          isExchange ? "exchange.bind" : "queue.bind", try requiredArgument("destination", line),
+          try requiredArgument("source", line),
+        ] + forwardedArguments(["routing_key", "arguments"], line))
+    case "vhost": _ = try control(["add_vhost", try requiredArgument("name", line)], line, session)
     case "user":
-      let name = try needed("name", line)
-      _ = try control(["add_user", name, try needed("password", line)], line, session)
+      let name = try requiredArgument("name", line)
+      _ = try control(["add_user", name, try requiredArgument("password", line)], line, session)
       let tags = (line.named("tags") ?? "").split(separator: ",").map(String.init)
       _ = try control(["set_user_tags", name] + tags, line, session)
     case "permission":
       _ = try control(
         [
-          "set_permissions", try needed("user", line), try needed("configure", line),
-          try needed("write", line), try needed("read", line),
+          "set_permissions", try requiredArgument("user", line),
+          try requiredArgument("configure", line),
+          try requiredArgument("write", line), try requiredArgument("read", line),
         ], line, session)
     default:
       _ = try control(
         [
-          "set_policy", try needed("name", line), try needed("pattern", line),
-          try needed("definition", line),
+          "set_policy", try requiredArgument("name", line), try requiredArgument("pattern", line),
+          try requiredArgument("definition", line),
         ],
         options: [
           "--priority", line.named("priority") ?? "0", "--apply-to",
@@ -139,29 +142,29 @@ enum AdminTool {
     return .tag("\(kind) declared", notices: [])
   }
 
-  private static func delete(_ kind: String, _ line: AdminLine, _ session: QueueSession)
+  private static func delete(_ kind: String, _ line: AdminCommandLine, _ session: QueueSession)
     throws(EngineError) -> Outcome
   {
     switch kind {
     case "exchange", "queue":
-      _ = try session.perform(["\(kind).delete", try needed("name", line)])
+      _ = try session.perform(["\(kind).delete", try requiredArgument("name", line)])
     case "binding":
       let isExchange = line.named("destination_type") == "exchange"
       let key = line.named("properties_key") ?? line.named("routing_key") ?? ""
       _ = try session.perform([
-        isExchange ? "exchange.unbind" : "queue.unbind", try needed("destination", line),
-        try needed("source", line), "routing_key=\(key == "~" ? "" : key)",
+        isExchange ? "exchange.unbind" : "queue.unbind", try requiredArgument("destination", line),
+        try requiredArgument("source", line), "routing_key=\(key == "~" ? "" : key)",
       ])
     case "vhost", "user":
-      _ = try control(["delete_\(kind)", try needed("name", line)], line, session)
+      _ = try control(["delete_\(kind)", try requiredArgument("name", line)], line, session)
     case "permission":
-      _ = try control(["clear_permissions", try needed("user", line)], line, session)
-    default: _ = try control(["clear_policy", try needed("name", line)], line, session)
+      _ = try control(["clear_permissions", try requiredArgument("user", line)], line, session)
+    default: _ = try control(["clear_policy", try requiredArgument("name", line)], line, session)
     }
     return .tag("\(kind) deleted", notices: [])
   }
 
-  private static func publish(_ line: AdminLine, _ session: QueueSession) throws(EngineError)
+  private static func publish(_ line: AdminCommandLine, _ session: QueueSession) throws(EngineError)
     -> Outcome
   {
     let exchange = line.named("exchange") ?? "amq.default"
@@ -169,8 +172,8 @@ enum AdminTool {
       [
         "basic.publish", line.named("payload") ?? "",
         "exchange=\(exchange == "amq.default" ? "" : exchange)",
-        "routing_key=\(try needed("routing_key", line))",
-      ] + passed(["properties"], line)
+        "routing_key=\(try requiredArgument("routing_key", line))",
+      ] + forwardedArguments(["properties"], line)
     let request = try QueueRequest(words: words.map { Array($0.utf8) })
     guard let isRouted = try session.publishConfirmed(request) else {
       throw .precondition("Unable to publish message. Check queue limits.")
@@ -179,15 +182,15 @@ enum AdminTool {
   }
 
   /// Fetches messages, and requeues them unless `ackmode` specifies otherwise.
-  private static func get(_ line: AdminLine, _ session: QueueSession) throws(EngineError)
+  private static func get(_ line: AdminCommandLine, _ session: QueueSession) throws(EngineError)
     -> Outcome
   {
-    let queue = try needed("queue", line)
-    let verdict = verdicts[line.named("ackmode") ?? ""] ?? .requeue
+    let queue = try requiredArgument("queue", line)
+    let disposition = dispositions[line.named("ackmode") ?? ""] ?? .requeue
     guard let count = Int(line.named("count") ?? "1"), count >= 0 else {
       throw .usage("count must be a number of messages")
     }
-    let records = try session.take(count, from: queue, settlingAs: verdict)
+    let records = try session.fetch(count, from: queue, settlingAs: disposition)
     return records.isEmpty ? .tag("No items", notices: []) : .records(records)
   }
 }

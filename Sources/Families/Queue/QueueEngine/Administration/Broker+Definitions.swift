@@ -29,7 +29,7 @@ extension Broker {
     let host = hosts[name] ?? VirtualHost(name: name)
     let metadata = Definition(.host, definition.json["metadata"] ?? [:])
     host.description = metadata.json["description"]?.stringValue ?? host.description
-    host.tags = metadata.words("tags")
+    host.tags = metadata.strings("tags")
     hosts[name] = host
     wal.define(.host(host))
   }
@@ -50,16 +50,16 @@ extension Broker {
       hash = bytes
     } else {
       hash = Password.hash(
-        definition.json["password"]?.stringValue ?? "", salt: drawSalt())
+        definition.json["password"]?.stringValue ?? "", salt: randomSalt())
     }
     let user = users[name] ?? User(name: name, passwordHash: hash)
     user.passwordHash = hash
-    user.tags = definition.words("tags")
+    user.tags = definition.strings("tags")
     users[name] = user
     wal.define(.user(user))
   }
 
-  func drawSalt() -> [UInt8] { (0..<4).map { _ in UInt8(random.below(256)) } }
+  func randomSalt() -> [UInt8] { (0..<4).map { _ in UInt8(random.below(256)) } }
 
   private func addPermission(_ definition: Definition) throws(EngineError) {
     let name = try definition.text("user")
@@ -89,8 +89,8 @@ extension Broker {
       name: try definition.text("name"), pattern: try NamePattern(try definition.text("pattern")),
       target: target, priority: definition.number("priority") ?? 0,
       definition: try definition.table("definition"))
-    try Policy.check(policy.definition, isOperators: isOperators)
-    if isAddingNewDefinition { try Policy.checkWords(policy.definition) }
+    try Policy.check(policy.definition, isOperatorPolicy: isOperators)
+    if isAddingNewDefinition { try Policy.checkEnumValues(policy.definition) }
     if cluster != nil { try ClusterContext.check(policy.definition) }
     if isOperators {
       host.operatorPolicies.removeAll { $0.name == policy.name }
@@ -99,7 +99,7 @@ extension Broker {
       host.policies.removeAll { $0.name == policy.name }
       host.policies.append(policy)
     }
-    wal.define(.policy(policy, in: host, isOperators: isOperators))
+    wal.define(.policy(policy, in: host, isOperatorPolicy: isOperators))
     try applyPolicies(in: host)
   }
 
@@ -136,7 +136,7 @@ extension Broker {
     let host = try existingHost(definition)
     let name = try definition.text("name")
     if host.queues[name] != nil || name.isEmpty && isAddingNewDefinition { return }
-    var plan = QueuePlan(
+    var plan = QueueSpec(
       name: name, isDurable: definition.flag("durable"),
       isAutoDelete: definition.flag("auto_delete"), arguments: try definition.table("arguments"))
     if let type = definition.json["type"]?.stringValue, type != "classic" {
@@ -159,7 +159,7 @@ extension Broker {
 
   private func addBinding(_ definition: Definition) throws(EngineError) {
     let host = try existingHost(definition)
-    guard let (source, destination) = try ends(of: definition, in: host) else {
+    guard let (source, destination) = try endpoints(of: definition, in: host) else {
       let ends = [try definition.text("source"), try definition.text("destination")]
       throw .usage(
         "a binding connects '\(ends[0])' to '\(ends[1])', but one of them does not exist")
@@ -177,7 +177,7 @@ extension Broker {
     add(binding, in: host)
   }
 
-  private func ends(of definition: Definition, in host: VirtualHost) throws(EngineError)
+  private func endpoints(of definition: Definition, in host: VirtualHost) throws(EngineError)
     -> (Exchange, Destination)?
   {
     let name = try definition.text("destination")
@@ -200,11 +200,13 @@ extension Broker {
     case .user: try deleteUser(name)
     case .permission: clearPermissions(of: try definition.text("user"), in: host?.name ?? "")
     case .policy, .operatorPolicy:
-      if let host { try deletePolicy(name, of: host, isOperators: definition.kind != .policy) }
+      if let host { try deletePolicy(name, of: host, isOperatorPolicy: definition.kind != .policy) }
     case .exchange: if let host, let exchange = host.exchanges[name] { delete(exchange, of: host) }
     case .queue: if let queue = host?.queues[name] { delete(queue) }
     case .binding:
-      guard let host, let (source, destination) = try ends(of: definition, in: host) else { return }
+      guard let host, let (source, destination) = try endpoints(of: definition, in: host) else {
+        return
+      }
       let id = Binding.id(
         destination, definition.json["routing_key"]?.stringValue ?? "",
         try definition.table("arguments"))
@@ -245,15 +247,17 @@ extension Broker {
     changeCount += 1
   }
 
-  func deletePolicy(_ name: String, of host: VirtualHost, isOperators: Bool) throws(EngineError) {
-    let policies = isOperators ? host.operatorPolicies : host.policies
+  func deletePolicy(_ name: String, of host: VirtualHost, isOperatorPolicy: Bool)
+    throws(EngineError)
+  {
+    let policies = isOperatorPolicy ? host.operatorPolicies : host.policies
     guard let policy = policies.first(where: { $0.name == name }) else { return }
-    if isOperators {
+    if isOperatorPolicy {
       host.operatorPolicies.removeAll { $0.name == name }
     } else {
       host.policies.removeAll { $0.name == name }
     }
-    wal.drop(.policy(policy, in: host, isOperators: isOperators))
+    wal.drop(.policy(policy, in: host, isOperatorPolicy: isOperatorPolicy))
     try applyPolicies(in: host)
   }
 }

@@ -4,8 +4,8 @@ import EngineAPI
 extension ControlTool {
   static let queuesToolName = "rabbitmq-queues"
 
-  static let clusterTasks: [Order] = [
-    Order(
+  static let clusterSubcommands: [Subcommand] = [
+    Subcommand(
       name: "cluster_status", wordCount: 0, syntax: "",
       summary: "Lists a cluster's nodes, those that are running, and network partitions."
     ) { (call) throws(EngineError) in
@@ -24,8 +24,8 @@ extension ControlTool {
     }
   ]
 
-  static let queuesToolTasks: [Order] = [
-    Order(
+  static let queuesToolSubcommands: [Subcommand] = [
+    Subcommand(
       name: "quorum_status", wordCount: 1, syntax: "[-p VHOST] QUEUE",
       summary: "Shows the Raft state of each member of a quorum queue in a cluster."
     ) { (call) throws(EngineError) in

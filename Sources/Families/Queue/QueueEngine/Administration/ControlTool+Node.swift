@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The health checks of `rabbitmq-diagnostics`, and other commands about the node itself.
 extension ControlTool {
-  static let nodeTasks: [Order] = [
+  static let nodeSubcommands: [Subcommand] = [
     report("version", "Shows the RabbitMQ version that Loupe emulates.") { _ in
       rabbitMQVersion
     },
@@ -18,7 +18,7 @@ extension ControlTool {
     report("check_virtual_hosts", "Checks that all virtual hosts are running.") {
       "Node \($0) reported all vhosts as running"
     },
-    Order(
+    Subcommand(
       name: "close_all_connections", wordCount: 1, syntax: "[-p VHOST] [--global] REASON",
       summary: "Closes this node's connections to a virtual host, or to all of them.",
       options: [ToolOption("--global", nil, .flag)]
@@ -35,8 +35,9 @@ extension ControlTool {
   /// - Parameter text: the output, given the node's name.
   private static func report(
     _ name: String, _ summary: String, text: @escaping @Sendable (String) -> String
-  ) -> Order {
-    Order(name: name, wordCount: 0, syntax: "", summary: summary) { (call) throws(EngineError) in
+  ) -> Subcommand {
+    Subcommand(name: name, wordCount: 0, syntax: "", summary: summary) {
+      (call) throws(EngineError) in
       .tag(text(call.broker.nodeName), notices: [])
     }
   }

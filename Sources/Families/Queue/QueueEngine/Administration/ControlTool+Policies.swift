@@ -2,20 +2,20 @@ import EngineAPI
 
 extension ControlTool {
   /// The subcommands that manage policies and operator policies.
-  static let policyTasks: [Order] = [
-    policyTask("set_policy", isOperators: false),
-    policyTask("set_operator_policy", isOperators: true),
-    clearingTask("clear_policy", isOperators: false),
-    clearingTask("clear_operator_policy", isOperators: true),
-    listingTask("list_policies", isOperators: false),
-    listingTask("list_operator_policies", isOperators: true),
+  static let policySubcommands: [Subcommand] = [
+    setPolicySubcommand("set_policy", isOperatorPolicy: false),
+    setPolicySubcommand("set_operator_policy", isOperatorPolicy: true),
+    clearPolicySubcommand("clear_policy", isOperatorPolicy: false),
+    clearPolicySubcommand("clear_operator_policy", isOperatorPolicy: true),
+    listPoliciesSubcommand("list_policies", isOperatorPolicy: false),
+    listPoliciesSubcommand("list_operator_policies", isOperatorPolicy: true),
   ]
 
-  private static func policyTask(_ name: String, isOperators: Bool) -> Order {
-    Order(
+  private static func setPolicySubcommand(_ name: String, isOperatorPolicy: Bool) -> Subcommand {
+    Subcommand(
       name: name, wordCount: 3,
       syntax: "[-p VHOST] [--priority N] [--apply-to queues|exchanges|all] NAME PATTERN DEFINITION",
-      summary: isOperators
+      summary: isOperatorPolicy
         ? "Sets an operator policy, which limits queues regardless of their arguments and policies."
         : "Sets a policy for all queues and exchanges whose names match a pattern.",
       options: [ToolOption("--priority"), ToolOption("--apply-to")]
@@ -30,44 +30,44 @@ extension ControlTool {
       }
       try call.broker.add(
         Definition(
-          isOperators ? .operatorPolicy : .policy,
+          isOperatorPolicy ? .operatorPolicy : .policy,
           [
             "name": .string(call.words[0]), "pattern": .string(call.words[1]),
             "definition": definition, "priority": .int(number), "vhost": .string(host.name),
             "apply-to": .string(
-              call.arguments.option("--apply-to") ?? (isOperators ? "queues" : "all")),
+              call.arguments.option("--apply-to") ?? (isOperatorPolicy ? "queues" : "all")),
           ]))
       return .tag(
-        "Setting \(isOperators ? "operator " : "")policy \"\(call.words[0])\" for pattern "
+        "Setting \(isOperatorPolicy ? "operator " : "")policy \"\(call.words[0])\" for pattern "
           + "\"\(call.words[1])\" to \"\(call.words[2])\" with priority \"\(number)\" for vhost "
           + "\"\(host.name)\" ...", notices: [])
     }
   }
 
-  private static func clearingTask(_ name: String, isOperators: Bool) -> Order {
-    Order(
+  private static func clearPolicySubcommand(_ name: String, isOperatorPolicy: Bool) -> Subcommand {
+    Subcommand(
       name: name, wordCount: 1, syntax: "[-p VHOST] NAME",
-      summary: isOperators ? "Removes an operator policy." : "Removes a policy."
+      summary: isOperatorPolicy ? "Removes an operator policy." : "Removes a policy."
     ) {
       (call) throws(EngineError) in
       let host = try call.host()
-      let policies = isOperators ? host.operatorPolicies : host.policies
+      let policies = isOperatorPolicy ? host.operatorPolicies : host.policies
       guard policies.contains(where: { $0.name == call.words[0] }) else {
         throw refused("Parameter does not exist", hint: "rabbitmqctl list_policies")
       }
-      try call.broker.deletePolicy(call.words[0], of: host, isOperators: isOperators)
+      try call.broker.deletePolicy(call.words[0], of: host, isOperatorPolicy: isOperatorPolicy)
       return .tag("Clearing policy \"\(call.words[0])\" on vhost \"\(host.name)\" ...", notices: [])
     }
   }
 
-  private static func listingTask(_ name: String, isOperators: Bool) -> Order {
-    Order(
+  private static func listPoliciesSubcommand(_ name: String, isOperatorPolicy: Bool) -> Subcommand {
+    Subcommand(
       name: name, wordCount: 0, syntax: "[-p VHOST]",
-      summary: "Lists the \(isOperators ? "operator " : "")policies in a virtual host."
+      summary: "Lists the \(isOperatorPolicy ? "operator " : "")policies in a virtual host."
     ) { (call) throws(EngineError) in
       let host = try call.host()
       var rows = ListRows()
-      for policy in isOperators ? host.operatorPolicies : host.policies {
+      for policy in isOperatorPolicy ? host.operatorPolicies : host.policies {
         rows.add([
           ("vhost", host.name), ("name", policy.name), ("pattern", policy.pattern.text),
           ("apply-to", policy.target.rawValue),
@@ -85,8 +85,8 @@ extension ControlTool {
 
   /// The subcommands that purge and delete queues, close connections, and import and export
   /// definitions.
-  static let queueTasks: [Order] = [
-    Order(
+  static let queueSubcommands: [Subcommand] = [
+    Subcommand(
       name: "purge_queue", wordCount: 1, syntax: "[-p VHOST] QUEUE",
       summary: "Deletes a queue's ready messages; unacknowledged messages are kept."
     ) { (call) throws(EngineError) in
@@ -94,7 +94,7 @@ extension ControlTool {
       _ = try call.broker.purge(try host.queue(call.words[0]))
       return .tag("Purging queue '\(call.words[0])' in vhost '\(host.name)' ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "delete_queue", wordCount: 1, syntax: "[-p VHOST] QUEUE [--if-empty] [--if-unused]",
       summary: "Deletes a queue and its messages.",
       options: [ToolOption("--if-empty", "-e", .flag), ToolOption("--if-unused", "-u", .flag)]
@@ -113,7 +113,7 @@ extension ControlTool {
         "Deleting queue '\(queue.name)' on vhost '\(host.name)' ...\n"
           + "Queue was successfully deleted with \(count) ready messages", notices: [])
     },
-    Order(
+    Subcommand(
       name: "close_connection", wordCount: 1, syntax: "NAME [REASON]",
       summary: "Closes a session's connection, as a network failure would.",
       optionalCount: 1
@@ -134,7 +134,7 @@ extension ControlTool {
         connection, reason: call.words.dropFirst().first ?? "closed by rabbitmqctl")
       return .tag("Closing connection \(connection.name) ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "export_definitions", wordCount: 0, syntax: "[-]",
       summary: "Exports all definitions in the format of definitions.json.", optionalCount: 1,
       options: [definitionsFormat]
@@ -145,7 +145,7 @@ extension ControlTool {
       }
       return .rows(DefinitionsFile.rows(call.broker))
     },
-    Order(
+    Subcommand(
       name: "import_definitions", wordCount: 0, syntax: "[JSON]",
       summary: "Imports a definitions.json file. Existing objects are kept.",
       optionalCount: 1, options: [definitionsFormat]
@@ -158,7 +158,7 @@ extension ControlTool {
         throw .usage(
           "this command cannot open files at the prompt", hint: "\\copy definitions from \(file)")
       }
-      return try DefinitionsFile.take(bytes, call.broker)
+      return try DefinitionsFile.importDefinitions(bytes, call.broker)
     },
   ]
 }

@@ -5,7 +5,7 @@ enum ControlTool {
   static let name = "rabbitmqctl"
 
   /// A subcommand's definition and implementation.
-  struct Order: Sendable {
+  struct Subcommand: Sendable {
     var name: String
     /// The number of required arguments.
     var wordCount: Int
@@ -18,15 +18,16 @@ enum ControlTool {
     var run: @Sendable (ToolCall) throws(EngineError) -> Outcome
   }
 
-  static let tasks: [Order] =
-    listTasks + userTasks + hostTasks + policyTasks + queueTasks + clusterTasks + nodeTasks
-  private static let knownOptions = ToolOption.control + tasks.flatMap(\.options)
+  static let subcommands: [Subcommand] =
+    listSubcommands + userSubcommands + hostSubcommands + policySubcommands + queueSubcommands
+    + clusterSubcommands + nodeSubcommands
+  private static let knownOptions = ToolOption.control + subcommands.flatMap(\.options)
 
   static func run(
     _ parts: ArraySlice<[UInt8]>, _ attachment: [UInt8], _ session: QueueSession,
     as tool: String = name
   ) throws(EngineError) -> Outcome {
-    let tasks = tool == Self.name ? Self.tasks : queuesToolTasks
+    let tasks = tool == Self.name ? Self.subcommands : queuesToolSubcommands
     var arguments = try ToolArguments(parts, of: tool, known: knownOptions)
     arguments.attachment = attachment
     guard let name = arguments.words.first else {
@@ -109,7 +110,7 @@ enum ControlTool {
     return .usage(
       "rabbitmqctl has no command '\(name)'",
       hint: NearestName.hint(
-        name, among: NearestName.harmless(tasks.map(\.name)), prefix: "rabbitmqctl "))
+        name, among: NearestName.nonDestructive(subcommands.map(\.name)), prefix: "rabbitmqctl "))
   }
 
   static func refused(_ message: String, hint: String? = nil) -> EngineError {
@@ -119,8 +120,8 @@ enum ControlTool {
 
 extension ControlTool {
   /// The subcommands that list broker objects.
-  private static let listTasks: [Order] = [
-    Order(
+  private static let listSubcommands: [Subcommand] = [
+    Subcommand(
       name: "list_queues", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
       summary: "Lists queues with the requested columns.", optionalCount: .max,
       options: [ToolOption("--online", nil, .flag), ToolOption("--local", nil, .flag)]
@@ -136,20 +137,20 @@ extension ControlTool {
       }
       return .rows(rows)
     },
-    Order(
+    Subcommand(
       name: "list_exchanges", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
       summary: "Lists exchanges.",
       optionalCount: .max
     ) { (call) throws(EngineError) in
       .rows(exchanges(try call.host(), try call.columns(exchangeColumns, ["name", "type"])))
     },
-    Order(
+    Subcommand(
       name: "list_bindings", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
       summary: "Lists bindings, including the default ones.", optionalCount: .max
     ) { (call) throws(EngineError) in
       .rows(bindings(try call.host(), try call.columns(bindingColumns, bindingColumns)))
     },
-    Order(
+    Subcommand(
       name: "list_consumers", wordCount: 0, syntax: "[-p VHOST] [COLUMN …]",
       summary: "Lists consumers.",
       optionalCount: .max
@@ -157,39 +158,41 @@ extension ControlTool {
       .rows(
         consumers(try call.host(), try call.columns(consumerColumns, consumerColumns), call.broker))
     },
-    Order(
+    Subcommand(
       name: "list_connections", wordCount: 0, syntax: "[COLUMN …]", summary: "Lists connections.",
       optionalCount: .max
     ) { (call) throws(EngineError) in
       .rows(
         connections(call.broker, try call.columns(connectionColumns, ["name", "user", "state"])))
     },
-    Order(
+    Subcommand(
       name: "list_channels", wordCount: 0, syntax: "[COLUMN …]",
       summary: "Lists channels and their unacknowledged messages.", optionalCount: .max
     ) { (call) throws(EngineError) in
       let shown = ["name", "user", "consumer_count", "messages_unacknowledged"]
       return .rows(channels(call.broker, try call.columns(channelColumns, shown)))
     },
-    Order(name: "status", wordCount: 0, syntax: "", summary: "Shows the broker's status.") {
+    Subcommand(name: "status", wordCount: 0, syntax: "", summary: "Shows the broker's status.") {
       (call) throws(EngineError) in
       let queues = call.broker.hosts.values.reduce(0) { $0 + $1.queues.count }
       return .tag(
         "RabbitMQ 3.10 in one process\nqueues: \(queues)\nconnections: "
           + "\(call.broker.clientConnections.count)", notices: [])
     },
-    Order(
+    Subcommand(
       name: "await_startup", wordCount: 0, syntax: "",
       summary: "Returns immediately, because the broker is already running."
     ) { (_) throws(EngineError) in .tag("", notices: []) },
-    Order(name: "ping", wordCount: 0, syntax: "", summary: "Checks that the broker is running.") {
+    Subcommand(
+      name: "ping", wordCount: 0, syntax: "", summary: "Checks that the broker is running."
+    ) {
       (_) throws(EngineError) in .tag("Ping succeeded", notices: [])
     },
   ]
 
   /// The subcommands that manage users.
-  private static let userTasks: [Order] = [
-    Order(
+  private static let userSubcommands: [Subcommand] = [
+    Subcommand(
       name: "add_user", wordCount: 1, syntax: "USER [PASSWORD]",
       summary: "Creates a user. Permissions are set separately.", optionalCount: 1
     ) { (call) throws(EngineError) in
@@ -206,23 +209,23 @@ extension ControlTool {
           + "See 'rabbitmqctl help set_permissions' to learn more.",
         notices: [])
     },
-    Order(name: "delete_user", wordCount: 1, syntax: "USER", summary: "Removes a user.") {
+    Subcommand(name: "delete_user", wordCount: 1, syntax: "USER", summary: "Removes a user.") {
       (call) throws(EngineError) in
       let user = try call.user(call.words[0])
       try call.broker.deleteUser(user.name)
       return .tag("Deleting user \"\(user.name)\" ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "change_password", wordCount: 2, syntax: "USER PASSWORD",
       summary: "Changes a user's password."
     ) { (call) throws(EngineError) in
       let user = try call.user(call.words[0])
-      user.passwordHash = Password.hash(call.words[1], salt: call.broker.drawSalt())
+      user.passwordHash = Password.hash(call.words[1], salt: call.broker.randomSalt())
       call.broker.wal.define(.user(user))
       call.broker.changeCount += 1
       return .tag("Changing password for user \"\(user.name)\" ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "clear_password", wordCount: 1, syntax: "USER",
       summary: "Removes a user's password, so that the user cannot log in."
     ) { (call) throws(EngineError) in
@@ -232,16 +235,16 @@ extension ControlTool {
       call.broker.changeCount += 1
       return .tag("Clearing password for user \"\(user.name)\" ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "authenticate_user", wordCount: 2, syntax: "USER PASSWORD",
       summary: "Checks a user's password."
     ) { (call) throws(EngineError) in
       guard let user = call.broker.users[call.words[0]],
-        Password.isRight(call.words[1], for: user.passwordHash)
+        Password.matches(call.words[1], for: user.passwordHash)
       else { throw refused("failed to authenticate user \"\(call.words[0])\"") }
       return .tag("Authenticating user \"\(user.name)\" ...\nSuccess", notices: [])
     },
-    Order(
+    Subcommand(
       name: "set_user_tags", wordCount: 1, syntax: "USER [TAG …]",
       summary: "Sets a user's tags, such as administrator or monitoring.", optionalCount: .max
     ) { (call) throws(EngineError) in
@@ -252,7 +255,8 @@ extension ControlTool {
       let tags = user.tags.joined(separator: ", ")
       return .tag("Setting tags for user \"\(user.name)\" to [\(tags)] ...", notices: [])
     },
-    Order(name: "list_users", wordCount: 0, syntax: "", summary: "Lists users and their tags.") {
+    Subcommand(name: "list_users", wordCount: 0, syntax: "", summary: "Lists users and their tags.")
+    {
       (call) throws(EngineError) in
       var rows = ListRows()
       for user in call.broker.sortedUsers {
@@ -263,8 +267,8 @@ extension ControlTool {
   ]
 
   /// The subcommands that manage virtual hosts and permissions.
-  private static let hostTasks: [Order] = [
-    Order(
+  private static let hostSubcommands: [Subcommand] = [
+    Subcommand(
       name: "add_vhost", wordCount: 1, syntax: "VHOST [--description TEXT] [--tags TAG,…]",
       summary: "Creates a virtual host.",
       options: [ToolOption("--description"), ToolOption("--tags")]
@@ -280,7 +284,7 @@ extension ControlTool {
       try call.broker.add(Definition(.host, ["name": .string(name), "metadata": metadata]))
       return .tag("Adding vhost \"\(name)\" ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "delete_vhost", wordCount: 1, syntax: "VHOST",
       summary: "Removes a virtual host and everything in it."
     ) { (call) throws(EngineError) in
@@ -290,7 +294,7 @@ extension ControlTool {
       try call.broker.delete(host)
       return .tag("Deleting vhost \"\(host.name)\" ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "list_vhosts", wordCount: 0, syntax: "[COLUMN …]", summary: "Lists virtual hosts.",
       optionalCount: .max
     ) { (call) throws(EngineError) in
@@ -304,7 +308,7 @@ extension ControlTool {
       return .rows(
         rows.list(try call.columns(["name", "description", "tags", "tracing"], ["name"])))
     },
-    Order(
+    Subcommand(
       name: "set_permissions", wordCount: 4, syntax: "[-p VHOST] USER CONFIGURE WRITE READ",
       summary:
         "Sets name patterns for the resources that a user may configure, write to and read from."
@@ -321,7 +325,7 @@ extension ControlTool {
       return .tag(
         "Setting permissions for user \"\(user.name)\" in vhost \"\(host.name)\" ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "clear_permissions", wordCount: 1, syntax: "[-p VHOST] USER",
       summary: "Revokes a user's access to a virtual host."
     ) { (call) throws(EngineError) in
@@ -330,7 +334,7 @@ extension ControlTool {
       return .tag(
         "Clearing permissions for user \"\(user.name)\" in vhost \"\(host.name)\" ...", notices: [])
     },
-    Order(
+    Subcommand(
       name: "list_permissions", wordCount: 0, syntax: "[-p VHOST]",
       summary: "Lists the permissions in a virtual host."
     ) { (call) throws(EngineError) in
@@ -345,7 +349,7 @@ extension ControlTool {
       }
       return .rows(rows.list(["user", "configure", "write", "read"]))
     },
-    Order(
+    Subcommand(
       name: "list_user_permissions", wordCount: 1, syntax: "USER",
       summary: "Lists a user's permissions in all virtual hosts."
     ) { (call) throws(EngineError) in

@@ -26,7 +26,7 @@ struct Definition: Equatable, Sendable {
     }
 
     /// The kind's name in messages.
-    var word: String {
+    var displayName: String {
       switch self {
       case .host: "vhost"
       case .operatorPolicy: "operator policy"
@@ -78,9 +78,9 @@ struct Definition: Equatable, Sendable {
       ])
   }
 
-  static func policy(_ policy: Policy, in host: VirtualHost, isOperators: Bool) -> Definition {
+  static func policy(_ policy: Policy, in host: VirtualHost, isOperatorPolicy: Bool) -> Definition {
     Definition(
-      isOperators ? .operatorPolicy : .policy,
+      isOperatorPolicy ? .operatorPolicy : .policy,
       [
         "apply-to": .string(policy.target.rawValue),
         "definition": policy.definition.json, "name": .string(policy.name),
@@ -130,7 +130,7 @@ extension Definition {
   /// - Throws: `usage` if the member is missing or is not a string.
   func text(_ name: String) throws(EngineError) -> String {
     guard let text = json[name]?.stringValue else {
-      throw .usage("a \(kind.word) without '\(name)': \(json.serialized().prefix(200))")
+      throw .usage("a \(kind.displayName) without '\(name)': \(json.serialized().prefix(200))")
     }
     return text
   }
@@ -144,7 +144,7 @@ extension Definition {
     case .some(let member):
       guard let fields = FieldValue(member)?.table else {
         throw .usage(
-          "'\(name)' of a \(kind.word) is not an object: \(member.serialized().prefix(200))")
+          "'\(name)' of a \(kind.displayName) is not an object: \(member.serialized().prefix(200))")
       }
       return fields
     }
@@ -155,7 +155,7 @@ extension Definition {
   }
 
   /// Reads a list of strings, either a JSON array or the comma-separated form of older releases.
-  func words(_ name: String) -> [String] {
+  func strings(_ name: String) -> [String] {
     switch json[name] {
     case .array(let elements): elements.compactMap(\.stringValue)
     case .string(let text): text.split(separator: ",").map(String.init)

@@ -50,7 +50,7 @@ enum DefinitionsFile {
 
   /// Imports a definitions file. Unsupported definitions are skipped with a notice.
   /// - Returns: a summary of the imported definitions.
-  static func take(_ bytes: [UInt8], _ broker: Broker) throws(EngineError) -> Outcome {
+  static func importDefinitions(_ bytes: [UInt8], _ broker: Broker) throws(EngineError) -> Outcome {
     let file: JSON
     do throws(JSON.SyntaxError) { file = try JSON(parsing: bytes) } catch {
       throw .usage("the definitions are not valid JSON: \(error.message) at byte \(error.offset)")
@@ -80,10 +80,10 @@ enum DefinitionsFile {
     ]
     for kind in order {
       guard let name = kind.member, case .array(let listed)? = file[name] else { continue }
-      let count = try take(listed, kind, broker, &notices)
-      if count > 0 { said.append("\(count) \(count == 1 ? kind.word : name)") }
+      let count = try importDefinitions(listed, kind, broker, &notices)
+      if count > 0 { said.append("\(count) \(count == 1 ? kind.displayName : name)") }
     }
-    try takeParameters(file, broker, &notices)
+    try importParameters(file, broker, &notices)
     if case .array(let permissions)? = file["topic_permissions"], !permissions.isEmpty {
       notices.append("skipped: permissions for routing keys, which this broker does not check")
     }
@@ -91,7 +91,7 @@ enum DefinitionsFile {
   }
 
   /// - Returns: the number of definitions imported.
-  private static func take(
+  private static func importDefinitions(
     _ listed: [JSON], _ kind: Definition.Kind, _ broker: Broker, _ notices: inout [String]
   ) throws(EngineError) -> Int {
     var count = 0
@@ -101,16 +101,16 @@ enum DefinitionsFile {
         count += 1
       } catch {
         // A binding may refer to a queue that was skipped.
-        let isLost = kind == .binding && error.category == .usage && !notices.isEmpty
-        guard error.category == .unsupported || isLost else { throw error }
+        let isDangling = kind == .binding && error.category == .usage && !notices.isEmpty
+        guard error.category == .unsupported || isDangling else { throw error }
         let name = json["name"]?.stringValue ?? json["destination"]?.stringValue ?? ""
-        notices.append("skipped: \(kind.word) \(name): \(error.message)")
+        notices.append("skipped: \(kind.displayName) \(name): \(error.message)")
       }
     }
     return count
   }
 
-  private static func takeParameters(
+  private static func importParameters(
     _ file: JSON, _ broker: Broker, _ notices: inout [String]
   ) throws(EngineError) {
     guard case .array(let parameters)? = file["parameters"] else { return }

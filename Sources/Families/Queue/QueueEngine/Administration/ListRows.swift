@@ -138,7 +138,7 @@ extension ControlTool {
         let isActive = !queue.hasSingleActiveConsumer || queue.activeConsumer === consumer
         rows.add([
           ("queue_name", queue.name), ("channel_pid", consumer.channel.clientSession),
-          ("consumer_tag", consumer.tag), ("ack_required", "\(!consumer.isAutomatic)"),
+          ("consumer_tag", consumer.tag), ("ack_required", "\(!consumer.isAutoAck)"),
           ("prefetch_count", "\(consumer.prefetchCount)"), ("active", "\(isActive)"),
           ("arguments", ErlangText.list(consumer.arguments)),
         ])

@@ -15,7 +15,7 @@ enum Password {
   }
 
   /// As in RabbitMQ, a blank password never matches: a user without a password cannot log in.
-  static func isRight(_ password: String, for hash: [UInt8]) -> Bool {
+  static func matches(_ password: String, for hash: [UInt8]) -> Bool {
     guard !password.isEmpty, let digest = digestsByHashLength[hash.count] else { return false }
     return self.hash(password, salt: Array(hash[..<4]), digest: digest) == hash
   }

@@ -43,7 +43,7 @@ extension QueueSession {
   }
 
   /// Fetches up to `count` messages, and then settles all of them.
-  func take(_ count: Int, from queue: String, settlingAs verdict: Transaction.Verdict)
+  func fetch(_ count: Int, from queue: String, settlingAs disposition: Transaction.Disposition)
     throws(EngineError) -> [Record]
   {
     let broker = engine.broker
@@ -53,7 +53,7 @@ extension QueueSession {
     {
       try broker.check(connection, .read, "queue", queue)
       try broker.checkOwner(of: remote, connection)
-      let result = try cluster.result(of: .take(count: count, verdict), at: remote)
+      let result = try cluster.result(of: .take(count: count, disposition), at: remote)
       return result.entries.reversed().enumerated().reversed().map { later, entry in
         Record(
           broker.fetchedFields(entry, tag: entry.sequence, readyCount: result.readyCount + later))
@@ -69,8 +69,8 @@ extension QueueSession {
       records.append(record)
     }
     guard !records.isEmpty else { return [] }
-    var settling = QueueRequest(verdict == .acknowledge ? .ack : .nack, flags: [.multiple])
-    if verdict == .requeue { settling.flags.append(.requeue) }
+    var settling = QueueRequest(disposition == .acknowledge ? .ack : .nack, flags: [.multiple])
+    if disposition == .requeue { settling.flags.append(.requeue) }
     settling.deliveryTag = 0
     try perform(settling)
     return records

@@ -32,7 +32,7 @@ enum ToolLine {
 
   /// Whether the command at `start` is a tool invocation, which follows shell line continuation
   /// rules.
-  static func isOne(_ text: UnsafeBufferPointer<UInt8>, at start: Int) -> Bool {
+  static func isToolCommand(_ text: UnsafeBufferPointer<UInt8>, at start: Int) -> Bool {
     // Fast path: most commands are ruled out by their first letter.
     guard start < text.count, "rsdpk./".utf8.contains(text[start]) else { return false }
     var end = start

@@ -8,24 +8,24 @@ extension Broker {
   ///   user.
   func channel(of session: String, isLoggingIn: Bool = false) throws(EngineError) -> Channel {
     if let lastChannel, lastChannel.isOpen, lastChannel.session == session { return lastChannel }
-    let place = Connection.place(ofSession: session)
+    let address = Connection.address(ofSession: session)
     let connection: Connection
-    if let open = connections[place.connection] {
+    if let open = connections[address.connection] {
       connection = open
     } else if isLoggingIn {
       connection = Connection(
-        name: place.connection, user: User(name: "", passwordHash: []),
+        name: address.connection, user: User(name: "", passwordHash: []),
         host: hosts[VirtualHost.defaultName] ?? VirtualHost(name: VirtualHost.defaultName))
-      connections[place.connection] = connection
+      connections[address.connection] = connection
     } else if sessions.isRemote(session) {
       throw Self.connectionLost
     } else {
       connection = try connect(
-        place.connection, user: User.guestName, host: VirtualHost.defaultName)
+        address.connection, user: User.guestName, host: VirtualHost.defaultName)
     }
     let channel =
       connection.channels[session]
-      ?? Channel(session: session, number: max(1, place.channel), connection: connection)
+      ?? Channel(session: session, number: max(1, address.channel), connection: connection)
     connection.channels[session] = channel
     lastChannel = channel
     return channel
@@ -62,7 +62,7 @@ extension Broker {
   static var loginRefused: EngineError { LoginCheck.refusal(mechanism: "PLAIN") }
 
   func accepts(password: String, of user: String) -> Bool {
-    users[user].map { Password.isRight(password, for: $0.passwordHash) } ?? false
+    users[user].map { Password.matches(password, for: $0.passwordHash) } ?? false
   }
 
   /// Closes a channel, requeuing its unacknowledged messages and canceling its consumers.
@@ -102,11 +102,11 @@ extension Broker {
   /// Ends a session. The connection closes with its last session, or with the session through
   /// which an AMQP client logged in.
   func endSession(_ name: String) throws(EngineError) {
-    let place = Connection.place(ofSession: name)
-    let isLogin = place.channel == 0 && sessions.isRemote(name)
+    let address = Connection.address(ofSession: name)
+    let isLogin = address.channel == 0 && sessions.isRemote(name)
     sessions.remove(name)
-    guard let connection = connections[place.connection] else { return }
-    if isLogin || !sessions.hasSessions(of: place.connection) { return try close(connection) }
+    guard let connection = connections[address.connection] else { return }
+    if isLogin || !sessions.hasSessions(of: address.connection) { return try close(connection) }
     if let channel = connection.channels[name] { try close(channel) }
   }
 }

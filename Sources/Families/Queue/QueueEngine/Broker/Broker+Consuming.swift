@@ -14,7 +14,7 @@ extension Broker {
       throw .amqp(.notAllowed, "attempt to reuse consumer tag '\(tag)'")
     }
     if request[.queue] == Self.replyPrefix { return try subscribeToReplies(request, on: channel) }
-    let name = try expanded(request[.queue], channel)
+    let name = try resolvedQueueName(request[.queue], channel)
     try check(channel.connection, .read, "queue", name)
     let queue = try queue(name, for: channel)
     // A replica applies only requests that the client's node has validated.
@@ -38,7 +38,7 @@ extension Broker {
     if isTaken { throw .amqp(.accessRefused, "\(queue.description) in exclusive use") }
     let consumer = Consumer(
       tag: tag.isEmpty ? makeName("amq.ctag") : tag, channel: channel, queue: queue,
-      isAutomatic: request.has(.noAck), isExclusive: isExclusive,
+      isAutoAck: request.has(.noAck), isExclusive: isExclusive,
       prefetchCount: channel.prefetchCount, arguments: request.arguments, isBrief: isBrief)
     if let log = queue.stream {
       consumer.streamOffset = try startOffset(request.arguments, in: log)
@@ -105,16 +105,16 @@ extension Broker {
 
   /// Fetches the first message of a queue, as `basic.get` does.
   /// - Returns: nil if none is ready.
-  func fetch(_ name: String, isAutomatic: Bool, on channel: Channel) throws(EngineError)
+  func fetch(_ name: String, isAutoAck: Bool, on channel: Channel) throws(EngineError)
     -> [Value.Field]?
   {
-    let name = try expanded(name, channel)
+    let name = try resolvedQueueName(name, channel)
     try check(channel.connection, .read, "queue", name)
     let queue = try queue(name, for: channel)
     if let cluster, queue.remote != nil {
-      return try fetch(remote: queue, isAutomatic: isAutomatic, on: channel, cluster)
+      return try fetch(remote: queue, isAutoAck: isAutoAck, on: channel, cluster)
     }
-    return try takeDelivery(from: queue, isAutomatic: isAutomatic, on: channel).map {
+    return try takeDelivery(from: queue, isAutoAck: isAutoAck, on: channel).map {
       fetchedFields($0, tag: $0.sequence, readyCount: queue.readyCount)
     }
   }
@@ -126,7 +126,7 @@ extension Broker {
   }
 
   /// - Returns: the message as its client sees it, with its delivery tag as its `sequence`.
-  func takeDelivery(from queue: Queue, isAutomatic: Bool, on channel: Channel) throws(EngineError)
+  func takeDelivery(from queue: Queue, isAutoAck: Bool, on channel: Channel) throws(EngineError)
     -> QueuedMessage?
   {
     if queue.kind == .stream { throw .unsupportedByStream("basic.get", queue) }
@@ -149,18 +149,19 @@ extension Broker {
     queue.traffic.note(.delivered, at: now)
     if entry.isRedelivered { queue.traffic.note(.redelivered, at: now) }
     let tag = channel.takeTag()
-    if isAutomatic {
-      forget(entry, of: queue)
+    if isAutoAck {
+      discard(entry, of: queue)
     } else {
       if queue.stores(entry.message) {
-        wal.write { $0.handOut(entry, level: queue.level(of: entry.message), from: queue) }
+        wal.write { $0.deliver(entry, level: queue.level(of: entry.message), from: queue) }
       }
-      hold(entry, of: queue, for: channel, tag: tag, nil)
+      trackUnacked(entry, of: queue, for: channel, tag: tag, nil)
     }
-    trace.note(queue, isAutomatic ? .fetchedWithoutAck : .fetched)
+    trace.note(queue, isAutoAck ? .fetchedWithoutAck : .fetched)
     try dropExpired(in: queue)
     return QueuedMessage(
-      message: Self.shown(entry, of: queue, isFetched: true), sequence: tag, expiry: entry.expiry,
+      message: Self.deliveredMessage(entry, of: queue, isFetched: true), sequence: tag,
+      expiry: entry.expiry,
       deliveryCount: entry.deliveryCount)
   }
 
@@ -181,7 +182,7 @@ extension Broker {
   func peek(_ queue: Queue, _ countMax: Int) throws(EngineError) -> [Record] {
     let holder = try reachableHolder(of: queue)
     return try holder.broker.ready(in: holder.queue, countMax).map { entry in
-      let message = queue.kind == .stream ? Self.shown(entry, of: queue) : entry.message
+      let message = queue.kind == .stream ? Self.deliveredMessage(entry, of: queue) : entry.message
       let fields = deliveryFields(message, tag: 0, isRedelivered: entry.isRedelivered)
       return Record(Self.brief(Array(fields.dropFirst())))
     }

@@ -15,16 +15,16 @@ extension Broker {
     var automaticCounts: [ObjectIdentifier: Int] = [:]
     var paused: [Consumer] = []
     defer { for consumer in paused { _ = unblock(consumer) } }
-    while !queue.isGone, queue.readyCount > 0, let consumer = nextConsumer(of: queue) {
+    while !queue.isDeleted, queue.readyCount > 0, let consumer = nextConsumer(of: queue) {
       guard let entry = try takeFirst(of: queue) else { return false }
-      if consumer.isAutomatic {
-        forget(entry, of: queue)
+      if consumer.isAutoAck {
+        discard(entry, of: queue)
       } else if queue.stores(entry.message) {
-        wal.write { $0.handOut(entry, level: queue.level(of: entry.message), from: queue) }
+        wal.write { $0.deliver(entry, level: queue.level(of: entry.message), from: queue) }
       }
       send(entry, from: queue, to: consumer)
       try dropExpired(in: queue)
-      guard consumer.isAutomatic, consumer.prefetchCount > 0, usesFifoCredit(queue) else {
+      guard consumer.isAutoAck, consumer.prefetchCount > 0, usesFifoCredit(queue) else {
         continue
       }
       automaticCounts[ObjectIdentifier(consumer), default: 0] += 1
@@ -35,7 +35,7 @@ extension Broker {
       }
     }
     // A quorum queue applies its length limit to requeued messages only after it has redelivered.
-    if usesFifoRules(queue), queue.settings.hasBound {
+    if usesFifoRules(queue), queue.settings.hasLengthLimit {
       if try dropExcess(of: queue) { try dropExpired(in: queue) }
       queue.updateOverflow()
     }
@@ -47,7 +47,7 @@ extension Broker {
   func nextConsumer(of queue: Queue) -> Consumer? {
     if queue.hasSingleActiveConsumer {
       guard let consumer = queue.activeConsumer, consumer.blockNumber == 0 else { return nil }
-      if canTake(consumer) {
+      if canReceive(consumer) {
         consumer.takeCredit()
         return consumer
       }
@@ -56,7 +56,7 @@ extension Broker {
       return nil
     }
     while let consumer = queue.consumers.popFirst() {
-      if canTake(consumer) {
+      if canReceive(consumer) {
         consumer.takeCredit()
         // A quorum queue blocks a consumer as soon as its credit is used up; a classic queue waits
         // for its next turn.
@@ -72,7 +72,7 @@ extension Broker {
     return nil
   }
 
-  func canTake(_ consumer: Consumer) -> Bool {
+  func canReceive(_ consumer: Consumer) -> Bool {
     guard consumer.hasCredit else { return false }
     guard consumer.channel.isFull else { return true }
     consumer.channel.waitingQueues.append(consumer.queue)
@@ -87,7 +87,7 @@ extension Broker {
   /// Returns a blocked consumer to the rotation if it has credit.
   /// - Returns: whether the consumer was unblocked.
   func unblock(_ consumer: Consumer) -> Bool {
-    guard consumer.blockNumber != 0, consumer.hasCredit, !consumer.queue.isGone else {
+    guard consumer.blockNumber != 0, consumer.hasCredit, !consumer.queue.isDeleted else {
       return false
     }
     consumer.blockNumber = 0
@@ -107,15 +107,15 @@ extension Broker {
   }
 
   /// Delivers a newly published message directly to an idle consumer, without enqueuing it.
-  func hand(_ message: Message, from queue: Queue, to consumer: Consumer) {
+  func deliverDirectly(_ message: Message, from queue: Queue, to consumer: Consumer) {
     let deadline =
       machineVersion == .classicRules ? QueuedMessage.never : expiry(of: message, in: queue)
     let entry = QueuedMessage(message: message, sequence: queue.takeSequence(), expiry: deadline)
-    if !consumer.isAutomatic {
+    if !consumer.isAutoAck {
       if queue.stores(message) {
         var kept = entry
         kept.deliveryCount = 1
-        wal.write { $0.place(kept, level: queue.level(of: message), in: queue) }
+        wal.write { $0.enqueue(kept, level: queue.level(of: message), in: queue) }
       } else {
         noteTransient(entry, in: queue)
       }
@@ -132,8 +132,8 @@ extension Broker {
     if entry.isRedelivered { queue.traffic.note(.redelivered, at: now) }
     trace.note(
       queue,
-      .handed(consumer: consumer.tag, session: channel.session, isAutomatic: consumer.isAutomatic))
-    let message = Self.shown(entry, of: queue)
+      .handed(consumer: consumer.tag, session: channel.session, isAutomatic: consumer.isAutoAck))
+    let message = Self.deliveredMessage(entry, of: queue)
     if let node = channel.connection.origin {
       let sent = QueuedMessage(
         message: message, sequence: tag, expiry: entry.expiry, deliveryCount: entry.deliveryCount)
@@ -143,10 +143,10 @@ extension Broker {
     } else {
       push(message, tag: tag, isRedelivered: entry.isRedelivered, to: consumer)
     }
-    guard !consumer.isAutomatic else { return }
+    guard !consumer.isAutoAck else { return }
     consumer.unackedCount += 1
     channel.sharedCount += 1
-    hold(entry, of: queue, for: channel, tag: tag, consumer)
+    trackUnacked(entry, of: queue, for: channel, tag: tag, consumer)
   }
 
   func push(_ message: Message, tag: UInt64, isRedelivered: Bool, to consumer: Consumer) {
@@ -157,32 +157,34 @@ extension Broker {
     push(consumer.isBrief ? Self.brief(fields) : fields, to: session)
   }
 
-  func noteHeld(_ entry: QueuedMessage, of queue: Queue) {
+  func countUnacked(_ entry: QueuedMessage, of queue: Queue) {
     if queue.stream == nil { unackedCount += 1 }
-    queue.noteHeld(entry)
+    queue.countUnacked(entry)
   }
 
   /// Records a delivery as unacknowledged on a channel.
-  func hold(
+  func trackUnacked(
     _ entry: QueuedMessage, of queue: Queue, for channel: Channel, tag: UInt64,
     _ consumer: Consumer?
   ) {
-    noteHeld(entry, of: queue)
+    countUnacked(entry, of: queue)
     channel.unacked.append(
       Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: now))
     guard !channel.hasTimer else { return }
     channel.hasTimer = true
     timers.add(
-      .acknowledgement(session: channel.session), due: now + Self.acknowledgementMilliseconds)
+      .acknowledgement(session: channel.session), due: now + Self.consumerTimeoutMilliseconds)
   }
 
   /// The acknowledgment timeout: RabbitMQ's `consumer_timeout`.
-  static let acknowledgementMilliseconds: Int64 = 1_800_000
+  static let consumerTimeoutMilliseconds: Int64 = 1_800_000
 
   /// A message as a consumer receives it. A stream adds its offset as a header, and a quorum queue
   /// the number of earlier deliveries.
   /// - Parameter isFetched: true for `basic.get`, which includes the count even if it is 0.
-  static func shown(_ entry: QueuedMessage, of queue: Queue, isFetched: Bool = false) -> Message {
+  static func deliveredMessage(_ entry: QueuedMessage, of queue: Queue, isFetched: Bool = false)
+    -> Message
+  {
     let header: (name: String, value: Int64)
     switch queue.kind {
     case .stream: header = ("x-stream-offset", Int64(clamping: entry.sequence))
@@ -212,7 +214,7 @@ extension Broker {
         }
         properties.remove("delivery_mode")
         if !properties.isEmpty {
-          brief.append(Value.Field("properties", FieldValue.table(properties).shown))
+          brief.append(Value.Field("properties", FieldValue.table(properties).displayValue))
         }
       default: brief.append(field)
       }

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// The parameters of `exchange.declare`.
-struct ExchangePlan {
+struct ExchangeSpec {
   var name: String
   var type = "direct"
   var isDurable = false
@@ -13,19 +13,20 @@ struct ExchangePlan {
 /// Exchanges and their bindings.
 extension Broker {
   /// Creates an exchange, or checks that the existing one is equivalent.
-  func declare(_ plan: ExchangePlan, by connection: Connection) throws(EngineError) {
+  func declare(_ plan: ExchangeSpec, by connection: Connection) throws(EngineError) {
     let host = connection.host
     let (kind, isDelayed) = try Self.kind(of: plan)
     try Self.refuseDefault(plan.name)
     try check(connection, .configure, "exchange", plan.name)
     let resource = host.resource("exchange", plan.name)
-    if let there = host.exchanges[plan.name] {
-      try Equivalence.check("type", resource, was: there.typeName, plan.type)
-      try Equivalence.check("durable", resource, was: there.isDurable, plan.isDurable)
-      try Equivalence.check("auto_delete", resource, was: there.isAutoDelete, plan.isAutoDelete)
-      try Equivalence.check("internal", resource, was: there.isInternal, plan.isInternal)
+    if let existing = host.exchanges[plan.name] {
+      try Equivalence.check("type", resource, current: existing.typeName, plan.type)
+      try Equivalence.check("durable", resource, current: existing.isDurable, plan.isDurable)
+      try Equivalence.check(
+        "auto_delete", resource, current: existing.isAutoDelete, plan.isAutoDelete)
+      try Equivalence.check("internal", resource, current: existing.isInternal, plan.isInternal)
       return try Equivalence.check(
-        ["alternate-exchange"], resource, was: there.arguments, plan.arguments)
+        ["alternate-exchange"], resource, current: existing.arguments, plan.arguments)
     }
     try Self.refuseReserved("exchange", plan.name)
     if let alternate = plan.arguments[field: "alternate-exchange"] {
@@ -43,7 +44,7 @@ extension Broker {
     if exchange.isDurable { wal.define(.exchange(exchange, in: host)) }
   }
 
-  private static func kind(of plan: ExchangePlan) throws(EngineError) -> (Exchange.Kind, Bool) {
+  private static func kind(of plan: ExchangeSpec) throws(EngineError) -> (Exchange.Kind, Bool) {
     if plan.type == Exchange.delayedType {
       guard let name = plan.arguments[field: "x-delayed-type"]?.string,
         let kind = Exchange.Kind(rawValue: name)
@@ -116,8 +117,8 @@ extension Broker {
   }
 
   /// Binds a destination to an exchange. An existing identical binding is left unchanged.
-  func bind(_ plan: BindingPlan, by connection: Connection) throws(EngineError) {
-    let (source, destination) = try ends(of: plan, by: connection)
+  func bind(_ plan: BindingSpec, by connection: Connection) throws(EngineError) {
+    let (source, destination) = try endpoints(of: plan, by: connection)
     if source.kind == .headers { try HeaderMatch.check(plan.arguments) }
     if case .queue(let queue) = destination {
       try cluster?.expectUp(queue)
@@ -143,7 +144,7 @@ extension Broker {
     changeCount += 1
   }
 
-  func unbind(_ plan: BindingPlan, by connection: Connection) throws(EngineError) {
+  func unbind(_ plan: BindingSpec, by connection: Connection) throws(EngineError) {
     let host = connection.host
     // Unbinding a missing exchange or queue is a no-op.
     if host.exchanges[plan.source] == nil, !plan.source.isEmpty { return }
@@ -151,7 +152,7 @@ extension Broker {
     {
       return
     }
-    let (source, destination) = try ends(of: plan, by: connection)
+    let (source, destination) = try endpoints(of: plan, by: connection)
     let id = Binding.id(destination, plan.routingKey, plan.arguments)
     // Earlier releases stored a client's arguments with JSON's types only.
     let asJSON = FieldValue(plan.arguments.json)?.table ?? plan.arguments
@@ -162,7 +163,7 @@ extension Broker {
   }
 
   /// Resolves a binding's source and destination, and checks the user's permissions on both.
-  private func ends(of plan: BindingPlan, by connection: Connection) throws(EngineError)
+  private func endpoints(of plan: BindingSpec, by connection: Connection) throws(EngineError)
     -> (Exchange, Destination)
   {
     let host = connection.host
@@ -193,7 +194,7 @@ extension Broker {
 }
 
 /// The parameters of a bind or unbind request.
-struct BindingPlan {
+struct BindingSpec {
   var source: String
   var destination: String
   var isQueue = true

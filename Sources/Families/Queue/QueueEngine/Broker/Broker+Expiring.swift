@@ -5,9 +5,9 @@ extension Broker {
   /// Fires all timers that are due by `end`. Each fires at its own due time, so that timers it sets
   /// are relative to that time.
   func advance(to end: Int64) throws(EngineError) {
-    while let due = timers.nextDue, due <= end, let (time, duty) = timers.popFirst() {
+    while let due = timers.nextDue, due <= end, let (time, action) = timers.popFirst() {
       now = max(now, time)
-      switch duty {
+      switch action {
       case .messages(let number):
         guard let queue = queuesByNumber[number] else { continue }
         queue.expiryTimer = QueuedMessage.never
@@ -17,9 +17,9 @@ extension Broker {
         queue.hasIdleTimer = false
         deleteIfIdle(queue)
       case .delay(let number): try release(delayed: number)
-      case .acknowledgement(let session): try endIfLate(session)
+      case .acknowledgement(let session): try checkConsumerTimeout(session)
       }
-      try runErrands()
+      try publishDeadLetters()
       if let next = timers.nextDue, next <= end { try pollBudget() }
     }
     now = max(now, end)
@@ -40,8 +40,8 @@ extension Broker {
       changeCount += 1
       queue.traffic.note(.expired, at: now)
       trace.note(queue, .expiredAtHead)
-      forget(entry, of: queue)
-      bury(entry.message, .expired, from: queue)
+      discard(entry, of: queue)
+      deadLetter(entry.message, .expired, from: queue)
       guard isInterruptible else { continue }
       do throws(EngineError) { try pollBudget() } catch {
         // The remaining messages expire when time next advances.
@@ -56,17 +56,17 @@ extension Broker {
   /// - Parameter isInterruptible: false if the caller is in the middle of moving other messages.
   /// - Returns: whether any message was dropped.
   func dropExcess(of queue: Queue, isInterruptible: Bool = false) throws(EngineError) -> Bool {
-    guard queue.settings.hasBound, queue.settings.overflow == .dropHead, queue.kind != .stream
+    guard queue.settings.hasLengthLimit, queue.settings.overflow == .dropHead, queue.kind != .stream
     else { return false }
     var dropped: [Message] = []
     defer {
       if queue.kind == .quorum, machineVersion < .singleCredit { dropped.reverse() }
-      for message in dropped { bury(message, .maxLength, from: queue) }
+      for message in dropped { deadLetter(message, .maxLength, from: queue) }
     }
     var hasDropped = false
-    while queue.isOverBound, let entry = try takeFirst(of: queue) {
+    while queue.isOverLimit, let entry = try takeFirst(of: queue) {
       hasDropped = true
-      forget(entry, of: queue)
+      discard(entry, of: queue)
       trace.note(queue, .droppedHead)
       if queue.settings.deadLetterExchange != nil { dropped.append(entry.message) }
       if isInterruptible { try pollBudget() }
@@ -92,20 +92,20 @@ extension Broker {
   }
 
   /// Closes a channel whose oldest unacknowledged delivery has exceeded the consumer timeout.
-  private func endIfLate(_ session: String) throws(EngineError) {
-    let place = Connection.place(ofSession: session)
-    guard let channel = connections[place.connection]?.channels[session] else { return }
+  private func checkConsumerTimeout(_ session: String) throws(EngineError) {
+    let address = Connection.address(ofSession: session)
+    guard let channel = connections[address.connection]?.channels[session] else { return }
     channel.hasTimer = false
     guard let oldest = channel.unacked.oldest else { return }
-    guard oldest.time + Self.acknowledgementMilliseconds <= now else {
+    guard oldest.time + Self.consumerTimeoutMilliseconds <= now else {
       channel.hasTimer = true
       timers.add(
-        .acknowledgement(session: session), due: oldest.time + Self.acknowledgementMilliseconds)
+        .acknowledgement(session: session), due: oldest.time + Self.consumerTimeoutMilliseconds)
       return
     }
     let error = EngineError.precondition(
       "delivery acknowledgement on channel \(channel.number) timed out. Timeout value used: "
-        + "\(Self.acknowledgementMilliseconds) ms. This timeout value can be configured, see "
+        + "\(Self.consumerTimeoutMilliseconds) ms. This timeout value can be configured, see "
         + "consumers doc guide to learn more")
     try close(channel)
     push(

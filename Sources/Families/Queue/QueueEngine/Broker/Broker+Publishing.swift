@@ -8,19 +8,19 @@ extension Broker {
   func deliver(
     _ message: Message, by route: Route, in host: VirtualHost, from publisher: Channel? = nil
   ) throws(EngineError) -> Bool {
-    if !isRunningErrands, let first = route.queues.first,
+    if !isPublishingDeadLetters, let first = route.queues.first,
       !route.queues.contains(where: { $0.number == lastUsedQueueNumber })
     {
       lastUsedQueueNumber = first.number
     }
     var isAccepted = true
     let late = publisher.map { Self.lateQueues(in: route, for: $0) } ?? []
-    for queue in route.queues where !queue.isGone && !late.contains(queue.number) {
+    for queue in route.queues where !queue.isDeleted && !late.contains(queue.number) {
       if try !accept(message, in: queue, from: publisher) { isAccepted = false }
     }
     if !late.isEmpty {
-      try finishErrands()
-      for queue in route.queues where !queue.isGone && late.contains(queue.number) {
+      try drainDeadLetters()
+      for queue in route.queues where !queue.isDeleted && late.contains(queue.number) {
         if try !accept(message, in: queue, from: publisher) { isAccepted = false }
       }
     }
@@ -55,10 +55,12 @@ extension Broker {
     }
     if queue.kind == .quorum, let publisher { queue.register(publisher) }
     let settings = queue.settings
-    if settings.hasBound, settings.overflow != .dropHead,
+    if settings.hasLengthLimit, settings.overflow != .dropHead,
       isFull(queue, for: message, from: publisher)
     {
-      if settings.overflow == .rejectPublishDeadLetter { bury(message, .maxLength, from: queue) }
+      if settings.overflow == .rejectPublishDeadLetter {
+        deadLetter(message, .maxLength, from: queue)
+      }
       trace.note(queue, .refused)
       return false
     }
@@ -69,7 +71,7 @@ extension Broker {
     }
     defer { queue.updateOverflow() }
     if queue.readyCount == 0, let consumer = nextConsumer(of: queue) {
-      hand(message, from: queue, to: consumer)
+      deliverDirectly(message, from: queue, to: consumer)
       return true
     }
     if settings.messageLifetime == 0, settings.deadLetterExchange == nil, queue.kind == .classic {
@@ -93,8 +95,8 @@ extension Broker {
   private func isFull(_ queue: Queue, for message: Message, from publisher: Channel?) -> Bool {
     // A quorum queue rejects publishes per channel, so dead letters, which have no channel, are
     // accepted.
-    if usesFifoRules(queue) { return queue.blocks(publisher) && !isRunningErrands }
-    if queue.kind == .quorum { return queue.isOverBound }
+    if usesFifoRules(queue) { return queue.blocks(publisher) && !isPublishingDeadLetters }
+    if queue.kind == .quorum { return queue.isOverLimit }
     if let countMax = queue.settings.countMax, queue.readyCount >= countMax { return true }
     guard let sizeMax = queue.settings.sizeBytesMax else { return false }
     return queue.readySizeBytes + message.body.count > sizeMax
@@ -105,12 +107,12 @@ extension Broker {
     let level = queue.level(of: entry.message)
     if queue.kind == .quorum { needsMajority = true }
     if queue.stores(entry.message) {
-      wal.write { $0.place(entry, level: level, in: queue) }
+      wal.write { $0.enqueue(entry, level: level, in: queue) }
     } else {
       noteTransient(entry, in: queue)
     }
     queue.levels[level].append(entry)
-    if queue.levels[level].isLong(queue.limits), deadLetters == nil {
+    if queue.levels[level].needsPaging(queue.limits), deadLetters == nil {
       // If the page write fails, the messages stay in memory.
       try? queue.levels[level].writePages(queue.limits, to: wal.pages)
     }
@@ -128,11 +130,11 @@ extension Broker {
 
   /// A message's expiration time, from the smaller of its own TTL and the queue's.
   func expiry(of message: Message, in queue: Queue) -> Int64 {
-    let own = message.properties.fields.isEmpty ? nil : message.properties.expiration
+    let messageTTL = message.properties.fields.isEmpty ? nil : message.properties.expiration
     guard let lifetime = queue.settings.messageLifetime else {
-      return own.flatMap { Int64($0) }.map(now.later(by:)) ?? QueuedMessage.never
+      return messageTTL.flatMap { Int64($0) }.map(now.later(by:)) ?? QueuedMessage.never
     }
-    return now.later(by: min(lifetime, own.flatMap { Int64($0) } ?? lifetime))
+    return now.later(by: min(lifetime, messageTTL.flatMap { Int64($0) } ?? lifetime))
   }
 
   /// The first ready message, without removing it.
@@ -157,8 +159,8 @@ extension Broker {
   }
 
   /// Permanently removes a message from a queue's journal and accounting.
-  func forget(_ entry: QueuedMessage, of queue: Queue) {
-    if queue.isGone || queue.kind == .stream { return }
+  func discard(_ entry: QueuedMessage, of queue: Queue) {
+    if queue.isDeleted || queue.kind == .stream { return }
     if queue.kind == .quorum { needsMajority = true }
     if queue.stores(entry.message) {
       wal.write { $0.remove(entry, level: queue.level(of: entry.message), from: queue) }

@@ -3,7 +3,7 @@ import EngineAPI
 /// Queue declaration, purging and deletion.
 extension Broker {
   /// Creates a queue, or checks that the existing one is equivalent.
-  func declare(_ plan: QueuePlan, by connection: Connection) throws(EngineError) -> Queue {
+  func declare(_ plan: QueueSpec, by connection: Connection) throws(EngineError) -> Queue {
     let host = connection.host
     var plan = plan
     let resource = host.resource("queue", plan.name)
@@ -20,7 +20,7 @@ extension Broker {
     try check(connection, .configure, "queue", plan.name)
     if let there = host.queues[plan.name] {
       try cluster?.expectUp(there)
-      try checkSame(there, plan, resource, connection)
+      try checkEquivalence(there, plan, resource, connection)
       touch(there)
       lastUsedQueueNumber = there.number
       return there
@@ -49,17 +49,17 @@ extension Broker {
     return queue
   }
 
-  private func checkSame(
-    _ queue: Queue, _ plan: QueuePlan, _ resource: String, _ connection: Connection
+  private func checkEquivalence(
+    _ queue: Queue, _ plan: QueueSpec, _ resource: String, _ connection: Connection
   ) throws(EngineError) {
     guard plan.isExclusive ? queue.owner === connection : !queue.isExclusive else {
       throw Self.locked(queue)
     }
     let isDurable = plan.isDurable && !plan.isExclusive
-    try Equivalence.check("durable", resource, was: queue.isDurable, isDurable)
-    try Equivalence.check("auto_delete", resource, was: queue.isAutoDelete, plan.isAutoDelete)
+    try Equivalence.check("durable", resource, current: queue.isDurable, isDurable)
+    try Equivalence.check("auto_delete", resource, current: queue.isAutoDelete, plan.isAutoDelete)
     try Equivalence.check(
-      QueueArguments.names(for: queue.kind), resource, was: queue.arguments, plan.arguments)
+      QueueArguments.names(for: queue.kind), resource, current: queue.arguments, plan.arguments)
   }
 
   private static func locked(_ queue: Queue) -> EngineError {
@@ -76,7 +76,7 @@ extension Broker {
   }
 
   /// - Parameter number: the queue's number from the journal, or nil for a new queue.
-  func makeQueue(_ plan: QueuePlan, number: UInt64? = nil, in host: VirtualHost) -> Queue {
+  func makeQueue(_ plan: QueueSpec, number: UInt64? = nil, in host: VirtualHost) -> Queue {
     lastQueueNumber = max(lastQueueNumber + (number == nil ? 1 : 0), number ?? 0)
     let settings = QueueSettings(
       arguments: plan.arguments, policy: PolicyValues(), kind: plan.kind)
@@ -84,7 +84,7 @@ extension Broker {
       plan, number: number ?? lastQueueNumber, host: host, settings: settings, now: now)
     host.add(queue)
     queuesByNumber[queue.number] = queue
-    cluster?.place(queue, at: now)
+    cluster?.register(queue, at: now)
     applyPolicies(to: queue)
     touch(queue)
     changeCount += 1
@@ -94,13 +94,13 @@ extension Broker {
   /// Looks up a queue and checks exclusive ownership. An empty name means the channel's last
   /// declared queue.
   func queue(_ name: String, for channel: Channel) throws(EngineError) -> Queue {
-    let queue = try channel.connection.host.queue(try expanded(name, channel))
+    let queue = try channel.connection.host.queue(try resolvedQueueName(name, channel))
     try checkOwner(of: queue, channel.connection)
     lastUsedQueueNumber = queue.number
     return queue
   }
 
-  func expanded(_ name: String, _ channel: Channel) throws(EngineError) -> String {
+  func resolvedQueueName(_ name: String, _ channel: Channel) throws(EngineError) -> String {
     guard name.isEmpty else { return name }
     guard !channel.lastQueue.isEmpty else {
       throw .amqp(.notFound, "no previously declared queue")
@@ -126,13 +126,13 @@ extension Broker {
         $0.purge(queue, keeping: held.map(\.entry).filter { queue.stores($0.message) })
       }
     }
-    noteTransientOnly(held.map(\.entry), in: queue)
+    resetTransientSize(held.map(\.entry), in: queue)
     return count
   }
 
   /// Resets a queue's transient byte count to that of `entries`, its remaining unacknowledged
   /// messages.
-  private func noteTransientOnly(_ entries: [QueuedMessage], in queue: Queue) {
+  private func resetTransientSize(_ entries: [QueuedMessage], in queue: Queue) {
     transientSizeBytes -= queue.transientSizeBytes
     queue.transientSizeBytes = 0
     for entry in entries where !queue.stores(entry.message) { noteTransient(entry, in: queue) }
@@ -148,7 +148,7 @@ extension Broker {
   /// The unacknowledged deliveries of all channels, unordered.
   var allDeliveries: [Delivery] {
     connections.values.flatMap(\.channels.values).flatMap { channel in
-      channel.unacked.all + (channel.transaction?.verdicts ?? []).flatMap(\.deliveries)
+      channel.unacked.all + (channel.transaction?.dispositions ?? []).flatMap(\.deliveries)
     }
   }
 
@@ -172,7 +172,7 @@ extension Broker {
   func deleteQueue(_ name: String, ifUnused: Bool, ifEmpty: Bool, on channel: Channel)
     throws(EngineError) -> Int
   {
-    let name = try expanded(name, channel)
+    let name = try resolvedQueueName(name, channel)
     try check(channel.connection, .configure, "queue", name)
     guard let queue = channel.connection.host.queues[name] else { return 0 }
     try checkOwner(of: queue, channel.connection)
@@ -196,8 +196,8 @@ extension Broker {
 
   /// Deletes a queue with its messages and bindings, and notifies its consumers.
   func delete(_ queue: Queue) {
-    guard !queue.isGone else { return }
-    queue.isGone = true
+    guard !queue.isDeleted else { return }
+    queue.isDeleted = true
     changeCount += 1
     queue.host.removeQueue(queue.name)
     queuesByNumber[queue.number] = nil
@@ -206,7 +206,7 @@ extension Broker {
     for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
     queue.returned.removeAll()
     queue.stream?.reset(wal.pages)
-    noteTransientOnly([], in: queue)
+    resetTransientSize([], in: queue)
     for consumer in queue.subscribers {
       consumer.channel.consumers[consumer.tag] = nil
       // A consumer on another node is notified by that node.

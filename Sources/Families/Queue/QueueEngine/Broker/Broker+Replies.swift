@@ -31,7 +31,7 @@ extension Broker {
   /// The routing keys of a message that are the addresses of connected requesters.
   func replyAddresses(of message: Message) -> [String] {
     var addresses: [String] = []
-    for key in [message.routingKey] + message.otherKeys
+    for key in [message.routingKey] + message.additionalKeys
     where hasRequester(at: key) && !addresses.contains(key) {
       addresses.append(key)
     }

@@ -36,12 +36,12 @@ extension Broker {
     if let queue = host.queues[message.routingKey] { route.queues = [queue] }
     routingMark += 1
     route.queues.first?.routingMark = routingMark
-    for key in message.otherKeys {
+    for key in message.additionalKeys {
       guard let queue = host.queues[key], queue.routingMark != routingMark else { continue }
       queue.routingMark = routingMark
       route.queues.append(queue)
     }
-    if route.queues.isEmpty || !message.otherKeys.isEmpty {
+    if route.queues.isEmpty || !message.additionalKeys.isEmpty {
       route.replies = replyAddresses(of: message)
     }
     if route.queues.count > 1 { route.queues.sort { $0.name < $1.name } }
@@ -140,7 +140,7 @@ extension Broker {
     let delay = Self.delay(of: old) ?? 0
     properties.headers.set(Self.delayHeader, .integer(-delay, .int64))
     let message = Message(
-      exchange: old.exchange, routingKey: old.routingKey, otherKeys: old.otherKeys,
+      exchange: old.exchange, routingKey: old.routingKey, additionalKeys: old.additionalKeys,
       properties: properties, body: old.body)
     _ = try deliver(message, by: route(message, from: exchange, in: host), in: host)
   }

@@ -3,30 +3,33 @@ import EngineAPI
 /// Acknowledgment, rejection and requeuing of deliveries.
 extension Broker {
   /// Settles deliveries that were already removed from the channel's unacknowledged list.
-  func settle(_ deliveries: [Delivery], as verdict: Transaction.Verdict, on channel: Channel)
+  func settle(
+    _ deliveries: [Delivery], as disposition: Transaction.Disposition, on channel: Channel
+  )
     throws(EngineError)
   {
     changeCount += 1
     for group in Self.byQueue(deliveries) {
       let queue = group[0].queue
       noteReleased(group, of: queue)
-      guard !queue.isGone else { continue }
+      guard !queue.isDeleted else { continue }
       lastUsedQueueNumber = queue.number
       guard queue.remote == nil else {
-        settle(remote: group, of: queue, as: verdict, on: channel)
+        settle(remote: group, of: queue, as: disposition, on: channel)
         continue
       }
-      switch verdict {
+      switch disposition {
       case .acknowledge:
         queue.traffic.note(.acknowledged, at: now, count: group.count)
         trace.note(
           queue,
           queue.stream == nil ? .acknowledged(count: group.count) : .credited(count: group.count))
-        try settle(batch: group, as: verdict, on: channel)
+        try settle(batch: group, as: disposition, on: channel)
       case .discard, .requeue:
         trace.note(
-          queue, verdict == .discard ? .discarded(count: group.count) : .back(count: group.count))
-        for batch in batches(group) { try settle(batch: batch, as: verdict, on: channel) }
+          queue,
+          disposition == .discard ? .discarded(count: group.count) : .back(count: group.count))
+        for batch in batches(group) { try settle(batch: batch, as: disposition, on: channel) }
       }
     }
     channel.sharedCount = max(0, channel.sharedCount)
@@ -39,19 +42,21 @@ extension Broker {
   }
 
   /// Settles deliveries of one local queue, and then dispatches more messages from it.
-  private func settle(batch: [Delivery], as verdict: Transaction.Verdict, on channel: Channel)
+  private func settle(
+    batch: [Delivery], as disposition: Transaction.Disposition, on channel: Channel
+  )
     throws(EngineError)
   {
     let queue = batch[0].queue
-    if verdict == .requeue {
-      try takeBack(batch, to: queue, isClosing: false)
+    if disposition == .requeue {
+      try requeue(batch, to: queue, isClosing: false)
     } else {
       for delivery in batch {
-        forget(delivery.entry, of: queue)
-        if verdict == .discard { bury(delivery.entry.message, .rejected, from: queue) }
+        discard(delivery.entry, of: queue)
+        if disposition == .discard { deadLetter(delivery.entry.message, .rejected, from: queue) }
       }
     }
-    var isUnblocked = verdict == .requeue || queue.kind == .stream
+    var isUnblocked = disposition == .requeue || queue.kind == .stream
     for delivery in batch {
       guard let consumer = delivery.consumer else { continue }
       consumer.unackedCount -= 1
@@ -83,12 +88,12 @@ extension Broker {
     guard let first = deliveries.first else { return [] }
     if deliveries.allSatisfy({ $0.queue === first.queue }) { return [deliveries] }
     var groups: [[Delivery]] = []
-    var places: [UInt64: Int] = [:]
+    var groupIndexes: [UInt64: Int] = [:]
     for delivery in deliveries {
-      if let place = places[delivery.queue.number] {
-        groups[place].append(delivery)
+      if let index = groupIndexes[delivery.queue.number] {
+        groups[index].append(delivery)
       } else {
-        places[delivery.queue.number] = groups.count
+        groupIndexes[delivery.queue.number] = groups.count
         groups.append([delivery])
       }
     }
@@ -97,7 +102,7 @@ extension Broker {
 
   /// Sorts a closed channel's deliveries into requeue order. A quorum queue requeues them consumer
   /// by consumer.
-  private static func returning(_ deliveries: [Delivery], to queue: Queue) -> [Delivery] {
+  private static func inRequeueOrder(_ deliveries: [Delivery], to queue: Queue) -> [Delivery] {
     guard queue.kind == .quorum else { return deliveries }
     return deliveries.sorted {
       ($0.consumer?.tag ?? String($0.tag), $0.tag) < ($1.consumer?.tag ?? String($1.tag), $1.tag)
@@ -106,7 +111,7 @@ extension Broker {
 
   /// Returns delivered messages to their queue.
   /// - Parameter isClosing: true if their channel closed, false if the client requeued them.
-  private func takeBack(_ deliveries: [Delivery], to queue: Queue, isClosing: Bool)
+  private func requeue(_ deliveries: [Delivery], to queue: Queue, isClosing: Bool)
     throws(EngineError)
   {
     // A stream has kept its messages, and does not redeliver them.
@@ -117,10 +122,10 @@ extension Broker {
       // In descending order, each message is inserted at the head, so no other message has to move.
       for var entry in deliveries.map(\.entry).sorted(by: { $0.sequence > $1.sequence }) {
         entry.deliveryCount += 1
-        queue.levels[queue.level(of: entry.message)].putBack(entry)
+        queue.levels[queue.level(of: entry.message)].reinsert(entry)
       }
     } else {
-      for delivery in deliveries { takeBack(delivery, toQuorum: queue, isClosing: isClosing) }
+      for delivery in deliveries { requeue(delivery, toQuorum: queue, isClosing: isClosing) }
     }
     if !usesFifoRules(queue) { _ = try dropExcess(of: queue) }
     try dropExpired(in: queue)
@@ -131,18 +136,18 @@ extension Broker {
   /// messages. Without one, a message requeued by the client goes to the tail.
   ///
   /// **Source:** RabbitMQ 3.10, rabbit_fifo, return_one and requeue.
-  private func takeBack(_ delivery: Delivery, toQuorum queue: Queue, isClosing: Bool) {
+  private func requeue(_ delivery: Delivery, toQuorum queue: Queue, isClosing: Bool) {
     var entry = delivery.entry
     entry.deliveryCount += 1
     if let limit = queue.settings.deliveryLimit, entry.deliveryCount > limit {
       trace.note(queue, .overDeliveryLimit)
-      forget(entry, of: queue)
-      bury(entry.message, .deliveryLimit, from: queue)
+      discard(entry, of: queue)
+      deadLetter(entry.message, .deliveryLimit, from: queue)
       if machineVersion == .fifoCredit { delivery.consumer?.giveCredit(1) }
     } else if isClosing || queue.settings.deliveryLimit != nil {
       queue.returned.append(entry)
     } else {
-      forget(entry, of: queue)
+      discard(entry, of: queue)
       var last = entry
       last.sequence = queue.takeSequence()
       add(last, to: queue)
@@ -154,7 +159,7 @@ extension Broker {
     let held = channel.unacked.takeAll()
     noteReleased(held, of: queue)
     channel.sharedCount = 0
-    try takeBack(Self.returning(held, to: queue), to: queue, isClosing: true)
+    try requeue(Self.inRequeueOrder(held, to: queue), to: queue, isClosing: true)
     for consumer in held.compactMap(\.consumer) {
       consumer.unackedCount -= 1
       consumer.giveCredit(1)
@@ -169,7 +174,7 @@ extension Broker {
     setReplyConsumer(nil, of: channel)
     changeCount += 1
     var held = channel.unacked.takeAll()
-    for (_, deliveries) in channel.transaction?.verdicts ?? [] { held += deliveries }
+    for (_, deliveries) in channel.transaction?.dispositions ?? [] { held += deliveries }
     channel.transaction = nil
     held.sort { $0.tag < $1.tag }
     let consumers = channel.sortedConsumers
@@ -183,11 +188,11 @@ extension Broker {
     for group in Self.byQueue(held) {
       let queue = group[0].queue
       noteReleased(group, of: queue)
-      guard !queue.isGone, queue.remote == nil else { continue }
-      try takeBack(Self.returning(group, to: queue), to: queue, isClosing: true)
+      guard !queue.isDeleted, queue.remote == nil else { continue }
+      try requeue(Self.inRequeueOrder(group, to: queue), to: queue, isClosing: true)
       queues.append(queue)
     }
-    for queue in queues where !queue.isGone && queue.remote == nil {
+    for queue in queues where !queue.isDeleted && queue.remote == nil {
       if queue.isAutoDelete, queue.hasHadConsumers, queue.consumerCount == 0 {
         delete(queue)
       } else {

@@ -40,10 +40,10 @@ final class Broker {
   var events = EventQueue()
   /// The random source for generated names.
   var random: SeededRandom
-  var errands = Deque<DeadLetter>()
+  var pendingDeadLetters = Deque<DeadLetter>()
   /// Whether a dead letter is being published, in which case any further one is
   /// ``DeadLetter/isChained``.
-  var isRunningErrands = false
+  var isPublishingDeadLetters = false
   var routingMark = 0
   var lastBlockNumber: UInt64 = 0
   /// Counts every change that a later command could observe.
@@ -77,7 +77,7 @@ final class Broker {
   }
 
   /// A placeholder virtual host for deleted queues in a copied broker.
-  let nowhere = VirtualHost(name: "")
+  let detachedHost = VirtualHost(name: "")
 
   deinit {
     // Break the reference cycles between bindings and their endpoints.

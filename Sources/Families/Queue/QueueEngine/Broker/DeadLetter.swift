@@ -22,33 +22,33 @@ struct DeadLetter {
 
   /// The message to republish, with its `x-death` header updated.
   /// - Parameter seconds: the Unix time at which it was dead-lettered.
-  func revived(at seconds: Int64) -> Message {
+  func republished(at seconds: Int64) -> Message {
     var properties = message.properties
     var headers = properties.headers
-    let own = message.properties.keys(inHeader: "CC") ?? []
+    let ccKeys = message.properties.keys(inHeader: "CC") ?? []
     var death: FieldTable = [
       TableField("reason", .text(reason.rawValue)), TableField("queue", .text(queue)),
       TableField("time", .timestamp(UInt64(clamping: seconds))),
       TableField("exchange", .text(message.exchange)),
       TableField(
-        "routing-keys", .array(([message.routingKey] + own).map { .text($0) })),
+        "routing-keys", .array(([message.routingKey] + ccKeys).map { .text($0) })),
     ]
     if let expiration = properties.expiration {
       death.append(TableField("original-expiration", .text(expiration)))
       properties.fields.remove("expiration")
     }
-    Self.note(death, in: &headers)
+    Self.recordDeath(death, in: &headers)
     if routingKey != nil { headers.remove("CC") }
     properties.headers = headers
     return Message(
       exchange: exchange.name, routingKey: routingKey ?? message.routingKey,
-      otherKeys: routingKey == nil ? message.otherKeys : [], properties: properties,
+      additionalKeys: routingKey == nil ? message.additionalKeys : [], properties: properties,
       body: message.body)
   }
 
   /// Adds an entry to `x-death`. An existing entry with the same queue and reason has its count
   /// incremented and moves to the front.
-  private static func note(_ death: FieldTable, in headers: inout FieldTable) {
+  private static func recordDeath(_ death: FieldTable, in headers: inout FieldTable) {
     var deaths: [FieldValue] = []
     if case .array(let earlier)? = headers[field: "x-death"] {
       deaths = earlier
@@ -86,7 +86,7 @@ struct DeadLetter {
 extension Broker {
   /// Dead-letters a message if its queue has a dead-letter exchange. It is published after the
   /// current change is complete.
-  func bury(_ message: Message, _ reason: DeadLetter.Reason, from queue: Queue) {
+  func deadLetter(_ message: Message, _ reason: DeadLetter.Reason, from queue: Queue) {
     if deadLetters != nil, queue.settings.deadLetterExchange != nil {
       queue.traffic.note(.deadLettered, at: now)
       deadLetters?.append((message, reason))
@@ -96,17 +96,17 @@ extension Broker {
     else { return }
     queue.traffic.note(.deadLettered, at: now)
     trace.note(queue, .deadLettered(exchange: name, reason: reason.rawValue))
-    errands.append(
+    pendingDeadLetters.append(
       DeadLetter(
         message: message, reason: reason, queue: queue.name, host: queue.host, exchange: exchange,
-        routingKey: queue.settings.deadLetterKey, isChained: isRunningErrands))
+        routingKey: queue.settings.deadLetterKey, isChained: isPublishingDeadLetters))
   }
 
   /// Publishes the pending dead letters, including any that they cause.
-  func runErrands() throws(EngineError) {
-    while let letter = errands.popFirst() {
+  func publishDeadLetters() throws(EngineError) {
+    while let letter = pendingDeadLetters.popFirst() {
       try publish(letter)
-      if !errands.isEmpty { try pollBudget() }
+      if !pendingDeadLetters.isEmpty { try pollBudget() }
     }
   }
 
@@ -115,10 +115,10 @@ extension Broker {
 
   /// Publishes the pending dead letters of a statement that has failed or was interrupted. They
   /// have left their queues, so dropping them would lose them. Only a runaway chain is cut off.
-  func finishErrands() throws(EngineError) {
+  func drainDeadLetters() throws(EngineError) {
     var chainedCount = 0
     var directCount = 0
-    while let letter = errands.popFirst() {
+    while let letter = pendingDeadLetters.popFirst() {
       if letter.isChained { chainedCount += 1 } else { directCount += 1 }
       if letter.isChained, chainedCount > directCount + Self.chainedCountMax { continue }
       try publish(letter)
@@ -126,9 +126,9 @@ extension Broker {
   }
 
   private func publish(_ letter: DeadLetter) throws(EngineError) {
-    isRunningErrands = true
-    defer { isRunningErrands = false }
-    let message = letter.revived(at: now / 1000)
+    isPublishingDeadLetters = true
+    defer { isPublishingDeadLetters = false }
+    let message = letter.republished(at: now / 1000)
     var route = route(message, from: letter.exchange, in: letter.host)
     if letter.reason != .rejected {
       route.queues.removeAll { DeadLetter.isCycle(message, to: $0) }

@@ -84,10 +84,10 @@ final class Exchange {
     case .fanout: all.bindings.forEach(visit)
     case .direct:
       byKey[message.routingKey]?.bindings.forEach(visit)
-      for key in message.otherKeys { byKey[key]?.bindings.forEach(visit) }
+      for key in message.additionalKeys { byKey[key]?.bindings.forEach(visit) }
     case .topic:
       trie.matches(message.routingKey, visit)
-      for key in message.otherKeys { trie.matches(key, visit) }
+      for key in message.additionalKeys { trie.matches(key, visit) }
     case .headers:
       let headers = message.properties.headers
       for binding in all.bindings where binding.headers.matches(headers) { visit(binding) }

@@ -6,13 +6,13 @@ import UnicodeText
 /// **Source:** RabbitMQ 3.10, rabbit_exchange_type_headers. An argument without a value only
 /// requires the header to exist. With no arguments, `all` matches and `any` does not.
 struct HeaderMatch {
-  private let wantsAll: Bool
-  private let wanted: FieldTable
+  private let requiresAll: Bool
+  private let expectedHeaders: FieldTable
 
   init(_ arguments: FieldTable) {
     let mode = arguments[field: "x-match"]?.string ?? "all"
-    wantsAll = mode.hasPrefix("all")
-    wanted = arguments.filter { field in
+    requiresAll = mode.hasPrefix("all")
+    expectedHeaders = arguments.filter { field in
       field.name != "x-match" && (mode.hasSuffix("with-x") || !field.name.hasPrefix("x-"))
     }
   }
@@ -25,7 +25,7 @@ struct HeaderMatch {
       }
       return field.value == .void || Self.areEqual(field.value, value)
     }
-    return wantsAll ? wanted.allSatisfy(isMet) : wanted.contains(where: isMet)
+    return requiresAll ? expectedHeaders.allSatisfy(isMet) : expectedHeaders.contains(where: isMet)
   }
 
   /// Erlang's `==`, under which an integer equals a float of the same value.

@@ -15,18 +15,18 @@ struct Policy {
   var definition: FieldTable
 
   /// The numeric policy keys of RabbitMQ 3.10.
-  private static let numbers = [
+  private static let numericKeys = [
     "message-ttl", "expires", "max-length", "max-length-bytes", "max-in-memory-length",
     "max-in-memory-bytes", "queue-version", "delivery-limit", "initial-cluster-size",
     "stream-max-segment-size-bytes", "ha-sync-batch-size",
   ]
-  private static let texts = [
+  private static let stringKeys = [
     "alternate-exchange", "dead-letter-exchange", "dead-letter-routing-key",
     "dead-letter-strategy", "queue-mode", "overflow", "max-age", "queue-leader-locator",
     "queue-master-locator", "ha-mode", "ha-sync-mode", "ha-promote-on-shutdown",
     "ha-promote-on-failure", "federation-upstream", "federation-upstream-set",
   ]
-  static let keys = (numbers + texts + ["ha-params"]).sorted()
+  static let keys = (numericKeys + stringKeys + ["ha-params"]).sorted()
 
   /// The keys allowed in an operator policy.
   static let operatorKeys = [
@@ -35,20 +35,20 @@ struct Policy {
   ]
 
   /// - Throws: `usage` with RabbitMQ's error message.
-  static func check(_ definition: FieldTable, isOperators: Bool) throws(EngineError) {
+  static func check(_ definition: FieldTable, isOperatorPolicy: Bool) throws(EngineError) {
     if definition.isEmpty { throw .usage("Validation failed: no policy provided") }
     for field in definition {
-      guard isOperators ? operatorKeys.contains(field.name) : keys.contains(field.name) else {
+      guard isOperatorPolicy ? operatorKeys.contains(field.name) : keys.contains(field.name) else {
         throw .usage(
           "Validation failed: [{\(ErlangText.binary(field.name)),\(ErlangText.term(field.value))}] "
             + "are not recognised policy settings",
-          hint: NearestName.hint(field.name, among: isOperators ? operatorKeys : keys))
+          hint: NearestName.hint(field.name, among: isOperatorPolicy ? operatorKeys : keys))
       }
-      let isRight =
-        numbers.contains(field.name)
+      let isValid =
+        numericKeys.contains(field.name)
         ? (field.value.integer ?? -1) >= (field.name == "expires" ? 1 : 0)
-        : !texts.contains(field.name) || field.value.string != nil
-      guard isRight else {
+        : !stringKeys.contains(field.name) || field.value.string != nil
+      guard isValid else {
         throw .usage(
           "Validation failed: \(ErlangText.term(field.value)) is not a valid \(field.name)")
       }
@@ -56,7 +56,7 @@ struct Policy {
   }
 
   /// Validates the settings that allow only certain strings. Stored policies are not checked.
-  static func checkWords(_ definition: FieldTable) throws(EngineError) {
+  static func checkEnumValues(_ definition: FieldTable) throws(EngineError) {
     let choices = [
       "overflow": ["drop-head", "reject-publish", "reject-publish-dlx"],
       "queue-mode": ["default", "lazy"],
@@ -82,7 +82,7 @@ struct Policy {
   }
 
   /// Whether the policy can apply to a queue type. A single unsupported key rules it out.
-  func suits(_ kind: Queue.Kind) -> Bool {
+  func isApplicable(_ kind: Queue.Kind) -> Bool {
     let unknown =
       switch kind {
       case .classic:
@@ -133,12 +133,12 @@ struct PolicyValues: Equatable {
 
 extension Broker {
   /// The policy with the highest priority, or nil if the list is empty.
-  private func best(_ policies: [Policy]) -> Policy? {
+  private func highestPriority(_ policies: [Policy]) -> Policy? {
     policies.max { ($0.priority, $1.name) < ($1.priority, $0.name) }
   }
 
   func applyPolicies(to exchange: Exchange, in host: VirtualHost) {
-    let policy = best(host.policies.filter { $0.matches(exchange.name, isQueue: false) })
+    let policy = highestPriority(host.policies.filter { $0.matches(exchange.name, isQueue: false) })
     exchange.policy = policy?.name
     exchange.alternate =
       exchange.arguments[field: "alternate-exchange"]?.string
@@ -147,10 +147,10 @@ extension Broker {
 
   func applyPolicies(to queue: Queue) {
     let matches = { (policy: Policy) in
-      policy.matches(queue.name, isQueue: true) && policy.suits(queue.kind)
+      policy.matches(queue.name, isQueue: true) && policy.isApplicable(queue.kind)
     }
-    let policy = best(queue.host.policies.filter(matches))
-    let bounds = best(queue.host.operatorPolicies.filter(matches))
+    let policy = highestPriority(queue.host.policies.filter(matches))
+    let bounds = highestPriority(queue.host.operatorPolicies.filter(matches))
     (queue.policy, queue.operatorPolicy) = (policy?.name, bounds?.name)
     queue.settings = QueueSettings(
       arguments: queue.arguments, policy: PolicyValues(policy, bounds),

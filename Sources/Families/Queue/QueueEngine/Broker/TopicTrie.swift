@@ -57,14 +57,14 @@ struct TopicTrie {
   mutating func matches(_ key: String, _ visit: (Binding) -> Void) {
     lastMark += 1
     var nodes: [Node] = []
-    reach(root, &nodes)
+    activate(root, &nodes)
     for word in Self.words(of: key) {
       lastMark += 1
       var next: [Node] = []
       for node in nodes {
-        if node.word == "#" { reach(node, &next) }
-        if let child = node.children[word], word != "*", word != "#" { reach(child, &next) }
-        if let child = node.children["*"] { reach(child, &next) }
+        if node.word == "#" { activate(node, &next) }
+        if let child = node.children[word], word != "*", word != "#" { activate(child, &next) }
+        if let child = node.children["*"] { activate(child, &next) }
       }
       nodes = next
       if nodes.isEmpty { return }
@@ -73,7 +73,7 @@ struct TopicTrie {
   }
 
   /// Activates a node and the `#` nodes that follow it, since `#` can match zero words.
-  private func reach(_ node: Node, _ nodes: inout [Node]) {
+  private func activate(_ node: Node, _ nodes: inout [Node]) {
     var node = node
     while node.mark != lastMark {
       node.mark = lastMark

@@ -78,12 +78,12 @@ struct Transaction {
   }
 
   /// How a delivery is settled.
-  enum Verdict {
+  enum Disposition {
     case acknowledge, requeue, discard
   }
 
   var publications: [Publication] = []
-  var verdicts: [(verdict: Verdict, deliveries: [Delivery])] = []
+  var dispositions: [(verdict: Disposition, deliveries: [Delivery])] = []
 
-  var isEmpty: Bool { publications.isEmpty && verdicts.isEmpty }
+  var isEmpty: Bool { publications.isEmpty && dispositions.isEmpty }
 }

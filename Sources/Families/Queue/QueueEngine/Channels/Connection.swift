@@ -25,15 +25,15 @@ final class Connection {
 
   /// Parses a session name into a connection and a channel number. `X.2` is channel 2 of `X`, and a
   /// plain name is a connection with one channel. In a cluster, `X.2@n1` is channel 2 of `X@n1`.
-  static func place(ofSession name: String) -> (connection: String, channel: Int) {
+  static func address(ofSession name: String) -> (connection: String, channel: Int) {
     if let at = name.utf8.lastIndex(of: UInt8(ascii: "@")) {
-      let (connection, channel) = place(ofLocalSession: String(name[..<at]))
+      let (connection, channel) = address(ofLocalSession: String(name[..<at]))
       if channel > 0 { return (connection + name[at...], channel) }
     }
-    return place(ofLocalSession: name)
+    return address(ofLocalSession: name)
   }
 
-  private static func place(ofLocalSession name: String) -> (connection: String, channel: Int) {
+  private static func address(ofLocalSession name: String) -> (connection: String, channel: Int) {
     guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")), dot > name.startIndex,
       let number = Int(name[name.utf8.index(after: dot)...]), number > 0
     else { return (name, 0) }

@@ -15,7 +15,7 @@ struct Delivery {
 /// A delivery settled out of order leaves a gap, which is removed once all earlier deliveries are
 /// settled.
 struct UnackedList {
-  private enum Place {
+  private enum DeliverySlot {
     case held(Delivery)
     case gap(tag: UInt64)
 
@@ -27,26 +27,26 @@ struct UnackedList {
     }
   }
 
-  private var places = Deque<Place>()
+  private var slots = Deque<DeliverySlot>()
   private(set) var count = 0
 
   var isEmpty: Bool { count == 0 }
 
   mutating func append(_ delivery: Delivery) {
-    places.append(.held(delivery))
+    slots.append(.held(delivery))
     count += 1
   }
 
   /// The oldest unacknowledged delivery.
   var oldest: Delivery? {
-    if case .held(let delivery)? = places.first { delivery } else { nil }
+    if case .held(let delivery)? = slots.first { delivery } else { nil }
   }
 
   /// Removes the delivery with this tag. Returns nil if there is none.
   mutating func take(_ tag: UInt64) -> Delivery? {
-    let index = places.partition { $0.tag < tag }
-    guard case .held(let delivery)? = places[index], delivery.tag == tag else { return nil }
-    places[index] = .gap(tag: tag)
+    let index = slots.partition { $0.tag < tag }
+    guard case .held(let delivery)? = slots[index], delivery.tag == tag else { return nil }
+    slots[index] = .gap(tag: tag)
     count -= 1
     dropGaps()
     return delivery
@@ -54,11 +54,11 @@ struct UnackedList {
 
   /// Removes all deliveries up to and including `tag`. Returns nil if `tag` is not in the list.
   mutating func take(upTo tag: UInt64) -> [Delivery]? {
-    let index = places.partition { $0.tag < tag }
-    guard case .held(let last)? = places[index], last.tag == tag else { return nil }
+    let index = slots.partition { $0.tag < tag }
+    guard case .held(let last)? = slots[index], last.tag == tag else { return nil }
     var taken: [Delivery] = []
     for _ in 0...index {
-      if case .held(let delivery)? = places.popFirst() { taken.append(delivery) }
+      if case .held(let delivery)? = slots.popFirst() { taken.append(delivery) }
     }
     count -= taken.count
     dropGaps()
@@ -71,23 +71,23 @@ struct UnackedList {
   }
 
   /// Reinserts deliveries that were removed, such as those of a rolled-back transaction.
-  mutating func putBack(_ deliveries: [Delivery]) {
+  mutating func restore(_ deliveries: [Delivery]) {
     let merged = (all + deliveries).sorted { $0.tag < $1.tag }
-    places = Deque(merged.map { .held($0) })
+    slots = Deque(merged.map { .held($0) })
     count = merged.count
   }
 
   /// The number of slots: deliveries plus gaps.
-  var span: Int { places.count }
+  var span: Int { slots.count }
 
   var all: [Delivery] { prefix(span) }
 
   /// The deliveries in the first `spanMax` slots.
   func prefix(_ spanMax: Int) -> [Delivery] {
-    places.prefix(spanMax).compactMap { if case .held(let delivery) = $0 { delivery } else { nil } }
+    slots.prefix(spanMax).compactMap { if case .held(let delivery) = $0 { delivery } else { nil } }
   }
 
   private mutating func dropGaps() {
-    while case .gap? = places.first { _ = places.popFirst() }
+    while case .gap? = slots.first { _ = slots.popFirst() }
   }
 }

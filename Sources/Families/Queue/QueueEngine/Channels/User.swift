@@ -59,7 +59,7 @@ struct NamePattern: Sendable {
     }
     // An empty permission pattern grants no access.
     let source = text.isEmpty ? "^$" : text
-    do throws(RegularExpressionFault) { expression = try PCREPattern(source, .pcre) } catch {
+    do throws(RegularExpressionError) { expression = try PCREPattern(source, .pcre) } catch {
       // A definition that an earlier release stored may have `\u0041` or an unbounded lookbehind.
       guard let stored = try? PCREPattern(source, .java) else {
         throw .usage("'\(text)' is not a valid regular expression: \(error.message)")
@@ -70,7 +70,7 @@ struct NamePattern: Sendable {
 
   /// - Throws: 403 if matching reaches a limit.
   func matches(_ name: String) throws(EngineError) -> Bool {
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       return try expression?.hasMatch(in: name, budget: nil) ?? true
     } catch { throw .amqp(.accessRefused, "pattern '\(text)' failed: \(error.message)") }
   }

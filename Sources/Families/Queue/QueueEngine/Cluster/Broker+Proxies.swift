@@ -29,9 +29,9 @@ extension Broker {
     switch command.operation {
     case .enqueue(let message, let isAwaited):
       result.isAccepted = try deliver(message, by: Route(queues: [queue]), in: queue.host)
-      if isAwaited { wal.promise() }
+      if isAwaited { wal.requireSync() }
     case .get(let isAutomatic):
-      let fetched = try takeDelivery(from: queue, isAutomatic: isAutomatic, on: channel)
+      let fetched = try takeDelivery(from: queue, isAutoAck: isAutomatic, on: channel)
       result.entries = fetched.map { [$0] } ?? []
       result.readyCount = queue.readyCount
     case .consume(let subscription):
@@ -56,7 +56,7 @@ extension Broker {
     case .take(let count, let verdict):
       defer { connections[channel.connection.name] = nil }
       while result.entries.count < count,
-        let entry = try takeDelivery(from: queue, isAutomatic: false, on: channel)
+        let entry = try takeDelivery(from: queue, isAutoAck: false, on: channel)
       {
         result.entries.append(entry)
       }
@@ -73,7 +73,7 @@ extension Broker {
   }
 
   private func proxy(named name: String, from node: Int, in host: VirtualHost) -> Channel {
-    let connectionName = Connection.place(ofSession: name).connection
+    let connectionName = Connection.address(ofSession: name).connection
     if let channel = connections[connectionName]?.channels[name] { return channel }
     let connection = Connection(
       name: connectionName, user: User(name: User.guestName, passwordHash: []), host: host)

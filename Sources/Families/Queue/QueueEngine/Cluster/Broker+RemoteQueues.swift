@@ -22,9 +22,10 @@ extension Broker {
   }
 
   func forward(_ message: Message, to queue: Queue, _ cluster: ClusterContext) {
-    let isAwaited = !isRunningErrands && cluster.run?.awaitsConfirms == true
+    let isAwaited = !isPublishingDeadLetters && cluster.run?.awaitsConfirms == true
     cluster.send(
-      .enqueue(message, isAwaited: isAwaited), to: queue, isPartOfStatement: !isRunningErrands)
+      .enqueue(message, isAwaited: isAwaited), to: queue,
+      isPartOfStatement: !isPublishingDeadLetters)
     noteForwarding(to: queue)
   }
 
@@ -34,14 +35,14 @@ extension Broker {
   }
 
   func fetch(
-    remote queue: Queue, isAutomatic: Bool, on channel: Channel, _ cluster: ClusterContext
+    remote queue: Queue, isAutoAck: Bool, on channel: Channel, _ cluster: ClusterContext
   ) throws(EngineError) -> [Value.Field]? {
-    let result = try cluster.result(of: .get(isAutomatic: isAutomatic), at: queue, on: channel)
+    let result = try cluster.result(of: .get(isAutomatic: isAutoAck), at: queue, on: channel)
     noteForwarding(to: queue)
     guard let entry = result.entries.first else { return nil }
     changeCount += 1
     let tag = channel.takeTag()
-    if !isAutomatic { hold(entry, of: queue, for: channel, tag: tag, nil) }
+    if !isAutoAck { trackUnacked(entry, of: queue, for: channel, tag: tag, nil) }
     return fetchedFields(entry, tag: tag, readyCount: result.readyCount)
   }
 
@@ -58,7 +59,7 @@ extension Broker {
     let tag = try cluster.result(of: .consume(subscription), at: queue, on: channel).tag
     add(
       Consumer(
-        tag: tag, channel: channel, queue: queue, isAutomatic: request.has(.noAck),
+        tag: tag, channel: channel, queue: queue, isAutoAck: request.has(.noAck),
         isExclusive: request.has(.exclusive), prefetchCount: channel.prefetchCount,
         arguments: request.arguments, isBrief: isBrief))
     noteForwarding(to: queue)
@@ -92,13 +93,13 @@ extension Broker {
   }
 
   func settle(
-    remote deliveries: [Delivery], of queue: Queue, as verdict: Transaction.Verdict,
+    remote deliveries: [Delivery], of queue: Queue, as disposition: Transaction.Disposition,
     on channel: Channel
   ) {
     for delivery in deliveries { delivery.consumer?.unackedCount -= 1 }
     let firstValid = channel.remote?.firstValidTags[queue.number] ?? 0
     let tags = deliveries.filter { $0.tag >= firstValid }.map(\.entry.sequence)
-    if !tags.isEmpty { cluster?.send(.settle(verdict, tags: tags), to: queue, on: channel) }
+    if !tags.isEmpty { cluster?.send(.settle(disposition, tags: tags), to: queue, on: channel) }
     noteForwarding(to: queue)
   }
 
@@ -123,9 +124,9 @@ extension Broker {
       changeCount += 1
       channel.remote?.deliveryCount += 1
       push(entry.message, tag: tag, isRedelivered: entry.isRedelivered, to: consumer)
-      guard !consumer.isAutomatic else { return }
+      guard !consumer.isAutoAck else { return }
       consumer.unackedCount += 1
-      hold(entry, of: queue, for: channel, tag: tag, consumer)
+      trackUnacked(entry, of: queue, for: channel, tag: tag, consumer)
     }
   }
 

@@ -34,20 +34,20 @@ package struct CatalogEntry {
     }
   }
 
-  fileprivate static func read(_ reader: inout RecordReader) throws(RecordFault) -> CatalogEntry {
+  fileprivate static func read(_ reader: inout RecordReader) throws(RecordError) -> CatalogEntry {
     CatalogEntry(
       definition: try reader.definition(), version: (try reader.number(), try reader.number()),
       isDeleted: try reader.flag(), isDurable: true, placement: try reader.optional(readPlacement))
   }
 
-  private static func readPlacement(_ reader: inout RecordReader) throws(RecordFault)
+  private static func readPlacement(_ reader: inout RecordReader) throws(RecordError)
     -> QueuePlacement
   {
     let placement = QueuePlacement(
       id: try reader.text(), isQuorum: try reader.flag(),
-      nodes: try reader.list { (reader) throws(RecordFault) in try reader.number(Int.self) })
+      nodes: try reader.list { (reader) throws(RecordError) in try reader.number(Int.self) })
     guard !placement.nodes.isEmpty, placement.nodes.allSatisfy({ (0..<32).contains($0) }) else {
-      throw reader.fault("a queue has invalid nodes")
+      throw reader.makeError("a queue has invalid nodes")
     }
     return placement
   }
@@ -72,8 +72,8 @@ struct Catalog {
 
   init(records: [[UInt8]]) throws(EngineError) {
     for record in records {
-      do throws(RecordFault) {
-        let stored = try RecordReader.read(record) { (reader) throws(RecordFault) in
+      do throws(RecordError) {
+        let stored = try RecordReader.read(record) { (reader) throws(RecordError) in
           try reader.list(CatalogEntry.read)
         }
         for entry in stored { add(entry) }

@@ -70,7 +70,7 @@ final class ClusterContext {
   // MARK: - Queue placement
 
   /// Registers a new queue, on the nodes that the catalog names or else on this one.
-  func place(_ queue: Queue, at now: Int64) {
+  func register(_ queue: Queue, at now: Int64) {
     let isQuorum = queue.kind != .classic
     let placement =
       applied?.placement
@@ -120,7 +120,7 @@ final class ClusterContext {
   }
 
   /// Refuses a queue that this cluster cannot create.
-  func check(_ plan: QueuePlan, _ resource: String) throws(EngineError) {
+  func check(_ plan: QueueSpec, _ resource: String) throws(EngineError) {
     guard recording == .all else { return }
     try Self.check(plan.arguments, prefix: "x-")
     guard plan.kind != .classic else { return }
@@ -169,7 +169,7 @@ final class ClusterContext {
     _ operation: QueueOperation, to queue: Queue, on channel: Channel? = nil, key: String? = nil,
     isPartOfStatement: Bool = true
   ) {
-    guard let remote = queue.remote, !queue.isGone, !isDown(queue) else { return }
+    guard let remote = queue.remote, !queue.isDeleted, !isDown(queue) else { return }
     remote.commandCount += 1
     pendingCount += 1
     let command = QueueCommand(

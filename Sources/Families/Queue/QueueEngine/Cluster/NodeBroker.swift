@@ -60,7 +60,7 @@ package final class NodeBroker {
     broker.now = max(broker.now, queueEngine.environment.time.nowMilliseconds)
     broker.trace = Trace()
     try work()
-    try broker.runErrands()
+    try broker.publishDeadLetters()
     try queueEngine.commit()
   }
 
@@ -109,7 +109,7 @@ package final class NodeBroker {
   }
 
   private func existingChannel(of session: String) -> Channel? {
-    broker.connections[Connection.place(ofSession: session).connection]?.channels[session]
+    broker.connections[Connection.address(ofSession: session).connection]?.channels[session]
   }
 
   /// Reconnects a session of the prompt as a driver's automatic recovery does: with the same user,
@@ -126,7 +126,7 @@ package final class NodeBroker {
     channel.prefetchCount = previous.prefetchCount
     channel.sharedPrefetchCount = previous.sharedPrefetchCount
     if previous.transaction != nil { channel.transaction = Transaction() }
-    let work = previous.transaction.map { $0.publications.count + $0.verdicts.count } ?? 0
+    let work = previous.transaction.map { $0.publications.count + $0.dispositions.count } ?? 0
     return work + previous.consumers.count + previous.unacked.count > 0
       || !connection.exclusiveQueues.isEmpty
   }
@@ -138,7 +138,7 @@ package final class NodeBroker {
     // Ignore commands for a deleted queue. The sender sees the deletion in the definitions.
     guard let queue = context.queues[id], queue.remote == nil else { return }
     try step { () throws(EngineError) in try broker.serve(command, at: queue) }
-    if case .enqueue(_, true) = command.operation { try queueEngine.settle() }
+    if case .enqueue(_, true) = command.operation { try queueEngine.flushBuffers() }
   }
 
   /// Handles an event from a classic queue.
@@ -187,7 +187,7 @@ package final class NodeBroker {
   package func dueEntry(for replica: QuorumReplica, of id: String, isConnected: (Int) -> Bool)
     -> [UInt8]?
   {
-    guard let queue = context.queues[id], !replica.queue.isGone else { return nil }
+    guard let queue = context.queues[id], !replica.queue.isDeleted else { return nil }
     let values = PolicyValues(
       queue.host.policies.first { $0.name == queue.policy },
       queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy })
@@ -201,10 +201,12 @@ package final class NodeBroker {
     throws(EngineError)
   {
     let letters = effects?.deadLetters ?? []
-    guard let queue = context.queues[id], !letters.isEmpty || replica.queue.isGone else { return }
+    guard let queue = context.queues[id], !letters.isEmpty || replica.queue.isDeleted else {
+      return
+    }
     try step {
-      for (message, reason) in letters { broker.bury(message, reason, from: queue) }
-      if replica.queue.isGone { broker.delete(queue) }
+      for (message, reason) in letters { broker.deadLetter(message, reason, from: queue) }
+      if replica.queue.isDeleted { broker.delete(queue) }
     }
   }
 }

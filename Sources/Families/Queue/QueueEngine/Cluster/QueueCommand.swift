@@ -15,7 +15,7 @@ enum QueueOperation {
   case consume(Subscription)
   case cancel(tag: String)
   /// The tags are the queue's own, not those that the client sees.
-  case settle(Transaction.Verdict, tags: [UInt64])
+  case settle(Transaction.Disposition, tags: [UInt64])
   /// The client has read its deliveries, or changed the channel's prefetch limit.
   case credit(sharedPrefetchCount: Int)
   case closeChannel
@@ -23,7 +23,7 @@ enum QueueOperation {
   case count(isUse: Bool)
   case purge
   /// `rabbitmqadmin get`: fetches messages and settles them at once.
-  case take(count: Int, Transaction.Verdict)
+  case take(count: Int, Transaction.Disposition)
   /// The sending node has started, or is connected again.
   case resume
 
@@ -63,7 +63,7 @@ package struct QueueCommand {
 
   package var name: String { operation.name }
 
-  private static let verdicts: [Transaction.Verdict] = [.acknowledge, .requeue, .discard]
+  private static let dispositions: [Transaction.Disposition] = [.acknowledge, .requeue, .discard]
 
   func write(to bytes: inout [UInt8]) {
     for field in [origin, boot, number, receivedCount] { bytes.append(number: field) }
@@ -84,7 +84,7 @@ package struct QueueCommand {
       bytes.append(3)
       bytes.append(text: tag)
     case .settle(let verdict, let tags):
-      bytes += [4, UInt8(Self.verdicts.firstIndex(of: verdict) ?? 0)]
+      bytes += [4, UInt8(Self.dispositions.firstIndex(of: verdict) ?? 0)]
       bytes.append(list: tags) { $0.append(number: $1) }
     case .credit(let count):
       bytes.append(5)
@@ -95,19 +95,19 @@ package struct QueueCommand {
     case .take(let count, let verdict):
       bytes.append(9)
       bytes.append(number: count)
-      bytes.append(UInt8(Self.verdicts.firstIndex(of: verdict) ?? 0))
+      bytes.append(UInt8(Self.dispositions.firstIndex(of: verdict) ?? 0))
     case .resume: bytes.append(10)
     }
   }
 
-  static func read(_ reader: inout RecordReader) throws(RecordFault) -> QueueCommand {
+  static func read(_ reader: inout RecordReader) throws(RecordError) -> QueueCommand {
     QueueCommand(
       origin: try reader.number(), boot: try reader.number(), number: try reader.number(),
       receivedCount: try reader.number(), channel: try reader.text(),
       operation: try readOperation(&reader))
   }
 
-  private static func readOperation(_ reader: inout RecordReader) throws(RecordFault)
+  private static func readOperation(_ reader: inout RecordReader) throws(RecordError)
     -> QueueOperation
   {
     switch try reader.byte() {
@@ -125,24 +125,24 @@ package struct QueueCommand {
           sharedPrefetchCount: try reader.number()))
     case 3: return .cancel(tag: try reader.text())
     case 4:
-      let verdict = try readVerdict(&reader)
+      let verdict = try readDisposition(&reader)
       return .settle(
-        verdict, tags: try reader.list { (reader) throws(RecordFault) in try reader.varint() })
+        verdict, tags: try reader.list { (reader) throws(RecordError) in try reader.varint() })
     case 5: return .credit(sharedPrefetchCount: try reader.number())
     case 6: return .closeChannel
     case 7: return .count(isUse: try reader.flag())
     case 8: return .purge
-    case 9: return .take(count: try reader.number(), try readVerdict(&reader))
+    case 9: return .take(count: try reader.number(), try readDisposition(&reader))
     case 10: return .resume
-    default: throw reader.fault("a queue command has an unknown kind")
+    default: throw reader.makeError("a queue command has an unknown kind")
     }
   }
 
-  private static func readVerdict(_ reader: inout RecordReader) throws(RecordFault)
-    -> Transaction.Verdict
+  private static func readDisposition(_ reader: inout RecordReader) throws(RecordError)
+    -> Transaction.Disposition
   {
     let index = Int(try reader.byte())
-    guard index < verdicts.count else { throw reader.fault("a verdict is unknown") }
-    return verdicts[index]
+    guard index < dispositions.count else { throw reader.makeError("a verdict is unknown") }
+    return dispositions[index]
   }
 }

@@ -57,7 +57,7 @@ package struct QueueEvent {
     }
   }
 
-  static func read(_ reader: inout RecordReader) throws(RecordFault) -> QueueEvent {
+  static func read(_ reader: inout RecordReader) throws(RecordError) -> QueueEvent {
     switch try reader.byte() {
     case 0:
       let result = QueueResult(
@@ -71,11 +71,11 @@ package struct QueueEvent {
           try TransientStateReader.entry(&reader), channel: try reader.text(),
           consumer: try reader.text()))
     case 2: return QueueEvent(content: .suspension)
-    default: throw reader.fault("a queue event has an unknown kind")
+    default: throw reader.makeError("a queue event has an unknown kind")
     }
   }
 
-  private static func readError(_ reader: inout RecordReader) throws(RecordFault) -> EngineError {
+  private static func readError(_ reader: inout RecordReader) throws(RecordError) -> EngineError {
     let code = Int(try reader.text()).flatMap { ReplyCode(rawValue: $0) }
     var error = EngineError.amqp(code ?? .preconditionFailed, "")
     error.message = try reader.text()

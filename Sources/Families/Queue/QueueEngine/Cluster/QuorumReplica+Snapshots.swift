@@ -16,7 +16,7 @@ extension QuorumReplica {
   package func snapshot() -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.append(number: broker.now)
-    bytes.append(flag: queue.isGone)
+    bytes.append(flag: queue.isDeleted)
     bytes.append(table: policy)
     writeMessages(to: &bytes)
     var writer = TransientStateWriter(broker)
@@ -61,7 +61,7 @@ extension QuorumReplica {
   package func restore(_ snapshot: [UInt8]) throws(EngineError) {
     try reset()
     var (isGone, state, proxies) = (false, [UInt8](), [Proxy]())
-    try read(snapshot) { (reader) throws(RecordFault) in
+    try read(snapshot) { (reader) throws(RecordError) in
       broker.now = try reader.number()
       isGone = try reader.flag()
       configure(try reader.table())
@@ -84,16 +84,16 @@ extension QuorumReplica {
     for proxy in proxies { restore(proxy) }
   }
 
-  private static func readProxy(_ reader: inout RecordReader) throws(RecordFault) -> Proxy {
+  private static func readProxy(_ reader: inout RecordReader) throws(RecordError) -> Proxy {
     Proxy(
       name: try reader.text(), origin: try reader.number(), isSuspended: try reader.flag(),
-      orphans: try reader.list { (reader) throws(RecordFault) in
+      orphans: try reader.list { (reader) throws(RecordError) in
         (tag: try reader.varint(), consumer: try reader.text())
       })
   }
 
   private func restore(_ proxy: Proxy) {
-    let connection = broker.connections[Connection.place(ofSession: proxy.name).connection]
+    let connection = broker.connections[Connection.address(ofSession: proxy.name).connection]
     guard let channel = connection?.channels[proxy.name] else { return }
     (channel.connection.origin, channel.isClosing) = (proxy.origin, proxy.isSuspended)
     var canceled: [String: Consumer] = [:]
@@ -103,11 +103,11 @@ extension QuorumReplica {
       delivery.consumer =
         canceled[name]
         ?? Consumer(
-          tag: name, channel: channel, queue: queue, isAutomatic: false, isExclusive: false,
+          tag: name, channel: channel, queue: queue, isAutoAck: false, isExclusive: false,
           prefetchCount: 1, arguments: [], isBrief: false)
       canceled[name] = delivery.consumer
       deliveries.append(delivery)
     }
-    channel.unacked.putBack(deliveries)
+    channel.unacked.restore(deliveries)
   }
 }

@@ -56,7 +56,7 @@ package final class QuorumReplica {
     environment = Environment(time: StatementClock(), disk: MemoryDisk(), budget: budget, seed: 0)
     (broker, queue) = try Self.makeQueue(definition, environment)
     guard !messages.isEmpty else { return }
-    try read(messages) { (reader) throws(RecordFault) in try readMessages(&reader) }
+    try read(messages) { (reader) throws(RecordError) in try readMessages(&reader) }
     try broker.dropExpired(in: queue)
   }
 
@@ -69,7 +69,7 @@ package final class QuorumReplica {
     broker.users[User.guestName] = User(name: User.guestName, passwordHash: [])
     broker.deadLetters = []
     let arguments = try definition.table("arguments")
-    let plan = QueuePlan(
+    let plan = QueueSpec(
       name: try definition.text("name"),
       kind: arguments[field: "x-queue-type"] == .text("stream") ? .stream : .quorum,
       isDurable: true, arguments: arguments)
@@ -85,7 +85,7 @@ package final class QuorumReplica {
     clients = [:]
   }
 
-  func readMessages(_ reader: inout RecordReader) throws(RecordFault) {
+  func readMessages(_ reader: inout RecordReader) throws(RecordError) {
     if let log = queue.stream { return try log.decode(&reader, broker.wal.pages) }
     for entry in try reader.list(TransientStateReader.entry) {
       queue.levels[0].append(entry)
@@ -93,10 +93,10 @@ package final class QuorumReplica {
     }
   }
 
-  func read<Item>(_ bytes: [UInt8], _ item: (inout RecordReader) throws(RecordFault) -> Item)
+  func read<Item>(_ bytes: [UInt8], _ item: (inout RecordReader) throws(RecordError) -> Item)
     throws(EngineError) -> Item
   {
-    do throws(RecordFault) { return try RecordReader.read(bytes, item) } catch {
+    do throws(RecordError) { return try RecordReader.read(bytes, item) } catch {
       throw EngineError(
         "corruption", .corruption, "the log of \(queue.description) is damaged: \(error.reason)")
     }
@@ -143,11 +143,11 @@ package final class QuorumReplica {
   package var nextDeadlineMilliseconds: Int64? { broker.timers.nextDue }
 
   package func apply(_ bytes: [UInt8]) throws(EngineError) -> Effects {
-    let (time, entry) = try read(bytes) { (reader) throws(RecordFault) -> (Int64, Entry) in
+    let (time, entry) = try read(bytes) { (reader) throws(RecordError) -> (Int64, Entry) in
       let time: Int64 = try reader.number()
       let header = try reader.byte()
       guard let version = MachineVersion(rawValue: header >> 4) else {
-        throw reader.fault("an entry was written by a newer version of Loupe")
+        throw reader.makeError("an entry was written by a newer version of Loupe")
       }
       broker.machineVersion = version
       switch header & 0xF {
@@ -155,14 +155,14 @@ package final class QuorumReplica {
       case 1: return (time, .timers)
       case 2: return (time, .policy(try reader.table()))
       case 3: return (time, .suspension(node: try reader.number()))
-      default: throw reader.fault("an entry has an unknown kind")
+      default: throw reader.makeError("an entry has an unknown kind")
       }
     }
     let isFirst = broker.now == 0
     broker.trace = Trace()
     try broker.advance(to: time)
     if isFirst { broker.touch(queue) }
-    if !queue.isGone { try apply(entry) }
+    if !queue.isDeleted { try apply(entry) }
     // Snapshots of that version do not store it, and all members must agree.
     if broker.machineVersion == .classicRules { queue.overflow = OverflowState() }
     return takeEffects()

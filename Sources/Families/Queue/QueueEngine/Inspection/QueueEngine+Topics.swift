@@ -16,7 +16,7 @@ extension QueueEngine {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     do throws(EngineError) { return try state(of: topic, arguments) } catch {
       // A failed view does not close the channel.
       var error = error
@@ -25,24 +25,24 @@ extension QueueEngine {
     }
   }
 
-  private func state(of topic: String, _ arguments: [String]) throws(EngineError) -> any Snapshot {
+  private func state(of topic: String, _ arguments: [String]) throws(EngineError) -> any ViewModel {
     let now = max(broker.now, environment.time.nowMilliseconds)
     switch topic {
     case "queue.broker":
       let queue = followedQueue
       let host = try host(arguments.first ?? queue?.host.name)
-      return BrokerSnapshot(host, of: broker, following: queue)
+      return BrokerViewModel(host, of: broker, following: queue)
     case "queue.queue":
       if let name = arguments.first {
         let host = try host(arguments.count > 1 ? arguments[1] : nil)
         return try contents(of: try host.queue(name), now: now)
       }
-      guard let queue = followedQueue else { return EmptySnapshot() }
+      guard let queue = followedQueue else { return EmptyViewModel() }
       return try contents(of: queue, now: now)
     case "queue.journal":
-      if let snapshot = JournalSnapshot(self) { return snapshot }
+      if let viewModel = JournalViewModel(self) { return viewModel }
       throw EngineError("reference", .reference, "the journal is not open")
-    case "queue.rates": return RatesSnapshot(broker, now: now)
+    case "queue.rates": return RatesViewModel(broker, now: now)
     default:
       throw EngineError(
         "reference", .reference, "there is no view '\(topic)'",
@@ -50,10 +50,10 @@ extension QueueEngine {
     }
   }
 
-  private func contents(of queue: Queue, now: Int64) throws(EngineError) -> any Snapshot {
+  private func contents(of queue: Queue, now: Int64) throws(EngineError) -> any ViewModel {
     let holder = try broker.reachableHolder(of: queue)
-    if let log = holder.queue.stream { return StreamSnapshot(log, of: holder.queue) }
-    return try QueueSnapshot(holder.queue, holder.broker, now: now)
+    if let log = holder.queue.stream { return StreamViewModel(log, of: holder.queue) }
+    return try QueueViewModel(holder.queue, holder.broker, now: now)
   }
 
   /// The queue that was used last, or else the newest.

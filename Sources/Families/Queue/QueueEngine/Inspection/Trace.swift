@@ -2,7 +2,7 @@ import EngineAPI
 import Storage
 
 /// The steps of a command, shown by `\why`.
-struct Trace: Snapshot {
+struct Trace: ViewModel {
   /// An event in a queue.
   enum Event: Equatable, Sendable {
     case queued(position: Int)
@@ -24,7 +24,7 @@ struct Trace: Snapshot {
     case credited(count: Int)
     case truncated(count: Int)
 
-    var words: String {
+    var summary: String {
       switch self {
       case .queued(let position):
         position == 1
@@ -44,7 +44,7 @@ struct Trace: Snapshot {
       case .acknowledged(let count): "deleted \(counted(count, "acknowledged message"))"
       case .discarded(let count): "removed \(counted(count, "rejected message"))"
       case .empty(let unacked, let consumers, let expired):
-        "no message is ready: " + Self.emptiness(unacked, consumers, expired)
+        "no message is ready: " + Self.emptyQueueExplanation(unacked, consumers, expired)
       case .subscribed(let ready, let unacked, let obstacle):
         "has a new consumer; \(ready) ready, \(unacked) unacked"
           + (obstacle.map { "; \($0)" } ?? "")
@@ -59,7 +59,9 @@ struct Trace: Snapshot {
       }
     }
 
-    private static func emptiness(_ unacked: Int, _ consumers: Int, _ expired: Int) -> String {
+    private static func emptyQueueExplanation(_ unacked: Int, _ consumers: Int, _ expired: Int)
+      -> String
+    {
       if unacked > 0 {
         return counted(unacked, "message is", "messages are") + " delivered but not acknowledged"
       }
@@ -73,7 +75,7 @@ struct Trace: Snapshot {
 
   /// One row of the explanation.
   struct Step: Equatable, Sendable {
-    var place: String
+    var component: String
     var words: String
   }
 
@@ -130,7 +132,7 @@ struct Trace: Snapshot {
   private mutating func noteQueued(in queue: Queue) {
     queueCount += 1
     let settings = queue.settings
-    if settings.hasBound && settings.overflow == .dropHead { canOverflow = true }
+    if settings.hasLengthLimit && settings.overflow == .dropHead { canOverflow = true }
     if settings.messageLifetime != nil || settings.idleLifetime != nil { canExpire = true }
   }
 
@@ -163,44 +165,46 @@ struct Trace: Snapshot {
   var typed: [[UInt8]] = []
 
   /// The trace with its command and steps formatted for display.
-  var told: Trace {
+  var formatted: Trace {
     var trace = self
     trace.command = typed.prefix(6).map { QuotedWord.text(of: Array($0.prefix(60))) }
       .joined(separator: " ")
     if let origin {
       trace.steps.append(
         Step(
-          place: origin.exchange.isEmpty ? "default exchange" : "exchange \(origin.exchange)",
+          component: origin.exchange.isEmpty ? "default exchange" : "exchange \(origin.exchange)",
           words: origin.exchange.isEmpty
             ? "looks for a queue named '\(origin.key)'"
             : "\(origin.kind), with routing key '\(origin.key)'"))
     }
     trace.steps += matches.map { match in
-      Step(place: "  binding", words: "'\(match.key)' matches, to \(match.destination)")
+      Step(component: "  binding", words: "'\(match.key)' matches, to \(match.destination)")
     }
     trace.steps += alternates.map {
-      Step(place: "  alternate", words: "of \($0.exchange): \($0.name)")
+      Step(component: "  alternate", words: "of \($0.exchange): \($0.name)")
     }
     if isUnroutable {
       let isDefault = origin?.exchange.isEmpty == true
       trace.steps.append(
         Step(
-          place: "  unroutable",
+          component: "  unroutable",
           words: isDefault ? "no queue has this name" : "no binding leads to a queue"))
     }
     if isUnroutable, isMandatory, !isDeferred {
-      trace.steps.append(Step(place: "channel", words: "gets the message back: 312 NO_ROUTE"))
+      trace.steps.append(Step(component: "channel", words: "gets the message back: 312 NO_ROUTE"))
     }
     if isReply {
       trace.steps.append(
-        Step(place: "  direct reply-to", words: "sent to the requester's channel, without a queue"))
+        Step(
+          component: "  direct reply-to", words: "sent to the requester's channel, without a queue")
+      )
     }
     trace.steps += delays.map {
-      Step(place: "  delayed", words: "held by \($0) until its x-delay has passed")
+      Step(component: "  delayed", words: "held by \($0) until its x-delay has passed")
     }
-    if isDeferred { trace.steps.append(Step(place: "channel", words: "held until tx.commit")) }
-    trace.steps += events.map { Step(place: "queue \($0.queue)", words: $0.event.words) }
-    if let obstacle { trace.steps.append(Step(place: "  not delivered", words: obstacle)) }
+    if isDeferred { trace.steps.append(Step(component: "channel", words: "held until tx.commit")) }
+    trace.steps += events.map { Step(component: "queue \($0.queue)", words: $0.event.summary) }
+    if let obstacle { trace.steps.append(Step(component: "  not delivered", words: obstacle)) }
     return trace
   }
 
@@ -210,8 +214,8 @@ struct Trace: Snapshot {
   }
 
   func figure() -> Figure {
-    let told = told
-    let rows = told.steps.map { FigureTable.Row([$0.place, $0.words]) }
+    let formatted = formatted
+    let rows = formatted.steps.map { FigureTable.Row([$0.component, $0.words]) }
     let body: Figure =
       rows.isEmpty
       ? .text("no message was routed, delivered or acknowledged")
@@ -220,7 +224,8 @@ struct Trace: Snapshot {
           [.init("where"), .init("what")], rows: rows,
           omittedCount: max(0, stepCount - matches.count - events.count), omittedWhat: "steps"))
     return .panel(
-      Figure.Panel(title: "why", subject: "queue", facts: [told.command], body: body, claim: claim))
+      Figure.Panel(
+        title: "why", subject: "queue", facts: [formatted.command], body: body, claim: claim))
   }
 
   var claim: Claim? {
@@ -273,7 +278,7 @@ struct Trace: Snapshot {
 }
 
 /// The channel or connection closed by a broker error, shown by a subsequent `\why`.
-struct RefusalSnapshot: Snapshot {
+struct RefusalViewModel: ViewModel {
   var message: String
   var scope: String?
   var unackedCount: Int
@@ -314,4 +319,8 @@ struct RefusalSnapshot: Snapshot {
       "the next command will open a new \(scope)", .rule(source: "AMQP 0-9-1, 4.10: error handling")
     )
   }
+}
+
+extension Trace.Step: RenamedJSONKeys {
+  static let jsonKeys = ["component": "place"]
 }

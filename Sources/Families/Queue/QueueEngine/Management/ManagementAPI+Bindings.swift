@@ -19,19 +19,19 @@ extension ManagementAPI {
 
   /// A binding, which may be the implicit one of a queue to the default exchange.
   private struct Entry {
-    var plan: BindingPlan
+    var plan: BindingSpec
 
-    init(_ plan: BindingPlan) { self.plan = plan }
+    init(_ plan: BindingSpec) { self.plan = plan }
 
     init(_ binding: Binding) {
-      plan = BindingPlan(
+      plan = BindingSpec(
         source: binding.source.name, destination: binding.destination.name,
         isQueue: binding.destination.kind == "queue", routingKey: binding.routingKey,
         arguments: binding.arguments)
     }
 
     init(implicit queue: Queue) {
-      plan = BindingPlan(source: "", destination: queue.name, routingKey: queue.name)
+      plan = BindingSpec(source: "", destination: queue.name, routingKey: queue.name)
     }
 
     /// A hash of the arguments, or empty if there are none. The hash function differs from
@@ -107,15 +107,15 @@ extension ManagementAPI {
   }
 
   /// The source and the destination in the path.
-  private static func ends(_ call: ManagementCall) -> BindingPlan {
-    BindingPlan(
+  private static func endpoints(_ call: ManagementCall) -> BindingSpec {
+    BindingSpec(
       source: call.exchangeName(),
       destination: call.segments["queue"] ?? call.exchangeName("destination"),
       isQueue: call.segments["queue"] != nil)
   }
 
   private static func entriesBetween(_ call: ManagementCall) throws(EngineError) -> [Entry] {
-    let (host, ends) = (try call.host(), ends(call))
+    let (host, ends) = (try call.host(), endpoints(call))
     let queue = ends.isQueue ? host.queues[ends.destination] : nil
     if ends.source.isEmpty { return queue.map { [Entry(implicit: $0)] } ?? [] }
     let bindings = ends.isQueue ? queue?.sources : host.exchanges[ends.destination]?.sources
@@ -138,7 +138,7 @@ extension ManagementAPI {
   }
 
   private static func bind(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
-    var entry = Entry(ends(call))
+    var entry = Entry(endpoints(call))
     entry.plan.routingKey = try call.routingKey()
     entry.plan.arguments = try call.table("arguments")
     try call.perform(entry.request(isBinding: true))

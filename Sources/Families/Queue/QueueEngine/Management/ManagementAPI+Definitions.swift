@@ -195,14 +195,14 @@ extension ManagementAPI {
     .array(
       try call.listedHosts().flatMap { host in
         host.policies.sorted { ($0.priority, $0.name) < ($1.priority, $1.name) }
-          .map { Definition.policy($0, in: host, isOperators: false).json }
+          .map { Definition.policy($0, in: host, isOperatorPolicy: false).json }
       })
   }
 
   private static func showPolicy(_ call: ManagementCall) throws(EngineError) -> JSON {
     let host = try call.host()
     let policy = try call.found(host.policies.first { $0.name == call["name"] })
-    return Definition.policy(policy, in: host, isOperators: false).json
+    return Definition.policy(policy, in: host, isOperatorPolicy: false).json
   }
 
   private static func putPolicy(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
@@ -223,7 +223,7 @@ extension ManagementAPI {
   private static func deletePolicy(_ call: ManagementCall) throws(EngineError) -> ManagementResponse
   {
     _ = try showPolicy(call)
-    try call.broker.deletePolicy(call["name"], of: try call.host(), isOperators: false)
+    try call.broker.deletePolicy(call["name"], of: try call.host(), isOperatorPolicy: false)
     return .noContent
   }
 }

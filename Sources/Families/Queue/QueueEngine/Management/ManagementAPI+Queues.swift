@@ -55,9 +55,9 @@ extension ManagementAPI {
   private static func getMessages(_ call: ManagementCall) throws(EngineError) -> ManagementResponse
   {
     try call.require("ackmode", "count", "encoding")
-    guard let verdict = AdminTool.verdicts[try call.text("ackmode") ?? ""] else {
+    guard let verdict = AdminTool.dispositions[try call.text("ackmode") ?? ""] else {
       throw .usage(
-        "ackmode must be one of \(AdminTool.verdicts.keys.sorted().joined(separator: ", "))")
+        "ackmode must be one of \(AdminTool.dispositions.keys.sorted().joined(separator: ", "))")
     }
     let encoding = try call.text("encoding")
     guard encoding == "auto" || encoding == "base64" else {
@@ -66,7 +66,7 @@ extension ManagementAPI {
     let (count, limit) = (try call.integer("count") ?? 0, try call.integer("truncate") ?? .max)
     do throws(EngineError) {
       let records = try call.connected { (session) throws(EngineError) in
-        try session.take(count, from: call["queue"], settlingAs: verdict)
+        try session.fetch(count, from: call["queue"], settlingAs: verdict)
       }
       let messages = records.map { json(ofMessage: $0, limit: limit, isBase64: encoding != "auto") }
       return ManagementResponse(200, .array(messages))
@@ -173,7 +173,7 @@ extension ManagementAPI {
     guard let held = broker.holder(of: queue)?.queue else { return [] }
     return held.subscribers.map { consumer in
       [
-        "consumer_tag": .string(consumer.tag), "ack_required": .bool(!consumer.isAutomatic),
+        "consumer_tag": .string(consumer.tag), "ack_required": .bool(!consumer.isAutoAck),
         "active": .bool(!held.hasSingleActiveConsumer || held.activeConsumer === consumer),
         "exclusive": .bool(consumer.isExclusive), "prefetch_count": .int(consumer.prefetchCount),
         "arguments": consumer.arguments.json,
@@ -181,7 +181,7 @@ extension ManagementAPI {
         "channel_details": [
           "name": .string(consumer.channel.clientSession),
           "connection_name": .string(
-            Connection.place(ofSession: consumer.channel.clientSession).connection),
+            Connection.address(ofSession: consumer.channel.clientSession).connection),
         ],
       ]
     }

@@ -4,7 +4,7 @@ import EngineAPI
 extension ManagementAPI {
   static let statusRoutes: [Route] =
     [
-      .get("overview", .member, overview), .get("whoami", .member, whoAmI),
+      .get("overview", .member, overview), .get("whoami", .member, currentUser),
       .get("cluster-name", .member, clusterName),
       .get("nodes", .monitor, listNodes), .get("aliveness-test/:vhost", .member, testAliveness),
       .get("connections", .member, listConnections), .get("channels", .member, listChannels),
@@ -40,7 +40,7 @@ extension ManagementAPI {
     ]
   }
 
-  private static func whoAmI(_ call: ManagementCall) throws(EngineError) -> JSON {
+  private static func currentUser(_ call: ManagementCall) throws(EngineError) -> JSON {
     ["name": .string(call.user.name), "tags": .array(call.user.tags.map { .string($0) })]
   }
 
@@ -71,7 +71,7 @@ extension ManagementAPI {
       try session.perform(QueueRequest(.queueDeclare, [.queue: name]))
       // If the queue is on another node, this runs again after each of its two results.
       if (call.broker.cluster?.run?.results.count ?? 0) < 2 { try session.perform(message) }
-      return try session.take(1, from: name, settlingAs: .acknowledge)
+      return try session.fetch(1, from: name, settlingAs: .acknowledge)
     }
     guard !records.isEmpty else {
       throw .internalFailure("aliveness-test queue is empty", hint: "Check the queue's policy.")

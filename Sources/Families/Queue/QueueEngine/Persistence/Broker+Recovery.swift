@@ -10,9 +10,10 @@ extension Broker {
   static let checkpointFormat = CheckpointFormat(name: "broker", magic: "LOUPEMQ1")
 
   /// Recovers a broker from disk.
-  static func opened(_ environment: Environment) throws(EngineError) -> (Broker, RecoverySnapshot) {
+  static func opened(_ environment: Environment) throws(EngineError) -> (Broker, RecoveryViewModel)
+  {
     let broker = Broker(environment, wal: BrokerWAL(environment.disk))
-    var report = RecoverySnapshot()
+    var report = RecoveryViewModel()
     try broker.addDefaults()
     try broker.onDisk { () throws(StorageError) in try broker.recover(&report) }
     broker.wal.isReplaying = false
@@ -22,7 +23,7 @@ extension Broker {
     return (broker, report)
   }
 
-  private func recover(_ report: inout RecoverySnapshot) throws(StorageError) {
+  private func recover(_ report: inout RecoveryViewModel) throws(StorageError) {
     let disk = environment.disk
     try wal.pages.open()
     var reader = EntryReader(self)
@@ -57,15 +58,16 @@ extension Broker {
   func writeCheckpoint() throws(StorageError) {
     var pages: [Page] = []
     try wal.log?.checkpoint(Self.checkpointFormat) {
-      wal.pages.noteCheckpoint(naming: pages)
+      wal.pages.noteCheckpoint(referencing: pages)
     } contents: { (file) throws(StorageError) in
       try wal.pages.sync()
-      pages = try writeEverything(to: &file)
+      pages = try writeDurableState(to: &file)
     }
   }
 
   /// - Returns: the pages that the checkpoint references.
-  private func writeEverything(to file: inout CheckpointRecordWriter) throws(StorageError) -> [Page]
+  private func writeDurableState(to file: inout CheckpointRecordWriter) throws(StorageError)
+    -> [Page]
   {
     var writer = EntryWriter()
     writer.define(.setting("sync", wal.syncPolicy.rawValue))
@@ -116,7 +118,7 @@ extension Broker {
       let front =
         back.isEmpty ? inMemory.front : (inMemory.front + back).sorted { $0.sequence < $1.sequence }
       for entry in front where queue.stores(entry.message) {
-        writer.place(entry, level: number, in: queue)
+        writer.enqueue(entry, level: number, in: queue)
         try Self.drain(&writer, into: &file)
       }
       for page in level.pages.elements where page.persistentCount > 0 {
@@ -124,7 +126,7 @@ extension Broker {
         pages.append(page)
       }
       for entry in inMemory.back where queue.stores(entry.message) {
-        writer.place(entry, level: number, in: queue)
+        writer.enqueue(entry, level: number, in: queue)
         try Self.drain(&writer, into: &file)
       }
     }
@@ -139,8 +141,8 @@ extension Broker {
       }
     }
     for host in sortedHosts {
-      all += host.policies.map { .policy($0, in: host, isOperators: false) }
-      all += host.operatorPolicies.map { .policy($0, in: host, isOperators: true) }
+      all += host.policies.map { .policy($0, in: host, isOperatorPolicy: false) }
+      all += host.operatorPolicies.map { .policy($0, in: host, isOperatorPolicy: true) }
       let exchanges = host.sortedExchanges.filter { $0.isDurable || !isDurableOnly }
       all += exchanges.filter { !$0.isPredeclared }.map { .exchange($0, in: host) }
       all += host.sortedQueues.filter { $0.isDurable || !isDurableOnly }.map { .queue($0) }

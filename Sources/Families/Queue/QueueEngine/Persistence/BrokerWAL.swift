@@ -32,9 +32,9 @@ final class BrokerWAL {
   var observer: ((Definition, _ isDeleted: Bool) -> Void)?
   private var writer = EntryWriter()
   /// Whether the running command's reply acknowledges durability.
-  private var isAwaited = false
+  private var isSyncRequired = false
   /// Whether buffered confirms need a sync before they are sent.
-  private(set) var owesSync = false
+  private(set) var hasPendingSync = false
 
   init(_ disk: any Disk) { pages = PageStore(disk) }
 
@@ -50,17 +50,17 @@ final class BrokerWAL {
   func define(_ definition: Definition) {
     write { $0.define(definition) }
     observer?(definition, false)
-    isAwaited = true
+    isSyncRequired = true
   }
 
   func drop(_ definition: Definition) {
     write { $0.drop(definition) }
     observer?(definition, true)
-    isAwaited = true
+    isSyncRequired = true
   }
 
   /// Requires the running command's changes to be durable before its reply.
-  func promise() { isAwaited = true }
+  func requireSync() { isSyncRequired = true }
 
   private func flush() {
     log?.append(writer.bytes)
@@ -69,27 +69,27 @@ final class BrokerWAL {
 
   /// Finishes the running command's record, and syncs as the policy requires.
   func commit(at now: Int64) throws(StorageError) {
-    let isAwaited = isAwaited
-    self.isAwaited = false
+    let isAwaited = isSyncRequired
+    self.isSyncRequired = false
     guard let log, !writer.bytes.isEmpty else { return }
     if log.unsyncedRecordCount == 0 { log.lastSyncMilliseconds = now }
     flush()
     switch syncPolicy {
     case .always: return try log.sync()
     case .confirm where isAwaited: return try log.sync()
-    case .group where isAwaited: owesSync = true
+    case .group where isAwaited: hasPendingSync = true
     default: break
     }
     try log.writeIfBufferIsFull()
   }
 
   /// Writes the log buffer, and performs any pending group sync. Called before replies are sent.
-  func settle() throws(StorageError) {
-    guard owesSync else {
+  func flushBuffers() throws(StorageError) {
+    guard hasPendingSync else {
       try log?.write()
       return
     }
     try log?.sync()
-    owesSync = false
+    hasPendingSync = false
   }
 }

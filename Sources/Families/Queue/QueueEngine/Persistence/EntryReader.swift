@@ -7,7 +7,7 @@ struct EntryReader {
 
   init(_ broker: Broker) { self.broker = broker }
 
-  /// - Throws: `RecordFault` for a malformed entry, `StorageError` if a page cannot be read.
+  /// - Throws: `RecordError` for a malformed entry, `StorageError` if a page cannot be read.
   mutating func apply(_ payload: [UInt8]) throws {
     try payload.withUnsafeBytes { bytes in
       var reader = RecordReader(bytes)
@@ -17,7 +17,7 @@ struct EntryReader {
 
   private mutating func applyEntry(_ reader: inout RecordReader) throws {
     guard let kind = EntryWriter.Kind(rawValue: try reader.byte()) else {
-      throw reader.fault("an entry of an unknown kind")
+      throw reader.makeError("an entry of an unknown kind")
     }
     switch kind {
     case .message: lastMessage = try reader.message()
@@ -25,10 +25,12 @@ struct EntryReader {
       let definition = try reader.definition()
       do throws(EngineError) {
         try kind == .define ? broker.add(definition) : broker.drop(definition)
-      } catch { throw reader.fault(error.message) }
+      } catch { throw reader.makeError(error.message) }
     case .purge: try purge(&reader)
     case .delay:
-      guard let message = lastMessage else { throw reader.fault("no message stands before this") }
+      guard let message = lastMessage else {
+        throw reader.makeError("no message stands before this")
+      }
       let number: UInt64 = try reader.number()
       let due: Int64 = try reader.number()
       let host = try reader.text()
@@ -36,7 +38,7 @@ struct EntryReader {
         DelayedMessage(message: message, exchange: try reader.text(), host: host, due: due),
         number: number)
     case .release: broker.delayed[try reader.number()] = nil
-    case .place, .remove, .handOut, .page, .counter: try changeQueue(kind, &reader)
+    case .enqueue, .remove, .deliver, .page, .counter: try changeQueue(kind, &reader)
     case .append, .startSegment, .removeSegment, .stream: try changeStream(kind, &reader)
     }
   }
@@ -54,19 +56,21 @@ struct EntryReader {
       return try found.levels[level].append(page, found.limits, pages)
     }
     guard let queue = found, queue.levels.indices.contains(level) else {
-      throw reader.fault("a message of a queue that is not there")
+      throw reader.makeError("a message of a queue that is not there")
     }
     queue.skipSequences(to: sequence)
     switch kind {
     case .remove: _ = try queue.levels[level].remove(sequence, pages)
-    case .handOut: try queue.levels[level].noteDelivery(of: sequence, pages)
-    case .place:
-      guard let message = lastMessage else { throw reader.fault("no message stands before this") }
+    case .deliver: try queue.levels[level].noteDelivery(of: sequence, pages)
+    case .enqueue:
+      guard let message = lastMessage else {
+        throw reader.makeError("no message stands before this")
+      }
       queue.levels[level].append(
         QueuedMessage(
           message: message, sequence: sequence, expiry: try reader.number(),
           deliveryCount: try reader.number()))
-      if queue.levels[level].isLong(queue.limits) {
+      if queue.levels[level].needsPaging(queue.limits) {
         try queue.levels[level].writePages(queue.limits, to: pages)
       }
     default: break
@@ -74,15 +78,17 @@ struct EntryReader {
   }
 
   private func changeStream(_ kind: EntryWriter.Kind, _ reader: inout RecordReader)
-    throws(RecordFault)
+    throws(RecordError)
   {
     guard let log = broker.queuesByNumber[try reader.number()]?.stream else {
-      throw reader.fault("an entry refers to a stream that does not exist")
+      throw reader.makeError("an entry refers to a stream that does not exist")
     }
     let pages = broker.wal.pages
     switch kind {
     case .append:
-      guard let message = lastMessage else { throw reader.fault("no message stands before this") }
+      guard let message = lastMessage else {
+        throw reader.makeError("no message stands before this")
+      }
       log.append(message, at: try reader.number(), pages)
     case .startSegment: log.startSegment()
     case .removeSegment: log.removeFirstSegment(pages)
@@ -92,7 +98,7 @@ struct EntryReader {
 
   private func purge(_ reader: inout RecordReader) throws {
     let queue = broker.queuesByNumber[try reader.number()]
-    let kept = try reader.list { (reader) throws(RecordFault) in
+    let kept = try reader.list { (reader) throws(RecordError) in
       (level: Int(try reader.byte()), sequence: try reader.number(UInt64.self))
     }
     let pages = broker.wal.pages

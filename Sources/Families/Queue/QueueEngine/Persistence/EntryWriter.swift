@@ -23,7 +23,7 @@ struct EntryWriter {
   /// The entry type tag.
   enum Kind: UInt8 {
     case message = 1
-    case place, remove, handOut, purge, define, drop, delay, release, page, counter
+    case enqueue, remove, deliver, purge, define, drop, delay, release, page, counter
     case append, startSegment, removeSegment, stream
   }
 
@@ -49,16 +49,16 @@ struct EntryWriter {
     bytes.append(number: sequence)
   }
 
-  private mutating func introduce(_ message: Message) {
+  private mutating func writeMessageIfNeeded(_ message: Message) {
     guard message !== lastMessage else { return }
     bytes.append(Kind.message.rawValue)
     bytes.append(message: message)
     lastMessage = message
   }
 
-  mutating func place(_ entry: QueuedMessage, level: Int, in queue: Queue) {
-    introduce(entry.message)
-    begin(.place, queue, level, entry.sequence)
+  mutating func enqueue(_ entry: QueuedMessage, level: Int, in queue: Queue) {
+    writeMessageIfNeeded(entry.message)
+    begin(.enqueue, queue, level, entry.sequence)
     bytes.append(number: entry.expiry)
     bytes.append(number: entry.deliveryCount)
   }
@@ -67,8 +67,8 @@ struct EntryWriter {
     begin(.remove, queue, level, entry.sequence)
   }
 
-  mutating func handOut(_ entry: QueuedMessage, level: Int, from queue: Queue) {
-    begin(.handOut, queue, level, entry.sequence)
+  mutating func deliver(_ entry: QueuedMessage, level: Int, from queue: Queue) {
+    begin(.deliver, queue, level, entry.sequence)
   }
 
   mutating func purge(_ queue: Queue, keeping kept: [QueuedMessage]) {
@@ -91,7 +91,7 @@ struct EntryWriter {
   }
 
   mutating func delay(_ delayed: DelayedMessage, number: UInt64) {
-    introduce(delayed.message)
+    writeMessageIfNeeded(delayed.message)
     bytes.append(Kind.delay.rawValue)
     bytes.append(number: number)
     bytes.append(number: delayed.due)
@@ -121,7 +121,7 @@ struct EntryWriter {
   }
 
   mutating func append(_ message: Message, at now: Int64, to queue: Queue) {
-    introduce(message)
+    writeMessageIfNeeded(message)
     change(.append, of: queue)
     bytes.append(number: now)
   }
@@ -144,7 +144,7 @@ extension [UInt8] {
   mutating func append(message: Message) {
     append(text: message.exchange)
     append(text: message.routingKey)
-    append(list: message.otherKeys) { $0.append(text: $1) }
+    append(list: message.additionalKeys) { $0.append(text: $1) }
     append(table: message.properties.fields)
     append(sized: message.body)
   }
@@ -156,7 +156,7 @@ extension [UInt8] {
 }
 
 extension RecordReader {
-  mutating func page(in file: UInt64) throws(RecordFault) -> Page {
+  mutating func page(in file: UInt64) throws(RecordError) -> Page {
     let offset: Int = try number()
     let size: Int = try number()
     let count: Int = try number()
@@ -166,20 +166,20 @@ extension RecordReader {
       persistentCount: count, persistentSizeBytes: bodySize, isFiltered: try flag())
   }
 
-  mutating func message() throws(RecordFault) -> Message {
+  mutating func message() throws(RecordError) -> Message {
     Message(
       exchange: try text(), routingKey: try text(),
-      otherKeys: try list { (reader) throws(RecordFault) in try reader.text() },
+      additionalKeys: try list { (reader) throws(RecordError) in try reader.text() },
       properties: MessageProperties(try table()), body: try array())
   }
 
-  mutating func definition() throws(RecordFault) -> Definition {
+  mutating func definition() throws(RecordError) -> Definition {
     guard let kind = Definition.Kind(rawValue: try byte()) else {
-      throw fault("a definition of an unknown kind")
+      throw makeError("a definition of an unknown kind")
     }
     let text = try text()
     do throws(JSON.SyntaxError) { return Definition(kind, try JSON(parsing: text)) } catch {
-      throw fault("a definition that is no JSON")
+      throw makeError("a definition that is no JSON")
     }
   }
 }

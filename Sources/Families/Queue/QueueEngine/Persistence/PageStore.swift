@@ -37,7 +37,7 @@ final class PageStore {
   private struct File {
     var liveCount = 0
     /// Whether the newest checkpoint references pages in this file.
-    var isNamed = false
+    var isCheckpointed = false
   }
 
   private let disk: any Disk
@@ -61,7 +61,7 @@ final class PageStore {
   func open() throws(StorageError) { lastNumber = try numbers().max() ?? 0 }
 
   /// Registers a page referenced by the checkpoint being loaded.
-  func adopt(_ page: Page) { files[page.file, default: File(isNamed: true)].liveCount += 1 }
+  func adopt(_ page: Page) { files[page.file, default: File(isCheckpointed: true)].liveCount += 1 }
 
   /// Removes the files that the checkpoint does not reference. Called after recovery.
   func removeStrays() throws(StorageError) {
@@ -86,7 +86,7 @@ final class PageStore {
     var bytes: [UInt8] = []
     bytes.append(littleEndian: CRC32C.checksum(body))
     bytes.append(contentsOf: body)
-    let (number, file, offset) = try place()
+    let (number, file, offset) = try writePosition()
     try onDisk { () throws(DiskError) in try file.write(bytes, at: offset) }
     current?.sizeBytes += bytes.count
     files[number, default: File()].liveCount += 1
@@ -97,7 +97,7 @@ final class PageStore {
       persistentSizeBytes: persistent.reduce(0) { $0 + $1.sizeBytes })
   }
 
-  private func place() throws(StorageError) -> (UInt64, any DiskFile, Int) {
+  private func writePosition() throws(StorageError) -> (UInt64, any DiskFile, Int) {
     if let current, current.sizeBytes < Self.fileSizeBytesMax {
       return (current.number, current.file, current.sizeBytes)
     }
@@ -109,7 +109,7 @@ final class PageStore {
     let file = try onDisk { () throws(DiskError) in try disk.open(name, create: true) }
     current = (lastNumber, file, 0)
     files[lastNumber] = File()
-    if let old { removeIfIdle(old) }
+    if let old { removeIfUnused(old) }
     return (lastNumber, file, 0)
   }
 
@@ -123,13 +123,13 @@ final class PageStore {
       StorageError.damaged(file: name, offset: page.offset, reason: reason)
     }
     guard bytes.count == page.sizeBytes, bytes.count > 5 else { throw damage("a page is cut off") }
-    let result = bytes.withUnsafeBytes { (all) -> Result<[QueuedMessage], RecordFault> in
+    let result = bytes.withUnsafeBytes { (all) -> Result<[QueuedMessage], RecordError> in
       let body = UnsafeRawBufferPointer(rebasing: all[4...])
       let checksum = UInt32(littleEndian: all.loadUnaligned(as: UInt32.self))
       guard checksum == CRC32C.checksum(body, after: 0) else {
-        return .failure(RecordFault(offset: 0, reason: "a page's checksum is wrong"))
+        return .failure(RecordError(offset: 0, reason: "a page's checksum is wrong"))
       }
-      do throws(RecordFault) { return .success(try Self.entries(body, of: page, countMax)) } catch {
+      do throws(RecordError) { return .success(try Self.entries(body, of: page, countMax)) } catch {
         return .failure(error)
       }
     }
@@ -140,11 +140,11 @@ final class PageStore {
   }
 
   private static func entries(_ body: UnsafeRawBufferPointer, of page: Page, _ countMax: Int)
-    throws(RecordFault)
+    throws(RecordError)
     -> [QueuedMessage]
   {
     var reader = RecordReader(body)
-    guard try reader.byte() == format else { throw reader.fault("a page of another format") }
+    guard try reader.byte() == format else { throw reader.makeError("a page of another format") }
     let count = try reader.count()
     var entries: [QueuedMessage] = []
     entries.reserveCapacity(min(count, countMax))
@@ -161,11 +161,12 @@ final class PageStore {
   /// Releases a page that is no longer needed.
   func release(_ page: Page) {
     files[page.file]?.liveCount -= 1
-    removeIfIdle(page.file)
+    removeIfUnused(page.file)
   }
 
-  private func removeIfIdle(_ number: UInt64) {
-    guard let file = files[number], file.liveCount <= 0, !file.isNamed, number != current?.number
+  private func removeIfUnused(_ number: UInt64) {
+    guard let file = files[number], file.liveCount <= 0, !file.isCheckpointed,
+      number != current?.number
     else { return }
     remove(number)
   }
@@ -181,11 +182,11 @@ final class PageStore {
   }
 
   /// Records the files that a new checkpoint references, and deletes those no longer needed.
-  func noteCheckpoint(naming pages: [Page]) {
+  func noteCheckpoint(referencing pages: [Page]) {
     let named = Set(pages.map(\.file))
     for number in files.keys.sorted() {
-      files[number]?.isNamed = named.contains(number)
-      removeIfIdle(number)
+      files[number]?.isCheckpointed = named.contains(number)
+      removeIfUnused(number)
     }
   }
 }

@@ -130,7 +130,7 @@ struct TransientStateWriter {
   }
 
   private static func append(_ queues: OrderedObjects<Queue>, to bytes: inout [UInt8]) {
-    bytes.append(list: queues.filter { !$0.isGone }) { $0.append(number: $1.number) }
+    bytes.append(list: queues.filter { !$0.isDeleted }) { $0.append(number: $1.number) }
   }
 
   private static func append(_ channel: Channel, to bytes: inout [UInt8]) {
@@ -171,7 +171,7 @@ struct TransientStateWriter {
 
   private static func append(_ consumer: Consumer, to bytes: inout [UInt8]) {
     append(nameOf: consumer, to: &bytes)
-    bytes.append(flag: consumer.isAutomatic)
+    bytes.append(flag: consumer.isAutoAck)
     bytes.append(flag: consumer.isExclusive)
     bytes.append(flag: consumer.isBrief)
     for count in [consumer.prefetchCount, consumer.credit, consumer.unackedCount] {
@@ -204,8 +204,8 @@ struct TransientStateWriter {
         bytes.append(list: publication.route.queues) { $0.append(number: $1.number) }
         bytes.append(list: publication.route.delays) { $0.append(text: $1.name) }
       }
-      bytes.append(list: transaction.verdicts) { bytes, item in
-        let verdicts: [Transaction.Verdict] = [.acknowledge, .requeue, .discard]
+      bytes.append(list: transaction.dispositions) { bytes, item in
+        let verdicts: [Transaction.Disposition] = [.acknowledge, .requeue, .discard]
         bytes.append(count: verdicts.firstIndex(of: item.verdict) ?? 0)
         bytes.append(list: item.deliveries) { append($1, to: &$0) }
       }
@@ -214,13 +214,13 @@ struct TransientStateWriter {
 
   private static func append(_ delivery: Delivery, to bytes: inout [UInt8]) {
     bytes.append(number: delivery.tag)
-    bytes.append(number: delivery.queue.isGone ? 0 : delivery.queue.number)
+    bytes.append(number: delivery.queue.isDeleted ? 0 : delivery.queue.number)
     bytes.append(number: delivery.time)
     bytes.append(optional: delivery.consumer) { $0.append(text: $1.tag) }
     append(delivery.entry, to: &bytes)
   }
 
-  private static func append(_ task: TimerQueue.Duty, to bytes: inout [UInt8]) {
+  private static func append(_ task: TimerQueue.TimerAction, to bytes: inout [UInt8]) {
     switch task {
     case .messages(let queue):
       bytes.append(0)

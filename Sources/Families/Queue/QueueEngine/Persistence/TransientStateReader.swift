@@ -5,7 +5,7 @@ import Storage
 struct TransientStateReader {
   private let broker: Broker
   /// A placeholder for deleted queues that unacknowledged deliveries still refer to.
-  private let lostQueue: Queue
+  private let deletedQueue: Queue
   /// A difference between a queue and its on-disk state, applied after everything is read.
   private enum Change {
     /// A ready message that existed only in memory.
@@ -18,17 +18,17 @@ struct TransientStateReader {
 
   init(_ broker: Broker) {
     self.broker = broker
-    lostQueue = Queue(
-      QueuePlan(name: ""), number: 0, host: broker.nowhere,
+    deletedQueue = Queue(
+      QueueSpec(name: ""), number: 0, host: broker.detachedHost,
       settings: QueueSettings(arguments: [], policy: PolicyValues(), kind: .classic),
       now: broker.now)
-    lostQueue.isGone = true
+    deletedQueue.isDeleted = true
   }
 
   /// - Returns: false if the bytes are something else.
   mutating func read(_ bytes: UnsafeRawBufferPointer) throws(StorageError) -> Bool {
     var reader = RecordReader(bytes)
-    do throws(RecordFault) {
+    do throws(RecordError) {
       try readAll(&reader)
       try reader.finish()
     } catch { return false }
@@ -45,12 +45,12 @@ struct TransientStateReader {
     return true
   }
 
-  private mutating func readAll(_ reader: inout RecordReader) throws(RecordFault) {
+  private mutating func readAll(_ reader: inout RecordReader) throws(RecordError) {
     let numbers: [UInt64] = [try reader.number(), try reader.number(), try reader.number()]
     for _ in 0..<(try reader.count()) {
       let definition = try reader.definition()
       do throws(EngineError) { try broker.add(definition) } catch {
-        throw reader.fault(error.message)
+        throw reader.makeError(error.message)
       }
     }
     for _ in 0..<(try reader.count()) { try readConnection(&reader) }
@@ -76,7 +76,7 @@ struct TransientStateReader {
     if !reader.isAtEnd { try readOverflow(&reader) }
   }
 
-  private func readOverflow(_ reader: inout RecordReader) throws(RecordFault) {
+  private func readOverflow(_ reader: inout RecordReader) throws(RecordError) {
     for _ in 0..<(try reader.count()) {
       let queue = try queue(try reader.number(), reader)
       queue.overflow = OverflowState(isBlocking: try reader.flag(), mark: try reader.number())
@@ -90,17 +90,17 @@ struct TransientStateReader {
     }
   }
 
-  private func queue(_ number: UInt64, _ reader: RecordReader) throws(RecordFault) -> Queue {
-    if number == 0 { return lostQueue }
-    guard let queue = broker.queuesByNumber[number] else { throw reader.fault("no such queue") }
+  private func queue(_ number: UInt64, _ reader: RecordReader) throws(RecordError) -> Queue {
+    if number == 0 { return deletedQueue }
+    guard let queue = broker.queuesByNumber[number] else { throw reader.makeError("no such queue") }
     return queue
   }
 
-  private func readConnection(_ reader: inout RecordReader) throws(RecordFault) {
+  private func readConnection(_ reader: inout RecordReader) throws(RecordError) {
     let name = try reader.text()
     let user = broker.users[try reader.text()]
     let host = broker.hosts[try reader.text()]
-    guard let user, let host else { throw reader.fault("a connection of nobody") }
+    guard let user, let host else { throw reader.makeError("a connection of nobody") }
     let connection = Connection(name: name, user: user, host: host)
     broker.connections[name] = connection
     for _ in 0..<(try reader.count()) {
@@ -120,7 +120,7 @@ struct TransientStateReader {
       channel.isConfirming = try reader.flag()
       channel.hasTimer = try reader.flag()
       channel.lastQueue = try reader.text()
-      let replyConsumer = try reader.optional { (reader) throws(RecordFault) in
+      let replyConsumer = try reader.optional { (reader) throws(RecordError) in
         ReplyConsumer(tag: try reader.text(), suffix: try reader.text())
       }
       broker.setReplyConsumer(replyConsumer, of: channel)
@@ -130,15 +130,15 @@ struct TransientStateReader {
     }
   }
 
-  private func channel(_ session: String, _ reader: RecordReader) throws(RecordFault) -> Channel {
-    let place = Connection.place(ofSession: session)
-    guard let channel = broker.connections[place.connection]?.channels[session] else {
-      throw reader.fault("no such channel")
+  private func channel(_ session: String, _ reader: RecordReader) throws(RecordError) -> Channel {
+    let address = Connection.address(ofSession: session)
+    guard let channel = broker.connections[address.connection]?.channels[session] else {
+      throw reader.makeError("no such channel")
     }
     return channel
   }
 
-  private mutating func readQueue(_ reader: inout RecordReader) throws(RecordFault) {
+  private mutating func readQueue(_ reader: inout RecordReader) throws(RecordError) {
     let queue = try queue(try reader.number(), reader)
     queue.skipSequences(to: try reader.number())
     queue.lastUse = try reader.number()
@@ -165,17 +165,17 @@ struct TransientStateReader {
     }
   }
 
-  private func consumer(of queue: Queue, _ reader: inout RecordReader) throws(RecordFault)
+  private func consumer(of queue: Queue, _ reader: inout RecordReader) throws(RecordError)
     -> Consumer
   {
     let channel = try channel(try reader.text(), reader)
     guard let consumer = channel.consumers[try reader.text()], consumer.queue === queue else {
-      throw reader.fault("no such consumer")
+      throw reader.makeError("no such consumer")
     }
     return consumer
   }
 
-  private func readConsumer(of queue: Queue, _ reader: inout RecordReader) throws(RecordFault) {
+  private func readConsumer(of queue: Queue, _ reader: inout RecordReader) throws(RecordError) {
     let channel = try channel(try reader.text(), reader)
     let tag = try reader.text()
     let isAutomatic = try reader.flag()
@@ -186,7 +186,7 @@ struct TransientStateReader {
     let unackedCount: Int = try reader.number()
     let blockNumber: UInt64 = try reader.number()
     let consumer = Consumer(
-      tag: tag, channel: channel, queue: queue, isAutomatic: isAutomatic, isExclusive: isExclusive,
+      tag: tag, channel: channel, queue: queue, isAutoAck: isAutomatic, isExclusive: isExclusive,
       prefetchCount: prefetchCount, arguments: try reader.table(), isBrief: isBrief)
     broker.add(consumer)
     consumer.credit = credit
@@ -195,7 +195,7 @@ struct TransientStateReader {
     if queue.kind == .stream { consumer.streamOffset = try reader.number() }
   }
 
-  static func entry(_ reader: inout RecordReader) throws(RecordFault) -> QueuedMessage {
+  static func entry(_ reader: inout RecordReader) throws(RecordError) -> QueuedMessage {
     let sequence: UInt64 = try reader.number()
     let expiry: Int64 = try reader.number()
     let deliveryCount: UInt32 = try reader.number()
@@ -204,7 +204,7 @@ struct TransientStateReader {
       deliveryCount: deliveryCount)
   }
 
-  private mutating func readHeld(_ reader: inout RecordReader) throws(RecordFault) {
+  private mutating func readHeld(_ reader: inout RecordReader) throws(RecordError) {
     let channel = try channel(try reader.text(), reader)
     for _ in 0..<(try reader.count()) { channel.unacked.append(try delivery(on: channel, &reader)) }
     guard try reader.flag() else { return }
@@ -225,25 +225,25 @@ struct TransientStateReader {
     }
     for _ in 0..<(try reader.count()) {
       let index = Int(clamping: try reader.varint())
-      guard index < 3 else { throw reader.fault("an unknown verdict") }
+      guard index < 3 else { throw reader.makeError("an unknown verdict") }
       var deliveries: [Delivery] = []
       for _ in 0..<(try reader.count()) { deliveries.append(try delivery(on: channel, &reader)) }
-      transaction.verdicts.append(
-        ([Transaction.Verdict.acknowledge, .requeue, .discard][index], deliveries))
+      transaction.dispositions.append(
+        ([Transaction.Disposition.acknowledge, .requeue, .discard][index], deliveries))
     }
     channel.transaction = transaction
   }
 
   private mutating func delivery(on channel: Channel, _ reader: inout RecordReader)
-    throws(RecordFault) -> Delivery
+    throws(RecordError) -> Delivery
   {
     let tag: UInt64 = try reader.number()
     let queue = try queue(try reader.number(), reader)
     let time: Int64 = try reader.number()
-    let name = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
+    let name = try reader.optional { (reader) throws(RecordError) in try reader.text() }
     let entry = try Self.entry(&reader)
-    broker.noteHeld(entry, of: queue)
-    if !queue.isGone {
+    broker.countUnacked(entry, of: queue)
+    if !queue.isDeleted {
       if queue.stores(entry.message) {
         changes.append(.remove(entry, queue))
       } else {
@@ -255,13 +255,13 @@ struct TransientStateReader {
       time: time)
   }
 
-  private func task(_ reader: inout RecordReader) throws(RecordFault) -> TimerQueue.Duty {
+  private func task(_ reader: inout RecordReader) throws(RecordError) -> TimerQueue.TimerAction {
     switch try reader.byte() {
     case 0: return .messages(queue: try reader.number())
     case 1: return .idleness(queue: try reader.number())
     case 2: return .delay(number: try reader.number())
     case 3: return .acknowledgement(session: try reader.text())
-    default: throw reader.fault("an unknown timer")
+    default: throw reader.makeError("an unknown timer")
     }
   }
 }

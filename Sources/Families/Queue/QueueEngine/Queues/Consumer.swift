@@ -4,7 +4,7 @@ final class Consumer {
   unowned let channel: Channel
   unowned let queue: Queue
   /// Whether messages count as acknowledged when they are sent (`no_ack`).
-  let isAutomatic: Bool
+  let isAutoAck: Bool
   let isExclusive: Bool
   /// The consumer priority. Higher values receive messages first.
   let priority: Int
@@ -28,19 +28,19 @@ final class Consumer {
   unowned var previous: Consumer?
 
   init(
-    tag: String, channel: Channel, queue: Queue, isAutomatic: Bool, isExclusive: Bool,
+    tag: String, channel: Channel, queue: Queue, isAutoAck: Bool, isExclusive: Bool,
     prefetchCount: Int, arguments: FieldTable, isBrief: Bool
   ) {
     self.tag = tag
     self.channel = channel
     self.queue = queue
-    self.isAutomatic = isAutomatic
+    self.isAutoAck = isAutoAck
     self.isExclusive = isExclusive
     self.prefetchCount = prefetchCount
     self.arguments = arguments
     self.isBrief = isBrief
     priority = Int(arguments[field: "x-priority"]?.integer ?? 0)
-    credit = prefetchCount == 0 || isAutomatic ? .max : prefetchCount
+    credit = prefetchCount == 0 || isAutoAck ? .max : prefetchCount
   }
 
   var hasCredit: Bool { credit > 0 }

@@ -48,14 +48,14 @@ struct MessageList {
 
   /// Whether the list exceeds its memory limits and should be paged out.
   @inline(__always)
-  func isLong(_ limits: Limits) -> Bool {
+  func needsPaging(_ limits: Limits) -> Bool {
     (countInMemory >= limits.countMax || sizeBytesInMemory >= limits.sizeBytesMax)
       && (back.count >= limits.pageCountMax || sizeBytesInMemory >= 2 * limits.sizeBytesMax)
   }
 
   /// Pages out the newest messages. If a write fails, they stay in memory.
   mutating func writePages(_ limits: Limits, to store: PageStore) throws(StorageError) {
-    while back.count >= limits.pageCountMax || back.count > 0 && isLong(limits) {
+    while back.count >= limits.pageCountMax || back.count > 0 && needsPaging(limits) {
       try writePage(limits, to: store)
     }
   }
@@ -103,7 +103,7 @@ struct MessageList {
   }
 
   /// Reinserts a requeued message at its original position.
-  mutating func putBack(_ entry: QueuedMessage) {
+  mutating func reinsert(_ entry: QueuedMessage) {
     count += 1
     sizeBytes += entry.sizeBytes
     sizeBytesInMemory += entry.sizeBytes
@@ -132,19 +132,19 @@ struct MessageList {
 
   /// Inserts a message in sequence order, loading pages if necessary.
   mutating func insert(_ entry: QueuedMessage, _ store: PageStore) throws(StorageError) {
-    try reach(entry.sequence, store)
-    putBack(entry)
+    try loadThrough(entry.sequence, store)
+    reinsert(entry)
   }
 
   private mutating func index(of sequence: UInt64, _ store: PageStore) throws(StorageError) -> Int?
   {
-    try reach(sequence, store)
+    try loadThrough(sequence, store)
     let index = front.partition { $0.sequence < sequence }
     return front[index]?.sequence == sequence ? index : nil
   }
 
   /// Loads all messages up to `sequence` into the front.
-  private mutating func reach(_ sequence: UInt64, _ store: PageStore) throws(StorageError) {
+  private mutating func loadThrough(_ sequence: UInt64, _ store: PageStore) throws(StorageError) {
     if front.isEmpty { try refill(store) }
     while let last = front.last, last.sequence < sequence {
       if let next = pages.first {

@@ -13,7 +13,7 @@ struct OverflowState: Equatable {
 }
 
 extension Queue {
-  var isOverBound: Bool { exceeds { $0 } }
+  var isOverLimit: Bool { exceeds { $0 } }
 
   private func exceeds(_ scaled: (Int) -> Int) -> Bool {
     if let countMax = settings.countMax, readyCount > scaled(countMax) { return true }
@@ -23,7 +23,7 @@ extension Queue {
   /// Call this before and after the number of ready messages grows.
   func updateOverflow() {
     guard kind == .quorum, settings.overflow == .rejectPublish else { return }
-    if isOverBound {
+    if isOverLimit {
       overflow = OverflowState(isBlocking: true, mark: overflow.mark + 1)
     } else if overflow.isBlocking, !exceeds({ $0 / 5 * 4 + $0 % 5 * 4 / 5 }) {
       overflow.isBlocking = false

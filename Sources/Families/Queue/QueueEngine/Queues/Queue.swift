@@ -66,14 +66,14 @@ final class Queue {
   /// The last routing pass that selected this queue, to avoid duplicates.
   var routingMark = 0
   /// Whether the queue has been deleted. Remaining references must not use it.
-  var isGone = false
+  var isDeleted = false
   var traffic = Traffic()
   /// Nil unless the broker is a node of a cluster.
   var placement: QueuePlacement?
   /// Set if the messages are on another node or in a Raft group.
   var remote: RemoteQueue?
 
-  init(_ plan: QueuePlan, number: UInt64, host: VirtualHost, settings: QueueSettings, now: Int64) {
+  init(_ plan: QueueSpec, number: UInt64, host: VirtualHost, settings: QueueSettings, now: Int64) {
     self.number = number
     self.host = host
     name = plan.name
@@ -108,7 +108,7 @@ final class Queue {
     isDurable && (message.isPersistent || kind != .classic)
   }
 
-  func noteHeld(_ entry: QueuedMessage) {
+  func countUnacked(_ entry: QueuedMessage) {
     guard stream == nil else { return }
     unackedCount += 1
     unackedSizeBytes += entry.sizeBytes
@@ -141,7 +141,7 @@ final class Queue {
 }
 
 /// The parameters of `queue.declare`.
-struct QueuePlan {
+struct QueueSpec {
   var name: String
   var kind = Queue.Kind.classic
   var isDurable = false

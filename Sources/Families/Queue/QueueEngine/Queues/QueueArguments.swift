@@ -50,10 +50,12 @@ enum QueueArguments {
   {
     let names = names(for: kind)
     for name in names {
-      guard let value = arguments[field: name], let fault = fault(in: value, name, arguments) else {
+      guard let value = arguments[field: name],
+        let problem = validationError(in: value, name, arguments)
+      else {
         continue
       }
-      throw invalid(name, resource, fault)
+      throw invalid(name, resource, problem)
     }
     let known = classic + quorum + stream
     for field in arguments where known.contains(field.name) && !names.contains(field.name) {
@@ -62,19 +64,19 @@ enum QueueArguments {
   }
 
   /// The additional rules for a new quorum queue or stream. Stored queues are not checked.
-  static func checkReplicated(_ plan: QueuePlan, _ resource: String) throws(EngineError) {
+  static func checkReplicated(_ plan: QueueSpec, _ resource: String) throws(EngineError) {
     for field in plan.arguments {
-      let fault: String? =
+      let problem: String? =
         switch field.name {
         case "x-quorum-initial-group-size", "x-initial-cluster-size":
-          numberFault(field.value, isZeroAllowed: false)
+          numberError(field.value, isZeroAllowed: false)
         case "x-queue-leader-locator":
-          textFault(
+          textError(
             field.value, among: ["client-local", "balanced", "random", "least-leaders"],
             "invalid_queue_locator_arg")
         default: nil
         }
-      if let fault { throw invalid(field.name, resource, fault) }
+      if let problem { throw invalid(field.name, resource, problem) }
     }
     let refused: [(Bool, String)] = [
       (plan.isAutoDelete, "auto-delete"), (plan.isExclusive, "exclusive-owner"),
@@ -113,39 +115,40 @@ enum QueueArguments {
       "invalid arg '\(name)' for \(resource) of queue type rabbit_\(kind.rawValue)_queue")
   }
 
-  private static func invalid(_ name: String, _ resource: String, _ fault: String) -> EngineError {
-    .precondition("invalid arg '\(name)' for \(resource): \(fault)")
+  private static func invalid(_ name: String, _ resource: String, _ problem: String) -> EngineError
+  {
+    .precondition("invalid arg '\(name)' for \(resource): \(problem)")
   }
 
-  private static func fault(in value: FieldValue, _ name: String, _ arguments: FieldTable)
+  private static func validationError(in value: FieldValue, _ name: String, _ arguments: FieldTable)
     -> String?
   {
     switch name {
-    case "x-expires": numberFault(value, isZeroAllowed: false, max: durationMax)
-    case "x-message-ttl": numberFault(value, max: durationMax)
+    case "x-expires": numberError(value, isZeroAllowed: false, max: durationMax)
+    case "x-message-ttl": numberError(value, max: durationMax)
     case "x-max-length", "x-max-length-bytes", "x-max-in-memory-length", "x-max-in-memory-bytes",
       "x-stream-max-segment-size-bytes":
-      numberFault(value)
+      numberError(value)
     case "x-max-age":
-      textFault(value)
+      textError(value)
         ?? (value.string.flatMap(StreamOffset.milliseconds) == nil ? "invalid_max_age" : nil)
     case "x-max-priority":
-      numberFault(value, max: 255)?.replacing("value_too_large", with: "max_value_exceeded")
-    case "x-dead-letter-exchange": textFault(value)
+      numberError(value, max: 255)?.replacing("value_too_large", with: "max_value_exceeded")
+    case "x-dead-letter-exchange": textError(value)
     case "x-dead-letter-routing-key":
-      textFault(value)
+      textError(value)
         ?? (arguments[field: "x-dead-letter-exchange"] == nil
           ? "routing_key_but_no_dlx_defined" : nil)
     case "x-dead-letter-strategy":
-      textFault(value, among: ["at-most-once", "at-least-once"], "invalid_dlx_strategy")
+      textError(value, among: ["at-most-once", "at-least-once"], "invalid_dlx_strategy")
     case "x-overflow":
-      textFault(
+      textError(
         value, among: ["drop-head", "reject-publish", "reject-publish-dlx"], "invalid_overflow")
     case "x-queue-mode":
-      textFault(
+      textError(
         value, among: ["default", "lazy"], "\"unsupported queue mode '\(value.string ?? "")'\"")
     case "x-queue-version":
-      numberFault(value)
+      numberError(value)
         ?? ([1, 2].contains(value.integer)
           ? nil : "\"unsupported queue version '\(value.integer ?? 0)'\"")
     case "x-single-active-consumer":
@@ -154,7 +157,7 @@ enum QueueArguments {
     }
   }
 
-  private static func numberFault(
+  private static func numberError(
     _ value: FieldValue, isZeroAllowed: Bool = true, max: Int64 = .max
   )
     -> String?
@@ -165,13 +168,13 @@ enum QueueArguments {
     return number > max ? "{value_too_large,\(number)}" : nil
   }
 
-  private static func textFault(
-    _ value: FieldValue, among words: [String] = [], _ fault: String = ""
+  private static func textError(
+    _ value: FieldValue, among words: [String] = [], _ problem: String = ""
   )
     -> String?
   {
     guard let text = value.string else { return "{unacceptable_type,\(value.typeName)}" }
-    return words.isEmpty || words.contains(text) ? nil : fault
+    return words.isEmpty || words.contains(text) ? nil : problem
   }
 }
 
@@ -181,19 +184,19 @@ enum QueueArguments {
 enum Equivalence {
   /// - Throws: 406 (PRECONDITION_FAILED) if the values differ.
   static func check(
-    _ name: String, _ resource: String, was: some Equatable, _ asked: some Equatable
+    _ name: String, _ resource: String, current: some Equatable, _ requested: some Equatable
   )
     throws(EngineError)
   {
-    guard "\(was)" != "\(asked)" else { return }
-    throw inequivalent(name, resource, "'\(was)'", "'\(asked)'")
+    guard "\(current)" != "\(requested)" else { return }
+    throw inequivalent(name, resource, "'\(current)'", "'\(requested)'")
   }
 
   static func check(
-    _ names: [String], _ resource: String, was: FieldTable, _ asked: FieldTable
+    _ names: [String], _ resource: String, current: FieldTable, _ requested: FieldTable
   ) throws(EngineError) {
     for name in names {
-      let (first, second) = (was[field: name], asked[field: name])
+      let (first, second) = (current[field: name], requested[field: name])
       if first == second { continue }
       if name == "x-queue-type",
         [first, second].allSatisfy({ $0 == nil || $0 == .text("classic") })
@@ -211,10 +214,10 @@ enum Equivalence {
   }
 
   private static func inequivalent(
-    _ name: String, _ resource: String, _ was: String, _ asked: String
+    _ name: String, _ resource: String, _ was: String, _ requested: String
   ) -> EngineError {
     .precondition(
-      "inequivalent arg '\(name)' for \(resource): received \(asked) but current is \(was)",
+      "inequivalent arg '\(name)' for \(resource): received \(requested) but current is \(was)",
       hint: "Declare it with its current arguments, or delete it first.")
   }
 

@@ -23,7 +23,7 @@ struct QueueSettings: Equatable, Sendable {
   var ageMillisecondsMax: Int64?
   var segmentSizeBytesMax = 500_000_000
 
-  var hasBound: Bool { countMax != nil || sizeBytesMax != nil }
+  var hasLengthLimit: Bool { countMax != nil || sizeBytesMax != nil }
 
   /// Argument names are policy keys with an `x-` prefix. If both set a number, the lower wins. If
   /// both set a string, the argument wins, except that the policy can take precedence in a quorum
@@ -31,14 +31,16 @@ struct QueueSettings: Equatable, Sendable {
   init(arguments: FieldTable, policy: PolicyValues, kind: Queue.Kind) {
     let isQuorum = kind == .quorum
     func least(_ name: String) -> Int64? {
-      let own = arguments[field: "x-" + name]?.integer
-      let given = policy[name]?.integer
-      return if let own, let given, kind != .stream { min(own, given) } else { given ?? own }
+      let argument = arguments[field: "x-" + name]?.integer
+      let policyValue = policy[name]?.integer
+      return if let argument, let policyValue, kind != .stream { min(argument, policyValue) } else {
+        policyValue ?? argument
+      }
     }
     func word(_ name: String, policyFirst: Bool = false) -> String? {
-      let own = arguments[field: "x-" + name]?.string
-      let given = policy[name]?.string
-      return policyFirst ? given ?? own : own ?? given
+      let argument = arguments[field: "x-" + name]?.string
+      let policyValue = policy[name]?.string
+      return policyFirst ? policyValue ?? argument : argument ?? policyValue
     }
     messageLifetime = least("message-ttl")
     idleLifetime = least("expires")

@@ -7,7 +7,7 @@ import Containers
 struct TimerQueue {
   /// A timer's action. Objects are referenced by number or name, because they may be deleted before
   /// it fires.
-  enum Duty {
+  enum TimerAction {
     /// Checks whether a queue's head message has expired.
     case messages(queue: UInt64)
     /// Checks whether a queue has exceeded its idle time (`x-expires`).
@@ -22,7 +22,7 @@ struct TimerQueue {
     var due: Int64
     /// The insertion order, which breaks ties between equal due times.
     var order: UInt64
-    var duty: Duty
+    var action: TimerAction
   }
 
   private struct EarliestFirst: HeapOrder {
@@ -35,17 +35,17 @@ struct TimerQueue {
   /// The earliest due time in milliseconds since the Unix epoch, or nil if there are no timers.
   var nextDue: Int64? { heap.first?.due }
 
-  mutating func add(_ duty: Duty, due: Int64) {
+  mutating func add(_ duty: TimerAction, due: Int64) {
     lastOrder += 1
-    heap.insert(Timer(due: due, order: lastOrder, duty: duty))
+    heap.insert(Timer(due: due, order: lastOrder, action: duty))
   }
 
   /// All timers, earliest first.
-  var all: [(due: Int64, duty: Duty)] {
-    heap.elements.sorted(by: heap.order.precedes).map { ($0.due, $0.duty) }
+  var all: [(due: Int64, duty: TimerAction)] {
+    heap.elements.sorted(by: heap.order.precedes).map { ($0.due, $0.action) }
   }
 
-  mutating func popFirst() -> (due: Int64, duty: Duty)? {
-    heap.popFirst().map { ($0.due, $0.duty) }
+  mutating func popFirst() -> (due: Int64, duty: TimerAction)? {
+    heap.popFirst().map { ($0.due, $0.action) }
   }
 }

@@ -20,7 +20,7 @@ struct Traffic: Equatable, Sendable {
   mutating func note(_ event: Event, at now: Int64, count: Int = 1) {
     totals[event.rawValue] += count
     let slot = now / Self.slotMilliseconds
-    if slot != newestSlot { moveOn(to: slot) }
+    if slot != newestSlot { advance(to: slot) }
     slots[event.rawValue * Self.slotCount + Int(slot % Int64(Self.slotCount))] &+= Int32(
       truncatingIfNeeded: count)
   }
@@ -38,7 +38,7 @@ struct Traffic: Equatable, Sendable {
     }
   }
 
-  private mutating func moveOn(to slot: Int64) {
+  private mutating func advance(to slot: Int64) {
     let first = max(newestSlot + 1, slot - Int64(Self.slotCount) + 1)
     for old in stride(from: first, through: slot, by: 1) where old >= 0 {
       for event in Event.allCases {
@@ -56,11 +56,11 @@ extension Traffic {
     if newestSlot != 0 { for count in slots { bytes.append(number: count) } }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     for index in totals.indices { totals[index] = try reader.number() }
     newestSlot = try reader.number()
     guard newestSlot >= 0, newestSlot <= .max / Self.slotMilliseconds else {
-      throw reader.fault("a time slot is out of range")
+      throw reader.makeError("a time slot is out of range")
     }
     if newestSlot != 0 { for index in slots.indices { slots[index] = try reader.number() } }
   }

@@ -36,14 +36,14 @@ extension Broker {
     }
     cluster?.run?.awaitsConfirms = channel.isConfirming
     let isAccepted = try deliver(message, by: route, in: connection.host, from: channel)
-    if route.isEmpty, request.has(.mandatory) { giveBack(message, to: channel) }
-    guard channel.isConfirming else { return Self.told(route, isAccepted) }
+    if route.isEmpty, request.has(.mandatory) { returnMessage(message, to: channel) }
+    guard channel.isConfirming else { return Self.routingOutcome(route, isAccepted) }
     trace.isConfirmed = isAccepted
-    wal.promise()
+    wal.requireSync()
     return .records([["confirm": .text(isAccepted ? "ack" : "nack")]])
   }
 
-  private static func told(_ route: Route, _ isAccepted: Bool) -> Outcome {
+  private static func routingOutcome(_ route: Route, _ isAccepted: Bool) -> Outcome {
     if let queue = route.queues.first, route.queues.count == 1, isAccepted {
       return .tag("to " + queue.name, notices: [])
     }
@@ -62,7 +62,7 @@ extension Broker {
         : "refused: a queue is full", notices: [])
   }
 
-  func giveBack(_ message: Message, to channel: Channel) {
+  func returnMessage(_ message: Message, to channel: Channel) {
     push(
       [
         Value.Field("return", .int32(Int32(ReplyCode.noRoute.rawValue))),
@@ -99,7 +99,7 @@ extension Broker {
       }
     }
     return Message(
-      exchange: request[.exchange], routingKey: request[.routingKey], otherKeys: keys,
+      exchange: request[.exchange], routingKey: request[.routingKey], additionalKeys: keys,
       properties: properties,
       body: request.body)
   }

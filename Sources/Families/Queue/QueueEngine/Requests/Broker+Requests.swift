@@ -20,7 +20,7 @@ extension Broker {
     case .exchangeUnbind, .queueUnbind: try unbind(try binding(request, channel), by: connection)
     case .queueDeclare: return try declareQueue(request, on: channel)
     case .queuePurge:
-      let name = try expanded(request[.queue], channel)
+      let name = try resolvedQueueName(request[.queue], channel)
       try check(connection, .read, "queue", name)
       return .records([["messages": .int64(Int64(try purge(try queue(name, for: channel))))]])
     case .queueDelete:
@@ -37,7 +37,7 @@ extension Broker {
       return .records([["consumer_tag": .text(request[.consumerTag])]])
     case .publish: return try publish(request, on: channel)
     case .get:
-      let fields = try fetch(request[.queue], isAutomatic: request.has(.noAck), on: channel)
+      let fields = try fetch(request[.queue], isAutoAck: request.has(.noAck), on: channel)
       return .records([fields.map { Record(isBrief ? Self.brief($0) : $0) } ?? ["empty": true]])
     case .ack, .nack, .reject: return try settle(request, on: channel)
     case .recover:
@@ -48,7 +48,7 @@ extension Broker {
     case .txCommit: try commit(channel)
     case .txRollback:
       let transaction = try takeTransaction(of: channel)
-      channel.unacked.putBack(transaction.verdicts.flatMap(\.deliveries))
+      channel.unacked.restore(transaction.dispositions.flatMap(\.deliveries))
     }
     return .tag(request.method.rawValue + "-ok", notices: [])
   }
@@ -91,7 +91,7 @@ extension Broker {
       _ = try connection.host.exchange(request[.exchange])
       return
     }
-    let plan = ExchangePlan(
+    let plan = ExchangeSpec(
       name: request[.exchange], type: request[.type], isDurable: request.has(.durable),
       isAutoDelete: request.has(.autoDelete), isInternal: request.has(.internal),
       arguments: request.arguments)
@@ -113,7 +113,7 @@ extension Broker {
       touch(queue)
       try checkOwner(of: queue, channel.connection)
     } else {
-      let plan = QueuePlan(
+      let plan = QueueSpec(
         name: request[.queue], isDurable: request.has(.durable),
         isExclusive: request.has(.exclusive), isAutoDelete: request.has(.autoDelete),
         arguments: request.arguments)
@@ -130,18 +130,18 @@ extension Broker {
   }
 
   private func binding(_ request: QueueRequest, _ channel: Channel) throws(EngineError)
-    -> BindingPlan
+    -> BindingSpec
   {
     let key = request[.routingKey]
     guard request.method == .queueBind || request.method == .queueUnbind else {
-      return BindingPlan(
+      return BindingSpec(
         source: request[.source], destination: request[.destination], isQueue: false,
         routingKey: key, arguments: request.arguments)
     }
     // An empty queue name means the last declared queue. An empty routing key then defaults to its
     // name.
-    let name = try expanded(request[.queue], channel)
-    return BindingPlan(
+    let name = try resolvedQueueName(request[.queue], channel)
+    return BindingSpec(
       source: request[.exchange], destination: name,
       routingKey: key.isEmpty && request[.queue].isEmpty ? name : key, arguments: request.arguments)
   }
@@ -164,7 +164,7 @@ extension Broker {
   }
 
   private func settle(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Outcome {
-    let verdict: Transaction.Verdict =
+    let verdict: Transaction.Disposition =
       request.method == .ack ? .acknowledge : request.has(.requeue) ? .requeue : .discard
     let isMultiple = request.has(.multiple)
     guard let tag = request.deliveryTag ?? channel.unacked.oldest?.tag else {
@@ -189,11 +189,11 @@ extension Broker {
       }
     } catch {
       // The error closes the channel, which must then requeue the other messages.
-      channel.unacked.putBack(held)
+      channel.unacked.restore(held)
       throw error
     }
     if channel.transaction != nil {
-      channel.transaction?.verdicts.append((verdict, held))
+      channel.transaction?.dispositions.append((verdict, held))
       trace.isDeferred = true
       changeCount += 1
       return .tag("waits for tx.commit", notices: [])
@@ -248,13 +248,13 @@ extension Broker {
         isAccepted = false
       }
       if publication.isMandatory, publication.route.isEmpty {
-        giveBack(publication.message, to: channel)
+        returnMessage(publication.message, to: channel)
       }
     }
-    for (verdict, deliveries) in transaction.verdicts {
+    for (verdict, deliveries) in transaction.dispositions {
       try settle(deliveries, as: verdict, on: channel)
     }
-    wal.promise()
+    wal.requireSync()
     if !isAccepted { throw .precondition("partial tx completion") }
   }
 }

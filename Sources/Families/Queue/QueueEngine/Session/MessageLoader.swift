@@ -9,8 +9,8 @@ import EngineAPI
 final class MessageLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
-  private(set) var assumptions = [
-    Assumption("each row becomes a message: a JSON object keyed by column name")
+  private(set) var inferredSettings = [
+    InferredSetting("each row becomes a message: a JSON object keyed by column name")
   ]
   private(set) var remainder: String?
   private let queue: String
@@ -21,8 +21,8 @@ final class MessageLoader: DetailedLoader {
   /// - Throws: `conflict` if the queue exists and has messages, which the rows would be mixed with.
   init(_ table: TableShape, in host: VirtualHost, of broker: Broker) throws(EngineError) {
     if let queue = host.queues[table.name],
-      case let there = try broker.reachableHolder(of: queue).queue,
-      there.readyCount + there.unackedCount > 0
+      case let existing = try broker.reachableHolder(of: queue).queue,
+      existing.readyCount + existing.unackedCount > 0
     {
       throw EngineError(
         "conflict", .conflict, "the queue '\(table.name)' already exists and has messages",
@@ -40,16 +40,16 @@ final class MessageLoader: DetailedLoader {
     target = "queue \(table.name)"
     guard let queue = host.queues[table.name] else { return }
     let holder = try broker.reachableHolder(of: queue).queue
-    if holder.settings.hasBound {
-      assumptions.append(
-        Assumption("the queue drops messages beyond its length limit", otherwise: "into NAME"))
+    if holder.settings.hasLengthLimit {
+      inferredSettings.append(
+        InferredSetting("the queue drops messages beyond its length limit", otherwise: "into NAME"))
     }
     if holder.consumers.first != nil {
       remainder = "The queue was purged, but its consumers keep the messages that they received."
     }
   }
 
-  var opening: [RawStatement] {
+  var setupStatements: [RawStatement] {
     isNew
       ? [.words(QueueRequest(.queueDeclare, [.queue: queue], flags: [.durable]).storedWords)] : []
   }
@@ -76,9 +76,9 @@ final class MessageLoader: DetailedLoader {
     }
   }
 
-  var closing: [RawStatement] { [] }
+  var finishStatements: [RawStatement] { [] }
 
-  var abandoning: [RawStatement] {
+  var rollbackStatements: [RawStatement] {
     [.words(QueueRequest(isNew ? .queueDelete : .queuePurge, [.queue: queue]).storedWords)]
   }
 }
@@ -90,7 +90,7 @@ extension QueueSession {
   }
 
   /// Exports a queue's ready messages without removing them.
-  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
     let queue = try engine.broker.queue(text, for: try engine.broker.channel(of: name))
     let holder = try engine.broker.reachableHolder(of: queue)
     return .rows(QueueRows(holder.queue, holder.broker))

@@ -2,12 +2,12 @@ import EngineAPI
 import TextAnalysis
 
 /// Prompt completion of commands, options, queues and exchanges.
-extension QueueSession: Prompting {
+extension QueueSession: PromptSupport {
   private static let candidateCountMax = 100
 
   var promptMark: String {
-    let place = Connection.place(ofSession: name)
-    guard let channel = engine.broker.connections[place.connection]?.channels[name] else {
+    let address = Connection.address(ofSession: name)
+    guard let channel = engine.broker.connections[address.connection]?.channels[name] else {
       return ""
     }
     let host = channel.connection.host.name
@@ -35,7 +35,7 @@ extension QueueSession: Prompting {
     let found = all.filter { $0.text.hasPrefix(prefix) && $0.text != prefix }
     return CompletionList(
       replaced: replaced, candidates: Array(found.prefix(Self.candidateCountMax)),
-      isCut: found.count > Self.candidateCountMax)
+      isTruncated: found.count > Self.candidateCountMax)
   }
 
   private func candidates(after words: [[UInt8]], _ prefix: String) -> [CompletionList.Candidate] {
@@ -46,16 +46,17 @@ extension QueueSession: Prompting {
         ]
     }
     if first == Array(ControlTool.name.utf8) {
-      return words.count == 1 ? ControlTool.tasks.map { .init($0.name, summary: $0.summary) } : []
+      return words.count == 1
+        ? ControlTool.subcommands.map { .init($0.name, summary: $0.summary) } : []
     }
     guard let (command, count) = CommandTable.find(words) else { return [] }
     if let equals = prefix.firstIndex(of: "=") {
       let name = String(prefix[..<equals])
       return values(of: name, command).map { .init("\(name)=\(QuotedWord.text(of: $0))") }
     }
-    let place = words.count - count
-    if place < command.words.count {
-      return names(for: command.words[place]).map { .init(QuotedWord.text(of: $0)) }
+    let position = words.count - count
+    if position < command.words.count {
+      return names(for: command.words[position]).map { .init(QuotedWord.text(of: $0)) }
     }
     let used = words.dropFirst(count).map { word in
       String(decoding: word.prefix { $0 != UInt8(ascii: "=") }, as: UTF8.self)
@@ -101,8 +102,8 @@ extension QueueSession: Prompting {
   }
 
   private var openHost: VirtualHost? {
-    let place = Connection.place(ofSession: name)
-    return engine.broker.connections[place.connection]?.host
+    let address = Connection.address(ofSession: name)
+    return engine.broker.connections[address.connection]?.host
       ?? engine.broker.hosts[VirtualHost.defaultName]
   }
 

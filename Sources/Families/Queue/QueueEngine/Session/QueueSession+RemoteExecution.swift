@@ -12,7 +12,7 @@ extension QueueSession: RemoteExecution {
   func relay(words: [[UInt8]], to server: any RemoteServer) throws(EngineError) -> Outcome {
     guard let first = words.first else { return .tag("", notices: []) }
     guard let call = try Call(words), case .method(let method) = call.command.action else {
-      throw .onlyHere(
+      throw .builtInOnly(
         "'\(String(decoding: first.prefix(60), as: UTF8.self))'",
         hint: "A real broker accepts only AMQP methods, which `\\help` lists.")
     }
@@ -20,7 +20,9 @@ extension QueueSession: RemoteExecution {
     do throws(EngineError) {
       request = try call.request(method) { (kind, name) throws(EngineError) in
         let question = [Array("\(kind.rawValue).exists".utf8), ShortString.bytes(of: name)]
-        guard !name.isEmpty, case .value(true) = try server.ask(question) else { return false }
+        guard !name.isEmpty, case .value(true) = try server.sendRequest(question) else {
+          return false
+        }
         return true
       }
     } catch {
@@ -32,15 +34,15 @@ extension QueueSession: RemoteExecution {
     if let count = try call.number("prefetch", max: 65_535) {
       var qos = QueueRequest(.qos)
       qos.prefetch.count = count
-      _ = try server.ask(qos.storedWords)
+      _ = try server.sendRequest(qos.storedWords)
     }
-    let outcome = try server.ask(request.storedWords)
+    let outcome = try server.sendRequest(request.storedWords)
     guard case .records(let records) = outcome, let record = records.first else { return outcome }
     if call.command.name == "consume" { briefConsumers.insert(record.text("consumer_tag")) }
     return call.command.name == "get" ? .records([Record(Broker.brief(record.fields))]) : outcome
   }
 
-  func shown(_ push: Push) -> Push {
+  func formatPush(_ push: Push) -> Push {
     guard case .record(let record) = push, briefConsumers.contains(record.text("deliver")) else {
       return push
     }

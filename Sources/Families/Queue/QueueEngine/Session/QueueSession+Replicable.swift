@@ -3,7 +3,7 @@ import EngineAPI
 /// Quorum queue support for a generic replicated cluster.
 extension QueueSession: Replicable {
   /// A quorum queue's confirm requires a majority of replicas; a classic queue's requires none.
-  var replicationDemand: ReplicationDemand? {
-    engine.broker.needsMajority ? ReplicationDemand(copies: .majority) : nil
+  var replicationRequirement: ReplicationRequirement? {
+    engine.broker.needsMajority ? ReplicationRequirement(requiredReplicas: .majority) : nil
   }
 }

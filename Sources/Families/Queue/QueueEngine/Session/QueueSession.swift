@@ -11,8 +11,8 @@ final class QueueSession: Session {
   /// The last command, if it came from the wire protocol and therefore has no words.
   var lastRequest: QueueRequest?
   /// The error details of the last command, if it was refused.
-  var lastRefusal: RefusalSnapshot?
-  var replicaPlaces = ReplicaPlaces.single
+  var lastRefusal: RefusalViewModel?
+  var replicaNodes = ReplicaNodes.single
   /// The tags of consumers on a real broker whose deliveries are shown without default-valued
   /// fields.
   var briefConsumers: Set<String> = []
@@ -47,7 +47,7 @@ final class QueueSession: Session {
   /// The offset of the newline that ends a command, or the end of the text.
   private static func end(of text: UnsafeBufferPointer<UInt8>, from start: Int) -> Int {
     let end =
-      ToolLine.isOne(text, at: start)
+      ToolLine.isToolCommand(text, at: start)
       ? ToolLine.end(of: text, from: start)
       : ByteSearch.firstIndex(of: 0x0A, in: UnsafeRawBufferPointer(text), from: start)
     return end ?? text.count
@@ -137,16 +137,16 @@ final class QueueSession: Session {
     return channel
   }
 
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     engine.broker.sessions.isRemote(name) ? [SessionDirectory.remoteCommand] : []
   }
 
   func close() { engine.close(self) }
 
-  func why() -> (any Snapshot)? {
+  func why() -> (any ViewModel)? {
     if let lastRequest { lastTrace?.typed = lastRequest.storedWords }
     return lastTrace
   }
 
-  func whyRefused() -> (any Snapshot)? { lastRefusal }
+  func whyRefused() -> (any ViewModel)? { lastRefusal }
 }

@@ -11,11 +11,12 @@ struct SessionDirectory {
   private var remoteNames: Set<String> = []
 
   mutating func add(_ session: String) {
-    namesByConnection[Connection.place(ofSession: session).connection, default: []].insert(session)
+    namesByConnection[Connection.address(ofSession: session).connection, default: []].insert(
+      session)
   }
 
   mutating func remove(_ session: String) {
-    let connection = Connection.place(ofSession: session).connection
+    let connection = Connection.address(ofSession: session).connection
     remoteNames.remove(session)
     namesByConnection[connection]?.remove(session)
     if namesByConnection[connection]?.isEmpty == true { namesByConnection[connection] = nil }

@@ -85,7 +85,7 @@ extension Broker {
   /// Sends each consumer its next messages, as far as its prefetch limit allows.
   func dispatch(_ log: StreamLog, of queue: Queue) throws(EngineError) {
     for consumer in queue.subscribers {
-      while max(consumer.streamOffset, log.firstOffset) < log.nextOffset, canTake(consumer),
+      while max(consumer.streamOffset, log.firstOffset) < log.nextOffset, canReceive(consumer),
         let entry = try takeNext(in: log, for: consumer)
       {
         consumer.takeCredit()

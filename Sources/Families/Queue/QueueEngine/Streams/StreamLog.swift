@@ -166,13 +166,13 @@ final class StreamLog {
   }
 
   /// Restores an empty log from the output of ``encode(to:)``.
-  func decode(_ reader: inout RecordReader, _ store: PageStore) throws(RecordFault) {
-    let stored = try reader.list { (reader) throws(RecordFault) in
+  func decode(_ reader: inout RecordReader, _ store: PageStore) throws(RecordError) {
+    let stored = try reader.list { (reader) throws(RecordError) in
       Segment(
         firstOffset: try reader.number(), count: try reader.number(),
         sizeBytes: try reader.number(), newestMilliseconds: try reader.number())
     }
-    guard let first = stored.first else { throw reader.fault("a stream has no segment") }
+    guard let first = stored.first else { throw reader.makeError("a stream has no segment") }
     segments = Deque(stored)
     nextOffset = stored.reduce(first.firstOffset) { $0 &+ UInt64(clamping: $1.count) }
     sizeBytes = stored.reduce(0) { $0 &+ $1.sizeBytes }

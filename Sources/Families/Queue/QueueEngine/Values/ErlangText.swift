@@ -4,14 +4,14 @@ import EngineAPI
 enum ErlangText {
   /// Formats arguments for a listing, as in `[{"x-max-length",10}]`.
   static func list(_ fields: FieldTable) -> String {
-    "[" + fields.map { "{\"\($0.name)\",\(listed($0.value))}" }.joined(separator: ", ") + "]"
+    "[" + fields.map { "{\"\($0.name)\",\(listElement($0.value))}" }.joined(separator: ", ") + "]"
   }
 
-  private static func listed(_ value: FieldValue) -> String {
+  private static func listElement(_ value: FieldValue) -> String {
     switch value {
     case .longString(let bytes): "\"\(String(decoding: bytes, as: UTF8.self))\""
     case .table(let fields): list(fields)
-    case .array(let elements): "[" + elements.map(listed).joined(separator: ", ") + "]"
+    case .array(let elements): "[" + elements.map(listElement).joined(separator: ", ") + "]"
     default: term(value)
     }
   }

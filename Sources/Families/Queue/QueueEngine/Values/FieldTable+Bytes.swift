@@ -71,9 +71,9 @@ extension [TableField] {
   }
 
   init(typedText: String) throws(EngineError) {
-    do throws(RecordFault) {
+    do throws(RecordError) {
       self = try RecordReader.read(Base64.bytes(of: typedText) ?? []) {
-        (reader) throws(RecordFault) in try reader.table()
+        (reader) throws(RecordError) in try reader.table()
       }
     } catch { throw .usage("'\(typedText.prefix(40))' is not an encoded field table") }
   }
@@ -83,8 +83,8 @@ extension RecordReader {
   /// The maximum nesting depth of a value: the JSON limit, plus room for dead-letter headers.
   private static let depthMax = JSON.depthMax + 8
 
-  mutating func table(depth: Int = 0) throws(RecordFault) -> FieldTable {
-    guard depth < Self.depthMax else { throw fault("nested too deep") }
+  mutating func table(depth: Int = 0) throws(RecordError) -> FieldTable {
+    guard depth < Self.depthMax else { throw makeError("nested too deep") }
     let count = try count()
     var fields: FieldTable = []
     fields.reserveCapacity(min(count, 64))
@@ -95,8 +95,8 @@ extension RecordReader {
     return fields
   }
 
-  private mutating func value(depth: Int) throws(RecordFault) -> FieldValue {
-    guard depth < Self.depthMax else { throw fault("nested too deep") }
+  private mutating func value(depth: Int) throws(RecordError) -> FieldValue {
+    guard depth < Self.depthMax else { throw makeError("nested too deep") }
     switch try byte() {
     case 0: return .void
     case 1: return .boolean(false)
@@ -107,18 +107,18 @@ extension RecordReader {
     case 6: return .longString(try array())
     case 7:
       return .array(
-        try list { (reader) throws(RecordFault) in try reader.value(depth: depth + 1) })
+        try list { (reader) throws(RecordError) in try reader.value(depth: depth + 1) })
     case 8: return .table(try table(depth: depth))
     case 9:
       guard let type = FieldValue.IntegerType(rawValue: Unicode.Scalar(try byte())) else {
-        throw fault("an integer of an unknown type")
+        throw makeError("an integer of an unknown type")
       }
       return .integer(try signed(), type)
     case 10: return .float(Float(bitPattern: try number()))
     case 11: return .decimal(digits: try number(), scale: try byte())
     case 12: return .timestamp(try number())
     case 13: return .bytes(try array())
-    default: throw fault("a value of an unknown type")
+    default: throw makeError("a value of an unknown type")
     }
   }
 }

@@ -155,7 +155,7 @@ extension FieldValue {
   }
 
   /// The value as displayed at the prompt.
-  var shown: Value {
+  var displayValue: Value {
     switch self {
     case .void: .null
     case .boolean(let flag): .boolean(flag)
@@ -167,8 +167,8 @@ extension FieldValue {
     case .double(let number): .double(number)
     case .decimal(let digits, let scale): .double(Double("\(digits)E-\(scale)") ?? 0)
     case .longString(let bytes), .bytes(let bytes): Value(textOrBytes: bytes)
-    case .array(let elements): .array(elements.map(\.shown))
-    case .table(let fields): .document(fields.map { Value.Field($0.name, $0.value.shown) })
+    case .array(let elements): .array(elements.map(\.displayValue))
+    case .table(let fields): .document(fields.map { Value.Field($0.name, $0.value.displayValue) })
     }
   }
 }

@@ -3,19 +3,20 @@ final class Message {
   let exchange: String
   let routingKey: String
   /// Additional routing keys from the `CC` and `BCC` headers.
-  let otherKeys: [String]
+  let additionalKeys: [String]
   let properties: MessageProperties
   let body: [UInt8]
   /// Whether the message survives a restart when it is in a durable queue.
   let isPersistent: Bool
 
   init(
-    exchange: String, routingKey: String, otherKeys: [String] = [], properties: MessageProperties,
+    exchange: String, routingKey: String, additionalKeys: [String] = [],
+    properties: MessageProperties,
     body: [UInt8]
   ) {
     self.exchange = exchange
     self.routingKey = routingKey
-    self.otherKeys = otherKeys
+    self.additionalKeys = additionalKeys
     self.properties = properties
     self.body = body
     isPersistent = !properties.fields.isEmpty && properties.isPersistent

@@ -103,7 +103,7 @@ extension MessageProperties: EncodedDocument {
     }
   }
 
-  package var decoded: Value { FieldValue.table(fields).shown }
+  package var decoded: Value { FieldValue.table(fields).displayValue }
 
   package func write(to output: inout [UInt8]) { fields.json.write(to: &output, spaced: true) }
 }

@@ -9,14 +9,14 @@ import Simulation
 struct DistributionLink {
   struct Packet {
     var epoch: Int
-    var echo = 0
+    var echoedEpoch = 0
     /// How many messages the sender has received.
     var receivedCount = 0
     var payload: (number: Int, message: NodeMessage)?
   }
 
   /// The effects of receiving a packet, in the order in which they must be handled.
-  struct Arrival {
+  struct ReceiveResult {
     var wentDown = false
     var needsReply = false
     var cameUp = false
@@ -30,17 +30,17 @@ struct DistributionLink {
   private(set) var isUp = false
   private var epoch: Int
   private var peerEpoch = 0
-  private var lastHeard: Tick = 0
+  private var lastReceived: Tick = 0
   private var lastSent: Tick = 0
   private var unacknowledged: [Int: NodeMessage] = [:]
-  private var early: [Int: NodeMessage] = [:]
+  private var outOfOrder: [Int: NodeMessage] = [:]
   private var (sentCount, acknowledgedCount, receivedCount) = (0, 0, 0)
   private var owesAcknowledgment = false
   /// The number of polls for which the oldest unacknowledged message has stayed the same.
   private var stalledCount = 0
 
   /// - Parameter incarnation: the number of times the node has started.
-  init(life: Int) { epoch = life << 32 }
+  init(incarnation: Int) { epoch = incarnation << 32 }
 
   /// The packet that the peer receives when the operating system closes a dead process's socket.
   var closingPacket: Packet { Packet(epoch: epoch + 1) }
@@ -49,7 +49,8 @@ struct DistributionLink {
     -> Packet
   {
     (lastSent, owesAcknowledgment) = (now, false)
-    return Packet(epoch: epoch, echo: peerEpoch, receivedCount: receivedCount, payload: payload)
+    return Packet(
+      epoch: epoch, echoedEpoch: peerEpoch, receivedCount: receivedCount, payload: payload)
   }
 
   /// - Returns: nil if the connection is down.
@@ -60,25 +61,25 @@ struct DistributionLink {
     return packet(at: now, (sentCount, message))
   }
 
-  mutating func receive(_ packet: Packet, at now: Tick) -> Arrival {
-    var arrival = Arrival()
+  mutating func receive(_ packet: Packet, at now: Tick) -> ReceiveResult {
+    var arrival = ReceiveResult()
     guard packet.epoch >= peerEpoch else { return arrival }
     if packet.epoch > peerEpoch {
       (arrival.wentDown, arrival.needsReply) = (isUp, true)
       if isUp { reset() }
       peerEpoch = packet.epoch
     }
-    guard packet.echo == epoch else { return arrival }
+    guard packet.echoedEpoch == epoch else { return arrival }
     if !isUp { (isUp, arrival.cameUp, arrival.needsReply) = (true, true, true) }
-    lastHeard = now
+    lastReceived = now
     while acknowledgedCount < packet.receivedCount {
       acknowledgedCount += 1
       (unacknowledged[acknowledgedCount], stalledCount) = (nil, 0)
     }
     guard let (number, message) = packet.payload else { return arrival }
     owesAcknowledgment = true
-    if number > receivedCount { early[number] = message }
-    while let next = early.removeValue(forKey: receivedCount + 1) {
+    if number > receivedCount { outOfOrder[number] = message }
+    while let next = outOfOrder.removeValue(forKey: receivedCount + 1) {
       receivedCount += 1
       arrival.messages.append(next)
     }
@@ -88,7 +89,7 @@ struct DistributionLink {
   /// Drops the connection if the peer has been silent for ``tickTime``.
   /// - Returns: whether the connection was dropped.
   mutating func expire(at now: Tick) -> Bool {
-    guard isUp, now - lastHeard >= Self.tickTime else { return false }
+    guard isUp, now - lastReceived >= Self.tickTime else { return false }
     reset()
     return true
   }
@@ -107,7 +108,7 @@ struct DistributionLink {
 
   private mutating func reset() {
     let epochs = (epoch + 1, peerEpoch)
-    self = DistributionLink(life: 0)
+    self = DistributionLink(incarnation: 0)
     (epoch, peerEpoch) = epochs
   }
 }

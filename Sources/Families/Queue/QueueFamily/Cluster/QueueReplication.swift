@@ -6,7 +6,7 @@ extension ReplicationSupport {
     var support = ReplicationSupport()
     support.errors.readOnly = ("NOT_LEADER", "this node is a follower and does not accept commands")
     support.errors.unconfirmed = ("NACK", "not confirmed: too few replicas of the queue have it")
-    support.errors.unread = (
+    support.errors.unconfirmedRead = (
       "TIMEOUT", "too few replicas confirmed that this node is up to date"
     )
     return support

@@ -15,7 +15,7 @@ final class QuorumMember: RaftStateMachine {
   private weak var node: RabbitNode?
   /// Whether a maintenance entry that the leader appended is still uncommitted.
   private var isMaintaining = false {
-    didSet { node?.maintainingCount += isMaintaining ? 1 : -1 }
+    didSet { node?.pendingMaintenanceCount += isMaintaining ? 1 : -1 }
   }
 
   init(_ queue: QueuePlacement, _ replica: QuorumReplica, in group: RaftGroup, on node: RabbitNode)
@@ -94,11 +94,11 @@ final class QuorumMember: RaftStateMachine {
       for batch in effects.batches where node.isConnected(batch.node) {
         node.send(.events(queue: queue.id, batch), to: batch.node)
       }
-      carryOut(effects, on: node)
+      applyEffects(effects, on: node)
     } catch { fail(error) }
   }
 
-  private func carryOut(_ effects: QuorumReplica.Effects?, on node: RabbitNode) {
+  private func applyEffects(_ effects: QuorumReplica.Effects?, on node: RabbitNode) {
     // This runs inside a step of the group, and the work can delete the queue or append an entry.
     node.network.after(0, on: node.id) { [weak self, weak node] in
       guard let self, let node, node.members[queue.id] === self else { return }
@@ -118,7 +118,7 @@ final class QuorumMember: RaftStateMachine {
   func leadershipChanged() {
     guard let node = leadingNode else { return }
     for receiver in node.allNodes { announce(to: receiver) }
-    carryOut(nil, on: node)
+    applyEffects(nil, on: node)
   }
 
   func fail(_ error: EngineError) {

@@ -56,7 +56,7 @@ extension RabbitCluster {
     if let node = sortedNodes.first(where: { $0.broker == nil }) {
       return "n\(node.id + 1) is in a minority, and refuses clients until it reaches a majority"
     }
-    guard reach(of: defaultNode) > 0 else { return "no node accepts clients" }
+    guard reachableCount(of: defaultNode) > 0 else { return "no node accepts clients" }
     let count = queues.count { !isAvailable($0) }
     return count == 0
       ? "each queue is available through n\(defaultNode + 1) and the nodes connected to it"
@@ -81,11 +81,11 @@ extension RabbitCluster {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     guard arguments.isEmpty else { throw .cluster("\(topic) takes no arguments") }
     guard nodes.values.contains(where: { $0.broker != nil }) else {
       throw .cluster("no node is running its broker", hint: "\\nodes shows each node's state.")
     }
-    return QueueReplicationSnapshot(self)
+    return QueueReplicationViewModel(self)
   }
 }

@@ -86,7 +86,7 @@ final class RabbitCluster: ClusterModel {
       if let best = logs.max(by: { $0 < $1 }) { group.campaign(-best.2) }
     }
     cluster.wait(atMost: Ticks.second) {
-      sorted.allSatisfy { $0.leader.map($0.isReadyLeader) == true } && isQuiet
+      sorted.allSatisfy { $0.leader.map($0.isReadyLeader) == true } && isIdle
     }
   }
 
@@ -111,24 +111,25 @@ final class RabbitCluster: ClusterModel {
   }
 
   /// How many nodes a node can reach, itself included; 0 if it does not serve clients.
-  func reach(of node: Int) -> Int {
+  func reachableCount(of node: Int) -> Int {
     guard cluster.isRunning(node), nodes[node]?.broker != nil else { return 0 }
     return nodes.keys.count { cluster.isRunning($0) && cluster.network.areLinked(node, $0) }
   }
 
   /// The first node on the largest side of a partition.
   var defaultNode: Int {
-    cluster.present.map(\.id).max { (reach(of: $0), $1) < (reach(of: $1), $0) } ?? 0
+    cluster.present.map(\.id).max { (reachableCount(of: $0), $1) < (reachableCount(of: $1), $0) }
+      ?? 0
   }
 
   func engine(of node: Int) -> (any Engine)? { nodes[node]?.broker?.engine }
 
   /// Whether the cluster is idle, with no node waiting for another.
-  var isQuiet: Bool {
+  var isIdle: Bool {
     nodes.values.allSatisfy { node in
       node.broker?.hasPendingCommands != true
         && node.peers.values.allSatisfy { $0.storedCount >= $0.sentCount }
-        && node.maintainingCount == 0
+        && node.pendingMaintenanceCount == 0
     }
   }
 
@@ -145,7 +146,7 @@ final class RabbitCluster: ClusterModel {
     return group
   }
 
-  func forgetGroupIfUnused(of queue: QueuePlacement) {
+  func removeGroupIfUnused(of queue: QueuePlacement) {
     if nodes.values.allSatisfy({ $0.members[queue.id] == nil }) { groups[queue.id] = nil }
   }
 

@@ -42,7 +42,7 @@ final class RabbitConnection: ClusterConnection {
   private var target: Int {
     if let node = client.node { return node }
     let best = model.defaultNode
-    return model.reach(of: node) < model.reach(of: best) ? best : node
+    return model.reachableCount(of: node) < model.reachableCount(of: best) ? best : node
   }
 
   var local: any Session {
@@ -50,7 +50,7 @@ final class RabbitConnection: ClusterConnection {
     return current.inspectingSession
   }
 
-  func why() -> (any Snapshot)? { session.why() }
+  func why() -> (any ViewModel)? { session.why() }
 
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
     guard statement.request == nil, model.nodes[target]?.broker != nil else { return nil }
@@ -63,7 +63,7 @@ final class RabbitConnection: ClusterConnection {
       return pending.finish(try pending.statement.run(in: session))
     }
     // A node detects a partition only after the tick time has passed.
-    pending.patience = DistributionLink.tickTime + 15 * Ticks.second
+    pending.timeout = DistributionLink.tickTime + 15 * Ticks.second
     let target = target
     cluster.deliver(pending, to: target) { [self] () throws(EngineError) in
       try attach(to: target)
@@ -96,7 +96,7 @@ final class RabbitConnection: ClusterConnection {
   private func afterSettling(until end: Tick? = nil, _ work: @escaping () -> Void) {
     let network = cluster.network
     let end = end ?? network.now + Self.settlingTime
-    guard !client.isDriver, network.now < end, !model.isQuiet else { return work() }
+    guard !client.isDriver, network.now < end, !model.isIdle else { return work() }
     network.after(Ticks.millisecond, on: node) { [self] in afterSettling(until: end, work) }
   }
 

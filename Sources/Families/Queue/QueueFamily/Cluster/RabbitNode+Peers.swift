@@ -17,7 +17,7 @@ extension RabbitNode {
 
   private func withLink<Value>(to node: Int, _ work: (inout DistributionLink) -> Value) -> Value {
     let life = network.life(of: id)
-    return work(&peers[node, default: Peer(link: DistributionLink(life: life))].link)
+    return work(&peers[node, default: Peer(link: DistributionLink(incarnation: life))].link)
   }
 
   func connect(to node: Int) {

@@ -31,7 +31,7 @@ extension RabbitNode {
     leaders[queue.id] = nil
     guard let member = members.removeValue(forKey: queue.id) else { return }
     member.stop()
-    model.forgetGroupIfUnused(of: queue)
+    model.removeGroupIfUnused(of: queue)
     do throws(DiskError) {
       for name in try machine.disk.names()
       where name == Self.initialName(of: queue) || name.hasPrefix(Self.logName(of: queue) + "-") {

@@ -58,7 +58,7 @@ final class RabbitNode {
   /// The number of definition batches that this node has sent.
   var definitionBatchCount = 0
   /// The number of uncommitted maintenance entries that leaders on this node have appended.
-  var maintainingCount = 0
+  var pendingMaintenanceCount = 0
 
   var cluster: NativeCluster { model.cluster }
   var network: ClusterNetwork { model.cluster.network }

@@ -11,7 +11,7 @@ extension Binder {
     let wasInAggregate = level.isInAggregate
     level.isInAggregate = true
     defer { level.isInAggregate = wasInAggregate }
-    let arguments = try refusingSets(
+    let arguments = try disallowingSetCalls(
       "aggregate function calls cannot contain set-returning function calls", at: span
     ) { () throws(EngineError) in try bindAll(call.arguments.map(\.value)) }
     var terms = try sortTerms(of: call)
@@ -44,8 +44,10 @@ extension Binder {
     if call.isDistinct, !call.isWithinGroup {
       // If an argument was coerced, sort by the coerced value.
       for index in terms.indices {
-        let place = arguments.firstIndex { $0.matches(terms[index].expression) }
-        if let place, place < bound.count { terms[index].expression = bound[place] }
+        let argumentIndex = arguments.firstIndex { $0.matches(terms[index].expression) }
+        if let argumentIndex, argumentIndex < bound.count {
+          terms[index].expression = bound[argumentIndex]
+        }
       }
     }
     let aggregate = AggregateCall(
@@ -94,7 +96,7 @@ extension Binder {
     if resolved.isWindow {
       throw .sql("42809", "window function \(name) requires an OVER clause", at: span)
     }
-    return try placeSet(.call(resolved.call), at: span)
+    return try hoistSetCall(.call(resolved.call), at: span)
   }
 
   private func checkDistinct(
@@ -139,7 +141,7 @@ extension Binder {
     let sorted = aggregate.orderBy.map(\.expression)
     let named = Set(
       (aggregate.arguments + sorted + (aggregate.filter.map { [$0] } ?? [])).flatMap(\.columns))
-    let owner = level(naming: named)
+    let owner = level(referencing: named)
     var below: Set<ColumnID> = []
     var inner = level
     while inner !== owner, let parent = inner.parent {
@@ -165,11 +167,11 @@ extension Binder {
   }
 
   /// The innermost query level that owns one of `columns`, or the current level if none does.
-  private func level(naming columns: Set<ColumnID>) -> QueryLevel {
+  private func level(referencing columns: Set<ColumnID>) -> QueryLevel {
     var next: QueryLevel? = level
     while let candidate = next {
-      let own = candidate.sourceColumns.union(candidate.aggregates.map(\.id))
-      if !columns.isDisjoint(with: own) { return candidate }
+      let levelColumns = candidate.sourceColumns.union(candidate.aggregates.map(\.id))
+      if !columns.isDisjoint(with: levelColumns) { return candidate }
       next = candidate.parent
     }
     return level
@@ -257,7 +259,7 @@ extension Binder {
   }
 
   func bindSortKey(_ key: SortKey) throws(EngineError) -> SortTerm {
-    try sortTerm(try decided(try bind(key.expression)), key)
+    try sortTerm(try resolvingUnknown(try bind(key.expression)), key)
   }
 
   func sortTerm(_ expression: BoundExpression, _ key: SortKey) throws(EngineError) -> SortTerm {
@@ -291,7 +293,7 @@ extension Binder {
       throw .sql("54023", "GROUPING must have fewer than 32 arguments", at: span)
     }
     let arguments = try bindAll(parts)
-    let owner = level(naming: Set(arguments.flatMap(\.columns)))
+    let owner = level(referencing: Set(arguments.flatMap(\.columns)))
     guard owner.clause.allowsAggregates else {
       throw .sql(
         "42803", "grouping operations are not allowed in \(owner.clause.name)", at: span)

@@ -10,37 +10,39 @@ extension Binder {
   {
     var result: [BoundAssignment] = []
     var whole: Set<Int> = []
-    func add(_ place: AssignmentTarget, _ index: Int, _ value: BoundExpression, at span: SyntaxSpan)
+    func add(
+      _ destination: AssignmentTarget, _ index: Int, _ value: BoundExpression, at span: SyntaxSpan
+    )
       throws(EngineError)
     {
       let column = target.relation.columns[index]
       let known = result.firstIndex { $0.attribute == index }
-      if known != nil, place.path.isEmpty || whole.contains(index) {
+      if known != nil, destination.path.isEmpty || whole.contains(index) {
         throw .sql(
-          "42601", "multiple assignments to same column \"\(column.name)\"", at: place.span)
+          "42601", "multiple assignments to same column \"\(column.name)\"", at: destination.span)
       }
-      guard !place.path.isEmpty else {
+      guard !destination.path.isEmpty else {
         whole.insert(index)
         result.append((index, value))
         return
       }
       let base: BoundExpression
-      if let known { base = result[known].value } else { base = try current(index, target) }
-      let part = try partType(column.type, place.path, place.column)
+      if let known { base = result[known].value } else { base = try currentValue(index, target) }
+      let part = try partType(column.type, destination.path, destination.column)
       let changed = try replacing(
-        place.path, of: base, column.type,
+        destination.path, of: base, column.type,
         with: try assigned(value, to: column.name, part, at: span))
       if let known { result[known].value = changed } else { result.append((index, changed)) }
     }
     for assignment in assignments {
       switch assignment {
-      case .single(let place, let value):
-        let (index, bound) = try bindAssignment(place, value, target)
-        try add(place, index, bound, at: value.span)
-      case .multiple(let places, let source):
-        for (place, bound) in try bindMultiple(places, source, target) {
-          let index = try attribute(place.column, target, .update)
-          try add(place, index, bound, at: source.span)
+      case .single(let destination, let value):
+        let (index, bound) = try bindAssignment(destination, value, target)
+        try add(destination, index, bound, at: value.span)
+      case .multiple(let destinations, let source):
+        for (destination, bound) in try bindMultiple(destinations, source, target) {
+          let index = try attribute(destination.column, target, .update)
+          try add(destination, index, bound, at: source.span)
         }
       }
     }
@@ -48,27 +50,27 @@ extension Binder {
   }
 
   private func bindAssignment(
-    _ place: AssignmentTarget, _ value: Expression, _ target: WriteTarget
+    _ destination: AssignmentTarget, _ value: Expression, _ target: WriteTarget
   ) throws(EngineError) -> (Int, BoundExpression) {
-    let index = try attribute(place.column, target, .update)
+    let index = try attribute(destination.column, target, .update)
     let column = target.relation.columns[index]
     if case .defaultValue = value.kind {
-      guard place.path.isEmpty else {
+      guard destination.path.isEmpty else {
         throw .sql("0A000", "cannot set an array element to DEFAULT", at: value.span)
       }
       return (index, try defaultValue(of: index, target))
     }
-    try refuseComputed(column, at: place.span)
+    try rejectGeneratedColumn(column, at: destination.span)
     let bound = try inClause(.update) { () throws(EngineError) in try bind(value) }
-    guard place.path.isEmpty else { return (index, bound) }
+    guard destination.path.isEmpty else { return (index, bound) }
     return (index, try assigned(bound, to: column.name, column.type, at: value.span))
   }
 
-  private func refuseComputed(_ column: RelationColumn, at span: SyntaxSpan)
+  private func rejectGeneratedColumn(_ column: RelationColumn, at span: SyntaxSpan)
     throws(EngineError)
   {
     let reason: String
-    if column.isComputed {
+    if column.isGenerated {
       reason = "is a generated column."
     } else if column.identity == .always {
       reason = "is an identity column defined as GENERATED ALWAYS."
@@ -82,7 +84,7 @@ extension Binder {
 
   /// Binds a multiple-column assignment, `(a, b) = …`.
   private func bindMultiple(
-    _ places: [AssignmentTarget], _ source: Expression, _ target: WriteTarget
+    _ destinations: [AssignmentTarget], _ source: Expression, _ target: WriteTarget
   ) throws(EngineError) -> [(AssignmentTarget, BoundExpression)] {
     func mismatch() -> EngineError {
       .syntax("number of columns does not match number of values", at: source.span)
@@ -90,35 +92,36 @@ extension Binder {
     var result: [(AssignmentTarget, BoundExpression)] = []
     switch source.kind {
     case .row(let values, _) where values.contains(where: \.isExpandable):
-      guard case .row(let values, _, _) = try bind(source), values.count == places.count else {
+      guard case .row(let values, _, _) = try bind(source), values.count == destinations.count
+      else {
         throw mismatch()
       }
-      for (place, value) in zip(places, values) {
-        let index = try attribute(place.column, target, .update)
+      for (destination, value) in zip(destinations, values) {
+        let index = try attribute(destination.column, target, .update)
         let column = target.relation.columns[index]
-        try refuseComputed(column, at: place.span)
+        try rejectGeneratedColumn(column, at: destination.span)
         result.append(
-          (place, try assigned(value, to: column.name, column.type, at: source.span)))
+          (destination, try assigned(value, to: column.name, column.type, at: source.span)))
       }
     case .row(let values, _):
-      guard values.count == places.count else { throw mismatch() }
-      for (place, value) in zip(places, values) {
-        result.append((place, try bindAssignment(place, value, target).1))
+      guard values.count == destinations.count else { throw mismatch() }
+      for (destination, value) in zip(destinations, values) {
+        result.append((destination, try bindAssignment(destination, value, target).1))
       }
     case .subquery(let query):
       let bound = try bindQuery(query, parent: level)
-      guard bound.columns.count == places.count else { throw mismatch() }
-      for (place, column) in zip(places, bound.columns) {
-        let index = try attribute(place.column, target, .update)
+      guard bound.columns.count == destinations.count else { throw mismatch() }
+      for (destination, column) in zip(destinations, bound.columns) {
+        let index = try attribute(destination.column, target, .update)
         let relation = target.relation.columns[index]
-        try refuseComputed(relation, at: place.span)
+        try rejectGeneratedColumn(relation, at: destination.span)
         let value = BoundExpression.subquery(
           BoundSubquery(
             kind: .scalar, plan: PlanBox(bound.plan), columns: [column.id], type: column.type))
         result.append(
           (
-            place,
-            place.path.isEmpty
+            destination,
+            destination.path.isEmpty
               ? try assigned(value, to: relation.name, relation.type, at: source.span) : value
           ))
       }
@@ -132,12 +135,14 @@ extension Binder {
   }
 
   /// The current value of a column of the target table.
-  private func current(_ index: Int, _ target: WriteTarget) throws(EngineError) -> BoundExpression {
+  private func currentValue(_ index: Int, _ target: WriteTarget) throws(EngineError)
+    -> BoundExpression
+  {
     guard let table = level.source.tables.first,
-      let place = target.attributes.firstIndex(of: index)
+      let position = target.attributes.firstIndex(of: index)
     else { throw .internalError("an assignment without a table") }
     let live = target.columns.indices.filter { !target.columns[$0].isDropped }
-    guard let column = live.firstIndex(of: place), column < table.columns.count else {
+    guard let column = live.firstIndex(of: position), column < table.columns.count else {
       throw .internalError("an assignment without a column")
     }
     return table.columns[column].expression
@@ -221,10 +226,10 @@ extension Binder {
     case .field(let name):
       let (index, fields) = try field(name, of: type, name)
       var parts: [BoundExpression] = []
-      for (place, field) in fields.enumerated() {
-        let old = BoundExpression.field(base, place, field.type)
+      for (fieldIndex, field) in fields.enumerated() {
+        let old = BoundExpression.field(base, fieldIndex, field.type)
         parts.append(
-          place == index
+          fieldIndex == index
             ? try replacing(Array(path.dropFirst()), of: old, field.type, with: value) : old)
       }
       return .row(parts, fields, type)

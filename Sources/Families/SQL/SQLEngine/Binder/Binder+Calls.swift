@@ -53,7 +53,7 @@ extension Binder {
         "42809", "\(name)(\(types.joined(separator: ", "))) is a procedure", at: call.name.span,
         hint: "To call a procedure, use CALL.")
     }
-    return try placeSet(.call(resolved.call), at: span)
+    return try hoistSetCall(.call(resolved.call), at: span)
   }
 
   /// Binds `pg_typeof` and `pg_collation_for`, which the binder evaluates itself.
@@ -84,7 +84,7 @@ extension Binder {
   }
 
   /// Moves a set-returning call to the query level's list of sets to expand.
-  func placeSet(_ expression: BoundExpression, at span: SyntaxSpan) throws(EngineError)
+  func hoistSetCall(_ expression: BoundExpression, at span: SyntaxSpan) throws(EngineError)
     -> BoundExpression
   {
     guard case .call(let call) = expression, call.returnsSet else { return expression }
@@ -106,7 +106,7 @@ extension Binder {
   }
 
   /// Runs `work`, and throws if it binds a set-returning call.
-  func refusingSets<T>(
+  func disallowingSetCalls<T>(
     _ message: String, at span: SyntaxSpan, _ work: () throws(EngineError) -> T
   ) throws(EngineError) -> T {
     let before = level.setCallCount
@@ -152,10 +152,10 @@ extension Binder {
         coerced.append(try argument(value, type))
       }
       let definition = found.definition
-      if keptNames == nil, let routine = definition.routineID.flatMap(session.catalog.routine),
+      if storedNames == nil, let routine = definition.routineID.flatMap(session.catalog.routine),
         routine.id >= Catalog.firstUserID
       {
-        foundNames.note(routine)
+        resolvedNames.record(routine)
       }
       coerced = try arrange(coerced, names, definition, found.defaultCount)
       if let start = found.variadicStart, start <= coerced.count {
@@ -168,7 +168,7 @@ extension Binder {
         call: try collated(BoundCall(definition, coerced, types, access: session.access)),
         definition: definition)
     } catch {
-      throw placed(error, at: span)
+      throw positioned(error, at: span)
     }
   }
 
@@ -184,18 +184,18 @@ extension Binder {
       }
       return result
     }
-    var places = [BoundExpression?](repeating: nil, count: definition.arguments.count)
+    var slots = [BoundExpression?](repeating: nil, count: definition.arguments.count)
     let positional = arguments.count - names.count
     for (index, value) in arguments.enumerated() {
-      let place =
+      let slot =
         index < positional
         ? index : definition.argumentNames.firstIndex(of: names[index - positional]) ?? index
-      if place < places.count { places[place] = value }
+      if slot < slots.count { slots[slot] = value }
     }
     var result: [BoundExpression] = []
-    for (index, place) in places.enumerated() {
-      if let place {
-        result.append(place)
+    for (index, argument) in slots.enumerated() {
+      if let argument {
+        result.append(argument)
       } else {
         result.append(try defaultArgument(definition, index))
       }
@@ -234,7 +234,7 @@ extension BoundCall {
     name = definition.name
     switch definition.implementationWithOIDs {
     case .scalar(let body): self.body = .scalar(body)
-    case .asking(let body): self.body = .asking(body)
+    case .catalogLookup(let body): self.body = .reentrant(body)
     case .typedScalar(let body): self.body = .typed(body)
     case .set(let body): self.body = .set(body)
     case .routine(let id): body = .routine(id, returnsSet: definition.returnsSet)
@@ -246,12 +246,12 @@ extension BoundCall {
     isStrict = definition.isStrict
     volatility = definition.volatility
     outputs = definition.outputs.map {
-      TypeInfo.Field(name: $0.name, type: SQLType(Self.actual($0.type, types, access)))
+      TypeInfo.Field(name: $0.name, type: SQLType(Self.concreteType($0.type, types, access)))
     }
   }
 
   /// The concrete type of a polymorphic result in this call.
-  private static func actual(_ type: TypeID, _ types: CallTypes, _ access: any CatalogAccess)
+  private static func concreteType(_ type: TypeID, _ types: CallTypes, _ access: any CatalogAccess)
     -> TypeID
   {
     guard type.isPolymorphic, let first = types.arguments.first else { return type }

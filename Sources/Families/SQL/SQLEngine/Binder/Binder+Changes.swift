@@ -26,7 +26,7 @@ extension Binder {
             at: merge.with?.span ?? .none)
         }
         return try withTables(merge.with) { () throws(EngineError) in try bindMerge(merge) }
-      default: throw .unsupported(statement.words)
+      default: throw .unsupported(statement.commandName)
       }
     }
   }
@@ -61,10 +61,10 @@ extension Binder {
     -> BoundExpression
   {
     let column = target.relation.columns[attribute]
-    if let place = target.attributes.firstIndex(of: attribute), !target.levels.isEmpty,
-      let own = target.columns[place].defaultValue
+    if let position = target.attributes.firstIndex(of: attribute), !target.levels.isEmpty,
+      let viewDefault = target.columns[position].defaultValue
     {
-      return try assigned(own.bound, to: column.name, column.type, at: .none)
+      return try assigned(viewDefault.bound, to: column.name, column.type, at: .none)
     }
     return try defaultValue(of: column)
   }
@@ -95,7 +95,7 @@ extension Binder {
     var computed: [LogicalPlan.Computed] = []
     var columns: [PlanColumn] = []
     for item in bound {
-      let value = try decided(item.expression)
+      let value = try resolvingUnknown(item.expression)
       computed.append(LogicalPlan.Computed(id: item.id, expression: value))
       columns.append(PlanColumn(id: item.id, name: item.name, type: value.type))
     }

@@ -57,18 +57,18 @@ extension Binder {
     // Parse without the type modifier, which is applied afterward and may truncate or reject.
     let plain = SQLType(target.id, modifier: target.id == .interval ? target.modifier : -1)
     let name = NameTable.namesObjects(plain.id) ? String(decoding: text, as: UTF8.self) : nil
-    if let name, let id = keptNames?.object(literal: name, plain.id) {
+    if let name, let id = storedNames?.object(literal: name, plain.id) {
       return .constant(session.oids.value(of: id), plain)
     }
     // Use a copy, because domain checks need the session's evaluation context during parsing.
     var evaluation = session.evaluation
     let parsed: SQLValue
     do throws(EngineError) { parsed = try TextForm.parse(text, as: plain, &evaluation) } catch {
-      throw placed(
+      throw positioned(
         error, at: stringLiterals.last { $0.text.utf8.elementsEqual(text) }?.span ?? .none)
     }
-    if let name, keptNames == nil, case .int = parsed {
-      foundNames.note(session.oids.id(of: parsed.objectID), literal: name, plain.id)
+    if let name, storedNames == nil, case .int = parsed {
+      resolvedNames.record(session.oids.id(of: parsed.objectID), literal: name, plain.id)
     }
     let constant = BoundExpression.constant(parsed, plain)
     guard plain != target else { return constant }
@@ -143,7 +143,7 @@ extension Binder {
   }
 
   /// Resolves an untyped literal to `text`, and leaves other expressions unchanged.
-  func decided(_ expression: BoundExpression) throws(EngineError) -> BoundExpression {
+  func resolvingUnknown(_ expression: BoundExpression) throws(EngineError) -> BoundExpression {
     expression.type.id == .unknown ? try require(expression, .text) : expression
   }
 

@@ -11,7 +11,7 @@ extension Binder {
   func bindCollation(_ operand: Expression, _ name: QualifiedName) throws(EngineError)
     -> BoundExpression
   {
-    try collate(try decided(try bind(operand)), name)
+    try collate(try resolvingUnknown(try bind(operand)), name)
   }
 
   /// `value COLLATE name`.
@@ -22,13 +22,13 @@ extension Binder {
     try session.collations.requireCollatable(value.type, at: name.span)
     // A view keeps the collation that the name resolved to when the view was created.
     let key = NameTable.collationKey(name)
-    let kept = keptNames?.types[key].flatMap { session.collations.definition($0.rawValue) }
+    let kept = storedNames?.types[key].flatMap { session.collations.definition($0.rawValue) }
     var collation =
       if let kept { kept.collation } else {
         try session.collations.require(name).collation
       }
-    if keptNames == nil, collation.id >= Catalog.firstUserID {
-      foundNames.types[key] = TypeID(collation.id)
+    if storedNames == nil, collation.id >= Catalog.firstUserID {
+      resolvedNames.types[key] = TypeID(collation.id)
     }
     collation.derivation = .explicit
     return .cast(value, to: value.type.collated(collation), isExplicit: false)
@@ -142,7 +142,7 @@ extension RelationBuilder {
     -> BoundExpression
   {
     let bound = try Binder(session: session).collate(
-      try bindOwn(element.expression, clause), element.collation)
+      try bindOverColumns(element.expression, clause), element.collation)
     if bound.type.collation?.isConflict == true {
       throw .indeterminateCollation(for: String(clause.name.dropLast()))
     }
@@ -158,7 +158,7 @@ extension RelationBuilder {
   /// A stored key in the form in which its expression is bound now, without its own COLLATE clause.
   func comparable(_ key: IndexDefinition.Key) -> BoundExpression {
     guard CollationFunctions.areLegacy(in: key.bound), let syntax = key.syntax,
-      let bound = try? bindOwn(syntax, .index)
+      let bound = try? bindOverColumns(syntax, .index)
     else { return key.bound.withoutCollation }
     return bound.withoutCollation
   }

@@ -59,7 +59,7 @@ extension Binder {
     guard let resolved = try? resolve(name.text, candidates, [row], at: name.span),
       !resolved.isWindow
     else { return nil }
-    return try placeSet(.call(resolved.call), at: name.span)
+    return try hoistSetCall(.call(resolved.call), at: name.span)
   }
 
   /// The fields of a composite value; nil if it is not composite or its fields are unknown.
@@ -170,7 +170,7 @@ extension Binder {
     }
     if value.type.id == .jsonb { return try bindMembers(value, parts) }
     if value.type.id == .name, parts.count == 1, case .element(let index) = parts[0] {
-      return try letter(of: value, at: try subscriptIndex(index), base.span)
+      return try character(of: value, at: try subscriptIndex(index), base.span)
     }
     guard let element = typeInfo(value.type)?.elementID else {
       throw .mismatch(
@@ -194,12 +194,12 @@ extension Binder {
 
   /// Subscripts a `name` as a zero-based `"char"` array, as catalog queries do to test its first
   /// letter.
-  private func letter(of name: BoundExpression, at index: BoundExpression, _ span: SyntaxSpan)
+  private func character(of name: BoundExpression, at index: BoundExpression, _ span: SyntaxSpan)
     throws(EngineError) -> BoundExpression
   {
-    let place = try resolveOperator("+", index, .constant(.int(1), .int4), at: span)
+    let position = try resolveOperator("+", index, .constant(.int(1), .int4), at: span)
     let text = try resolveCall(
-      "substr", [try require(name, .text), place, .constant(.int(1), .int4)], at: span)
+      "substr", [try require(name, .text), position, .constant(.int(1), .int4)], at: span)
     return .cast(text, to: SQLType(.internalChar), isExplicit: true)
   }
 

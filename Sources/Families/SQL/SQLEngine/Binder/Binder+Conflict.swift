@@ -18,11 +18,11 @@ extension Binder {
     }
     let (existing, existingIDs) = newRow(relation)
     let (proposed, proposedIDs) = newRow(relation)
-    let current = try shown(target, over: existing, alias: alias)
-    let excluded = try shown(target, over: proposed, alias: "excluded")
+    let current = try projectThroughViews(target, over: existing, alias: alias)
+    let excluded = try projectThroughViews(target, over: proposed, alias: "excluded")
     level.source = Source(tables: [current, excluded], columns: current.columns)
     let bound = try bindAssignments(assignments, target)
-    requestWriting(target, .update, bound.map(\.attribute))
+    requestWrite(target, .update, bound.map(\.attribute))
     let condition = try filter.map { (syntax) throws(EngineError) in
       try inClause(.whereClause) { () throws(EngineError) in
         try bindCondition(syntax, of: "WHERE")
@@ -68,20 +68,20 @@ extension Binder {
         throw .sql(
           "42809", "constraint in ON CONFLICT clause has no associated index", at: name.span)
       }
-      try refuseDeferrable(index, relation, conflict.span)
+      try rejectDeferrable(index, relation, conflict.span)
       if case .exclude = found.kind, case .update = conflict.action {
         throw .sql(
           "42809", "ON CONFLICT DO UPDATE not supported with exclusion constraints",
           at: conflict.span)
       }
-      requestReading(of: found.columns, target)
+      requestSelect(of: found.columns, target)
       return [index]
     case .index(let elements, let filter):
       return try inferred(elements, filter, target, conflict.span)
     }
   }
 
-  private func refuseDeferrable(_ index: ObjectID, _ relation: Relation, _ span: SyntaxSpan)
+  private func rejectDeferrable(_ index: ObjectID, _ relation: Relation, _ span: SyntaxSpan)
     throws(EngineError)
   {
     guard relation.constraints.contains(where: { $0.isDeferrable && $0.index == index }) else {
@@ -113,7 +113,7 @@ extension Binder {
       if case .column(let reference) = element.expression.kind, reference.table == nil {
         columns.insert(try inferredColumn(reference, target))
       } else {
-        let bound = try builder.bindOwn(element.expression, Clause(name: "ON CONFLICT"))
+        let bound = try builder.bindOverColumns(element.expression, Clause(name: "ON CONFLICT"))
         if case .column(let index, _) = bound {
           columns.insert(index)
         } else {
@@ -121,10 +121,10 @@ extension Binder {
         }
       }
     }
-    requestReading(of: columns.union(expressions.flatMap(\.columns)), target)
+    requestSelect(of: columns.union(expressions.flatMap(\.columns)), target)
     let condition = try filter.map { (syntax) throws(EngineError) in
       try asBoolean(
-        try builder.bindOwn(syntax, .whereClause), of: "WHERE", at: syntax.span)
+        try builder.bindOverColumns(syntax, .whereClause), of: "WHERE", at: syntax.span)
     }
     let found = relation.indexes.filter { id in
       guard let index = session.catalog.index(id), index.isUnique,
@@ -147,7 +147,7 @@ extension Binder {
         "there is no unique or exclusion constraint matching the ON CONFLICT specification",
         at: span)
     }
-    for index in found { try refuseDeferrable(index, relation, span) }
+    for index in found { try rejectDeferrable(index, relation, span) }
     return found
   }
 
@@ -155,8 +155,9 @@ extension Binder {
     throws(EngineError) -> Int
   {
     let name = reference.column
-    guard let place = target.columns.firstIndex(where: { !$0.isDropped && $0.name == name.text }),
-      let attribute = target.attributes[place]
+    guard
+      let position = target.columns.firstIndex(where: { !$0.isDropped && $0.name == name.text }),
+      let attribute = target.attributes[position]
     else { throw .undefinedColumn(name.text, at: name.span) }
     return attribute
   }

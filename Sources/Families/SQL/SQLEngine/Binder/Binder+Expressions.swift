@@ -11,12 +11,12 @@ extension Binder {
       try session.checkStack()
       return bound
     } catch {
-      throw placed(error, at: expression.span)
+      throw positioned(error, at: expression.span)
     }
   }
 
   /// Adds a source position to an error that has none.
-  func placed(_ error: EngineError, at span: SyntaxSpan) -> EngineError {
+  func positioned(_ error: EngineError, at span: SyntaxSpan) -> EngineError {
     guard error.span == nil else { return error }
     var error = error
     error.span = span.source
@@ -62,11 +62,11 @@ extension Binder {
   private func bindCompound(_ expression: Expression) throws(EngineError) -> BoundExpression {
     switch expression.kind {
     case .caseExpression(let syntax):
-      return try refusingSets(
+      return try disallowingSetCalls(
         "set-returning functions are not allowed in CASE", at: expression.span
       ) { () throws(EngineError) in try bindCase(syntax) }
     case .coalesce(let parts):
-      let bound = try refusingSets(
+      let bound = try disallowingSetCalls(
         "set-returning functions are not allowed in COALESCE", at: expression.span
       ) { () throws(EngineError) in try bindAll(parts) }
       let (unified, type) = try unify(bound, context: "COALESCE")

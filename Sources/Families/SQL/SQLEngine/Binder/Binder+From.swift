@@ -22,7 +22,7 @@ extension Binder {
   func bindFrom(_ items: [TableExpression]) throws(EngineError) -> FromItem {
     var result: FromItem?
     for item in items {
-      let next = try bindOne(item, left: result?.source ?? Source())
+      let next = try bindTableExpression(item, left: result?.source ?? Source())
       guard let before = result else {
         result = next
         continue
@@ -51,7 +51,7 @@ extension Binder {
   }
 
   /// - Parameter left: the preceding FROM items, which LATERAL may reference.
-  func bindOne(_ item: TableExpression, left: Source) throws(EngineError) -> FromItem {
+  func bindTableExpression(_ item: TableExpression, left: Source) throws(EngineError) -> FromItem {
     try session.checkStack()
     switch item {
     case .table(let reference): return try bindTableReference(reference)
@@ -129,7 +129,9 @@ extension Binder {
     let relation = try relation(named: reference.name)
     try lock(relation.id, .accessShare)
     if relation.kind == .view {
-      return try guarded(relation) { () throws(EngineError) in try bindView(relation, reference) }
+      return try withAccessChecks(relation) { () throws(EngineError) in
+        try bindView(relation, reference)
+      }
     }
     guard relation.kind != .composite else {
       throw .sql(
@@ -141,7 +143,9 @@ extension Binder {
         "55000", "materialized view \"\(relation.name)\" has not been populated",
         hint: "Use the REFRESH MATERIALIZED VIEW command.")
     }
-    return try guarded(relation) { () throws(EngineError) in try bindScan(relation, reference) }
+    return try withAccessChecks(relation) { () throws(EngineError) in
+      try bindScan(relation, reference)
+    }
   }
 
   /// Binds a scan of a table.
@@ -152,7 +156,7 @@ extension Binder {
     var columns: [PlanColumn] = []
     for column in self.columns(of: relation) {
       let id = newColumn()
-      note(id, relation.id, column.attribute)
+      recordOrigin(id, relation.id, column.attribute)
       outputs.append(TableScan.Output(id: id, attribute: column.attribute))
       columns.append(
         PlanColumn(id: id, name: column.name, type: relation.columns[column.attribute].type))
@@ -200,7 +204,7 @@ extension Binder {
     var columns: [PlanColumn] = []
     for column in self.columns(of: view) where outputs.indices.contains(column.attribute) {
       let id = outputs[column.attribute]
-      note(id, view.id, column.attribute)
+      recordOrigin(id, view.id, column.attribute)
       columns.append(
         PlanColumn(id: id, name: column.name, type: view.columns[column.attribute].type))
     }
@@ -216,16 +220,16 @@ extension Binder {
   func bindDefinition(of view: Relation) throws(EngineError) -> BoundQuery {
     guard let definition = view.view else { throw .internalError("a view without a query") }
     let outerTables = commonTables
-    let outerNames = keptNames
+    let outerNames = storedNames
     let outerVariables = variables
     let outerRole = actingRole
     actingRole = session.privileges.actingRole(within: view)
     commonTables = []
-    keptNames = definition.names
+    storedNames = definition.names
     variables = nil
     defer {
       commonTables = outerTables
-      keptNames = outerNames
+      storedNames = outerNames
       variables = outerVariables
       actingRole = outerRole
     }
@@ -253,16 +257,16 @@ extension Binder {
     var items: [FunctionScan.Item] = []
     var columns: [PlanColumn] = []
     var isScalar = false
-    let functions = reference.functions.flatMap(Self.spread)
+    let functions = reference.functions.flatMap(Self.expandingUnnest)
     for function in functions {
       var call = try inClause(.from) { () throws(EngineError) in
-        try decided(try bind(function.expression))
+        try resolvingUnknown(try bind(function.expression))
       }
       let definitions =
         function.definitions.isEmpty && reference.functions.count == 1
         ? reference.alias?.definitions ?? [] : function.definitions
       let name = Self.outputName(of: function.expression)
-      call = try listing(definitions, in: call)
+      call = try applyingColumnDefinitions(definitions, in: call)
       let alias = functions.count == 1 ? reference.alias?.name?.text : nil
       let outputs = try functionColumns(call, definitions, name: alias ?? name, at: reference.span)
       isScalar = !outputs.isComposite
@@ -284,7 +288,7 @@ extension Binder {
   }
 
   /// Expands `unnest(a, b)` to `ROWS FROM (unnest(a), unnest(b))`.
-  static func spread(_ item: FunctionReference.Item) -> [FunctionReference.Item] {
+  static func expandingUnnest(_ item: FunctionReference.Item) -> [FunctionReference.Item] {
     guard case .call(let call) = item.expression.kind, call.name.name.text == "unnest",
       call.arguments.count > 1
     else { return [item] }
@@ -298,7 +302,9 @@ extension Binder {
   }
 
   /// Attaches a column definition list to a call that returns `record`.
-  private func listing(_ definitions: [FunctionColumn], in expression: BoundExpression)
+  private func applyingColumnDefinitions(
+    _ definitions: [FunctionColumn], in expression: BoundExpression
+  )
     throws(EngineError) -> BoundExpression
   {
     guard !definitions.isEmpty, case .call(var call) = expression else { return expression }

@@ -106,7 +106,7 @@ extension Binder {
     }
     guard let found else {
       return try inClause(.groupBy) { () throws(EngineError) in
-        try decided(try bind(expression))
+        try resolvingUnknown(try bind(expression))
       }
     }
     let aggregates = Set(level.aggregates.map(\.id))
@@ -117,7 +117,7 @@ extension Binder {
     if !found.columns.isDisjoint(with: Set(level.windows.map(\.id))) {
       throw .sql("42P20", "window functions are not allowed in GROUP BY", at: expression.span)
     }
-    return try decided(found)
+    return try resolvingUnknown(found)
   }
 }
 
@@ -192,7 +192,7 @@ final class GroupingRewrite {
       }
     }
     if case .column(let id, _) = expression, sources.contains(id) {
-      guard isDetermined(id) else {
+      guard isFunctionallyDependent(id) else {
         let span = binder.level.columnSpans.first { $0.id == id }?.span
         throw .mustBeGrouped(binder.describe(id), at: span ?? .none)
       }
@@ -206,7 +206,7 @@ final class GroupingRewrite {
   }
 
   /// Whether the column is functionally dependent: its table's primary key is grouped.
-  private func isDetermined(_ id: ColumnID) -> Bool {
+  private func isFunctionallyDependent(_ id: ColumnID) -> Bool {
     let grouped = keys.keys.compactMap { key -> ColumnID? in
       if case .column(let id, _) = key { id } else { nil }
     }
@@ -221,13 +221,13 @@ final class GroupingRewrite {
           continue
         }
         let isGrouped = constraint.columns.allSatisfy { attribute in
-          guard let place = live.firstIndex(of: attribute), place < table.columns.count,
-            case .column(let keyID, _) = table.columns[place].expression
+          guard let position = live.firstIndex(of: attribute), position < table.columns.count,
+            case .column(let keyID, _) = table.columns[position].expression
           else { return false }
           return grouped.contains(keyID)
         }
         // Record the dependency, because the query is invalid without the primary key.
-        if isGrouped, index >= Catalog.firstUserID { binder.note(index) }
+        if isGrouped, index >= Catalog.firstUserID { binder.recordDependency(index) }
         return isGrouped
       }
     }

@@ -4,10 +4,10 @@ import SQLSyntax
 /// Binding of INSERT.
 extension Binder {
   /// A table attribute and the plan column that supplies its value.
-  typealias GivenValue = (attribute: Int, value: ColumnID)
+  typealias SuppliedValue = (attribute: Int, value: ColumnID)
 
   /// A target in INSERT's column list: a column, or a field or element of one.
-  private struct InsertedPlace {
+  private struct InsertDestination {
     var attribute: Int
     var path: [AssignmentTarget.Step]
     /// The type to which the inserted value is coerced.
@@ -18,20 +18,21 @@ extension Binder {
   func bindInsert(_ insert: InsertStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(insert.table, .insert)
     let relation = target.relation
-    let places = try insertedPlaces(insert.columns, target)
+    let destinations = try insertDestinations(insert.columns, target)
     var plan: LogicalPlan
-    var given: [GivenValue] = []
+    var given: [SuppliedValue] = []
     switch insert.source {
     case .defaultValues: plan = .single
-    case .query(let query): (plan, given) = try bindInsertSource(query, places, target, insert)
+    case .query(let query):
+      (plan, given) = try bindInsertSource(query, destinations, target, insert)
     }
-    requestWriting(target, .insert, given.map(\.attribute))
+    requestWrite(target, .insert, given.map(\.attribute))
     (plan, given) = try addDefaults(plan, given, target)
     var node = ModifyNode(
       relation: relation.id, input: plan, action: .insert(given, conflict: nil), rowColumns: [])
-    if target.isInstead { node.viewRow = [] }
+    if target.usesInsteadTrigger { node.viewRow = [] }
     let row = rowTable(relation, alias: relation.name, &node)
-    let table = try shown(target, over: row, alias: insert.alias?.text ?? target.name)
+    let table = try projectThroughViews(target, over: row, alias: insert.alias?.text ?? target.name)
     node.viewChecks = try viewChecks(target, over: row)
     node.policyChecks = try policyChecks(
       target, [.inserted], over: row, reads: insert.readsTarget)
@@ -39,7 +40,7 @@ extension Binder {
       let action = try bindConflict(conflict, target, table.alias)
       if action.update != nil {
         node.policyChecks += try policyChecks(
-          target, [.inTheWay, .updated], over: row, reads: true)
+          target, [.conflicting, .updated], over: row, reads: true)
       }
       node.action = .insert(given, conflict: action)
     }
@@ -47,33 +48,33 @@ extension Binder {
     return try returning(insert.returning, node)
   }
 
-  private func insertedPlaces(_ names: [AssignmentTarget], _ target: WriteTarget)
-    throws(EngineError) -> [InsertedPlace]
+  private func insertDestinations(_ names: [AssignmentTarget], _ target: WriteTarget)
+    throws(EngineError) -> [InsertDestination]
   {
-    var places: [InsertedPlace] = []
+    var destinations: [InsertDestination] = []
     guard !names.isEmpty else {
       for (index, column) in target.columns.enumerated() where !column.isDropped {
         let name = Identifier(column.name)
         let attribute = try attributeIfGiven(index, name, target)
-        places.append(
-          InsertedPlace(attribute: attribute, path: [], type: column.type, span: .none))
+        destinations.append(
+          InsertDestination(attribute: attribute, path: [], type: column.type, span: .none))
       }
-      return places
+      return destinations
     }
     for name in names {
       let index = try attribute(name.column, target, .insert)
-      let hasSame = places.contains { place in
-        place.attribute == index && (place.path.isEmpty || name.path.isEmpty)
+      let hasSame = destinations.contains { destination in
+        destination.attribute == index && (destination.path.isEmpty || name.path.isEmpty)
       }
       if hasSame {
         throw .sql(
           "42701", "column \"\(name.column.text)\" specified more than once", at: name.span)
       }
       let type = try partType(target.relation.columns[index].type, name.path, name.column)
-      places.append(
-        InsertedPlace(attribute: index, path: name.path, type: type, span: name.span))
+      destinations.append(
+        InsertDestination(attribute: index, path: name.path, type: type, span: name.span))
     }
-    return places
+    return destinations
   }
 
   /// The base attribute, or `-1 - index` for a non-updatable view column, which is an error only if
@@ -85,47 +86,49 @@ extension Binder {
   }
 
   private func bindInsertSource(
-    _ query: Query, _ places: [InsertedPlace], _ target: WriteTarget, _ insert: InsertStatement
-  ) throws(EngineError) -> (LogicalPlan, [GivenValue]) {
+    _ query: Query, _ destinations: [InsertDestination], _ target: WriteTarget,
+    _ insert: InsertStatement
+  ) throws(EngineError) -> (LogicalPlan, [SuppliedValue]) {
     if case .values(let rows) = query.body, query.orderBy.isEmpty, query.limit == nil,
       query.offset == nil, query.with == nil
     {
-      return try bindInsertValues(rows, places, target, insert)
+      return try bindInsertValues(rows, destinations, target, insert)
     }
     let bound = try bindQuery(query, parent: level, keepsUnknown: true)
-    try checkCount(bound.columns.count, places, insert)
+    try checkCount(bound.columns.count, destinations, insert)
     var items: [LogicalPlan.Computed] = []
-    for (column, place) in zip(bound.columns, places) {
-      try requireWritable(place, target)
-      let name = target.relation.columns[place.attribute]
-      let isDropped = try refusesGiven(name, target.relation, insert)
+    for (column, destination) in zip(bound.columns, destinations) {
+      try requireWritable(destination, target)
+      let name = target.relation.columns[destination.attribute]
+      let isDropped = try ignoresSuppliedValue(name, target.relation, insert)
       let value =
         isDropped
-        ? try defaultValue(of: place.attribute, target)
+        ? try defaultValue(of: destination.attribute, target)
         : try assigned(
-          .column(column.id, column.type), to: name.name, place.type, at: .none)
+          .column(column.id, column.type), to: name.name, destination.type, at: .none)
       items.append(LogicalPlan.Computed(id: newColumn(), expression: value))
     }
-    return try assembled(.project(bound.plan, items), items.map(\.id), places, target)
+    return try assembled(.project(bound.plan, items), items.map(\.id), destinations, target)
   }
 
-  private func requireWritable(_ place: InsertedPlace, _ target: WriteTarget)
+  private func requireWritable(_ destination: InsertDestination, _ target: WriteTarget)
     throws(EngineError)
   {
-    guard place.attribute < 0 else { return }
-    _ = try attribute(Identifier(target.columns[-1 - place.attribute].name), target, .insert)
+    guard destination.attribute < 0 else { return }
+    _ = try attribute(Identifier(target.columns[-1 - destination.attribute].name), target, .insert)
   }
 
   /// - Parameter values: the first row of VALUES, for the position of an error.
   private func checkCount(
-    _ count: Int, _ places: [InsertedPlace], _ insert: InsertStatement, values: [Expression] = []
+    _ count: Int, _ destinations: [InsertDestination], _ insert: InsertStatement,
+    values: [Expression] = []
   ) throws(EngineError) {
-    if count > places.count {
+    if count > destinations.count {
       throw .syntax(
         "INSERT has more expressions than target columns",
-        at: values.dropFirst(places.count).first?.span ?? insert.table.span)
+        at: values.dropFirst(destinations.count).first?.span ?? insert.table.span)
     }
-    if count < places.count, !insert.columns.isEmpty {
+    if count < destinations.count, !insert.columns.isEmpty {
       throw .syntax(
         "INSERT has more target columns than expressions",
         at: insert.columns.dropFirst(count).first?.span ?? insert.table.span)
@@ -133,10 +136,10 @@ extension Binder {
   }
 
   /// Whether OVERRIDING USER VALUE discards the supplied value. Throws if the column allows none.
-  private func refusesGiven(
+  private func ignoresSuppliedValue(
     _ column: RelationColumn, _ relation: Relation, _ insert: InsertStatement
   ) throws(EngineError) -> Bool {
-    if column.isComputed {
+    if column.isGenerated {
       throw .sql(
         "428C9", "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
         detail: "Column \"\(column.name)\" is a generated column.")
@@ -153,13 +156,13 @@ extension Binder {
   }
 
   private func bindInsertValues(
-    _ rows: [[Expression]], _ places: [InsertedPlace], _ target: WriteTarget,
+    _ rows: [[Expression]], _ destinations: [InsertDestination], _ target: WriteTarget,
     _ insert: InsertStatement
-  ) throws(EngineError) -> (LogicalPlan, [GivenValue]) {
+  ) throws(EngineError) -> (LogicalPlan, [SuppliedValue]) {
     let rows = try expandingVariables(rows)
     let count = rows.first?.count ?? 0
-    try checkCount(count, places, insert, values: rows.first ?? [])
-    let used = Array(places.prefix(count))
+    try checkCount(count, destinations, insert, values: rows.first ?? [])
+    let used = Array(destinations.prefix(count))
     var bound: [[BoundExpression]] = []
     let before = level.clause
     level.clause = .values
@@ -169,8 +172,8 @@ extension Binder {
         throw .syntax("VALUES lists must all be the same length", at: row.first?.span ?? .none)
       }
       var cells: [BoundExpression] = []
-      for (cell, place) in zip(row, used) {
-        cells.append(try bindCell(cell, place, target, insert))
+      for (cell, destination) in zip(row, used) {
+        cells.append(try bindCell(cell, destination, target, insert))
       }
       bound.append(cells)
     }
@@ -190,48 +193,50 @@ extension Binder {
   }
 
   private func bindCell(
-    _ cell: Expression, _ place: InsertedPlace, _ target: WriteTarget, _ insert: InsertStatement
+    _ cell: Expression, _ destination: InsertDestination, _ target: WriteTarget,
+    _ insert: InsertStatement
   ) throws(EngineError) -> BoundExpression {
     if case .defaultValue = cell.kind {
-      guard place.path.isEmpty else {
+      guard destination.path.isEmpty else {
         throw .sql(
           "0A000", "cannot set an array element to DEFAULT", at: cell.span)
       }
-      guard place.attribute >= 0 else { return .constant(.null, place.type) }
-      return try defaultValue(of: place.attribute, target)
+      guard destination.attribute >= 0 else { return .constant(.null, destination.type) }
+      return try defaultValue(of: destination.attribute, target)
     }
-    try requireWritable(place, target)
-    let column = target.relation.columns[place.attribute]
+    try requireWritable(destination, target)
+    let column = target.relation.columns[destination.attribute]
     let value = try bind(cell)
-    if try refusesGiven(column, target.relation, insert) {
-      return try defaultValue(of: place.attribute, target)
+    if try ignoresSuppliedValue(column, target.relation, insert) {
+      return try defaultValue(of: destination.attribute, target)
     }
-    return try assigned(value, to: column.name, place.type, at: cell.span)
+    return try assigned(value, to: column.name, destination.type, at: cell.span)
   }
 
   /// Combines field and element assignments into whole column values.
   private func assembled(
-    _ plan: LogicalPlan, _ ids: [ColumnID], _ places: [InsertedPlace], _ target: WriteTarget
-  ) throws(EngineError) -> (LogicalPlan, [GivenValue]) {
-    let pairs = zip(places, ids).filter { $0.0.attribute >= 0 }
-    guard places.contains(where: { !$0.path.isEmpty }) else {
+    _ plan: LogicalPlan, _ ids: [ColumnID], _ destinations: [InsertDestination],
+    _ target: WriteTarget
+  ) throws(EngineError) -> (LogicalPlan, [SuppliedValue]) {
+    let pairs = zip(destinations, ids).filter { $0.0.attribute >= 0 }
+    guard destinations.contains(where: { !$0.path.isEmpty }) else {
       return (plan, pairs.map { (attribute: $0.0.attribute, value: $0.1) })
     }
     var values: [(attribute: Int, value: BoundExpression)] = []
-    for (place, id) in pairs {
-      let type = target.relation.columns[place.attribute].type
-      let known = values.firstIndex { $0.attribute == place.attribute }
+    for (destination, id) in pairs {
+      let type = target.relation.columns[destination.attribute].type
+      let known = values.firstIndex { $0.attribute == destination.attribute }
       let base = known.map { values[$0].value } ?? .constant(.null, type)
       let value = try replacing(
-        place.path, of: base, type, with: .column(id, place.type))
+        destination.path, of: base, type, with: .column(id, destination.type))
       if let known {
         values[known].value = value
       } else {
-        values.append((place.attribute, value))
+        values.append((destination.attribute, value))
       }
     }
     var items: [LogicalPlan.Computed] = []
-    var given: [GivenValue] = []
+    var given: [SuppliedValue] = []
     for value in values {
       let id = newColumn()
       items.append(LogicalPlan.Computed(id: id, expression: value.value))
@@ -241,8 +246,8 @@ extension Binder {
   }
 
   private func addDefaults(
-    _ plan: LogicalPlan, _ given: [GivenValue], _ target: WriteTarget
-  ) throws(EngineError) -> (LogicalPlan, [GivenValue]) {
+    _ plan: LogicalPlan, _ given: [SuppliedValue], _ target: WriteTarget
+  ) throws(EngineError) -> (LogicalPlan, [SuppliedValue]) {
     let relation = target.relation
     var items = given.map { value in
       LogicalPlan.Computed(
@@ -253,7 +258,7 @@ extension Binder {
     where !given.contains(where: { $0.attribute == index }) {
       let value = try defaultValue(of: index, target)
       if case .constant(.null, _) = value { continue }
-      if column.isComputed { continue }
+      if column.isGenerated { continue }
       let id = newColumn()
       items.append(
         LogicalPlan.Computed(

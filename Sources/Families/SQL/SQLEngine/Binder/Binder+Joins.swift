@@ -58,7 +58,7 @@ extension Binder {
   private func bindFromItem(_ item: TableExpression, left: Source) throws(EngineError)
     -> FromItem
   {
-    try bindOne(item, left: left)
+    try bindTableExpression(item, left: left)
   }
 
   private func bindJoinCondition(_ condition: Expression, _ source: Source)

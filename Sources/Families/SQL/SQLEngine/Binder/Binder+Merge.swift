@@ -14,7 +14,7 @@ extension Binder {
         detail: "This operation is not supported for "
           + "\(relation.kind.objectKind.rawValue)s.")
     }
-    try refuseUnreachable(merge)
+    try rejectUnreachableClauses(merge)
     let target = try writeTarget(merge.table.name, .update)
     let rows = try scanned(target, merge.table, policies: [.select])
     let source = try bindFrom([merge.source])
@@ -46,7 +46,7 @@ extension Binder {
     var node = ModifyNode(
       relation: relation.id, input: plan,
       action: .merge(version: rows.version, branches), rowColumns: [])
-    node.others = source.source.tables.compactMap(\.version)
+    node.otherVersions = source.source.tables.compactMap(\.version)
     let row = rowTable(relation, alias: rows.alias, &node)
     node.policyChecks = try policyChecks(
       target, Set(branches.flatMap(\.policyEvents)).sorted { $0.rawValue < $1.rawValue }, over: row,
@@ -54,7 +54,7 @@ extension Binder {
     return BoundQuery(plan: .modify(node), columns: [])
   }
 
-  private func refuseUnreachable(_ merge: MergeStatement) throws(EngineError) {
+  private func rejectUnreachableClauses(_ merge: MergeStatement) throws(EngineError) {
     var isDecided: Set<Bool> = []
     for branch in merge.branches {
       if isDecided.contains(branch.isMatched) {
@@ -77,11 +77,11 @@ extension Binder {
     case .doNothing:
       return MergeBranch(isMatched: branch.isMatched, condition: condition, action: .nothing)
     case .delete:
-      requestWriting(target, .delete)
+      requestWrite(target, .delete)
       return MergeBranch(isMatched: branch.isMatched, condition: condition, action: .delete)
     case .update(let assignments):
       let bound = try bindAssignments(assignments, target)
-      requestWriting(target, .update, bound.map(\.attribute))
+      requestWrite(target, .update, bound.map(\.attribute))
       return MergeBranch(
         isMatched: branch.isMatched, condition: condition, action: .update(bound))
     case .insert(let columns, let overriding, let values):
@@ -96,39 +96,39 @@ extension Binder {
     _ values: [Expression], _ target: WriteTarget, _ span: SyntaxSpan
   ) throws(EngineError) -> [BoundAssignment] {
     let relation = target.relation
-    var places: [Int] = []
+    var attributes: [Int] = []
     for column in columns {
       guard column.path.isEmpty else {
         throw .unsupported("a part of a column in MERGE", at: column.span)
       }
       let index = try attribute(column.column, target, .insert)
-      if places.contains(index) {
+      if attributes.contains(index) {
         throw .sql(
           "42701", "column \"\(column.column.text)\" specified more than once", at: column.span)
       }
-      places.append(index)
+      attributes.append(index)
     }
-    if columns.isEmpty { places = relation.liveColumns.map(\.index) }
-    if values.count > places.count {
+    if columns.isEmpty { attributes = relation.liveColumns.map(\.index) }
+    if values.count > attributes.count {
       throw .syntax("INSERT has more expressions than target columns", at: span)
     }
-    if values.count < places.count, !columns.isEmpty, !values.isEmpty {
+    if values.count < attributes.count, !columns.isEmpty, !values.isEmpty {
       throw .syntax("INSERT has more target columns than expressions", at: span)
     }
-    requestWriting(target, .insert, Array(places.prefix(values.count)))
+    requestWrite(target, .insert, Array(attributes.prefix(values.count)))
     var result: [BoundAssignment] = []
-    for (value, index) in zip(values, places) {
+    for (value, index) in zip(values, attributes) {
       let column = relation.columns[index]
       if case .defaultValue = value.kind {
         result.append((index, try defaultValue(of: column)))
         continue
       }
-      if column.isComputed || column.identity == .always && overriding == nil {
+      if column.isGenerated || column.identity == .always && overriding == nil {
         throw .sql(
           "428C9", "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
           at: value.span,
-          hint: column.isComputed ? nil : "Use OVERRIDING SYSTEM VALUE to override.",
-          detail: column.isComputed
+          hint: column.isGenerated ? nil : "Use OVERRIDING SYSTEM VALUE to override.",
+          detail: column.isGenerated
             ? "Column \"\(column.name)\" is a generated column."
             : "Column \"\(column.name)\" is an identity column defined as GENERATED ALWAYS.")
       }
@@ -138,7 +138,7 @@ extension Binder {
       result.append((index, isLeftAside ? try defaultValue(of: column) : given))
     }
     for (index, column) in relation.liveColumns
-    where !column.isComputed && !result.contains(where: { $0.attribute == index }) {
+    where !column.isGenerated && !result.contains(where: { $0.attribute == index }) {
       result.append(
         (
           index,

@@ -22,20 +22,20 @@ extension Binder {
   private func findColumn(_ reference: ColumnReference) throws(EngineError) -> BoundExpression? {
     let name = reference.column.text
     var current: QueryLevel? = level
-    while let here = current {
-      let found = here.source.columns.filter { $0.name == name }
+    while let scope = current {
+      let found = scope.source.columns.filter { $0.name == name }
       if found.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
       if let found = found.first { return read(found) }
-      let system = here.source.tables.compactMap { table in
+      let system = scope.source.tables.compactMap { table in
         table.systemColumns.first { $0.name == name }
       }
       if system.count > 1 { throw .ambiguousColumn(name, at: reference.span) }
       if let found = system.first { return read(found) }
-      current = here.parent
+      current = scope.parent
     }
     // A column of any level takes precedence over a table with the same name.
-    for here in sequence(first: level, next: \.parent) {
-      if let row = wholeRow(named: name, in: here) { return row }
+    for scope in sequence(first: level, next: \.parent) {
+      if let row = wholeRow(named: name, in: scope) { return row }
     }
     return nil
   }
@@ -84,8 +84,8 @@ extension Binder {
 
   func missingTable(_ name: QualifiedName) -> EngineError {
     var current: QueryLevel? = level
-    while let here = current {
-      if here.source.tables.contains(where: { $0.alias == name.name.text && $0.isUnreachable }) {
+    while let scope = current {
+      if scope.source.tables.contains(where: { $0.alias == name.name.text && $0.isUnreachable }) {
         return .sql(
           "42P01",
           "invalid reference to FROM-clause entry for table \"\(name.name.text)\"",
@@ -93,7 +93,7 @@ extension Binder {
           detail: "There is an entry for table \"\(name.name.text)\", "
             + "but it cannot be referenced from this part of the query.")
       }
-      current = here.parent
+      current = scope.parent
     }
     return .missingFromEntry(name.name.text, at: name.span)
   }
@@ -101,8 +101,8 @@ extension Binder {
   /// Finds a FROM table by name, in this query or an outer one.
   func findTable(_ name: QualifiedName) throws(EngineError) -> SourceTable? {
     var current: QueryLevel? = level
-    while let here = current {
-      let found = here.source.tables.filter { table in
+    while let scope = current {
+      let found = scope.source.tables.filter { table in
         table.alias == name.name.text && !table.isUnreachable
           && (name.schema == nil || name.schema?.text == table.schema)
       }
@@ -111,7 +111,7 @@ extension Binder {
           "42P09", "table reference \"\(name.name.text)\" is ambiguous", at: name.span)
       }
       if let table = found.first { return table }
-      current = here.parent
+      current = scope.parent
     }
     return nil
   }

@@ -44,7 +44,7 @@ extension Binder {
         isOperator: true)
       return .call(try collated(call))
     } catch {
-      throw placed(error, at: span)
+      throw positioned(error, at: span)
     }
   }
 

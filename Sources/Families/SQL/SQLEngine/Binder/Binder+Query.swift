@@ -13,7 +13,7 @@ extension Binder {
       defer { commonTables = visible }
       let tables = try query.with.map { (with) throws(EngineError) in try bindWith(with) } ?? []
       var result = try bindBody(query, keepsUnknown: keepsUnknown)
-      if !keepsUnknown { result = try decideUnknown(result) }
+      if !keepsUnknown { result = try resolveUnknownOutputs(result) }
       if !tables.isEmpty { result.plan = .with(tables, result.plan) }
       return result
     }
@@ -40,7 +40,7 @@ extension Binder {
     try bindQuery(Query(body), parent: level.parent, keepsUnknown: true)
   }
 
-  private func decideUnknown(_ query: BoundQuery) throws(EngineError) -> BoundQuery {
+  private func resolveUnknownOutputs(_ query: BoundQuery) throws(EngineError) -> BoundQuery {
     guard query.columns.contains(where: { $0.type.id == .unknown }) else { return query }
     return try converted(
       query, to: query.columns.map { $0.type.id == .unknown ? .text : $0.type }, context: "SELECT")
@@ -124,18 +124,18 @@ extension Binder {
     }
     for index in members.indices {
       members[index] = try converted(members[index], to: types, context: word)
-      for place in types.indices { members[index].columns[place].type = types[place] }
+      for column in types.indices { members[index].columns[column].type = types[column] }
     }
     // Eliminate duplicates only once, at the top of the tree.
     let last = members.removeLast()
-    return combined(united(members[...]), last, operation.kind, isAll: operation.isAll)
+    return combined(unionAll(members[...]), last, operation.kind, isAll: operation.isAll)
   }
 
   /// Combines queries with the same column types into a balanced UNION ALL tree.
-  private func united(_ members: ArraySlice<BoundQuery>) -> BoundQuery {
+  private func unionAll(_ members: ArraySlice<BoundQuery>) -> BoundQuery {
     if members.count == 1, let only = members.first { return only }
     let middle = members.startIndex + members.count / 2
-    return combined(united(members[..<middle]), united(members[middle...]), .union, isAll: true)
+    return combined(unionAll(members[..<middle]), unionAll(members[middle...]), .union, isAll: true)
   }
 
   private func combined(
@@ -162,7 +162,7 @@ extension Binder {
         [a.id, b.id], context: word, catalog: session.access)
       return derived(SQLType(id == .unknown ? .text : id), from: collation)
     } catch {
-      throw placed(error, at: span)
+      throw positioned(error, at: span)
     }
   }
 
@@ -196,7 +196,7 @@ extension Binder {
 
   /// Binds ORDER BY and LIMIT for set operations and VALUES, where only output columns are visible.
   private func ordered(_ query: BoundQuery, _ syntax: Query) throws(EngineError) -> BoundQuery {
-    var result = try decideUnknown(query)
+    var result = try resolveUnknownOutputs(query)
     var terms: [SortTerm] = []
     if !syntax.orderBy.isEmpty {
       // The printed definition of a view calls a VALUES list by this name.

@@ -21,7 +21,8 @@ extension Binder {
     let extras = try RecursionExtras(item, columns, operation, self)
     commonTables.append(
       VisibleCommonTable(
-        name: name, index: index, columns: columns, isOpen: true, hidden: extras.columns))
+        name: name, index: index, columns: columns, isBindingRecursiveTerm: true,
+        hidden: extras.columns))
     let step = try bindQuery(Query(operation.right), parent: level.parent, keepsUnknown: true)
     guard step.columns.count == base.columns.count else {
       throw .syntax("each UNION query must have the same number of columns", at: operation.span)
@@ -82,14 +83,14 @@ struct RecursionCheck {
   let name: String
   let span: SyntaxSpan
 
-  private func refuse(_ place: String) -> EngineError {
+  private func misplacedReference(_ location: String) -> EngineError {
     .sql(
-      "42P19", "recursive reference to query \"\(name)\" must not appear \(place)", at: span)
+      "42P19", "recursive reference to query \"\(name)\" must not appear \(location)", at: span)
   }
 
   func run(_ query: Query, _ operation: SetOperation) throws(EngineError) {
     if Statement.query(Query(operation.left)).mentions(table: name) {
-      throw refuse("within its non-recursive term")
+      throw misplacedReference("within its non-recursive term")
     }
     let refused: [(Bool, String)] = [
       (!query.orderBy.isEmpty, "ORDER BY"), (query.offset != nil, "OFFSET"),
@@ -100,10 +101,10 @@ struct RecursionCheck {
     }
     var count = 0
     try check(operation.right, &count)
-    if count > 1 { throw refuse("more than once") }
+    if count > 1 { throw misplacedReference("more than once") }
     if let with = query.with {
       for item in with.items where item.statement.mentions(table: name) {
-        throw refuse("within a subquery")
+        throw misplacedReference("within a subquery")
       }
     }
   }
@@ -118,13 +119,15 @@ struct RecursionCheck {
         let word = operation.kind == .intersect ? "INTERSECT" : "EXCEPT"
         let isRight = Statement.query(Query(operation.right)).mentions(table: name)
         let isLeft = Statement.query(Query(operation.left)).mentions(table: name)
-        if isRight || isLeft && operation.kind == .intersect { throw refuse("within \(word)") }
+        if isRight || isLeft && operation.kind == .intersect {
+          throw misplacedReference("within \(word)")
+        }
       }
       try check(operation.left, &count)
       try check(operation.right, &count)
     case .select(let core):
       for item in core.from { try check(item, &count, isNullable: false) }
-      if core.mentionsInExpressions(name) { throw refuse("within a subquery") }
+      if core.mentionsInExpressions(name) { throw misplacedReference("within a subquery") }
     }
   }
 
@@ -134,11 +137,11 @@ struct RecursionCheck {
     switch item {
     case .table(let reference):
       guard reference.name.schema == nil, reference.name.name.text == name else { return }
-      if isNullable { throw refuse("within an outer join") }
+      if isNullable { throw misplacedReference("within an outer join") }
       count += 1
     case .query(let reference):
       if isNullable, Statement.query(reference.query).mentions(table: name) {
-        throw refuse("within an outer join")
+        throw misplacedReference("within an outer join")
       }
       if reference.query.with?.items.contains(where: { $0.name.text == name }) == true { return }
       try check(reference.query.body, &count)

@@ -166,7 +166,7 @@ extension Binder {
     _ expression: Expression, _ items: [Item], _ syntax: [SelectItem], clause: String
   ) throws(EngineError) -> BoundExpression {
     if let index = try position(of: expression, count: items.count, clause) {
-      return try decided(items[index].expression)
+      return try resolvingUnknown(items[index].expression)
     }
     if expression.isPlainName, case .column(let reference) = expression.kind {
       let named = items.filter { $0.name == reference.column.text }
@@ -175,11 +175,11 @@ extension Binder {
           throw .sql(
             "42702", "\(clause) \"\(reference.column.text)\" is ambiguous", at: expression.span)
         }
-        return try decided(first.expression)
+        return try resolvingUnknown(first.expression)
       }
     }
     return try inClause(.orderBy) { () throws(EngineError) in
-      try decided(try bind(expression))
+      try resolvingUnknown(try bind(expression))
     }
   }
 
@@ -218,7 +218,7 @@ extension Binder {
     }
     for item in computed { columnTypes[item.id] = item.expression.type.comparedAs }
     try checkDistinct(core, isExtended: computed.count > items.count, orderBy, onKeys)
-    var plan = try arranged(input, computed, items, core.distinct, terms, by: keyColumns)
+    var plan = try planDistinctAndSort(input, computed, items, core.distinct, terms, by: keyColumns)
     if !locks.isEmpty { plan = .lockRows(plan, locks) }
     let columns = items.map { PlanColumn(id: $0.id, name: $0.name, type: $0.expression.type) }
     var result = try limited(
@@ -233,15 +233,15 @@ extension Binder {
 
   /// Plans the select list together with DISTINCT and ORDER BY.
   /// - Parameter keyColumns: the DISTINCT ON columns.
-  private func arranged(
+  private func planDistinctAndSort(
     _ input: LogicalPlan, _ computed: [LogicalPlan.Computed], _ items: [Item],
     _ distinct: SelectCore.Distinct, _ terms: [SortTerm], by keyColumns: [ColumnID]
   ) throws(EngineError) -> LogicalPlan {
     var plan = LogicalPlan.project(input, computed)
-    let late = distinct == .all && !terms.isEmpty ? lateItems(computed, terms) : []
+    let late = distinct == .all && !terms.isEmpty ? postponedItems(computed, terms) : []
     switch distinct {
     case .all:
-      if !late.isEmpty { plan = .project(input, early(computed, late)) }
+      if !late.isEmpty { plan = .project(input, presortItems(computed, late)) }
     case .distinct:
       for item in items where item.expression.type.id == .json {
         throw .sql("42883", "could not identify an equality operator for type json")
@@ -264,14 +264,16 @@ extension Binder {
   }
 
   /// The volatile select items that are not sort keys. They are evaluated after the sort.
-  private func lateItems(_ computed: [LogicalPlan.Computed], _ terms: [SortTerm]) -> Set<ColumnID> {
+  private func postponedItems(_ computed: [LogicalPlan.Computed], _ terms: [SortTerm]) -> Set<
+    ColumnID
+  > {
     let sorting = terms.reduce(into: Set<ColumnID>()) { $0.formUnion($1.expression.columns) }
     return Set(
       computed.filter { $0.expression.isVolatile && !sorting.contains($0.id) }.map(\.id))
   }
 
   /// The projection before the sort: all other items, plus the inputs of the postponed ones.
-  private func early(_ computed: [LogicalPlan.Computed], _ late: Set<ColumnID>)
+  private func presortItems(_ computed: [LogicalPlan.Computed], _ late: Set<ColumnID>)
     -> [LogicalPlan.Computed]
   {
     var early = computed.filter { !late.contains($0.id) }
@@ -310,7 +312,7 @@ extension Binder {
   private func bindLocking(_ query: Query, _ core: SelectCore) throws(EngineError) -> [RowLock] {
     var locks: [RowLock] = []
     for clause in query.locking {
-      let word = clause.strength.rowLock.words
+      let word = clause.strength.rowLock.keywords
       if core.groupBy != nil || !level.aggregates.isEmpty {
         let what = core.groupBy != nil ? "GROUP BY clause" : "aggregate functions"
         throw .sql("0A000", "\(word) is not allowed with \(what)", at: clause.span)
@@ -340,7 +342,7 @@ extension Binder {
         locks.append(
           RowLock(
             relation: relation, version: version, strength: clause.strength.rowLock,
-            wait: clause.wait, others: level.source.tables.compactMap(\.version),
+            wait: clause.wait, otherVersions: level.source.tables.compactMap(\.version),
             isStepwise: query.limit != nil))
       }
     }

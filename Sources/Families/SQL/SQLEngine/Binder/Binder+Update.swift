@@ -10,7 +10,7 @@ extension Binder {
       target, update.table, from: update.from, filter: update.filter,
       policies: reads ? [.update, .select] : [.update])
     let assignments = try bindAssignments(update.assignments, target)
-    requestWriting(target, .update, assignments.map(\.attribute))
+    requestWrite(target, .update, assignments.map(\.attribute))
     var items = changed.plan.outputs.map { id in
       LogicalPlan.Computed(id: id, expression: .column(id, changed.type(of: id)))
     }
@@ -24,29 +24,31 @@ extension Binder {
     var node = ModifyNode(
       relation: target.relation.id, input: .project(changed.plan, items),
       action: .update(version: changed.version, values), rowColumns: [])
-    node.others = changed.source.tables.dropFirst().compactMap(\.version)
+    node.otherVersions = changed.source.tables.dropFirst().compactMap(\.version)
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
     node.viewChecks = try viewChecks(target, over: row)
     node.policyChecks = try policyChecks(target, [.updated], over: row, reads: reads)
-    changed.source.replaceFirst(with: try shown(target, over: row, alias: changed.alias))
+    changed.source.replaceFirst(
+      with: try projectThroughViews(target, over: row, alias: changed.alias))
     level.source = changed.source
     return try returning(update.returning, node)
   }
 
   func bindDelete(_ delete: DeleteStatement) throws(EngineError) -> BoundQuery {
     let target = try writeTarget(delete.table.name, .delete)
-    requestWriting(target, .delete)
+    requestWrite(target, .delete)
     var changed = try changedRows(
       target, delete.table, from: delete.using, filter: delete.filter,
       policies: delete.readsTarget ? [.delete, .select] : [.delete])
     var node = ModifyNode(
       relation: target.relation.id, input: changed.plan,
       action: .delete(version: changed.version), rowColumns: [])
-    node.others = changed.source.tables.dropFirst().compactMap(\.version)
+    node.otherVersions = changed.source.tables.dropFirst().compactMap(\.version)
     node.viewRow = changed.viewRow
     let row = rowTable(target.relation, alias: target.relation.name, &node)
-    changed.source.replaceFirst(with: try shown(target, over: row, alias: changed.alias))
+    changed.source.replaceFirst(
+      with: try projectThroughViews(target, over: row, alias: changed.alias))
     level.source = changed.source
     return try returning(delete.returning, node)
   }
@@ -73,15 +75,17 @@ extension Binder {
   func scanned(
     _ target: WriteTarget, _ reference: TableReference, policies: [PolicyStatement.Command]
   ) throws(EngineError) -> ChangedRows {
-    let names = keptNames
-    keptNames = nil
-    defer { keptNames = names }
+    let names = storedNames
+    storedNames = nil
+    defer { storedNames = names }
     if reference.sample != nil {
       throw .sql("42601", "TABLESAMPLE is not allowed here", at: reference.span)
     }
-    let own = target.levels.isEmpty ? reference : TableReference(reference.name)
-    let item = try below(target) { () throws(EngineError) in
-      target.isInstead ? try bindView(target.relation, own) : try bindScan(target.relation, own)
+    let baseReference = target.levels.isEmpty ? reference : TableReference(reference.name)
+    let item = try asViewOwner(target) { () throws(EngineError) in
+      target.usesInsteadTrigger
+        ? try bindView(target.relation, baseReference)
+        : try bindScan(target.relation, baseReference)
     }
     guard var table = item.source.tables.first else {
       throw .internalError("a target without a table")
@@ -92,7 +96,7 @@ extension Binder {
     for column in table.columns + table.systemColumns {
       if case .column(let id, let type) = column.expression { rows.types[id] = type }
     }
-    if target.isInstead {
+    if target.usesInsteadTrigger {
       // Rows of a view with INSTEAD OF triggers have no row versions.
       let row = table.columns.compactMap { column -> ColumnID? in
         if case .column(let id, _) = column.expression { id } else { nil }
@@ -102,7 +106,7 @@ extension Binder {
     } else {
       rows.types[rows.version] = .int8
     }
-    let policy = try below(target) { () throws(EngineError) in
+    let policy = try asViewOwner(target) { () throws(EngineError) in
       try rowCondition(target.relation, policies, over: table, isCheck: false)
     }
     if let policy { rows.plan = .filter(rows.plan, policy) }
@@ -112,7 +116,7 @@ extension Binder {
     }
     rows.alias = reference.alias?.name?.text ?? target.name
     let conditions = try conditions(target, over: table).map(\.condition)
-    table = try shown(target, over: table, alias: rows.alias)
+    table = try projectThroughViews(target, over: table, alias: rows.alias)
     for (index, name) in (reference.alias?.columns ?? []).enumerated()
     where index < table.columns.count {
       table.columns[index].name = name.text

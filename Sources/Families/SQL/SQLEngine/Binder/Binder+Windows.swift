@@ -58,7 +58,9 @@ extension Binder {
       if merged.base != nil { return try bindWindowDefinition(merged, depth: depth + 1) }
     }
     var partitionBy: [BoundExpression] = []
-    for expression in merged.partitionBy { partitionBy.append(try decided(try bind(expression))) }
+    for expression in merged.partitionBy {
+      partitionBy.append(try resolvingUnknown(try bind(expression)))
+    }
     var orderBy: [SortTerm] = []
     for key in merged.orderBy { orderBy.append(try bindSortKey(key)) }
     return WindowDefinition(

@@ -33,9 +33,9 @@ final class Binder {
   /// The strength of the first row-locking clause, such as FOR UPDATE.
   var firstRowLockStrength: LockingClause.Strength?
   /// While a view's query is being bound, the name resolutions stored with that view.
-  var keptNames: NameTable?
+  var storedNames: NameTable?
   /// The name resolutions of this statement, to be stored if it creates a view.
-  var foundNames = NameTable()
+  var resolvedNames = NameTable()
   /// The source table column of each plan column, excluding columns inside views.
   private(set) var origins: [ColumnID: ColumnAddress] = [:]
   /// Like ``origins``, but including views. Filled only with ``tracksDefinitionColumns``.
@@ -44,10 +44,10 @@ final class Binder {
   var hiddenColumns: [Int: [ColumnID]] = [:]
   /// The role whose privileges are checked inside a view; nil for the session's role.
   var actingRole: ObjectID?
-  /// The privileges that the statement needs on relations; see ``settleRequests()``.
+  /// The privileges that the statement needs on relations; see ``checkAccessRequests()``.
   var accessRequests: [AccessRequest] = []
   /// The tables whose row security policies are currently being bound.
-  var openPolicies: [ObjectID] = []
+  var activePolicyTables: [ObjectID] = []
   /// Whether the statement will read rows. False if it only defines a view.
   var readsRows = true
   /// Whether column origins are also recorded inside views and policies.
@@ -77,9 +77,9 @@ final class Binder {
   }
 
   /// Records the table column that a plan column comes from.
-  func note(_ id: ColumnID, _ relation: ObjectID, _ attribute: Int) {
+  func recordOrigin(_ id: ColumnID, _ relation: ObjectID, _ attribute: Int) {
     let address = ColumnAddress(relation: relation, attribute: attribute)
-    if keptNames == nil { origins[id] = address }
+    if storedNames == nil { origins[id] = address }
     if tracksDefinitionColumns { definitionOrigins[id] = address }
   }
 
@@ -98,8 +98,8 @@ final class Binder {
   }
 
   /// Records a dependency on a user-defined object, such as a function or sequence.
-  func note(_ id: ObjectID) {
-    if keptNames == nil, id >= Catalog.firstUserID { foundNames.objects.insert(id) }
+  func recordDependency(_ id: ObjectID) {
+    if storedNames == nil, id >= Catalog.firstUserID { resolvedNames.objects.insert(id) }
   }
 
   /// Locks a table and records the lock, so that a cached plan can reacquire it.
@@ -117,17 +117,17 @@ final class Binder {
 
   private func declaredRelation(named name: QualifiedName) throws(EngineError) -> Relation {
     let key = NameTable.key(name)
-    if let kept = keptNames, let id = kept.relations[key] {
+    if let kept = storedNames, let id = kept.relations[key] {
       guard let relation = session.catalog.relation(id) else {
         throw .undefinedTable(key, at: name.span)
       }
       return relation
     }
     let relation = try session.names.relation(named: name)
-    guard keptNames == nil else { return relation }
+    guard storedNames == nil else { return relation }
     dependencies.append(relation.id)
-    foundNames.relations[key] = relation.id
-    foundNames.columns[relation.id] = relation.liveColumns.map {
+    resolvedNames.relations[key] = relation.id
+    resolvedNames.columns[relation.id] = relation.liveColumns.map {
       NameTable.Column(name: $0.column.name, attribute: $0.index)
     }
     return relation
@@ -135,7 +135,7 @@ final class Binder {
 
   /// A relation's columns. Inside a view, they keep the names they had when it was created.
   func columns(of relation: Relation) -> [NameTable.Column] {
-    if let kept = keptNames?.columns[relation.id] {
+    if let kept = storedNames?.columns[relation.id] {
       return kept.filter { relation.columns.indices.contains($0.attribute) }
     }
     return relation.liveColumns.map {
@@ -146,10 +146,10 @@ final class Binder {
   /// Resolves a type name in the current context.
   func type(named name: TypeName) throws(EngineError) -> SQLType {
     let key = NameTable.key(name.name)
-    let type = try session.names.resolve(name, kept: keptNames?.types[key])
-    if keptNames == nil, type.id >= .firstUserDefined {
+    let type = try session.names.resolve(name, resolvedID: storedNames?.types[key])
+    if storedNames == nil, type.id >= .firstUserDefined {
       let element = typeInfo(type)?.elementID
-      foundNames.types[key] = name.isArray ? element ?? type.id : type.id
+      resolvedNames.types[key] = name.isArray ? element ?? type.id : type.id
     }
     return type
   }

@@ -47,7 +47,7 @@ indirect enum BoundExpression: Sendable {
 struct BoundCall: Sendable {
   enum Body: Sendable {
     case scalar(ScalarBody)
-    case asking(ScalarBody)
+    case reentrant(ScalarBody)
     case typed(TypedScalarBody)
     case set(SetBody)
     /// A user-defined function.
@@ -68,7 +68,7 @@ struct BoundCall: Sendable {
   var returnsSet: Bool {
     switch body {
     case .set, .routine(_, returnsSet: true): true
-    case .scalar, .asking, .typed, .routine: false
+    case .scalar, .reentrant, .typed, .routine: false
     }
   }
 }
@@ -103,7 +103,7 @@ struct BoundSubquery: Sendable {
   var isClosed: Bool { plan.plan.freeColumns.isEmpty && !plan.plan.isVolatile }
 
   /// Whether it is computed once for a statement, like PostgreSQL's InitPlan.
-  var isInitial: Bool { test == nil && isClosed }
+  var isInitPlan: Bool { test == nil && isClosed }
 }
 
 /// Boxes a plan so that an expression can contain it.

@@ -22,17 +22,18 @@ struct RecursionExtras {
   private(set) var columns: [PlanColumn] = []
   private var parts: [Part] = []
   /// The query's own columns, before any are added.
-  private let own: [PlanColumn]
+  private let queryColumns: [PlanColumn]
 
   init(
-    _ item: CommonTableExpression, _ own: [PlanColumn], _ operation: SetOperation, _ binder: Binder
+    _ item: CommonTableExpression, _ queryColumns: [PlanColumn], _ operation: SetOperation,
+    _ binder: Binder
   ) throws(EngineError) {
-    self.own = own
+    self.queryColumns = queryColumns
     if item.search == nil, item.cycle == nil { return }
     try Self.checkForm(item, operation)
-    var taken = own.map(\.name)
+    var taken = queryColumns.map(\.name)
     if let search = item.search {
-      let keys = try places(search.columns, "search")
+      let keys = try columnIndexes(search.columns, "search")
       if taken.contains(search.sequenceColumn.text) {
         throw .syntax(
           "search sequence column name \"\(search.sequenceColumn.text)\" already used in WITH "
@@ -51,11 +52,11 @@ struct RecursionExtras {
   private mutating func add(
     _ cycle: CycleClause, _ item: CommonTableExpression, _ taken: inout [String], _ binder: Binder
   ) throws(EngineError) {
-    let keys = try places(cycle.columns, "cycle")
+    let keys = try columnIndexes(cycle.columns, "cycle")
     let mark = cycle.markColumn.text
     let path = cycle.pathColumn.text
     for (name, word) in [(mark, "mark"), (path, "path")]
-    where own.contains(where: { $0.name == name }) {
+    where queryColumns.contains(where: { $0.name == name }) {
       throw .syntax(
         "cycle \(word) column name \"\(name)\" already used in WITH query column list",
         at: cycle.span)
@@ -75,7 +76,7 @@ struct RecursionExtras {
       (values, type) = try binder.unify(
         [try binder.bind(cycle.markValue), try binder.bind(cycle.markDefault)], context: "CYCLE")
     } catch {
-      throw binder.placed(error, at: cycle.span)
+      throw binder.positioned(error, at: cycle.span)
     }
     parts.append(
       .mark(keys, value: values[0], otherwise: values[1], path: columns.count + 1))
@@ -96,7 +97,7 @@ struct RecursionExtras {
       throw .syntax(
         "with a SEARCH or CYCLE clause, the right side of the UNION must be a SELECT", at: span)
     }
-    let isDirect = core.from.contains { $0.names(item.name.text) }
+    let isDirect = core.from.contains { $0.references(item.name.text) }
     guard isDirect else {
       throw .syntax(
         "with a SEARCH or CYCLE clause, the recursive reference to WITH query "
@@ -104,18 +105,18 @@ struct RecursionExtras {
     }
   }
 
-  private func places(_ names: [Identifier], _ word: String) throws(EngineError) -> [Int] {
+  private func columnIndexes(_ names: [Identifier], _ word: String) throws(EngineError) -> [Int] {
     var result: [Int] = []
     for name in names {
-      guard let place = own.firstIndex(where: { $0.name == name.text }) else {
+      guard let columnIndex = queryColumns.firstIndex(where: { $0.name == name.text }) else {
         throw .syntax(
           "\(word) column \"\(name.text)\" not in WITH query column list", at: name.span)
       }
-      if result.contains(place) {
+      if result.contains(columnIndex) {
         throw .sql(
           "42701", "\(word) column \"\(name.text)\" specified more than once", at: name.span)
       }
-      result.append(place)
+      result.append(columnIndex)
     }
     return result
   }
@@ -153,9 +154,9 @@ struct RecursionExtras {
     else { throw .unsupported("SEARCH or CYCLE over this form of recursion") }
     let old = zip(hidden, columns).map { BoundExpression.column($0, $1.type) }
     var source = input
-    for (place, part) in parts.enumerated() {
+    for (partIndex, part) in parts.enumerated() {
       guard case .mark(_, let value, _, _) = part else { continue }
-      source = .filter(source, .distinct(old[place], value, isNegated: false))
+      source = .filter(source, .distinct(old[partIndex], value, isNegated: false))
     }
     let kept = zip(hidden, columns).map {
       LogicalPlan.Computed(id: $0, expression: .column($0, $1.type))
@@ -163,15 +164,17 @@ struct RecursionExtras {
     var computed = outputs.map {
       LogicalPlan.Computed(id: binder.newColumn(), expression: .column($0.id, $0.type))
     }
-    for (place, part) in parts.enumerated() {
+    for (partIndex, part) in parts.enumerated() {
       let value: BoundExpression
       switch part {
       case .depth(let keys), .path(let keys):
-        value = Self.call("array_append", [old[place], row(keys, outputs)], SQLType(.recordArray)) {
+        value = Self.call(
+          "array_append", [old[partIndex], row(keys, outputs)], SQLType(.recordArray)
+        ) {
           Self.appended($0)
         }
       case .breadth(let keys):
-        let depth = Self.call("depth", [old[place]], .int8) { Self.nextDepth($0) }
+        let depth = Self.call("depth", [old[partIndex]], .int8) { Self.nextDepth($0) }
         value = row(keys, outputs, first: depth)
       case .mark(let keys, let mark, let otherwise, let path):
         let isKnown = Self.call("in_path", [old[path], row(keys, outputs)], .bool) {
@@ -229,12 +232,12 @@ struct RecursionExtras {
 
 extension TableExpression {
   /// Whether the FROM item references the named table directly, outside any subquery.
-  func names(_ name: String) -> Bool {
+  func references(_ name: String) -> Bool {
     switch self {
     case .table(let reference):
       reference.name.schema == nil && reference.name.name.text == name
     case .query, .function: false
-    case .join(let join): join.left.names(name) || join.right.names(name)
+    case .join(let join): join.left.references(name) || join.right.references(name)
     }
   }
 }

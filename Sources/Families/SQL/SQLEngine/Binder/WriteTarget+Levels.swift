@@ -6,10 +6,11 @@ extension WriteTarget.Level {
   init(of view: Relation, _ kind: WriteTarget.Kind) throws(EngineError) {
     func refuse(_ detail: String) -> EngineError {
       let words = kind.words
-      let place = words.preposition.isEmpty ? "" : words.preposition + " "
+      let preposition = words.preposition.isEmpty ? "" : words.preposition + " "
       return .sql(
-        "55000", "cannot \(words.verb) \(place)view \"\(view.name)\"",
-        hint: "To enable \(words.doing) \(place)\(kind == .update ? "the" : "the") view, provide "
+        "55000", "cannot \(words.verb) \(preposition)view \"\(view.name)\"",
+        hint:
+          "To enable \(words.doing) \(preposition)\(kind == .update ? "the" : "the") view, provide "
           + "an INSTEAD OF \(kind.rawValue) trigger or an unconditional ON \(kind.rawValue) DO "
           + "INSTEAD rule.", detail: detail)
     }
@@ -38,7 +39,7 @@ extension WriteTarget.Level {
     if plain.limit?.count != nil || plain.offset != nil {
       throw refuse("Views containing LIMIT or OFFSET are not automatically updatable.")
     }
-    try Self.refuseCalls(core, refuse)
+    try Self.rejectNonUpdatableCalls(core, refuse)
     guard core.from.count == 1, case .table(let reference) = core.from[0] else {
       throw refuse(
         "Views that do not select from a single table or view are not automatically updatable.")
@@ -50,7 +51,7 @@ extension WriteTarget.Level {
   }
 
   /// Rejects views with aggregate, window or set-returning calls, whose rows have no base row.
-  private static func refuseCalls(_ core: SelectCore, _ refuse: (String) -> EngineError)
+  private static func rejectNonUpdatableCalls(_ core: SelectCore, _ refuse: (String) -> EngineError)
     throws(EngineError)
   {
     var found: String?

@@ -21,15 +21,15 @@ struct WriteTarget {
   var levels: [Level] = []
   /// The name of the relation that the statement references.
   var name: String
-  var named: ObjectID
+  var namedRelation: ObjectID
   /// The base table attribute for each column of the named relation; nil if not updatable.
   var attributes: [Int?]
   /// The columns of the named relation.
   var columns: [RelationColumn]
   /// The index of the ``AccessRequest`` that records the columns read by the statement.
-  var reading: Int?
+  var readRequestIndex: Int?
   /// Whether the target is a view with INSTEAD OF triggers.
-  var isInstead: Bool { relation.kind == .view }
+  var usesInsteadTrigger: Bool { relation.kind == .view }
 
   /// The kind of modifying statement.
   enum Kind: String {
@@ -65,14 +65,14 @@ extension Binder {
       }
       let level = try WriteTarget.Level(of: current, kind)
       levels.append(level)
-      let outer = keptNames
-      keptNames = current.view?.names
-      defer { keptNames = outer }
+      let outer = storedNames
+      storedNames = current.view?.names
+      defer { storedNames = outer }
       current = try relation(named: level.reference.name)
       try lock(current.id, .rowExclusive)
     }
     // System catalogs are computed from the schema objects, so they cannot be modified.
-    if current.view == nil { try session.names.refuseSystem(current) }
+    if current.view == nil { try session.names.rejectSystemRelation(current) }
     switch current.kind {
     case .table:
       guard kind == .update || kind == .delete else { break }
@@ -82,17 +82,17 @@ extension Binder {
     case .sequence:
       throw .sql("42809", "cannot change sequence \"\(current.name)\"", at: name.span)
     case .view: break
-    case .composite: throw .wrongObject(current.name, isNo: "table", at: name.span)
+    case .composite: throw .wrongObject(current.name, isNot: "table", at: name.span)
     }
     var target = WriteTarget(
-      relation: current, levels: levels, name: named.name, named: named.id, attributes: [],
+      relation: current, levels: levels, name: named.name, namedRelation: named.id, attributes: [],
       columns: named.columns)
     if levels.isEmpty {
       target.attributes = current.columns.indices.map { $0 }
     } else {
       target.attributes = try viewAttributes(target)
     }
-    target.reading = requestReading(named)
+    target.readRequestIndex = requestSelect(named)
     return target
   }
 
@@ -100,7 +100,8 @@ extension Binder {
 
   /// Projects a base table row through the views to the named view's columns.
   /// - Parameter base: the base table row, under any alias.
-  func shown(_ target: WriteTarget, over base: SourceTable, alias: String?) throws(EngineError)
+  func projectThroughViews(_ target: WriteTarget, over base: SourceTable, alias: String?)
+    throws(EngineError)
     -> SourceTable
   {
     var table = base
@@ -129,12 +130,12 @@ extension Binder {
     -> [(level: WriteTarget.Level, condition: BoundExpression)]
   {
     var result: [(level: WriteTarget.Level, condition: BoundExpression)] = []
-    for (place, level) in target.levels.enumerated().reversed() {
+    for (levelIndex, level) in target.levels.enumerated().reversed() {
       guard let filter = level.core.filter else { continue }
       var inner = target
-      inner.levels = Array(target.levels[(place + 1)...])
-      inner.reading = nil
-      let table = try shown(inner, over: base, alias: nil)
+      inner.levels = Array(target.levels[(levelIndex + 1)...])
+      inner.readRequestIndex = nil
+      let table = try projectThroughViews(inner, over: base, alias: nil)
       let condition = try inView(level, over: table) { () throws(EngineError) in
         try inClause(.whereClause) { () throws(EngineError) in
           try bindCondition(filter, of: "WHERE")
@@ -149,27 +150,27 @@ extension Binder {
   private func inView<T>(
     _ view: WriteTarget.Level, over table: SourceTable, _ work: () throws(EngineError) -> T
   ) throws(EngineError) -> T {
-    let outerNames = keptNames
+    let outerNames = storedNames
     let outerTables = commonTables
-    keptNames = view.view.view?.names
+    storedNames = view.view.view?.names
     commonTables = []
     defer {
-      keptNames = outerNames
+      storedNames = outerNames
       commonTables = outerTables
     }
-    var own = table
-    own.alias = view.reference.alias?.name?.text ?? view.reference.name.name.text
-    let names = keptNames?.columns[table.relation ?? 0] ?? []
+    var viewSource = table
+    viewSource.alias = view.reference.alias?.name?.text ?? view.reference.name.name.text
+    let names = storedNames?.columns[table.relation ?? 0] ?? []
     var columns: [SourceColumn] = []
-    for (place, kept) in names.enumerated() {
+    for (position, kept) in names.enumerated() {
       guard let source = sourceColumn(kept.attribute, of: table) else { continue }
       let alias = view.reference.alias?.columns
-      let name = alias.flatMap { place < $0.count ? $0[place].text : nil } ?? kept.name
+      let name = alias.flatMap { position < $0.count ? $0[position].text : nil } ?? kept.name
       columns.append(SourceColumn(name: name, expression: source))
     }
-    own.columns = columns
+    viewSource.columns = columns
     let inner = QueryLevel(parent: nil)
-    inner.source = Source(own)
+    inner.source = Source(viewSource)
     return try inLevel(inner, work)
   }
 
@@ -177,25 +178,25 @@ extension Binder {
   private func sourceColumn(_ attribute: Int, of table: SourceTable) -> BoundExpression? {
     guard let relation = session.catalog.relation(table.relation ?? 0) else { return nil }
     let live = relation.liveColumns
-    guard let place = live.firstIndex(where: { $0.index == attribute }),
-      place < table.columns.count
+    guard let position = live.firstIndex(where: { $0.index == attribute }),
+      position < table.columns.count
     else { return nil }
-    return table.columns[place].expression
+    return table.columns[position].expression
   }
 
   /// Maps each view column to its base table attribute.
   private func viewAttributes(_ target: WriteTarget) throws(EngineError) -> [Int?] {
     var base = SourceTable(alias: "", columns: [])
     base.relation = target.relation.id
-    var places: [ColumnID: Int] = [:]
+    var attributeByColumn: [ColumnID: Int] = [:]
     for (index, column) in target.relation.liveColumns {
       let id = newColumn()
-      places[id] = index
+      attributeByColumn[id] = index
       base.columns.append(
         SourceColumn(name: column.name, expression: .column(id, column.type)))
     }
-    return try shown(target, over: base, alias: nil).columns.map { column in
-      if case .column(let id, _) = column.expression { return places[id] }
+    return try projectThroughViews(target, over: base, alias: nil).columns.map { column in
+      if case .column(let id, _) = column.expression { return attributeByColumn[id] }
       return nil
     }
   }
@@ -221,7 +222,7 @@ extension Binder {
   func attribute(_ name: Identifier, _ target: WriteTarget, _ kind: WriteTarget.Kind)
     throws(EngineError) -> Int
   {
-    guard let place = target.columns.firstIndex(where: { !$0.isDropped && $0.name == name.text })
+    guard let position = target.columns.firstIndex(where: { !$0.isDropped && $0.name == name.text })
     else {
       if Self.systemColumns.contains(where: { $0.0 == name.text }) {
         throw .sql(
@@ -229,7 +230,7 @@ extension Binder {
       }
       throw .undefinedColumn(name.text, of: target.name, at: name.span)
     }
-    guard let attribute = target.attributes[place] else {
+    guard let attribute = target.attributes[position] else {
       let words = kind.words
       throw .sql(
         "0A000",

@@ -8,7 +8,7 @@ extension Catalog {
       switch object {
       case .type(let type) where type.domain?.needs.isEmpty == true:
         type.domain?.defaultValue.map { [$0] } ?? []
-      case .routine(let routine) where routine.needs.isEmpty:
+      case .routine(let routine) where routine.dependencies.isEmpty:
         routine.parameters.compactMap(\.defaultValue)
       default: []
       }

@@ -23,20 +23,20 @@ extension Catalog {
     case .extension(let found):
       if found.id >= Self.firstUserID { result.append(inSchema(found.id, found.schema)) }
     case .entry(let entry):
-      for id in entry.needs.sorted() {
+      for id in entry.requiredObjects.sorted() {
         let kind: Dependency.Kind = Publication(objects[id]) == nil ? .normal : .automatic
         result.append(Dependency(dependent: .object(entry.id), referenced: .object(id), kind: kind))
       }
-      for column in entry.neededColumns.sorted(by: { $0.attribute < $1.attribute }) {
+      for column in entry.requiredColumns.sorted(by: { $0.attribute < $1.attribute }) {
         result.append(
           Dependency(
             dependent: .object(entry.id), referenced: .column(column.relation, column.attribute),
             kind: entry.kind == .statistics ? .automatic : .normal))
       }
-      guard entry.home != 0 else { break }
+      guard entry.container != 0 else { break }
       result.append(
         Dependency(
-          dependent: .object(entry.id), referenced: .object(entry.home),
+          dependent: .object(entry.id), referenced: .object(entry.container),
           kind: entry.isInSchema ? .normal : .automatic))
     case .relation(let relation): addDependencies(of: relation, to: &result)
     case .index(let index): addDependencies(of: index, to: &result)
@@ -53,8 +53,8 @@ extension Catalog {
         Dependency(
           dependent: .object(routine.id), referenced: .object(type.rawValue), kind: .normal))
     }
-    add(routine.needs, of: .object(routine.id), to: &result)
-    for id in routine.named.sorted() where id != routine.id {
+    add(routine.dependencies, of: .object(routine.id), to: &result)
+    for id in routine.referencedObjects.sorted() where id != routine.id {
       result.append(
         Dependency(
           dependent: .object(routine.id), referenced: .object(id),
@@ -62,7 +62,9 @@ extension Catalog {
     }
   }
 
-  private func add(_ needs: DefinitionNeeds, of part: CatalogPart, to result: inout [Dependency]) {
+  private func add(
+    _ needs: DefinitionDependencies, of part: CatalogPart, to result: inout [Dependency]
+  ) {
     for other in needs.parts where other != .object(part.object) {
       result.append(Dependency(dependent: part, referenced: other, kind: .normal))
     }
@@ -111,7 +113,7 @@ extension Catalog {
       if let other = trigger.referencedTable, other != id {
         result.append(Dependency(dependent: part, referenced: .object(other), kind: .automatic))
       }
-      var needs = trigger.needs
+      var needs = trigger.dependencies
       needs.columns.formUnion(trigger.columns.map { ColumnAddress(relation: id, attribute: $0) })
       add(needs, of: part, to: &result)
       guard trigger.rule == nil else { continue }
@@ -163,19 +165,20 @@ extension Catalog {
   }
 
   private func addDependencies(
-    ofValue column: RelationColumn, _ value: CatalogPart, _ place: CatalogPart,
+    ofValue column: RelationColumn, _ value: CatalogPart, _ columnPart: CatalogPart,
     _ result: inout [Dependency]
   ) {
     guard let given = column.defaultValue, column.identity == nil else { return }
-    result.append(Dependency(dependent: value, referenced: place, kind: .automatic))
+    result.append(Dependency(dependent: value, referenced: columnPart, kind: .automatic))
     if given.isGenerated {
       for other in given.bound.columns.sorted() {
         result.append(
-          Dependency(dependent: place, referenced: .column(place.object, other), kind: .normal))
+          Dependency(
+            dependent: columnPart, referenced: .column(columnPart.object, other), kind: .normal))
       }
     }
     // A generated column depends on the objects in its expression, so it is dropped with them.
-    addObjects(in: given.bound, given.isGenerated ? place : value, &result)
+    addObjects(in: given.bound, given.isGenerated ? columnPart : value, &result)
   }
 
   private func addCollation(

@@ -24,12 +24,12 @@ extension Catalog {
         return "\(object.name) (\(object.id)): \(broken)"
       }
     }
-    for dependency in dependencies where !isThere(dependency.referenced) {
+    for dependency in dependencies where !exists(dependency.referenced) {
       let owner = objects[dependency.dependent.object]?.name ?? "?"
       return
         "\(dependency.dependent) of \(owner) depends on \(dependency.referenced), which is gone"
     }
-    return checkFamilies()
+    return checkInheritance()
   }
 
   private func checkParts(of object: CatalogObject) -> String? {
@@ -145,7 +145,7 @@ extension Catalog {
     return nil
   }
 
-  private func checkFamilies() -> String? {
+  private func checkInheritance() -> String? {
     for relation in relations {
       for parent in relation.parents {
         guard let above = self.relation(parent) else {
@@ -170,7 +170,7 @@ extension Catalog {
     relation.columns.indices.contains(attribute) && !relation.columns[attribute].isDropped
   }
 
-  private func isThere(_ part: CatalogPart) -> Bool {
+  private func exists(_ part: CatalogPart) -> Bool {
     guard let object = objects[part.object] else { return false }
     switch (part, object) {
     case (.object, _): return true

@@ -55,14 +55,14 @@ struct Catalog {
   }
 
   /// All objects by ID.
-  var objects: Objects { Objects(held: tables.objects) }
+  var objects: Objects { Objects(stored: tables.objects) }
 
   /// Looks up stored objects by ID, falling back to the built-in system tables and indexes.
   struct Objects {
-    fileprivate let held: LayeredTable<ObjectID, CatalogObject>
+    fileprivate let stored: LayeredTable<ObjectID, CatalogObject>
 
     subscript(id: ObjectID) -> CatalogObject? {
-      if let found = held[id] { return found }
+      if let found = stored[id] { return found }
       guard id < Catalog.firstUserID else { return nil }
       guard SystemTables.table(id) != nil else {
         return SystemIndex.find(id).map { .index($0.definition) }
@@ -72,7 +72,7 @@ struct Catalog {
   }
 
   /// Copies the storage if it is shared. Must be called before any modification.
-  private mutating func makeOwn() {
+  private mutating func ensureUnique() {
     if !isKnownUniquelyReferenced(&tables) { tables = Tables(copying: tables) }
   }
 
@@ -106,21 +106,21 @@ struct Catalog {
   /// Adds or replaces an object.
   /// - Returns: the change, to be undone by ``undo(_:)``.
   mutating func put(_ object: CatalogObject) -> CatalogChange {
-    makeOwn()
+    ensureUnique()
     // Only a relation can replace a built-in object that is not stored in the tables.
     let before =
       if case .relation = object { objects[object.id] } else { tables.objects[object.id] }
-    if let before { forget(before) }
+    if let before { removeFromIndexes(before) }
     tables.objects[object.id] = object
-    note(object)
+    addToIndexes(object)
     return CatalogChange(id: object.id, before: before, after: object)
   }
 
   mutating func remove(_ id: ObjectID) -> CatalogChange {
-    makeOwn()
+    ensureUnique()
     let before = tables.objects[id]
     tables.objects[id] = nil
-    if let before { forget(before) }
+    if let before { removeFromIndexes(before) }
     return CatalogChange(id: id, before: before)
   }
 
@@ -130,13 +130,13 @@ struct Catalog {
   mutating func redo(_ change: CatalogChange) { replace(change.id, with: change.after) }
 
   private mutating func replace(_ id: ObjectID, with object: CatalogObject?) {
-    makeOwn()
-    if let now = tables.objects[id] { forget(now) }
+    ensureUnique()
+    if let now = tables.objects[id] { removeFromIndexes(now) }
     tables.objects[id] = object
-    if let object { note(object) }
+    if let object { addToIndexes(object) }
   }
 
-  private mutating func note(_ object: CatalogObject) {
+  private mutating func addToIndexes(_ object: CatalogObject) {
     version = numbers.newVersion()
     tables.names[object.scopedName] = object.id
     for term in object.terms { Self.add(object.id, to: &tables.termIDs[term]) }
@@ -167,7 +167,7 @@ struct Catalog {
     if ids?.isEmpty == true { ids = nil }
   }
 
-  private mutating func forget(_ object: CatalogObject) {
+  private mutating func removeFromIndexes(_ object: CatalogObject) {
     version = numbers.newVersion()
     if tables.names[object.scopedName] == object.id { tables.names[object.scopedName] = nil }
     for term in object.terms { Self.remove(object.id, from: &tables.termIDs[term]) }
@@ -191,17 +191,17 @@ struct Catalog {
   }
 
   /// Merges pending changes into the base tables. Cheap only if no other copy shares them.
-  mutating func settle() {
-    makeOwn()
-    tables.objects.settle()
-    tables.names.settle()
-    tables.routineIDs.settle()
-    tables.childIDs.settle()
-    tables.childVersions.settle()
-    tables.referrerIDs.settle()
-    tables.rowTypeIDs.settle()
-    tables.entryIDs.settle()
-    tables.termIDs.settle()
+  mutating func mergeChanges() {
+    ensureUnique()
+    tables.objects.mergeChanges()
+    tables.names.mergeChanges()
+    tables.routineIDs.mergeChanges()
+    tables.childIDs.mergeChanges()
+    tables.childVersions.mergeChanges()
+    tables.referrerIDs.mergeChanges()
+    tables.rowTypeIDs.mergeChanges()
+    tables.entryIDs.mergeChanges()
+    tables.termIDs.mergeChanges()
   }
 
   /// The objects indexed under a term, oldest first.
@@ -364,7 +364,7 @@ enum CatalogObject {
     case .extension(let found):
       ScopedName(space: .extension, schema: found.database, name: found.name)
     case .entry(let entry):
-      ScopedName(space: .entry(entry.kind), schema: entry.home, name: entry.name)
+      ScopedName(space: .entry(entry.kind), schema: entry.container, name: entry.name)
     }
   }
 }

@@ -25,7 +25,7 @@ struct CatalogEditor {
   /// Adds or replaces an object transactionally. A new object is owned by the current role.
   func put(_ object: CatalogObject) {
     let change = change { $0.put(object) }
-    if change.before == nil { session.owners.settleOwner(of: object) }
+    if change.before == nil { session.owners.assignOwner(of: object) }
   }
 
   /// Adds an object whose owner and privileges are already decided.
@@ -40,11 +40,11 @@ struct CatalogEditor {
       session.engine.rebaseCatalogs()
       return change
     }
-    var own = transaction.catalog ?? session.database.catalog
+    var privateCatalog = transaction.catalog ?? session.database.catalog
     // Release this reference, or every change would copy the shared storage.
     transaction.catalog = nil
-    var change = body(&own)
-    transaction.catalog = own
+    var change = body(&privateCatalog)
+    transaction.catalog = privateCatalog
     change.writer = transaction.writerID
     transaction.catalogChanges.append(change)
     for case let object? in [change.before, change.after] {
@@ -63,18 +63,18 @@ struct CatalogEditor {
       transaction.catalogChanges = []
       return
     }
-    var own = transaction.catalog ?? session.database.catalog
+    var privateCatalog = transaction.catalog ?? session.database.catalog
     transaction.catalog = nil
     while transaction.catalogChanges.count > count {
-      own.undo(transaction.catalogChanges.removeLast())
+      privateCatalog.undo(transaction.catalogChanges.removeLast())
     }
-    transaction.catalog = own
+    transaction.catalog = privateCatalog
   }
 
   /// Makes a committing transaction's definitions visible to all sessions.
   func publishDefinitions(of transaction: Transaction) {
     guard transaction.catalog != nil else { return }
-    if let own = transaction.catalog { session.database.catalog = own }
+    if let privateCatalog = transaction.catalog { session.database.catalog = privateCatalog }
     transaction.catalog = nil
     transaction.catalogChanges = []
     session.engine.rebaseCatalogs()
@@ -94,7 +94,7 @@ struct CatalogEditor {
       guard let object = catalog.objects[id], object.isLogged else { continue }
       let bytes = ObjectCodec.encoded(object)
       guard bytes.count > Self.shallowSizeBytes else { continue }
-      do throws(RecordFault) { _ = try ObjectReader.object(bytes, session) } catch {
+      do throws(RecordError) { _ = try ObjectReader.object(bytes, session) } catch {
         throw .sql(
           "54001", "stack depth limit exceeded",
           detail: "The definition could not be read again: \(error.reason)")
@@ -107,22 +107,23 @@ struct CatalogEditor {
 
   /// Waits for other transactions whose catalog changes conflict with this transaction's.
   /// - Parameter first: the index of the first change that has not been checked yet.
-  func awaitRivals(from first: Int = 0) throws(EngineError) {
+  func awaitConflictingDDL(from first: Int = 0) throws(EngineError) {
     guard let transaction = session.transaction, transaction.catalogChanges.count > first else {
       return
     }
     let changes = transaction.catalogChanges[first...]
-    try session.databases.requireHome(for: changes)
+    try session.databases.requireExistingDatabase(for: changes)
     var parts: [TransactionID] = []
     for other in session.engine.holders where other !== session {
-      guard let rival = other.transaction, let theirs = rival.catalog,
+      guard let otherTransaction = other.transaction, let theirs = otherTransaction.catalog,
         let mine = transaction.catalog
       else { continue }
-      let clash = DefinitionClash(
-        changes: changes, catalog: mine, rivals: rival.catalogChanges, rivalCatalog: theirs)
-      parts += clash.writers
+      let conflict = DefinitionConflict(
+        changes: changes, catalog: mine, otherChanges: otherTransaction.catalogChanges,
+        otherCatalog: theirs)
+      parts += conflict.writers
     }
-    if !parts.isEmpty { throw session.wait(forParts: parts) }
+    if !parts.isEmpty { throw session.wait(forTransactions: parts) }
   }
 
   /// Modifies a relation if it still exists.
@@ -139,11 +140,11 @@ extension SQLEngine {
     let open = holders.compactMap(\.transaction).filter { $0.catalog != nil }
     // Release the copies first, so that the committed catalog can be updated in place.
     for transaction in open { transaction.catalog = nil }
-    database.catalog.settle()
+    database.catalog.mergeChanges()
     for transaction in open {
-      var own = database.catalog
-      for change in transaction.catalogChanges { own.redo(change) }
-      transaction.catalog = own
+      var privateCatalog = database.catalog
+      for change in transaction.catalogChanges { privateCatalog.redo(change) }
+      transaction.catalog = privateCatalog
     }
   }
 
@@ -158,31 +159,32 @@ extension SQLEngine {
 }
 
 /// Detects conflicts between the catalog changes of two transactions.
-private struct DefinitionClash {
+private struct DefinitionConflict {
   /// The other transaction's subtransactions that made conflicting changes.
   private(set) var writers: [TransactionID] = []
 
   init(
-    changes: ArraySlice<CatalogChange>, catalog: Catalog, rivals: [CatalogChange],
-    rivalCatalog: Catalog
+    changes: ArraySlice<CatalogChange>, catalog: Catalog, otherChanges: [CatalogChange],
+    otherCatalog: Catalog
   ) {
     let ids = Set(changes.map(\.id))
     let names = Set(changes.compactMap { $0.after?.scopedName })
-    let needs = Self.needs(of: ids, in: catalog)
+    let needs = Self.referencedObjects(of: ids, in: catalog)
     let dropped = ids.filter { catalog.objects[$0] == nil }
-    for rival in rivals {
-      let isSame = ids.contains(rival.id)
-      let isNamesake = rival.after.map { names.contains($0.scopedName) } ?? false
-      let isNeeded = needs.contains(rival.id) && rivalCatalog.objects[rival.id] == nil
+    for otherChange in otherChanges {
+      let isSame = ids.contains(otherChange.id)
+      let isNamesake = otherChange.after.map { names.contains($0.scopedName) } ?? false
+      let isNeeded = needs.contains(otherChange.id) && otherCatalog.objects[otherChange.id] == nil
       let needsDropped =
         !dropped.isEmpty
-        && !Self.needs(of: [rival.id], in: rivalCatalog).isDisjoint(with: dropped)
-      if isSame || isNamesake || isNeeded || needsDropped { writers.append(rival.writer) }
+        && !Self.referencedObjects(of: [otherChange.id], in: otherCatalog).isDisjoint(with: dropped)
+      if isSame || isNamesake || isNeeded || needsDropped { writers.append(otherChange.writer) }
     }
   }
 
   /// The objects that the given objects depend on.
-  private static func needs(of ids: Set<ObjectID>, in catalog: Catalog) -> Set<ObjectID> {
+  private static func referencedObjects(of ids: Set<ObjectID>, in catalog: Catalog) -> Set<ObjectID>
+  {
     var needs: Set<ObjectID> = []
     for id in ids {
       guard let object = catalog.objects[id] else { continue }

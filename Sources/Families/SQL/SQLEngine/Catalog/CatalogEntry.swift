@@ -19,43 +19,43 @@ struct CatalogEntry {
   var id: ObjectID
   var kind: Kind
   /// The containing schema, or the object that the entry belongs to and is dropped with; else 0.
-  var home: ObjectID
+  var container: ObjectID
   var name: String
   var comment: String?
-  private(set) var facts: [String: [String]] = [:]
+  private(set) var attributes: [String: [String]] = [:]
 
-  init(id: ObjectID, kind: Kind, home: ObjectID = 0, name: String) {
+  init(id: ObjectID, kind: Kind, container: ObjectID = 0, name: String) {
     self.id = id
     self.kind = kind
-    self.home = home
+    self.container = container
     self.name = name
   }
 
   /// The first value of an attribute; nil if it is not set.
   subscript(fact: String) -> String? {
-    get { facts[fact]?.first }
-    set { facts[fact] = newValue.map { [$0] } }
+    get { attributes[fact]?.first }
+    set { attributes[fact] = newValue.map { [$0] } }
   }
 
   /// All values of an attribute.
   subscript(all fact: String) -> [String] {
-    get { facts[fact] ?? [] }
-    set { facts[fact] = newValue.isEmpty ? nil : newValue }
+    get { attributes[fact] ?? [] }
+    set { attributes[fact] = newValue.isEmpty ? nil : newValue }
   }
 
   subscript(flag fact: String) -> Bool {
-    get { facts[fact] != nil }
-    set { facts[fact] = newValue ? [""] : nil }
+    get { attributes[fact] != nil }
+    set { attributes[fact] = newValue ? [""] : nil }
   }
 
   /// The objects that the entry depends on, besides ``container``.
-  var needs: Set<ObjectID> {
+  var requiredObjects: Set<ObjectID> {
     get { Set(self[all: "needs"].compactMap { ObjectID($0) }) }
     set { self[all: "needs"] = newValue.sorted().map { String($0) } }
   }
 
   /// The columns that the entry depends on.
-  var neededColumns: Set<ColumnAddress> {
+  var requiredColumns: Set<ColumnAddress> {
     get {
       Set(
         self[all: "needed columns"].compactMap { text in

@@ -26,7 +26,7 @@ enum CatalogPart: Hashable {
   var isPart: Bool { if case .object = self { false } else { true } }
 
   /// A sort key in creation order. Newer parts have higher keys and are dropped first.
-  var age: (ObjectID, Int) {
+  var creationOrder: (ObjectID, Int) {
     switch self {
     case .object(let id), .domainCheck(let id, _): (id, 0)
     case .column(let id, let index), .field(let id, let index): (id, index + 1)

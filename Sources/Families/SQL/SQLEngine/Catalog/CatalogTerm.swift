@@ -23,11 +23,11 @@ extension CatalogObject {
     case .schema: terms = [.schema]
     case .extension: break
     case .entry(let entry):
-      references = entry.needs.union(entry.neededColumns.map(\.relation))
-      if entry.home != 0 { references.insert(entry.home) }
+      references = entry.requiredObjects.union(entry.requiredColumns.map(\.relation))
+      if entry.container != 0 { references.insert(entry.container) }
     case .routine(let routine):
       terms = [.name(routine.name)]
-      references = routine.named.union(routine.needs.objects)
+      references = routine.referencedObjects.union(routine.dependencies.objects)
     case .type(let type):
       terms = [.name(type.name)]
       references = type.domain?.needs.objects ?? []
@@ -57,7 +57,7 @@ extension Relation {
   fileprivate var references: Set<ObjectID> {
     var found = Set(parents + (view?.dependencies ?? []))
     found.formUnion(triggers.compactMap(\.referencedTable))
-    found.formUnion(triggers.flatMap(\.needs.parts).map(\.object))
+    found.formUnion(triggers.flatMap(\.dependencies.parts).map(\.object))
     if let owner { found.insert(owner.relation) }
     for column in columns { found.formUnion(column.defaultValue?.bound.namedObjects() ?? []) }
     for constraint in constraints {

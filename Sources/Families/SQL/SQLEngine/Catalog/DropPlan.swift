@@ -13,19 +13,19 @@ struct DropPlan {
   }
 
   /// An attempt to drop a part that can only be dropped together with its owner.
-  struct Refusal: Error {
+  struct OwnedPartError: Error {
     var part: CatalogPart
     var owner: CatalogPart
   }
 
   /// The parts to drop, in deletion order.
   private(set) var targets: [Target] = []
-  private var places: [CatalogPart: Int] = [:]
-  private var open: Set<CatalogPart> = []
+  private var targetIndexes: [CatalogPart: Int] = [:]
+  private var inProgress: Set<CatalogPart> = []
   private let dependents: [ObjectID: [Dependency]]
   private let owners: [CatalogPart: CatalogPart]
 
-  init(_ catalog: Catalog, _ originals: [CatalogPart]) throws(Refusal) {
+  init(_ catalog: Catalog, _ originals: [CatalogPart]) throws(OwnedPartError) {
     let all = catalog.dependencies
     dependents = Dictionary(grouping: all, by: \.referenced.object)
     owners = Dictionary(
@@ -36,32 +36,33 @@ struct DropPlan {
       guard case .object(let id) = part, let parent = catalog.index(id)?.parent,
         !originals.contains(.object(parent))
       else { continue }
-      throw Refusal(part: part, owner: .object(parent))
+      throw OwnedPartError(part: part, owner: .object(parent))
     }
     // Objects named in the same DROP do not block each other.
     for part in originals { try add(part, cause: nil, isSilent: true, originals: originals) }
   }
 
   private func isCovered(_ part: CatalogPart) -> Bool {
-    places[part] != nil || open.contains(part)
-      || part.isPart && (places[.object(part.object)] != nil || open.contains(.object(part.object)))
+    targetIndexes[part] != nil || inProgress.contains(part)
+      || part.isPart
+        && (targetIndexes[.object(part.object)] != nil || inProgress.contains(.object(part.object)))
   }
 
   private mutating func add(
     _ part: CatalogPart, cause: CatalogPart?, isSilent: Bool, originals: [CatalogPart]
-  ) throws(Refusal) {
-    if let place = places[part] {
-      if isSilent { targets[place].isSilent = true }
+  ) throws(OwnedPartError) {
+    if let index = targetIndexes[part] {
+      if isSilent { targets[index].isSilent = true }
       return
     }
     if isCovered(part) { return }
     if let owner = owners[part], cause != owner, !isCovered(owner) {
       if cause == nil, !originals.contains(owner) {
-        throw Refusal(part: part, owner: owner)
+        throw OwnedPartError(part: part, owner: owner)
       }
       return try add(owner, cause: cause, isSilent: isSilent, originals: originals)
     }
-    open.insert(part)
+    inProgress.insert(part)
     var found: [CatalogPart: Bool] = [:]
     for dependency in dependents[part.object] ?? [] {
       guard part == dependency.referenced || !part.isPart else { continue }
@@ -71,20 +72,20 @@ struct DropPlan {
           && part == .object(part.object)
       found[dependency.dependent] = (found[dependency.dependent] ?? false) || isQuiet
     }
-    for next in found.keys.sorted(by: { $0.age > $1.age }) {
+    for next in found.keys.sorted(by: { $0.creationOrder > $1.creationOrder }) {
       // Skip the parts of an object that is dropped as a whole, unless they have dependents.
-      if next.isPart, next.object == part.object, !part.isPart, !hasOwnDependents(next) { continue }
+      if next.isPart, next.object == part.object, !part.isPart, !hasDependents(next) { continue }
       let isQuiet =
         found[next] ?? false || originals.contains(next)
         || originals.contains(.object(next.object))
       try add(next, cause: part, isSilent: isQuiet, originals: originals)
     }
-    open.remove(part)
-    places[part] = targets.count
+    inProgress.remove(part)
+    targetIndexes[part] = targets.count
     targets.append(Target(part: part, isSilent: isSilent, cause: cause))
   }
 
-  private func hasOwnDependents(_ part: CatalogPart) -> Bool {
+  private func hasDependents(_ part: CatalogPart) -> Bool {
     if case .constraint = part { return true }
     return false
   }

@@ -48,7 +48,7 @@ struct LayeredTable<Key: Hashable, Value> {
 
   /// Merges the changes into ``base``.
   /// - Complexity: O(changes) if ``base`` is not shared.
-  mutating func settle() {
+  mutating func mergeChanges() {
     guard !changes.isEmpty else { return }
     if !isKnownUniquelyReferenced(&base) { base = Base(base?.values ?? [:]) }
     for (key, value) in changes { base?.values[key] = value }

@@ -30,7 +30,7 @@ struct NameResolver {
     for name in session.parsedSearchPath.names {
       guard let id = schema(named: name == "$user" ? session.roles.currentUser : name),
         !found.contains(id),
-        session.privileges.maySee(id)
+        session.privileges.hasUsage(id)
       else { continue }
       found.append(id)
     }
@@ -98,12 +98,12 @@ struct NameResolver {
 
   /// The schema in which a new object is created.
   func creationSchema(_ name: QualifiedName, isTemporary: Bool) throws(EngineError) -> ObjectID {
-    try refuseOtherDatabase(name)
+    try rejectOtherDatabase(name)
     guard let schema = name.schema else {
       if isTemporary {
         guard
           session.roles.isSuperuser
-            || session.privileges.mayUse(
+            || session.privileges.hasPrivilege(
               .temporary, session.databaseID, as: session.roles.current.id)
         else {
           throw .sql(
@@ -117,8 +117,8 @@ struct NameResolver {
         throw .sql("3F000", "no schema has been selected to create in", at: name.span)
       }
       if first == session.temporarySchema { makeTemporarySchema() }
-      try refuseSystemSchema(first, name)
-      try session.privileges.requireCreation(in: first)
+      try rejectSystemSchema(first, name)
+      try session.privileges.requireCreate(in: first)
       return first
     }
     let id = try self.existingSchema(schema)
@@ -127,12 +127,12 @@ struct NameResolver {
         "42P16", "cannot create temporary relation in non-temporary schema", at: schema.span)
     }
     if id == session.temporarySchema { makeTemporarySchema() }
-    try refuseSystemSchema(id, name)
-    try session.privileges.requireCreation(in: id)
+    try rejectSystemSchema(id, name)
+    try session.privileges.requireCreate(in: id)
     return id
   }
 
-  private func refuseSystemSchema(_ schema: ObjectID, _ name: QualifiedName) throws(EngineError) {
+  private func rejectSystemSchema(_ schema: ObjectID, _ name: QualifiedName) throws(EngineError) {
     guard schema == Catalog.systemSchema || schema == Catalog.informationSchema else { return }
     throw .sql(
       "42501",
@@ -141,7 +141,7 @@ struct NameResolver {
   }
 
   /// Rejects a name that is qualified with a database other than the current one.
-  func refuseOtherDatabase(_ name: QualifiedName) throws(EngineError) {
+  func rejectOtherDatabase(_ name: QualifiedName) throws(EngineError) {
     guard let database = name.catalog, database.text != session.databaseName else { return }
     let parts = [name.catalog, name.schema, name.name].compactMap { $0?.text }
     throw .sql(
@@ -164,7 +164,7 @@ struct NameResolver {
   }
 
   func relation(named name: QualifiedName) throws(EngineError) -> Relation {
-    try refuseOtherDatabase(name)
+    try rejectOtherDatabase(name)
     try session.privileges.requireUsage(of: name.schema)
     switch findRelation(name) {
     case .relation(let relation): return relation
@@ -179,15 +179,16 @@ struct NameResolver {
   }
 
   /// - Parameter resolvedID: a previously resolved type ID, which overrides the name lookup.
-  func resolve(_ name: TypeName, kept: TypeID? = nil) throws(EngineError) -> SQLType {
+  func resolve(_ name: TypeName, resolvedID: TypeID? = nil) throws(EngineError) -> SQLType {
     if let column = name.columnOfTable { return try columnType(name, column) }
     let serial = TypeName.serials
     let text = serial[name.serialWord] ?? name.name.name.text
-    if kept == nil, let schema = name.name.schema, self.schema(named: schema.text) == nil {
+    if resolvedID == nil, let schema = name.name.schema, self.schema(named: schema.text) == nil {
       throw .undefinedSchema(schema.text, at: schema.span)
     }
-    if kept == nil { try session.privileges.requireUsage(of: name.name.schema) }
-    guard var id = kept ?? session.access.typeID(named: text, schema: name.name.schema?.text) else {
+    if resolvedID == nil { try session.privileges.requireUsage(of: name.name.schema) }
+    guard var id = resolvedID ?? session.access.typeID(named: text, schema: name.name.schema?.text)
+    else {
       throw .undefinedType(NameTable.key(name.name), at: name.name.span)
     }
     let modifier = try typeModifier(name, id)
@@ -239,7 +240,7 @@ struct NameResolver {
 
   /// Resolves a DDL target. With `ifExists`, a missing relation gives a notice and nil.
   func target(_ name: QualifiedName, ifExists: Bool) throws(EngineError) -> CatalogObject? {
-    try refuseOtherDatabase(name)
+    try rejectOtherDatabase(name)
     try session.privileges.requireUsage(of: name.schema)
     if let found = findRelation(name) { return found }
     let shown = NameTable.key(name)
@@ -251,7 +252,7 @@ struct NameResolver {
     return nil
   }
 
-  func refuseSystem(_ relation: Relation) throws(EngineError) {
+  func rejectSystemRelation(_ relation: Relation) throws(EngineError) {
     guard [Catalog.systemSchema, Catalog.informationSchema].contains(relation.schema) else {
       return
     }
@@ -293,7 +294,7 @@ struct NameResolver {
 
   /// Generates an unused name for a constraint, index or sequence: `t_a_key`, `t_a_key1`.
   /// - Parameter parts: the table name, the column names and a label such as `key`.
-  func freeName(_ parts: [String], in schema: ObjectID, taken: [String] = []) -> String {
+  func unusedName(_ parts: [String], in schema: ObjectID, taken: [String] = []) -> String {
     var number = 0
     while true {
       let name = Self.joined(parts, number == 0 ? "" : String(number))
@@ -322,7 +323,7 @@ struct NameResolver {
 
 extension AlterTableAction {
   /// The action's name in error messages.
-  var words: String {
+  var displayName: String {
     switch self {
     case .addColumn: "ADD COLUMN"
     case .dropColumn: "DROP COLUMN"

@@ -7,12 +7,12 @@ import SQLSyntax
 /// releases have no such keys.
 extension NameTable {
   /// Overloads share a name, so the key includes the function's original ID.
-  mutating func note(_ routine: Routine) {
+  mutating func record(_ routine: Routine) {
     objects.insert(routine.id)
     types["FUNCTION \(routine.id) \(routine.name)"] = TypeID(routine.id)
   }
 
-  mutating func note(_ id: ObjectID, literal: String, _ type: TypeID) {
+  mutating func record(_ id: ObjectID, literal: String, _ type: TypeID) {
     guard let key = Self.key(literal: literal, type), id >= Catalog.firstUserID else { return }
     if type != .regtype { objects.insert(id) }
     types[key] = TypeID(id)

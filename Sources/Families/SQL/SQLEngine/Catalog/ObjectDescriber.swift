@@ -6,7 +6,7 @@ struct ObjectDescriber {
   let session: SQLSession
 
   /// The object's name, quoted if necessary and schema-qualified if it is not visible.
-  func shownName(_ object: CatalogObject) -> String {
+  func displayName(_ object: CatalogObject) -> String {
     let name = Deparser.quoted(object.name)
     guard !isVisible(object) else { return name }
     return Deparser.quoted(session.catalog.schemaName(object.schemaID)) + "." + name
@@ -53,7 +53,7 @@ struct ObjectDescriber {
   }
 
   /// A routine's signature for messages, such as `f(integer,text)`.
-  private func shownSignature(_ routine: Routine) -> String {
+  private func displaySignature(_ routine: Routine) -> String {
     let types = routine.parameters.filter(\.isInput).map { session.access.displayName(of: $0.type) }
     let name = Deparser.quoted(routine.name)
     let isFound = session.names.searchPath.contains(routine.schema)
@@ -65,11 +65,11 @@ struct ObjectDescriber {
   func describe(_ object: CatalogObject) -> String {
     switch object {
     case .schema(let schema): "schema \(Deparser.quoted(schema.name))"
-    case .index: "index \(shownName(object))"
+    case .index: "index \(displayName(object))"
     case .relation(let relation):
-      "\(relation.kind.objectKind.rawValue) \(shownName(object))"
+      "\(relation.kind.objectKind.rawValue) \(displayName(object))"
     case .routine(let routine):
-      "\(routine.kind.words) \(shownSignature(routine))"
+      "\(routine.kind.displayName) \(displaySignature(routine))"
     case .extension(let found): "extension \(Deparser.quoted(found.name))"
     case .entry(let entry): describe(entry)
     case .type(let type): "type \(session.access.displayName(of: SQLType(type.info.id)))"
@@ -77,7 +77,7 @@ struct ObjectDescriber {
   }
 
   private func describe(_ entry: CatalogEntry) -> String {
-    let home = session.catalog.objects[entry.home].map { describe($0) } ?? ""
+    let home = session.catalog.objects[entry.container].map { describe($0) } ?? ""
     return switch entry.kind {
     case .policy: "policy \(Deparser.quoted(entry.name)) on \(home)"
     case .largeObject: "large object \(entry.name)"
@@ -94,7 +94,7 @@ struct ObjectDescriber {
 }
 
 extension Routine.Kind {
-  var words: String {
+  var displayName: String {
     switch self {
     case .function: "function"
     case .procedure: "procedure"

@@ -70,7 +70,7 @@ struct OperatorClassResolver {
     guard let found = operatorClass(of: key, in: index),
       key.operatorClass != nil || !found.isDefault
     else { return "" }
-    let text = " " + session.extensions.shownName(found.name, ofMemberOf: found.owner)
+    let text = " " + session.extensions.displayName(found.name, ofMemberOf: found.owner)
     return key.classOptions.isEmpty ? text : text + " (\(StorageOptions.text(key.classOptions)))"
   }
 
@@ -140,9 +140,9 @@ extension IndexDefinition {
   /// The names of the index's own columns: the keys in their written order, then the included
   /// columns. A repeated name gets a number.
   func attributeNames(of relation: Relation) -> [String] {
-    let keyNames = writtenPlaces.map { place in
-      keys[place].attribute.map { relation.columns[$0].name }
-        ?? keys[place].syntax.map { Binder.indexColumnName(of: $0) } ?? "expr"
+    let keyNames = declaredKeyOrder.map { keyIndex in
+      keys[keyIndex].attribute.map { relation.columns[$0].name }
+        ?? keys[keyIndex].syntax.map { Binder.indexColumnName(of: $0) } ?? "expr"
     }
     var names: [String] = []
     for name in keyNames + included.map({ relation.columns[$0].name }) {

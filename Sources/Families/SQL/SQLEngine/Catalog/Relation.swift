@@ -33,7 +33,7 @@ struct Relation {
   /// False for a materialized view WITH NO DATA.
   var isPopulated = true
   /// Set by DISABLE TRIGGER ALL: foreign keys are not checked when rows are written.
-  var skipsReferences = false
+  var skipsForeignKeyChecks = false
   /// The storage parameters of `WITH (…)`, such as `fillfactor=70`.
   var options: [String] = []
   /// The index that CLUSTER uses when none is named.
@@ -231,7 +231,7 @@ struct IndexDefinition {
     /// The operator, such as `=` or `&&`.
     var symbol: String
     /// The key's position in the constraint as declared.
-    var place: Int
+    var declaredPosition: Int
   }
 
   struct Key {

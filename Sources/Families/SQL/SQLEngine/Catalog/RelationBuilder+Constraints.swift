@@ -135,7 +135,7 @@ extension RelationBuilder {
   func addCheck(_ check: PendingCheck) throws(EngineError) {
     let binder = Binder(session: session)
     let bound = try binder.asBoolean(
-      try bindOwn(check.expression, .check), of: "CHECK", at: check.expression.span)
+      try bindOverColumns(check.expression, .check), of: "CHECK", at: check.expression.span)
     if bound.hasSubquery {
       throw .sql("0A000", "cannot use subquery in check constraint", at: check.expression.span)
     }
@@ -154,7 +154,7 @@ extension RelationBuilder {
   func constraintName(_ name: String?, _ parts: [String]) throws(EngineError) -> String {
     let taken = relation.constraints.map(\.name)
     guard let name else {
-      return session.names.freeName(parts, in: relation.schema, taken: taken)
+      return session.names.unusedName(parts, in: relation.schema, taken: taken)
     }
     if taken.contains(name) {
       throw .sql(

@@ -23,10 +23,14 @@ extension RelationBuilder {
     if parts.count > 1 { try access.require(.multicolumn) }
     try access.require(.exclusion)
     var keys: [(key: IndexDefinition.Key, part: IndexDefinition.Exclusion)] = []
-    for (place, part) in parts.enumerated() {
+    for (position, part) in parts.enumerated() {
       let key = try exclusionKey(part.element, method: access)
       try checkOperator(part.operatorName, key, method: name)
-      keys.append((key, IndexDefinition.Exclusion(symbol: part.operatorName.symbol, place: place)))
+      keys.append(
+        (
+          key,
+          IndexDefinition.Exclusion(symbol: part.operatorName.symbol, declaredPosition: position)
+        ))
     }
     // Put equality keys first, so that a prefix scan finds all rows that could conflict.
     keys = keys.filter { $0.part.symbol == "=" } + keys.filter { $0.part.symbol != "=" }
@@ -39,7 +43,7 @@ extension RelationBuilder {
     index.included = try attributes(settings.include, of: .include)
     if let filter {
       let condition = try Binder(session: session).asBoolean(
-        try bindOwn(filter, .index), of: "WHERE", at: filter.span)
+        try bindOverColumns(filter, .index), of: "WHERE", at: filter.span)
       index.predicate = (filter, condition)
     }
     exclusions.append(
@@ -93,7 +97,7 @@ extension RelationBuilder {
       throw .sql("0A000", "exclusion constraints are not supported on partitioned tables")
     }
     let model = pending.index
-    let places = model.writtenPlaces
+    let positions = model.declaredKeyOrder
     let names = model.attributeNames(of: relation)
     let name = try constraintName(pending.name, [relation.name] + names + ["excl"])
     if session.catalog.find(.relation, name, in: relation.schema) != nil {
@@ -112,7 +116,7 @@ extension RelationBuilder {
     session.catalogEditor.put(.index(index))
     relation.indexes.append(index.id)
     var columns: [Int] = []
-    let named = places.flatMap { index.keys[$0].bound.columns.sorted() }
+    let named = positions.flatMap { index.keys[$0].bound.columns.sorted() }
     for column in named + (index.predicate?.bound.columns.sorted() ?? [])
     where !columns.contains(column) {
       columns.append(column)

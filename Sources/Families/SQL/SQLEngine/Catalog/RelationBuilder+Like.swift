@@ -13,19 +13,19 @@ extension RelationBuilder {
     try session.privileges.require(
       source.kind == .composite ? .usage : .select, on: .relation(source))
     // Maps each source attribute to its index in the new table.
-    var places: [Int: Int] = [:]
+    var attributeMap: [Int: Int] = [:]
     for (index, column) in source.liveColumns {
       var copy = RelationColumn(name: column.name, type: column.type)
       copy.isNotNull = column.isNotNull
       if clause.includes.contains(.comments) { copy.comment = column.comment }
       if clause.includes.contains(.storage) { copy.storage = column.storage }
       if clause.includes.contains(.compression) { copy.compression = column.compression }
-      places[index] = relation.columns.count
+      attributeMap[index] = relation.columns.count
       try append(copy, at: clause.table.span)
     }
     for (index, column) in source.liveColumns {
-      guard let place = places[index] else { continue }
-      try copyValue(of: column, source, to: place, places, clause)
+      guard let attribute = attributeMap[index] else { continue }
+      try copyValue(of: column, source, to: attribute, attributeMap, clause)
     }
     if clause.includes.contains(.constraints) {
       for constraint in source.constraints {
@@ -35,19 +35,19 @@ extension RelationBuilder {
             name: constraint.name, expression: expression, isNoInherit: constraint.isNoInherit))
       }
     }
-    if clause.includes.contains(.indexes) { copyIndexes(source, places) }
+    if clause.includes.contains(.indexes) { copyIndexes(source, attributeMap) }
   }
 
   private func copyValue(
-    of column: RelationColumn, _ source: Relation, to place: Int, _ places: [Int: Int],
+    of column: RelationColumn, _ source: Relation, to attribute: Int, _ attributeMap: [Int: Int],
     _ clause: LikeClause
   ) throws(EngineError) {
     if column.identity != nil {
       guard clause.includes.contains(.identity), let id = column.defaultValue?.sequence,
         let old = session.catalog.relation(id)?.sequence
       else { return }
-      try makeSequence(for: place, options: [], identity: column.identity)
-      if let new = relation.columns[place].defaultValue?.sequence,
+      try makeSequence(for: attribute, options: [], identity: column.identity)
+      if let new = relation.columns[attribute].defaultValue?.sequence,
         var sequence = session.catalog.relation(new)
       {
         sequence.sequence = old
@@ -61,24 +61,24 @@ extension RelationBuilder {
     if value.isGenerated {
       guard clause.includes.contains(.generated) else { return }
       var copy = value
-      copy.bound = value.bound.renumbering(places)
-      relation.columns[place].defaultValue = copy
+      copy.bound = value.bound.renumbering(attributeMap)
+      relation.columns[attribute].defaultValue = copy
     } else if clause.includes.contains(.defaults) {
-      relation.columns[place].defaultValue = value
+      relation.columns[attribute].defaultValue = value
     }
   }
 
-  private func copyIndexes(_ source: Relation, _ places: [Int: Int]) {
+  private func copyIndexes(_ source: Relation, _ attributeMap: [Int: Int]) {
     for id in source.indexes {
       guard let index = session.catalog.index(id) else { continue }
       let carried = source.constraints.first { $0.index == id }
       var copy = index
       for key in copy.keys.indices {
-        copy.keys[key].attribute = copy.keys[key].attribute.flatMap { places[$0] }
-        copy.keys[key].bound = copy.keys[key].bound.renumbering(places)
+        copy.keys[key].attribute = copy.keys[key].attribute.flatMap { attributeMap[$0] }
+        copy.keys[key].bound = copy.keys[key].bound.renumbering(attributeMap)
       }
-      copy.predicate = index.predicate.map { ($0.syntax, $0.bound.renumbering(places)) }
-      copy.included = index.included.compactMap { places[$0] }
+      copy.predicate = index.predicate.map { ($0.syntax, $0.bound.renumbering(attributeMap)) }
+      copy.included = index.included.compactMap { attributeMap[$0] }
       guard let carried else {
         copiedIndexes.append(copy)
         continue
@@ -94,13 +94,13 @@ extension RelationBuilder {
       }
       var isPrimary = false
       if case .primaryKey = carried.kind { isPrimary = true }
-      let columns = carried.columns.compactMap { places[$0] }
+      let columns = carried.columns.compactMap { attributeMap[$0] }
       if isPrimary { for column in columns { relation.columns[column].isNotNull = true } }
       var key = PendingKey(columns: columns, isPrimary: isPrimary)
       key.timing = ConstraintTiming(
         isDeferrable: carried.isDeferrable, isInitiallyDeferred: carried.isInitiallyDeferred)
       key.isNullsDistinct = index.isNullsDistinct
-      key.included = index.included.compactMap { places[$0] }
+      key.included = index.included.compactMap { attributeMap[$0] }
       key.options = index.options
       keys.append(key)
     }
@@ -111,7 +111,7 @@ extension RelationBuilder {
     let names = other.attributeNames(of: relation)
     var index = IndexDefinition(
       id: session.database.newObjectID(), schema: relation.schema,
-      name: session.names.freeName([relation.name] + names + ["idx"], in: relation.schema),
+      name: session.names.unusedName([relation.name] + names + ["idx"], in: relation.schema),
       relation: relation.id, keys: other.keys, isUnique: other.isUnique)
     index.isNullsDistinct = other.isNullsDistinct
     index.predicate = other.predicate
@@ -127,9 +127,9 @@ extension RelationBuilder {
 
 extension BoundExpression {
   /// The expression with its column IDs remapped. IDs not in the map are unchanged.
-  func renumbering(_ places: [Int: Int]) -> BoundExpression {
-    if case .column(let id, let type) = self { return .column(places[id] ?? id, type) }
-    return mapChildren { $0.renumbering(places) }
+  func renumbering(_ attributeMap: [Int: Int]) -> BoundExpression {
+    if case .column(let id, let type) = self { return .column(attributeMap[id] ?? id, type) }
+    return mapChildren { $0.renumbering(attributeMap) }
   }
 
   /// Whether the expression calls a STABLE function, whose result can vary between statements.

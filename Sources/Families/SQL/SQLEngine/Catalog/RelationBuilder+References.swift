@@ -63,7 +63,7 @@ extension RelationBuilder {
       }
       if !setColumns.contains(column) { setColumns.append(column) }
     }
-    for column in pending.columns where relation.columns[column].isComputed {
+    for column in pending.columns where relation.columns[column].isGenerated {
       if [.setNull, .setDefault, .cascade].contains(onUpdate) {
         throw .syntax(
           "invalid ON UPDATE action for foreign key constraint containing generated column")
@@ -175,5 +175,5 @@ extension Constraint {
 
 extension RelationColumn {
   /// Whether the column is GENERATED ALWAYS AS … STORED.
-  var isComputed: Bool { defaultValue?.isGenerated == true }
+  var isGenerated: Bool { defaultValue?.isGenerated == true }
 }

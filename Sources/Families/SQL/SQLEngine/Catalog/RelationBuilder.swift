@@ -140,7 +140,7 @@ final class RelationBuilder {
       relation.columns[index].isNotNull = true
     case .null: break
     case .defaultValue(let expression):
-      try refuseSecond(index, isIdentity: false, at: constraint.span)
+      try rejectSecondValueSource(index, isIdentity: false, at: constraint.span)
       relation.columns[index].defaultValue = try bindDefault(expression, index)
     case .check(let expression, let noInherit):
       checks.append(
@@ -164,20 +164,20 @@ final class RelationBuilder {
         PendingReference(
           name: name, columns: [index], reference: reference, timing: constraint.timing))
     case .identity(let always, let options):
-      try refuseSecond(index, isIdentity: true, at: constraint.span)
+      try rejectSecondValueSource(index, isIdentity: true, at: constraint.span)
       try makeSequence(for: index, options: options, identity: always ? .always : .byDefault)
     case .generated(let expression):
-      try refuseSecond(index, isGenerated: true, at: constraint.span)
+      try rejectSecondValueSource(index, isGenerated: true, at: constraint.span)
       computed.append((index, expression))
     }
   }
 
   /// Rejects a column with more than one of DEFAULT, identity and a generation expression.
-  private func refuseSecond(
+  private func rejectSecondValueSource(
     _ index: Int, isIdentity: Bool = false, isGenerated: Bool = false, at span: SyntaxSpan
   ) throws(EngineError) {
     let column = relation.columns[index]
-    let place = "for column \"\(column.name)\" of table \"\(relation.name)\""
+    let location = "for column \"\(column.name)\" of table \"\(relation.name)\""
     let hasGenerated = computed.contains { $0.column == index }
     let isInherited = inheritedNames.contains(column.name)
     let hasDefault = column.defaultValue != nil && column.identity == nil && !isInherited
@@ -202,7 +202,7 @@ final class RelationBuilder {
             ? "both default and generation expression specified"
             : hasDefault ? "multiple default values specified" : nil
       }
-    if let problem { throw .syntax("\(problem) \(place)", at: span) }
+    if let problem { throw .syntax("\(problem) \(location)", at: span) }
   }
 
   /// Binds a column's DEFAULT expression.
@@ -227,7 +227,7 @@ final class RelationBuilder {
     for index: Int, options: [SequenceOption], identity: RelationColumn.Identity?
   ) throws(EngineError) {
     let column = relation.columns[index]
-    var name = session.names.freeName([relation.name, column.name, "seq"], in: relation.schema)
+    var name = session.names.unusedName([relation.name, column.name, "seq"], in: relation.schema)
     var rest: [SequenceOption] = []
     for option in options {
       if case .sequenceName(let given) = option.kind {
@@ -255,7 +255,7 @@ final class RelationBuilder {
   }
 
   /// Binds an expression over the table's columns, using attribute indexes as column IDs.
-  func bindOwn(_ expression: Expression, _ clause: Clause) throws(EngineError)
+  func bindOverColumns(_ expression: Expression, _ clause: Clause) throws(EngineError)
     -> BoundExpression
   {
     let binder = session.binder(over: relation, clause)
@@ -267,7 +267,8 @@ final class RelationBuilder {
     let column = relation.columns[index]
     let binder = Binder(session: session)
     let bound = try binder.assigned(
-      try bindOwn(expression, .generated), to: column.name, column.type, at: expression.span)
+      try bindOverColumns(expression, .generated), to: column.name, column.type, at: expression.span
+    )
     if bound.isVolatile || bound.isStable {
       throw .sql("42P17", "generation expression is not immutable", at: expression.span)
     }

@@ -11,7 +11,7 @@ enum SequenceOptions {
     let fresh = SequenceParameters(
       type: type, start: 1, increment: 1, minimum: 1, maximum: 1, cache: 1, cycles: false)
     var state = SequenceState(last: 1, isCalled: false)
-    return try settled(fresh, options, type: type, state: &state, session: session, isNew: true)
+    return try resolved(fresh, options, type: type, state: &state, session: session, isNew: true)
   }
 
   /// Applies ALTER SEQUENCE options to existing parameters.
@@ -19,11 +19,11 @@ enum SequenceOptions {
     _ before: SequenceParameters, _ options: [SequenceOption], type: SQLType?,
     state: inout SequenceState, session: SQLSession
   ) throws(EngineError) -> SequenceParameters {
-    try settled(before, options, type: type, state: &state, session: session, isNew: false)
+    try resolved(before, options, type: type, state: &state, session: session, isNew: false)
   }
 
   /// The explicitly specified options, before defaults are applied.
-  private struct Given {
+  private struct SpecifiedOptions {
     var type: SQLType?
     var increment: Int64?
     /// `.some(nil)` means NO MINVALUE.
@@ -35,10 +35,10 @@ enum SequenceOptions {
     var cycles: Bool?
   }
 
-  private static func given(_ options: [SequenceOption], _ session: SQLSession)
-    throws(EngineError) -> Given
+  private static func specifiedOptions(_ options: [SequenceOption], _ session: SQLSession)
+    throws(EngineError) -> SpecifiedOptions
   {
-    var given = Given()
+    var given = SpecifiedOptions()
     for option in options {
       var isTwice = false
       switch option.kind {
@@ -92,11 +92,11 @@ enum SequenceOptions {
     }
   }
 
-  private static func settled(
+  private static func resolved(
     _ before: SequenceParameters, _ options: [SequenceOption], type: SQLType?,
     state: inout SequenceState, session: SQLSession, isNew: Bool
   ) throws(EngineError) -> SequenceParameters {
-    let given = try given(options, session)
+    let given = try specifiedOptions(options, session)
     var result = before
     let old = limits(before.type)
     if let type = given.type ?? type { result.type = type }

@@ -78,8 +78,8 @@ enum StorageOptions {
     }
     let known = relation.kind == .view ? views : relation.isPartitioned ? [:] : tables
     relation.options = try setting(own, known: known, in: relation.options)
-    if let place = relation.options.firstIndex(where: { $0.hasPrefix("check_option=") }) {
-      let isLocal = relation.options.remove(at: place).lowercased().hasSuffix("local")
+    if let index = relation.options.firstIndex(where: { $0.hasPrefix("check_option=") }) {
+      let isLocal = relation.options.remove(at: index).lowercased().hasSuffix("local")
       relation.view?.checkOption = isLocal ? .local : .cascaded
     }
   }
@@ -89,7 +89,7 @@ enum StorageOptions {
     _ options: [OptionSetting], known: [String: Value], in stored: [String] = []
   ) throws(EngineError) -> [String] {
     var result = stored
-    for (place, option) in options.enumerated() {
+    for (index, option) in options.enumerated() {
       let name = option.name.text
       if let space = option.namespace {
         throw .sql("22023", "unrecognized parameter namespace \"\(space.text)\"", at: space.span)
@@ -97,7 +97,7 @@ enum StorageOptions {
       guard let kind = known[name] else {
         throw .sql("22023", "unrecognized parameter \"\(name)\"", at: option.name.span)
       }
-      if options[..<place].contains(where: { $0.name.text == name }) {
+      if options[..<index].contains(where: { $0.name.text == name }) {
         throw .sql("22023", "parameter \"\(name)\" specified more than once")
       }
       let text = option.value?.text ?? "true"

@@ -43,7 +43,7 @@ struct UserType {
     var defaultValue: Expression?
     var checks: [Check]
     /// The objects that the default expression references.
-    var needs = DefinitionNeeds()
+    var needs = DefinitionDependencies()
 
     struct Check {
       var name: String

@@ -120,7 +120,7 @@ extension BoundCall {
 
   private var scalarBody: ScalarBody {
     switch body {
-    case .scalar(let run), .asking(let run): run
+    case .scalar(let run), .reentrant(let run): run
     case .typed(let run):
       { [types] values, context throws(EngineError) in try run(values, types, &context) }
     case .set, .routine: { _, _ throws(EngineError) in throw .internalError("no scalar body") }

@@ -110,14 +110,14 @@ struct CollationCommands {
     throws(EngineError)
   {
     var entry = try requireEntry(name)
-    if schema == entry.home { return }
+    if schema == entry.container { return }
     entry.name = newName ?? entry.name
-    entry.home = schema ?? entry.home
-    if let existing = existing(entry.name, in: entry.home) {
+    entry.container = schema ?? entry.container
+    if let existing = existing(entry.name, in: entry.container) {
       throw .sql(
         "42710",
         "collation \(Self.title(existing)) already exists in schema "
-          + "\"\(session.catalog.schemaName(entry.home))\"")
+          + "\"\(session.catalog.schemaName(entry.container))\"")
     }
     session.catalogEditor.put(.entry(entry))
   }

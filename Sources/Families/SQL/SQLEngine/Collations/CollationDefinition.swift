@@ -81,7 +81,7 @@ struct CollationDefinition: Sendable {
 extension CollationDefinition {
   init(_ entry: CatalogEntry) {
     self.init(
-      id: entry.id, schema: entry.home, name: entry.name,
+      id: entry.id, schema: entry.container, name: entry.name,
       provider: entry["provider"].flatMap(Provider.init) ?? .icu, locale: entry["locale"] ?? "",
       characterLocale: entry["ctype"], isDeterministic: !entry[flag: "nondeterministic"])
   }
@@ -101,7 +101,7 @@ extension CollationDefinition {
   }
 
   var entry: CatalogEntry {
-    var entry = CatalogEntry(id: id, kind: .collation, home: schema, name: name)
+    var entry = CatalogEntry(id: id, kind: .collation, container: schema, name: name)
     entry["provider"] = provider.rawValue
     entry["locale"] = locale
     entry["ctype"] = characterLocale

@@ -17,7 +17,7 @@ enum ClientCopy {
       let (path, end) = try Self.path(in: bytes, from: token.range.upperBound)
       let isInto = word.lowercased() == "from"
       let before = String(decoding: bytes[..<token.range.lowerBound], as: UTF8.self)
-      let place = isInto ? "FROM STDIN" : "TO STDOUT"
+      let direction = isInto ? "FROM STDIN" : "TO STDOUT"
       var last = bytes.count
       while last > end, bytes[last - 1] <= 0x20 || bytes[last - 1] == UInt8(ascii: ";") {
         last -= 1
@@ -25,7 +25,7 @@ enum ClientCopy {
       let rest = String(decoding: bytes[end..<last], as: UTF8.self)
       return FileTransfer(
         isInto ? .intoSession : .intoFile, path: path,
-        statement: "COPY \(before)\(place)\(rest);")
+        statement: "COPY \(before)\(direction)\(rest);")
     }
     throw .syntax("\\copy: expected FROM or TO and a file name")
   }
@@ -34,25 +34,25 @@ enum ClientCopy {
   private static func path(in bytes: [UInt8], from start: Int) throws(EngineError)
     -> (path: String, end: Int)
   {
-    var place = start
-    while place < bytes.count, bytes[place] <= 0x20 { place += 1 }
+    var offset = start
+    while offset < bytes.count, bytes[offset] <= 0x20 { offset += 1 }
     let quote = UInt8(ascii: "'")
     var path: [UInt8] = []
-    if place < bytes.count, bytes[place] == quote {
-      place += 1
-      while place < bytes.count {
-        if bytes[place] == quote {
-          guard place + 1 < bytes.count, bytes[place + 1] == quote else { break }
-          place += 1
+    if offset < bytes.count, bytes[offset] == quote {
+      offset += 1
+      while offset < bytes.count {
+        if bytes[offset] == quote {
+          guard offset + 1 < bytes.count, bytes[offset + 1] == quote else { break }
+          offset += 1
         }
-        path.append(bytes[place])
-        place += 1
+        path.append(bytes[offset])
+        offset += 1
       }
-      place += 1
+      offset += 1
     } else {
-      while place < bytes.count, bytes[place] > 0x20, bytes[place] != UInt8(ascii: ";") {
-        path.append(bytes[place])
-        place += 1
+      while offset < bytes.count, bytes[offset] > 0x20, bytes[offset] != UInt8(ascii: ";") {
+        path.append(bytes[offset])
+        offset += 1
       }
     }
     let text = String(decoding: path, as: UTF8.self)
@@ -60,6 +60,6 @@ enum ClientCopy {
     if ["program", "stdin", "stdout", "pstdin", "pstdout"].contains(text.lowercased()) {
       throw .unsupported("\\copy with \(text)")
     }
-    return (text, min(place, bytes.count))
+    return (text, min(offset, bytes.count))
   }
 }

@@ -12,7 +12,7 @@ struct CopyColumn {
   let type: SQLType
   private var integers: [Int64] = []
   private var texts = ColumnVector.TextArena()
-  private var others: ColumnVector?
+  private var genericValues: ColumnVector?
   private var nulls: [Bool] = []
   private var hasNulls = false
   /// The number of values stored in the fast-path arrays.
@@ -67,14 +67,14 @@ struct CopyColumn {
       appendNull()
       return
     }
-    if others == nil, try appendSimple(cell) {
+    if genericValues == nil, try appendSimple(cell) {
       if hasNulls { nulls.append(false) }
       return
     }
     try Self.requireText(cell)
     let value = try TextForm.parse(Array(cell), as: type, &context)
-    if others == nil { others = taken() }
-    others?.append(value)
+    if genericValues == nil { genericValues = takeVector() }
+    genericValues?.append(value)
   }
 
   /// Checks that a field is valid UTF-8 without null bytes, which escapes could have produced.
@@ -88,24 +88,24 @@ struct CopyColumn {
   private static func isPlain(_ cell: Cell) -> Bool {
     let one: UInt64 = 0x0101_0101_0101_0101
     let bytes = UnsafeRawBufferPointer(cell)
-    var place = 0
+    var offset = 0
     var marks: UInt64 = 0
-    while place &+ 8 <= bytes.count {
-      let word = bytes.loadUnaligned(fromByteOffset: place, as: UInt64.self)
+    while offset &+ 8 <= bytes.count {
+      let word = bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
       // Subtracting 1 from a zero byte sets its high bit.
       marks |= word | (word &- one)
-      place &+= 8
+      offset &+= 8
     }
-    while place < bytes.count {
-      marks |= UInt64(bytes[place]) | (UInt64(bytes[place]) &- 1)
-      place &+= 1
+    while offset < bytes.count {
+      marks |= UInt64(bytes[offset]) | (UInt64(bytes[offset]) &- 1)
+      offset &+= 1
     }
     return marks & (one &* 0x80) == 0
   }
 
   private mutating func appendNull() {
-    if others != nil {
-      others?.append(.null)
+    if genericValues != nil {
+      genericValues?.append(.null)
       return
     }
     if !hasNulls {
@@ -118,8 +118,8 @@ struct CopyColumn {
     case .text, .character: texts.append([])
     case .other:
       nulls.removeLast()
-      others = ColumnVector(emptyFor: type.id)
-      others?.append(.null)
+      genericValues = ColumnVector(emptyFor: type.id)
+      genericValues?.append(.null)
     }
   }
 
@@ -211,16 +211,16 @@ struct CopyColumn {
   }
 
   /// Removes and returns the accumulated values, in exactly sized arrays that a table can keep.
-  mutating func taken() -> ColumnVector {
+  mutating func takeVector() -> ColumnVector {
     defer {
       integers.removeAll(keepingCapacity: true)
       texts.bytes.removeAll(keepingCapacity: true)
       texts.ends.removeAll(keepingCapacity: true)
       nulls.removeAll(keepingCapacity: true)
       hasNulls = false
-      others = nil
+      genericValues = nil
     }
-    if let others { return others }
+    if let genericValues { return genericValues }
     let marks = hasNulls ? nulls : []
     switch form {
     case .integer, .date: return ColumnVector(.ints(integers.copied), nulls: marks)

@@ -51,7 +51,7 @@ struct CopyCommand {
     -> [String]
   {
     guard !names.isEmpty else {
-      return relation.liveColumns.filter { !$0.column.isComputed }.map(\.column.name)
+      return relation.liveColumns.filter { !$0.column.isGenerated }.map(\.column.name)
     }
     var result: [String] = []
     for name in names {
@@ -59,7 +59,7 @@ struct CopyCommand {
       if result.contains(name.text) {
         throw .sql("42701", "column \"\(name.text)\" specified more than once", at: name.span)
       }
-      if relation.columns[index].isComputed {
+      if relation.columns[index].isGenerated {
         throw .sql(
           "42P10", "column \"\(name.text)\" is a generated column", at: name.span,
           detail: "Generated columns cannot be used in COPY.")
@@ -91,8 +91,8 @@ struct CopyCommand {
         "SELECT \(columns.joined(separator: ", ")) FROM ONLY \(Deparser.text(name))")
     }
     // Values are printed in UTF-8, and whole lines are converted.
-    let forms = session.resultForms.take()
-    defer { session.resultForms = forms }
+    let forms = session.resultFormats.take()
+    defer { session.resultFormats = forms }
     let encoding = try format.encoding(
       default: forms == nil ? nil : session.settings.clientEncoding)
     guard case .rows(let rows) = try session.performPlan(source, []) else {
@@ -135,7 +135,7 @@ struct CopyCommand {
     let outcome: Outcome
     do throws(EngineError) { outcome = try session.performPlan(try parsed(text), []) } catch {
       if !error.isWait, statement.filter == nil, let line = source.writtenLine {
-        session.routines.note(line)
+        session.routines.addErrorContext(line)
       }
       throw error
     }
@@ -188,11 +188,11 @@ enum CopyExtent {
   /// - Parameter end: the end offset of the statement itself.
   static func end(of text: Span<UInt8>, after end: Int, isAtEnd: Bool) -> StatementExtent? {
     guard readsData(text, end) else { return nil }
-    var place = end
-    while place < text.count, text[place] != 10 { place += 1 }
-    guard place < text.count else { return isAtEnd ? .statement(byteCount: end) : .incomplete }
-    place += 1
-    let end = text.withUnsafeBytes { Self.markedEnd(of: $0, from: place) }
+    var offset = end
+    while offset < text.count, text[offset] != 10 { offset += 1 }
+    guard offset < text.count else { return isAtEnd ? .statement(byteCount: end) : .incomplete }
+    offset += 1
+    let end = text.withUnsafeBytes { Self.markedEnd(of: $0, from: offset) }
     if let end { return .statement(byteCount: end) }
     return isAtEnd ? .statement(byteCount: text.count) : .incomplete
   }
@@ -210,35 +210,37 @@ enum CopyExtent {
 
   /// The offset after the end-of-data line `\.`.
   private static func markedEnd(of text: UnsafeRawBufferPointer, from start: Int) -> Int? {
-    var place = start
-    while let mark = ByteSearch.firstIndex(of: UInt8(ascii: "\\"), in: text, from: place) {
-      place = mark + 1
-      guard mark == start || text[mark - 1] == 10, place < text.count,
-        text[place] == UInt8(ascii: ".")
+    var offset = start
+    while let mark = ByteSearch.firstIndex(of: UInt8(ascii: "\\"), in: text, from: offset) {
+      offset = mark + 1
+      guard mark == start || text[mark - 1] == 10, offset < text.count,
+        text[offset] == UInt8(ascii: ".")
       else { continue }
-      return ByteSearch.firstIndex(of: 10, in: text, from: place).map { $0 + 1 } ?? text.count
+      return ByteSearch.firstIndex(of: 10, in: text, from: offset).map { $0 + 1 } ?? text.count
     }
     return nil
   }
 
   /// Whether the statement has the form `COPY … FROM STDIN …;`.
   static func readsData(_ text: Span<UInt8>, _ end: Int) -> Bool {
-    var place = 0
-    while place < end, text[place] == 32 || text[place] == 10 || text[place] == 9 { place += 1 }
-    guard matches("copy", text, place, end) else { return false }
-    while place < end {
-      if matches("stdin", text, place, end) { return true }
-      place += 1
+    var offset = 0
+    while offset < end, text[offset] == 32 || text[offset] == 10 || text[offset] == 9 {
+      offset += 1
+    }
+    guard matches("copy", text, offset, end) else { return false }
+    while offset < end {
+      if matches("stdin", text, offset, end) { return true }
+      offset += 1
     }
     return false
   }
 
-  private static func matches(_ word: StaticString, _ text: Span<UInt8>, _ place: Int, _ end: Int)
+  private static func matches(_ word: StaticString, _ text: Span<UInt8>, _ offset: Int, _ end: Int)
     -> Bool
   {
-    guard place + word.utf8CodeUnitCount <= end else { return false }
+    guard offset + word.utf8CodeUnitCount <= end else { return false }
     return word.withUTF8Buffer { bytes in
-      bytes.indices.allSatisfy { text[place + $0] | 32 == bytes[$0] }
+      bytes.indices.allSatisfy { text[offset + $0] | 32 == bytes[$0] }
     }
   }
 }

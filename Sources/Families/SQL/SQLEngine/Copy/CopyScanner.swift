@@ -10,13 +10,13 @@ struct CopyScanner {
     /// A range of the input text, used as is.
     case plain(Range<Int>)
     /// A range of ``unescaped``, for a field with quotes or backslashes removed.
-    case made(Range<Int>)
+    case unescaped(Range<Int>)
   }
 
   let format: CopyText
   let columns: [String]
   /// The unescaped fields of the current row, concatenated.
-  private(set) var made: [UInt8] = []
+  private(set) var unescaped: [UInt8] = []
   private(set) var row: [Cell] = []
   /// The one-based line number at which the row starts.
   private(set) var line = 0
@@ -25,7 +25,7 @@ struct CopyScanner {
   /// The row's range in the text, without its line break.
   private(set) var extent = 0..<0
   private let dialect: CSVDialect
-  private var place = 0
+  private var offset = 0
   private var isFirst = true
   private let keepsEmpty: [Bool]
   private let readsQuotedNull: [Bool]
@@ -41,15 +41,15 @@ struct CopyScanner {
   /// Advances to the next row.
   /// - Returns: false at the end of the input or at a `\.` line.
   mutating func next(_ text: UnsafeBufferPointer<UInt8>) throws(EngineError) -> Bool {
-    while place < text.count, !Self.isEndMark(text, place) {
-      made.removeAll(keepingCapacity: true)
+    while offset < text.count, !Self.isEndMark(text, offset) {
+      unescaped.removeAll(keepingCapacity: true)
       row.removeAll(keepingCapacity: true)
       line += 1
-      let start = place
+      let start = offset
       extent = start..<text.count
       if format.isCSV { try readCSV(text) } else { readText(text) }
       // `offset` is now one past the newline, or one past the end of the text.
-      let length = min(place - 1, text.count) - start
+      let length = min(offset - 1, text.count) - start
       extent = start..<start + length
       isEmpty = length == 0 || length == 1 && text[start] == 13
       guard isFirst, format.hasHeader else {
@@ -71,8 +71,8 @@ struct CopyScanner {
     switch row[column] {
     case .null: try take(nil)
     case .plain(let range): try take(UnsafeBufferPointer(rebasing: text[range]))
-    case .made(let range):
-      try made.withUnsafeBufferPointer { (made) throws(EngineError) in
+    case .unescaped(let range):
+      try unescaped.withUnsafeBufferPointer { (made) throws(EngineError) in
         try take(UnsafeBufferPointer(rebasing: made[range]))
       }
     }
@@ -90,11 +90,11 @@ struct CopyScanner {
   }
 
   /// Whether the end-of-data line `\.` starts at `offset`.
-  private static func isEndMark(_ text: UnsafeBufferPointer<UInt8>, _ place: Int) -> Bool {
-    guard place + 1 < text.count, text[place] == UInt8(ascii: "\\"),
-      text[place + 1] == UInt8(ascii: ".")
+  private static func isEndMark(_ text: UnsafeBufferPointer<UInt8>, _ offset: Int) -> Bool {
+    guard offset + 1 < text.count, text[offset] == UInt8(ascii: "\\"),
+      text[offset + 1] == UInt8(ascii: ".")
     else { return false }
-    let next = place + 2
+    let next = offset + 2
     return next == text.count || text[next] == 10 || text[next] == 13
   }
 
@@ -102,10 +102,12 @@ struct CopyScanner {
   /// Skips the CR of a CRLF.
   @inline(__always)
   private mutating func cellEnd(_ text: UnsafeBufferPointer<UInt8>) -> Int? {
-    if place == text.count || text[place] == 10 || text[place] == format.delimiter { return place }
-    guard text[place] == 13, place + 1 == text.count || text[place + 1] == 10 else { return nil }
-    place += 1
-    return place - 1
+    if offset == text.count || text[offset] == 10 || text[offset] == format.delimiter {
+      return offset
+    }
+    guard text[offset] == 13, offset + 1 == text.count || text[offset + 1] == 10 else { return nil }
+    offset += 1
+    return offset - 1
   }
 
   // MARK: - Text format
@@ -113,40 +115,40 @@ struct CopyScanner {
   private mutating func readText(_ text: UnsafeBufferPointer<UInt8>) {
     let (delimiter, backslash) = (format.delimiter, UInt8(ascii: "\\"))
     while true {
-      let start = place
-      while place < text.count {
-        let byte = text[place]
+      let start = offset
+      while offset < text.count {
+        let byte = text[offset]
         if byte == delimiter || byte == 10 || byte == backslash || byte == 13 { break }
-        place &+= 1
+        offset &+= 1
       }
       if let end = cellEnd(text) {
         finishText(.plain(start..<end), UnsafeBufferPointer(rebasing: text[start..<end]))
       } else {
-        remakeText(text, from: start)
+        unescapeField(text, from: start)
       }
-      place += 1
-      if place > text.count || text[place - 1] == 10 { return }
+      offset += 1
+      if offset > text.count || text[offset - 1] == 10 { return }
     }
   }
 
   /// Reads and unescapes a field that contains a backslash or a carriage return.
-  private mutating func remakeText(_ text: UnsafeBufferPointer<UInt8>, from rawStart: Int) {
-    let start = made.count
-    made.append(contentsOf: text[rawStart..<place])
-    while place < text.count, text[place] != 10, text[place] != format.delimiter {
-      let byte = text[place]
-      place += 1
-      if byte == UInt8(ascii: "\\"), place < text.count {
+  private mutating func unescapeField(_ text: UnsafeBufferPointer<UInt8>, from rawStart: Int) {
+    let start = unescaped.count
+    unescaped.append(contentsOf: text[rawStart..<offset])
+    while offset < text.count, text[offset] != 10, text[offset] != format.delimiter {
+      let byte = text[offset]
+      offset += 1
+      if byte == UInt8(ascii: "\\"), offset < text.count {
         readEscape(text)
-      } else if byte != 13 || place < text.count && text[place] != 10 {
-        made.append(byte)
+      } else if byte != 13 || offset < text.count && text[offset] != 10 {
+        unescaped.append(byte)
       }
     }
-    var end = place
-    let isLast = place == text.count || text[place] == 10
+    var end = offset
+    let isLast = offset == text.count || text[offset] == 10
     if isLast, end > rawStart, text[end - 1] == 13 { end -= 1 }
     finishText(
-      .made(start..<made.count), UnsafeBufferPointer(rebasing: text[rawStart..<end]))
+      .unescaped(start..<unescaped.count), UnsafeBufferPointer(rebasing: text[rawStart..<end]))
   }
 
   /// Adds a field. The NULL marker is compared with the raw text, before unescaping.
@@ -160,30 +162,30 @@ struct CopyScanner {
 
   /// Decodes the escape sequence after a backslash.
   private mutating func readEscape(_ text: UnsafeBufferPointer<UInt8>) {
-    let byte = text[place]
-    place += 1
+    let byte = text[offset]
+    offset += 1
     switch byte {
-    case UInt8(ascii: "b"): made.append(8)
-    case UInt8(ascii: "f"): made.append(12)
-    case UInt8(ascii: "n"): made.append(10)
-    case UInt8(ascii: "r"): made.append(13)
-    case UInt8(ascii: "t"): made.append(9)
-    case UInt8(ascii: "v"): made.append(11)
+    case UInt8(ascii: "b"): unescaped.append(8)
+    case UInt8(ascii: "f"): unescaped.append(12)
+    case UInt8(ascii: "n"): unescaped.append(10)
+    case UInt8(ascii: "r"): unescaped.append(13)
+    case UInt8(ascii: "t"): unescaped.append(9)
+    case UInt8(ascii: "v"): unescaped.append(11)
     case UInt8(ascii: "0")...UInt8(ascii: "7"):
       var value = Int(byte - 48)
       var count = 1
-      while count < 3, place < text.count, (48...55).contains(text[place]) {
-        value = value * 8 + Int(text[place] - 48)
-        place += 1
+      while count < 3, offset < text.count, (48...55).contains(text[offset]) {
+        value = value * 8 + Int(text[offset] - 48)
+        offset += 1
         count += 1
       }
-      made.append(UInt8(truncatingIfNeeded: value))
+      unescaped.append(UInt8(truncatingIfNeeded: value))
     case UInt8(ascii: "x"):
-      let digits = text[place...].prefix(2).prefix(while: Hexadecimal.isDigit)
+      let digits = text[offset...].prefix(2).prefix(while: Hexadecimal.isDigit)
       let value = digits.compactMap(Hexadecimal.value).reduce(0) { $0 << 4 | $1 }
-      made.append(digits.isEmpty ? byte : value)
-      place += digits.count
-    default: made.append(byte)
+      unescaped.append(digits.isEmpty ? byte : value)
+      offset += digits.count
+    default: unescaped.append(byte)
     }
   }
 
@@ -192,12 +194,12 @@ struct CopyScanner {
   private mutating func readCSV(_ text: UnsafeBufferPointer<UInt8>) throws(EngineError) {
     let (dialect, nullSize) = (dialect, format.null.count)
     while true {
-      let field = dialect.field(in: text, from: place, scratch: &made)
+      let field = dialect.field(in: text, from: offset, scratch: &unescaped)
       if field.isUnterminated { throw .sql("22P04", "unterminated CSV quoted field") }
       let isNull = field.range.count == nullSize && isNull(field, in: text)
-      row.append(isNull ? .null : field.isCopied ? .made(field.range) : .plain(field.range))
-      place = field.end + 1
-      if place > text.count || text[field.end] == 10 { return }
+      row.append(isNull ? .null : field.isCopied ? .unescaped(field.range) : .plain(field.range))
+      offset = field.end + 1
+      if offset > text.count || text[field.end] == 10 { return }
     }
   }
 
@@ -205,7 +207,8 @@ struct CopyScanner {
   private func isNull(_ field: CSVDialect.Field, in text: UnsafeBufferPointer<UInt8>) -> Bool {
     let looksNull =
       field.isCopied
-      ? made[field.range].elementsEqual(format.null) : text[field.range].elementsEqual(format.null)
+      ? unescaped[field.range].elementsEqual(format.null)
+      : text[field.range].elementsEqual(format.null)
     guard looksNull else { return false }
     let column = row.count
     guard column < columns.count else { return !field.isQuoted }

@@ -58,7 +58,7 @@ final class CopySource {
       isDone = count < ColumnVector.batchRowCountMax
       context.session.evaluation.notices += evaluation.notices
       guard count > 0 else { return nil }
-      return Batch(columns: columns.indices.map { columns[$0].taken() }, count: count)
+      return Batch(columns: columns.indices.map { columns[$0].takeVector() }, count: count)
     }
   }
 
@@ -76,7 +76,7 @@ final class CopySource {
       for index in columns.indices {
         try scanner.read(index, in: text) { (cell) throws(EngineError) in
           do throws(EngineError) { try columns[index].append(cell, &evaluation) } catch {
-            throw placed(error, of: cell, line: line, column: index)
+            throw addingContext(error, of: cell, line: line, column: index)
           }
         }
       }
@@ -104,7 +104,9 @@ final class CopySource {
   }
 
   /// Adds the line, column and value to the context of a conversion error.
-  private func placed(_ error: EngineError, of cell: CopyColumn.Cell?, line: Int, column: Int)
+  private func addingContext(
+    _ error: EngineError, of cell: CopyColumn.Cell?, line: Int, column: Int
+  )
     -> EngineError
   {
     var placed = error

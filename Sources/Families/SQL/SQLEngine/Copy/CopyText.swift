@@ -161,14 +161,14 @@ struct CopyText {
     let backslash = UInt8(ascii: "\\")
     cell.withUnsafeBufferPointer { bytes in
       var copied = 0
-      for place in bytes.indices {
-        let byte = bytes[place]
+      for index in bytes.indices {
+        let byte = bytes[index]
         let isControl = byte &- 8 < 6
         guard isControl || byte == backslash || byte == delimiter else { continue }
-        line.append(contentsOf: bytes[copied..<place])
+        line.append(contentsOf: bytes[copied..<index])
         line.append(backslash)
         line.append(isControl ? controlLetters[Int(byte - 8)] : byte)
-        copied = place + 1
+        copied = index + 1
       }
       line.append(contentsOf: bytes[copied...])
     }

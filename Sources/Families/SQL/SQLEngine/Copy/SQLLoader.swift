@@ -10,7 +10,7 @@ final class SQLLoader: BulkLoader {
 
   let target: String
   let columns: [TableShape.Column]
-  private(set) var assumptions: [Assumption] = []
+  private(set) var inferredSettings: [InferredSetting] = []
   private var creation: String?
   private let copy: String
   /// Whether the user has an open transaction, which the import then joins.
@@ -29,7 +29,9 @@ final class SQLLoader: BulkLoader {
           hint: "`into NAME` makes a table of another name.")
       }
       columns = try Self.columns(of: relation, for: table, names, shown)
-      assumptions = [Assumption("added to the rows that \(shown) has", otherwise: "into NAME")]
+      inferredSettings = [
+        InferredSetting("added to the rows that \(shown) has", otherwise: "into NAME")
+      ]
     } else {
       columns = zip(names, table.columns).map { TableShape.Column($0, $1.type) }
       let parts = columns.map { "\(Deparser.quoted($0.name)) \(Self.typeName($0.type))" }
@@ -58,7 +60,7 @@ final class SQLLoader: BulkLoader {
     var columns: [TableShape.Column] = []
     for (name, wanted) in zip(names, table.columns) {
       guard let index = relation.attribute(named: name) ?? relation.attribute(named: wanted.name),
-        !relation.columns[index].isComputed
+        !relation.columns[index].isGenerated
       else {
         let known = relation.liveColumns.map(\.column.name).joined(separator: ", ")
         throw .sql(
@@ -103,7 +105,7 @@ final class SQLLoader: BulkLoader {
     }
   }
 
-  var opening: [RawStatement] {
+  var setupStatements: [RawStatement] {
     let begin = isInTransaction ? "SAVEPOINT \(Self.savepoint)" : "BEGIN"
     return ([begin] + (creation.map { [$0] } ?? [])).map { .text($0) }
   }
@@ -125,12 +127,12 @@ final class SQLLoader: BulkLoader {
     return [.text(text)]
   }
 
-  var closing: [RawStatement] {
+  var finishStatements: [RawStatement] {
     [.text(isInTransaction ? "RELEASE SAVEPOINT \(Self.savepoint)" : "COMMIT")]
   }
 
-  var abandoning: [RawStatement] {
+  var rollbackStatements: [RawStatement] {
     isInTransaction
-      ? [.text("ROLLBACK TO SAVEPOINT \(Self.savepoint)")] + closing : [.text("ROLLBACK")]
+      ? [.text("ROLLBACK TO SAVEPOINT \(Self.savepoint)")] + finishStatements : [.text("ROLLBACK")]
   }
 }

@@ -55,13 +55,13 @@ extension Catalog {
   private func scope(ofID id: ObjectID) -> Scope { objects[id].map(scope(of:)) ?? .shared }
 
   private func scope(of entry: CatalogEntry) -> Scope {
-    let isOfDatabase = entry.home == 0 || storedDatabase(entry.home) != nil
+    let isOfDatabase = entry.container == 0 || storedDatabase(entry.container) != nil
     switch entry.kind {
     case .role, .database, .settings, .parameter: return .shared
     case .access where isOfDatabase: return .shared
     case .defaultPrivileges where DefaultPrivileges(entry).schema != 0:
       return scope(ofID: DefaultPrivileges(entry).schema)
-    default: return isOfDatabase ? .database(entry.home) : scope(ofID: entry.home)
+    default: return isOfDatabase ? .database(entry.container) : scope(ofID: entry.container)
     }
   }
 
@@ -73,9 +73,11 @@ extension Catalog {
 
 extension NameResolver {
   /// Whether an object is visible in the session's database. ID 0 is the initial database.
-  func isHere(_ id: ObjectID) -> Bool { session.catalog.objects[id].map(isHere) ?? (id == 0) }
+  func isInCurrentDatabase(_ id: ObjectID) -> Bool {
+    session.catalog.objects[id].map(isInCurrentDatabase) ?? (id == 0)
+  }
 
-  func isHere(_ object: CatalogObject) -> Bool {
+  func isInCurrentDatabase(_ object: CatalogObject) -> Bool {
     switch session.catalog.scope(of: object) {
     case .shared: true
     case .database(let id): id == session.databaseID
@@ -88,11 +90,11 @@ extension NameResolver {
 
   /// The entries of a kind that are visible in the session's database, oldest first.
   func entries(of kind: CatalogEntry.Kind) -> [CatalogEntry] {
-    session.catalog.entries(of: kind).filter { isHere(.entry($0)) }
+    session.catalog.entries(of: kind).filter { isInCurrentDatabase(.entry($0)) }
   }
 
   /// The relations visible in the session's database, oldest first.
-  var relations: [Relation] { session.catalog.relations.filter { isHere($0.schema) } }
+  var relations: [Relation] { session.catalog.relations.filter { isInCurrentDatabase($0.schema) } }
 }
 
 extension SQLSession {

@@ -4,7 +4,7 @@ import SQLSyntax
 extension DatabaseCommands {
   /// Handles `\connect NAME ROLE` or a driver's login: resets the session and enters a database.
   func connect(to name: String?, as role: String?) throws(EngineError) -> Outcome {
-    try session.refuseBlock("\\connect")
+    try session.preventInTransactionBlock("\\connect")
     let target = try existing(Identifier(name ?? session.databaseName))
     let name = role ?? session.roles.sessionUser
     guard let user = session.roles.role(named: name) else {
@@ -51,7 +51,7 @@ extension SQLSession {
     cursors.removeAll()
     prepared.removeAll()
     sequences = SessionSequences()
-    database.locks.releaseAll(owner: number) { _, holder in holder.isOfSession }
+    database.locks.releaseAll(owner: number) { _, holder in holder.isSessionLevel }
     if dropsTemporaryTables { try temporaryTables.dropAll() }
   }
 }

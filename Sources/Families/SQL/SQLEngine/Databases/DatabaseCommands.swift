@@ -8,7 +8,7 @@ struct DatabaseCommands {
   let session: SQLSession
 
   /// How long a statement waits for other sessions to leave a database.
-  private static let patienceMilliseconds: Int64 = 5000
+  private static let disconnectTimeoutMilliseconds: Int64 = 5000
 
   func existing(_ name: Identifier) throws(EngineError) -> DatabaseDefinition {
     guard let found = session.catalog.database(named: name.text) else {
@@ -24,9 +24,9 @@ struct DatabaseCommands {
   // MARK: - CREATE DATABASE
 
   func createDatabase(_ statement: CreateDatabaseStatement) throws(EngineError) -> Outcome {
-    try session.refuseBlock("CREATE DATABASE")
+    try session.preventInTransactionBlock("CREATE DATABASE")
     let options = try DatabaseOptions(statement.options, isCreation: true)
-    try requireCreationRight("create database")
+    try requireCreateDatabasePrivilege("create database")
     var owner = session.roles.current.id
     if let name = options["owner"] { owner = try session.owners.ownerID(.named(Identifier(name))) }
     let template = try template(named: options["template"] ?? "template1")
@@ -36,8 +36,8 @@ struct DatabaseCommands {
     if builtIn != nil { new.state = .recreated }
     try options.apply(to: &new)
     try options.applyInitial(to: &new, from: template)
-    try refuseTaken(statement.name)
-    try awaitDeparture(from: template, called: "source database")
+    try rejectDuplicateName(statement.name)
+    try awaitOtherSessions(from: template, called: "source database")
     for notice in options.notices(about: new) { session.notices.append(notice) }
     let copy = DatabaseCopy(of: template.id, into: new.id, session)
     new.copiedOIDs = copy.oids.text
@@ -52,7 +52,7 @@ struct DatabaseCommands {
     return session.tag("CREATE DATABASE")
   }
 
-  func requireCreationRight(_ action: String) throws(EngineError) {
+  func requireCreateDatabasePrivilege(_ action: String) throws(EngineError) {
     guard session.roles.isSuperuser || session.roles.current.has(.createdb) else {
       throw .sql("42501", "permission denied to \(action)")
     }
@@ -68,7 +68,7 @@ struct DatabaseCommands {
     return template
   }
 
-  private func refuseTaken(_ name: Identifier) throws(EngineError) {
+  private func rejectDuplicateName(_ name: Identifier) throws(EngineError) {
     guard session.catalog.database(named: name.text) != nil else { return }
     throw .sql("42P04", "database \"\(name.text)\" already exists", at: name.span)
   }
@@ -88,8 +88,8 @@ struct DatabaseCommands {
 
   func rename(_ name: Identifier, to newName: Identifier) throws(EngineError) {
     var database = try existing(name)
-    try requireCreationRight("rename database")
-    try refuseTaken(newName)
+    try requireCreateDatabasePrivilege("rename database")
+    try rejectDuplicateName(newName)
     guard database.id != session.databaseID else {
       throw .sql("0A000", "current database cannot be renamed")
     }
@@ -97,7 +97,7 @@ struct DatabaseCommands {
     guard session.catalog.find(.entry(.database), newName.text, in: 0) == nil else {
       throw .unsupported("renaming a database to \(newName.text)")
     }
-    try awaitDeparture(from: database)
+    try awaitOtherSessions(from: database)
     database.name = newName.text
     session.catalogEditor.put(.entry(database.entry))
   }
@@ -111,7 +111,7 @@ struct DatabaseCommands {
   // MARK: - DROP DATABASE
 
   func dropDatabase(_ statement: DropStatement) throws(EngineError) -> Outcome {
-    try session.refuseBlock("DROP DATABASE")
+    try session.preventInTransactionBlock("DROP DATABASE")
     guard case .name(let name)? = statement.objects.first else {
       throw .internalError("DROP DATABASE without a name")
     }
@@ -125,7 +125,7 @@ struct DatabaseCommands {
       throw .sql("55006", "cannot drop the currently open database", at: name.span)
     }
     if statement.isForced { try terminateSessions(in: database) }
-    try awaitDeparture(from: database)
+    try awaitOtherSessions(from: database)
     try remove(database)
     let slots = session.database.slots.values.filter { $0.database == database.id }
     for slot in slots.map(\.name).sorted() {
@@ -152,7 +152,7 @@ struct DatabaseCommands {
 
   /// A session at the prompt starts in the initial database, even if that has been dropped.
   /// - Throws: 3D000 if it has created an object there.
-  func requireHome(for changes: ArraySlice<CatalogChange>) throws(EngineError) {
+  func requireExistingDatabase(for changes: ArraySlice<CatalogChange>) throws(EngineError) {
     let catalog = session.catalog
     guard changes.contains(where: { $0.after.map(catalog.scope) == .database(0) }),
       catalog.database(0) == nil
@@ -179,16 +179,18 @@ struct DatabaseCommands {
   /// Waits until no other session or prepared transaction uses a database. Only a driver's
   /// statement waits, because no session can leave while a person waits at the prompt.
   /// - Throws: 55006.
-  private func awaitDeparture(from database: DatabaseDefinition, called word: String = "database")
+  private func awaitOtherSessions(
+    from database: DatabaseDefinition, called word: String = "database"
+  )
     throws(EngineError)
   {
     let others = session.engine.sessions(in: database, besides: session)
     let preparedCount = preparedCount(in: database)
     guard !others.isEmpty || preparedCount > 0 else { return }
     if session.isDriver, !others.isEmpty, let run = session.run {
-      let end = run.startMilliseconds + Self.patienceMilliseconds
+      let end = run.startMilliseconds + Self.disconnectTimeoutMilliseconds
       if session.engine.environment.time.nowMilliseconds < end {
-        throw session.wait(for: .departure(database: database.id, untilMilliseconds: end))
+        throw session.wait(for: .disconnection(database: database.id, untilMilliseconds: end))
       }
     }
     let atPrompt = others.first { !$0.isDriver }
@@ -214,7 +216,7 @@ struct DatabaseCommands {
 }
 
 extension SQLEngine {
-  func sessions(in database: DatabaseDefinition, besides own: SQLSession) -> [SQLSession] {
-    connectedSessions.filter { $0 !== own && $0.databaseName == database.name }
+  func sessions(in database: DatabaseDefinition, besides excluded: SQLSession) -> [SQLSession] {
+    connectedSessions.filter { $0 !== excluded && $0.databaseName == database.name }
   }
 }

@@ -58,7 +58,7 @@ struct DatabaseCopy {
       }
       session.rewriter.append(rows, to: copy)
     }
-    session.rewriter.noteCopied(copy)
+    session.rewriter.logRewrite(copy)
     guard affected.isEmpty, let known = session.database.statistics.requested(source.id) else {
       return
     }

@@ -33,8 +33,8 @@ extension Renumbering {
       new.view?.names = names(view.names)
       new.view?.columns = Set(view.columns.map(address))
     }
-    for (place, key) in (old.partitioning?.keys ?? []).enumerated() {
-      new.partitioning?.keys[place].bound = expression(key.bound)
+    for (position, key) in (old.partitioning?.keys ?? []).enumerated() {
+      new.partitioning?.keys[position].bound = expression(key.bound)
     }
     new.partitionBound = old.partitionBound.map(partitionBound)
     return new
@@ -68,12 +68,13 @@ extension Renumbering {
   private func trigger(_ old: Trigger) -> Trigger {
     var new = old
     (new.id, new.routine, new.parent) = (id(old.id), id(old.routine), old.parent.map(id))
-    (new.referencedTable, new.needs) = (old.referencedTable.map(id), needs(old.needs))
+    (new.referencedTable, new.dependencies) = (old.referencedTable.map(id), needs(old.dependencies))
     return new
   }
 
-  private func needs(_ old: DefinitionNeeds) -> DefinitionNeeds {
-    DefinitionNeeds(objects: Set(old.objects.map(id)), columns: Set(old.columns.map(address)))
+  private func needs(_ old: DefinitionDependencies) -> DefinitionDependencies {
+    DefinitionDependencies(
+      objects: Set(old.objects.map(id)), columns: Set(old.columns.map(address)))
   }
 
   private func partitionBound(_ old: Partitioning.Bound) -> Partitioning.Bound {
@@ -104,7 +105,9 @@ extension Renumbering {
     var new = old
     (new.id, new.schema, new.relation) = (id(old.id), id(old.schema), id(old.relation))
     (new.storage, new.parent) = (id(old.storage), old.parent.map(id))
-    for place in old.keys.indices { new.keys[place].bound = expression(old.keys[place].bound) }
+    for position in old.keys.indices {
+      new.keys[position].bound = expression(old.keys[position].bound)
+    }
     new.predicate = old.predicate.map { ($0.syntax, expression($0.bound)) }
     return new
   }
@@ -125,8 +128,8 @@ extension Renumbering {
     case .base, .pseudo, .enumeration: break
     }
     if let domain = old.domain { new.domain?.needs = needs(domain.needs) }
-    for (place, check) in (old.domain?.checks ?? []).enumerated() {
-      new.domain?.checks[place].bound = expression(check.bound)
+    for (position, check) in (old.domain?.checks ?? []).enumerated() {
+      new.domain?.checks[position].bound = expression(check.bound)
     }
     return new
   }
@@ -134,10 +137,12 @@ extension Renumbering {
   private func routine(_ old: Routine) -> Routine {
     var new = old
     (new.id, new.schema, new.result) = (id(old.id), id(old.schema), type(old.result))
-    for (place, parameter) in old.parameters.enumerated() {
-      new.parameters[place].type = type(parameter.type)
+    for (position, parameter) in old.parameters.enumerated() {
+      new.parameters[position].type = type(parameter.type)
     }
-    (new.named, new.needs) = (Set(old.named.map(id)), needs(old.needs))
+    (new.referencedObjects, new.dependencies) = (
+      Set(old.referencedObjects.map(id)), needs(old.dependencies)
+    )
     if case .aggregate(var aggregate) = old.body {
       aggregate.stateType = type(aggregate.stateType)
       aggregate.moving = aggregate.moving.map { (type($0.type), $0.initial) }
@@ -151,9 +156,9 @@ extension Renumbering {
     var new = old
     new.id = id(old.id)
     // A container that was not copied is the source database itself.
-    new.home = id(old.home) == old.home ? database : id(old.home)
-    new.needs = Set(old.needs.map(id))
-    new.neededColumns = Set(old.neededColumns.map(address))
+    new.container = id(old.container) == old.container ? database : id(old.container)
+    new.requiredObjects = Set(old.requiredObjects.map(id))
+    new.requiredColumns = Set(old.requiredColumns.map(address))
     switch old.kind {
     case .policy:
       var policy = Policy(new)

@@ -21,10 +21,10 @@ struct AlterTableCommand {
       try session.indexes.alter(index, statement.actions)
     case .relation(let relation):
       try session.names.checkKind(relation, statement.kind, at: name.span)
-      try session.names.refuseSystem(relation)
-      for action in statement.actions { try refuse(action, on: relation) }
-      try session.inheritance.refuseInherited(statement, relation)
-      session.inheritance.markLocalParts(below: relation, statement.actions)
+      try session.names.rejectSystemRelation(relation)
+      for action in statement.actions { try rejectUnsupported(action, on: relation) }
+      try session.inheritance.rejectInheritedChanges(statement, relation)
+      session.inheritance.markLocalDefinitions(below: relation, statement.actions)
       let alteration = TableAlteration(session: session, relation: relation)
       try alteration.run(statement.actions)
       if !statement.table.isOnly {
@@ -36,7 +36,9 @@ struct AlterTableCommand {
   }
 
   /// Rejects an action that the relation's kind does not support.
-  private func refuse(_ action: AlterTableAction, on relation: Relation) throws(EngineError) {
+  private func rejectUnsupported(_ action: AlterTableAction, on relation: Relation)
+    throws(EngineError)
+  {
     let allowed: Bool
     switch (relation.kind, action) {
     case (.table, _): allowed = true
@@ -61,14 +63,14 @@ struct AlterTableCommand {
       }
     throw .sql(
       "42809",
-      "ALTER action \(action.words) cannot be performed on relation \"\(relation.name)\"",
+      "ALTER action \(action.displayName) cannot be performed on relation \"\(relation.name)\"",
       detail: "This operation is not supported for \(plural).")
   }
 
   // MARK: - Composite types
 
   /// Rejects an attribute type that would make a composite type contain itself.
-  private func refuseRecursion(_ member: TypeName, in type: UserType) throws(EngineError) {
+  private func rejectRecursion(_ member: TypeName, in type: UserType) throws(EngineError) {
     guard session.types.holds(try session.names.resolve(member).id, type.info.id) else { return }
     throw .sql("42P16", "composite type \(type.name) cannot be made a member of itself")
   }
@@ -81,7 +83,7 @@ struct AlterTableCommand {
     guard var type = session.access.userType(id), case .composite(var fields) = type.info.kind,
       type.relation == nil
     else { throw session.names.wrongKind(name.name.text, .type, at: name.span) }
-    func place(_ name: Identifier) throws(EngineError) -> Int {
+    func fieldIndex(_ name: Identifier) throws(EngineError) -> Int {
       guard let index = fields.firstIndex(where: { $0.name == name.text }) else {
         throw .undefinedColumn(name.text, of: type.name, at: name.span)
       }
@@ -90,7 +92,7 @@ struct AlterTableCommand {
     for action in statement.actions {
       switch action {
       case .addAttribute(let column, _):
-        try refuseRecursion(column.type, in: type)
+        try rejectRecursion(column.type, in: type)
         if fields.contains(where: { $0.name == column.name.text }) {
           throw .sql(
             "42701",
@@ -110,14 +112,14 @@ struct AlterTableCommand {
             "column \"\(column.text)\" of relation \"\(type.name)\" does not exist, skipping")
           continue
         }
-        let index = try place(column)
+        let index = try fieldIndex(column)
         type.partComments[fields.remove(at: index).name] = nil
         type.info.kind = .composite(fields: fields)
         try CompositeChange(session: session, type: type, droppedIndex: index).apply()
       case .alterAttribute(let column, let typeName, let collation, _):
-        let index = try place(column)
-        try refuseRecursion(typeName, in: type)
-        try session.types.refuseUsers(of: type)
+        let index = try fieldIndex(column)
+        try rejectRecursion(typeName, in: type)
+        try session.types.rejectUsers(of: type)
         fields[index].type = try session.collations.declared(
           try session.names.resolve(typeName), collation)
       case .setOwner(let role):

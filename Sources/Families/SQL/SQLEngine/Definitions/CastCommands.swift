@@ -10,7 +10,7 @@ struct CastCommands {
   /// The user-defined casts of the session's database, in creation order.
   var all: [UserCast] {
     session.catalog.entries(of: .cast).compactMap {
-      $0.home == session.databaseID ? UserCast($0) : nil
+      $0.container == session.databaseID ? UserCast($0) : nil
     }
   }
 
@@ -34,7 +34,7 @@ struct CastCommands {
     } else if statement.isInOut {
       method = .throughText
     } else {
-      try requireSameForm(source, target)
+      try requireBinaryCompatible(source, target)
       method = .relabel
     }
     if source.id == target.id {
@@ -43,7 +43,7 @@ struct CastCommands {
     if CastTable.context(from: source.id, to: target.id) != nil
       || session.access.userCast(from: source.id, to: target.id) != nil
     {
-      throw .sql("42710", "\(castWords(source.id, target.id)) already exists")
+      throw .sql("42710", "\(castDescription(source.id, target.id)) already exists")
     }
     for (type, word) in [(source, "source"), (target, "target")]
     where session.access.typeInfo(type.id)?.isDomain == true {
@@ -88,7 +88,7 @@ struct CastCommands {
   }
 
   /// For WITHOUT FUNCTION, checks that the two types are binary-compatible.
-  private func requireSameForm(_ source: SQLType, _ target: SQLType) throws(EngineError) {
+  private func requireBinaryCompatible(_ source: SQLType, _ target: SQLType) throws(EngineError) {
     guard session.roles.isSuperuser else {
       throw .sql("42501", "must be superuser to create a cast WITHOUT FUNCTION")
     }
@@ -111,7 +111,7 @@ struct CastCommands {
   }
 
   /// Describes a cast for messages, such as `cast from type text to type mood`.
-  private func castWords(_ source: TypeID, _ target: TypeID) -> String {
+  private func castDescription(_ source: TypeID, _ target: TypeID) -> String {
     "cast from type \(session.access.displayName(of: SQLType(source))) to type "
       + session.access.displayName(of: SQLType(target))
   }
@@ -121,7 +121,7 @@ struct CastCommands {
     guard
       case .entry(let entry)? = session.catalog.find(
         .entry(.cast), UserCast.name(from, to), in: session.databaseID)
-    else { throw .sql("42704", "\(castWords(from, to)) does not exist") }
+    else { throw .sql("42704", "\(castDescription(from, to)) does not exist") }
     return entry
   }
 
@@ -144,7 +144,7 @@ extension Binder {
     -> BoundExpression?
   {
     guard let routine = session.catalog.routine(id) else { return nil }
-    note(id)
+    recordDependency(id)
     let resolved = try resolve(
       routine.name, [routine.definition], [expression], isVariadic: false, at: .none)
     return .call(resolved.call)

@@ -99,12 +99,12 @@ struct CommentCommand {
     _ name: Identifier, of table: QualifiedName, _ text: String?
   ) throws(EngineError) {
     let relation = try session.names.relation(named: table)
-    guard let place = relation.constraints.firstIndex(where: { $0.name == name.text }) else {
+    guard let position = relation.constraints.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
         "42704", "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
         at: name.span)
     }
-    session.catalogEditor.change(relation.id) { $0.constraints[place].comment = text }
+    session.catalogEditor.change(relation.id) { $0.constraints[position].comment = text }
   }
 
   /// Sets the comment on a trigger, a rule or a policy.
@@ -113,8 +113,8 @@ struct CommentCommand {
   ) throws(EngineError) {
     let relation = try session.names.relation(named: table)
     if kind == .policy { return try commentOnEntry(.policy, name, in: relation.id, text) }
-    let place = try relation.position(of: kind, named: name)
-    session.catalogEditor.change(relation.id) { $0.triggers[place].comment = text }
+    let position = try relation.position(of: kind, named: name)
+    session.catalogEditor.change(relation.id) { $0.triggers[position].comment = text }
   }
 
   private func commentOnEntry(
@@ -164,13 +164,13 @@ struct CommentCommand {
       index.comment = text
       session.catalogEditor.put(.index(index))
     case .relation(let relation):
-      try checkOwnKind(relation, kind, at: name.span)
+      try checkExactKind(relation, kind, at: name.span)
       session.catalogEditor.change(relation.id) { $0.comment = text }
     default: break
     }
   }
 
-  private func checkOwnKind(_ relation: Relation, _ kind: ObjectKind, at span: SyntaxSpan)
+  private func checkExactKind(_ relation: Relation, _ kind: ObjectKind, at span: SyntaxSpan)
     throws(EngineError)
   {
     if relation.kind.objectKind != kind {

@@ -6,7 +6,7 @@ extension DefinitionPrinter {
     if case .aggregate(let aggregate) = routine.body {
       return aggregateDefinition(of: routine, aggregate)
     }
-    let word = routine.kind.words
+    let word = routine.kind.displayName
     var text =
       "CREATE OR REPLACE \(word.uppercased()) "
       + "\(qualifiedName(.routine(routine)))(\(argumentsText(of: routine)))\n"

@@ -17,7 +17,7 @@ extension DefinitionPrinter {
   {
     let table =
       isShort
-      ? session.describer.shownName(.relation(relation)) : qualifiedName(.relation(relation))
+      ? session.describer.displayName(.relation(relation)) : qualifiedName(.relation(relation))
     let when = trigger.timing.keyword
     let order: [Trigger.Operation] = [.insert, .delete, .update, .truncate]
     let events = order.filter(trigger.operations.contains).map { operation in
@@ -29,7 +29,7 @@ extension DefinitionPrinter {
       "CREATE \(trigger.isConstraint ? "CONSTRAINT " : "")TRIGGER \(Deparser.quoted(trigger.name)) "
       + "\(when) \(events.joined(separator: " OR ")) ON \(table)"
     if let other = trigger.referencedTable.flatMap({ session.catalog.objects[$0] }) {
-      text += " FROM " + session.describer.shownName(other)
+      text += " FROM " + session.describer.displayName(other)
     }
     if trigger.isConstraint {
       text += trigger.isDeferrable ? " DEFERRABLE" : " NOT DEFERRABLE"
@@ -47,14 +47,14 @@ extension DefinitionPrinter {
     }
     let function = session.catalog.routine(trigger.routine).map { routine in
       routine.schema == Catalog.systemSchema
-        ? Deparser.quoted(routine.name) : shownFunctionName(routine)
+        ? Deparser.quoted(routine.name) : displayFunctionName(routine)
     }
     let arguments = trigger.arguments.map { QuotedText.quoted($0, with: UInt8(ascii: "'")) }.joined(
       separator: ", ")
     return text + " EXECUTE FUNCTION \(function ?? "")(\(arguments))"
   }
 
-  private func shownFunctionName(_ routine: Routine) -> String {
+  private func displayFunctionName(_ routine: Routine) -> String {
     let name = Deparser.quoted(routine.name)
     return session.names.searchPath.contains(routine.schema)
       ? name : "\(Deparser.quoted(session.catalog.schemaName(routine.schema))).\(name)"

@@ -12,12 +12,12 @@ struct DefinitionPrinter {
     of index: IndexDefinition, style: Deparser.Style = .catalog, isRecursive: Bool = false
   ) -> String? {
     guard let relation = session.catalog.relation(index.relation) else { return nil }
-    let keys = index.writtenPlaces.map { keyText(index.keys[$0], index, relation, style) }
+    let keys = index.declaredKeyOrder.map { keyText(index.keys[$0], index, relation, style) }
     var text = "CREATE \(index.isUnique ? "UNIQUE " : "")INDEX \(Deparser.quoted(index.name)) ON "
     if relation.isPartitioned, !isRecursive { text += "ONLY " }
     text +=
       style == .pretty
-      ? session.describer.shownName(.relation(relation)) : qualifiedName(.relation(relation))
+      ? session.describer.displayName(.relation(relation)) : qualifiedName(.relation(relation))
     text += " USING \(index.method) (\(keys.joined(separator: ", ")))"
     if !index.included.isEmpty {
       text += " INCLUDE (\(columnList(index.included, relation)))"
@@ -57,7 +57,7 @@ struct DefinitionPrinter {
   private func exclusionText(
     of index: IndexDefinition, _ relation: Relation, _ style: Deparser.Style
   ) -> String {
-    let parts = index.writtenPlaces.map {
+    let parts = index.declaredKeyOrder.map {
       "\(keyText(index.keys[$0], index, relation, style)) WITH \(index.exclusion[$0].symbol)"
     }
     var text = "EXCLUDE USING \(index.method) (\(parts.joined(separator: ", ")))"
@@ -80,7 +80,7 @@ struct DefinitionPrinter {
       text = "CHECK (\(expression(syntax, bound, as: .bool, in: relation, style).text))"
       if constraint.isNoInherit { text += " NO INHERIT" }
     case .primaryKey(let index), .unique(let index):
-      text = constraint.words
+      text = constraint.sqlName
       let definition = session.catalog.index(index)
       if definition?.isNullsDistinct == false { text += " NULLS NOT DISTINCT" }
       text += " (\(columnList(constraint.columns, relation)))"
@@ -94,12 +94,12 @@ struct DefinitionPrinter {
       text = "FOREIGN KEY (\(columnList(constraint.columns, relation))) REFERENCES "
       if let target {
         text +=
-          session.describer.shownName(.relation(target))
+          session.describer.displayName(.relation(target))
           + "(\(columnList(key.targetColumns, target)))"
       }
       if key.isFull { text += " MATCH FULL" }
-      if key.onUpdate != .noAction { text += " ON UPDATE \(key.onUpdate.words)" }
-      if key.onDelete != .noAction { text += " ON DELETE \(key.onDelete.words)" }
+      if key.onUpdate != .noAction { text += " ON UPDATE \(key.onUpdate.keywords)" }
+      if key.onDelete != .noAction { text += " ON DELETE \(key.onDelete.keywords)" }
       if !key.setColumns.isEmpty { text += " (\(columnList(key.setColumns, relation)))" }
     }
     if constraint.isDeferrable { text += " DEFERRABLE" }

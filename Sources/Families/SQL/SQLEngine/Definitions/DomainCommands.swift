@@ -42,7 +42,8 @@ struct DomainCommands {
     binder.level.clause = .defaults
     _ = try binder.assigned(try binder.bind(value), to: name, base, at: value.span)
     var resolver = DefinitionResolver(session)
-    domain.defaultValue = try resolver.resolved(value, DefinitionContext(home: schema, type: base))
+    domain.defaultValue = try resolver.resolved(
+      value, DefinitionContext(homeSchema: schema, type: base))
     domain.needs = resolver.needs
   }
 
@@ -57,10 +58,10 @@ struct DomainCommands {
     case .setDefault(let value):
       try setDefault(of: &domain, to: value, type.name, base, in: type.schema)
       if case .literal(.null) = value.kind { domain.defaultValue = nil }
-    case .dropDefault: (domain.defaultValue, domain.needs) = (nil, DefinitionNeeds())
+    case .dropDefault: (domain.defaultValue, domain.needs) = (nil, DefinitionDependencies())
     case .setNotNull:
       domain.isNotNull = true
-      try prove(type, message: "contains null values", code: "23502") { $0.isNull }
+      try validate(type, message: "contains null values", code: "23502") { $0.isNull }
     case .dropNotNull: domain.isNotNull = false
     case .addConstraint(let constraint): try add(constraint, to: &domain, type, base)
     case .dropConstraint(let name, let ifExists, _):
@@ -73,13 +74,13 @@ struct DomainCommands {
       domain.checks.removeAll { $0.name == name.text }
       type.partComments[name.text] = nil
     case .validateConstraint(let name):
-      guard let place = domain.checks.firstIndex(where: { $0.name == name.text }) else {
+      guard let position = domain.checks.firstIndex(where: { $0.name == name.text }) else {
         throw .sql(
           "42704", "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist",
           at: name.span)
       }
-      try prove(domain.checks[place], of: type, base)
-      domain.checks[place].isValidated = true
+      try validate(domain.checks[position], of: type, base)
+      domain.checks[position].isValidated = true
     }
     type.domain = domain
     session.catalogEditor.put(.type(type))
@@ -97,7 +98,7 @@ struct DomainCommands {
       expression, name: constraint.name?.text, of: type.name, base, in: type.schema,
       taken: domain.checks.map(\.name))
     check.isValidated = !constraint.isNotValid
-    if check.isValidated { try prove(check, of: type, base) }
+    if check.isValidated { try validate(check, of: type, base) }
     domain.checks.append(check)
   }
 
@@ -119,17 +120,17 @@ struct DomainCommands {
       throw .sql("42710", "constraint \"\(name)\" for domain \"\(domain)\" already exists")
     }
     return UserType.Domain.Check(
-      name: name ?? session.names.freeName([domain, "check"], in: schema, taken: taken),
+      name: name ?? session.names.unusedName([domain, "check"], in: schema, taken: taken),
       syntax: expression,
       bound: bound)
   }
 
-  private func prove(_ check: UserType.Domain.Check, of type: UserType, _ base: SQLType)
+  private func validate(_ check: UserType.Domain.Check, of type: UserType, _ base: SQLType)
     throws(EngineError)
   {
     let condition = try ExpressionCompiler([0], session.plainPlanner()).compile(check.bound)
     let context = session.plainContext()
-    try prove(
+    try validate(
       type, message: "contains values that violate the new constraint", code: "23514"
     ) { (value) throws(EngineError) in
       let row = Batch(columns: [ColumnVector([value], type: base)], count: 1)
@@ -139,9 +140,9 @@ struct DomainCommands {
   }
 
   /// Scans every stored value of a domain, and throws if one violates the constraint.
-  private func prove(
+  private func validate(
     _ type: UserType, message: String, code: String,
-    where isWrong: (SQLValue) throws(EngineError) -> Bool
+    where isViolation: (SQLValue) throws(EngineError) -> Bool
   ) throws(EngineError) {
     for relation in session.catalog.relations where relation.heap != 0 {
       for (index, column) in relation.liveColumns where isDomain(column.type.id, over: type.info.id)
@@ -152,7 +153,7 @@ struct DomainCommands {
             TableScan(
               relation: relation.id, outputs: [TableScan.Output(id: 0, attribute: index)])), 1,
           binder)
-        for row in 0..<rows.count where try isWrong(rows.columns[0][row]) {
+        for row in 0..<rows.count where try isViolation(rows.columns[0][row]) {
           throw EngineError.sql(
             code, "column \"\(column.name)\" of table \"\(relation.name)\" \(message)"
           ).about(relation, in: session, column: column.name)
@@ -172,7 +173,7 @@ struct DomainCommands {
     throws(EngineError)
   {
     var type = try session.names.userType(domain)
-    guard let place = type.domain?.checks.firstIndex(where: { $0.name == name.text }) else {
+    guard let position = type.domain?.checks.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
         "42704", "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist",
         at: name.span)
@@ -180,7 +181,7 @@ struct DomainCommands {
     if type.domain?.checks.contains(where: { $0.name == new }) == true {
       throw .sql("42710", "constraint \"\(new)\" for domain \"\(type.name)\" already exists")
     }
-    type.domain?.checks[place].name = new
+    type.domain?.checks[position].name = new
     type.partComments[new] = type.partComments.removeValue(forKey: name.text)
     session.catalogEditor.put(.type(type))
   }

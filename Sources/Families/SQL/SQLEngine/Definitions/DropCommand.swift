@@ -14,11 +14,11 @@ struct DropCommand {
       if statement.behavior == .cascade {
         throw .sql("0A000", "DROP INDEX CONCURRENTLY does not support CASCADE")
       }
-      try session.refuseBlock("DROP INDEX CONCURRENTLY")
+      try session.preventInTransactionBlock("DROP INDEX CONCURRENTLY")
     }
     var parts: [CatalogPart] = []
     for object in statement.objects {
-      guard let part = try dropped(object, statement), !parts.contains(part) else { continue }
+      guard let part = try resolveTarget(object, statement), !parts.contains(part) else { continue }
       parts.append(part)
     }
     try drop(parts, isCascade: statement.behavior == .cascade)
@@ -44,7 +44,7 @@ struct DropCommand {
           + "system")
     }
     let plan: DropPlan
-    do throws(DropPlan.Refusal) { plan = try DropPlan(session.catalog, parts) } catch {
+    do throws(DropPlan.OwnedPartError) { plan = try DropPlan(session.catalog, parts) } catch {
       throw .sql(
         "2BP01",
         "cannot drop \(session.describer.describe(error.part)) because "
@@ -56,7 +56,7 @@ struct DropCommand {
     }
     let reported = plan.reported
     if !reported.isEmpty {
-      guard isCascade else { throw obstacles(reported, to: parts) }
+      guard isCascade else { throw dependentObjectsError(reported, to: parts) }
       let lines = reported.map { "drop cascades to \(session.describer.describe($0.part))" }
       if lines.count == 1 {
         session.notices.append(lines[0])
@@ -80,7 +80,9 @@ struct DropCommand {
       + ["and \(lines.count - limit) other objects (see server log for list)"]
   }
 
-  private func obstacles(_ targets: [DropPlan.Target], to parts: [CatalogPart]) -> EngineError {
+  private func dependentObjectsError(_ targets: [DropPlan.Target], to parts: [CatalogPart])
+    -> EngineError
+  {
     let lines = targets.map { target in
       "\(session.describer.describe(target.part)) depends on "
         + (target.cause.map { session.describer.describe($0) } ?? "what is dropped")
@@ -96,27 +98,28 @@ struct DropCommand {
 
   // MARK: - Name resolution
 
-  private func dropped(_ object: ObjectAddress, _ statement: DropStatement) throws(EngineError)
+  private func resolveTarget(_ object: ObjectAddress, _ statement: DropStatement)
+    throws(EngineError)
     -> CatalogPart?
   {
     switch (statement.kind, object) {
     case (.table, .name(let name)), (.view, .name(let name)), (.sequence, .name(let name)),
       (.materializedView, .name(let name)), (.index, .name(let name)),
       (.foreignTable, .name(let name)):
-      return try droppedRelation(name, statement)
-    case (.schema, .name(let name)): return try droppedSchema(name.name, statement)
+      return try resolveRelation(name, statement)
+    case (.schema, .name(let name)): return try resolveSchema(name.name, statement)
     case (.extension, .name(let name)):
-      return try session.extensions.droppedExtension(name.name, statement)
+      return try session.extensions.resolveDropTarget(name.name, statement)
     case (.type, .type(let name)), (.domain, .type(let name)):
-      return try droppedType(name.name, statement)
+      return try resolveType(name.name, statement)
     case (.type, .name(let name)), (.domain, .name(let name)):
-      return try droppedType(name, statement)
-    default: return try droppedOther(object, statement)
+      return try resolveType(name, statement)
+    default: return try resolveUnsupportedKind(object, statement)
     }
   }
 
   /// Handles object kinds that Loupe does not store, by reporting that the object does not exist.
-  private func droppedOther(_ object: ObjectAddress, _ statement: DropStatement)
+  private func resolveUnsupportedKind(_ object: ObjectAddress, _ statement: DropStatement)
     throws(EngineError) -> CatalogPart?
   {
     let word = statement.kind.rawValue
@@ -190,11 +193,11 @@ struct DropCommand {
     return false
   }
 
-  private func droppedRelation(_ name: QualifiedName, _ statement: DropStatement)
+  private func resolveRelation(_ name: QualifiedName, _ statement: DropStatement)
     throws(EngineError) -> CatalogPart?
   {
     let word = statement.kind.rawValue
-    try session.names.refuseOtherDatabase(name)
+    try session.names.rejectOtherDatabase(name)
     guard try hasSchema(name, statement) else { return nil }
     guard let found = session.names.findRelation(name) else {
       guard statement.ifExists else {
@@ -224,7 +227,7 @@ struct DropCommand {
     return .object(found.id)
   }
 
-  private func droppedSchema(_ name: Identifier, _ statement: DropStatement) throws(EngineError)
+  private func resolveSchema(_ name: Identifier, _ statement: DropStatement) throws(EngineError)
     -> CatalogPart?
   {
     guard let id = session.names.schema(named: name.text) else {
@@ -240,7 +243,7 @@ struct DropCommand {
     return .object(id)
   }
 
-  private func droppedType(_ name: QualifiedName, _ statement: DropStatement)
+  private func resolveType(_ name: QualifiedName, _ statement: DropStatement)
     throws(EngineError) -> CatalogPart?
   {
     guard try hasSchema(name, statement) else { return nil }
@@ -307,13 +310,13 @@ struct DropCommand {
         if relation.clusterIndex == id { relation.clusterIndex = nil }
       }
     }
-    if session.catalog.relation(id)?.kind == .sequence { forgetSequence(id) }
+    if session.catalog.relation(id)?.kind == .sequence { detachSequence(id) }
     guard session.catalog.objects[id] != nil else { return }
     session.catalogEditor.remove(id)
   }
 
   /// Clears the default and identity of the column that owned a dropped sequence.
-  private func forgetSequence(_ id: ObjectID) {
+  private func detachSequence(_ id: ObjectID) {
     guard let owner = session.catalog.relation(id)?.owner else { return }
     session.catalogEditor.change(owner.relation) { relation in
       if relation.columns[owner.attribute].defaultValue?.sequence == id,

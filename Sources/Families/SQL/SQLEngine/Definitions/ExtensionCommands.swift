@@ -10,7 +10,8 @@ struct ExtensionCommands {
     let name = statement.name.text
     guard
       session.roles.isSuperuser
-        || session.privileges.mayUse(.create, session.databaseID, as: session.roles.current.id)
+        || session.privileges.hasPrivilege(
+          .create, session.databaseID, as: session.roles.current.id)
     else {
       throw .sql(
         "42501", "permission denied to create extension \"\(name)\"", at: statement.name.span,
@@ -44,7 +45,7 @@ struct ExtensionCommands {
       try LargeObjectExtension.createFunctions(of: id, in: schema, session)
     }
     for view in bundle.views { try createView(view.name, from: view.call, of: id, in: schema) }
-    if let remark = bundle.remark { session.notices.append(remark) }
+    if let remark = bundle.notice { session.notices.append(remark) }
     return session.tag("CREATE EXTENSION")
   }
 
@@ -60,7 +61,7 @@ struct ExtensionCommands {
       """
     for parsed in try SQLText.statements(script, for: session) {
       do throws(EngineError) { _ = try session.perform(parsed.statement, []) } catch {
-        throw error.withoutPlace
+        throw error.withoutPosition
       }
     }
     guard case .relation(var view)? = session.catalog.find(.relation, name, in: schema) else {
@@ -85,7 +86,7 @@ struct ExtensionCommands {
   }
 
   /// Resolves the target of DROP EXTENSION. Columns of its types block the drop without CASCADE.
-  func droppedExtension(_ name: Identifier, _ statement: DropStatement) throws(EngineError)
+  func resolveDropTarget(_ name: Identifier, _ statement: DropStatement) throws(EngineError)
     -> CatalogPart?
   {
     guard let found = findExtension(name.text) else {
@@ -115,7 +116,7 @@ struct ExtensionCommands {
   }
 
   /// The name of an extension's member, with its schema if the search path does not find it.
-  func shownName(_ name: String, ofMemberOf owner: String?) -> String {
+  func displayName(_ name: String, ofMemberOf owner: String?) -> String {
     guard !areMembersVisible(of: owner), let schema = schema(ofMembersOf: owner) else {
       return name
     }
@@ -162,10 +163,10 @@ struct ExtensionCommands {
       return schema == nil || schema == "pg_catalog" ? id : nil
     }
     guard let home = self.schema(ofMembersOf: owner) else { return nil }
-    let isMeant =
+    let isVisible =
       schema.map { session.names.schema(named: $0) == home }
       ?? session.names.searchPath.contains(home)
-    return isMeant ? id : nil
+    return isVisible ? id : nil
   }
 }
 

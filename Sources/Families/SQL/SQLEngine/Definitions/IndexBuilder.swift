@@ -21,30 +21,30 @@ struct IndexBuilder {
     for (number, page) in heap.pages.enumerated() {
       try context.checkInterrupt()
       let first = number * HeapPage.rowCountMax
-      let places = page.versions.indices.filter { place in
-        context.visibility.state(of: page.versions[place], index: first + place) != .dead
+      let slots = page.versions.indices.filter { slot in
+        context.visibility.state(of: page.versions[slot], index: first + slot) != .dead
       }
       do throws(EngineError) {
-        try keys.append(places, ofPage: number, of: heap, context, to: &entries)
+        try keys.append(slots, ofPage: number, of: heap, context, to: &entries)
       } catch {
         guard isRecovery, ![.limit, .interrupted].contains(error.category) else { throw error }
-        for place in places {
+        for slot in slots {
           do throws(EngineError) {
-            try keys.append([place], ofPage: number, of: heap, context, to: &entries)
+            try keys.append([slot], ofPage: number, of: heap, context, to: &entries)
           } catch { continue }
         }
       }
     }
     try entries.sortEntries(polling: context.budget)
     if index.isUnique, !isRecovery {
-      try refuseDuplicates(in: entries, keys, heap, relation, context)
+      try rejectDuplicates(in: entries, keys, heap, relation, context)
     }
     tree.build(sorted: entries)
     if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
   }
 
   /// - Parameter entries: the index entries in key order.
-  private func refuseDuplicates(
+  private func rejectDuplicates(
     in entries: [TreeKey], _ keys: IndexKeys, _ heap: Heap, _ relation: Relation,
     _ context: ExecutionContext
   ) throws(EngineError) {
@@ -52,19 +52,19 @@ struct IndexBuilder {
       context.visibility.state(of: heap.version(entry.version), index: entry.version) == .live
     }
     var start = 0
-    for place in entries.indices.dropFirst() {
-      guard entries[place].hasKey(of: entries[start]) else {
-        start = place
+    for position in entries.indices.dropFirst() {
+      guard entries[position].hasKey(of: entries[start]) else {
+        start = position
         continue
       }
-      guard isLive(entries[place]), entries[start..<place].contains(where: isLive),
-        let key = try keys.key(of: heap.row(entries[place].version), context)
+      guard isLive(entries[position]), entries[start..<position].contains(where: isLive),
+        let key = try keys.key(of: heap.row(entries[position].version), context)
       else { continue }
       if key.contains(where: \.isNull), keys.definition.isNullsDistinct { continue }
       let index = keys.definition
       var shown: [String] = []
       for (value, part) in zip(key, index.keys) {
-        shown.append(try RowWriter.shown(value, part.bound.type, context))
+        shown.append(try RowWriter.displayText(value, part.bound.type, context))
       }
       throw EngineError.sql(
         "23505", "could not create unique index \"\(index.name)\"",
@@ -80,7 +80,7 @@ struct IndexBuilder {
     throws(EngineError)
   {
     guard let tree = session.database.indexes[definition.storage],
-      let exclusion = try Exclusion(definition, isHeld: true, session)
+      let exclusion = try Exclusion(definition, isImmediate: true, session)
     else { return }
     let context = session.plainContext()
     let compiler = ExpressionCompiler(Array(relation.columns.indices), session.plainPlanner())
@@ -96,18 +96,20 @@ struct IndexBuilder {
       context.visibility.state(of: heap.version(version), index: version) == .live
     }
     let rows = Exclusion.Rows(
-      values: values, isThere: { (version) throws(EngineError) in isLive(version) },
-      isSurelyThere: isLive)
+      values: values, isLive: { (version) throws(EngineError) in isLive(version) },
+      isCertainlyLive: isLive)
     for entry in tree.entries where isLive(entry.version) {
       guard let key = try index.key(values(entry.version), context),
-        let rival = try exclusion.rival(of: key, index, except: entry.version, rows, context),
+        let rival = try exclusion.findConflict(
+          of: key, index, except: entry.version, rows, context),
         let other = try index.key(values(rival), context)
       else { continue }
-      let names = definition.writtenNames(of: relation)
+      let names = definition.declaredKeyNames(of: relation)
       throw EngineError.sql(
         "23P01", "could not create exclusion constraint \"\(definition.name)\"",
-        detail: "Key (\(names))=(\(try definition.writtenTexts(key, context))) conflicts with key "
-          + "(\(names))=(\(try definition.writtenTexts(other, context)))."
+        detail:
+          "Key (\(names))=(\(try definition.declaredKeyTexts(key, context))) conflicts with key "
+          + "(\(names))=(\(try definition.declaredKeyTexts(other, context)))."
       ).about(relation, in: session, constraint: definition.name)
     }
   }

@@ -9,18 +9,18 @@ struct IndexCommands {
   let session: SQLSession
 
   func createIndex(_ statement: CreateIndexStatement) throws(EngineError) -> Outcome {
-    if statement.isConcurrent { try session.refuseBlock("CREATE INDEX CONCURRENTLY") }
+    if statement.isConcurrent { try session.preventInTransactionBlock("CREATE INDEX CONCURRENTLY") }
     var relation = try session.names.relation(named: statement.table)
     guard relation.kind == .table || relation.kind == .materializedView else {
       throw .sql(
         "42809", "cannot create index on relation \"\(relation.name)\"", at: statement.table.span)
     }
-    try session.names.refuseSystem(relation)
+    try session.names.rejectSystemRelation(relation)
     let builder = RelationBuilder(session: session, relation: relation)
     var index = try definition(statement, builder)
     let name =
       statement.name?.text
-      ?? session.names.freeName(
+      ?? session.names.unusedName(
         [relation.name] + index.attributeNames(of: relation) + ["idx"], in: relation.schema)
     if session.catalog.find(.relation, name, in: relation.schema) != nil {
       guard statement.ifNotExists else { throw .duplicateRelation(name) }
@@ -35,7 +35,9 @@ struct IndexCommands {
     session.catalogEditor.put(.relation(relation))
     let heirs =
       relation.isPartitioned && !statement.isOnly ? session.catalog.children(of: relation.id) : []
-    for child in heirs { try session.partitions.equip(child, withIndex: index.id, of: relation) }
+    for child in heirs {
+      try session.partitions.cloneIndex(child, withIndex: index.id, of: relation)
+    }
     return session.tag("CREATE INDEX")
   }
 
@@ -68,7 +70,8 @@ struct IndexCommands {
       let binder = Binder(session: session)
       index.predicate = (
         filter,
-        try binder.asBoolean(try builder.bindOwn(filter, .index), of: "WHERE", at: filter.span)
+        try binder.asBoolean(
+          try builder.bindOverColumns(filter, .index), of: "WHERE", at: filter.span)
       )
     }
     return index
@@ -156,7 +159,8 @@ struct IndexCommands {
         }
       default:
         throw .sql(
-          "42809", "ALTER action \(action.words) cannot be performed on relation \"\(index.name)\"",
+          "42809",
+          "ALTER action \(action.displayName) cannot be performed on relation \"\(index.name)\"",
           detail: "This operation is not supported for indexes.")
       }
     }

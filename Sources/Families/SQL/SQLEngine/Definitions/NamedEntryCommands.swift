@@ -45,10 +45,10 @@ struct NamedEntryCommands {
   {
     var entry = try require(name, kind)
     edit(&entry)
-    if let other = session.catalog.find(.entry(entry.kind), entry.name, in: entry.home),
+    if let other = session.catalog.find(.entry(entry.kind), entry.name, in: entry.container),
       other.id != entry.id
     {
-      let schema = " in schema \"\(session.catalog.schemaName(entry.home))\""
+      let schema = " in schema \"\(session.catalog.schemaName(entry.container))\""
       throw .sql(
         "42710",
         "\(entry.kind.rawValue) \"\(entry.name)\" already exists" + (entry.isInSchema ? schema : "")

@@ -149,7 +149,7 @@ struct RangeTypeCommand {
       session.database.newObjectID(), name, in: schema, arguments, result: type, symbol: symbol)
     routine.isStrict = symbol.hasPrefix("multirange")
     (routine.volatility, routine.parallel) = (.immutable, .safe)
-    routine.named = [type.rawValue]
+    routine.referencedObjects = [type.rawValue]
     if symbol == "multirange_constructor2" { routine.parameters[0].mode = .variadic }
     try session.types.put(companion: routine)
   }

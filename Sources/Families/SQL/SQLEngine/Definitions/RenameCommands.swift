@@ -64,9 +64,9 @@ struct RenameCommands {
         throw session.names.wrongKind(index.name, statement.kind, at: name.span)
       }
       session.catalogEditor.change(index.relation) { relation in
-        for place in relation.constraints.indices
-        where relation.constraints[place].index == index.id {
-          relation.constraints[place].name = new
+        for position in relation.constraints.indices
+        where relation.constraints[position].index == index.id {
+          relation.constraints[position].name = new
         }
       }
       index.name = new
@@ -78,8 +78,8 @@ struct RenameCommands {
       if statement.kind == .index, relation.kind != .table {
         throw session.names.wrongKind(relation.name, .index, at: name.span)
       }
-      try session.names.refuseSystem(relation)
-      try makeRoom(forType: new, in: relation.schema)
+      try session.names.rejectSystemRelation(relation)
+      try moveArrayTypeAside(forType: new, in: relation.schema)
       session.catalogEditor.change(relation.id) { $0.name = new }
       session.types.refreshRowType(of: relation.id)
     default: break
@@ -87,12 +87,12 @@ struct RenameCommands {
   }
 
   /// Renames an array type whose name is needed. Any other type with that name is an error.
-  private func makeRoom(forType name: String, in schema: ObjectID) throws(EngineError) {
+  private func moveArrayTypeAside(forType name: String, in schema: ObjectID) throws(EngineError) {
     guard case .type(var type)? = session.catalog.find(.type, name, in: schema) else { return }
     guard case .array = type.info.kind else {
       throw .sql("42710", "type \"\(name)\" already exists")
     }
-    type.info.name = session.types.freeTypeName("_" + name, in: schema)
+    type.info.name = session.types.unusedTypeName("_" + name, in: schema)
     session.catalogEditor.put(.type(type))
   }
 
@@ -107,7 +107,7 @@ struct RenameCommands {
         detail: "This operation is not supported for "
           + (found.isSequence ? "sequences." : "indexes."))
     }
-    try session.names.refuseSystem(relation)
+    try session.names.rejectSystemRelation(relation)
     if let kind = statement.relationKind {
       try session.names.checkKind(relation, kind, at: name.span)
     }
@@ -123,8 +123,8 @@ struct RenameCommands {
     if Binder.systemColumns.contains(where: { $0.0 == new }) {
       throw .sql("42701", "column name \"\(new)\" conflicts with a system column name")
     }
-    try session.inheritance.refuseInheritedRename(column, relation, isOnly: statement.isOnly)
-    for member in session.catalog.family(of: relation.id) {
+    try session.inheritance.rejectInheritedRename(column, relation, isOnly: statement.isOnly)
+    for member in session.catalog.hierarchy(of: relation.id) {
       guard let index = member.attribute(named: column.text) else { continue }
       renameColumn(index, of: member, column.text, to: new)
     }
@@ -150,7 +150,7 @@ struct RenameCommands {
     throws(EngineError)
   {
     let relation = try session.names.relation(named: table)
-    guard let place = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
+    guard let position = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
         "42704", "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
         at: name.span)
@@ -158,7 +158,7 @@ struct RenameCommands {
     if relation.triggers.contains(where: { $0.name == new }) {
       throw .sql("42710", "trigger \"\(new)\" for relation \"\(relation.name)\" already exists")
     }
-    session.catalogEditor.change(relation.id) { $0.triggers[place].name = new }
+    session.catalogEditor.change(relation.id) { $0.triggers[position].name = new }
   }
 
   private func renameRoutine(_ signature: FunctionSignature, _ kind: ObjectKind, to new: String)
@@ -190,11 +190,11 @@ struct RenameCommands {
         "function \(session.routineCommands.signature(of: routine)) already exists in schema "
           + "\"\(session.catalog.schemaName(routine.schema))\"")
     }
-    putFollowed(.routine(routine))
+    putRenamed(.routine(routine))
   }
 
   /// Stores a renamed function or schema, and updates the aggregates that reference it.
-  private func putFollowed(_ object: CatalogObject) {
+  private func putRenamed(_ object: CatalogObject) {
     let before = session.catalog
     session.catalogEditor.put(object)
     AggregateCommands(session: session).followRenames(since: before)
@@ -225,12 +225,12 @@ struct RenameCommands {
     guard case .relation(let relation) = found else {
       throw session.names.wrongKind(found.name, .table, at: table.span)
     }
-    guard let place = relation.constraints.firstIndex(where: { $0.name == name.text }) else {
+    guard let position = relation.constraints.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
         "42704", "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
         at: name.span)
     }
-    if let id = relation.constraints[place].index, var index = session.catalog.index(id) {
+    if let id = relation.constraints[position].index, var index = session.catalog.index(id) {
       if session.catalog.find(.relation, new, in: index.schema) != nil {
         throw .duplicateRelation(new)
       }
@@ -239,19 +239,19 @@ struct RenameCommands {
     } else if relation.constraints.contains(where: { $0.name == new }) {
       throw .sql("42710", "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
     }
-    rename(constraint: place, of: relation, to: new)
+    rename(constraint: position, of: relation, to: new)
   }
 
   /// Inherited checks and foreign keys are matched by name, so rename the children's copies too.
-  private func rename(constraint place: Int, of relation: Relation, to new: String) {
-    let old = relation.constraints[place]
+  private func rename(constraint position: Int, of relation: Relation, to new: String) {
+    let old = relation.constraints[position]
     for child in session.catalog.children(of: relation.id).compactMap(session.catalog.relation) {
       let copy = child.constraints.firstIndex {
         $0.index == nil && session.catalog.parents(of: $0, in: child).contains { $0.id == old.id }
       }
       if let copy { rename(constraint: copy, of: child, to: new) }
     }
-    session.catalogEditor.change(relation.id) { $0.constraints[place].name = new }
+    session.catalogEditor.change(relation.id) { $0.constraints[position].name = new }
   }
 
   private func renameType(_ name: QualifiedName, to new: String, _ kind: ObjectKind)
@@ -267,7 +267,7 @@ struct RenameCommands {
     if case .array = type.info.kind {
       throw .sql("42809", "cannot alter array type \(type.info.displayName)")
     }
-    try makeRoom(forType: new, in: type.schema)
+    try moveArrayTypeAside(forType: new, in: type.schema)
     session.types.rename(&type, to: new, schema: type.schema)
   }
 
@@ -284,7 +284,7 @@ struct RenameCommands {
         detail: "The prefix \"pg_\" is reserved for system schemas.")
     }
     schema.name = new
-    putFollowed(.schema(schema))
+    putRenamed(.schema(schema))
   }
 
   // MARK: - SET SCHEMA
@@ -322,7 +322,7 @@ struct RenameCommands {
       try moveRoutine(signature, statement.kind, to: schema)
     case (.collation, .name(let name)): try session.collationCommands.move(name, schema: schema)
     case (let kind, .name(let name)) where kind.entryKind != nil && kind != .publication:
-      try session.namedEntries.change(name, kind) { $0.home = schema }
+      try session.namedEntries.change(name, kind) { $0.container = schema }
     case (.extension, .name(let name)):
       guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
         throw .sql("42704", "extension \"\(name.name.text)\" does not exist", at: name.span)
@@ -387,12 +387,12 @@ extension Relation {
   /// Updates the relation's stored expressions for a renamed column.
   mutating func renameInExpressions(_ old: String, to new: String) {
     let mapping = SyntaxMapping.renaming(old, to: new, of: name)
-    for place in constraints.indices {
-      if case .check(let syntax, let bound) = constraints[place].kind {
-        constraints[place].kind = .check(mapping.map(syntax), bound)
+    for position in constraints.indices {
+      if case .check(let syntax, let bound) = constraints[position].kind {
+        constraints[position].kind = .check(mapping.map(syntax), bound)
       }
     }
-    for index in columns.indices where columns[index].isComputed {
+    for index in columns.indices where columns[index].isGenerated {
       guard let syntax = columns[index].defaultValue?.syntax else { continue }
       columns[index].defaultValue?.syntax = mapping.map(syntax)
     }
@@ -402,7 +402,9 @@ extension Relation {
 extension IndexDefinition {
   mutating func renameColumn(_ old: String, to new: String, of table: String) {
     let mapping = SyntaxMapping.renaming(old, to: new, of: table)
-    for place in keys.indices { keys[place].syntax = keys[place].syntax.map { mapping.map($0) } }
+    for position in keys.indices {
+      keys[position].syntax = keys[position].syntax.map { mapping.map($0) }
+    }
     if let before = predicate { predicate = (mapping.map(before.syntax), before.bound) }
   }
 }

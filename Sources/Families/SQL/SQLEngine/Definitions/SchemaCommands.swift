@@ -16,7 +16,8 @@ struct SchemaCommands {
       ?? session.roles.currentUser
     guard
       session.roles.isSuperuser
-        || session.privileges.mayUse(.create, session.databaseID, as: session.roles.current.id)
+        || session.privileges.hasPrivilege(
+          .create, session.databaseID, as: session.roles.current.id)
     else {
       throw .sql("42501", "permission denied for database \(session.databaseName)")
     }

@@ -5,7 +5,7 @@
 extension TableAlteration {
   var needsNewVersions: Bool {
     rewritesRows
-      || builder.relation.liveColumns.contains { $0.column.isComputed && isNew($0.index) }
+      || builder.relation.liveColumns.contains { $0.column.isGenerated && isNew($0.index) }
       || newValues.contains { index, value in
         isNew(index)
           ? value.isVolatile || value.contains(where: checksDomain) : !relabels(value, index)

@@ -15,7 +15,7 @@ extension TableAlteration {
     }
     for constraint in builder.relation.constraints
     where !oldConstraints.contains(constraint.id) && constraint.isValidated {
-      unproven.insert(constraint.id)
+      unvalidated.insert(constraint.id)
     }
     session.types.refreshRowType(of: before.id)
     guard let relation = session.catalog.relation(before.id) else { return }
@@ -25,7 +25,7 @@ extension TableAlteration {
     if needsNewVersions {
       try rewrite()
     } else {
-      try proveRows()
+      try validateRows()
       if isRewritten { try convertVersions() }
     }
     for id in builder.relation.indexes where isRewritten || !oldIndexes.contains(id) {
@@ -34,19 +34,19 @@ extension TableAlteration {
       try session.indexBuilder.fill(index, builder.relation)
       session.catalogEditor.put(.index(index))
     }
-    try proveReferences()
+    try validateForeignKeys()
   }
 
   /// Writes the current rows to a new heap, so that a rollback finds the old one unchanged. As in
   /// PostgreSQL, the table then looks empty to older snapshots.
   private func rewrite() throws(EngineError) {
     let rows = try readRows()
-    try prove(rows)
+    try validateConstraints(rows)
     let heap = session.database.newHeap(isTemporary: before.isTemporary)
     builder.relation.heap = heap
     session.catalogEditor.put(.relation(builder.relation))
     session.rewriter.append(rows, to: builder.relation)
-    session.rewriter.noteCopied(builder.relation)
+    session.rewriter.logRewrite(builder.relation)
   }
 
   /// Copies all row versions with their new columns, so that older snapshots keep their rows.
@@ -67,7 +67,7 @@ extension TableAlteration {
       return compositeChange?.converted(converted, of: builder.relation) ?? converted
     }
     session.catalogEditor.put(.relation(builder.relation))
-    session.rewriter.noteCopied(builder.relation)
+    session.rewriter.logRewrite(builder.relation)
   }
 
   /// A column's value, as an expression over the attributes of the stored rows.
@@ -87,13 +87,13 @@ extension TableAlteration {
     let first = relation.columns.count + 1
     let binder = Binder(session: session, firstColumn: first)
     var outputs: [TableScan.Output] = []
-    var places: [Int: ColumnID] = [:]
+    var columnIDs: [Int: ColumnID] = [:]
     for (index, _) in before.liveColumns {
-      places[index] = binder.newColumn()
-      outputs.append(TableScan.Output(id: places[index] ?? 0, attribute: index))
+      columnIDs[index] = binder.newColumn()
+      outputs.append(TableScan.Output(id: columnIDs[index] ?? 0, attribute: index))
     }
     let items = relation.columns.indices.map { index in
-      LogicalPlan.Computed(id: index, expression: newValue(of: index).renumbering(places))
+      LogicalPlan.Computed(id: index, expression: newValue(of: index).renumbering(columnIDs))
     }
     var plan = LogicalPlan.project(
       .scan(TableScan(relation: before.id, outputs: outputs)), items)
@@ -106,7 +106,7 @@ extension TableAlteration {
     -> [LogicalPlan.Computed]
   {
     builder.relation.columns.enumerated().map { index, column in
-      guard column.isComputed, !column.isDropped, let value = column.defaultValue else {
+      guard column.isGenerated, !column.isDropped, let value = column.defaultValue else {
         return LogicalPlan.Computed(id: index, expression: .column(index, column.type))
       }
       return LogicalPlan.Computed(id: index, expression: value.bound)
@@ -114,15 +114,15 @@ extension TableAlteration {
   }
 
   /// Validates new CHECK and NOT NULL constraints when the table is not rewritten.
-  private func proveRows() throws(EngineError) {
+  private func validateRows() throws(EngineError) {
     let hasChecks = builder.relation.constraints.contains { constraint in
       guard case .check = constraint.kind else { return false }
-      return unproven.contains(constraint.id)
+      return unvalidated.contains(constraint.id)
     }
-    if hasChecks || !notNullColumns.isEmpty { try prove(try readRows()) }
+    if hasChecks || !notNullColumns.isEmpty { try validateConstraints(try readRows()) }
   }
 
-  private func prove(_ rows: Batch) throws(EngineError) {
+  private func validateConstraints(_ rows: Batch) throws(EngineError) {
     for index in notNullColumns.sorted() where !builder.relation.columns[index].isDropped {
       for row in 0..<rows.count where rows.columns[index].isNull(at: row) {
         throw EngineError.sql(
@@ -134,7 +134,7 @@ extension TableAlteration {
     }
     let compiler = ExpressionCompiler(
       Array(builder.relation.columns.indices), session.plainPlanner())
-    for constraint in builder.relation.constraints where unproven.contains(constraint.id) {
+    for constraint in builder.relation.constraints where unvalidated.contains(constraint.id) {
       guard case .check(_, let bound) = constraint.kind else { continue }
       let truth = try compiler.compile(bound).evaluate(rows, session.plainContext())
       for row in 0..<rows.count where !truth.isNull(at: row) && !truth.isTrue(at: row) {
@@ -147,18 +147,18 @@ extension TableAlteration {
   }
 
   /// Validates the new foreign keys against their referenced tables.
-  private func proveReferences() throws(EngineError) {
-    let holders = Set(unproven.flatMap { session.catalog.objects(with: .part($0)) })
+  private func validateForeignKeys() throws(EngineError) {
+    let holders = Set(unvalidated.flatMap { session.catalog.objects(with: .part($0)) })
     for relation in holders.sorted().compactMap(session.catalog.relation) {
-      for constraint in relation.constraints where unproven.contains(constraint.id) {
+      for constraint in relation.constraints where unvalidated.contains(constraint.id) {
         guard case .foreignKey(let key) = constraint.kind else { continue }
-        try proveReference(constraint, key, of: relation)
+        try validateForeignKey(constraint, key, of: relation)
       }
     }
   }
 
   /// Checks that every row of a table satisfies one of its foreign keys.
-  func proveReference(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation)
+  func validateForeignKey(_ constraint: Constraint, _ key: ForeignKey, of relation: Relation)
     throws(EngineError)
   {
     let binder = Binder(session: session, firstColumn: relation.columns.count + 1)

@@ -12,14 +12,14 @@ extension TableAlteration {
         "0A000", "cannot alter type of column \"\(name.text)\" twice", at: name.span)
     }
     let column = builder.relation.columns[index]
-    if column.isComputed, using != nil {
+    if column.isGenerated, using != nil {
       throw .syntax(
         "cannot specify USING when altering type of generated column", at: name.span)
     }
     let type = try session.collations.declared(try session.names.resolve(typeName), collation)
     try builder.checkType(type, of: name.text, at: typeName.span)
-    try refuseDependents(of: index, name)
-    try session.types.refuseRowTypeUsers(of: before)
+    try rejectDependents(of: index, name)
+    try session.types.rejectRowTypeUsers(of: before)
     if column.identity != nil, ![.int2, .int4, .int8].contains(type.id) {
       throw .sql("22023", "identity column type must be smallint, integer, or bigint")
     }
@@ -33,7 +33,7 @@ extension TableAlteration {
   }
 
   /// Rejects a type change if a view, a policy or a generated column depends on the column.
-  private func refuseDependents(of index: Int, _ name: Identifier) throws(EngineError) {
+  private func rejectDependents(of index: Int, _ name: Identifier) throws(EngineError) {
     let address = ColumnAddress(relation: before.id, attribute: index)
     for other in session.catalog.relations {
       guard let view = other.view,
@@ -45,14 +45,15 @@ extension TableAlteration {
           "rule _RETURN on \(session.describer.describe(.object(other.id))) depends on column "
           + "\"\(name.text)\"")
     }
-    for policy in session.catalog.entries(of: .policy) where policy.neededColumns.contains(address)
-    {
+    for policy in session.catalog.entries(of: .policy)
+    where policy.requiredColumns.contains(address) {
       throw .sql(
         "0A000", "cannot alter type of a column used in a policy definition", at: name.span,
         detail:
           "\(session.describer.describe(.object(policy.id))) depends on column \"\(name.text)\"")
     }
-    for (place, other) in builder.relation.liveColumns where place != index && other.isComputed {
+    for (position, other) in builder.relation.liveColumns
+    where position != index && other.isGenerated {
       guard other.defaultValue?.bound.columns.contains(index) == true else { continue }
       throw .sql(
         "42601", "cannot alter type of a column used by a generated column", at: name.span,
@@ -64,15 +65,15 @@ extension TableAlteration {
     of index: Int, _ type: SQLType, _ typeName: TypeName, _ using: Expression?
   ) throws(EngineError) {
     let column = builder.relation.columns[index]
-    guard builder.relation.kind == .table, !column.isComputed else {
-      rewritesRows = rewritesRows || column.isComputed
+    guard builder.relation.kind == .table, !column.isGenerated else {
+      rewritesRows = rewritesRows || column.isGenerated
       return
     }
     let binder = Binder(session: session)
     let value: BoundExpression
     if let using {
       let own = RelationBuilder(session: session, relation: before)
-      value = try own.bindOwn(using, Clause(name: "transform expressions"))
+      value = try own.bindOverColumns(using, Clause(name: "transform expressions"))
       if value.hasSubquery {
         throw .sql("0A000", "cannot use subquery in transform expression", at: using.span)
       }
@@ -109,22 +110,23 @@ extension TableAlteration {
   /// Rebinds the expressions that reference a column whose type has changed.
   func rebindExpressions() throws(EngineError) {
     guard !retyped.isEmpty else { return }
-    for (index, column) in builder.relation.liveColumns where column.isComputed {
+    for (index, column) in builder.relation.liveColumns where column.isGenerated {
       guard let value = column.defaultValue else { continue }
       try builder.bindGenerated(value.syntax, index)
     }
     let binder = Binder(session: session)
-    for place in builder.relation.constraints.indices {
-      switch builder.relation.constraints[place].kind {
+    for position in builder.relation.constraints.indices {
+      switch builder.relation.constraints[position].kind {
       case .check(let syntax, let bound) where !bound.columns.isDisjoint(with: retyped):
         let condition = try binder.asBoolean(
-          try builder.bindOwn(syntax, .check), of: "CHECK", at: .none)
-        builder.relation.constraints[place].kind = .check(syntax, condition)
-        unproven.insert(builder.relation.constraints[place].id)
+          try builder.bindOverColumns(syntax, .check), of: "CHECK", at: .none)
+        builder.relation.constraints[position].kind = .check(syntax, condition)
+        unvalidated.insert(builder.relation.constraints[position].id)
       case .foreignKey(let key):
         try recheck(
-          key, builder.relation, builder.relation.constraints[place],
-          isOwn: !retyped.isDisjoint(with: builder.relation.constraints[place].columns))
+          key, builder.relation, builder.relation.constraints[position],
+          hasRetypedColumns: !retyped.isDisjoint(
+            with: builder.relation.constraints[position].columns))
       default: break
       }
     }
@@ -133,7 +135,7 @@ extension TableAlteration {
         guard case .foreignKey(let key) = constraint.kind, key.target == before.id,
           !retyped.isDisjoint(with: key.targetColumns)
         else { continue }
-        try recheck(key, other, constraint, isOwn: true)
+        try recheck(key, other, constraint, hasRetypedColumns: true)
       }
     }
     try rebindIndexes()
@@ -141,9 +143,9 @@ extension TableAlteration {
 
   /// Checks that a foreign key's column types are still comparable, and queues its validation.
   private func recheck(
-    _ key: ForeignKey, _ relation: Relation, _ constraint: Constraint, isOwn: Bool
+    _ key: ForeignKey, _ relation: Relation, _ constraint: Constraint, hasRetypedColumns: Bool
   ) throws(EngineError) {
-    guard isOwn || key.target == before.id else { return }
+    guard hasRetypedColumns || key.target == before.id else { return }
     guard
       let target = key.target == before.id
         ? builder.relation : session.catalog.relation(key.target)
@@ -151,28 +153,28 @@ extension TableAlteration {
     let other = RelationBuilder(session: session, relation: relation)
     try other.checkTypes(
       constraint.columns, key.targetColumns, target, constraint.name, at: .none)
-    unproven.insert(constraint.id)
+    unvalidated.insert(constraint.id)
   }
 
   private func rebindIndexes() throws(EngineError) {
     let binder = Binder(session: session)
     for id in builder.relation.indexes {
       guard var index = session.catalog.index(id) else { continue }
-      for place in index.keys.indices {
-        let collation = index.keys[place].bound.outerCollation
-        if let attribute = index.keys[place].attribute {
-          index.keys[place].bound = .column(attribute, builder.relation.columns[attribute].type)
-        } else if let syntax = index.keys[place].syntax {
-          index.keys[place].bound = try builder.bindOwn(syntax, .index)
+      for position in index.keys.indices {
+        let collation = index.keys[position].bound.outerCollation
+        if let attribute = index.keys[position].attribute {
+          index.keys[position].bound = .column(attribute, builder.relation.columns[attribute].type)
+        } else if let syntax = index.keys[position].syntax {
+          index.keys[position].bound = try builder.bindOverColumns(syntax, .index)
         }
-        let bound = index.keys[place].bound
+        let bound = index.keys[position].bound
         guard let collation, bound.outerCollation != collation else { continue }
         try session.collations.requireCollatable(bound.type, at: .none)
-        index.keys[place].bound = .cast(
+        index.keys[position].bound = .cast(
           bound, to: bound.type.collated(collation), isExplicit: false)
       }
       if let predicate = index.predicate {
-        let bound = try builder.bindOwn(predicate.syntax, .index)
+        let bound = try builder.bindOverColumns(predicate.syntax, .index)
         index.predicate = (
           predicate.syntax, try binder.asBoolean(bound, of: "WHERE", at: .none)
         )

@@ -22,7 +22,7 @@ final class TableAlteration {
   /// The columns that must be checked for NULLs.
   var notNullColumns: Set<Int> = []
   /// The constraints that must be validated against the existing rows.
-  var unproven: Set<ObjectID> = []
+  var unvalidated: Set<ObjectID> = []
   /// Columns whose type has changed.
   var retyped: Set<Int> = []
 
@@ -154,7 +154,7 @@ final class TableAlteration {
         at: name.span,
         hint: isDrop ? "Use ALTER TABLE ... ALTER COLUMN ... DROP IDENTITY instead." : nil)
     }
-    if column.isComputed {
+    if column.isGenerated {
       throw .sql(
         "42601", "column \"\(name.text)\" of relation \"\(self.name)\" is a generated column",
         at: name.span,
@@ -188,7 +188,7 @@ final class TableAlteration {
 
   private func dropExpression(_ name: Identifier, _ ifExists: Bool) throws(EngineError) {
     let index = try attribute(name)
-    guard builder.relation.columns[index].isComputed else {
+    guard builder.relation.columns[index].isGenerated else {
       let message =
         "column \"\(name.text)\" of relation \"\(self.name)\" is not a stored generated column"
       guard ifExists else { throw .sql("55000", message, at: name.span) }
@@ -252,6 +252,6 @@ final class TableAlteration {
     }
     guard !builder.relation.constraints[index].isValidated else { return }
     builder.relation.constraints[index].isValidated = true
-    unproven.insert(builder.relation.constraints[index].id)
+    unvalidated.insert(builder.relation.constraints[index].id)
   }
 }

@@ -49,13 +49,13 @@ struct TableCommands {
     }
     if let parent = parents.first, relation.isPartition {
       try session.partitions.checkDefault(of: parent, except: relation.id)
-      try session.partitions.equipPartition(relation.id, from: parent.id)
+      try session.partitions.cloneDefinitions(relation.id, from: parent.id)
     }
     return session.tag("CREATE TABLE")
   }
 
   /// The target of CREATE TABLE AS, SELECT INTO or CREATE MATERIALIZED VIEW.
-  private struct FilledTable {
+  private struct QueryTableSpec {
     var name: QualifiedName
     var persistence: Persistence
     var columns: [Identifier] = []
@@ -71,7 +71,7 @@ struct TableCommands {
   func createTableAs(_ statement: CreateTableAsStatement, _ values: [SQLValue])
     throws(EngineError) -> Outcome
   {
-    let table = FilledTable(
+    let table = QueryTableSpec(
       name: statement.name, persistence: statement.persistence,
       columns: statement.columns, onCommit: statement.onCommit,
       isMaterializedView: statement.isMaterializedView, withData: statement.withData,
@@ -94,12 +94,12 @@ struct TableCommands {
     var plain = query
     plain.intoClause = nil
     return try create(
-      FilledTable(name: into.name, persistence: into.persistence), plain, values,
+      QueryTableSpec(name: into.name, persistence: into.persistence), plain, values,
       types: session.parameterTypes(of: values))
   }
 
   private func create(
-    _ table: FilledTable, _ query: Query, _ values: [SQLValue], types: [SQLType?]
+    _ table: QueryTableSpec, _ query: Query, _ values: [SQLValue], types: [SQLType?]
   ) throws(EngineError) -> Outcome {
     let schema = try session.names.creationSchema(table.name, isTemporary: table.isTemporary)
     let name = table.name.name.text
@@ -124,11 +124,11 @@ struct TableCommands {
     try session.temporaryTables.setCommitAction(table.onCommit, of: &relation)
     try addColumns(of: bound, to: &relation, table)
     if table.isMaterializedView {
-      if binder.foundNames.relations.values.contains(where: session.temporaryTables.contains) {
+      if binder.resolvedNames.relations.values.contains(where: session.temporaryTables.contains) {
         throw .sql("0A000", "materialized views must not use temporary tables or views")
       }
       relation.view = Relation.View(
-        query: session.pinningTimes(in: query, binder.foundNames), names: binder.foundNames,
+        query: session.pinningTimes(in: query, binder.resolvedNames), names: binder.resolvedNames,
         checkOption: nil,
         columns: binder.namedColumns(in: bound.plan))
     }
@@ -139,7 +139,9 @@ struct TableCommands {
     return session.tag(table.withData ? "SELECT \(rows.count)" : tagText)
   }
 
-  private func addColumns(of bound: BoundQuery, to relation: inout Relation, _ table: FilledTable)
+  private func addColumns(
+    of bound: BoundQuery, to relation: inout Relation, _ table: QueryTableSpec
+  )
     throws(EngineError)
   {
     guard table.columns.count <= bound.columns.count else {
@@ -171,8 +173,8 @@ struct TableCommands {
       session: session, visibility: session.visibility(), parameters: values,
       columnCount: planner.columnCount)
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
-    let places = bound.columns.map { node.outputs.firstIndex(of: $0.id) ?? 0 }
-    return Batch(columns: places.map { rows.columns[$0] }, count: rows.count)
+    let positions = bound.columns.map { node.outputs.firstIndex(of: $0.id) ?? 0 }
+    return Batch(columns: positions.map { rows.columns[$0] }, count: rows.count)
   }
 
   func refresh(_ statement: RefreshStatement) throws(EngineError) -> Outcome {

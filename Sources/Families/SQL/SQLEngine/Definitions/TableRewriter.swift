@@ -18,8 +18,8 @@ struct TableRewriter {
     guard let heap = session.database.heaps[relation.heap] else { return }
     let first = heap.versionCount
     append(rows, to: relation)
-    for place in first..<heap.versionCount {
-      heap.replace(place, RowVersion(xmin: TransactionManager.frozen, cmin: 0, next: place))
+    for slot in first..<heap.versionCount {
+      heap.replace(slot, RowVersion(xmin: TransactionManager.frozen, cmin: 0, next: slot))
     }
   }
 
@@ -28,8 +28,8 @@ struct TableRewriter {
     guard let heap = session.database.heaps[relation.heap] else { return [] }
     let limits = session.engine.vacuumLimits
     let manager = session.database.transactions
-    return (0..<heap.versionCount).filter { place in
-      let version = heap.version(place)
+    return (0..<heap.versionCount).filter { slot in
+      let version = heap.version(slot)
       // Skip aborted versions, because recovery would make their copies visible.
       return !version.isRemoved && manager.status(of: version.xmin) != .aborted
         && !limits.allowRemoval(of: version, manager)
@@ -53,11 +53,11 @@ struct TableRewriter {
     for start in stride(from: 0, to: versions.count, by: ColumnVector.batchRowCountMax) {
       try context.checkInterrupt()
       let part = Array(versions[start...].prefix(ColumnVector.batchRowCountMax))
-      let places = new.insert(
+      let slots = new.insert(
         try convert(reader.batch(of: part)).columns, count: part.count, by: transaction.writerID,
         command: transaction.commandID)
-      for (place, version) in zip(places, part) {
-        new.takeOver(old.version(version), from: version, at: place, by: transaction, manager)
+      for (slot, version) in zip(slots, part) {
+        new.restoreHeader(old.version(version), from: version, at: slot, by: transaction, manager)
       }
     }
     return id
@@ -67,8 +67,8 @@ struct TableRewriter {
   func deleteRows(of relation: Relation) {
     guard let heap = session.database.heaps[relation.heap], let transaction = session.transaction
     else { return }
-    for place in 0..<heap.versionCount where heap.version(place).xmax == TransactionManager.none {
-      heap.end(place, by: transaction.writerID, command: transaction.commandID)
+    for slot in 0..<heap.versionCount where heap.version(slot).xmax == TransactionManager.none {
+      heap.markDeleted(slot, by: transaction.writerID, command: transaction.commandID)
     }
   }
 
@@ -83,8 +83,8 @@ struct TableRewriter {
   }
 
   /// Logs that the table was rewritten, so that logical decoding does not report the copied rows.
-  func noteCopied(_ relation: Relation) {
-    guard session.database.log.hasFollowers, !relation.isTemporary,
+  func logRewrite(_ relation: Relation) {
+    guard session.database.log.hasLogicalConsumers, !relation.isTemporary,
       let transaction = session.transaction
     else { return }
     session.database.log.append(.copied(relation.heap, transaction.writer))
@@ -96,21 +96,21 @@ extension Heap {
   ///
   /// The WAL attributes the copy to the current transaction. That is safe, because no older
   /// snapshot survives recovery.
-  fileprivate func takeOver(
-    _ version: RowVersion, from old: Int, at place: Int, by transaction: Transaction,
+  fileprivate func restoreHeader(
+    _ version: RowVersion, from old: Int, at slot: Int, by transaction: Transaction,
     _ manager: TransactionManager
   ) {
     var copy = version
-    copy.next = place
+    copy.next = slot
     if version.xmax != TransactionManager.none {
       if manager.status(of: version.xmax) == .aborted {
         copy.xmax = TransactionManager.none
       } else {
-        end(place, by: transaction.writerID, command: transaction.commandID)
+        markDeleted(slot, by: transaction.writerID, command: transaction.commandID)
         // The link to the successor version is no longer valid in the new heap.
-        if version.next != old { copy.next = RowVersion.elsewhere }
+        if version.next != old { copy.next = RowVersion.movedPartitions }
       }
     }
-    replace(place, copy)
+    replace(slot, copy)
   }
 }

@@ -47,7 +47,7 @@ struct TemporaryTables {
       case .drop:
         try session.dropper.dropQuietly([.object(relation.id)])
       case .deleteRows:
-        try refuseMixedCommit(relation)
+        try rejectMixedCommitActions(relation)
         var emptied = relation
         emptied.heap = session.database.newHeap(isTemporary: true)
         session.catalogEditor.put(.relation(emptied))
@@ -56,7 +56,7 @@ struct TemporaryTables {
     }
   }
 
-  private func refuseMixedCommit(_ relation: Relation) throws(EngineError) {
+  private func rejectMixedCommitActions(_ relation: Relation) throws(EngineError) {
     for other in session.catalog.relations where other.onCommit != .deleteRows {
       let refers = other.constraints.contains { constraint in
         if case .foreignKey(let key) = constraint.kind { return key.target == relation.id }

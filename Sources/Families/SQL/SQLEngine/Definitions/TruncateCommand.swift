@@ -10,27 +10,27 @@ struct TruncateCommand {
     for reference in statement.tables {
       let relation = try session.names.relation(named: reference.name)
       guard relation.kind == .table else {
-        throw .wrongObject(relation.name, isNo: "table", at: reference.span)
+        throw .wrongObject(relation.name, isNot: "table", at: reference.span)
       }
-      try session.names.refuseSystem(relation)
+      try session.names.rejectSystemRelation(relation)
       try session.privileges.require(.truncate, on: .relation(relation))
       if reference.isOnly, relation.isPartitioned {
         throw .sql("42809", "cannot truncate only a partitioned table").withHint(
           "Do not specify the ONLY keyword, or use TRUNCATE ONLY on the partitions directly.")
       }
-      let family = reference.isOnly ? [relation] : session.catalog.family(of: relation.id)
+      let family = reference.isOnly ? [relation] : session.catalog.hierarchy(of: relation.id)
       for member in family where !targets.contains(where: { $0.id == member.id }) {
         targets.append(member)
       }
     }
-    try addReferring(statement, to: &targets)
+    try addReferencingTables(statement, to: &targets)
     var triggers: [TriggerSet] = []
     for relation in targets {
       guard let set = try TriggerSet(relation, session.plainContext()) else { continue }
       try set.fireStatement(.before, .truncate)
       triggers.append(set)
     }
-    noteTruncation(of: targets.filter { !$0.isPartitioned && !$0.isTemporary }, statement)
+    logTruncation(of: targets.filter { !$0.isPartitioned && !$0.isTemporary }, statement)
     for var relation in targets where !relation.isPartitioned {
       relation.heap = session.database.newHeap(isTemporary: relation.isTemporary)
       session.catalogEditor.put(.relation(relation))
@@ -48,7 +48,7 @@ struct TruncateCommand {
   }
 
   /// Adds the tables that reference the targets, which must be truncated too (CASCADE).
-  private func addReferring(_ statement: TruncateStatement, to targets: inout [Relation])
+  private func addReferencingTables(_ statement: TruncateStatement, to targets: inout [Relation])
     throws(EngineError)
   {
     var index = 0
@@ -70,8 +70,8 @@ struct TruncateCommand {
   }
 
   /// Logs the TRUNCATE for logical decoding, because it writes no per-row delete records.
-  private func noteTruncation(of relations: [Relation], _ statement: TruncateStatement) {
-    guard session.database.log.hasFollowers, let transaction = session.transaction,
+  private func logTruncation(of relations: [Relation], _ statement: TruncateStatement) {
+    guard session.database.log.hasLogicalConsumers, let transaction = session.transaction,
       !relations.isEmpty
     else { return }
     session.database.log.append(

@@ -56,18 +56,18 @@ struct TypeCommands {
     }
     switch statement.action {
     case .rename(let old, let new):
-      guard let place = type.labels.firstIndex(where: { $0.name == old.text }) else {
+      guard let index = type.labels.firstIndex(where: { $0.name == old.text }) else {
         throw .sql("22023", "\"\(old.text)\" is not an existing enum label", at: old.span)
       }
       if type.labels.contains(where: { $0.name == new.text }) {
         throw .sql("42710", "enum label \"\(new.text)\" already exists", at: new.span)
       }
-      type.labels[place].name = new.text
+      type.labels[index].name = new.text
       return try RenameFollower.following(old.text, in: session) {
         session.catalogEditor.put(.type(type))
         return session.tag("ALTER TYPE")
       }
-    case .add(let label, let ifNotExists, let place):
+    case .add(let label, let ifNotExists, let placement):
       if type.labels.contains(where: { $0.name == label.text }) {
         let message = "enum label \"\(label.text)\" already exists"
         guard ifNotExists else { throw .sql("42710", message, at: label.span) }
@@ -79,14 +79,14 @@ struct TypeCommands {
           "42602", "invalid enum label \"\(label.text)\"", at: label.span,
           detail: "Labels must be \(Catalog.nameByteCountMax) bytes or less.")
       }
-      try add(label, at: place, to: &type)
+      try add(label, at: placement, to: &type)
     }
     session.catalogEditor.put(.type(type))
     return session.tag("ALTER TYPE")
   }
 
   private func add(
-    _ label: EnumLabel, at place: AlterEnumStatement.Place, to type: inout UserType
+    _ label: EnumLabel, at placement: AlterEnumStatement.LabelPosition, to type: inout UserType
   ) throws(EngineError) {
     func index(of neighbor: EnumLabel) throws(EngineError) -> Int {
       guard let found = type.labels.firstIndex(where: { $0.name == neighbor.text }) else {
@@ -95,7 +95,7 @@ struct TypeCommands {
       return found
     }
     let position: Int =
-      switch place {
+      switch placement {
       case .last: type.labels.count
       case .before(let neighbor): try index(of: neighbor)
       case .after(let neighbor): try index(of: neighbor) + 1
@@ -139,7 +139,7 @@ struct TypeCommands {
     if case .type(var array)? = session.catalog.objects[type.info.arrayID.rawValue] {
       array.schema = schema
       if type.info.name != name {
-        array.info.name = freeTypeName("_" + name, in: schema)
+        array.info.name = unusedTypeName("_" + name, in: schema)
         array.info.displayName = name + "[]"
       }
       session.catalogEditor.put(.type(array))
@@ -151,7 +151,7 @@ struct TypeCommands {
   }
 
   /// An unused array type name, made by prepending underscores as needed.
-  func freeTypeName(_ name: String, in schema: ObjectID) -> String {
+  func unusedTypeName(_ name: String, in schema: ObjectID) -> String {
     var result = name
     while session.catalog.find(.type, result, in: schema) != nil { result = "_" + result }
     return result
@@ -173,14 +173,14 @@ struct TypeCommands {
     type.range = range
     session.catalogEditor.put(.type(type))
     let array = TypeInfo(
-      id: arrayID, name: freeTypeName("_" + name, in: schema), displayName: name + "[]",
+      id: arrayID, name: unusedTypeName("_" + name, in: schema), displayName: name + "[]",
       category: .array,
       isPreferred: false, kind: .array(element: id), arrayID: .none, length: -1)
     session.catalogEditor.put(.type(UserType(schema: schema, info: array)))
   }
 
   /// Rejects the change if a column uses the row type, because stored values keep the old fields.
-  func refuseRowTypeUsers(of relation: Relation) throws(EngineError) {
+  func rejectRowTypeUsers(of relation: Relation) throws(EngineError) {
     guard let type = session.catalog.rowType(of: relation.id) else { return }
     for other in session.catalog.relations where other.heap != 0 && other.kind != .sequence {
       for (_, column) in other.liveColumns where holds(column.type.id, type.info.id) {
@@ -206,7 +206,7 @@ struct TypeCommands {
   }
 
   /// Rejects the change if a column uses the type, because stored values keep the old fields.
-  func refuseUsers(of type: UserType) throws(EngineError) {
+  func rejectUsers(of type: UserType) throws(EngineError) {
     for relation in session.catalog.relations {
       for (_, column) in relation.liveColumns where holds(column.type.id, type.info.id) {
         throw .sql(

@@ -11,7 +11,7 @@ struct ViewCommands {
     let binder = Binder(session: session)
     binder.readsRows = false
     let bound = try binder.bindQuery(query, parent: nil)
-    let isTemporary = try isTemporary(statement, binder.foundNames)
+    let isTemporary = try isTemporary(statement, binder.resolvedNames)
     let schema = try session.names.creationSchema(statement.name, isTemporary: isTemporary)
     let name = statement.name.name.text
     let existing = session.catalog.find(.relation, name, in: schema)
@@ -37,7 +37,7 @@ struct ViewCommands {
     view.options = statement.options.filter { $0.name.text != "check_option" }
       .map { "\($0.name.text)=\($0.value?.text ?? "true")" }
     view.view = Relation.View(
-      query: session.pinningTimes(in: query, binder.foundNames), names: binder.foundNames,
+      query: session.pinningTimes(in: query, binder.resolvedNames), names: binder.resolvedNames,
       checkOption: option,
       columns: binder.namedColumns(in: bound.plan))
     if case .relation(let old)? = existing { try replace(old, with: &view) }
@@ -81,7 +81,7 @@ struct ViewCommands {
   }
 
   private func replace(_ old: Relation, with view: inout Relation) throws(EngineError) {
-    guard old.kind == .view else { throw .wrongObject(old.name, isNo: "view") }
+    guard old.kind == .view else { throw .wrongObject(old.name, isNot: "view") }
     try session.privileges.requireOwner(of: .relation(old))
     guard view.columns.count >= old.columns.count else {
       throw .sql("42P16", "cannot drop columns from view")

@@ -80,17 +80,17 @@ extension EngineError {
   /// Turns the error's position into a position in a query that a routine runs.
   /// - Parameter prefixSizeBytes: the length of the text that was prepended to parse the query.
   func inInternalQuery(_ query: String, prefixSizeBytes: Int = 0) -> EngineError {
-    guard let span, span.start >= prefixSizeBytes else { return withoutPlace }
+    guard let span, span.start >= prefixSizeBytes else { return withoutPosition }
     let before = query.utf8.prefix(span.start - prefixSizeBytes)
     let position = String(decoding: before, as: UTF8.self).unicodeScalars.count + 1
-    return withoutPlace.with([.internalQuery: query, .internalPosition: "\(position)"])
+    return withoutPosition.with([.internalQuery: query, .internalPosition: "\(position)"])
   }
 }
 
 extension SQLSession {
   /// An error as it leaves the engine: with its context and the notices that preceded it.
   func reported(_ error: EngineError, after notices: [String] = []) -> EngineError {
-    var failure = routines.placed(error)
+    var failure = routines.withErrorContext(error)
     failure.notices = notices
     return failure
   }

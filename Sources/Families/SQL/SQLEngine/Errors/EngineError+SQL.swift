@@ -65,7 +65,7 @@ extension EngineError {
     .sql("42704", "type \"\(name)\" does not exist", at: span)
   }
 
-  static func wrongObject(_ name: String, isNo kind: String, at span: SyntaxSpan = .none)
+  static func wrongObject(_ name: String, isNot kind: String, at span: SyntaxSpan = .none)
     -> EngineError
   {
     .sql("42809", "\"\(name)\" is not a \(kind)", at: span)

@@ -48,7 +48,7 @@ struct Batch: Sendable {
   }
 
   /// Whether the batch is less than half full, so per-batch overhead dominates.
-  var isThin: Bool { count < ColumnVector.batchRowCountMax / 2 }
+  var isUnderfilled: Bool { count < ColumnVector.batchRowCountMax / 2 }
 
   mutating func append(_ other: Batch) {
     for index in columns.indices { columns[index].append(other.columns[index]) }
@@ -88,8 +88,8 @@ struct Batch: Sendable {
   }
 
   /// Selects and reorders columns.
-  func choosing(_ places: [Int]) -> Batch {
-    Batch(columns: places.map { columns[$0] }, count: count)
+  func selectingColumns(_ indexes: [Int]) -> Batch {
+    Batch(columns: indexes.map { columns[$0] }, count: count)
   }
 
   func slice(_ range: Range<Int>) -> Batch {

@@ -23,13 +23,13 @@ final class BatchStream {
   }
 
   /// Streams the rows of `batch` in the order of `indexes`, without copying them all at once.
-  static func over(_ batch: Batch, at places: [Int]) -> BatchStream {
+  static func over(_ batch: Batch, at indexes: [Int]) -> BatchStream {
     var start = 0
     return BatchStream { () throws(EngineError) in
-      guard start < places.count else { return nil }
-      let end = min(start + ColumnVector.batchRowCountMax, places.count)
+      guard start < indexes.count else { return nil }
+      let end = min(start + ColumnVector.batchRowCountMax, indexes.count)
       defer { start = end }
-      return batch.gathering(Array(places[start..<end]))
+      return batch.gathering(Array(indexes[start..<end]))
     }
   }
 

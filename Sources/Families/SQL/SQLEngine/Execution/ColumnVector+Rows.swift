@@ -140,9 +140,9 @@ extension ColumnVector {
       rows.withUnsafeBufferPointer { rows in
         [Element](uninitializedCapacity: rows.count) { target, count in
           count = rows.count
-          for place in 0..<count {
-            let row = rows[place]
-            target.initializeElement(at: place, to: row < 0 ? missing : source[row])
+          for index in 0..<count {
+            let row = rows[index]
+            target.initializeElement(at: index, to: row < 0 ? missing : source[row])
           }
         }
       }
@@ -175,7 +175,7 @@ extension ColumnVector {
     let start = values.count
     values += repeatElement(0, count: rows.count)
     values.withUnsafeMutableBufferPointer { values in
-      for (place, row) in rows.enumerated() { values[start &+ place] = source[row] }
+      for (index, row) in rows.enumerated() { values[start &+ index] = source[row] }
     }
   }
 
@@ -186,9 +186,9 @@ extension ColumnVector {
       self = other
       return
     }
-    let added = other.nullMarks
+    let added = other.nullFlags
     if hasNulls || !added.isEmpty {
-      if !hasNulls { markNulls() }
+      if !hasNulls { allocateNullFlags() }
       if added.isEmpty {
         nulls.append(contentsOf: repeatElement(false, count: other.count))
       } else {
@@ -249,15 +249,15 @@ extension ColumnVector {
   }
 
   /// Like ``nulls``, but also includes the NULLs held inline in generic storage.
-  private var nullMarks: [Bool] {
+  private var nullFlags: [Bool] {
     if hasNulls { return nulls }
     guard case .values(let values) = storage, values.contains(where: \.isNull) else { return [] }
     return values.map(\.isNull)
   }
 
   /// Allocates a null flag for every row, before a NULL is added.
-  mutating func markNulls() {
-    let marks = nullMarks
+  mutating func allocateNullFlags() {
+    let marks = nullFlags
     nulls = marks.isEmpty ? Array(repeating: false, count: count) : marks
   }
 

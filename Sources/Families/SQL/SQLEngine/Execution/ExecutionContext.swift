@@ -12,7 +12,7 @@ final class ExecutionContext {
   lazy var outer = [SQLValue](repeating: .null, count: columnCount + 1)
   private let columnCount: Int
   /// Created lazily, because single-row statements do not need it.
-  private(set) lazy var notes = Notes()
+  private(set) lazy var operatorState = OperatorState()
   /// Work counters for the execution so far.
   var work = WorkCounts()
   /// Per-node instrumentation; nil unless the plan is being measured.
@@ -23,7 +23,7 @@ final class ExecutionContext {
   var writtenRow: Int?
 
   /// State that operators share with each other or keep between batches.
-  final class Notes {
+  final class OperatorState {
     /// The results of common table expressions, by CTE index.
     var commonTables: [Int: CommonTableState] = [:]
     /// Cached values of constant expressions, by evaluator.
@@ -31,14 +31,14 @@ final class ExecutionContext {
     /// The lookup tables of IN lists, by evaluator.
     var lists: [ObjectIdentifier: InListEvaluator.List] = [:]
     /// Cached results of uncorrelated subqueries, by evaluator.
-    var answers: [ObjectIdentifier: SubqueryEvaluator.Answer] = [:]
+    var subqueryResults: [ObjectIdentifier: SubqueryEvaluator.CachedResult] = [:]
     /// Group key filters that joins push down to aggregates, by the aggregate's first key.
-    var wantedGroups: [ColumnID: GroupKeyFilter] = [:]
+    var groupKeyFilters: [ColumnID: GroupKeyFilter] = [:]
     /// Runtime filters that joins push down to the scans being opened.
-    var sieves: [JoinRuntimeFilter] = []
+    var runtimeFilters: [JoinRuntimeFilter] = []
     /// During a ``RowRecheck``, the row version that each scan must return, keyed by its version
     /// column. A nil value means no row.
-    var pins: [ColumnID: Int?] = [:]
+    var pinnedVersions: [ColumnID: Int?] = [:]
     /// The system tables that have been read.
     var systemRows: [ObjectID: SystemRows] = [:]
   }
@@ -55,8 +55,8 @@ final class ExecutionContext {
 
   /// Passes the session's evaluation context to an aggregate. One that runs user-defined functions
   /// gets a copy, because those functions use the session's context themselves.
-  func lending<T>(
-    to definition: AggregateDefinition, _ work: (inout EvaluationContext) throws(EngineError) -> T
+  func withEvaluation<T>(
+    for definition: AggregateDefinition, _ work: (inout EvaluationContext) throws(EngineError) -> T
   ) throws(EngineError) -> T {
     guard definition.runsRoutines else { return try work(&session.evaluation) }
     var copy = session.evaluation
@@ -65,7 +65,7 @@ final class ExecutionContext {
 
   /// Passes the session's evaluation context to a function. One that may check a domain in its
   /// result gets a copy, because the check uses the session's context itself.
-  func lending<T>(
+  func withEvaluation<T>(
     toFunctionReturning type: TypeID, _ work: (inout EvaluationContext) throws(EngineError) -> T
   ) throws(EngineError) -> T {
     guard type >= .firstUserDefined || type == .record else { return try work(&session.evaluation) }

@@ -66,7 +66,7 @@ final class PlanMeter {
   }
 
   /// Records the memory usage of the running node.
-  func note(memorySizeBytes: Int, bucketCount: Int = 0) {
+  func record(memorySizeBytes: Int, bucketCount: Int = 0) {
     guard let current else { return }
     current.reading.memorySizeBytes = max(current.reading.memorySizeBytes, memorySizeBytes)
     current.reading.bucketCount = max(current.reading.bucketCount, bucketCount)

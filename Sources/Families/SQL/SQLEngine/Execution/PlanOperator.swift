@@ -14,9 +14,9 @@ protocol PlanOperator {
   /// The scan that supplies a column unchanged, if filtering that scan by the column's value cannot
   /// affect rows with other values. See ``JoinRuntimeFilter``.
   /// - Parameter position: the column's index in the operator's output.
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source?
+  func source(ofColumnAt position: Int) -> JoinRuntimeFilter.Source?
 }
 
 extension PlanOperator {
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? { nil }
+  func source(ofColumnAt position: Int) -> JoinRuntimeFilter.Source? { nil }
 }

@@ -3,18 +3,18 @@ import CPrefetch
 extension UnsafeBufferPointer {
   /// Prefetches an element into the CPU cache. An out-of-range index is harmless.
   @inline(__always)
-  func prefetch(_ place: Int) { prefetch_memory(baseAddress?.advanced(by: place)) }
+  func prefetch(_ index: Int) { prefetch_memory(baseAddress?.advanced(by: index)) }
 }
 
 extension Array {
   @inline(__always)
-  func prefetch(_ place: Int) { withUnsafeBufferPointer { $0.prefetch(place) } }
+  func prefetch(_ index: Int) { withUnsafeBufferPointer { $0.prefetch(index) } }
 
   /// Prefetches all elements from `index` on, one cache line at a time.
   @inline(__always)
-  func prefetch(from place: Int) {
+  func prefetch(from index: Int) {
     withUnsafeBytes { bytes in
-      for offset in stride(from: place * MemoryLayout<Element>.stride, to: bytes.count, by: 64) {
+      for offset in stride(from: index * MemoryLayout<Element>.stride, to: bytes.count, by: 64) {
         prefetch_memory(bytes.baseAddress?.advanced(by: offset))
       }
     }
@@ -24,15 +24,15 @@ extension Array {
 extension ColumnVector {
   /// Prefetches a value. A string's offset is estimated, because reading it could miss the cache.
   @inline(__always)
-  func prefetch(_ place: Int) {
+  func prefetch(_ index: Int) {
     switch storage {
-    case .bools(let values): values.prefetch(place)
-    case .ints(let values), .decimals(let values, _): values.prefetch(place)
-    case .doubles(let values): values.prefetch(place)
-    case .values(let values): values.prefetch(place)
+    case .bools(let values): values.prefetch(index)
+    case .ints(let values), .decimals(let values, _): values.prefetch(index)
+    case .doubles(let values): values.prefetch(index)
+    case .values(let values): values.prefetch(index)
     case .texts(let arena):
-      arena.ends.prefetch(place)
-      arena.bytes.prefetch(arena.bytes.count * place / max(arena.count, 1))
+      arena.ends.prefetch(index)
+      arena.bytes.prefetch(arena.bytes.count * index / max(arena.count, 1))
     }
   }
 }

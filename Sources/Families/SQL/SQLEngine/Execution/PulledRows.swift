@@ -27,10 +27,10 @@ final class PulledRows: RowSource {
   /// Keeps the engine alive, because sessions do not retain it.
   private let engine: SQLEngine
   /// The session's result formats when the statement started.
-  private let forms: ResultForms?
+  private let formats: ResultFormats?
   /// Nil once all rows have been produced.
   private var run: Run?
-  private var made: [RowBatch]
+  private var buffered: [RowBatch]
   private var failure: EngineError?
   private var rowCount: Int
   private var nanoseconds: Int64
@@ -49,13 +49,13 @@ final class PulledRows: RowSource {
     _ plan: StatementPlan, _ session: SQLSession, _ context: ExecutionContext,
     _ stream: BatchStream, first: RowBatch, since start: Int64
   ) {
-    columns = plan.shown
+    columns = plan.displayColumns
     self.plan = plan
     self.session = session
     engine = session.engine
-    forms = session.resultForms
+    formats = session.resultFormats
     run = Run(context: context, stream: stream, transaction: session.transaction)
-    made = [first]
+    buffered = [first]
     rowCount = first.rowCount
     nanoseconds = session.recorder.now(session) - start
   }
@@ -69,11 +69,11 @@ final class PulledRows: RowSource {
   func plan(of session: SQLSession) -> StatementPlan? { isRunning(in: session) ? plan : nil }
 
   /// The snapshot whose row versions VACUUM must keep.
-  var view: ReadView? { run?.context.visibility.view }
+  var view: MVCCSnapshot? { run?.context.visibility.snapshot }
 
   func nextBatch() throws(EngineError) -> RowBatch? {
-    if made.isEmpty { makeBatch() }
-    if !made.isEmpty { return made.removeFirst() }
+    if buffered.isEmpty { makeBatch() }
+    if !buffered.isEmpty { return buffered.removeFirst() }
     if let failure {
       self.failure = nil
       throw failure
@@ -96,10 +96,10 @@ final class PulledRows: RowSource {
     do throws(EngineError) {
       var rows = RowBatch(columnCount: columns.count)
       while rows.rowCount == 0, let batch = try run.stream.next() {
-        try plan.appendCells(of: batch, to: &rows, session, forms)
+        try plan.appendCells(of: batch, to: &rows, session, formats)
       }
       rowCount += rows.rowCount
-      if rows.rowCount > 0 { made.append(rows) } else { end(run) }
+      if rows.rowCount > 0 { buffered.append(rows) } else { end(run) }
     } catch {
       self.run = nil
       failure = session.reported(error)

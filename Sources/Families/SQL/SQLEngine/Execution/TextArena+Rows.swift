@@ -78,12 +78,12 @@ extension ColumnVector.TextArena {
           for row in rows where row >= 0 {
             let start = row == 0 ? 0 : Int(ends[row &- 1])
             let length = Int(ends[row]) &- start
-            let place = UnsafeMutableRawPointer(target + count)
+            let destination = UnsafeMutableRawPointer(target + count)
             if length <= Self.shortLength, start <= shortStartMax {
               let short = source.loadUnaligned(fromByteOffset: start, as: SIMD4<UInt64>.self)
-              place.storeBytes(of: short, as: SIMD4<UInt64>.self)
+              destination.storeBytes(of: short, as: SIMD4<UInt64>.self)
             } else {
-              place.copyMemory(from: source + start, byteCount: length)
+              destination.copyMemory(from: source + start, byteCount: length)
             }
             count &+= length
           }
@@ -102,19 +102,19 @@ extension ColumnVector.TextArena {
     result.bytes.reserveCapacity(bytes.count)
     var isAscending = true
     let newEnds = [Int32](uninitializedCapacity: rows.count) { target, count in
-      var place = 0
-      while place < rows.count {
-        let first = rows[place]
-        isAscending = first > (place == 0 ? -1 : rows[place - 1])
+      var position = 0
+      while position < rows.count {
+        let first = rows[position]
+        isAscending = first > (position == 0 ? -1 : rows[position - 1])
         guard isAscending else { return }
-        let (start, firstPlace) = (range(at: first).lowerBound, place)
+        let (start, runStart) = (range(at: first).lowerBound, position)
         let shift = Int32(result.bytes.count - start)
-        while place < rows.count, rows[place] &- first == place &- firstPlace {
-          target[place] = ends[rows[place]] &+ shift
-          place &+= 1
+        while position < rows.count, rows[position] &- first == position &- runStart {
+          target[position] = ends[rows[position]] &+ shift
+          position &+= 1
         }
         bytes.withUnsafeBufferPointer {
-          result.bytes += UnsafeBufferPointer(rebasing: $0[start..<Int(ends[rows[place - 1]])])
+          result.bytes += UnsafeBufferPointer(rebasing: $0[start..<Int(ends[rows[position - 1]])])
         }
       }
       count = rows.count

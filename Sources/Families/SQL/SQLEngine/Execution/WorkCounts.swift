@@ -25,7 +25,7 @@ struct WorkCounts: Equatable, Sendable {
   var pages: Int { heapPages + indexPages }
 
   /// Counts a scan of one heap page.
-  mutating func notePage(_ page: HeapPage, of heap: Heap) {
+  mutating func countPage(_ page: HeapPage, of heap: Heap) {
     heapPages += 1
     versions += page.count
     heap.usage.pageCount += 1
@@ -33,13 +33,13 @@ struct WorkCounts: Equatable, Sendable {
   }
 
   /// Counts an index lookup and the heap fetches for the row versions that it found.
-  mutating func noteLookup(in index: BTreeIndex, of heap: Heap, found: [Int]) {
-    noteEntries(in: index, count: found.count)
-    noteFetch(of: found, from: heap)
+  mutating func countLookup(in index: BTreeIndex, of heap: Heap, found: [Int]) {
+    countEntries(in: index, count: found.count)
+    countFetch(of: found, from: heap)
   }
 
   /// Counts the heap pages read to fetch row versions found by an index.
-  mutating func noteFetch(of versions: [Int], from heap: Heap) {
+  mutating func countFetch(of versions: [Int], from heap: Heap) {
     var last = -1
     for version in versions where version / HeapPage.rowCountMax != last {
       last = version / HeapPage.rowCountMax
@@ -49,7 +49,7 @@ struct WorkCounts: Equatable, Sendable {
   }
 
   /// Counts an index lookup without heap fetches.
-  mutating func noteEntries(in index: BTreeIndex, count: Int) {
+  mutating func countEntries(in index: BTreeIndex, count: Int) {
     let height = index.height
     indexPages += height
     versions += count

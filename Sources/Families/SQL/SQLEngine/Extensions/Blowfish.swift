@@ -18,12 +18,12 @@ struct Blowfish {
 
   /// Runs the key schedule, mixing in `salt` if it is not empty.
   mutating func expand(key: [UInt8], salt: [UInt8]) {
-    var place = 0
+    var keyIndex = 0
     for index in subkeys.indices {
       var word: UInt32 = 0
       for _ in 0..<4 {
-        word = word << 8 | UInt32(key[place])
-        place = (place + 1) % key.count
+        word = word << 8 | UInt32(key[keyIndex])
+        keyIndex = (keyIndex + 1) % key.count
       }
       subkeys[index] ^= word
     }

@@ -16,5 +16,5 @@ struct BundledExtension: Sendable {
   /// Whether a role other than a superuser may create it.
   var isTrusted = true
   /// A notice sent on CREATE EXTENSION, for extensions that have no effect in Loupe.
-  var remark: String?
+  var notice: String?
 }

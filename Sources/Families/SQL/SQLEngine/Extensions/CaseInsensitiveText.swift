@@ -18,7 +18,7 @@ enum CaseInsensitiveText {
   {
     var options = RegularExpression.Options()
     options.ignoresCase = true
-    return try searching { [options] () throws(RegularExpressionFault) in
+    return try withRegularExpressionErrors { [options] () throws(RegularExpressionError) in
       let expression = try context.regularExpressions.expression(a[1].bytes, options)
       return try expression.matches(
         in: UTF8Text.scalars(a[0].bytes), from: 0, limit: 1, budget: context.budget)
@@ -44,17 +44,18 @@ enum CaseInsensitiveText {
   private static let functions: [FunctionDefinition] =
     [
       function("strpos(citext, citext) int4") { a, _ in
-        let place = StringFunctions.offset(of: folded(a[1].bytes), in: folded(a[0].bytes), from: 0)
-        return .int(place.map { UTF8Text.characterCount(Array(a[0].bytes[..<$0])) + 1 } ?? 0)
+        let matchOffset = StringFunctions.offset(
+          of: folded(a[1].bytes), in: folded(a[0].bytes), from: 0)
+        return .int(matchOffset.map { UTF8Text.characterCount(Array(a[0].bytes[..<$0])) + 1 } ?? 0)
       },
       function("replace(citext, citext, citext) text") { a, _ in
         let (text, part) = (folded(a[0].bytes), folded(a[1].bytes))
         guard !part.isEmpty else { return .text(a[0].bytes) }
         var result: [UInt8] = []
         var start = 0
-        while let place = StringFunctions.offset(of: part, in: text, from: start) {
-          result += a[0].bytes[start..<place] + a[2].bytes
-          start = place + part.count
+        while let matchOffset = StringFunctions.offset(of: part, in: text, from: start) {
+          result += a[0].bytes[start..<matchOffset] + a[2].bytes
+          start = matchOffset + part.count
         }
         return .text(result + a[0].bytes[start...])
       },

@@ -34,14 +34,14 @@ enum CryptographyExtension {
   private static let random: [FunctionDefinition] = [
     function("gen_random_bytes(int4) bytea", .volatile) { a, context throws(EngineError) in
       guard (1...1024).contains(a[0].integer) else { throw .sql("39000", "Length not in range") }
-      return .text((0..<a[0].position).map { _ in drawnByte(&context) })
+      return .text((0..<a[0].position).map { _ in randomByte(&context) })
     },
     function("gen_random_uuid() uuid", .volatile) { _, context in
       .uuid(UUIDFunctions.random(&context))
     },
   ]
 
-  private static func drawnByte(_ context: inout EvaluationContext) -> UInt8 {
+  private static func randomByte(_ context: inout EvaluationContext) -> UInt8 {
     UInt8(truncatingIfNeeded: context.random.next() >> 24)
   }
 
@@ -73,7 +73,7 @@ enum CryptographyExtension {
     guard (4...31).contains(rounds) else {
       throw .sql("22023", "gen_salt: Incorrect number of rounds")
     }
-    let bytes = (0..<16).map { _ in drawnByte(&context) }
+    let bytes = (0..<16).map { _ in randomByte(&context) }
     return .text(BcryptSalt(cost: rounds, bytes: bytes).text)
   }
 }

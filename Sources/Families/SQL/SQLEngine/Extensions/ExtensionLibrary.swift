@@ -103,6 +103,6 @@ enum ExtensionLibrary {
   ) -> BundledExtension {
     BundledExtension(
       name: name, version: version, comment: comment,
-      remark: "extension \"\(name)\" has no functions or views here: \(remark)")
+      notice: "extension \"\(name)\" has no functions or views here: \(remark)")
   }
 }

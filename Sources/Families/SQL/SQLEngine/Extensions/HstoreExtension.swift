@@ -6,7 +6,7 @@ import EngineAPI
 enum HstoreExtension {
   static let bundle = BundledExtension(
     name: "hstore", version: "1.8", comment: "data type for storing sets of (key, value) pairs",
-    functions: making + reading + sets + named,
+    functions: constructors + accessors + setReturningFunctions + operatorAliases,
     operators: operators + comparisons,
     types: [.hstore] + BuiltinTypes.indexKeyTypes(prefix: "ghstore"))
 
@@ -39,7 +39,7 @@ enum HstoreExtension {
         }))
   }
 
-  private static let making: [FunctionDefinition] = [
+  private static let constructors: [FunctionDefinition] = [
     function("hstore(text, text) hstore", strict: false) { a, _ in
       guard let key = bytes(a[0]) else { return .null }
       return value(HstoreText([HstoreText.Pair(key: key, value: bytes(a[1]))]))
@@ -66,7 +66,7 @@ enum HstoreExtension {
     },
   ]
 
-  private static let reading: [FunctionDefinition] = [
+  private static let accessors: [FunctionDefinition] = [
     function("akeys(hstore) text[]") { a, _ throws(EngineError) in
       texts(try store(a[0]).pairs.map { .text($0.key) })
     },
@@ -97,7 +97,7 @@ enum HstoreExtension {
   ]
 
   /// The functions that are aliases of operators.
-  private static let named: [FunctionDefinition] = [
+  private static let operatorAliases: [FunctionDefinition] = [
     ("exist(hstore, text) bool", "?"), ("exists_any(hstore, text[]) bool", "?|"),
     ("exists_all(hstore, text[]) bool", "?&"), ("fetchval(hstore, text) text", "->"),
     ("slice_array(hstore, text[]) text[]", "->"), ("delete(hstore, text) hstore", "-"),
@@ -146,7 +146,7 @@ enum HstoreExtension {
       })
   }
 
-  private static let sets: [FunctionDefinition] = [
+  private static let setReturningFunctions: [FunctionDefinition] = [
     setFunction("skeys(hstore) setof text") { a, _, _ throws(EngineError) in
       ListProducer(try store(a[0]).pairs.map { [.text($0.key)] })
     },

@@ -13,7 +13,7 @@ struct LabelQuery {
     var isWord = false
 
     /// The label with its modifiers.
-    var written: [UInt8] {
+    var formatted: [UInt8] {
       let marks = (isWord ? "%" : "") + (ignoresCase ? "@" : "") + (isPrefix ? "*" : "")
       return text + marks.utf8
     }
@@ -53,13 +53,13 @@ struct LabelQuery {
     var isNegated: Bool
     var count: ClosedRange<Int>
 
-    var written: [UInt8] {
+    var formatted: [UInt8] {
       var bounds = count.lowerBound == 0 ? "" : String(count.lowerBound)
       bounds += "," + (count.upperBound == .max ? "" : String(count.upperBound))
       if count.lowerBound == count.upperBound { bounds = String(count.lowerBound) }
       let suffix = count == (variants.isEmpty ? 0...Int.max : 1...1) ? "" : "{\(bounds)}"
       let prefix = variants.isEmpty ? "*" : isNegated ? "!" : ""
-      return Array(prefix.utf8) + variants.map(\.written).joined(separator: [124]) + suffix.utf8
+      return Array(prefix.utf8) + variants.map(\.formatted).joined(separator: [124]) + suffix.utf8
     }
 
     func matches(_ label: LabelTreeExtension.Label) -> Bool {
@@ -69,7 +69,7 @@ struct LabelQuery {
 
   private let levels: [Level]
 
-  var text: [UInt8] { Array(levels.map(\.written).joined(separator: [46])) }
+  var text: [UInt8] { Array(levels.map(\.formatted).joined(separator: [46])) }
 
   /// - Throws: 42601 on a syntax error.
   init(parsing text: [UInt8]) throws(EngineError) {
@@ -119,13 +119,14 @@ struct LabelQuery {
       try budget.check()
       var next: Set<Int> = []
       for start in reached {
-        var place = start
+        var position = start
         var count = 0
         while true {
-          if level.count.contains(count) { next.insert(place) }
-          guard count < level.count.upperBound, place < labels.count, level.matches(labels[place])
+          if level.count.contains(count) { next.insert(position) }
+          guard count < level.count.upperBound, position < labels.count,
+            level.matches(labels[position])
           else { break }
-          place += 1
+          position += 1
           count += 1
         }
       }

@@ -59,7 +59,7 @@ struct LabelTextQuery {
 
   private static func text(of node: Node, isEnclosed: Bool = false) -> String {
     switch node {
-    case .word(let word): return String(decoding: word.written, as: UTF8.self)
+    case .word(let word): return String(decoding: word.formatted, as: UTF8.self)
     case .not(.word(let word)): return "!" + text(of: .word(word))
     case .not(let inner): return "!( \(text(of: inner, isEnclosed: true)) )"
     case .all(let terms): return terms.map { text(of: $0) }.joined(separator: " & ")

@@ -56,10 +56,10 @@ enum LabelTreeExtension {
     guard !wanted.isEmpty, all.count >= wanted.count else { return .int(-1) }
     let first = start < 0 ? max(all.count + start, 0) : start
     guard first <= all.count - wanted.count else { return .int(-1) }
-    let place = (first...(all.count - wanted.count)).first {
+    let matchIndex = (first...(all.count - wanted.count)).first {
       all[$0..<($0 + wanted.count)].elementsEqual(wanted)
     }
-    return .int(place ?? -1)
+    return .int(matchIndex ?? -1)
   }
 
   /// Returns the paths in an array, which must not contain NULL.

@@ -31,20 +31,20 @@ enum TrigramExtension {
     return (trigrams, wordStarts)
   }
 
-  private static func share(_ common: Int, _ a: Int, _ b: Int) -> Double {
+  private static func jaccardIndex(_ common: Int, _ a: Int, _ b: Int) -> Double {
     a == 0 || b == 0 ? 0 : Double(Float(common) / Float(a + b - common))
   }
 
   private static func similarity(_ a: [SQLValue]) -> Double {
     let left = Set(sequence(a[0].bytes).trigrams)
     let right = Set(sequence(a[1].bytes).trigrams)
-    return share(left.intersection(right).count, left.count, right.count)
+    return jaccardIndex(left.intersection(right).count, left.count, right.count)
   }
 
   /// The greatest similarity between the first string and any continuous extent of trigrams in the
   /// second.
   /// - Parameter isStrict: whether the extent must start and end at word boundaries.
-  private static func extent(_ a: [SQLValue], isStrict: Bool, _ budget: StatementBudget)
+  private static func wordSimilarity(_ a: [SQLValue], isStrict: Bool, _ budget: StatementBudget)
     throws(EngineError) -> Double
   {
     let wanted = Set(sequence(a[0].bytes).trigrams)
@@ -63,7 +63,7 @@ enum TrigramExtension {
           common = seen.intersection(wanted).count
         }
         guard !isStrict || ends.contains(end + 1) else { continue }
-        best = max(best, share(common, wanted.count, seen.count))
+        best = max(best, jaccardIndex(common, wanted.count, seen.count))
         // No longer extent can beat the best similarity found so far.
         if Double(wanted.count) / Double(seen.count) < best { break }
       }
@@ -80,10 +80,10 @@ enum TrigramExtension {
   private static let functions: [FunctionDefinition] = [
     function("similarity(text, text) float4") { a, _ in .double(similarity(a)) },
     function("word_similarity(text, text) float4") { a, context throws(EngineError) in
-      .double(try extent(a, isStrict: false, context.budget))
+      .double(try wordSimilarity(a, isStrict: false, context.budget))
     },
     function("strict_word_similarity(text, text) float4") { a, context throws(EngineError) in
-      .double(try extent(a, isStrict: true, context.budget))
+      .double(try wordSimilarity(a, isStrict: true, context.budget))
     },
     function("show_trgm(text) text[]") { a, _ in
       let sorted = Set(sequence(a[0].bytes).trigrams).sorted { $0.lexicographicallyPrecedes($1) }
@@ -115,7 +115,7 @@ enum TrigramExtension {
     return zip(names, [false, true]).flatMap { name, isReversed in
       @Sendable func similarity(_ a: [SQLValue], _ budget: StatementBudget) throws(EngineError)
         -> Double
-      { try extent(isReversed ? a.reversed() : a, isStrict: isStrict, budget) }
+      { try wordSimilarity(isReversed ? a.reversed() : a, isStrict: isStrict, budget) }
       return [
         operation("text \(name.0) text = bool", .stable) { a, context throws(EngineError) in
           .bool(try similarity(a, context.budget) >= threshold(setting, context))

@@ -29,10 +29,10 @@ enum UUIDExtension {
       .uuid(UUIDFunctions.random(&context))
     },
     function("uuid_generate_v3(uuid, text) uuid") { a, _ in
-      named(a, version: 3, .md5)
+      nameBased(a, version: 3, .md5)
     },
     function("uuid_generate_v5(uuid, text) uuid") { a, _ in
-      named(a, version: 5, .sha1)
+      nameBased(a, version: 5, .sha1)
     },
   ]
 
@@ -49,7 +49,7 @@ enum UUIDExtension {
         high: high, low: drawn & 0x3FFF_FFFF_FFFF_FFFF | 0x8000_0100_0000_0000))
   }
 
-  private static func named(_ a: [SQLValue], version: UInt64, _ digest: Digest) -> SQLValue {
+  private static func nameBased(_ a: [SQLValue], version: UInt64, _ digest: Digest) -> SQLValue {
     guard case .uuid(let space) = a[0] else { return .null }
     let hash = digest.hash(BigEndian.bytes(space.high) + BigEndian.bytes(space.low) + a[1].bytes)
     let high = hash[..<8].reduce(UInt64(0)) { $0 << 8 | UInt64($1) }

@@ -27,7 +27,7 @@ struct AggregateDefinition: Sendable {
       _ types: CallTypes, _ directArguments: [SQLValue], _ context: inout EvaluationContext
     ) throws(EngineError) -> any GroupedAccumulator
 
-  /// Whether the aggregate calls user-defined functions; see ``ExecutionContext/lending(to:_:)``.
+  /// Whether the aggregate calls user-defined functions; see ``ExecutionContext/withEvaluation(for:_:)``.
   var runsRoutines: Bool { routine != nil }
 }
 
@@ -73,7 +73,7 @@ extension GroupedAccumulator {
     precondition(rows.count == groups.count)
     rows.withUnsafeBufferPointer { rows in
       groups.withUnsafeBufferPointer { groups in
-        for place in 0..<rows.count { take(Int(rows[place]), Int(groups[place])) }
+        for index in 0..<rows.count { take(Int(rows[index]), Int(groups[index])) }
       }
     }
   }

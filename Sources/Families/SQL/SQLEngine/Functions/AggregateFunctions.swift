@@ -37,12 +37,12 @@ enum AggregateFunctions {
   ]
 
   private static let sums: [FunctionDefinition] = [
-    fast("sum(int2) int8") { IntegerSumAccumulator(isAverage: false, isWide: false) },
-    fast("sum(int4) int8") { IntegerSumAccumulator(isAverage: false, isWide: false) },
-    fast("sum(int8) numeric") { IntegerSumAccumulator(isAverage: false, isWide: true) },
-    fast("avg(int2) numeric") { IntegerSumAccumulator(isAverage: true, isWide: true) },
-    fast("avg(int4) numeric") { IntegerSumAccumulator(isAverage: true, isWide: true) },
-    fast("avg(int8) numeric") { IntegerSumAccumulator(isAverage: true, isWide: true) },
+    fast("sum(int2) int8") { IntegerSumAccumulator(isAverage: false, returnsNumeric: false) },
+    fast("sum(int4) int8") { IntegerSumAccumulator(isAverage: false, returnsNumeric: false) },
+    fast("sum(int8) numeric") { IntegerSumAccumulator(isAverage: false, returnsNumeric: true) },
+    fast("avg(int2) numeric") { IntegerSumAccumulator(isAverage: true, returnsNumeric: true) },
+    fast("avg(int4) numeric") { IntegerSumAccumulator(isAverage: true, returnsNumeric: true) },
+    fast("avg(int8) numeric") { IntegerSumAccumulator(isAverage: true, returnsNumeric: true) },
     fast("sum(float8) float8") { DoubleSumAccumulator(isAverage: false, isReal: false) },
     fast("sum(float4) float4") { DoubleSumAccumulator(isAverage: false, isReal: true) },
     fast("avg(float8) float8") { DoubleSumAccumulator(isAverage: true, isReal: false) },
@@ -147,13 +147,13 @@ struct CountAccumulator: GroupedAccumulator {
 struct IntegerSumAccumulator: GroupedAccumulator {
   let isAverage: Bool
   /// Whether the result type is `numeric`.
-  let isWide: Bool
+  let returnsNumeric: Bool
   private var sums: [Int128] = []
   private var counts: [Int64] = []
 
-  init(isAverage: Bool, isWide: Bool) {
+  init(isAverage: Bool, returnsNumeric: Bool) {
     self.isAverage = isAverage
-    self.isWide = isWide
+    self.returnsNumeric = returnsNumeric
   }
 
   mutating func reserve(groupCount count: Int) {
@@ -203,7 +203,7 @@ struct IntegerSumAccumulator: GroupedAccumulator {
   func finish(group: Int, _ context: inout EvaluationContext) throws(EngineError) -> SQLValue {
     if counts[group] == 0 { return .null }
     let sum = sums[group]
-    if !isWide {
+    if !returnsNumeric {
       guard let narrow = Int64(exactly: sum) else { throw .outOfRange("bigint") }
       return .int(narrow)
     }

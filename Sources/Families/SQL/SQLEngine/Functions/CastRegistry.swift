@@ -75,7 +75,7 @@ enum CastRegistry {
     if from.id == .unknown, case .text(let text) = value {
       // An explicit cast may truncate a literal, so parse it without the length limit and apply
       // that afterward.
-      let plain = isExplicit && Casts.isCut(target.id) ? SQLType(target.id) : target
+      let plain = isExplicit && Casts.truncatesOnCast(target.id) ? SQLType(target.id) : target
       return try TextForm.parse(text, as: plain, &context)
     }
     let method = path(from: from.id, to: target.id, in: .explicit, catalog: context.catalog)
@@ -87,7 +87,7 @@ enum CastRegistry {
         from.id == .bpchar
         ? ValueOrder.withoutPadding(value.bytes)
         : try TextForm.printed(value, as: source, &context)
-      let plain = Casts.isCut(target.id) ? SQLType(target.id) : target
+      let plain = Casts.truncatesOnCast(target.id) ? SQLType(target.id) : target
       return try TextForm.parse(text, as: plain, &context)
     case .routine:
       throw .unsupported(

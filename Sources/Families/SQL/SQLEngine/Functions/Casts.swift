@@ -189,7 +189,9 @@ enum Casts {
     guard case .int(let number) = value else { return value }
     let count = target.modifier > 0 ? Int(target.modifier) : 1
     var bits = BitString(bytes: [], count: 0)
-    for place in (0..<count).reversed() { bits.append(number >> Int64(min(place, 63)) & 1 == 1) }
+    for bitIndex in (0..<count).reversed() {
+      bits.append(number >> Int64(min(bitIndex, 63)) & 1 == 1)
+    }
     return .bits(bits)
   }
 
@@ -235,7 +237,7 @@ enum Casts {
   }
 
   /// Whether an explicit cast to `type` truncates values to the declared length.
-  static func isCut(_ type: TypeID) -> Bool {
+  static func truncatesOnCast(_ type: TypeID) -> Bool {
     [.varchar, .bpchar, .bit, .varbit].contains(type)
   }
 

@@ -11,31 +11,31 @@ enum ComparisonOperators {
 
   static var operators: [OperatorDefinition] {
     var table: [OperatorDefinition] = []
-    for type in types { table += six(type, type, BuiltinTypes.byName[type] ?? .text) }
+    for type in types { table += comparisons(type, type, BuiltinTypes.byName[type] ?? .text) }
     // These types cannot be compared by their stored bytes.
     for type in [
       "citext", "ltree", "inet", "macaddr", "macaddr8", "tsvector", "tsquery", "vector", "issn",
       "issn13", "upc",
     ] {
-      table += six(type, type, BuiltinTypes.byName[type] ?? .text).map { definition in
+      table += comparisons(type, type, BuiltinTypes.byName[type] ?? .text).map { definition in
         var definition = definition
         definition.vectorBody = nil
         return definition
       }
     }
     for left in ["int2", "int4", "int8"] {
-      for right in ["int2", "int4", "int8"] { table += six(left, right, .int8) }
+      for right in ["int2", "int4", "int8"] { table += comparisons(left, right, .int8) }
     }
     for left in ["float4", "float8"] {
-      for right in ["float4", "float8"] { table += six(left, right, .float8) }
+      for right in ["float4", "float8"] { table += comparisons(left, right, .float8) }
     }
-    table += six("xid", "int4", .int8).filter { ["=", "<>"].contains($0.name) }
+    table += comparisons("xid", "int4", .int8).filter { ["=", "<>"].contains($0.name) }
     return table + temporal + names
   }
 
   /// Operators that compare `name` with `text`, treating both as text.
   private static var names: [OperatorDefinition] {
-    six("name", "text", .text) + six("text", "name", .text)
+    comparisons("name", "text", .text) + comparisons("text", "name", .text)
   }
 
   /// Cross-type operators for dates and timestamps, which convert both operands to a common
@@ -55,8 +55,8 @@ enum ComparisonOperators {
         table.append(
           operation("\(left) \(name) \(right) = bool", .stable) {
             a, context throws(EngineError) in
-            let x = try moment(a[0], leftID, common, &context)
-            let y = try moment(a[1], rightID, common, &context)
+            let x = try timestamp(a[0], leftID, common, &context)
+            let y = try timestamp(a[1], rightID, common, &context)
             return .bool(test(x < y ? -1 : x > y ? 1 : 0))
           })
       }
@@ -65,7 +65,7 @@ enum ComparisonOperators {
   }
 
   /// Converts an operand to the common timestamp type. An out-of-range date compares as infinity.
-  private static func moment(
+  private static func timestamp(
     _ value: SQLValue, _ type: TypeID, _ common: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> Int64 {
     if type == common { return value.integer }
@@ -81,7 +81,7 @@ enum ComparisonOperators {
     (">", { $0 > 0 }), (">=", { $0 >= 0 }),
   ]
 
-  private static func six(_ left: String, _ right: String, _ type: TypeID)
+  private static func comparisons(_ left: String, _ right: String, _ type: TypeID)
     -> [OperatorDefinition]
   {
     tests.enumerated().map { index, entry in

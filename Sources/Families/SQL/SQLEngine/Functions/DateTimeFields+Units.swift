@@ -86,27 +86,27 @@ enum DateTimeExtraction {
   }
 
   /// Extracts a field from a timestamp, or from a timestamptz in `zone`.
-  static func extract(_ text: [UInt8], fromMoment moment: Int64, zone: SQLTimeZone?)
+  static func extract(_ text: [UInt8], fromTimestamp timestamp: Int64, zone: SQLTimeZone?)
     throws(EngineError) -> Numeric?
   {
     let typeName = zone == nil ? "timestamp without time zone" : "timestamp with time zone"
     let unit = try unit(text, typeName)
-    guard DateTimeRange.isFinite(timestamp: moment) else {
+    guard DateTimeRange.isFinite(timestamp: timestamp) else {
       let grows: [DateTimeUnit] = [
         .year, .decade, .century, .millennium, .julian, .isoyear, .epoch,
       ]
-      return grows.contains(unit) ? (moment > 0 ? .infinity : .negativeInfinity) : nil
+      return grows.contains(unit) ? (timestamp > 0 ? .infinity : .negativeInfinity) : nil
     }
-    let east = zone?.secondsEast(at: moment) ?? 0
-    let local = moment + Int64(east) * 1_000_000
+    let east = zone?.secondsEast(at: timestamp) ?? 0
+    let local = timestamp + Int64(east) * 1_000_000
     let fields = DateTimeFields(timestamp: local)
     if let part = part(unit, ofTime: fields) { return .small(part.coefficient, scale: part.scale) }
     if let part = part(unit, ofDate: fields) { return Numeric(Int64(part)) }
     switch unit {
     case .epoch:
-      let (micros, overflow) = moment.addingReportingOverflow(946_684_800_000_000)
+      let (micros, overflow) = timestamp.addingReportingOverflow(946_684_800_000_000)
       if !overflow { return Numeric(BigDecimal(micros, scale: 6)) }
-      return Numeric(BigDecimal(moment, scale: 6) + BigDecimal(946_684_800_000_000, scale: 6))
+      return Numeric(BigDecimal(timestamp, scale: 6) + BigDecimal(946_684_800_000_000, scale: 6))
     case .julian:
       let day = Numeric(Int64(fields.julianDay))
       let time = BigDecimal(fields.timeOfDay, scale: 0)

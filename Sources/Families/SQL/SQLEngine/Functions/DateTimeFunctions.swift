@@ -4,7 +4,7 @@ import EngineAPI
 /// Date and time functions.
 enum DateTimeFunctions {
   static var functions: [FunctionDefinition] {
-    clocks + extractions + truncations + makers + zones + others
+    clocks + extractions + truncations + constructors + zones + others
   }
 
   private static let clocks: [FunctionDefinition] = [
@@ -22,7 +22,7 @@ enum DateTimeFunctions {
 
   /// Defines `extract`, which returns numeric, and `date_part`, which returns double precision, for
   /// one type.
-  private static func both(
+  private static func extractFunctions(
     _ type: String, _ volatility: Volatility = .immutable,
     _ body:
       @escaping @Sendable ([UInt8], SQLValue, EvaluationContext) throws(EngineError) -> Numeric?
@@ -47,22 +47,22 @@ enum DateTimeFunctions {
         return value.map { .numeric($0) } ?? .null
       }
     ]
-      + both("time") { unit, value, _ throws(EngineError) in
+      + extractFunctions("time") { unit, value, _ throws(EngineError) in
         try DateTimeExtraction.extract(unit, fromTime: value.integer, zoneSecondsWest: nil)
       }
-      + both("timetz") { unit, value, _ throws(EngineError) in
+      + extractFunctions("timetz") { unit, value, _ throws(EngineError) in
         try DateTimeExtraction.extract(
           unit, fromTime: value.timetz.microseconds,
           zoneSecondsWest: value.timetz.zoneSecondsWest)
       }
-      + both("timestamp") { unit, value, _ throws(EngineError) in
-        try DateTimeExtraction.extract(unit, fromMoment: value.integer, zone: nil)
+      + extractFunctions("timestamp") { unit, value, _ throws(EngineError) in
+        try DateTimeExtraction.extract(unit, fromTimestamp: value.integer, zone: nil)
       }
-      + both("timestamptz", .stable) { unit, value, context throws(EngineError) in
+      + extractFunctions("timestamptz", .stable) { unit, value, context throws(EngineError) in
         try DateTimeExtraction.extract(
-          unit, fromMoment: value.integer, zone: context.settings.timeZone)
+          unit, fromTimestamp: value.integer, zone: context.settings.timeZone)
       }
-      + both("interval") { unit, value, _ throws(EngineError) in
+      + extractFunctions("interval") { unit, value, _ throws(EngineError) in
         try DateTimeExtraction.extract(unit, fromInterval: value.interval)
       }
   }
@@ -96,7 +96,7 @@ enum DateTimeFunctions {
     },
   ]
 
-  private static let makers: [FunctionDefinition] = [
+  private static let constructors: [FunctionDefinition] = [
     function("make_date(year:int4, month:int4, day:int4) date") { a, _ throws(EngineError) in
       .int(try date(a))
     },
@@ -110,14 +110,14 @@ enum DateTimeFunctions {
       "make_timestamptz(year:int4, month:int4, mday:int4, hour:int4, min:int4, sec:float8) "
         + "timestamptz", .stable
     ) { a, context throws(EngineError) in
-      .int(try TemporalCasts.checked(context.settings.timeZone.moment(ofLocal: local(a))))
+      .int(try TemporalCasts.checked(context.settings.timeZone.instant(ofLocal: local(a))))
     },
     function(
       "make_timestamptz(year:int4, month:int4, mday:int4, hour:int4, min:int4, sec:float8, "
         + "timezone:text) timestamptz", .stable
     ) { a, _ throws(EngineError) in
       let zone = try explicitZone(a[6].bytes)
-      return .int(try TemporalCasts.checked(zone.moment(ofLocal: local(a))))
+      return .int(try TemporalCasts.checked(zone.instant(ofLocal: local(a))))
     },
     function(
       "make_interval(years:int4, months:int4, weeks:int4, days:int4, hours:int4, mins:int4, "
@@ -198,7 +198,7 @@ enum DateTimeFunctions {
     function("timezone(text, timestamp) timestamptz") { a, _ throws(EngineError) in
       guard DateTimeRange.isFinite(timestamp: a[1].integer) else { return a[1] }
       let zone = try SQLTimeZone.atTimeZone(a[0].bytes)
-      return .int(try TemporalCasts.checked(zone.moment(ofLocal: a[1].integer)))
+      return .int(try TemporalCasts.checked(zone.instant(ofLocal: a[1].integer)))
     },
     function("timezone(text, timestamptz) timestamp") { a, _ throws(EngineError) in
       guard DateTimeRange.isFinite(timestamp: a[1].integer) else { return a[1] }
@@ -206,10 +206,10 @@ enum DateTimeFunctions {
       return .int(try TemporalCasts.checked(zone.local(of: a[1].integer)))
     },
     function("timezone(interval, timestamp) timestamptz") { a, _ throws(EngineError) in
-      try moved(a[1], by: -offset(a[0]))
+      try shifted(a[1], by: -offset(a[0]))
     },
     function("timezone(interval, timestamptz) timestamp") { a, _ throws(EngineError) in
-      try moved(a[1], by: offset(a[0]))
+      try shifted(a[1], by: offset(a[0]))
     },
     function("timezone(text, timetz) timetz", .stable) { a, context throws(EngineError) in
       let zone = try SQLTimeZone.atTimeZone(a[0].bytes)
@@ -229,9 +229,11 @@ enum DateTimeFunctions {
       TimeTZ(microseconds: local, zoneSecondsWest: Int32(truncatingIfNeeded: -secondsEast)))
   }
 
-  private static func moved(_ moment: SQLValue, by offset: Int64) throws(EngineError) -> SQLValue {
-    guard DateTimeRange.isFinite(timestamp: moment.integer) else { return moment }
-    let (sum, overflow) = moment.integer.addingReportingOverflow(offset)
+  private static func shifted(_ timestamp: SQLValue, by offset: Int64) throws(EngineError)
+    -> SQLValue
+  {
+    guard DateTimeRange.isFinite(timestamp: timestamp.integer) else { return timestamp }
+    let (sum, overflow) = timestamp.integer.addingReportingOverflow(offset)
     if overflow { throw .sql("22008", "timestamp out of range") }
     return .int(try TemporalCasts.checked(sum))
   }
@@ -250,7 +252,7 @@ enum DateTimeFunctions {
       let local = try TemporalCasts.timestamp(ofDate: a[0].integer)
       guard DateTimeRange.isFinite(timestamp: local) else { return .int(local) }
       return .int(
-        try TemporalCasts.checked(context.settings.timeZone.moment(ofLocal: local + a[1].integer)))
+        try TemporalCasts.checked(context.settings.timeZone.instant(ofLocal: local + a[1].integer)))
     },
     function("timestamptz(date, timetz) timestamptz") { a, _ throws(EngineError) in
       let local = try TemporalCasts.timestamp(ofDate: a[0].integer)
@@ -260,8 +262,8 @@ enum DateTimeFunctions {
       return .int(try TemporalCasts.checked(local + time.microseconds + west))
     },
     function("date_part(text, date) float8") { a, _ throws(EngineError) in
-      let moment = try TemporalCasts.timestamp(ofDate: a[1].integer)
-      let value = try DateTimeExtraction.extract(a[0].bytes, fromMoment: moment, zone: nil)
+      let timestamp = try TemporalCasts.timestamp(ofDate: a[1].integer)
+      let value = try DateTimeExtraction.extract(a[0].bytes, fromTimestamp: timestamp, zone: nil)
       return value.map { .double($0.double) } ?? .null
     },
     function("age(timestamp, timestamp) interval") { a, _ throws(EngineError) in
@@ -303,11 +305,12 @@ enum DateTimeFunctions {
         return .int(seconds > 0 ? DateTimeRange.infinity : DateTimeRange.negativeInfinity)
       }
       let micros = ((seconds - 946_684_800) * 1_000_000).rounded(.toNearestOrEven)
-      guard let moment = Int64(exactly: micros), DateTimeRange.isValid(timestamp: moment) else {
+      guard let timestamp = Int64(exactly: micros), DateTimeRange.isValid(timestamp: timestamp)
+      else {
         let shown = Math.format(seconds, significantDigits: 6)
         throw .sql("22008", "timestamp out of range: \"\(shown)\"")
       }
-      return .int(moment)
+      return .int(timestamp)
     },
   ]
 

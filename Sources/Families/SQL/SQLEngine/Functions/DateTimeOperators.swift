@@ -3,7 +3,7 @@ import EngineAPI
 
 /// Arithmetic operators for dates, times, timestamps, and intervals.
 enum DateTimeOperators {
-  static var operators: [OperatorDefinition] { dates + times + moments + intervals }
+  static var operators: [OperatorDefinition] { dates + times + timestamps + intervals }
 
   static func checkedDate(_ value: (partialValue: Int64, overflow: Bool)) throws(EngineError)
     -> SQLValue
@@ -45,16 +45,16 @@ enum DateTimeOperators {
           toLocal: TemporalCasts.timestamp(ofDate: a[0].integer)))
     },
     operation("date + time = timestamp") { a, _ throws(EngineError) in
-      .int(try moment(a[0], a[1].integer))
+      .int(try timestamp(a[0], a[1].integer))
     },
     operation("time + date = timestamp") { a, _ throws(EngineError) in
-      .int(try moment(a[1], a[0].integer))
+      .int(try timestamp(a[1], a[0].integer))
     },
     operation("date + timetz = timestamptz") { a, _ throws(EngineError) in
-      .int(try moment(a[0], a[1].timetz.microseconds + west(a[1])))
+      .int(try timestamp(a[0], a[1].timetz.microseconds + west(a[1])))
     },
     operation("timetz + date = timestamptz") { a, _ throws(EngineError) in
-      .int(try moment(a[1], a[0].timetz.microseconds + west(a[0])))
+      .int(try timestamp(a[1], a[0].timetz.microseconds + west(a[0])))
     },
   ]
 
@@ -62,7 +62,7 @@ enum DateTimeOperators {
     Int64(value.timetz.zoneSecondsWest) * 1_000_000
   }
 
-  private static func moment(_ date: SQLValue, _ time: Int64) throws(EngineError) -> Int64 {
+  private static func timestamp(_ date: SQLValue, _ time: Int64) throws(EngineError) -> Int64 {
     let midnight = try TemporalCasts.timestamp(ofDate: date.integer)
     guard DateTimeRange.isFinite(timestamp: midnight) else { return midnight }
     return try TemporalCasts.checked(midnight + time)
@@ -105,7 +105,7 @@ enum DateTimeOperators {
     return .interval(try IntervalMath.justifyHours(Interval(microseconds: span)))
   }
 
-  private static let moments: [OperatorDefinition] = [
+  private static let timestamps: [OperatorDefinition] = [
     operation("timestamp - timestamp = interval") { a, _ throws(EngineError) in
       try difference(a[0], a[1])
     },

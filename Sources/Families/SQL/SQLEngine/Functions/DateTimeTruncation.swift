@@ -3,12 +3,12 @@ import EngineAPI
 
 /// Implements `date_trunc`, `date_bin`, and `age`.
 enum DateTimeTruncation {
-  static func truncate(_ moment: Int64, _ text: [UInt8], _ typeName: String) throws(EngineError)
+  static func truncate(_ timestamp: Int64, _ text: [UInt8], _ typeName: String) throws(EngineError)
     -> Int64
   {
-    guard DateTimeRange.isFinite(timestamp: moment) else { return moment }
+    guard DateTimeRange.isFinite(timestamp: timestamp) else { return timestamp }
     guard let unit = DateTimeUnit(text) else { throw unknown(text, typeName) }
-    let fields = DateTimeFields(timestamp: moment)
+    let fields = DateTimeFields(timestamp: timestamp)
     guard let result = truncate(fields, unit) else {
       throw DateTimeExtraction.unsupported(text, typeName)
     }
@@ -21,22 +21,22 @@ enum DateTimeTruncation {
     return .invalidParameter("unit \"\(word)\" not recognized for type \(typeName)")
   }
 
-  static func truncate(_ moment: Int64, _ text: [UInt8], in zone: SQLTimeZone)
+  static func truncate(_ timestamp: Int64, _ text: [UInt8], in zone: SQLTimeZone)
     throws(EngineError) -> Int64
   {
     let name = "timestamp with time zone"
-    guard DateTimeRange.isFinite(timestamp: moment) else {
-      return try truncate(moment, text, name)
+    guard DateTimeRange.isFinite(timestamp: timestamp) else {
+      return try truncate(timestamp, text, name)
     }
-    let local = try truncate(zone.local(of: moment), text, name)
+    let local = try truncate(zone.local(of: timestamp), text, name)
     // For units smaller than a day, keep the timestamp's own UTC offset, which matters in the
     // repeated hour when DST ends.
     if let unit = DateTimeUnit(text),
       [.hour, .minute, .second, .milliseconds, .microseconds].contains(unit)
     {
-      return local - Int64(zone.secondsEast(at: moment)) * 1_000_000
+      return local - Int64(zone.secondsEast(at: timestamp)) * 1_000_000
     }
-    return zone.moment(ofLocal: local)
+    return zone.instant(ofLocal: local)
   }
 
   private static func truncate(_ fields: DateTimeFields, _ unit: DateTimeUnit)
@@ -110,10 +110,10 @@ enum DateTimeTruncation {
     }
   }
 
-  static func bin(_ stride: Interval, _ moment: Int64, _ origin: Int64) throws(EngineError)
+  static func bin(_ stride: Interval, _ timestamp: Int64, _ origin: Int64) throws(EngineError)
     -> Int64
   {
-    guard DateTimeRange.isFinite(timestamp: moment) else { return moment }
+    guard DateTimeRange.isFinite(timestamp: timestamp) else { return timestamp }
     guard DateTimeRange.isFinite(timestamp: origin) else {
       throw .sql("22008", "origin out of range")
     }
@@ -125,7 +125,7 @@ enum DateTimeTruncation {
     let (width, low) = days.addingReportingOverflow(stride.microseconds)
     if high || low { throw IntervalMath.outOfRange }
     if width <= 0 { throw .sql("22008", "stride must be greater than zero") }
-    let (distance, overflow) = moment.subtractingReportingOverflow(origin)
+    let (distance, overflow) = timestamp.subtractingReportingOverflow(origin)
     if overflow { throw IntervalMath.outOfRange }
     let (steps, far) = Calendar.floorDivide(distance, width).quotient
       .multipliedReportingOverflow(by: width)

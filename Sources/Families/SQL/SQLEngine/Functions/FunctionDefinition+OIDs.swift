@@ -17,7 +17,7 @@ extension FunctionDefinition {
     }
     switch implementation {
     case .scalar(let body): return .scalar(translated(body))
-    case .asking(let body): return .asking(translated(body))
+    case .catalogLookup(let body): return .catalogLookup(translated(body))
     case .typedScalar(let body):
       return .typedScalar { values, types, context throws(EngineError) in
         try translated { a, context throws(EngineError) in try body(a, types, &context) }(

@@ -63,7 +63,7 @@ struct FunctionDefinition: Sendable {
     case scalar(ScalarBody)
     /// A scalar function that queries the session's catalog, which may first have to bind stored
     /// definitions.
-    case asking(ScalarBody)
+    case catalogLookup(ScalarBody)
     case typedScalar(TypedScalarBody)
     case set(SetBody)
     case aggregate(AggregateDefinition)

@@ -65,32 +65,32 @@ enum IntervalMath {
   }
 
   /// Adds an interval to a local timestamp: months first, then days, then time.
-  static func add(_ span: Interval, toLocal moment: Int64) throws(EngineError) -> Int64 {
-    guard DateTimeRange.isFinite(timestamp: moment) else { return moment }
-    let shifted = try addDays(span, toLocal: moment)
+  static func add(_ span: Interval, toLocal timestamp: Int64) throws(EngineError) -> Int64 {
+    guard DateTimeRange.isFinite(timestamp: timestamp) else { return timestamp }
+    let shifted = try addDays(span, toLocal: timestamp)
     let (sum, overflow) = shifted.addingReportingOverflow(span.microseconds)
     if overflow { throw TemporalCasts.outOfRange }
     return try TemporalCasts.checked(sum)
   }
 
   /// Adds an interval to a timestamptz. Months and days are added in the local time of `zone`.
-  static func add(_ span: Interval, to moment: Int64, in zone: SQLTimeZone) throws(EngineError)
+  static func add(_ span: Interval, to timestamp: Int64, in zone: SQLTimeZone) throws(EngineError)
     -> Int64
   {
-    guard DateTimeRange.isFinite(timestamp: moment) else { return moment }
-    var shifted = moment
+    guard DateTimeRange.isFinite(timestamp: timestamp) else { return timestamp }
+    var shifted = timestamp
     if span.months != 0 || span.days != 0 {
-      shifted = zone.moment(ofLocal: try addDays(span, toLocal: zone.local(of: moment)))
+      shifted = zone.instant(ofLocal: try addDays(span, toLocal: zone.local(of: timestamp)))
     }
     let (sum, overflow) = shifted.addingReportingOverflow(span.microseconds)
     if overflow { throw TemporalCasts.outOfRange }
     return try TemporalCasts.checked(sum)
   }
 
-  private static func addDays(_ span: Interval, toLocal moment: Int64) throws(EngineError)
+  private static func addDays(_ span: Interval, toLocal timestamp: Int64) throws(EngineError)
     -> Int64
   {
-    var fields = DateTimeFields(timestamp: moment)
+    var fields = DateTimeFields(timestamp: timestamp)
     if span.months != 0 {
       let months = Int64(fields.year) * 12 + Int64(fields.month - 1) + Int64(span.months)
       let (year, month) = Calendar.floorDivide(months, 12)

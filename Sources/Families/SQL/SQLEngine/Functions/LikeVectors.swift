@@ -7,7 +7,7 @@ enum LikeVectors {
       guard case .texts(let texts) = columns[0].storage,
         case .texts(let patterns) = columns[1].storage
       else { return nil }
-      if let pattern = patterns.only {
+      if let pattern = patterns.constantValue {
         guard let parts = SimplePattern(pattern) else { return nil }
         var result = [Bool](repeating: isNegated, count: texts.count)
         for row in texts.rows(among: nil, where: parts.matches) { result[row] = !isNegated }
@@ -38,21 +38,21 @@ enum LikeVectors {
 
 extension ColumnVector.TextArena {
   /// The string shared by all rows, or nil if they differ.
-  fileprivate var only: ArraySlice<UInt8>? {
+  fileprivate var constantValue: ArraySlice<UInt8>? {
     guard let length = ends.first.map({ Int($0) }), bytes.count == length * count else {
       return nil
     }
     // All strings are equal if each has the first one's length and the previous one's bytes.
     for row in 0..<count where Int(ends[row]) != (row + 1) * length { return nil }
     let isSame = bytes.withUnsafeBytes { bytes in
-      var place = length
-      while place + 8 <= bytes.count {
-        let here = bytes.loadUnaligned(fromByteOffset: place, as: UInt64.self)
-        let before = bytes.loadUnaligned(fromByteOffset: place - length, as: UInt64.self)
+      var position = length
+      while position + 8 <= bytes.count {
+        let here = bytes.loadUnaligned(fromByteOffset: position, as: UInt64.self)
+        let before = bytes.loadUnaligned(fromByteOffset: position - length, as: UInt64.self)
         if here != before { return false }
-        place += 8
+        position += 8
       }
-      return (place..<max(place, bytes.count)).allSatisfy { bytes[$0] == bytes[$0 - length] }
+      return (position..<max(position, bytes.count)).allSatisfy { bytes[$0] == bytes[$0 - length] }
     }
     return isSame ? bytes[..<length] : nil
   }
@@ -98,9 +98,9 @@ struct SimplePattern {
 
   @inline(__always)
   private static func isAt(
-    _ place: Int, _ part: [UInt8], _ buffer: UnsafeBufferPointer<UInt8>
+    _ position: Int, _ part: [UInt8], _ buffer: UnsafeBufferPointer<UInt8>
   ) -> Bool {
-    for index in part.indices where buffer[place + index] != part[index] { return false }
+    for index in part.indices where buffer[position + index] != part[index] { return false }
     return true
   }
 
@@ -112,28 +112,28 @@ struct SimplePattern {
       let last = part.count - 1
       let one: UInt64 = 0x0101_0101_0101_0101
       let (first, end) = (UInt64(part[0]) &* one, UInt64(part[last]) &* one)
-      var place = range.lowerBound
+      var position = range.lowerBound
       // Test eight positions at once for the pattern's first and last bytes. The loads may extend
       // into the next string.
-      let placeMax = range.upperBound &- part.count
-      while place <= placeMax, place &+ last &+ 8 <= bytes.count {
+      let positionMax = range.upperBound &- part.count
+      while position <= positionMax, position &+ last &+ 8 <= bytes.count {
         let ahead = UInt64(
-          littleEndian: bytes.loadUnaligned(fromByteOffset: place, as: UInt64.self))
+          littleEndian: bytes.loadUnaligned(fromByteOffset: position, as: UInt64.self))
         let behind = UInt64(
-          littleEndian: bytes.loadUnaligned(fromByteOffset: place &+ last, as: UInt64.self))
+          littleEndian: bytes.loadUnaligned(fromByteOffset: position &+ last, as: UInt64.self))
         let difference = (ahead ^ first) | (behind ^ end)
         var found = (difference &- one) & ~difference & (one &* 0x80)
         while found != 0 {
-          let candidate = place &+ found.trailingZeroBitCount / 8
-          if candidate > placeMax { return nil }
+          let candidate = position &+ found.trailingZeroBitCount / 8
+          if candidate > positionMax { return nil }
           if areEqual(candidate, part, buffer) { return candidate }
           found &= found &- 1
         }
-        place &+= 8
+        position &+= 8
       }
-      while place <= placeMax {
-        if areEqual(place, part, buffer) { return place }
-        place &+= 1
+      while position <= positionMax {
+        if areEqual(position, part, buffer) { return position }
+        position &+= 1
       }
       return nil
     }
@@ -141,9 +141,9 @@ struct SimplePattern {
 
   @inline(__always)
   private static func areEqual(
-    _ place: Int, _ part: UnsafeBufferPointer<UInt8>, _ buffer: UnsafeBufferPointer<UInt8>
+    _ position: Int, _ part: UnsafeBufferPointer<UInt8>, _ buffer: UnsafeBufferPointer<UInt8>
   ) -> Bool {
-    for index in 0..<part.count where buffer[place &+ index] != part[index] { return false }
+    for index in 0..<part.count where buffer[position &+ index] != part[index] { return false }
     return true
   }
 }

@@ -6,7 +6,7 @@ struct AdvisoryLock: Equatable, Sendable {
   var keys: [Int64]
   var isShared = false
   /// True if the lock is released at the end of the transaction rather than the session.
-  var isOfTransaction = false
+  var isTransactionLevel = false
 
   func target(in database: ObjectID) -> LockTarget {
     keys.count == 1
@@ -43,7 +43,7 @@ enum LockFunctions {
           let isOfTransaction = scope == "xact_"
           @Sendable func lock(_ a: [SQLValue]) -> AdvisoryLock {
             AdvisoryLock(
-              keys: a.map(\.integer), isShared: isShared, isOfTransaction: isOfTransaction)
+              keys: a.map(\.integer), isShared: isShared, isTransactionLevel: isOfTransaction)
           }
           result.append(
             function("pg_advisory_\(scope)lock\(suffix)(\(keys)) void", .volatile) {
@@ -91,7 +91,7 @@ enum LockFunctions {
       try sleep(seconds: (Double(a[0].integer) - Double(context.readClock())) / 1e6, &context)
     },
     function("pg_trigger_depth() int4", .stable) { _, context in
-      .int(context.catalog.sessionFact("trigger_depth").flatMap { Int($0) } ?? 0)
+      .int(context.catalog.sessionInfo("trigger_depth").flatMap { Int($0) } ?? 0)
     },
     function("pg_backend_pid() int4", .stable) { _, context in
       .int(Int64(context.catalog.sessionNumber))

@@ -202,11 +202,11 @@ enum MathFunctions {
       }
       if low == high { throw .sql("2201G", "lower bound cannot equal upper bound") }
       let (near, far) = low < high ? (low, high) : (-low, -high)
-      let place = low < high ? x : -x
-      if place < near { return .int(0) }
-      if place >= far { return try lastBucket(count) }
+      let operand = low < high ? x : -x
+      if operand < near { return .int(0) }
+      if operand >= far { return try lastBucket(count) }
       // Halve the operands so that the width of the range cannot overflow.
-      let bucket = Double(count) * ((place / 2 - near / 2) / (far / 2 - near / 2))
+      let bucket = Double(count) * ((operand / 2 - near / 2) / (far / 2 - near / 2))
       return .int(min(Int64(bucket), count - 1) + 1)
     },
     function("width_bucket(numeric, numeric, numeric, int4) int4") { a, _ throws(EngineError) in

@@ -121,7 +121,7 @@ enum MiscellaneousFunctions {
     function("encode(bytea, text) text") { a, _ throws(EngineError) in
       switch a[1].string.lowercased() {
       case "hex": return .text(Hexadecimal.digits(of: a[0].bytes))
-      case "base64": return .text(Base64.letters(of: a[0].bytes, lineLength: 76))
+      case "base64": return .text(Base64.characters(of: a[0].bytes, lineLength: 76))
       case "escape": return .text(ScalarText.printBytea(a[0].bytes, isEscape: true))
       default: throw .invalidParameter("unrecognized encoding: \"\(a[1].string)\"")
       }

@@ -58,14 +58,14 @@ enum NetworkFunctions {
       .bool(address(a[0]).contains(address(a[1])) || address(a[1]).contains(address(a[0])))
     },
     operation("inet + int8 = inet") { a, _ throws(EngineError) in
-      try moved(address(a[0]), by: a[1].integer)
+      try advanced(address(a[0]), by: a[1].integer)
     },
     operation("inet - int8 = inet") { a, _ throws(EngineError) in
-      try moved(address(a[0]), by: 0 &- a[1].integer)
+      try advanced(address(a[0]), by: 0 &- a[1].integer)
     },
   ]
 
-  private static func moved(_ address: NetworkAddress, by distance: Int64) throws(EngineError)
+  private static func advanced(_ address: NetworkAddress, by distance: Int64) throws(EngineError)
     -> SQLValue
   {
     var rest = Int128(distance)

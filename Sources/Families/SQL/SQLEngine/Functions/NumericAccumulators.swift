@@ -79,18 +79,18 @@ struct NumericSumAccumulator: GroupedAccumulator {
           groups.withUnsafeBufferPointer { groups in
             // Consecutive rows use different words, so that no addition waits for the last one.
             @inline(__always)
-            func add(_ place: Int, lane: Int) -> Int64 {
-              let value = values[Int(rows[place])] &+ bias
-              words[Int(groups[place]) &+ 32 &* lane] &+= value &<< countBits &+ 1
+            func add(_ index: Int, lane: Int) -> Int64 {
+              let value = values[Int(rows[index])] &+ bias
+              words[Int(groups[index]) &+ 32 &* lane] &+= value &<< countBits &+ 1
               return value
             }
-            var (bits, place): (Int64, Int) = (0, 0)
-            while place &+ 4 <= rows.count {
-              bits |= add(place, lane: 0) | add(place &+ 1, lane: 1)
-              bits |= add(place &+ 2, lane: 2) | add(place &+ 3, lane: 3)
-              place &+= 4
+            var (bits, index): (Int64, Int) = (0, 0)
+            while index &+ 4 <= rows.count {
+              bits |= add(index, lane: 0) | add(index &+ 1, lane: 1)
+              bits |= add(index &+ 2, lane: 2) | add(index &+ 3, lane: 3)
+              index &+= 4
             }
-            for place in place..<rows.count { bits |= add(place, lane: 0) }
+            for index in index..<rows.count { bits |= add(index, lane: 0) }
             return bits
           }
         }

@@ -42,7 +42,7 @@ enum ObjectFunctions {
     case 2606:
       if let holder = catalog.holder(ofPart: id) { return .constraint(of: holder.id, id) }
       return CatalogReader(session: session).domainChecks.first {
-        CatalogReader.checkID($0.type, $0.place) == id
+        CatalogReader.checkID($0.type, $0.index) == id
       }.map { .domainCheck($0.type.id, $0.check.name) }
     case 2618, 2620: return catalog.holder(ofPart: id).map { .trigger(of: $0.id, id) }
     default:
@@ -100,13 +100,13 @@ private struct ObjectIdentity {
     case .extension: (type, schema, identity) = ("extension", nil, own)
     case .routine(let routine):
       let types = routine.arguments.map { Self.qualified($0.type.id, session) }
-      (type, name) = (routine.kind.words, nil)
+      (type, name) = (routine.kind.displayName, nil)
       identity = "\(home).\(Deparser.quoted(routine.name))(\(types.joined(separator: ",")))"
     case .entry(let entry):
       type = entry.kind.rawValue
       guard !entry.isInSchema else { break }
       (schema, identity) = (nil, own)
-      if entry.kind == .policy, let table = session.catalog.objects[entry.home] {
+      if entry.kind == .policy, let table = session.catalog.objects[entry.container] {
         (name, identity) = (nil, "\(own) on \(Self(table, session).identity)")
       }
     }

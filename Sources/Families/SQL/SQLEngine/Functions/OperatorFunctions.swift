@@ -3,7 +3,7 @@
 ///
 /// **Source:** PostgreSQL 15, pg_operator.dat: `oprcode`.
 enum OperatorFunctions {
-  static var functions: [FunctionDefinition] { comparisons + arithmetic + texts + choices }
+  static var functions: [FunctionDefinition] { comparisons + arithmetic + texts + minMaxFunctions }
 
   /// The function name prefix of each comparable type, including any underscore before the operator
   /// suffix.
@@ -72,7 +72,7 @@ enum OperatorFunctions {
   }
 
   /// The transition functions of `min` and `max`, such as `int4smaller` and `int4larger`.
-  private static var choices: [FunctionDefinition] {
+  private static var minMaxFunctions: [FunctionDefinition] {
     let types: [(String, TypeID)] = [
       ("int2", .int2), ("int4", .int4), ("int8", .int8), ("float4", .float4), ("float8", .float8),
       ("numeric_", .numeric), ("date_", .date), ("timestamp_", .timestamp),

@@ -44,10 +44,10 @@ extension OverloadResolution {
     if survivors.count == 1 { return survivors }
     let categories = actual.map { category(of: $0, catalog) }
     survivors = best(survivors) { candidate in
-      candidate.parameters.indices.count { place in
-        actual[place] != .unknown
-          && (candidate.parameters[place] == actual[place]
-            || isPreferred(candidate.parameters[place], in: categories[place], catalog))
+      candidate.parameters.indices.count { position in
+        actual[position] != .unknown
+          && (candidate.parameters[position] == actual[position]
+            || isPreferred(candidate.parameters[position], in: categories[position], catalog))
       }
     }
     if survivors.count == 1 { return survivors }
@@ -90,8 +90,8 @@ extension OverloadResolution {
     _ catalog: any CatalogAccess
   ) -> [Candidate] {
     var slots: [Int: (category: TypeInfo.Category, hasPreferred: Bool)] = [:]
-    for place in actual.indices where actual[place] == .unknown {
-      let found = candidates.map { category(of: $0.parameters[place], catalog) }
+    for position in actual.indices where actual[position] == .unknown {
+      let found = candidates.map { category(of: $0.parameters[position], catalog) }
       let chosen: TypeInfo.Category
       if found.contains(.string) {
         chosen = .string
@@ -101,14 +101,14 @@ extension OverloadResolution {
         chosen = only
       }
       let hasPreferred = candidates.contains {
-        isPreferred($0.parameters[place], in: chosen, catalog)
+        isPreferred($0.parameters[position], in: chosen, catalog)
       }
-      slots[place] = (chosen, hasPreferred)
+      slots[position] = (chosen, hasPreferred)
     }
     let fitting = candidates.filter { candidate in
-      slots.keys.sorted().allSatisfy { place in
-        guard let slot = slots[place] else { return true }
-        let type = candidate.parameters[place]
+      slots.keys.sorted().allSatisfy { position in
+        guard let slot = slots[position] else { return true }
+        let type = candidate.parameters[position]
         guard category(of: type, catalog) == slot.category else { return false }
         return !slot.hasPreferred || isPreferred(type, in: slot.category, catalog)
       }

@@ -64,9 +64,9 @@ enum OverloadResolution {
     guard !definition.argumentNames.isEmpty, count <= definition.arguments.count else { return nil }
     var order = Array(0..<(count - names.count))
     for name in names {
-      guard let place = definition.argumentNames.firstIndex(of: name), !order.contains(place)
+      guard let position = definition.argumentNames.firstIndex(of: name), !order.contains(position)
       else { return nil }
-      order.append(place)
+      order.append(position)
     }
     let required = definition.arguments.count - definition.defaults.count
     return (0..<required).allSatisfy(order.contains) ? order : nil

@@ -3,9 +3,9 @@ import EngineAPI
 /// Constructors, operators, functions and aggregates of ranges and multiranges.
 enum RangeFunctions {
   static var functions: [FunctionDefinition] {
-    constructors + supportFunctions + facts + sets + aggregates
+    constructors + supportFunctions + properties + sets + aggregates
   }
-  static var operators: [OperatorDefinition] { tests + changes }
+  static var operators: [OperatorDefinition] { predicates + setOperators }
 
   private static let types: [(range: String, subtype: String, id: TypeID)] = [
     ("int4range", "int4", .int4), ("int8range", "int8", .int8), ("numrange", "numeric", .numeric),
@@ -34,7 +34,7 @@ enum RangeFunctions {
 
   private static var constructors: [FunctionDefinition] {
     types.flatMap { name, subtype, id in
-      let multirange = name.replacingRange
+      let multirange = name.multirangeName
       let type = RangeType(BuiltinTypes.byName[name] ?? .none, subtype: id)
       let range: ScalarBody = { a, _ throws(EngineError) in try type.range(a) }
       let ranges: ScalarBody = { a, _ throws(EngineError) in try RangeType.multirange(a) }
@@ -49,7 +49,7 @@ enum RangeFunctions {
   }
 
   /// The Boolean operators, for every combination of range and multirange operands.
-  private static var tests: [OperatorDefinition] {
+  private static var predicates: [OperatorDefinition] {
     let table: [(String, @Sendable (RangeSet, RangeSet) -> Bool)] = [
       ("<<", { $0.isBefore($1) }), (">>", { $1.isBefore($0) }), ("&<", { $0.endsBefore($1) }),
       ("&>", { $0.startsAfter($1) }), ("-|-", { $0.isAdjacent($1) }), ("@>", { $0.contains($1) }),
@@ -94,7 +94,7 @@ enum RangeFunctions {
     return .range(set.ranges.first ?? .empty)
   }
 
-  private static let changes: [OperatorDefinition] = [
+  private static let setOperators: [OperatorDefinition] = [
     operation("anyrange + anyrange = anyrange") { a, _ throws(EngineError) in
       try single(RangeSet(a[0]).union(RangeSet(a[1])), "union")
     },
@@ -115,14 +115,15 @@ enum RangeFunctions {
     },
   ]
 
-  private static func fact(_ name: String, _ test: @escaping @Sendable (SQLRange) -> Bool)
+  private static func property(_ name: String, _ test: @escaping @Sendable (SQLRange) -> Bool)
     -> FunctionDefinition
   { function("\(name)(anymultirange) bool") { a, _ in .bool(test(RangeSet(a[0]).hull)) } }
 
-  private static let facts: [FunctionDefinition] = [
-    fact("isempty") { $0.isEmpty }, fact("lower_inc") { $0.lowerIsInclusive },
-    fact("upper_inc") { $0.upperIsInclusive }, fact("lower_inf") { !$0.isEmpty && $0.lower == nil },
-    fact("upper_inf") { !$0.isEmpty && $0.upper == nil },
+  private static let properties: [FunctionDefinition] = [
+    property("isempty") { $0.isEmpty }, property("lower_inc") { $0.lowerIsInclusive },
+    property("upper_inc") { $0.upperIsInclusive },
+    property("lower_inf") { !$0.isEmpty && $0.lower == nil },
+    property("upper_inf") { !$0.isEmpty && $0.upper == nil },
     function("lower(anymultirange) anyelement") { a, _ in RangeSet(a[0]).hull.lower ?? .null },
     function("upper(anymultirange) anyelement") { a, _ in RangeSet(a[0]).hull.upper ?? .null },
     function("range_merge(anyrange, anyrange) anyrange") { a, _ in
@@ -179,5 +180,5 @@ enum RangeFunctions {
 
 extension String {
   /// The multirange type name for a range type name, such as `int4multirange` for `int4range`.
-  fileprivate var replacingRange: String { dropLast("range".utf8.count) + "multirange" }
+  fileprivate var multirangeName: String { dropLast("range".utf8.count) + "multirange" }
 }

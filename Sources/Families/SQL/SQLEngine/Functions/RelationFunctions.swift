@@ -10,7 +10,7 @@ func sessionFunction(
     guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
     return try body(a, session) ?? .null
   }
-  return definition(signature, isStrict: true, volatility, .asking(asking))
+  return definition(signature, isStrict: true, volatility, .catalogLookup(asking))
 }
 
 extension SQLValue {
@@ -22,7 +22,7 @@ extension SQLValue {
 ///
 /// **Source:** PostgreSQL 15, manual, "System Administration Functions".
 enum RelationFunctions {
-  static let functions: [FunctionDefinition] = sizes + partitions + updatability + facts
+  static let functions: [FunctionDefinition] = sizes + partitions + updatability + properties
 
   private static func size(
     _ name: String, _ measure: @escaping @Sendable (RelationSizes, ObjectID) -> Int?
@@ -112,7 +112,7 @@ enum RelationFunctions {
     },
   ]
 
-  private static let facts: [FunctionDefinition] = [
+  private static let properties: [FunctionDefinition] = [
     sessionFunction("pg_relation_filenode(regclass) oid") { a, session in
       let object = session.catalog.objects[a[0].objectID]
       if case .relation(let relation)? = object, relation.isPartitioned { return nil }

@@ -32,11 +32,11 @@ enum SeriesFunctions {
     },
     setFunction("generate_series(timestamp, timestamp, interval) setof timestamp") {
       a, _, _ throws(EngineError) in
-      try MomentSeries(a[0].integer, a[1].integer, a[2].interval, zone: nil)
+      try TimestampSeries(a[0].integer, a[1].integer, a[2].interval, zone: nil)
     },
     setFunction("generate_series(timestamptz, timestamptz, interval) setof timestamptz", .stable) {
       a, _, context throws(EngineError) in
-      try MomentSeries(
+      try TimestampSeries(
         a[0].integer, a[1].integer, a[2].interval, zone: context.settings.timeZone)
     },
   ]
@@ -103,12 +103,12 @@ enum SeriesFunctions {
     }
   }
 
-  private struct MomentSeries: RowProducer {
+  private struct TimestampSeries: RowProducer {
     private var value: Int64
     private let last: Int64
     private let step: Interval
     private let zone: SQLTimeZone?
-    private let isUp: Bool
+    private let isAscending: Bool
 
     init(_ first: Int64, _ last: Int64, _ step: Interval, zone: SQLTimeZone?)
       throws(EngineError)
@@ -118,14 +118,14 @@ enum SeriesFunctions {
       self.last = last
       self.step = step
       self.zone = zone
-      isUp = step.comparableSpan > 0
+      isAscending = step.comparableSpan > 0
     }
 
     mutating func next(count: Int, _ context: inout EvaluationContext) throws(EngineError)
       -> [[SQLValue]]
     {
       var rows: [[SQLValue]] = []
-      while rows.count < count, isUp ? value <= last : value >= last {
+      while rows.count < count, isAscending ? value <= last : value >= last {
         rows.append([.int(value)])
         if let zone {
           value = try IntervalMath.add(step, to: value, in: zone)

@@ -3,19 +3,19 @@ import EngineAPI
 
 /// Functions that report or change session state.
 enum SessionFunctions {
-  static var functions: [FunctionDefinition] { facts + settings + zones }
+  static var functions: [FunctionDefinition] { infoFunctions + settings + zones }
 
-  private static func fact(_ name: String, _ type: String = "name") -> FunctionDefinition {
+  private static func infoFunction(_ name: String, _ type: String = "name") -> FunctionDefinition {
     function("\(name)() \(type)", .stable) { _, context in
-      context.catalog.sessionFact(name).map { .text($0) } ?? .null
+      context.catalog.sessionInfo(name).map { .text($0) } ?? .null
     }
   }
 
-  private static let facts: [FunctionDefinition] = [
-    fact("current_database"), fact("current_schema"), fact("current_user"),
-    fact("session_user"),
+  private static let infoFunctions: [FunctionDefinition] = [
+    infoFunction("current_database"), infoFunction("current_schema"), infoFunction("current_user"),
+    infoFunction("session_user"),
     function("getpgusername() name", .stable) { _, context in
-      context.catalog.sessionFact("current_user").map { .text($0) } ?? .null
+      context.catalog.sessionInfo("current_user").map { .text($0) } ?? .null
     },
     function("timeofday() text", .volatile) { _, context in
       let now = context.readClock()
@@ -46,7 +46,7 @@ enum SessionFunctions {
     .init(name: "utc_offset", type: .interval), .init(name: "is_dst", type: .bool),
   ]
 
-  private static func row(_ name: String?, _ kind: TimeZoneRules.Kind) -> [SQLValue] {
+  private static func row(_ name: String?, _ kind: TimeZoneRules.LocalTimeType) -> [SQLValue] {
     let offset = Interval(microseconds: Int64(kind.secondsEast) * 1_000_000)
     return (name.map { [.text($0)] } ?? [])
       + [.text(kind.abbreviation), .interval(offset), .bool(kind.isDaylightSaving)]
@@ -66,7 +66,7 @@ enum SessionFunctions {
     ) { _, _, context in
       let now = context.statementTime
       let fixed = TimeZoneTable.fixedAbbreviations.map { name, zone in
-        TimeZoneRules.Kind(
+        TimeZoneRules.LocalTimeType(
           abbreviation: name.uppercased(), secondsEast: zone.secondsEast,
           isDaylightSaving: zone.isDaylightSaving)
       }

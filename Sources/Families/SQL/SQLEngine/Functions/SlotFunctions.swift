@@ -6,7 +6,7 @@ enum SlotRequest: Sendable {
   case drop(name: String)
   /// Reads decoded changes. If `isConsuming`, the slot advances past the returned changes.
   case changes(
-    name: String, before: UInt64?, countMax: Int?, options: [String], isTaken: Bool)
+    name: String, before: UInt64?, countMax: Int?, options: [String], isConsuming: Bool)
   case advance(name: String, to: UInt64)
 }
 
@@ -14,7 +14,7 @@ enum SlotRequest: Sendable {
 ///
 /// **Source:** PostgreSQL 15, manual, 9.27.6 "Replication Management Functions".
 enum SlotFunctions {
-  static let functions: [FunctionDefinition] = slots + changes + places
+  static let functions: [FunctionDefinition] = slots + changes + lsnFunctions
 
   static let operators: [OperatorDefinition] = [
     operation("pg_lsn - pg_lsn = numeric") { a, _ throws(EngineError) in try distance(a) }
@@ -45,10 +45,10 @@ enum SlotFunctions {
       outputs: [.init(name: "slot_name", type: .name), .init(name: "end_lsn", type: .lsn)],
       .volatile
     ) { a, _, context throws(EngineError) in
-      let place = UInt64(bitPattern: a[1].integer)
-      if place == 0 { throw .sql("22023", "invalid target WAL LSN") }
+      let lsn = UInt64(bitPattern: a[1].integer)
+      if lsn == 0 { throw .sql("22023", "invalid target WAL LSN") }
       return ListProducer(
-        try context.catalog.use(.advance(name: a[0].string, to: place), &context))
+        try context.catalog.use(.advance(name: a[0].string, to: lsn), &context))
     },
   ]
 
@@ -63,13 +63,14 @@ enum SlotFunctions {
           .init(name: "data", type: .text),
         ], strict: false, .volatile
       ) { a, _, context throws(EngineError) in
-        let request = try request(a, isTaken: verb == "get")
+        let request = try request(a, isConsuming: verb == "get")
         return ListProducer(try context.catalog.use(request, &context))
       }
     }
   }
 
-  private static func request(_ a: [SQLValue], isTaken: Bool) throws(EngineError) -> SlotRequest {
+  private static func request(_ a: [SQLValue], isConsuming: Bool) throws(EngineError) -> SlotRequest
+  {
     guard !a[0].isNull else { throw .sql("22004", "slot name must not be null") }
     var options: [String] = []
     if a.count > 3 {
@@ -82,10 +83,10 @@ enum SlotFunctions {
     return .changes(
       name: a[0].string, before: a[1].isNull ? nil : UInt64(bitPattern: a[1].integer),
       countMax: a[2].isNull || a[2].integer <= 0 ? nil : Int(a[2].integer), options: options,
-      isTaken: isTaken)
+      isConsuming: isConsuming)
   }
 
-  private static let places: [FunctionDefinition] =
+  private static let lsnFunctions: [FunctionDefinition] =
     ["pg_current_wal_lsn", "pg_current_wal_insert_lsn", "pg_current_wal_flush_lsn"].map { name in
       function("\(name)() pg_lsn", .volatile) { _, context throws(EngineError) in
         try context.requireWritableWAL()

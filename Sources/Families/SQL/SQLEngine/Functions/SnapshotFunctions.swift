@@ -44,9 +44,11 @@ enum SnapshotFunctions {
   private static func current(_ context: EvaluationContext) -> SQLValue {
     guard let session = (context.catalog as? SessionAccess)?.session else { return .null }
     let seen = session.visibility()
-    let others = seen.view.running.filter { $0 != seen.own && seen.manager.top(of: $0) == $0 }
+    let others = seen.snapshot.running.filter {
+      $0 != seen.transactionID && seen.manager.topLevelID(of: $0) == $0
+    }
     let snapshot = SnapshotText(
-      xmin: UInt64(seen.oldestUnsettled), xmax: UInt64(seen.view.end),
+      xmin: UInt64(seen.snapshotXmin), xmax: UInt64(seen.snapshot.xmax),
       running: others.map { UInt64($0) })
     return snapshot.map { .text($0.text) } ?? .null
   }

@@ -2,22 +2,24 @@ import EngineAPI
 
 /// Variance, deviation, regression, and the ordered-set aggregates.
 enum StatisticalAggregates {
-  static var functions: [FunctionDefinition] { spreads + regressions + orderedSets + hypotheticals }
+  static var functions: [FunctionDefinition] {
+    variances + regressions + orderedSets + hypotheticals
+  }
 
-  private static var spreads: [FunctionDefinition] {
+  private static var variances: [FunctionDefinition] {
     let names: [(String, Bool, Bool)] = [
       ("var_pop", false, false), ("var_samp", true, false), ("variance", true, false),
       ("stddev_pop", false, true), ("stddev_samp", true, true), ("stddev", true, true),
     ]
-    return names.flatMap { name, isSample, isRoot in
+    return names.flatMap { name, isSample, isStandardDeviation in
       ["int2", "int4", "int8", "numeric"].map { type in
         AggregateFunctions.aggregate("\(name)(\(type)) numeric") { _ in
-          NumericSpreadState(isSample: isSample, isRoot: isRoot)
+          NumericVarianceState(isSample: isSample, isStandardDeviation: isStandardDeviation)
         }
       }
         + ["float4", "float8"].map { type in
           AggregateFunctions.aggregate("\(name)(\(type)) float8") { _ in
-            DoubleSpreadState(isSample: isSample, isRoot: isRoot)
+            DoubleVarianceState(isSample: isSample, isStandardDeviation: isStandardDeviation)
           }
         }
     }
@@ -67,11 +69,11 @@ enum StatisticalAggregates {
   }
 
   private static func continuous(_ values: [SQLValue], _ fraction: Double) -> SQLValue {
-    let place = fraction * Double(values.count - 1)
-    let first = Int(place.rounded(.down))
-    let second = Int(place.rounded(.up))
+    let position = fraction * Double(values.count - 1)
+    let first = Int(position.rounded(.down))
+    let second = Int(position.rounded(.up))
     if first == second { return values[first] }
-    let share = place - Double(first)
+    let share = position - Double(first)
     if case .double(let low) = values[first], case .double(let high) = values[second] {
       return .double(low + share * (high - low))
     }
@@ -176,16 +178,16 @@ struct SortedState: AggregateState {
 }
 
 /// The variance of exact numbers, computed from the sum and the sum of squares.
-struct NumericSpreadState: AggregateState {
+struct NumericVarianceState: AggregateState {
   let isSample: Bool
-  let isRoot: Bool
+  let isStandardDeviation: Bool
   private var count: Int64 = 0
   private var sum = Numeric.zero
   private var squares = Numeric.zero
 
-  init(isSample: Bool, isRoot: Bool) {
+  init(isSample: Bool, isStandardDeviation: Bool) {
     self.isSample = isSample
-    self.isRoot = isRoot
+    self.isStandardDeviation = isStandardDeviation
   }
 
   mutating func step(_ arguments: [SQLValue], _ context: inout EvaluationContext)
@@ -199,10 +201,14 @@ struct NumericSpreadState: AggregateState {
   }
 
   func finish(_ context: inout EvaluationContext) throws(EngineError) -> SQLValue {
-    try Self.result(count: count, sum: sum, squares: squares, isSample: isSample, isRoot: isRoot)
+    try Self.result(
+      count: count, sum: sum, squares: squares, isSample: isSample,
+      isStandardDeviation: isStandardDeviation)
   }
 
-  static func result(count: Int64, sum: Numeric, squares: Numeric, isSample: Bool, isRoot: Bool)
+  static func result(
+    count: Int64, sum: Numeric, squares: Numeric, isSample: Bool, isStandardDeviation: Bool
+  )
     throws(EngineError) -> SQLValue
   {
     if count == 0 || (isSample && count == 1) { return .null }
@@ -213,21 +219,21 @@ struct NumericSpreadState: AggregateState {
     if spread.signum <= 0 { return .numeric(.zero) }
     let divisor = try Numeric.multiply(n, Numeric(isSample ? count - 1 : count))
     let variance = try Numeric.divide(spread, divisor)
-    return .numeric(isRoot ? try variance.squareRootKeepingScale() : variance)
+    return .numeric(isStandardDeviation ? try variance.squareRootKeepingScale() : variance)
   }
 }
 
 /// The variance of doubles, computed with the Youngs-Cramer algorithm as in PostgreSQL.
-struct DoubleSpreadState: AggregateState {
+struct DoubleVarianceState: AggregateState {
   let isSample: Bool
-  let isRoot: Bool
+  let isStandardDeviation: Bool
   private var count = 0.0
   private var sum = 0.0
   private var squares = 0.0
 
-  init(isSample: Bool, isRoot: Bool) {
+  init(isSample: Bool, isStandardDeviation: Bool) {
     self.isSample = isSample
-    self.isRoot = isRoot
+    self.isStandardDeviation = isStandardDeviation
   }
 
   mutating func step(_ arguments: [SQLValue], _ context: inout EvaluationContext)
@@ -248,7 +254,7 @@ struct DoubleSpreadState: AggregateState {
   func finish(_ context: inout EvaluationContext) throws(EngineError) -> SQLValue {
     if count == 0 || (isSample && count <= 1) { return .null }
     let variance = squares / (isSample ? count - 1 : count)
-    return .double(isRoot ? variance.squareRoot() : variance)
+    return .double(isStandardDeviation ? variance.squareRoot() : variance)
   }
 }
 

@@ -153,8 +153,8 @@ enum StringFunctions {
     if index == 0 { throw .invalidParameter("field position must not be zero") }
     if text.isEmpty { return [] }
     let parts = try split(text, by: separator, budget)
-    let place = index > 0 ? index - 1 : parts.count + index
-    return parts.indices.contains(place) ? parts[place] : []
+    let partIndex = index > 0 ? index - 1 : parts.count + index
+    return parts.indices.contains(partIndex) ? parts[partIndex] : []
   }
 
   private enum Side { case both, left, right }

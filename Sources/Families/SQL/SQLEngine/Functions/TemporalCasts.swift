@@ -12,18 +12,19 @@ enum TemporalCasts {
     case (.date, .timestamptz):
       let local = try timestamp(ofDate: value.integer)
       guard DateTimeRange.isFinite(timestamp: local) else { return .int(local) }
-      return .int(try checked(zone.moment(ofLocal: local)))
+      return .int(try checked(zone.instant(ofLocal: local)))
     case (.timestamp, .timestamptz):
       guard DateTimeRange.isFinite(timestamp: value.integer) else { return value }
-      return .int(try checked(zone.moment(ofLocal: value.integer)))
+      return .int(try checked(zone.instant(ofLocal: value.integer)))
     case (.timestamptz, .timestamp):
       guard DateTimeRange.isFinite(timestamp: value.integer) else { return value }
       return .int(try checked(zone.local(of: value.integer)))
     case (.timestamp, .date): return .int(date(ofLocal: value.integer))
     case (.timestamptz, .date):
-      let moment = value.integer
+      let instant = value.integer
       return .int(
-        date(ofLocal: DateTimeRange.isFinite(timestamp: moment) ? zone.local(of: moment) : moment))
+        date(
+          ofLocal: DateTimeRange.isFinite(timestamp: instant) ? zone.local(of: instant) : instant))
     case (.timestamp, .time), (.timestamptz, .time):
       guard DateTimeRange.isFinite(timestamp: value.integer) else { return .null }
       let local = source == .timestamp ? value.integer : zone.local(of: value.integer)
@@ -51,25 +52,25 @@ enum TemporalCasts {
 
   static let outOfRange = EngineError.sql("22008", "timestamp out of range")
 
-  static func checked(_ moment: Int64) throws(EngineError) -> Int64 {
-    guard DateTimeRange.isValid(timestamp: moment) else { throw outOfRange }
-    return moment
+  static func checked(_ timestamp: Int64) throws(EngineError) -> Int64 {
+    guard DateTimeRange.isValid(timestamp: timestamp) else { throw outOfRange }
+    return timestamp
   }
 
   /// Converts a date to the timestamp of its midnight.
   static func timestamp(ofDate date: Int64) throws(EngineError) -> Int64 {
     if date == DateTimeRange.dateInfinity { return DateTimeRange.infinity }
     if date == DateTimeRange.dateNegativeInfinity { return DateTimeRange.negativeInfinity }
-    let (moment, overflow) = date.multipliedReportingOverflow(by: Calendar.microsecondsPerDay)
-    guard !overflow, DateTimeRange.isValid(timestamp: moment) else {
+    let (midnight, overflow) = date.multipliedReportingOverflow(by: Calendar.microsecondsPerDay)
+    guard !overflow, DateTimeRange.isValid(timestamp: midnight) else {
       throw .sql("22008", "date out of range for timestamp")
     }
-    return moment
+    return midnight
   }
 
-  static func date(ofLocal moment: Int64) -> Int64 {
-    if moment == DateTimeRange.infinity { return DateTimeRange.dateInfinity }
-    if moment == DateTimeRange.negativeInfinity { return DateTimeRange.dateNegativeInfinity }
-    return Calendar.floorDivide(moment, Calendar.microsecondsPerDay).quotient
+  static func date(ofLocal timestamp: Int64) -> Int64 {
+    if timestamp == DateTimeRange.infinity { return DateTimeRange.dateInfinity }
+    if timestamp == DateTimeRange.negativeInfinity { return DateTimeRange.dateNegativeInfinity }
+    return Calendar.floorDivide(timestamp, Calendar.microsecondsPerDay).quotient
   }
 }

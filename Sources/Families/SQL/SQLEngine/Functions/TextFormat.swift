@@ -91,11 +91,11 @@ enum TextFormat {
     private mutating func specifier(_ context: inout EvaluationContext) throws(EngineError) {
       var width = 0
       var isLeft = false
-      var place: Int?
+      var argumentIndex: Int?
       if let first = try number() {
         if try peek() == UInt8(ascii: "$") {
           offset += 1
-          place = first
+          argumentIndex = first
         } else {
           width = first
         }
@@ -123,7 +123,7 @@ enum TextFormat {
           hint: "For a single \"%\" use \"%%\".")
       }
       let index: Int
-      if let place { index = try position(place) } else { index = try argument() }
+      if let argumentIndex { index = try position(argumentIndex) } else { index = try argument() }
       let piece = try render(values[index], types[index], kind, &context)
       let missing = width - UTF8Text.characterCount(piece)
       try LargeValues.check(result.count + max(0, missing), context.budget)

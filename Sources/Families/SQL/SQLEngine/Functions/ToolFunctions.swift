@@ -4,21 +4,22 @@ import SQLSyntax
 /// Functions that client tools call incidentally. For features that Loupe lacks, they return what
 /// PostgreSQL returns for a database that does not use them.
 enum ToolFunctions {
-  static let functions: [FunctionDefinition] = visible + SearchTokenType.functions + facts + sizes
+  static let functions: [FunctionDefinition] =
+    visibilityFunctions + SearchTokenType.functions + infoFunctions + sizes
 
   /// The `pg_*_is_visible` functions for object kinds that exist only in the system catalog.
-  private static let visible = [
+  private static let visibilityFunctions = [
     "operator", "opclass", "opfamily", "conversion", "ts_parser", "ts_template",
   ].map { kind in function("pg_\(kind)_is_visible(oid) bool", .stable) { _, _ in .bool(true) } }
 
-  private static let facts: [FunctionDefinition] = [
+  private static let infoFunctions: [FunctionDefinition] = [
     function("pg_tablespace_location(oid) text", .stable) { _, _ in .text("") },
     function("pg_jit_available() bool", .stable) { _, _ in .bool(false) },
     function("inet_server_addr() inet", .stable) { _, _ in .null },
     function("acldefault(char, oid) aclitem[]", .stable) { a, context throws(EngineError) in
       let owner = UInt32(truncatingIfNeeded: a[1].integer)
-      let name = try context.catalog.answer(.roleName(owner), &context).bytes
-      return ownPrivileges(
+      let name = try context.catalog.evaluate(.roleName(owner), &context).bytes
+      return defaultPrivileges(
         a[0].bytes.first ?? 0, of: AccessControl.itemName(String(decoding: name, as: UTF8.self)))
     },
     setFunction(
@@ -53,7 +54,7 @@ enum ToolFunctions {
     ) {
       a, _, context throws(EngineError) in
       let id = UInt32(truncatingIfNeeded: a[0].integer)
-      let line = try context.catalog.answer(.partitionAncestors(id), &context)
+      let line = try context.catalog.evaluate(.partitionAncestors(id), &context)
       return ListProducer(line.array.elements.map { [$0] })
     },
   ]
@@ -61,8 +62,8 @@ enum ToolFunctions {
   /// Returns the default privileges of a new object, for its owner and for PUBLIC.
   ///
   /// **Source:** PostgreSQL 15, acl.c, `acldefault`.
-  private static func ownPrivileges(_ kind: UInt8, of owner: String) -> SQLValue {
-    let (own, everybody) =
+  private static func defaultPrivileges(_ kind: UInt8, of owner: String) -> SQLValue {
+    let (own, publicPrivileges) =
       switch kind {
       case UInt8(ascii: "r"): ("arwdDxt", "")
       case UInt8(ascii: "s"): ("rwU", "")
@@ -76,7 +77,7 @@ enum ToolFunctions {
       default: ("", "")
       }
     var items: [String] = []
-    if !everybody.isEmpty { items.append("=\(everybody)/\(owner)") }
+    if !publicPrivileges.isEmpty { items.append("=\(publicPrivileges)/\(owner)") }
     if !own.isEmpty { items.append("\(owner)=\(own)/\(owner)") }
     return CatalogReader.accessList(of: items)
   }
@@ -102,5 +103,5 @@ enum ToolFunctions {
 
   @Sendable private static func databaseSize(
     _ arguments: [SQLValue], _ context: inout EvaluationContext
-  ) throws(EngineError) -> SQLValue { try context.catalog.answer(.databaseSize, &context) }
+  ) throws(EngineError) -> SQLValue { try context.catalog.evaluate(.databaseSize, &context) }
 }

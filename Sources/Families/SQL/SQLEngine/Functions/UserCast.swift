@@ -52,22 +52,22 @@ struct UserCast {
   /// - Parameter home: the ID of the database that contains the cast.
   func entry(in home: UInt32) -> CatalogEntry {
     var entry = CatalogEntry(
-      id: id, kind: .cast, home: home, name: Self.name(source, target))
+      id: id, kind: .cast, container: home, name: Self.name(source, target))
     entry["source"] = String(source.rawValue)
     entry["target"] = String(target.rawValue)
-    entry["context"] = letter
+    entry["context"] = contextCode
     var needs = Set([source, target].filter { $0 >= .firstUserDefined }.map(\.rawValue))
     if case .function(let id) = method {
       entry["function"] = String(id)
       needs.insert(id)
     }
     entry[flag: "relabels"] = method == .relabel
-    entry.needs = needs
+    entry.requiredObjects = needs
     return entry
   }
 
   /// The coercion context as a `pg_cast.castcontext` code.
-  var letter: String {
+  var contextCode: String {
     switch context {
     case .implicit: "i"
     case .assignment: "a"

@@ -3,25 +3,26 @@ import SQLSyntax
 extension BTreePages {
   /// Reports how close the leaf on the path is to splitting. Without a path, it uses the last leaf
   /// shown.
-  func growth(among leaves: [BTreeSnapshot.Page], _ engine: SQLEngine) -> BTreeSnapshot.Growth {
+  func growth(among leaves: [BTreeViewModel.Page], _ engine: SQLEngine) -> BTreeViewModel.Growth {
     let page = leaves.first(where: \.isOnPath) ?? leaves.last
-    var growth = BTreeSnapshot.Growth(
+    var growth = BTreeViewModel.Growth(
       leaf: page?.number ?? 1, usedCount: page?.usedCount ?? 0, pageCount: pageCount + 1)
-    var way = [tree.root]
-    var place = growth.leaf - (levelStarts.last ?? 0) - 1
-    while let node = way.last, !node.isLeaf {
+    var ancestry = [tree.root]
+    var leafIndex = growth.leaf - (levelStarts.last ?? 0) - 1
+    while let node = ancestry.last, !node.isLeaf {
       var next = 0
-      while next < node.children.count - 1, place >= Self.leafCount(below: node.children[next]) {
-        place -= Self.leafCount(below: node.children[next])
+      while next < node.children.count - 1, leafIndex >= Self.leafCount(below: node.children[next])
+      {
+        leafIndex -= Self.leafCount(below: node.children[next])
         next += 1
       }
-      way.append(node.children[next])
+      ancestry.append(node.children[next])
     }
     // The split propagates to each full ancestor, and splitting the root adds a new root.
-    let fullCount = way.dropLast().reversed().prefix { $0.children.count == BTreeIndex.fanOut }
+    let fullCount = ancestry.dropLast().reversed().prefix { $0.children.count == BTreeIndex.fanOut }
       .count
-    growth.pageCount += fullCount + (fullCount == way.count - 1 ? 1 : 0)
-    if let leaf = way.last { growth.fill = fill(leaf, engine) }
+    growth.pageCount += fullCount + (fullCount == ancestry.count - 1 ? 1 : 0)
+    if let leaf = ancestry.last { growth.fill = fillStatements(leaf, engine) }
     return growth
   }
 
@@ -33,15 +34,15 @@ extension BTreePages {
 
   /// Builds statements that fill a leaf. Each update of a row inserts its key again, after the
   /// existing entries with that key.
-  private func fill(_ leaf: BTreeIndex.Node, _ engine: SQLEngine) -> [String]? {
+  private func fillStatements(_ leaf: BTreeIndex.Node, _ engine: SQLEngine) -> [String]? {
     let relation = text.relation
     guard relation.kind == .table, relation.triggers.isEmpty,
       !Catalog.isTemporary(relation.schema),
       engine.holders.allSatisfy({ $0.transaction == nil }),
-      let heap = engine.database.heaps[relation.heap], !heap.isOtherwiseInCopies,
+      let heap = engine.database.heaps[relation.heap], !heap.mayDifferInCopies,
       let last = leaf.entries.last,
       let column = relation.liveColumns.first(where: {
-        !$0.column.isComputed && $0.column.identity == nil
+        !$0.column.isGenerated && $0.column.identity == nil
       })
     else { return nil }
     let visibility = SQLSession(name: "view", number: 0, engine: engine).visibility()
@@ -56,16 +57,16 @@ extension BTreePages {
     let name = Deparser.quoted(column.column.name)
     let table = ProofTable(relation, engine).name
     let change = "UPDATE ONLY \(table) SET \(name) = \(name) WHERE ctid = "
-    let place = String(
+    let ctid = String(
       decoding: TupleID.printed(TupleID.value(ofVersion: entry.version)), as: UTF8.self)
     // The most recently updated row version is at the end of the table.
     let again = change + "(SELECT ctid FROM ONLY \(table) ORDER BY 1 DESC LIMIT 1)"
     switch BTreeIndex.fanOut - leaf.entries.count {
-    case 0: return [change + "'\(place)'"]
-    case 1: return [change + "'\(place)'", again]
+    case 0: return [change + "'\(ctid)'"]
+    case 1: return [change + "'\(ctid)'", again]
     case let free:
       return [
-        change + "'\(place)'",
+        change + "'\(ctid)'",
         "DO $$ BEGIN FOR n IN 2..\(free) LOOP \(again); END LOOP; END $$", again,
       ]
     }

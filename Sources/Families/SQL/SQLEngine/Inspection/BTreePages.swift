@@ -13,7 +13,7 @@ struct BTreePages {
   init(_ tree: BTreeIndex, _ text: IndexKeyText) {
     self.tree = tree
     self.text = text
-    path = tree.lastTouch.map { tree.path(to: $0.key) } ?? []
+    path = tree.lastAccess.map { tree.path(to: $0.key) } ?? []
     // The leaves are only counted, so that the cost depends on the inner pages alone.
     var level = [tree.root]
     var starts = [0]
@@ -29,32 +29,32 @@ struct BTreePages {
     self.leafCount = leafCount
   }
 
-  var root: BTreeSnapshot.Page { page(tree.root, depth: 0, offset: 0, isOnPath: true) }
+  var root: BTreeViewModel.Page { page(tree.root, depth: 0, offset: 0, isOnPath: true) }
 
   /// - Parameter offset: the number of pages to its left on the same level.
   private func page(_ node: BTreeIndex.Node, depth: Int, offset: Int, isOnPath: Bool)
-    -> BTreeSnapshot.Page
+    -> BTreeViewModel.Page
   {
     let followedKey = isOnPath && depth < path.count ? path[depth] : 0
     let (keys, omittedKeyCount) = self.keys(of: node, around: followedKey)
-    var page = BTreeSnapshot.Page(
+    var page = BTreeViewModel.Page(
       number: levelStarts[depth] + offset + 1, keys: keys, omittedKeyCount: omittedKeyCount,
       usedCount: node.isLeaf ? node.entries.count : node.children.count, isLeaf: node.isLeaf,
-      isOnPath: isOnPath && tree.lastTouch != nil, children: [], omittedBefore: 0, omittedAfter: 0)
+      isOnPath: isOnPath && tree.lastAccess != nil, children: [], omittedBefore: 0, omittedAfter: 0)
     guard !node.isLeaf, isOnPath else {
       page.omittedAfter = node.children.count
       return page
     }
     let isAboveLeaves = node.children[0].isLeaf
-    let shownMax = isAboveLeaves ? BTreeSnapshot.leavesShownMax : BTreeSnapshot.innerShownMax
+    let shownMax = isAboveLeaves ? BTreeViewModel.leavesShownMax : BTreeViewModel.innerShownMax
     let followed = depth < path.count ? path[depth] : 0
     let start = max(0, min(followed - shownMax / 2, node.children.count - shownMax))
     let end = min(node.children.count, start + shownMax)
     let before = childrenBefore(depth: depth)
-    page.children = (start..<end).map { place in
+    page.children = (start..<end).map { childIndex in
       self.page(
-        node.children[place], depth: depth + 1, offset: before + place,
-        isOnPath: place == followed)
+        node.children[childIndex], depth: depth + 1, offset: before + childIndex,
+        isOnPath: childIndex == followed)
     }
     page.omittedBefore = start
     page.omittedAfter = node.children.count - end
@@ -64,12 +64,12 @@ struct BTreePages {
   /// Counts the children of the pages that are left of the path at `depth`.
   private func childrenBefore(depth: Int) -> Int {
     var level = [tree.root]
-    var place = 0
+    var pageIndex = 0
     for step in path.prefix(depth) {
-      place = level[..<place].reduce(0) { $0 + $1.children.count } + step
+      pageIndex = level[..<pageIndex].reduce(0) { $0 + $1.children.count } + step
       level = level.flatMap(\.children)
     }
-    return level[..<place].reduce(0) { $0 + $1.children.count }
+    return level[..<pageIndex].reduce(0) { $0 + $1.children.count }
   }
 
   /// - Parameter child: for an inner page, the index of the child on the path.
@@ -77,7 +77,7 @@ struct BTreePages {
   private func keys(of node: BTreeIndex.Node, around child: Int) -> ([String], Int) {
     guard node.isLeaf else {
       let separators = node.children.dropFirst()
-      let shownMax = BTreeSnapshot.separatorsShownMax
+      let shownMax = BTreeViewModel.separatorsShownMax
       let start = max(0, min(child - 1, separators.count - shownMax))
       let shown = separators.dropFirst(start).prefix(shownMax).map { child in
         Self.first(of: child).map { text.text(ofVersion: $0.version) } ?? "·"
@@ -97,16 +97,16 @@ struct BTreePages {
   }
 
   /// The leaf at the end of the path, or the first leaf.
-  func leaf(_ database: Database) -> BTreeSnapshot.Leaf {
+  func leaf(_ database: Database) -> BTreeViewModel.Leaf {
     var (node, number) = (tree.root, 1)
     for depth in 0..<levelStarts.count - 1 {
       let step = depth < path.count ? path[depth] : 0
       number = levelStarts[depth + 1] + childrenBefore(depth: depth) + step + 1
       node = node.children[step]
     }
-    let place = tree.lastTouch.map { BTreeIndex.lowerBound(node.entries, $0.key) }
-    let shownMax = BTreeSnapshot.entriesShownMax
-    let start = max(0, min((place ?? 0) - shownMax / 2, node.entries.count - shownMax))
+    let entryIndex = tree.lastAccess.map { BTreeIndex.lowerBound(node.entries, $0.key) }
+    let shownMax = BTreeViewModel.entriesShownMax
+    let start = max(0, min((entryIndex ?? 0) - shownMax / 2, node.entries.count - shownMax))
     let end = min(node.entries.count, start + shownMax)
     let heap = database.heaps[text.relation.heap]
     let entries = (start..<end).map { position in
@@ -118,35 +118,35 @@ struct BTreePages {
           database.transactions.status(of: version.xmin) == .aborted
           || version.xmax != 0 && database.transactions.status(of: version.xmax) == .committed
       }
-      return BTreeSnapshot.Leaf.Entry(
+      return BTreeViewModel.Leaf.Entry(
         key: text.text(ofVersion: index),
-        isTouched: position == place && tree.lastTouch?.kind != .removal, isDead: isDead)
+        isTouched: position == entryIndex && tree.lastAccess?.kind != .removal, isDead: isDead)
     }
-    return BTreeSnapshot.Leaf(
+    return BTreeViewModel.Leaf(
       number: number, entries: entries, omittedBefore: start, omittedAfter: node.entries.count - end
     )
   }
 
-  var touch: BTreeSnapshot.Touch? {
-    guard let last = tree.lastTouch else { return nil }
+  var touch: BTreeViewModel.Touch? {
+    guard let last = tree.lastAccess else { return nil }
     var node = tree.root
     var numbers = [1]
     for (depth, step) in path.enumerated() {
       numbers.append(levelStarts[depth + 1] + childrenBefore(depth: depth) + step + 1)
       node = node.children[step]
     }
-    let place = BTreeIndex.lowerBound(node.entries, last.key)
-    var key = place < node.entries.count ? node.entries[place] : nil
+    let entryIndex = BTreeIndex.lowerBound(node.entries, last.key)
+    var key = entryIndex < node.entries.count ? node.entries[entryIndex] : nil
     if key == nil {
       var versions: [Int] = []
       // The first match of a search may be on the next leaf.
-      let touched = tree.lastTouch
+      let touched = tree.lastAccess
       _ = tree.collect(from: last.key, to: .above([0xFF]), limit: 1, into: &versions)
-      tree.lastTouch = touched
+      tree.lastAccess = touched
       key = versions.first.map { TreeKey([], version: $0) }
     }
     let version = last.kind == .search ? key?.version : last.key.version
-    return BTreeSnapshot.Touch(
+    return BTreeViewModel.Touch(
       kind: last.kind.rawValue, key: version.map { text.text(ofVersion: $0) }, pages: numbers,
       splitCount: last.splitCount)
   }

@@ -214,12 +214,12 @@ struct CatalogListings {
     }
     return .view(
       name: "relation",
-      ListingSnapshot(drawing: figures.count == 1 ? figures[0] : .stack(figures)))
+      ListingViewModel(drawing: figures.count == 1 ? figures[0] : .stack(figures)))
   }
 }
 
 /// A view that holds a rendered catalog listing.
-struct ListingSnapshot: Snapshot {
+struct ListingViewModel: ViewModel {
   let drawing: Figure
 
   func figure() -> Figure { drawing }

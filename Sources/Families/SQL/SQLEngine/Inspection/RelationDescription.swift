@@ -67,7 +67,7 @@ struct RelationDescription {
     case nil: break
     }
     guard let text = session.printer.defaultText(of: column, in: relation) else { return "" }
-    return column.isComputed ? "generated always as (\(text)) stored" : text
+    return column.isGenerated ? "generated always as (\(text)) stored" : text
   }
 
   private func footers(_ relation: Relation) -> String {
@@ -91,23 +91,23 @@ struct RelationDescription {
     }
     section(
       "Check constraints:",
-      shown(named.filter { $0.words == "CHECK" }, relation, ""))
+      shown(named.filter { $0.sqlName == "CHECK" }, relation, ""))
     section(
       "Foreign-key constraints:",
-      shown(named.filter { $0.words == "FOREIGN KEY" }, relation, ""))
+      shown(named.filter { $0.sqlName == "FOREIGN KEY" }, relation, ""))
     let referring = catalog.relations.flatMap { other in
       shown(
         other.constraints.filter { constraint in
           if case .foreignKey(let key) = constraint.kind { return key.target == relation.id }
           return false
-        }, other, "TABLE \"\(session.describer.shownName(.relation(other)))\" CONSTRAINT ")
+        }, other, "TABLE \"\(session.describer.displayName(.relation(other)))\" CONSTRAINT ")
     }
     section("Referenced by:", referring)
     lines += policyLines(relation) + ruleLines(relation)
     if isLong, let text = session.printer.viewDefinition(of: relation) {
       lines += ["View definition:", text]
     }
-    lines += triggerLines(relation) + familyLines(relation)
+    lines += triggerLines(relation) + inheritanceLines(relation)
     if isLong, relation.kind == .table, !relation.isPartitioned {
       lines.append("Access method: heap")
     }
@@ -135,7 +135,7 @@ struct RelationDescription {
       text += "UNIQUE, "
     }
     let definition = session.printer.indexDefinition(of: index) ?? ""
-    text += definition.part(behind: " USING ")
+    text += definition.part(after: " USING ")
     if constraint?.isDeferrable == true { text += " DEFERRABLE" }
     if constraint?.isInitiallyDeferred == true { text += " INITIALLY DEFERRED" }
     if relation.clusterIndex == index.id { text += " CLUSTER" }
@@ -182,13 +182,13 @@ struct RelationDescription {
 
 extension String {
   /// Returns the text after the first occurrence of `word`, or the whole string if there is none.
-  func part(behind word: String) -> String {
+  func part(after word: String) -> String {
     let text = Array(utf8)
     let sought = Array(word.utf8)
     guard text.count >= sought.count else { return self }
-    for place in 0...(text.count - sought.count)
-    where Array(text[place..<(place + sought.count)]) == sought {
-      return String(decoding: text[(place + sought.count)...], as: UTF8.self)
+    for offset in 0...(text.count - sought.count)
+    where Array(text[offset..<(offset + sought.count)]) == sought {
+      return String(decoding: text[(offset + sought.count)...], as: UTF8.self)
     }
     return self
   }

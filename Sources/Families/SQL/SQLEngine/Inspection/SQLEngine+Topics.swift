@@ -32,35 +32,35 @@ extension SQLEngine {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
-    try database.statistics.looking { () throws(EngineError) in
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
+    try database.statistics.inspecting { () throws(EngineError) in
       try makeSnapshot(of: topic, arguments)
     }
   }
 
   private func makeSnapshot(of topic: String, _ arguments: [String]) throws(EngineError)
-    -> any Snapshot
+    -> any ViewModel
   {
     switch topic {
     case "sql.mvcc":
       let relation = arguments.isEmpty ? lastWrittenTable : try table(named: arguments[0])
-      guard let relation else { return NoTableSnapshot(view: "mvcc") }
-      return try VersionsSnapshot(self, relation, key: Array(arguments.dropFirst()))
+      guard let relation else { return NoTableViewModel(view: "mvcc") }
+      return try VersionsViewModel(self, relation, key: Array(arguments.dropFirst()))
     case "sql.btree", "sql.split":
       let isSplit = topic == "sql.split"
-      guard let definition = try followedIndex(arguments.first) else {
-        return NoTableSnapshot(view: isSplit ? "split" : "btree", table: lastWrittenTable?.name)
+      guard let definition = try indexOrDefault(arguments.first) else {
+        return NoTableViewModel(view: isSplit ? "split" : "btree", table: lastWrittenTable?.name)
       }
-      if isSplit { return try SplitSnapshot(self, definition) }
-      return try BTreeSnapshot(self, definition)
-    case "sql.pages": return try PagesSnapshot(self, arguments)
-    case "sql.stats": return try StatisticsSnapshot(self, arguments)
-    case "sql.plan": return try PlanSnapshot(self, arguments)
-    case "sql.slow": return try SlowSnapshot(self, arguments)
-    case "sql.locks": return try LocksSnapshot(self, arguments)
-    case "sql.transactions": return TransactionsSnapshot(self)
+      if isSplit { return try SplitViewModel(self, definition) }
+      return try BTreeViewModel(self, definition)
+    case "sql.pages": return try PagesViewModel(self, arguments)
+    case "sql.stats": return try StatisticsViewModel(self, arguments)
+    case "sql.plan": return try PlanViewModel(self, arguments)
+    case "sql.slow": return try SlowViewModel(self, arguments)
+    case "sql.locks": return try LocksViewModel(self, arguments)
+    case "sql.transactions": return TransactionsViewModel(self)
     case "sql.wal":
-      if let snapshot = WALSnapshot(self) { return snapshot }
+      if let viewModel = WALViewModel(self) { return viewModel }
     case "sql.recovery": return recoveryReport
     default: break
     }
@@ -102,7 +102,7 @@ extension SQLEngine {
 
   /// Returns the named index, or by default the primary key or first index of the last written
   /// table.
-  private func followedIndex(_ name: String?) throws(EngineError) -> IndexDefinition? {
+  private func indexOrDefault(_ name: String?) throws(EngineError) -> IndexDefinition? {
     if let name { return try index(named: name) }
     guard let table = lastWrittenTable else { return nil }
     return ([table.primaryKeyIndex].compactMap { $0 } + table.indexes).lazy
@@ -112,7 +112,7 @@ extension SQLEngine {
   /// Whether a session at the prompt is connected to the database of an object. Views prefer such
   /// an object, because the copies of a template repeat its names.
   func isAtPrompt(_ id: ObjectID) -> Bool {
-    sessions.contains { !$0.isDriver && $0.names.isHere(id) }
+    sessions.contains { !$0.isDriver && $0.names.isInCurrentDatabase(id) }
   }
 
   /// Resolves the table name passed to a `\view` command.

@@ -28,7 +28,7 @@ final class SlowStatements {
   private(set) var entries: [String: Entry] = [:]
   private var number = 0
 
-  func note(_ text: String, _ run: LastPlan, _ session: SQLSession) {
+  func record(_ text: String, _ run: LastPlan, _ session: SQLSession) {
     number += 1
     var entry = entries[text] ?? Entry(text: text)
     entry.callCount += 1

@@ -14,7 +14,7 @@ struct VersionReader {
   private let relation: Relation
   private let heap: Heap
   private let text: TableText
-  private let scribe: SQLSession
+  private let formattingSession: SQLSession
   private let keyColumns: [Int]
 
   init(_ engine: SQLEngine, _ relation: Relation) throws(EngineError) {
@@ -24,8 +24,8 @@ struct VersionReader {
     self.engine = engine
     self.relation = relation
     self.heap = heap
-    scribe = SQLSession(name: "view", number: 0, engine: engine)
-    text = TableText(relation.heap, engine.database, scribe)
+    formattingSession = SQLSession(name: "view", number: 0, engine: engine)
+    text = TableText(relation.heap, engine.database, formattingSession)
     let primary = relation.constraints.lazy.compactMap { constraint -> [Int]? in
       if case .primaryKey = constraint.kind { constraint.columns } else { nil }
     }.first
@@ -38,7 +38,7 @@ struct VersionReader {
     return (0..<heap.versionCount).filter { index in
       guard !heap.version(index).isRemoved else { return false }
       return zip(keyColumns, key).allSatisfy { column, wanted in
-        text.whole(heap.value(index, column), attribute: column) == wanted
+        text.fullText(heap.value(index, column), attribute: column) == wanted
       }
     }
   }
@@ -80,8 +80,8 @@ struct VersionReader {
       let tree = engine.database.indexes[definition.storage]
     {
       let key = keyColumns.map { heap.value(index, $0) }
-      let touched = tree.lastTouch
-      defer { tree.lastTouch = touched }
+      let touched = tree.lastAccess
+      defer { tree.lastAccess = touched }
       var upper: TreeKey? = tree.upperKey(key, isInclusive: true)
       while let below = upper, found.count < Self.chainLengthMax {
         upper = tree.collectDescending(
@@ -108,17 +108,17 @@ struct VersionReader {
       // The json type has no equality operator.
       let isComparable = column.type.id != .json
       return (isComparable ? name : "\(name)::text") + " = "
-        + Deparser.literal(text.whole(value, attribute: attribute))
+        + Deparser.literal(text.fullText(value, attribute: attribute))
     }.joined(separator: " AND ")
   }
 
   func isRemovable(_ index: Int) -> Bool { engine.isRemovable(heap.version(index)) }
 
-  func describe(_ index: Int, number: Int) -> VersionsSnapshot.Version {
+  func describe(_ index: Int, number: Int) -> VersionsViewModel.Version {
     let version = heap.version(index)
-    return VersionsSnapshot.Version(
-      number: number, xmin: engine.database.transactions.top(of: version.xmin),
-      xmax: engine.database.transactions.top(of: version.xmax), xminMark: mark(version.xmin),
+    return VersionsViewModel.Version(
+      number: number, xmin: engine.database.transactions.topLevelID(of: version.xmin),
+      xmax: engine.database.transactions.topLevelID(of: version.xmax), xminMark: mark(version.xmin),
       xmaxMark: version.xmax == 0 ? "" : mark(version.xmax), ctid: ctid(index),
       text: text.text(of: heap.row(index)), isRemovable: isRemovable(index),
       isDead: version.xmax != 0
@@ -139,21 +139,21 @@ struct VersionReader {
 
   /// - Parameter session: nil for a hypothetical new session.
   func viewer(_ session: SQLSession?, _ versions: [(number: Int, index: Int)])
-    -> VersionsSnapshot.Viewer
+    -> VersionsViewModel.Viewer
   {
     let seen = versions.filter { sees(session, heap.version($0.index)) }
     let transaction = session?.transaction
-    return VersionsSnapshot.Viewer(
+    return VersionsViewModel.Viewer(
       session: session?.name ?? "", transaction: transaction?.id,
       isolation: (transaction?.isolation ?? .readCommitted).rawValue, sees: seen.map(\.number),
       ctids: seen.map(\.index).sorted().map(ctid),
-      answers: session?.run == nil && transaction?.isFailed != true
+      canQuery: session?.run == nil && transaction?.isFailed != true
         && transaction?.isolation != .serializable,
-      snapshot: (transaction?.readView ?? session?.run?.readView).map { view in
-        VersionsSnapshot.Bounds(
-          xmin: view.running.first ?? view.end, xmax: view.end,
+      snapshot: (transaction?.snapshot ?? session?.run?.snapshot).map { view in
+        VersionsViewModel.Bounds(
+          xmin: view.running.first ?? view.xmax, xmax: view.xmax,
           running: view.running.filter {
-            $0 != transaction?.id && engine.database.transactions.top(of: $0) == $0
+            $0 != transaction?.id && engine.database.transactions.topLevelID(of: $0) == $0
           })
       })
   }
@@ -161,9 +161,9 @@ struct VersionReader {
   /// Whether a session's next statement would see a version.
   private func sees(_ session: SQLSession?, _ version: RowVersion) -> Bool {
     let manager = engine.database.transactions
-    let view = session?.transaction?.readView ?? session?.run?.readView ?? manager.readView()
+    let view = session?.transaction?.snapshot ?? session?.run?.snapshot ?? manager.takeSnapshot()
     return Visibility(
-      manager: manager, view: view, own: session?.transaction?.id ?? 0,
+      manager: manager, snapshot: view, transactionID: session?.transaction?.id ?? 0,
       command: (session?.transaction?.commandID ?? 0) + 1
     ).sees(version)
   }

@@ -31,7 +31,7 @@ struct LargeObjectAccess {
     if let entry = existingEntry(of: id) { return entry }
     let entry = CatalogEntry(
       id: session.database.newObjectID(), kind: .largeObject,
-      home: store.table(LargeObjectStore.ownersName)?.id ?? 0, name: String(id))
+      container: store.table(LargeObjectStore.ownersName)?.id ?? 0, name: String(id))
     session.catalogEditor.put(.entry(entry))
     session.owners.setOwner(of: entry.id, to: owner)
     return entry
@@ -48,7 +48,7 @@ struct LargeObjectAccess {
     let isAllowed =
       existingEntry(of: id).map { entry in
         privileges.allSatisfy {
-          session.privileges.mayUse($0, entry.id, as: session.roles.current.id)
+          session.privileges.hasPrivilege($0, entry.id, as: session.roles.current.id)
         }
       } ?? actsAs(owner)
     guard isAllowed else { throw .sql("42501", "permission denied for large object \(id)") }

@@ -5,7 +5,7 @@ struct LargeObjectDescriptor {
 
   let object: Int64
   /// The subtransaction that opened the descriptor.
-  let part: TransactionID
+  let subtransaction: TransactionID
   /// A read-only descriptor sees the object as it was when it was opened. A writable one has no
   /// snapshot and sees the latest data.
   let snapshot: Visibility?

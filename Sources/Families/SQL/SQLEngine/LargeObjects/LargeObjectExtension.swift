@@ -18,7 +18,7 @@ enum LargeObjectExtension {
     for (name, arguments, result) in signatures {
       var routine = Routine.native(
         session.database.newObjectID(), name, in: schema, arguments, result: result, symbol: name)
-      routine.named = [bundle]
+      routine.referencedObjects = [bundle]
       if result == .oid { routine.volatility = .immutable }
       try session.types.put(companion: routine)
     }

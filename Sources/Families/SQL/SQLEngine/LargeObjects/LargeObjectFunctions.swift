@@ -98,7 +98,8 @@ struct LargeObjectFunctions {
   // MARK: - Descriptors
 
   private func isOpen(_ descriptor: LargeObjectDescriptor?) -> Bool {
-    descriptor.map { session.database.transactions.status(of: $0.part) != .aborted } ?? false
+    descriptor.map { session.database.transactions.status(of: $0.subtransaction) != .aborted }
+      ?? false
   }
 
   /// - Returns: the lowest unused descriptor.
@@ -110,13 +111,13 @@ struct LargeObjectFunctions {
     guard let transaction = session.transaction else { throw .internalError("no transaction") }
     try access.require(writes ? [.select, .update] : [.select], on: id)
     let snapshot = writes ? nil : try readSnapshot(of: id)
-    if let view = snapshot?.view, transaction.heldViews.last != view {
-      transaction.heldViews.append(view)
+    if let view = snapshot?.snapshot, transaction.heldSnapshots.last != view {
+      transaction.heldSnapshots.append(view)
     }
     let free = transaction.largeObjects.firstIndex { !isOpen($0) } ?? transaction.largeObjects.count
     if free == transaction.largeObjects.count { transaction.largeObjects.append(nil) }
     transaction.largeObjects[free] = LargeObjectDescriptor(
-      object: id, part: transaction.writerID, snapshot: snapshot)
+      object: id, subtransaction: transaction.writerID, snapshot: snapshot)
     return free
   }
 

@@ -238,7 +238,7 @@ struct LargeObjectStore {
 
   private func createTables() throws(EngineError) {
     let creator = SQLSession(name: session.name, number: 0, engine: session.engine)
-    defer { creator.letGo() }
+    defer { creator.tearDown() }
     creator.settings = session.settings
     creator.stack = session.stack
     creator.security = SecurityContext(definers: [Role.superuserID], seesHiddenSchema: true)
@@ -256,7 +256,7 @@ struct LargeObjectStore {
       for case .entry(let entry)? in transaction.catalogChanges.map(\.after) {
         creator.catalogEditor.remove(entry.id)
       }
-      try creator.complete(transaction)
+      try creator.completeCommit(transaction)
     } catch {
       creator.rollBack()
       throw error

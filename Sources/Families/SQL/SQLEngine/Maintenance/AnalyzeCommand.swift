@@ -36,15 +36,15 @@ struct AnalyzeCommand {
       relation: relation, heap: heap, visibility: session.visibility(),
       now: session.evaluation.statementTime
     ).statistics(rowCountMax: TableSampler.rowCountMax, isRequested: true)
-    guard let attributes else { return keep(fresh, of: relation) }
-    let before = session.database.statistics.known(heap.id)?.columns ?? [:]
-    keep(
+    guard let attributes else { return store(fresh, of: relation) }
+    let before = session.database.statistics.cached(heap.id)?.columns ?? [:]
+    store(
       fresh.replacingColumns(
         by: fresh.columns.filter { attributes.contains($0.key) }.merging(before) { new, _ in new }),
       of: relation)
   }
 
-  private func keep(_ found: TableStatistics, of relation: Relation) {
+  private func store(_ found: TableStatistics, of relation: Relation) {
     session.database.statistics.put(found)
     if !relation.isTemporary { session.database.log.statistics(found) }
   }

@@ -20,14 +20,14 @@ struct ClusterCommand {
     }
     var targets: [(relation: ObjectID, index: ObjectID)] = []
     if let name = statement.table {
-      let relation = try ReindexCommand(session: session).maintained(name)
+      let relation = try ReindexCommand(session: session).maintenanceTarget(name)
       let index = try clusterIndex(statement.index, of: relation)
-      if relation.isPartitioned { try session.refuseBlock("CLUSTER") }
-      targets = session.catalog.branch(of: index.id).map { ($0.relation, $0.id) }
+      if relation.isPartitioned { try session.preventInTransactionBlock("CLUSTER") }
+      targets = session.catalog.indexTree(of: index.id).map { ($0.relation, $0.id) }
     } else {
-      try session.refuseBlock("CLUSTER")
+      try session.preventInTransactionBlock("CLUSTER")
       targets = session.catalog.relations.compactMap { relation in
-        guard let index = relation.clusterIndex, session.names.isHere(relation.id),
+        guard let index = relation.clusterIndex, session.names.isInCurrentDatabase(relation.id),
           session.privileges.owns(.relation(relation))
         else { return nil }
         return (relation.id, index)
@@ -91,9 +91,9 @@ struct ClusterCommand {
     ordered.clusterIndex = index.id
     guard let new = session.database.heaps[ordered.heap] else { return }
     session.catalogEditor.put(.relation(ordered))
-    session.rewriter.noteCopied(ordered)
+    session.rewriter.logRewrite(ordered)
     try session.rewriter.replaceIndexes(of: ordered)
-    keepStatistics(of: old, for: new, isTemporary: relation.isTemporary)
+    copyStatistics(of: old, for: new, isTemporary: relation.isTemporary)
     guard isVerbose else { return }
     let name = "\"\(session.catalog.schemaName(relation.schema)).\(relation.name)\""
     session.notices.append("INFO:  clustering \(name) using index scan on \"\(index.name)\"")
@@ -112,7 +112,7 @@ struct ClusterCommand {
 
   /// Carries ANALYZE statistics over to the new heap, since reordering rows does not invalidate
   /// them.
-  private func keepStatistics(of old: Heap, for new: Heap, isTemporary: Bool) {
+  private func copyStatistics(of old: Heap, for new: Heap, isTemporary: Bool) {
     guard let known = session.database.statistics.requested(old.id)?.moved(to: new) else { return }
     session.database.statistics.put(known)
     if !isTemporary { session.database.log.statistics(known) }

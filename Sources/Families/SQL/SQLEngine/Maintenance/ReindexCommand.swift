@@ -9,7 +9,7 @@ struct ReindexCommand {
 
   func reindex(_ statement: ReindexStatement) throws(EngineError) -> Outcome {
     let options = try ReindexOptions(statement)
-    if options.isConcurrent { try session.refuseBlock("REINDEX CONCURRENTLY") }
+    if options.isConcurrent { try session.preventInTransactionBlock("REINDEX CONCURRENTLY") }
     switch statement.target {
     case .index(let name):
       guard let found = try session.names.target(name, ifExists: false) else { break }
@@ -17,13 +17,13 @@ struct ReindexCommand {
         throw .sql("42809", "\"\(found.name)\" is not an index", at: name.span)
       }
       if session.catalog.relation(index.relation)?.isPartitioned == true {
-        try session.refuseBlock("REINDEX INDEX")
+        try session.preventInTransactionBlock("REINDEX INDEX")
       }
-      try rebuild(session.catalog.branch(of: index.id), options)
+      try rebuild(session.catalog.indexTree(of: index.id), options)
     case .table(let name):
-      let relation = try maintained(name)
-      if relation.isPartitioned { try session.refuseBlock("REINDEX TABLE") }
-      let members = relation.isPartitioned ? session.catalog.family(of: relation.id) : [relation]
+      let relation = try maintenanceTarget(name)
+      if relation.isPartitioned { try session.preventInTransactionBlock("REINDEX TABLE") }
+      let members = relation.isPartitioned ? session.catalog.hierarchy(of: relation.id) : [relation]
       let indexes = members.flatMap(\.indexes).compactMap { session.catalog.index($0) }
       if indexes.isEmpty {
         session.notices.append(
@@ -32,13 +32,13 @@ struct ReindexCommand {
       }
       try rebuild(indexes, options)
     case .schema(let name):
-      try session.refuseBlock("REINDEX SCHEMA")
+      try session.preventInTransactionBlock("REINDEX SCHEMA")
       let schema = try session.names.existingSchema(name)
       try reindexTables(options) { $0.schema == schema }
     case .database(let name), .system(let name):
       var isSystem = false
       if case .system = statement.target { isSystem = true }
-      try session.refuseBlock("REINDEX \(isSystem ? "SYSTEM" : "DATABASE")")
+      try session.preventInTransactionBlock("REINDEX \(isSystem ? "SYSTEM" : "DATABASE")")
       if let name, name.text != session.databaseName {
         throw .sql("0A000", "can only reindex the currently open database", at: name.span)
       }
@@ -46,16 +46,16 @@ struct ReindexCommand {
         throw .sql("0A000", "cannot reindex system catalogs concurrently")
       }
       // System tables are computed on demand and have no indexes to rebuild.
-      if !isSystem { try reindexTables(options) { session.names.isHere($0.id) } }
+      if !isSystem { try reindexTables(options) { session.names.isInCurrentDatabase($0.id) } }
     }
     return session.tag("REINDEX")
   }
 
-  private func reindexTables(_ options: ReindexOptions, _ isMeant: (Relation) -> Bool)
+  private func reindexTables(_ options: ReindexOptions, _ isIncluded: (Relation) -> Bool)
     throws(EngineError)
   {
     for relation in session.names.relations
-    where isMeant(relation) && !relation.indexes.isEmpty
+    where isIncluded(relation) && !relation.indexes.isEmpty
       && session.privileges.owns(.relation(relation))
     {
       try rebuild(relation.indexes.compactMap { session.catalog.index($0) }, options)
@@ -97,13 +97,13 @@ struct ReindexCommand {
   }
 
   /// Resolves the table or materialized view named by REINDEX or CLUSTER.
-  func maintained(_ name: QualifiedName) throws(EngineError) -> Relation {
+  func maintenanceTarget(_ name: QualifiedName) throws(EngineError) -> Relation {
     guard case .relation(let relation)? = try session.names.target(name, ifExists: false),
       relation.kind == .table || relation.kind == .materializedView
     else {
-      throw .wrongObject(name.name.text, isNo: "table or materialized view", at: name.span)
+      throw .wrongObject(name.name.text, isNot: "table or materialized view", at: name.span)
     }
-    try session.names.refuseSystem(relation)
+    try session.names.rejectSystemRelation(relation)
     return relation
   }
 }
@@ -133,12 +133,12 @@ private struct ReindexOptions {
 
 extension Catalog {
   /// An index and, recursively, its child indexes on partitions.
-  func branch(of id: ObjectID) -> [IndexDefinition] {
+  func indexTree(of id: ObjectID) -> [IndexDefinition] {
     guard let index = index(id) else { return [] }
     return [index]
       + children(of: index.relation).flatMap { child in
         (relation(child)?.indexes ?? []).filter { self.index($0)?.parent == id }
-          .flatMap { branch(of: $0) }
+          .flatMap { indexTree(of: $0) }
       }
   }
 }

@@ -6,7 +6,7 @@ struct VacuumCommand {
   let session: SQLSession
 
   func vacuum(_ statement: VacuumStatement) throws(EngineError) -> Outcome {
-    try session.refuseBlock("VACUUM")
+    try session.preventInTransactionBlock("VACUUM")
     let analyzes = try statement.options.last { $0.name.text == "analyze" }?.flag() ?? false
     var targets: [(relation: Relation, attributes: Set<Int>?)] = []
     for target in statement.tables {
@@ -90,8 +90,8 @@ extension Vacuum.Report {
   var text: String {
     "finished vacuuming \"\(table)\": \(counted(pageCount, "page")), "
       + "\(counted(removedCount, "version")) removed, "
-      + "\(counted(keptCount + heldCount, "remains", "remain")), "
-      + "\(counted(heldCount, "is", "are")) dead but not yet removable"
+      + "\(counted(keptCount + recentlyDeadCount, "remains", "remain")), "
+      + "\(counted(recentlyDeadCount, "is", "are")) dead but not yet removable"
   }
 }
 

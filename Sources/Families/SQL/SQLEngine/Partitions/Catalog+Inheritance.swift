@@ -24,7 +24,7 @@ extension Catalog {
 
   /// Marks the table's non-inherited columns and checks as local, so they stay so if later
   /// inherited.
-  func markLocalParts(of table: inout Relation) {
+  func markLocalDefinitions(of table: inout Relation) {
     for (index, column) in table.liveColumns
     where parentCount(ofColumn: column.name, in: table) == 0 {
       table.columns[index].isAlsoLocal = true

@@ -8,7 +8,7 @@ struct InheritanceAlteration {
   let session: SQLSession
 
   /// Rejects changes to inherited columns and constraints that apply to only the child table.
-  func refuseInherited(_ statement: AlterTableStatement, _ relation: Relation)
+  func rejectInheritedChanges(_ statement: AlterTableStatement, _ relation: Relation)
     throws(EngineError)
   {
     let parents = relation.parents.compactMap { session.catalog.relation($0) }
@@ -51,11 +51,11 @@ struct InheritanceAlteration {
       default: continue
       }
     }
-    try refusePartitionColumns(statement, relation)
+    try rejectPartitionKeyChanges(statement, relation)
   }
 
   /// Rejects dropping a partition key column or changing its type.
-  private func refusePartitionColumns(_ statement: AlterTableStatement, _ relation: Relation)
+  private func rejectPartitionKeyChanges(_ statement: AlterTableStatement, _ relation: Relation)
     throws(EngineError)
   {
     guard let partitioning = relation.partitioning else { return }
@@ -78,7 +78,7 @@ struct InheritanceAlteration {
   }
 
   /// Rejects a rename that would give a column different names within an inheritance hierarchy.
-  func refuseInheritedRename(_ column: Identifier, _ relation: Relation, isOnly: Bool)
+  func rejectInheritedRename(_ column: Identifier, _ relation: Relation, isOnly: Bool)
     throws(EngineError)
   {
     if relation.parents.compactMap({ session.catalog.relation($0) }).contains(named: column.text) {
@@ -92,7 +92,7 @@ struct InheritanceAlteration {
   }
 
   /// Call before a table gets columns or checks, which may merge with those of its descendants.
-  func markLocalParts(below relation: Relation, _ actions: [AlterTableAction]) {
+  func markLocalDefinitions(below relation: Relation, _ actions: [AlterTableAction]) {
     let adds = actions.contains { action in
       switch action {
       case .addColumn, .addConstraint: true
@@ -100,8 +100,8 @@ struct InheritanceAlteration {
       }
     }
     guard adds, !relation.isPartitioned else { return }
-    for var member in session.catalog.family(of: relation.id) where member.id != relation.id {
-      session.catalog.markLocalParts(of: &member)
+    for var member in session.catalog.hierarchy(of: relation.id) where member.id != relation.id {
+      session.catalog.markLocalDefinitions(of: &member)
       session.catalogEditor.put(.relation(member))
     }
   }
@@ -115,14 +115,14 @@ struct InheritanceAlteration {
       .compactMap(\.additionForChildren)
     for id in children {
       guard let child = session.catalog.relation(id) else { continue }
-      let own = inherited.filter { $0.concerns(child, session.catalog) }
+      let own = inherited.filter { $0.affects(child, session.catalog) }
       if !own.isEmpty {
         try session.lock(id, .accessExclusive)
         try TableAlteration(session: session, relation: child).run(own)
       }
       if parent.isPartitioned {
         let added = parent.indexes.filter { !relation.indexes.contains($0) }
-        try session.partitions.equipPartition(id, from: parent.id, indexes: added)
+        try session.partitions.cloneDefinitions(id, from: parent.id, indexes: added)
       }
       try alterChildren(of: child, own)
     }
@@ -153,7 +153,7 @@ extension AlterTableAction {
   }
 
   /// Whether the action has an effect on this child. The child's existing definitions are kept.
-  fileprivate func concerns(_ child: Relation, _ catalog: Catalog) -> Bool {
+  fileprivate func affects(_ child: Relation, _ catalog: Catalog) -> Bool {
     switch self {
     case .addColumn(let column, _): child.attribute(named: column.name.text) == nil
     case .dropColumn(let name, _, _):

@@ -55,8 +55,9 @@ struct PartitionCommands {
     if case .range(let from, let to) = bound, partitioning.compare(from, to) >= 0 {
       throw .sql(
         "42P17", "empty range bound specified for partition \"\(name)\"",
-        detail: "Specified lower bound \(try shown(from, partitioning)) is greater than or equal "
-          + "to upper bound \(try shown(to, partitioning)).")
+        detail:
+          "Specified lower bound \(try formatted(from, partitioning)) is greater than or equal "
+          + "to upper bound \(try formatted(to, partitioning)).")
     }
     let partitions = session.writePlans.partitionIndex(of: parent, partitioning, session)
     if let other = partitions.partition(overlapping: bound).flatMap(session.catalog.relation) {
@@ -131,8 +132,8 @@ struct PartitionCommands {
     let type = partitioning.keys[index].bound.type
     let binder = Binder(session: session)
     binder.level.clause = Clause(name: "partition bound")
-    if let place = expression.firstColumn {
-      throw .sql("0A000", "cannot use column reference in partition bound expression", at: place)
+    if let span = expression.firstColumn {
+      throw .sql("0A000", "cannot use column reference in partition bound expression", at: span)
     }
     let bound = try binder.bind(expression)
     guard let value = try binder.coerced(bound, to: type, in: .assignment) else {
@@ -143,7 +144,7 @@ struct PartitionCommands {
     return try session.evaluate(value)
   }
 
-  private func shown(_ limits: [Partitioning.Limit], _ partitioning: Partitioning)
+  private func formatted(_ limits: [Partitioning.Limit], _ partitioning: Partitioning)
     throws(EngineError) -> String
   {
     var parts: [String] = []
@@ -165,41 +166,41 @@ struct PartitionCommands {
   /// Clones the parent's indexes, keys, foreign keys and triggers to a partition.
   /// - Parameter indexes: the indexes to create; nil for all. An index created ON ONLY the parent
   ///   stays incomplete until its child indexes are attached.
-  func equipPartition(_ id: ObjectID, from parentID: ObjectID, indexes: [ObjectID]? = nil)
+  func cloneDefinitions(_ id: ObjectID, from parentID: ObjectID, indexes: [ObjectID]? = nil)
     throws(EngineError)
   {
     guard let parent = session.catalog.relation(parentID) else { return }
-    for index in indexes ?? parent.indexes { try equip(id, withIndex: index, of: parent) }
+    for index in indexes ?? parent.indexes { try cloneIndex(id, withIndex: index, of: parent) }
     guard var partition = session.catalog.relation(id) else { return }
-    let places = partition.attributes(matching: parent)
+    let attributeMap = partition.attributes(matching: parent)
     for constraint in parent.constraints {
       guard case .foreignKey = constraint.kind,
         !partition.constraints.contains(where: { $0.name == constraint.name })
       else { continue }
       var copy = Constraint(
         id: session.database.newObjectID(), name: constraint.name, kind: constraint.kind,
-        columns: constraint.columns.compactMap { places[$0] })
+        columns: constraint.columns.compactMap { attributeMap[$0] })
       copy.isDeferrable = constraint.isDeferrable
       copy.isInitiallyDeferred = constraint.isInitiallyDeferred
       partition.constraints.append(copy)
     }
     for trigger in parent.triggers where trigger.isForEachRow {
       guard !partition.triggers.contains(where: { $0.parent == trigger.id }) else { continue }
-      partition.triggers.append(copy(of: trigger, places))
+      partition.triggers.append(copy(of: trigger, attributeMap))
     }
     session.catalogEditor.put(.relation(partition))
     for child in session.catalog.children(of: id) {
-      try equipPartition(child, from: id, indexes: [])
+      try cloneDefinitions(child, from: id, indexes: [])
     }
   }
 
-  private func copy(of trigger: Trigger, _ places: [Int?]) -> Trigger {
+  private func copy(of trigger: Trigger, _ attributeMap: [Int?]) -> Trigger {
     var copy = Trigger(
       id: session.database.newObjectID(), name: trigger.name, timing: trigger.timing,
-      operations: trigger.operations, columns: trigger.columns.compactMap { places[$0] },
+      operations: trigger.operations, columns: trigger.columns.compactMap { attributeMap[$0] },
       isForEachRow: true, condition: trigger.condition, routine: trigger.routine)
     copy.arguments = trigger.arguments
-    copy.needs = trigger.needs
+    copy.dependencies = trigger.dependencies
     copy.state = trigger.state
     copy.isConstraint = trigger.isConstraint
     copy.referencedTable = trigger.referencedTable
@@ -210,15 +211,15 @@ struct PartitionCommands {
   }
 
   /// Attaches a partition's matching index to the parent's index, or creates one if there is none.
-  func equip(_ id: ObjectID, withIndex indexID: ObjectID, of parent: Relation)
+  func cloneIndex(_ id: ObjectID, withIndex indexID: ObjectID, of parent: Relation)
     throws(EngineError)
   {
     guard let model = session.catalog.index(indexID), var partition = session.catalog.relation(id),
       !partition.indexes.contains(where: { session.catalog.index($0)?.parent == indexID })
     else { return }
     let attributes = partition.attributes(matching: parent)
-    var places: [Int: Int] = [:]
-    for (index, attribute) in attributes.enumerated() { places[index] = attribute }
+    var attributeMap: [Int: Int] = [:]
+    for (index, attribute) in attributes.enumerated() { attributeMap[index] = attribute }
     let carried = parent.constraints.first { $0.index == indexID }
     for own in partition.indexes {
       guard var index = session.catalog.index(own), index.parent == nil,
@@ -235,16 +236,16 @@ struct PartitionCommands {
       ? ["pkey"] : model.attributeNames(of: parent) + [carried == nil ? "idx" : "key"]
     var index = IndexDefinition(
       id: session.database.newObjectID(), schema: partition.schema,
-      name: session.names.freeName([partition.name] + parts, in: partition.schema), relation: id,
+      name: session.names.unusedName([partition.name] + parts, in: partition.schema), relation: id,
       keys: model.keys,
       isUnique: model.isUnique)
     for key in index.keys.indices {
-      index.keys[key].attribute = index.keys[key].attribute.flatMap { places[$0] }
-      index.keys[key].bound = index.keys[key].bound.renumbering(places)
+      index.keys[key].attribute = index.keys[key].attribute.flatMap { attributeMap[$0] }
+      index.keys[key].bound = index.keys[key].bound.renumbering(attributeMap)
     }
     index.isNullsDistinct = model.isNullsDistinct
-    index.predicate = model.predicate.map { ($0.syntax, $0.bound.renumbering(places)) }
-    index.included = model.included.compactMap { places[$0] }
+    index.predicate = model.predicate.map { ($0.syntax, $0.bound.renumbering(attributeMap)) }
+    index.included = model.included.compactMap { attributeMap[$0] }
     index.method = model.method
     index.options = model.options
     index.isConstraint = carried != nil
@@ -255,18 +256,20 @@ struct PartitionCommands {
     partition.indexes.append(index.id)
     if let carried {
       for column in carried.columns where isPrimary {
-        if let place = places[column] { partition.columns[place].isNotNull = true }
+        if let childAttribute = attributeMap[column] {
+          partition.columns[childAttribute].isNotNull = true
+        }
       }
       partition.constraints.append(
         Constraint(
           id: session.database.newObjectID(), name: index.name,
           kind: isPrimary ? .primaryKey(index: index.id) : .unique(index: index.id),
-          columns: carried.columns.compactMap { places[$0] },
+          columns: carried.columns.compactMap { attributeMap[$0] },
           isDeferrable: carried.isDeferrable, isInitiallyDeferred: carried.isInitiallyDeferred))
     }
     session.catalogEditor.put(.relation(partition))
     for child in session.catalog.children(of: id) {
-      try equip(child, withIndex: index.id, of: partition)
+      try cloneIndex(child, withIndex: index.id, of: partition)
     }
   }
 
@@ -274,7 +277,7 @@ struct PartitionCommands {
   /// - Parameter message: builds the error message for a violation.
   func checkRows(of id: ObjectID, _ message: (Relation) -> String) throws(EngineError) {
     let context = session.plainContext()
-    for member in session.catalog.family(of: id) where !member.isPartitioned {
+    for member in session.catalog.hierarchy(of: id) where !member.isPartitioned {
       guard let heap = session.database.heaps[member.heap],
         let partition = PartitionGuard(member, context)
       else { continue }

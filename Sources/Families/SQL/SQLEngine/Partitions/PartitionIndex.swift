@@ -80,10 +80,10 @@ final class PartitionIndex {
     case .list:
       if key[0].isNull { return nullID }
       let type = partitioning.types[0]
-      let place = position(of: key[0])
-      guard place < values.count, ValueOrder.compare(values[place].value, key[0], as: type) == 0
+      let index = position(of: key[0])
+      guard index < values.count, ValueOrder.compare(values[index].value, key[0], as: type) == 0
       else { return nil }
-      return values[place].id
+      return values[index].id
     case .hash:
       let hash = partitioning.hash(key)
       return remainders.first { Int(hash % UInt64($0.modulus)) == $0.remainder }?.id

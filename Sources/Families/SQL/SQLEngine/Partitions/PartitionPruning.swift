@@ -20,9 +20,9 @@ struct PartitionPruning {
 
   /// The tables that remain to be scanned after pruning.
   func members(of relation: Relation) -> [Relation] {
-    let limits = self.limits(relation)
+    let limits = self.comparisons(relation)
     guard !limits.isEmpty, relation.isPartitioned else {
-      return session.catalog.family(of: relation.id)
+      return session.catalog.hierarchy(of: relation.id)
     }
     var members = [relation]
     var next = 0
@@ -52,7 +52,7 @@ struct PartitionPruning {
     }
     return (candidates?.sorted() ?? session.catalog.children(of: table.id))
       .compactMap(session.catalog.relation)
-      .filter { !misses($0.partitionBound, own, partitioning.types[0]) }
+      .filter { !excludes($0.partitionBound, own, partitioning.types[0]) }
   }
 
   /// A comparison of a named column with constants, extracted from a condition.
@@ -62,7 +62,7 @@ struct PartitionPruning {
     var values: [SQLValue]
   }
 
-  private func limits(_ relation: Relation) -> [Comparison] {
+  private func comparisons(_ relation: Relation) -> [Comparison] {
     var names: [ColumnID: String] = [:]
     for output in scan.outputs where output.attribute >= 0 {
       names[output.id] = relation.columns[output.attribute].name
@@ -77,18 +77,20 @@ struct PartitionPruning {
   }
 
   /// Whether a partition's bound rules out all matching rows.
-  private func misses(_ bound: Partitioning.Bound?, _ limits: [Comparison], _ type: TypeID) -> Bool
+  private func excludes(_ bound: Partitioning.Bound?, _ limits: [Comparison], _ type: TypeID)
+    -> Bool
   {
     for limit in limits {
       switch bound {
       case .list(let values):
         let isHeld = values.contains { value in
-          limit.values.contains { Self.holds(value, limit.symbol, $0, type) }
+          limit.values.contains { Self.satisfies(value, limit.symbol, $0, type) }
         }
         if !isHeld { return true }
       case .range(let from, let to):
         if !limit.values.contains(where: {
-          Self.meets(from[0], to[0], isOne: from.count == 1, limit.symbol, $0, type)
+          Self.rangeMayMatch(
+            from[0], to[0], isSingleColumn: from.count == 1, limit.symbol, $0, type)
         }) {
           return true
         }
@@ -98,7 +100,7 @@ struct PartitionPruning {
     return false
   }
 
-  private static func holds(
+  private static func satisfies(
     _ value: SQLValue, _ symbol: String, _ constant: SQLValue, _ type: TypeID
   ) -> Bool {
     if value.isNull || constant.isNull { return false }
@@ -113,8 +115,8 @@ struct PartitionPruning {
   }
 
   /// Whether a range contains any value that satisfies the comparison with a constant.
-  private static func meets(
-    _ from: Partitioning.Limit, _ to: Partitioning.Limit, isOne: Bool, _ symbol: String,
+  private static func rangeMayMatch(
+    _ from: Partitioning.Limit, _ to: Partitioning.Limit, isSingleColumn: Bool, _ symbol: String,
     _ constant: SQLValue, _ type: TypeID
   ) -> Bool {
     if constant.isNull { return false }
@@ -126,7 +128,7 @@ struct PartitionPruning {
       }
     }
     // With a multicolumn key, the upper bound is inclusive for the first column.
-    let isBelowEnd = isOne ? order(to) > 0 : order(to) >= 0
+    let isBelowEnd = isSingleColumn ? order(to) > 0 : order(to) >= 0
     return switch symbol {
     case "=": order(from) <= 0 && isBelowEnd
     case "<": order(from) < 0

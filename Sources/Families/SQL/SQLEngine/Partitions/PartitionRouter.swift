@@ -7,7 +7,7 @@ final class PartitionRouter {
   let partitioning: Partitioning
   private let keys: [any Evaluator]
   /// The attribute indices of the partition key; nil if the key includes an expression.
-  private let places: [Int]?
+  private let keyAttributes: [Int]?
   private let partitions: PartitionIndex
   private let context: ExecutionContext
 
@@ -21,12 +21,12 @@ final class PartitionRouter {
     keys = try ExpressionCompiler(Array(relation.columns.indices), session.plainPlanner())
       .compile(partitioning.keys.map(\.bound))
     let attributes = partitioning.keys.compactMap(\.attribute)
-    places = attributes.count == partitioning.keys.count ? attributes : nil
+    keyAttributes = attributes.count == partitioning.keys.count ? attributes : nil
     partitions = session.writePlans.partitionIndex(of: relation, partitioning, session)
   }
 
   func key(of row: [SQLValue]) throws(EngineError) -> [SQLValue] {
-    if let places { return places.map { $0 < row.count ? row[$0] : .null } }
+    if let keyAttributes { return keyAttributes.map { $0 < row.count ? row[$0] : .null } }
     let batch = Batch(columns: row.map { ColumnVector(.values([$0])) }, count: 1)
     var key: [SQLValue] = []
     for evaluator in keys { key.append(try evaluator.evaluate(batch, context)[0]) }
@@ -40,14 +40,14 @@ final class PartitionRouter {
     throw EngineError.sql(
       "23514", "no partition of relation \"\(relation.name)\" found for row",
       detail: "Partition key of the failing row contains "
-        + "(\(names)) = (\(try shown(key)))."
+        + "(\(names)) = (\(try formatted(key)))."
     ).about(relation, in: context.session)
   }
 
   /// Whether a row belongs in the partition with the given bound.
   func accepts(_ row: [SQLValue], in bound: Partitioning.Bound) throws(EngineError) -> Bool {
     let key = try key(of: row)
-    guard bound.isDefault else { return partitioning.holds(key, bound) }
+    guard bound.isDefault else { return partitioning.isWithin(key, bound) }
     return partitions.partition(of: key) == nil
   }
 
@@ -57,7 +57,7 @@ final class PartitionRouter {
     }.joined(separator: ", ")
   }
 
-  private func shown(_ key: [SQLValue]) throws(EngineError) -> String {
+  private func formatted(_ key: [SQLValue]) throws(EngineError) -> String {
     var parts: [String] = []
     for (value, part) in zip(key, partitioning.keys) {
       parts.append(

@@ -53,7 +53,7 @@ struct Partitioning {
 
   /// Whether a key is within a bound. Always false for the default partition, which callers try
   /// last.
-  func holds(_ key: [SQLValue], _ bound: Bound) -> Bool {
+  func isWithin(_ key: [SQLValue], _ bound: Bound) -> Bool {
     switch bound {
     case .isDefault: return false
     case .list(let values):
@@ -121,7 +121,7 @@ enum RowAddress {
 
 extension Catalog {
   /// A table and all its descendants, breadth-first, with siblings in creation order.
-  func family(of id: ObjectID) -> [Relation] {
+  func hierarchy(of id: ObjectID) -> [Relation] {
     var result: [Relation] = []
     var seen: Set<ObjectID> = []
     var waiting = [id]

@@ -10,19 +10,20 @@ extension RelationBuilder {
   func inherit(from parents: [Relation]) throws(EngineError) {
     for parent in parents {
       relation.parents.append(parent.id)
-      var places: [Int: Int] = [:]
+      var attributeMap: [Int: Int] = [:]
       for (index, column) in parent.liveColumns {
-        places[index] = try inherit(column, of: parent)
+        attributeMap[index] = try inherit(column, of: parent)
       }
       for (index, column) in parent.liveColumns {
-        guard let place = places[index], relation.columns[place].defaultValue == nil,
+        guard let childAttribute = attributeMap[index],
+          relation.columns[childAttribute].defaultValue == nil,
           column.identity == nil, var value = column.defaultValue
         else { continue }
-        value.bound = value.bound.renumbering(places)
-        relation.columns[place].defaultValue = value
+        value.bound = value.bound.renumbering(attributeMap)
+        relation.columns[childAttribute].defaultValue = value
       }
       for constraint in parent.constraints {
-        try inherit(constraint, places)
+        try inherit(constraint, attributeMap)
       }
     }
   }
@@ -49,15 +50,15 @@ extension RelationBuilder {
     return relation.columns.count - 1
   }
 
-  private func inherit(_ constraint: Constraint, _ places: [Int: Int]) throws(EngineError) {
+  private func inherit(_ constraint: Constraint, _ attributeMap: [Int: Int]) throws(EngineError) {
     guard case .check(let syntax, let bound) = constraint.kind, !constraint.isNoInherit,
       !relation.constraints.contains(where: { $0.name == constraint.name })
     else { return }
     relation.constraints.append(
       Constraint(
         id: session.database.newObjectID(), name: constraint.name,
-        kind: .check(syntax, bound.renumbering(places)),
-        columns: constraint.columns.compactMap { places[$0] },
+        kind: .check(syntax, bound.renumbering(attributeMap)),
+        columns: constraint.columns.compactMap { attributeMap[$0] },
         isValidated: constraint.isValidated))
   }
 
@@ -68,14 +69,14 @@ extension RelationBuilder {
     func text(_ check: Constraint) -> String {
       session.printer.constraintDefinition(of: check, in: relation)
     }
-    guard let place = relation.constraints.firstIndex(where: { $0.name == name }),
-      !relation.constraints[place].isAlsoLocal,
-      !session.catalog.parents(of: relation.constraints[place], in: relation).isEmpty
+    guard let index = relation.constraints.firstIndex(where: { $0.name == name }),
+      !relation.constraints[index].isAlsoLocal,
+      !session.catalog.parents(of: relation.constraints[index], in: relation).isEmpty
     else { return false }
     // Store the relation first, because the deparser reads its columns from the catalog.
     session.catalogEditor.put(.relation(relation))
-    guard text(relation.constraints[place]).hasPrefix(text(new)) else { return false }
-    relation.constraints[place].isAlsoLocal = !relation.isPartition
+    guard text(relation.constraints[index]).hasPrefix(text(new)) else { return false }
+    relation.constraints[index].isAlsoLocal = !relation.isPartition
     session.notices.append("merging constraint \"\(name)\" with inherited definition")
     return true
   }
@@ -139,7 +140,7 @@ extension RelationBuilder {
             "42703", "column \"\(name)\" named in partition key does not exist",
             at: reference.span)
         }
-        if relation.columns[index].isComputed || pendingGenerated.contains(index) {
+        if relation.columns[index].isGenerated || pendingGenerated.contains(index) {
           throw .sql(
             "42P17", "cannot use generated column in partition key", at: reference.span,
             detail: "Column \"\(name)\" is a generated column.")

@@ -8,7 +8,9 @@ extension TableAlteration {
       throw .sql("42809", "table \"\(self.name)\" is not partitioned")
     }
     var child = try session.names.relation(named: name)
-    guard child.kind == .table else { throw .wrongObject(child.name, isNo: "table", at: name.span) }
+    guard child.kind == .table else {
+      throw .wrongObject(child.name, isNot: "table", at: name.span)
+    }
     if child.isPartition {
       throw .sql("42809", "\"\(child.name)\" is already a partition", at: name.span)
     }
@@ -18,7 +20,7 @@ extension TableAlteration {
     if !child.isPartitioned, !session.catalog.children(of: child.id).isEmpty {
       throw .sql("42809", "cannot attach inheritance parent as partition", at: name.span)
     }
-    if session.catalog.family(of: child.id).contains(where: { $0.id == before.id }) {
+    if session.catalog.hierarchy(of: child.id).contains(where: { $0.id == before.id }) {
       throw .sql(
         "42P07", "circular inheritance not allowed", at: name.span,
         detail: "\"\(self.name)\" is already a child of \"\(child.name)\".")
@@ -44,7 +46,7 @@ extension TableAlteration {
       "partition constraint of relation \"\(member.name)\" is violated by some row"
     }
     try session.partitions.checkDefault(of: parent, except: child.id)
-    try session.partitions.equipPartition(child.id, from: parent.id)
+    try session.partitions.cloneDefinitions(child.id, from: parent.id)
     if let relation = session.catalog.relation(before.id) { builder.relation = relation }
   }
 
@@ -111,13 +113,13 @@ extension TableAlteration {
       throw .sql(
         "42P07", "relation \"\(parent.name)\" would be inherited from more than once")
     }
-    if session.catalog.family(of: before.id).contains(where: { $0.id == parent.id }) {
+    if session.catalog.hierarchy(of: before.id).contains(where: { $0.id == parent.id }) {
       throw .sql(
         "42P07", "circular inheritance not allowed",
         detail: "\"\(parent.name)\" is already a child of \"\(self.name)\".")
     }
     try checkColumns(of: builder.relation, against: parent)
-    session.catalog.markLocalParts(of: &builder.relation)
+    session.catalog.markLocalDefinitions(of: &builder.relation)
     builder.relation.parents.append(parent.id)
   }
 

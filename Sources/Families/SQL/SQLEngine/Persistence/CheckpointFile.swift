@@ -14,7 +14,7 @@ import Storage
 /// | 6 heap | ID, total versions written and ended, VACUUM's ``VacuumMark`` |
 /// | 7 statistics | heap, size, bytes encoded by ``StatisticsCodec`` |
 /// | 8 prepared transaction | ID, prepare time, ``PreparedTransaction/State``; its changes are in kind 4 |
-/// | 9 slot | a ``DecodingNote`` |
+/// | 9 slot | a ``LogicalDecodingRecord`` |
 ///
 /// Older checkpoints lack kinds 6 and 7.
 ///

@@ -15,7 +15,7 @@ struct DiskReserve {
   /// Whether the last commit failed for lack of space.
   var isDiskFull = false
 
-  mutating func keep(on disk: any Disk) {
+  mutating func allocate(on disk: any Disk) {
     guard !wasTried else { return }
     wasTried = true
     do throws(DiskError) {

@@ -130,7 +130,7 @@ enum ExpressionCodec {
   private static func append(_ call: BoundCall, to bytes: inout [UInt8]) {
     bytes.append(text: call.name)
     switch call.body {
-    case .scalar, .asking, .typed, .set: bytes.append(call.isOperator ? 1 : 0)
+    case .scalar, .reentrant, .typed, .set: bytes.append(call.isOperator ? 1 : 0)
     case .routine(let id, _):
       bytes.append(2)
       bytes.append(number: id)

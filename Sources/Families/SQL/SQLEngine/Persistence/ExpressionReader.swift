@@ -10,11 +10,11 @@ struct ExpressionReader {
     self.session = session
   }
 
-  mutating func expression() throws(RecordFault) -> BoundExpression {
-    if session.stack.isExhausted { throw reader.fault("expressions are nested too deeply") }
+  mutating func expression() throws(RecordError) -> BoundExpression {
+    if session.stack.isExhausted { throw reader.makeError("expressions are nested too deeply") }
     let tag = try reader.byte()
     switch tag {
-    case 0: throw reader.fault("an expression that is not stored")
+    case 0: throw reader.makeError("an expression that is not stored")
     case 1:
       let type = try reader.type()
       return .constant(try reader.value(), type)
@@ -50,7 +50,7 @@ struct ExpressionReader {
     }
   }
 
-  private mutating func composite(_ tag: UInt8) throws(RecordFault) -> BoundExpression {
+  private mutating func composite(_ tag: UInt8) throws(RecordError) -> BoundExpression {
     if tag == 17 {
       let isAll = try reader.flag()
       return .quantified(
@@ -72,7 +72,7 @@ struct ExpressionReader {
       return .extreme(isGreatest: isGreatest, try list(), type)
     case 16: return .nullIf(try expression(), try expression(), type)
     case 18:
-      let fields = try reader.list { (reader) throws(RecordFault) in try reader.field() }
+      let fields = try reader.list { (reader) throws(RecordError) in try reader.field() }
       return .row(try list(), fields, type)
     case 19:
       let isNested = try reader.flag()
@@ -85,50 +85,50 @@ struct ExpressionReader {
     case 21:
       let index: Int = try reader.number()
       return .field(try expression(), index, type)
-    default: throw reader.fault("unknown expression tag \(tag)")
+    default: throw reader.makeError("unknown expression tag \(tag)")
     }
   }
 
-  private mutating func list() throws(RecordFault) -> [BoundExpression] {
+  private mutating func list() throws(RecordError) -> [BoundExpression] {
     var parts: [BoundExpression] = []
     for _ in 0..<(try reader.count()) { parts.append(try expression()) }
     return parts
   }
 
-  private func only(_ parts: [BoundExpression]) throws(RecordFault) -> BoundExpression {
+  private func only(_ parts: [BoundExpression]) throws(RecordError) -> BoundExpression {
     guard parts.count == 1, let part = parts.first else {
-      throw reader.fault("one part was expected")
+      throw reader.makeError("one part was expected")
     }
     return part
   }
 
-  private mutating func subscriptPart() throws(RecordFault) -> BoundExpression.Subscript {
+  private mutating func subscriptPart() throws(RecordError) -> BoundExpression.Subscript {
     switch try reader.byte() {
     case 0: return .element(try expression())
     case 1:
       let lower = try reader.flag() ? try expression() : nil
       return .slice(lower, try reader.flag() ? try expression() : nil)
     case 2: return .member(try expression())
-    default: throw reader.fault("unknown kind of subscript")
+    default: throw reader.makeError("unknown kind of subscript")
     }
   }
 
-  private mutating func call() throws(RecordFault) -> BoundCall {
+  private mutating func call() throws(RecordError) -> BoundCall {
     var call = try uncollatedCall()
     call.applyCollation()
     return call
   }
 
-  private mutating func uncollatedCall() throws(RecordFault) -> BoundCall {
+  private mutating func uncollatedCall() throws(RecordError) -> BoundCall {
     let name = try reader.text()
     let kind = try reader.byte()
     let routine: ObjectID = kind == 2 ? try reader.number() : 0
     let arguments = try list()
     let types = CallTypes(
-      arguments: try reader.list { (reader) throws(RecordFault) in try reader.type() },
+      arguments: try reader.list { (reader) throws(RecordError) in try reader.type() },
       result: try reader.type(), isVariadicArray: try reader.flag())
     guard types.arguments.count == arguments.count else {
-      throw reader.fault("a call without the types of its arguments")
+      throw reader.makeError("a call without the types of its arguments")
     }
     switch kind {
     case 0:
@@ -137,15 +137,15 @@ struct ExpressionReader {
     case 1: return try operatorCall(name, arguments, types)
     case 2:
       guard let found = session.catalog.routine(routine) else {
-        throw reader.fault("a call to function \(routine), which does not exist")
+        throw reader.makeError("a call to function \(routine), which does not exist")
       }
       return BoundCall(found.definition, arguments, types, access: session.access)
-    default: throw reader.fault("unknown kind of call")
+    default: throw reader.makeError("unknown kind of call")
     }
   }
 
   /// Finds the overload with exactly these argument types.
-  private func definition(of name: String, _ types: CallTypes) throws(RecordFault)
+  private func definition(of name: String, _ types: CallTypes) throws(RecordError)
     -> FunctionDefinition
   {
     let candidates =
@@ -159,18 +159,18 @@ struct ExpressionReader {
         catalog: session.access)
       if let found { return found.definition }
     }
-    throw reader.fault("no function \(name) matches the argument types")
+    throw reader.makeError("no function \(name) matches the argument types")
   }
 
   private func operatorCall(
     _ symbol: String, _ arguments: [BoundExpression], _ types: CallTypes
-  ) throws(RecordFault) -> BoundCall {
+  ) throws(RecordError) -> BoundCall {
     guard (1...2).contains(arguments.count),
       let found = try? OverloadResolution.binaryOperator(
         symbol, left: arguments.count == 2 ? types.arguments[0].id : nil,
         right: types.arguments[arguments.count - 1].id, catalog: session.access,
         among: ExtensionLibrary.operators(named: symbol).map(\.definition))
-    else { throw reader.fault("no operator \(symbol) matches the argument types") }
+    else { throw reader.makeError("no operator \(symbol) matches the argument types") }
     return BoundCall(
       name: symbol, body: .typed(found.definition.body),
       vectorBody: found.definition.vectorBody, arguments: arguments, types: types,

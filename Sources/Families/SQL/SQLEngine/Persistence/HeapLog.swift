@@ -4,36 +4,37 @@ struct HeapLog {
   let transactions: TransactionManager
 
   @inline(__always)
-  private func writer(_ part: TransactionID) -> LogRecord.Writer {
-    LogRecord.Writer(transaction: transactions.top(of: part), part: part)
+  private func writer(_ subtransaction: TransactionID) -> LogRecord.Writer {
+    LogRecord.Writer(transaction: transactions.topLevelID(of: subtransaction), part: subtransaction)
   }
 
-  func insert(_ row: [SQLValue], at index: Int, of heap: Heap, by part: TransactionID) {
+  func insert(_ row: [SQLValue], at index: Int, of heap: Heap, by subtransaction: TransactionID) {
     log.lastChange = (heap.id, index)
-    log.insert(heap: heap.id, index: index, row: row, by: writer(part))
+    log.insert(heap: heap.id, index: index, row: row, by: writer(subtransaction))
   }
 
   func insert(
     _ columns: [ColumnVector], rows: Range<Int>, at first: Int, of heap: Heap,
-    by part: TransactionID
+    by subtransaction: TransactionID
   ) {
     log.lastChange = (heap.id, first + max(rows.count, 1) - 1)
-    log.insert(heap: heap.id, first: first, columns: columns, rows: rows, by: writer(part))
+    log.insert(
+      heap: heap.id, first: first, columns: columns, rows: rows, by: writer(subtransaction))
   }
 
   func update(
     _ old: Int, _ before: [SQLValue], to new: Int, _ after: [SQLValue], of heap: Heap,
-    by part: TransactionID
+    by subtransaction: TransactionID
   ) {
     log.lastChange = (heap.id, new)
     log.update(
-      heap: heap.id, old: old, new: new, before: before, after: after, by: writer(part))
+      heap: heap.id, old: old, new: new, before: before, after: after, by: writer(subtransaction))
   }
 
   /// Logs the deletion of a row version.
-  func end(_ index: Int, of heap: Heap, by part: TransactionID) {
+  func end(_ index: Int, of heap: Heap, by subtransaction: TransactionID) {
     log.lastChange = (heap.id, index)
-    log.delete(heap: heap.id, index: index, row: heap.row(index), by: writer(part))
+    log.delete(heap: heap.id, index: index, row: heap.row(index), by: writer(subtransaction))
   }
 
   func vacuum(_ removed: [Range<Int>], of heap: Heap, isDone: Bool) {

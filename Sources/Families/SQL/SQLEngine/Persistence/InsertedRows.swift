@@ -47,35 +47,35 @@ struct InsertedRows: Equatable {
   }
 
   /// The values of all rows, row by row.
-  func values() throws(RecordFault) -> [SQLValue] {
-    try read { (reader) throws(RecordFault) in
+  func values() throws(RecordError) -> [SQLValue] {
+    try read { (reader) throws(RecordError) in
       let values = try values(ofFirst: count, &reader)
       try reader.finish()
       return values
     }
   }
 
-  func firstRow() throws(RecordFault) -> [SQLValue] {
-    try read { (reader) throws(RecordFault) in try values(ofFirst: min(count, 1), &reader) }
+  func firstRow() throws(RecordError) -> [SQLValue] {
+    try read { (reader) throws(RecordError) in try values(ofFirst: min(count, 1), &reader) }
   }
 
-  private func read(_ body: (inout RecordReader) throws(RecordFault) -> [SQLValue])
-    throws(RecordFault) -> [SQLValue]
+  private func read(_ body: (inout RecordReader) throws(RecordError) -> [SQLValue])
+    throws(RecordError) -> [SQLValue]
   {
-    let result = bytes.withUnsafeBytes { bytes -> Result<[SQLValue], RecordFault> in
+    let result = bytes.withUnsafeBytes { bytes -> Result<[SQLValue], RecordError> in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) { return .success(try body(&reader)) } catch { return .failure(error) }
+      do throws(RecordError) { return .success(try body(&reader)) } catch { return .failure(error) }
     }
     return try result.get()
   }
 
-  private func values(ofFirst rowCount: Int, _ reader: inout RecordReader) throws(RecordFault)
+  private func values(ofFirst rowCount: Int, _ reader: inout RecordReader) throws(RecordError)
     -> [SQLValue]
   {
     guard isPacked else { return try reader.values(rowCount * columnCount) }
     // Every value takes at least one byte.
     guard count > 0, columnCount > 0, count * columnCount <= bytes.count else {
-      throw reader.fault("a count is out of range")
+      throw reader.makeError("a count is out of range")
     }
     var columns: [PackedColumn?] = []
     for _ in 0..<columnCount { columns.append(try reader.packedColumn(rowCount: count)) }
@@ -92,7 +92,7 @@ struct InsertedRows: Equatable {
 
 extension RecordReader {
   /// - Returns: nil for a column that is not packed.
-  fileprivate mutating func packedColumn(rowCount: Int) throws(RecordFault) -> PackedColumn? {
+  fileprivate mutating func packedColumn(rowCount: Int) throws(RecordError) -> PackedColumn? {
     let encoding: PackedColumn.Encoding
     switch try byte() {
     case 0: return nil
@@ -104,14 +104,14 @@ extension RecordReader {
       var texts = ColumnVector.TextArena()
       for _ in 0..<(try count()) { texts.append(try sized()) }
       encoding = .dictionary(TextDictionary(texts))
-    case let tag: throw fault("unknown column tag \(tag)")
+    case let tag: throw makeError("unknown column tag \(tag)")
     }
     let codes = try array()
     guard let size = [1, 2, 4].first(where: { $0 * rowCount == codes.count }) else {
-      throw fault("a column has the wrong size")
+      throw makeError("a column has the wrong size")
     }
     let column = PackedColumn(encoding: encoding, codes: codes, codeSizeBytes: size)
-    guard column.isValid else { throw fault("a packed value is out of range") }
+    guard column.isValid else { throw makeError("a packed value is out of range") }
     return column
   }
 }

@@ -20,7 +20,7 @@ import EngineAPI
 /// | vacuum | 0x1C | heap, ranges of removed versions, optional mark (counts of ended, total and removed versions) |
 /// | statistics | 0x1D | heap, bytes encoded by ``StatisticsCodec`` |
 /// | prepare | 0x1E | end, ``PreparedTransaction/State`` |
-/// | note | 0x1F | ``DecodingNote`` |
+/// | note | 0x1F | ``LogicalDecodingRecord`` |
 ///
 /// A writer is a transaction ID and the offset from it to the ID of the subtransaction (of a
 /// statement or savepoint). An end is the transaction ID, the time in microseconds since 2000, the
@@ -43,7 +43,7 @@ enum LogRecord: Equatable {
   case statistics(heap: ObjectID, [UInt8])
   /// PREPARE TRANSACTION. The `TransactionEnd` lists the IDs that COMMIT PREPARED will commit.
   case prepare(TransactionEnd, PreparedTransaction.State)
-  case note(DecodingNote)
+  case note(LogicalDecodingRecord)
 
   static let version: UInt8 = 0x10
   /// The first byte of an insert record of version 2.
@@ -125,23 +125,23 @@ enum LogRecord: Equatable {
 // MARK: - Reading
 
 extension LogRecord {
-  init(_ payload: [UInt8]) throws(RecordFault) {
-    let result = payload.withUnsafeBytes { bytes -> Result<LogRecord, RecordFault> in
-      do throws(RecordFault) { return .success(try LogRecord(bytes)) } catch {
+  init(_ payload: [UInt8]) throws(RecordError) {
+    let result = payload.withUnsafeBytes { bytes -> Result<LogRecord, RecordError> in
+      do throws(RecordError) { return .success(try LogRecord(bytes)) } catch {
         return .failure(error)
       }
     }
     self = try result.get()
   }
 
-  init(_ bytes: UnsafeRawBufferPointer) throws(RecordFault) {
+  init(_ bytes: UnsafeRawBufferPointer) throws(RecordError) {
     var reader = RecordReader(bytes)
     let head = try reader.byte()
     guard head & 0xF0 == Self.version || head == Self.packedInsertHead else {
-      throw RecordFault(offset: 0, reason: "a record of version \(head >> 4)")
+      throw RecordError(offset: 0, reason: "a record of version \(head >> 4)")
     }
     guard let kind = Kind(rawValue: head & 0x0F) else {
-      throw RecordFault(offset: 0, reason: "unknown record type \(head & 0x0F)")
+      throw RecordError(offset: 0, reason: "unknown record type \(head & 0x0F)")
     }
     switch kind {
     case .insert, .update, .delete:
@@ -150,8 +150,8 @@ extension LogRecord {
     case .object:
       let writer = try reader.writer()
       let id: ObjectID = try reader.number()
-      let before = try reader.optional { (reader) throws(RecordFault) in try reader.array() }
-      let after = try reader.optional { (reader) throws(RecordFault) in try reader.array() }
+      let before = try reader.optional { (reader) throws(RecordError) in try reader.array() }
+      let after = try reader.optional { (reader) throws(RecordError) in try reader.array() }
       self = .object(ObjectImages(id: id, before: before, after: after), writer)
     case .sequence:
       self = .sequence(
@@ -165,15 +165,16 @@ extension LogRecord {
         heap: try reader.number(), index: try reader.index(), before: try reader.array(),
         after: try reader.array())
     case .fill:
-      self = .fill(heap: try reader.number(), attribute: try reader.index(), value: reader.rest())
+      self = .fill(
+        heap: try reader.number(), attribute: try reader.index(), value: reader.remainingBytes())
     case .empty: self = .empty(heap: try reader.number())
     case .vacuum:
       self = .vacuum(
-        heap: try reader.number(), removed: try reader.stretches(),
-        mark: try reader.optional { (reader) throws(RecordFault) in try reader.vacuumMark() })
-    case .statistics: self = .statistics(heap: try reader.number(), reader.rest())
+        heap: try reader.number(), removed: try reader.ranges(),
+        mark: try reader.optional { (reader) throws(RecordError) in try reader.vacuumMark() })
+    case .statistics: self = .statistics(heap: try reader.number(), reader.remainingBytes())
     case .prepare: self = .prepare(try reader.end(), try PreparedTransaction.State(&reader))
-    case .note: self = .note(try DecodingNote(&reader))
+    case .note: self = .note(try LogicalDecodingRecord(&reader))
     }
     try reader.finish()
   }
@@ -181,21 +182,21 @@ extension LogRecord {
 
 extension RecordReader {
   /// Reads a row version index or a column index.
-  mutating func index() throws(RecordFault) -> Int {
+  mutating func index() throws(RecordError) -> Int {
     let value = try varint()
-    guard value <= UInt64(Int32.max) else { throw fault("an index is out of range") }
+    guard value <= UInt64(Int32.max) else { throw makeError("an index is out of range") }
     return Int(value)
   }
 
-  mutating func writer() throws(RecordFault) -> LogRecord.Writer {
+  mutating func writer() throws(RecordError) -> LogRecord.Writer {
     let transaction: TransactionID = try number()
     let above: TransactionID = try number()
     let (part, overflow) = transaction.addingReportingOverflow(above)
-    guard !overflow else { throw fault("a transaction's number is out of range") }
+    guard !overflow else { throw makeError("a transaction's number is out of range") }
     return LogRecord.Writer(transaction: transaction, part: part)
   }
 
-  fileprivate mutating func change(_ kind: LogRecord.Kind, isPacked: Bool) throws(RecordFault)
+  fileprivate mutating func change(_ kind: LogRecord.Kind, isPacked: Bool) throws(RecordError)
     -> LogRecord.RowChange
   {
     let heap: ObjectID = try number()
@@ -203,60 +204,61 @@ extension RecordReader {
     switch kind {
     case .insert:
       let rows = InsertedRows(
-        count: try self.index(), columnCount: try self.index(), isPacked: isPacked, bytes: rest())
+        count: try self.index(), columnCount: try self.index(), isPacked: isPacked,
+        bytes: remainingBytes())
       return .insert(heap: heap, first: index, rows)
     case .update:
       let new = try self.index()
       let columnCount = try self.index()
-      let changes = try list { (reader) throws(RecordFault) in
+      let changes = try list { (reader) throws(RecordError) in
         LogRecord.ColumnChange(
           attribute: try reader.index(), before: .init(try reader.value()),
           after: .init(try reader.value()))
       }
       guard changes.allSatisfy({ $0.attribute < columnCount }) else {
-        throw fault("a column number is out of range")
+        throw makeError("a column number is out of range")
       }
       return .update(heap: heap, old: index, new: new, columnCount: columnCount, changes: changes)
-    default: return .delete(heap: heap, index: index, values: rest())
+    default: return .delete(heap: heap, index: index, values: remainingBytes())
     }
   }
 
-  fileprivate mutating func end() throws(RecordFault) -> LogRecord.TransactionEnd {
+  fileprivate mutating func end() throws(RecordError) -> LogRecord.TransactionEnd {
     let transaction: TransactionID = try number()
     let time = try signed()
-    let parts: [Range<TransactionID>] = try stretches()
+    let parts: [Range<TransactionID>] = try ranges()
     return LogRecord.TransactionEnd(
       transaction: transaction, time: time, parts: parts, counters: try counters())
   }
 
-  fileprivate mutating func counters() throws(RecordFault) -> LogRecord.Counters {
+  fileprivate mutating func counters() throws(RecordError) -> LogRecord.Counters {
     LogRecord.Counters(nextObject: try number(), nextTransaction: try number())
   }
 
   /// Reads ascending ranges, each encoded as a gap and a length.
-  fileprivate mutating func stretches<Number: FixedWidthInteger>() throws(RecordFault)
+  fileprivate mutating func ranges<Number: FixedWidthInteger>() throws(RecordError)
     -> [Range<Number>]
   {
     var last: Number = 0
-    return try list { (reader) throws(RecordFault) -> Range<Number> in
+    return try list { (reader) throws(RecordError) -> Range<Number> in
       let gap = try Number(exactly: reader.number(UInt32.self))
       let length = try Number(exactly: reader.number(UInt32.self))
       let (start, isTooFar) = last.addingReportingOverflow(gap ?? .max)
       let (end, isTooLong) = start.addingReportingOverflow(length ?? .max)
-      guard !isTooFar, !isTooLong else { throw reader.fault("a number is out of range") }
+      guard !isTooFar, !isTooLong else { throw reader.makeError("a number is out of range") }
       last = end
       return start..<end
     }
   }
 
-  mutating func vacuumMark() throws(RecordFault) -> VacuumMark {
+  mutating func vacuumMark() throws(RecordError) -> VacuumMark {
     VacuumMark(
       endedCount: try index(), versionCount: try index(), removedCount: try index())
   }
 
   /// Reads `count` values.
-  mutating func values(_ count: Int) throws(RecordFault) -> [SQLValue] {
-    guard count <= bytes.count - offset else { throw fault("a count is too large") }
+  mutating func values(_ count: Int) throws(RecordError) -> [SQLValue] {
+    guard count <= bytes.count - offset else { throw makeError("a count is too large") }
     var values: [SQLValue] = []
     values.reserveCapacity(count)
     for _ in 0..<count { values.append(try value()) }

@@ -22,7 +22,7 @@ extension ObjectCodec {
     }
     bytes.append(optional: relation.comment) { $0.append(text: $1) }
     var marks: UInt8 = relation.isPopulated ? 1 : 0
-    if relation.skipsReferences { marks |= 2 }
+    if relation.skipsForeignKeyChecks { marks |= 2 }
     if relation.isUnlogged { marks |= 16 }
     if relation.replicaIdentity != .primaryKey { marks |= 32 }
     bytes.append(marks)
@@ -184,7 +184,7 @@ extension ObjectCodec {
     guard !index.exclusion.isEmpty else { return }
     bytes.append(list: index.exclusion) { bytes, part in
       bytes.append(text: part.symbol)
-      bytes.append(count: part.place)
+      bytes.append(count: part.declaredPosition)
     }
   }
 }

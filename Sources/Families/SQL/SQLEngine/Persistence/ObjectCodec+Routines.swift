@@ -19,7 +19,7 @@ extension ObjectCodec {
       let texts = routine.source.isEmpty ? statements.compactMap { Deparser.text($0) } : []
       bytes.append(list: texts) { $0.append(text: $1) }
     // These bodies store no statements; the decoder rebuilds them from the source text.
-    case .plpgsql, .builtin, .aggregate, .wrong:
+    case .plpgsql, .builtin, .aggregate, .invalid:
       bytes.append(list: [String]()) { $0.append(text: $1) }
     }
     bytes.append(flag: routine.isStrict)
@@ -32,14 +32,14 @@ extension ObjectCodec {
     bytes.append(flag: routine.isLeakproof)
     bytes.append(list: routine.settings) { append($1, to: &$0) }
     bytes.append(optional: routine.comment) { $0.append(text: $1) }
-    bytes.append(list: routine.named.sorted()) { $0.append(number: $1) }
+    bytes.append(list: routine.referencedObjects.sorted()) { $0.append(number: $1) }
     if case .aggregate(let aggregate) = routine.body { append(aggregate, to: &bytes) }
-    appendOptionalParts(of: routine, to: &bytes)
+    appendOptionalFields(of: routine, to: &bytes)
   }
 
   /// Each optional field has its own tag and is written only if set, so older records decode
   /// unchanged.
-  private static func appendOptionalParts(of routine: Routine, to bytes: inout [UInt8]) {
+  private static func appendOptionalFields(of routine: Routine, to bytes: inout [UInt8]) {
     let texts: [(tag: UInt8, text: String?)] = [
       (1, routine.cost.map { "\($0)" }), (2, routine.rows.map { "\($0)" }),
       (3, routine.parallel == .unsafe ? nil : routine.parallel.rawValue),
@@ -49,9 +49,9 @@ extension ObjectCodec {
       bytes.append(text: text)
     }
     if routine.isReturnBody { bytes.append(4) }
-    if !routine.needs.isEmpty {
+    if !routine.dependencies.isEmpty {
       bytes.append(8)
-      append(routine.needs, to: &bytes)
+      append(routine.dependencies, to: &bytes)
     }
     guard case .aggregate(let aggregate) = routine.body else { return }
     for (option, name) in aggregate.helpers.sorted(by: { $0.key < $1.key }) {

@@ -13,11 +13,11 @@ extension ObjectCodec {
     bytes.append(optional: trigger.condition) { $0.append(text: Deparser.text($1)) }
     bytes.append(number: trigger.routine)
     bytes.append(list: trigger.arguments) { $0.append(text: $1) }
-    bytes.append(trigger.state.rawValue | (trigger.rule == nil ? 0 : ruleMark))
+    bytes.append(trigger.state.rawValue | (trigger.rule == nil ? 0 : ruleFlag))
     let marks: UInt8 = (trigger.isConstraint ? 1 : 0) | (trigger.referencedTable == nil ? 0 : 2)
-    bytes.append(marks | (trigger.needs.isEmpty ? 0 : 4))
+    bytes.append(marks | (trigger.dependencies.isEmpty ? 0 : 4))
     if let table = trigger.referencedTable { bytes.append(number: table) }
-    if !trigger.needs.isEmpty { append(trigger.needs, to: &bytes) }
+    if !trigger.dependencies.isEmpty { append(trigger.dependencies, to: &bytes) }
     bytes.append(flag: trigger.isDeferrable)
     bytes.append(flag: trigger.isInitiallyDeferred)
     bytes.append(optional: trigger.oldTable) { $0.append(text: $1) }
@@ -27,7 +27,7 @@ extension ObjectCodec {
     if let rule = trigger.rule { bytes.append(text: rule) }
   }
 
-  static func append(_ needs: DefinitionNeeds, to bytes: inout [UInt8]) {
+  static func append(_ needs: DefinitionDependencies, to bytes: inout [UInt8]) {
     bytes.append(list: needs.objects.sorted()) { $0.append(number: $1) }
     bytes.append(list: needs.sortedColumns) { bytes, column in
       bytes.append(number: column.relation)
@@ -36,52 +36,52 @@ extension ObjectCodec {
   }
 
   /// A flag bit in the trigger's state byte, set if the text of a rule follows at the end.
-  fileprivate static let ruleMark: UInt8 = 0x80
+  fileprivate static let ruleFlag: UInt8 = 0x80
 }
 
 extension ObjectReader {
-  mutating func needs() throws(RecordFault) -> DefinitionNeeds {
-    let objects = try bytes.list { (bytes) throws(RecordFault) in try bytes.number(ObjectID.self) }
-    let columns = try bytes.list { (bytes) throws(RecordFault) in
+  mutating func needs() throws(RecordError) -> DefinitionDependencies {
+    let objects = try bytes.list { (bytes) throws(RecordError) in try bytes.number(ObjectID.self) }
+    let columns = try bytes.list { (bytes) throws(RecordError) in
       ColumnAddress(relation: try bytes.number(), attribute: Int(try bytes.number(UInt16.self)))
     }
-    return DefinitionNeeds(objects: Set(objects), columns: Set(columns))
+    return DefinitionDependencies(objects: Set(objects), columns: Set(columns))
   }
 
-  mutating func trigger() throws(RecordFault) -> Trigger {
+  mutating func trigger() throws(RecordError) -> Trigger {
     let id: ObjectID = try bytes.number()
     let name = try bytes.text()
     let timing: Trigger.Timing = try choice([.before, .after, .insteadOf])
     var operations: [Trigger.Operation] = []
     for word in try texts() {
       guard let operation = Trigger.Operation(rawValue: word) else {
-        throw bytes.fault("unknown trigger event")
+        throw bytes.makeError("unknown trigger event")
       }
       operations.append(operation)
     }
     let columns = try attributes()
     let isForEachRow = try bytes.flag()
-    let condition = try optional { (reader) throws(RecordFault) in try reader.syntax() }
+    let condition = try optional { (reader) throws(RecordError) in try reader.syntax() }
     var trigger = Trigger(
       id: id, name: name, timing: timing, operations: operations, columns: columns,
       isForEachRow: isForEachRow, condition: condition, routine: try bytes.number())
     trigger.arguments = try texts()
     let state = try bytes.byte()
-    guard let known = Trigger.State(rawValue: state & ~ObjectCodec.ruleMark) else {
-      throw bytes.fault("unknown trigger state")
+    guard let known = Trigger.State(rawValue: state & ~ObjectCodec.ruleFlag) else {
+      throw bytes.makeError("unknown trigger state")
     }
     trigger.state = known
     let marks = try bytes.byte()
     trigger.isConstraint = marks & 1 != 0
     if marks & 2 != 0 { trigger.referencedTable = try bytes.number(ObjectID.self) }
-    if marks & 4 != 0 { trigger.needs = try needs() }
+    if marks & 4 != 0 { trigger.dependencies = try needs() }
     trigger.isDeferrable = try bytes.flag()
     trigger.isInitiallyDeferred = try bytes.flag()
     trigger.oldTable = try optionalText()
     trigger.newTable = try optionalText()
-    trigger.parent = try bytes.optional { (bytes) throws(RecordFault) in try bytes.number() }
+    trigger.parent = try bytes.optional { (bytes) throws(RecordError) in try bytes.number() }
     trigger.comment = try optionalText()
-    if state & ObjectCodec.ruleMark != 0 { trigger.rule = try bytes.text() }
+    if state & ObjectCodec.ruleFlag != 0 { trigger.rule = try bytes.text() }
     return trigger
   }
 }

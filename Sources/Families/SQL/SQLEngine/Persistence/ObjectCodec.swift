@@ -58,7 +58,7 @@ enum ObjectCodec {
   }
 
   /// The load order of an encoded object. Kinds that others depend on have lower values.
-  static func readingOrder(of bytes: [UInt8]) -> UInt8 {
+  static func loadOrder(of bytes: [UInt8]) -> UInt8 {
     switch bytes.first {
     case 1, 8: 0
     case 4: 1
@@ -86,11 +86,11 @@ enum ObjectCodec {
 
   private static func append(_ entry: CatalogEntry, to bytes: inout [UInt8]) {
     bytes.append(number: entry.id)
-    bytes.append(number: entry.home)
+    bytes.append(number: entry.container)
     bytes.append(text: entry.name)
     bytes.append(text: entry.kind.rawValue)
     bytes.append(optional: entry.comment) { $0.append(text: $1) }
-    bytes.append(list: entry.facts.sorted { $0.key < $1.key }) { bytes, fact in
+    bytes.append(list: entry.attributes.sorted { $0.key < $1.key }) { bytes, fact in
       bytes.append(text: fact.key)
       bytes.append(list: fact.value) { $0.append(text: $1) }
     }

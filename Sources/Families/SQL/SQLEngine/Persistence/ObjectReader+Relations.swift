@@ -2,19 +2,19 @@ import EngineAPI
 
 /// Decoding of tables, views, sequences and indexes.
 extension ObjectReader {
-  mutating func relation() throws(RecordFault) -> Relation {
+  mutating func relation() throws(RecordError) -> Relation {
     var relation = Relation(
       id: try bytes.number(), schema: try bytes.number(), name: try bytes.text(),
       kind: try choice([.table, .view, .materializedView, .sequence, .composite]))
-    relation.columns = try list { (reader) throws(RecordFault) in try reader.column() }
-    relation.constraints = try list { (reader) throws(RecordFault) in try reader.constraint() }
+    relation.columns = try list { (reader) throws(RecordError) in try reader.column() }
+    relation.constraints = try list { (reader) throws(RecordError) in try reader.constraint() }
     relation.indexes = try numbers()
     relation.heap = try bytes.number()
     relation.isTemporary = try bytes.flag()
     relation.onCommit = try choice([.preserve, .deleteRows, .drop])
-    relation.view = try optional { (reader) throws(RecordFault) in try reader.view() }
-    relation.sequence = try optional { (reader) throws(RecordFault) in try reader.sequence() }
-    relation.owner = try optional { (reader) throws(RecordFault) in
+    relation.view = try optional { (reader) throws(RecordError) in try reader.view() }
+    relation.sequence = try optional { (reader) throws(RecordError) in try reader.sequence() }
+    relation.owner = try optional { (reader) throws(RecordError) in
       (
         relation: try reader.bytes.number(ObjectID.self),
         attribute: Int(try reader.bytes.number(UInt16.self))
@@ -23,25 +23,25 @@ extension ObjectReader {
     relation.comment = try optionalText()
     let marks = try bytes.byte()
     relation.isPopulated = marks & 1 != 0
-    relation.skipsReferences = marks & 2 != 0
+    relation.skipsForeignKeyChecks = marks & 2 != 0
     relation.isUnlogged = marks & 16 != 0
     if marks & 32 != 0 { relation.replicaIdentity = try replicaIdentity() }
     relation.options = try texts()
-    relation.clusterIndex = try bytes.optional { (bytes) throws(RecordFault) in
+    relation.clusterIndex = try bytes.optional { (bytes) throws(RecordError) in
       try bytes.number()
     }
-    relation.triggers = try list { (reader) throws(RecordFault) in try reader.trigger() }
+    relation.triggers = try list { (reader) throws(RecordError) in try reader.trigger() }
     relation.parents = try numbers()
-    relation.partitioning = try optional { (reader) throws(RecordFault) in
+    relation.partitioning = try optional { (reader) throws(RecordError) in
       try reader.partitioning()
     }
-    relation.partitionBound = try optional { (reader) throws(RecordFault) in
+    relation.partitionBound = try optional { (reader) throws(RecordError) in
       try reader.partitionBound()
     }
     return relation
   }
 
-  private mutating func replicaIdentity() throws(RecordFault) -> Relation.ReplicaIdentity {
+  private mutating func replicaIdentity() throws(RecordError) -> Relation.ReplicaIdentity {
     switch try bytes.byte() {
     case 0: return .full
     case 1: return .nothing
@@ -49,14 +49,14 @@ extension ObjectReader {
     }
   }
 
-  private mutating func column() throws(RecordFault) -> RelationColumn {
+  private mutating func column() throws(RecordError) -> RelationColumn {
     var column = RelationColumn(name: try bytes.text(), type: try bytes.type())
     column.isNotNull = try bytes.flag()
-    column.defaultValue = try optional { (reader) throws(RecordFault) in
+    column.defaultValue = try optional { (reader) throws(RecordError) in
       RelationColumn.DefaultValue(
         syntax: try reader.syntax(), bound: try reader.bound(),
         isGenerated: try reader.bytes.flag(),
-        sequence: try reader.bytes.optional { (bytes) throws(RecordFault) in try bytes.number() })
+        sequence: try reader.bytes.optional { (bytes) throws(RecordError) in try bytes.number() })
     }
     column.identity = try choice([nil, .always, .byDefault])
     let marks = try bytes.byte()
@@ -64,14 +64,14 @@ extension ObjectReader {
     if marks & 4 != 0 { column.compression = try bytes.text() }
     if marks & 8 != 0 { column.options = try texts() }
     column.comment = try optionalText()
-    column.statisticsTarget = try bytes.optional { (bytes) throws(RecordFault) in
+    column.statisticsTarget = try bytes.optional { (bytes) throws(RecordError) in
       try bytes.number()
     }
     column.storage = try optionalText().flatMap(RelationColumn.Storage.init)
     return column
   }
 
-  private mutating func constraint() throws(RecordFault) -> Constraint {
+  private mutating func constraint() throws(RecordError) -> Constraint {
     let id: ObjectID = try bytes.number()
     let name = try bytes.text()
     let kind: Constraint.Kind
@@ -81,7 +81,7 @@ extension ObjectReader {
     case 2: kind = .unique(index: try bytes.number())
     case 3: kind = .foreignKey(try foreignKey())
     case 4: kind = .exclude(index: try bytes.number())
-    default: throw bytes.fault("unknown kind of constraint")
+    default: throw bytes.makeError("unknown kind of constraint")
     }
     var constraint = Constraint(id: id, name: name, kind: kind, columns: try attributes())
     constraint.isDeferrable = try bytes.flag()
@@ -93,7 +93,7 @@ extension ObjectReader {
     return constraint
   }
 
-  private mutating func foreignKey() throws(RecordFault) -> ForeignKey {
+  private mutating func foreignKey() throws(RecordError) -> ForeignKey {
     let actions: [ForeignKey.Action] = [.noAction, .restrict, .cascade, .setNull, .setDefault]
     return ForeignKey(
       target: try bytes.number(), targetColumns: try attributes(),
@@ -101,21 +101,21 @@ extension ObjectReader {
       onUpdate: try choice(actions), setColumns: try attributes(), isFull: try bytes.flag())
   }
 
-  private mutating func view() throws(RecordFault) -> Relation.View {
+  private mutating func view() throws(RecordError) -> Relation.View {
     Relation.View(
       query: try query(), names: try names(), checkOption: try choice([nil, .local, .cascaded]),
       columns: Set(
-        try bytes.list { (bytes) throws(RecordFault) in
+        try bytes.list { (bytes) throws(RecordError) in
           ColumnAddress(
             relation: try bytes.number(), attribute: Int(try bytes.number(UInt16.self)))
         }))
   }
 
-  private mutating func names() throws(RecordFault) -> NameTable {
+  private mutating func names() throws(RecordError) -> NameTable {
     var names = NameTable()
     for _ in 0..<(try bytes.count()) { names.relations[try bytes.text()] = try bytes.number() }
     for _ in 0..<(try bytes.count()) {
-      names.columns[try bytes.number()] = try bytes.list { (bytes) throws(RecordFault) in
+      names.columns[try bytes.number()] = try bytes.list { (bytes) throws(RecordError) in
         NameTable.Column(
           name: try bytes.text(), attribute: Int(try bytes.number(UInt16.self)))
       }
@@ -127,22 +127,22 @@ extension ObjectReader {
     return names
   }
 
-  private mutating func sequence() throws(RecordFault) -> SequenceParameters {
+  private mutating func sequence() throws(RecordError) -> SequenceParameters {
     SequenceParameters(
       type: try bytes.type(), start: try bytes.signed(), increment: try bytes.signed(),
       minimum: try bytes.signed(), maximum: try bytes.signed(), cache: try bytes.signed(),
       cycles: try bytes.flag())
   }
 
-  mutating func index() throws(RecordFault) -> IndexDefinition {
+  mutating func index() throws(RecordError) -> IndexDefinition {
     var index = IndexDefinition(
       id: try bytes.number(), schema: try bytes.number(), name: try bytes.text(),
       relation: try bytes.number(),
-      keys: try list { (reader) throws(RecordFault) in try reader.key() },
+      keys: try list { (reader) throws(RecordError) in try reader.key() },
       isUnique: try bytes.flag())
     index.storage = try bytes.number()
     index.isNullsDistinct = try bytes.flag()
-    index.predicate = try optional { (reader) throws(RecordFault) in
+    index.predicate = try optional { (reader) throws(RecordError) in
       (syntax: try reader.syntax(), bound: try reader.bound())
     }
     index.included = try attributes()
@@ -154,20 +154,20 @@ extension ObjectReader {
     let marks = try bytes.byte()
     index.isConstraint = marks & 1 != 0
     index.comment = try optionalText()
-    index.parent = try bytes.optional { (bytes) throws(RecordFault) in try bytes.number() }
+    index.parent = try bytes.optional { (bytes) throws(RecordError) in try bytes.number() }
     guard marks & 2 != 0 else { return index }
-    index.exclusion = try bytes.list { (bytes) throws(RecordFault) in
+    index.exclusion = try bytes.list { (bytes) throws(RecordError) in
       IndexDefinition.Exclusion(
-        symbol: try bytes.text(), place: Int(try bytes.number(UInt16.self)))
+        symbol: try bytes.text(), declaredPosition: Int(try bytes.number(UInt16.self)))
     }
     return index
   }
 
-  private mutating func key() throws(RecordFault) -> IndexDefinition.Key {
-    let attribute = try bytes.optional { (bytes) throws(RecordFault) in
+  private mutating func key() throws(RecordError) -> IndexDefinition.Key {
+    let attribute = try bytes.optional { (bytes) throws(RecordError) in
       Int(try bytes.number(UInt16.self))
     }
-    let syntax = try optional { (reader) throws(RecordFault) in try reader.syntax() }
+    let syntax = try optional { (reader) throws(RecordError) in try reader.syntax() }
     let bound = try bound()
     let marks = try bytes.byte()
     return IndexDefinition.Key(

@@ -3,33 +3,35 @@ import SQLSyntax
 
 /// Decoding of functions and procedures.
 extension ObjectReader {
-  mutating func routine() throws(RecordFault) -> Routine {
+  mutating func routine() throws(RecordError) -> Routine {
     var routine = try declaration()
-    while !bytes.isAtEnd { try optionalPart(try bytes.byte(), of: &routine) }
+    while !bytes.isAtEnd { try readOptionalField(try bytes.byte(), of: &routine) }
     return routine
   }
 
-  private mutating func optionalPart(_ tag: UInt8, of routine: inout Routine) throws(RecordFault) {
+  private mutating func readOptionalField(_ tag: UInt8, of routine: inout Routine)
+    throws(RecordError)
+  {
     switch tag {
     case 1: routine.cost = Double(try bytes.text())
     case 2: routine.rows = Double(try bytes.text())
     case 3: routine.parallel = Routine.Parallel(rawValue: try bytes.text()) ?? .unsafe
     case 4: routine.isReturnBody = true
-    case 8: routine.needs = try needs()
-    default: throw bytes.fault("unknown part of a function")
+    case 8: routine.dependencies = try needs()
+    default: throw bytes.makeError("unknown part of a function")
     }
   }
 
-  private mutating func declaration() throws(RecordFault) -> Routine {
+  private mutating func declaration() throws(RecordError) -> Routine {
     let id: ObjectID = try bytes.number()
     let schema: ObjectID = try bytes.number()
     let name = try bytes.text()
     let kind: Routine.Kind = try bytes.flag() ? .procedure : .function
-    let parameters = try list { (reader) throws(RecordFault) in try reader.parameter() }
+    let parameters = try list { (reader) throws(RecordError) in try reader.parameter() }
     let result = try bytes.type()
     let returnsSet = try bytes.flag()
     guard let language = Routine.Language(rawValue: try bytes.text()) else {
-      throw bytes.fault("unknown function language")
+      throw bytes.makeError("unknown function language")
     }
     let source = try bytes.text()
     var routine = Routine(
@@ -39,19 +41,19 @@ extension ObjectReader {
     routine.volatility = try choice([.immutable, .stable, .volatile])
     routine.isSecurityDefiner = try bytes.flag()
     routine.isLeakproof = try bytes.flag()
-    routine.settings = try list { (reader) throws(RecordFault) in try reader.setting() }
+    routine.settings = try list { (reader) throws(RecordError) in try reader.setting() }
       .compactMap { $0 }
     routine.comment = try optionalText()
-    for _ in 0..<(try bytes.count()) { routine.named.insert(try bytes.number()) }
+    for _ in 0..<(try bytes.count()) { routine.referencedObjects.insert(try bytes.number()) }
     return routine
   }
 
-  mutating func aggregate() throws(RecordFault) -> Routine {
+  mutating func aggregate() throws(RecordError) -> Routine {
     var found = try declaration()
     found.kind = .aggregate
     var aggregate = UserAggregate(
       stateType: try bytes.type(), initial: try optionalText(), transition: try name(),
-      final: try optional { (reader) throws(RecordFault) in try reader.name() })
+      final: try optional { (reader) throws(RecordError) in try reader.name() })
     while !bytes.isAtEnd {
       switch try bytes.byte() {
       case 5:
@@ -61,35 +63,35 @@ extension ObjectReader {
       case 7:
         let option = try bytes.text()
         aggregate.hints[option] = try bytes.text()
-      case let tag: try optionalPart(tag, of: &found)
+      case let tag: try readOptionalField(tag, of: &found)
       }
     }
     found.body = .aggregate(aggregate)
     return found
   }
 
-  private mutating func name() throws(RecordFault) -> QualifiedName {
+  private mutating func name() throws(RecordError) -> QualifiedName {
     let schema = try optionalText().map { Identifier($0) }
     return QualifiedName(schema: schema, Identifier(try bytes.text()))
   }
 
-  private mutating func parameter() throws(RecordFault) -> Routine.Parameter {
+  private mutating func parameter() throws(RecordError) -> Routine.Parameter {
     Routine.Parameter(
       name: try bytes.text(),
       mode: try choice([.input, .output, .inputOutput, .variadic, .table]),
       type: try bytes.type(),
-      defaultValue: try optional { (reader) throws(RecordFault) in try reader.syntax() })
+      defaultValue: try optional { (reader) throws(RecordError) in try reader.syntax() })
   }
 
   private mutating func body(_ language: Routine.Language, _ source: String)
-    throws(RecordFault) -> Routine.Body
+    throws(RecordError) -> Routine.Body
   {
-    let texts = try bytes.list { (reader) throws(RecordFault) in try reader.text() }
+    let texts = try bytes.list { (reader) throws(RecordError) in try reader.text() }
     // A placeholder: the caller decodes the rest of an internal routine.
     if language == .internal { return .statements([]) }
     if !source.isEmpty || language == .plpgsql {
       do throws(EngineError) { return try RoutineBuilder.body(language, source) } catch {
-        return .wrong(error)
+        return .invalid(error)
       }
     }
     do throws(EngineError) {
@@ -98,14 +100,14 @@ extension ObjectReader {
         statements += try SQLText.statements(text, for: session).map(\.statement)
       }
       return .statements(statements)
-    } catch { throw bytes.fault("the body of a function can't be read: \(error.message)") }
+    } catch { throw bytes.makeError("the body of a function can't be read: \(error.message)") }
   }
 
-  private mutating func setting() throws(RecordFault) -> SetStatement? {
+  private mutating func setting() throws(RecordError) -> SetStatement? {
     switch try bytes.byte() {
     case 0:
       let name = Identifier(try bytes.text())
-      let values = try list { (reader) throws(RecordFault) -> SettingValue in
+      let values = try list { (reader) throws(RecordError) -> SettingValue in
         let kind = try reader.bytes.byte()
         let text = try reader.bytes.text()
         return kind == 0 ? .word(text) : kind == 1 ? .string(text) : .number(text)

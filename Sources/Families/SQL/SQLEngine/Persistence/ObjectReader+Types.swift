@@ -2,18 +2,18 @@ import EngineAPI
 
 /// Decoding of user-defined types.
 extension ObjectReader {
-  mutating func userType() throws(RecordFault) -> UserType {
+  mutating func userType() throws(RecordError) -> UserType {
     var type = UserType(schema: try bytes.number(), info: try typeInfo())
-    type.labels = try bytes.list { (reader) throws(RecordFault) in
+    type.labels = try bytes.list { (reader) throws(RecordError) in
       UserType.Label(value: try reader.signed(), name: try reader.text())
     }
-    type.domain = try optional { (reader) throws(RecordFault) in try reader.domain() }
-    type.relation = try bytes.optional { (reader) throws(RecordFault) in try reader.number() }
+    type.domain = try optional { (reader) throws(RecordError) in try reader.domain() }
+    type.relation = try bytes.optional { (reader) throws(RecordError) in try reader.number() }
     type.comment = try optionalText()
     if case .range = type.info.kind {
       type.range.collation = try bytes.type().collation
       type.range.differenceFunction = try optionalText()
-      type.range.differenceRoutine = try bytes.optional { (reader) throws(RecordFault) in
+      type.range.differenceRoutine = try bytes.optional { (reader) throws(RecordError) in
         try reader.number()
       }
     }
@@ -24,11 +24,11 @@ extension ObjectReader {
     return type
   }
 
-  private mutating func domain() throws(RecordFault) -> UserType.Domain {
+  private mutating func domain() throws(RecordError) -> UserType.Domain {
     let marks = try bytes.byte()
-    let needs = marks & 2 != 0 ? try needs() : DefinitionNeeds()
-    let defaultValue = try optional { (reader) throws(RecordFault) in try reader.syntax() }
-    let checks = try list { (reader) throws(RecordFault) -> UserType.Domain.Check? in
+    let needs = marks & 2 != 0 ? try needs() : DefinitionDependencies()
+    let defaultValue = try optional { (reader) throws(RecordError) in try reader.syntax() }
+    let checks = try list { (reader) throws(RecordError) -> UserType.Domain.Check? in
       let name = try reader.bytes.text()
       let syntax = try reader.syntax()
       guard !reader.skipsExpressions else {
@@ -45,12 +45,12 @@ extension ObjectReader {
       needs: needs)
   }
 
-  private mutating func typeInfo() throws(RecordFault) -> TypeInfo {
+  private mutating func typeInfo() throws(RecordError) -> TypeInfo {
     let id = TypeID(try bytes.number())
     let name = try bytes.text()
     let displayName = try bytes.text()
     guard let letter = try bytes.text().first, let category = TypeInfo.Category(rawValue: letter)
-    else { throw bytes.fault("unknown type category") }
+    else { throw bytes.makeError("unknown type category") }
     let isPreferred = try bytes.flag()
     let kind: TypeInfo.Kind
     switch try bytes.byte() {
@@ -61,12 +61,12 @@ extension ObjectReader {
     case 4: kind = .enumeration
     case 5:
       kind = .composite(
-        fields: try bytes.list { (reader) throws(RecordFault) in try reader.field() })
+        fields: try bytes.list { (reader) throws(RecordError) in try reader.field() })
     case 6:
       kind = .range(
         subtype: TypeID(try bytes.number()), multirange: TypeID(try bytes.number()))
     case 7: kind = .multirange(range: TypeID(try bytes.number()))
-    default: throw bytes.fault("unknown kind of type")
+    default: throw bytes.makeError("unknown kind of type")
     }
     return TypeInfo(
       id: id, name: name, displayName: displayName, category: category, isPreferred: isPreferred,

@@ -20,11 +20,11 @@ struct ObjectReader {
   /// - Parameter skipsExpressions: whether to omit the CHECK constraints of domains.
   static func object(
     _ bytes: [UInt8], _ session: SQLSession, skipsExpressions: Bool = false
-  ) throws(RecordFault) -> CatalogObject {
-    let result = bytes.withUnsafeBytes { bytes -> Result<CatalogObject, RecordFault> in
+  ) throws(RecordError) -> CatalogObject {
+    let result = bytes.withUnsafeBytes { bytes -> Result<CatalogObject, RecordError> in
       var reader = ObjectReader(bytes, session)
       reader.skipsExpressions = skipsExpressions
-      do throws(RecordFault) { return .success(try reader.object()) } catch {
+      do throws(RecordError) { return .success(try reader.object()) } catch {
         return .failure(error)
       }
     }
@@ -32,20 +32,20 @@ struct ObjectReader {
   }
 
   /// Decodes a table without its expressions; nil for any other kind of object.
-  static func tableOutline(_ bytes: [UInt8], _ session: SQLSession) throws(RecordFault)
+  static func tableOutline(_ bytes: [UInt8], _ session: SQLSession) throws(RecordError)
     -> Relation?
   {
-    let result = bytes.withUnsafeBytes { bytes -> Result<Relation?, RecordFault> in
+    let result = bytes.withUnsafeBytes { bytes -> Result<Relation?, RecordError> in
       var reader = ObjectReader(bytes, session)
       reader.isOutline = true
-      do throws(RecordFault) { return .success(try reader.tableOutline()) } catch {
+      do throws(RecordError) { return .success(try reader.tableOutline()) } catch {
         return .failure(error)
       }
     }
     return try result.get()
   }
 
-  private mutating func tableOutline() throws(RecordFault) -> Relation? {
+  private mutating func tableOutline() throws(RecordError) -> Relation? {
     guard try bytes.byte() == 2 else { return nil }
     var head = bytes
     for _ in 0..<2 { _ = try head.varint() }
@@ -54,7 +54,7 @@ struct ObjectReader {
     return try relation()
   }
 
-  mutating func object() throws(RecordFault) -> CatalogObject {
+  mutating func object() throws(RecordError) -> CatalogObject {
     let object: CatalogObject
     switch try bytes.byte() {
     case 1:
@@ -78,26 +78,26 @@ struct ObjectReader {
       found.database = try bytes.number()
       object = .extension(found)
     case 10: object = .routine(try aggregate())
-    default: throw bytes.fault("unknown kind of object")
+    default: throw bytes.makeError("unknown kind of object")
     }
     try bytes.finish()
     return object
   }
 
-  private mutating func extensionDefinition() throws(RecordFault) -> ExtensionDefinition {
+  private mutating func extensionDefinition() throws(RecordError) -> ExtensionDefinition {
     ExtensionDefinition(
       id: try bytes.number(), schema: try bytes.number(), name: try bytes.text(),
       version: try bytes.text(), comment: try optionalText())
   }
 
-  private mutating func entry() throws(RecordFault) -> CatalogEntry {
+  private mutating func entry() throws(RecordError) -> CatalogEntry {
     let id: ObjectID = try bytes.number()
     let home: ObjectID = try bytes.number()
     let name = try bytes.text()
     guard let kind = CatalogEntry.Kind(rawValue: try bytes.text()) else {
-      throw bytes.fault("unknown kind of entry")
+      throw bytes.makeError("unknown kind of entry")
     }
-    var entry = CatalogEntry(id: id, kind: kind, home: home, name: name)
+    var entry = CatalogEntry(id: id, kind: kind, container: home, name: name)
     entry.comment = try optionalText()
     for _ in 0..<(try bytes.count()) {
       let fact = try bytes.text()
@@ -108,53 +108,53 @@ struct ObjectReader {
 
   // MARK: - Fields
 
-  mutating func optionalText() throws(RecordFault) -> String? {
+  mutating func optionalText() throws(RecordError) -> String? {
     try bytes.flag() ? try bytes.text() : nil
   }
 
-  mutating func texts() throws(RecordFault) -> [String] {
-    try bytes.list { (reader) throws(RecordFault) in try reader.text() }
+  mutating func texts() throws(RecordError) -> [String] {
+    try bytes.list { (reader) throws(RecordError) in try reader.text() }
   }
 
-  mutating func numbers() throws(RecordFault) -> [ObjectID] {
-    try bytes.list { (reader) throws(RecordFault) in try reader.number() }
+  mutating func numbers() throws(RecordError) -> [ObjectID] {
+    try bytes.list { (reader) throws(RecordError) in try reader.number() }
   }
 
   /// Reads a list of column numbers.
-  mutating func attributes() throws(RecordFault) -> [Int] {
-    try bytes.list { (reader) throws(RecordFault) in Int(try reader.number(UInt16.self)) }
+  mutating func attributes() throws(RecordError) -> [Int] {
+    try bytes.list { (reader) throws(RecordError) in Int(try reader.number(UInt16.self)) }
   }
 
-  mutating func list<Item>(_ item: (inout ObjectReader) throws(RecordFault) -> Item)
-    throws(RecordFault) -> [Item]
+  mutating func list<Item>(_ item: (inout ObjectReader) throws(RecordError) -> Item)
+    throws(RecordError) -> [Item]
   {
     var items: [Item] = []
     for _ in 0..<(try bytes.count()) { items.append(try item(&self)) }
     return items
   }
 
-  mutating func optional<Item>(_ item: (inout ObjectReader) throws(RecordFault) -> Item)
-    throws(RecordFault) -> Item?
+  mutating func optional<Item>(_ item: (inout ObjectReader) throws(RecordError) -> Item)
+    throws(RecordError) -> Item?
   {
     try bytes.flag() ? try item(&self) : nil
   }
 
   /// Reads a byte and returns the item at that index.
-  mutating func choice<Item>(_ items: [Item]) throws(RecordFault) -> Item {
+  mutating func choice<Item>(_ items: [Item]) throws(RecordError) -> Item {
     let code = Int(try bytes.byte())
-    guard code < items.count else { throw bytes.fault("no such choice") }
+    guard code < items.count else { throw bytes.makeError("no such choice") }
     return items[code]
   }
 
-  mutating func syntax() throws(RecordFault) -> Expression {
+  mutating func syntax() throws(RecordError) -> Expression {
     let text = try bytes.text()
     if isOutline { return Expression(.defaultValue) }
     do throws(EngineError) { return try SQLText.expression(text, for: session) } catch {
-      throw bytes.fault("'\(text.prefix(60))' is not an expression: \(error.message)")
+      throw bytes.makeError("'\(text.prefix(60))' is not an expression: \(error.message)")
     }
   }
 
-  mutating func bound() throws(RecordFault) -> BoundExpression {
+  mutating func bound() throws(RecordError) -> BoundExpression {
     let inner = try bytes.sized()
     if isOutline { return .constant(.null, .text) }
     var reader = ExpressionReader(RecordReader(inner), session)
@@ -163,13 +163,13 @@ struct ObjectReader {
     return expression
   }
 
-  mutating func query() throws(RecordFault) -> Query {
+  mutating func query() throws(RecordError) -> Query {
     let text = try bytes.text()
     do throws(EngineError) {
       if case .query(let query)? = try SQLText.statements(text, for: session).first?.statement {
         return query
       }
-    } catch { throw bytes.fault("'\(text.prefix(60))' is not a query: \(error.message)") }
-    throw bytes.fault("'\(text.prefix(60))' is no query")
+    } catch { throw bytes.makeError("'\(text.prefix(60))' is not a query: \(error.message)") }
+    throw bytes.makeError("'\(text.prefix(60))' is no query")
   }
 }

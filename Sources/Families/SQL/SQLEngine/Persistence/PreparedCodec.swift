@@ -37,29 +37,29 @@ extension PreparedTransaction.State {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     name = try reader.text()
     owner = try reader.number()
     database = try reader.number()
     isSerializable = try reader.flag()
-    locks = try reader.list { [database] (reader) throws(RecordFault) in
+    locks = try reader.list { [database] (reader) throws(RecordError) in
       let target = try Self.target(&reader, in: database)
       guard let mode = LockMode(rawValue: try reader.index()) else {
-        throw reader.fault("unknown lock mode")
+        throw reader.makeError("unknown lock mode")
       }
       return PreparedTransaction.Lock(target: target, mode: mode)
     }
-    rowLocks = try reader.list { (reader) throws(RecordFault) in
+    rowLocks = try reader.list { (reader) throws(RecordError) in
       let row = RowLocks.Row(heap: try reader.number(), version: try reader.index())
       guard let strength = RowLockStrength(rawValue: try reader.index()) else {
-        throw reader.fault("unknown lock strength")
+        throw reader.makeError("unknown lock strength")
       }
       return PreparedTransaction.RowLock(row: row, strength: strength)
     }
   }
 
   private static func target(_ reader: inout RecordReader, in database: ObjectID)
-    throws(RecordFault) -> LockTarget
+    throws(RecordError) -> LockTarget
   {
     switch try reader.byte() {
     case 0: return .relation(try reader.number())
@@ -68,7 +68,7 @@ extension PreparedTransaction.State {
       return .advisoryPair(
         Int32(truncatingIfNeeded: try reader.signed()),
         Int32(truncatingIfNeeded: try reader.signed()), database: database)
-    default: throw reader.fault("unknown kind of lock")
+    default: throw reader.makeError("unknown kind of lock")
     }
   }
 }

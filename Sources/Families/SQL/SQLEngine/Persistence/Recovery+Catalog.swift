@@ -18,8 +18,8 @@ extension Recovery {
     objects = [:]
     database.catalog.numbers.skip(to: counters.nextObject)
     if isUsed { session.dropper.discardOrphans() }
-    session.policies.completePolicies()
-    try takeUpPrepared()
+    session.policies.backfillPolicyColumns()
+    try restorePrepared()
     try rebuild(session)
   }
 
@@ -29,18 +29,18 @@ extension Recovery {
     _ objects: [ObjectID: [UInt8]], _ session: SQLSession, _ put: (CatalogObject) -> Void
   ) throws(StorageError) {
     let ids = objects.keys.sorted {
-      let orders = [$0, $1].map { objects[$0].map(ObjectCodec.readingOrder) ?? 0 }
+      let orders = [$0, $1].map { objects[$0].map(ObjectCodec.loadOrder) ?? 0 }
       return orders[0] != orders[1] ? orders[0] < orders[1] : $0 < $1
     }
     // The first pass omits domain checks, which may call functions that are not loaded yet.
     for isSecondPass in [false, true] {
       for id in ids {
         guard let bytes = objects[id] else { continue }
-        if isSecondPass, ObjectCodec.readingOrder(of: bytes) != 1 { continue }
-        do throws(RecordFault) {
+        if isSecondPass, ObjectCodec.loadOrder(of: bytes) != 1 { continue }
+        do throws(RecordError) {
           let object = try ObjectReader.object(bytes, session, skipsExpressions: !isSecondPass)
           guard object.id == id else {
-            throw RecordFault(offset: 0, reason: "an object has the wrong ID")
+            throw RecordError(offset: 0, reason: "an object has the wrong ID")
           }
           put(object)
         } catch {

@@ -12,17 +12,17 @@ extension Recovery {
     report.checkpointFile = checkpoint?.fileName
     for size in sizes {
       size.heap.skip(to: size.versionCount)
-      size.heap.restore(endedCount: size.endedCount, size.mark)
+      size.heap.restore(deletedCount: size.endedCount, size.mark)
     }
     // Older checkpoints have no heap counters, so treat missing row versions as vacuumed.
     if sizes.isEmpty { for heap in database.heaps.values { heap.noteVacuumed() } }
     return checkpoint
   }
 
-  private func load(_ body: RecordReader) throws(RecordFault) {
+  private func load(_ body: RecordReader) throws(RecordError) {
     var reader = body
     guard let kind = CheckpointFile.Kind(rawValue: try reader.byte()) else {
-      throw reader.fault("unknown kind of chunk")
+      throw reader.makeError("unknown kind of chunk")
     }
     while !reader.isAtEnd {
       switch kind {
@@ -42,8 +42,8 @@ extension Recovery {
         open[id]?.prepared = (try PreparedTransaction.State(&reader), time)
       case .version: try loadVersion(&reader)
       case .slot:
-        guard case .slot(let slot) = try DecodingNote(&reader) else {
-          throw reader.fault("no slot")
+        guard case .slot(let slot) = try LogicalDecodingRecord(&reader) else {
+          throw reader.makeError("no slot")
         }
         database.slots[slot.name] = slot
       case .heap:
@@ -57,29 +57,31 @@ extension Recovery {
     }
   }
 
-  private func loadRunning(_ reader: inout RecordReader) throws(RecordFault) {
+  private func loadRunning(_ reader: inout RecordReader) throws(RecordError) {
     var transaction = OpenTransaction()
     let id: TransactionID = try reader.number()
-    transaction.parts = try reader.list { (reader) throws(RecordFault) in try reader.number() }
-    transaction.changes = try reader.list { (reader) throws(RecordFault) in
+    transaction.transactionIDs = try reader.list { (reader) throws(RecordError) in
+      try reader.number()
+    }
+    transaction.changes = try reader.list { (reader) throws(RecordError) in
       let part: TransactionID = try reader.number()
       let id: ObjectID = try reader.number()
       // The checkpoint stores catalog objects as if all running transactions had committed.
       return OpenTransaction.Change(
-        part: part, id: id,
-        before: try reader.optional { (reader) throws(RecordFault) in try reader.array() },
+        subtransaction: part, id: id,
+        before: try reader.optional { (reader) throws(RecordError) in try reader.array() },
         after: objects[id], number: 0)
     }
     open[id] = transaction
   }
 
-  private func loadVersion(_ reader: inout RecordReader) throws(RecordFault) {
+  private func loadVersion(_ reader: inout RecordReader) throws(RecordError) {
     let heap = heap(try reader.number())
     let index = Int(try reader.number(UInt32.self))
     let version = RowVersion(
       xmin: try reader.number(), xmax: try reader.number(), cmin: 0,
       next: index + Int(try reader.number(UInt32.self)))
-    let row = try reader.list { (reader) throws(RecordFault) in try reader.value() }
+    let row = try reader.list { (reader) throws(RecordError) in try reader.value() }
     try put(row, at: index, of: heap, reader)
     heap.replace(index, version)
     report.checkpointRowCount += 1

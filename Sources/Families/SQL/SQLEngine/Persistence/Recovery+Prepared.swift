@@ -4,23 +4,24 @@ import Storage
 extension Recovery {
   /// Gives each prepared transaction a holder session, and applies its catalog changes on top of
   /// the committed catalog.
-  func takeUpPrepared() throws(StorageError) {
+  func restorePrepared() throws(StorageError) {
     for (id, open) in prepared.sorted(by: { $0.id < $1.id }) {
       guard let found = open.prepared else { continue }
       let transaction = Transaction(
         id: id, isolation: found.state.isSerializable ? .serializable : .readCommitted,
         isExplicit: true, startMicroseconds: found.time)
-      transaction.liveIDs = open.parts
+      transaction.liveIDs = open.transactionIDs
       transaction.hasWritten = true
       let part = PreparedTransaction(found.state, transaction, preparedAt: found.time, engine)
       engine.prepared.append(part)
       database.log.writing.insert(id)
       try define(open.changes, transaction, part.holder)
       for lock in found.state.locks {
-        _ = database.locks.take(lock.target, lock.mode, owner: part.holder.number, part: id)
+        _ = database.locks.acquire(
+          lock.target, lock.mode, owner: part.holder.number, subtransaction: id)
       }
       for lock in found.state.rowLocks {
-        database.rowLocks.take(lock.strength, on: lock.row, owner: id, part: id)
+        database.rowLocks.acquire(lock.strength, on: lock.row, owner: id, subtransaction: id)
       }
       report.prepared.append(found.state.name)
     }

@@ -21,7 +21,7 @@ import Storage
 final class Recovery {
   let engine: SQLEngine
   let database: Database
-  var report = RecoverySnapshot()
+  var report = RecoveryViewModel()
   var objects: [ObjectID: [UInt8]] = [:]
   var open: [TransactionID: OpenTransaction] = [:]
   private var aborted: [TransactionID] = []
@@ -46,7 +46,7 @@ final class Recovery {
   struct OpenTransaction {
     /// A catalog change, with the object's before and after images.
     struct Change {
-      var part: TransactionID
+      var subtransaction: TransactionID
       var id: ObjectID
       var before: [UInt8]?
       var after: [UInt8]?
@@ -55,7 +55,7 @@ final class Recovery {
 
     /// The IDs under which the transaction and its subtransactions have written, in ascending
     /// order.
-    var parts: [TransactionID] = []
+    var transactionIDs: [TransactionID] = []
     /// The transaction's catalog changes, oldest first.
     var changes: [Change] = []
     /// The state and time recorded by PREPARE TRANSACTION; nil if the transaction is not prepared.
@@ -63,13 +63,13 @@ final class Recovery {
     /// The number of WAL records that the transaction has written.
     var recordCount = 0
     /// The transaction's most recent WAL records.
-    var newest: [(lsn: UInt64, record: LogRecord)] = []
+    var recentRecords: [(lsn: UInt64, record: LogRecord)] = []
 
     mutating func note(_ part: TransactionID) {
-      if let last = parts.last, part <= last {
-        if part == last || parts.contains(part) { return }
+      if let last = transactionIDs.last, part <= last {
+        if part == last || transactionIDs.contains(part) { return }
       }
-      parts.append(part)
+      transactionIDs.append(part)
     }
   }
 
@@ -90,8 +90,10 @@ final class Recovery {
     ) { lsn, payload in try redo(try LogRecord(payload), lsn) }
     report.log = found
     undo()
-    var running = prepared.map { (id: $0.id, parts: $0.open.parts) }
-    if engine.isStandby { running = unfinished.map { (id: $0.id, parts: [$0.id] + $0.open.parts) } }
+    var running = prepared.map { (id: $0.id, parts: $0.open.transactionIDs) }
+    if engine.isStandby {
+      running = unfinished.map { (id: $0.id, parts: [$0.id] + $0.open.transactionIDs) }
+    }
     database.transactions.restore(
       nextID: counters.nextTransaction, aborted: aborted, running: running)
     try readCatalog()
@@ -100,7 +102,7 @@ final class Recovery {
     for heap in database.heaps.values { heap.changes = database.heapLog }
   }
 
-  private func redo(_ record: LogRecord, _ lsn: UInt64) throws(RecordFault) {
+  private func redo(_ record: LogRecord, _ lsn: UInt64) throws(RecordError) {
     report.note(record, lsn)
     switch record {
     case .change(let change, let writer):
@@ -111,13 +113,14 @@ final class Recovery {
       changeNumber += 1
       open[writer.transaction]?.changes.append(
         OpenTransaction.Change(
-          part: writer.part, id: images.id, before: objects[images.id], after: images.after,
+          subtransaction: writer.part, id: images.id, before: objects[images.id],
+          after: images.after,
           number: changeNumber))
       objects[images.id] = images.after
       counters.nextObject = max(counters.nextObject, images.id + 1)
-    case .sequence(let place, let state):
-      database.setSequence(place, state, isTemporary: false)
-      counters.nextObject = max(counters.nextObject, place + 1)
+    case .sequence(let stateID, let state):
+      database.setSequence(stateID, state, isTemporary: false)
+      counters.nextObject = max(counters.nextObject, stateID + 1)
     case .commit(let end): commit(end)
     case .abort(let end): abort(end)
     case .prepare(let end, let state): prepare(end, state)
@@ -134,7 +137,7 @@ final class Recovery {
       for stretch in removed {
         for index in stretch.clamped(to: 0..<heap.versionCount) { heap.remove(index) }
       }
-      if let mark { heap.restore(endedCount: heap.endedCount, mark) }
+      if let mark { heap.restore(deletedCount: heap.deletedCount, mark) }
     case .statistics(let heap, let bytes):
       database.statistics.put(try StatisticsCodec.read(bytes, of: heap))
     case .note(.slot(let slot)): database.slots[slot.name] = slot
@@ -149,14 +152,14 @@ final class Recovery {
     var transaction = open.removeValue(forKey: writer.transaction) ?? OpenTransaction()
     transaction.note(writer.part)
     transaction.recordCount += 1
-    if transaction.newest.count == RecoverySnapshot.recordsShownMax {
-      transaction.newest.removeFirst()
+    if transaction.recentRecords.count == RecoveryViewModel.recordsShownMax {
+      transaction.recentRecords.removeFirst()
     }
-    transaction.newest.append((lsn, record))
+    transaction.recentRecords.append((lsn, record))
     open[writer.transaction] = transaction
   }
 
-  func redo(_ change: LogRecord.RowChange, _ writer: LogRecord.Writer) throws(RecordFault) {
+  func redo(_ change: LogRecord.RowChange, _ writer: LogRecord.Writer) throws(RecordError) {
     let heap = heap(change.heap)
     switch change {
     case .insert(_, let first, let rows):
@@ -167,25 +170,25 @@ final class Recovery {
       }
     case .update(_, let old, let new, let columnCount, let changes):
       let hasOld = old < heap.versionCount && !heap.version(old).isRemoved
-      guard hasOld else { throw RecordFault(offset: 0, reason: "an UPDATE of a missing row") }
+      guard hasOld else { throw RecordError(offset: 0, reason: "an UPDATE of a missing row") }
       if new >= heap.versionCount {
         var row = heap.row(old)
         while row.count < columnCount { row.append(.null) }
         for change in changes { row[change.attribute] = change.after.value }
         try put(row, at: new, of: heap, by: writer.part)
       }
-      heap.end(old, by: writer.part, command: 0, next: new)
+      heap.markDeleted(old, by: writer.part, command: 0, next: new)
     case .delete(_, let index, _):
       guard index < heap.versionCount else {
-        throw RecordFault(offset: 0, reason: "a DELETE of a missing row")
+        throw RecordError(offset: 0, reason: "a DELETE of a missing row")
       }
-      heap.end(index, by: writer.part, command: 0)
+      heap.markDeleted(index, by: writer.part, command: 0)
     }
   }
 
   private func put(
     _ row: [SQLValue], at index: Int, of heap: Heap, by writer: TransactionID
-  ) throws(RecordFault) {
+  ) throws(RecordError) {
     try put(row, at: index, of: heap, RecordReader(UnsafeRawBufferPointer(start: nil, count: 0)))
     heap.replace(index, RowVersion(xmin: writer, cmin: 0, next: index))
   }
@@ -193,9 +196,9 @@ final class Recovery {
   /// Appends a row version at `index`. Skipped indices belonged to versions that have been removed.
   func put(
     _ row: [SQLValue], at index: Int, of heap: Heap, _ reader: RecordReader
-  ) throws(RecordFault) {
+  ) throws(RecordError) {
     guard index >= heap.versionCount, index - heap.versionCount < Self.gapMax else {
-      throw reader.fault("a row version is a duplicate or out of range")
+      throw reader.makeError("a row version is a duplicate or out of range")
     }
     heap.skip(to: index)
     heap.insert(row, by: TransactionManager.frozen, command: 0)
@@ -204,10 +207,10 @@ final class Recovery {
   /// The limit on a gap in version indices, above what a table can produce between two checkpoints.
   private static let gapMax = 1 << 30
 
-  static func values(_ bytes: [UInt8], _ count: Int) throws(RecordFault) -> [SQLValue] {
-    let result = bytes.withUnsafeBytes { bytes -> Result<[SQLValue], RecordFault> in
+  static func values(_ bytes: [UInt8], _ count: Int) throws(RecordError) -> [SQLValue] {
+    let result = bytes.withUnsafeBytes { bytes -> Result<[SQLValue], RecordError> in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) {
+      do throws(RecordError) {
         let values = try reader.values(count)
         try reader.finish()
         return .success(values)
@@ -216,12 +219,12 @@ final class Recovery {
     return try result.get()
   }
 
-  static func row(_ bytes: [UInt8]) throws(RecordFault) -> [SQLValue] {
-    let result = bytes.withUnsafeBytes { bytes -> Result<[SQLValue], RecordFault> in
+  static func row(_ bytes: [UInt8]) throws(RecordError) -> [SQLValue] {
+    let result = bytes.withUnsafeBytes { bytes -> Result<[SQLValue], RecordError> in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) {
+      do throws(RecordError) {
         return .success(
-          try reader.list { (reader) throws(RecordFault) in try reader.value() })
+          try reader.list { (reader) throws(RecordError) in try reader.value() })
       } catch { return .failure(error) }
     }
     return try result.get()
@@ -246,7 +249,7 @@ final class Recovery {
     advance(to: end.counters)
     report.committedCount += 1
     guard let transaction = open.removeValue(forKey: end.transaction) else { return }
-    for part in transaction.parts where !end.includes(part) {
+    for part in transaction.transactionIDs where !end.includes(part) {
       aborted.append(part)
     }
     for change in transaction.changes { committedChanges[change.id] = change.number }
@@ -257,16 +260,16 @@ final class Recovery {
     advance(to: end.counters)
     guard var transaction = open.removeValue(forKey: end.transaction) else { return }
     let isEnded = { (part: TransactionID) in end.includes(part) }
-    for change in transaction.changes.reversed() where isEnded(change.part) {
+    for change in transaction.changes.reversed() where isEnded(change.subtransaction) {
       objects[change.id] = change.before
     }
-    aborted += transaction.parts.filter(isEnded)
+    aborted += transaction.transactionIDs.filter(isEnded)
     if isEnded(end.transaction) {
       report.rolledBackCount += 1
       return
     }
-    transaction.changes.removeAll { isEnded($0.part) }
-    transaction.parts.removeAll(where: isEnded)
+    transaction.changes.removeAll { isEnded($0.subtransaction) }
+    transaction.transactionIDs.removeAll(where: isEnded)
     open[end.transaction] = transaction
   }
 
@@ -274,10 +277,10 @@ final class Recovery {
   private func prepare(_ end: LogRecord.TransactionEnd, _ state: PreparedTransaction.State) {
     advance(to: end.counters)
     var transaction = open.removeValue(forKey: end.transaction) ?? OpenTransaction()
-    aborted += transaction.parts.filter { !end.includes($0) }
-    transaction.parts = end.parts.flatMap { Array($0) }
+    aborted += transaction.transactionIDs.filter { !end.includes($0) }
+    transaction.transactionIDs = end.parts.flatMap { Array($0) }
     transaction.prepared = (state, end.time)
-    lastWriter = max(lastWriter, transaction.parts.last ?? 0)
+    lastWriter = max(lastWriter, transaction.transactionIDs.last ?? 0)
     open[end.transaction] = transaction
   }
 
@@ -296,7 +299,7 @@ final class Recovery {
       }
       unfinished.append((id, transaction))
       if engine.isStandby { continue }
-      aborted += transaction.parts
+      aborted += transaction.transactionIDs
       report.noteLost(id, transaction)
     }
     open = [:]

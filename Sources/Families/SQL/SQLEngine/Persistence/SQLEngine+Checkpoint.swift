@@ -22,7 +22,7 @@ extension SQLEngine {
       try log.sync(now: environment.time.nowMilliseconds)
       lsn = file.endLSN
       if try CheckpointFile.format.newest(on: environment.disk) == lsn { return }
-      file.checkpointSizeBytes = try file.makingRoom { () throws(StorageError) in
+      file.checkpointSizeBytes = try file.retryingIfDiskFull { () throws(StorageError) in
         try writeCheckpoint(at: lsn, counters)
       }
     } catch {
@@ -33,13 +33,13 @@ extension SQLEngine {
     do throws(StorageError) {
       try CheckpointFile.format.publish(lsn: lsn, on: environment.disk)
       try file.startSegment()
-      let retained = min(database.oldestPositionWanted, replication?.retainedLSN ?? .max)
+      let retained = min(database.oldestRestartLSN, replication?.retainedLSN ?? .max)
       try file.removeSegments(before: min(lsn, retained))
       try CheckpointFile.format.remove(before: lsn, on: environment.disk)
       log.noteCheckpoint(counters)
       log.reserve.noteCheckpoint()
     } catch {
-      try takeBack(after: error)
+      try reloadFromDisk(after: error)
       throw error.engineError
     }
   }
@@ -48,9 +48,9 @@ extension SQLEngine {
   /// until the WAL has doubled in size.
   func checkpointIfDue(_ session: SQLSession) {
     if database.log.log?.segmentSizeBytes ?? 0 >= DiskReserve.sizeBytes {
-      database.log.reserve.keep(on: environment.disk)
+      database.log.reserve.allocate(on: environment.disk)
     }
-    guard pausedRuns.isEmpty, database.log.wantsCheckpoint(database.heaps) else { return }
+    guard pausedRuns.isEmpty, database.log.needsCheckpoint(database.heaps) else { return }
     do throws(EngineError) { try checkpoint(usesReserve: false) } catch {
       session.notices.append("the automatic checkpoint failed: \(error.message)")
       database.log.log?.postponeCheckpoint()
@@ -76,8 +76,8 @@ extension SQLEngine {
     let running = holders.compactMap(\.transaction).filter {
       database.log.isWriting($0.id)
     }
-    let places = storagesInUse(running)
-    for id in places {
+    let storageIDs = storagesInUse(running)
+    for id in storageIDs {
       guard let state = database.sequences[id] else { continue }
       try writer.add(.sequence) { bytes in
         bytes.append(number: id)
@@ -89,7 +89,7 @@ extension SQLEngine {
       try writer.add(.running) { Self.append(transaction, to: &$0) }
     }
     for slot in database.slots.values.sorted(by: { $0.name < $1.name }) {
-      try writer.add(.slot) { DecodingNote.slot(slot).append(to: &$0) }
+      try writer.add(.slot) { LogicalDecodingRecord.slot(slot).append(to: &$0) }
     }
     for part in prepared {
       guard let transaction = part.holder.transaction else { continue }
@@ -99,7 +99,7 @@ extension SQLEngine {
         part.state.append(to: &bytes)
       }
     }
-    try write(places.compactMap { database.heaps[$0] }, &writer)
+    try write(storageIDs.compactMap { database.heaps[$0] }, &writer)
     return try writer.finish()
   }
 
@@ -108,7 +108,7 @@ extension SQLEngine {
       try writer.add(.heap) { bytes in
         bytes.append(number: heap.id)
         bytes.append(count: heap.versionCount)
-        bytes.append(count: heap.endedCount)
+        bytes.append(count: heap.deletedCount)
         bytes.append(heap.vacuumMark)
       }
     }
@@ -163,7 +163,7 @@ extension SQLEngine {
         bytes.append(count: index)
         bytes.append(number: isStandby ? TransactionManager.frozen : version.xmin)
         bytes.append(number: ender)
-        let isElsewhere = version.next == RowVersion.elsewhere
+        let isElsewhere = version.next == RowVersion.movedPartitions
         bytes.append(count: isElsewhere ? 0 : max(0, version.next - index))
         bytes.append(list: heap.row(index)) { ValueCodec.append($1, to: &$0) }
       }

@@ -11,7 +11,7 @@ extension SQLEngine {
   /// - Throws: if the disk write fails. The transaction has then been rolled back.
   func makeDurable(_ transaction: Transaction, of session: SQLSession) throws(EngineError) {
     let log = database.log
-    guard log.isWriting(transaction.id) || log.hasMovedSequences || log.hasStatistics else {
+    guard log.isWriting(transaction.id) || log.hasAdvancedSequences || log.hasStatistics else {
       return
     }
     try append(.commit, transaction, of: session, session.durability)
@@ -20,7 +20,7 @@ extension SQLEngine {
 
   /// Logs PREPARE TRANSACTION. The record is always fsynced, because the coordinator relies on it.
   /// - Throws: as ``makeDurable(_:of:)``.
-  func makePrepared(
+  func logPrepare(
     _ transaction: Transaction, of session: SQLSession, _ state: PreparedTransaction.State
   ) throws(EngineError) {
     // A prepared transaction needs a commit or abort record even if it has written nothing.
@@ -31,7 +31,7 @@ extension SQLEngine {
   /// Logs and fsyncs ROLLBACK PREPARED, so that the transaction does not reappear after a power
   /// loss.
   /// - Throws: if the disk write fails. The transaction then remains prepared.
-  func makeRolledBack(_ transaction: Transaction, of holder: SQLSession) throws(EngineError) {
+  func logRollbackPrepared(_ transaction: Transaction, of holder: SQLSession) throws(EngineError) {
     try append(.abort, transaction, of: holder, .fsync)
     database.log.forget(transaction.id)
   }
@@ -44,10 +44,10 @@ extension SQLEngine {
     let log = database.log
     let isWriting = log.isWriting(transaction.id)
     log.hasStatistics = false
-    let moved = log.movedSequences
-    let start = log.ownRecords(of: transaction.id) ?? log.log?.endLSN ?? 0
+    let moved = log.advancedSequences
+    let start = log.bufferedRunStart(of: transaction.id) ?? log.log?.endLSN ?? 0
     log.appendSequences(database.sequences)
-    let place = isWriting ? log.log?.endLSN : nil
+    let recordLSN = isWriting ? log.log?.endLSN : nil
     if isWriting {
       log.append(
         kind, transaction.id, transaction.liveIDs, time: microseconds, database.counters, state)
@@ -58,14 +58,14 @@ extension SQLEngine {
     }
     do throws(StorageError) {
       try log.commit(
-        durability, at: kind == .commit ? place : nil, isSettledLater: replication == nil)
+        durability, at: kind == .commit ? recordLSN : nil, isFlushedLater: replication == nil)
       log.reserve.isDiskFull = false
     } catch {
-      if isWriting, error.isOutOfSpace, log.withdraw(from: start, movedSequences: moved, kind) {
+      if isWriting, error.isOutOfSpace, log.withdraw(from: start, advancedSequences: moved, kind) {
         log.reserve.isDiskFull = true
         throw .diskFull(error)
       }
-      try takeBack(after: error)
+      try reloadFromDisk(after: error)
       session.forgetTransaction()
       throw .notDurable(error, isPrepared: session.isHolder)
     }

@@ -22,20 +22,20 @@ enum StatisticsCodec {
     bytes.append(littleEndian: column.nullFraction.bitPattern)
     bytes.append(count: column.averageWidth)
     bytes.append(littleEndian: column.distinctCount.bitPattern)
-    bytes.append(flag: column.distinctGrows)
+    bytes.append(flag: column.distinctCountScales)
     bytes.append(number: column.type.rawValue)
-    bytes.append(list: column.common) { bytes, item in
+    bytes.append(list: column.mostCommon) { bytes, item in
       ValueCodec.append(item.value, to: &bytes)
       bytes.append(littleEndian: item.share.bitPattern)
     }
-    bytes.append(list: column.bounds) { ValueCodec.append($1, to: &$0) }
+    bytes.append(list: column.histogramBounds) { ValueCodec.append($1, to: &$0) }
     bytes.append(optional: column.correlation) { $0.append(littleEndian: $1.bitPattern) }
   }
 
-  static func read(_ bytes: [UInt8], of heap: ObjectID) throws(RecordFault) -> TableStatistics {
-    let result = bytes.withUnsafeBytes { bytes -> Result<TableStatistics, RecordFault> in
+  static func read(_ bytes: [UInt8], of heap: ObjectID) throws(RecordError) -> TableStatistics {
+    let result = bytes.withUnsafeBytes { bytes -> Result<TableStatistics, RecordError> in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) {
+      do throws(RecordError) {
         let table = try reader.tableStatistics(of: heap)
         try reader.finish()
         return .success(table)
@@ -46,11 +46,11 @@ enum StatisticsCodec {
 }
 
 extension RecordReader {
-  private mutating func double() throws(RecordFault) -> Double {
+  private mutating func double() throws(RecordError) -> Double {
     Double(bitPattern: try fixed64())
   }
 
-  fileprivate mutating func tableStatistics(of heap: ObjectID) throws(RecordFault)
+  fileprivate mutating func tableStatistics(of heap: ObjectID) throws(RecordError)
     -> TableStatistics
   {
     let rowCount = try double()
@@ -64,15 +64,15 @@ extension RecordReader {
       isRequested: true, sampledMicroseconds: time, sampledRowCount: sampledRowCount)
   }
 
-  private mutating func columnStatistics() throws(RecordFault) -> ColumnStatistics {
+  private mutating func columnStatistics() throws(RecordError) -> ColumnStatistics {
     var column = ColumnStatistics(
       nullFraction: try double(), averageWidth: try index(), distinctCount: try double(),
-      distinctGrows: try flag(), type: TypeID(try number()))
-    column.common = try list { (reader) throws(RecordFault) in
+      distinctCountScales: try flag(), type: TypeID(try number()))
+    column.mostCommon = try list { (reader) throws(RecordError) in
       (value: try reader.value(), share: try reader.double())
     }
-    column.bounds = try list { (reader) throws(RecordFault) in try reader.value() }
-    column.correlation = try optional { (reader) throws(RecordFault) in try reader.double() }
+    column.histogramBounds = try list { (reader) throws(RecordError) in try reader.value() }
+    column.correlation = try optional { (reader) throws(RecordError) in try reader.double() }
     return column
   }
 }

@@ -7,7 +7,7 @@ extension TransactionLog {
 
   func insert(heap: ObjectID, index: Int, row: [SQLValue], by writer: LogRecord.Writer) {
     begin(.insert, writer)
-    appendPlace(heap, index)
+    appendLocation(heap, index)
     scratch.append(1)
     scratch.append(count: row.count)
     for value in row { ValueCodec.append(value, to: &scratch) }
@@ -25,7 +25,7 @@ extension TransactionLog {
       let end = min(start + 512, rows.upperBound)
       begin(.insert, writer)
       let index = first + start - rows.lowerBound
-      appendPlace(heap, index)
+      appendLocation(heap, index)
       scratch.append(count: end - start)
       scratch.append(count: columns.count)
       if index >= Heap.firstPackedVersion, end - start >= Self.packedRowCountMin, !columns.isEmpty {
@@ -53,18 +53,19 @@ extension TransactionLog {
       // Reserve two bytes for the count, which is known only after the columns are written.
       head.put(littleEndian: UInt16(0))
     }
-    let place = scratch.count - 2
+    let countOffset = scratch.count - 2
     var changedCount = 0
     for attribute in after.indices {
-      if !hasFollowers, attribute < before.count, Self.areSame(before[attribute], after[attribute])
+      if !hasLogicalConsumers, attribute < before.count,
+        Self.areSame(before[attribute], after[attribute])
       {
         continue
       }
       let earlier = attribute < before.count ? before[attribute] : .null
       if appendChange(attribute, earlier, after[attribute]) { changedCount += 1 }
     }
-    scratch[place] = UInt8(changedCount & 0x7F) | 0x80
-    scratch[place + 1] = UInt8(changedCount >> 7)
+    scratch[countOffset] = UInt8(changedCount & 0x7F) | 0x80
+    scratch[countOffset + 1] = UInt8(changedCount >> 7)
     end()
   }
 
@@ -90,7 +91,7 @@ extension TransactionLog {
       && scratch.withUnsafeBytes { bytes in
         bytes[first..<second].elementsEqual(bytes[second...])
       }
-    if isEqual, !hasFollowers {
+    if isEqual, !hasLogicalConsumers {
       scratch.removeSubrange(start...)
       return false
     }
@@ -99,7 +100,7 @@ extension TransactionLog {
 
   func delete(heap: ObjectID, index: Int, row: [SQLValue], by writer: LogRecord.Writer) {
     begin(.delete, writer)
-    appendPlace(heap, index)
+    appendLocation(heap, index)
     appendRow(row)
     end()
   }
@@ -107,7 +108,7 @@ extension TransactionLog {
   /// Logs an in-place rewrite of a row version.
   func rewrite(heap: ObjectID, index: Int, before: [SQLValue], after: [SQLValue]) {
     begin(.rewrite)
-    appendPlace(heap, index)
+    appendLocation(heap, index)
     for row in [before, after] {
       var bytes: [UInt8] = []
       bytes.append(list: row) { ValueCodec.append($1, to: &$0) }
@@ -119,7 +120,7 @@ extension TransactionLog {
   /// Logs that a column is set to one value in all row versions.
   func fill(heap: ObjectID, attribute: Int, value: SQLValue) {
     begin(.fill)
-    appendPlace(heap, attribute)
+    appendLocation(heap, attribute)
     ValueCodec.append(value, to: &scratch)
     end()
   }
@@ -129,7 +130,7 @@ extension TransactionLog {
   func vacuum(heap: ObjectID, removed: [Range<Int>], mark: VacuumMark?) {
     begin(.vacuum)
     scratch.append(number: heap)
-    append(stretches: removed)
+    append(ranges: removed)
     scratch.append(optional: mark) { $0.append($1) }
     end(isChange: false)
   }
@@ -150,10 +151,10 @@ extension TransactionLog {
   }
 
   @inline(__always)
-  private func appendPlace(_ heap: ObjectID, _ index: Int) {
-    scratch.append(atMost: 2 * Varint.sizeBytesMax) { place in
-      place.put(varint: UInt64(heap))
-      place.put(varint: UInt64(index))
+  private func appendLocation(_ heap: ObjectID, _ index: Int) {
+    scratch.append(atMost: 2 * Varint.sizeBytesMax) { bytes in
+      bytes.put(varint: UInt64(heap))
+      bytes.put(varint: UInt64(index))
     }
   }
 

@@ -33,31 +33,31 @@ final class TransactionLog {
   var writing: Set<TransactionID> = []
   /// The row version that was written or deleted last. Views without arguments follow it.
   var lastChange: (heap: ObjectID, version: Int) = (0, 0)
-  private var lastWriting = TransactionManager.none
+  private var lastWriter = TransactionManager.none
   /// The start of the run of consecutive records, all from ``lastWriter``, that ends the WAL.
-  private var stretchStart: WriteAheadLog.LSN = 0
+  private var runStartLSN: WriteAheadLog.LSN = 0
   /// Sequences that have advanced since they were last logged.
-  private(set) var movedSequences: Set<ObjectID> = []
+  private(set) var advancedSequences: Set<ObjectID> = []
   /// Whether ANALYZE has logged statistics that the next commit must make durable.
   var hasStatistics = false
   /// The number of commits that have been acknowledged but not yet synced.
-  private(set) var undurableCommitCount = 0
+  private(set) var unsyncedCommitCount = 0
   /// The number of commit records since the last checkpoint. `lostCommitCount` counts those that a
   /// power loss would lose.
   private(set) var commitCount = 0
   private(set) var lostCommitCount = 0
   /// The LSN and durability level of the most recent commits.
-  private(set) var promises: [(lsn: WriteAheadLog.LSN, durability: Durability)] = []
-  static let promisesKeptMax = 16
+  private(set) var recentCommits: [(lsn: WriteAheadLog.LSN, durability: Durability)] = []
+  static let recentCommitCountMax = 16
   /// The end of the last commit that was acknowledged without a sync.
   private var asynchronousCommitEnd: WriteAheadLog.LSN = 0
   /// Whether an unsynced commit has `group` durability, so that a timed sync is pending.
-  private var hasGroup = false
+  private var hasPendingGroupCommit = false
   /// For each heap, the bytes of bulk insert records since the last checkpoint.
   var loadedSizeBytes: [ObjectID: Int] = [:]
   /// Whether the WAL has logical decoding consumers. If so, UPDATE records include all columns, and
   /// additional records are written for decoding.
-  var hasFollowers = false
+  var hasLogicalConsumers = false
   /// Counts the records that change user data or definitions.
   private(set) var recordCount = 0
   private(set) var counters = LogRecord.Counters(nextObject: 0, nextTransaction: 0)
@@ -71,20 +71,20 @@ final class TransactionLog {
     self.commitCount = commitCount
     self.log = log
     self.counters = counters
-    movedSequences = []
+    advancedSequences = []
   }
 
   /// Whether a transaction is open and has written WAL records.
-  func isWriting(_ id: TransactionID) -> Bool { id == lastWriting || writing.contains(id) }
+  func isWriting(_ id: TransactionID) -> Bool { id == lastWriter || writing.contains(id) }
 
   // MARK: - Appending
 
   /// Begins a record that belongs to a transaction.
   @inline(__always)
   func begin(_ kind: LogRecord.Kind, _ writer: LogRecord.Writer) {
-    if writer.transaction != lastWriting {
-      lastWriting = writer.transaction
-      stretchStart = log?.endLSN ?? 0
+    if writer.transaction != lastWriter {
+      lastWriter = writer.transaction
+      runStartLSN = log?.endLSN ?? 0
       writing.insert(writer.transaction)
     }
     scratch.removeAll(keepingCapacity: true)
@@ -97,7 +97,7 @@ final class TransactionLog {
 
   /// Begins a record that belongs to no transaction.
   func begin(_ kind: LogRecord.Kind) {
-    lastWriting = TransactionManager.none
+    lastWriter = TransactionManager.none
     scratch.removeAll(keepingCapacity: true)
     scratch.append(kind.head)
   }
@@ -131,18 +131,18 @@ final class TransactionLog {
   }
 
   /// Appends a record that only logical decoding reads.
-  func append(_ note: DecodingNote) {
+  func append(_ note: LogicalDecodingRecord) {
     begin(.note)
     note.append(to: &scratch)
     end()
   }
 
-  func noteMoved(_ sequence: ObjectID) { movedSequences.insert(sequence) }
+  func markAdvanced(_ sequence: ObjectID) { advancedSequences.insert(sequence) }
 
   /// Logs the current state of the sequences that have advanced.
   func appendSequences(_ states: [ObjectID: SequenceState]) {
-    guard !movedSequences.isEmpty else { return }
-    for id in movedSequences.sorted() {
+    guard !advancedSequences.isEmpty else { return }
+    for id in advancedSequences.sorted() {
       guard let state = states[id] else { continue }
       begin(.sequence)
       scratch.append(number: id)
@@ -150,15 +150,15 @@ final class TransactionLog {
       scratch.append(flag: state.isCalled)
       end()
     }
-    movedSequences.removeAll()
+    advancedSequences.removeAll()
   }
 
-  var hasMovedSequences: Bool { !movedSequences.isEmpty }
+  var hasAdvancedSequences: Bool { !advancedSequences.isEmpty }
 
-  func append<Number: FixedWidthInteger>(stretches: [Range<Number>]) {
-    scratch.append(count: stretches.count)
+  func append<Number: FixedWidthInteger>(ranges: [Range<Number>]) {
+    scratch.append(count: ranges.count)
     var last: Number = 0
-    for stretch in stretches {
+    for stretch in ranges {
       scratch.append(count: Int(stretch.lowerBound - last))
       scratch.append(count: stretch.count)
       last = stretch.upperBound
@@ -199,7 +199,7 @@ final class TransactionLog {
       head.put(varint: UInt64(transaction))
       head.put(signed: time)
     }
-    append(stretches: LogRecord.TransactionEnd.stretches(ids))
+    append(ranges: LogRecord.TransactionEnd.ranges(ids))
     appendCounters(counters)
     state?.append(to: &scratch)
     end()
@@ -208,7 +208,7 @@ final class TransactionLog {
   /// Stops tracking a finished transaction, so that its ID no longer counts as writing.
   func forget(_ transaction: TransactionID) {
     writing.remove(transaction)
-    if lastWriting == transaction { lastWriting = TransactionManager.none }
+    if lastWriter == transaction { lastWriter = TransactionManager.none }
   }
 }
 
@@ -241,9 +241,9 @@ extension TransactionLog {
 
   /// The start of the unwritten records at the end of the WAL that all belong to a transaction; nil
   /// if the last record is not that transaction's.
-  func ownRecords(of transaction: TransactionID) -> WriteAheadLog.LSN? {
-    guard let log, lastWriting == transaction else { return nil }
-    return max(stretchStart, log.writtenLSN)
+  func bufferedRunStart(of transaction: TransactionID) -> WriteAheadLog.LSN? {
+    guard let log, lastWriter == transaction else { return nil }
+    return max(runStartLSN, log.writtenLSN)
   }
 
   /// After a write fails because the disk is full, removes a commit's records from the buffer so
@@ -254,7 +254,8 @@ extension TransactionLog {
   ///   - kind: the type of the transaction's last record.
   /// - Returns: false if the records cannot be withdrawn.
   func withdraw(
-    from start: WriteAheadLog.LSN, movedSequences sequences: Set<ObjectID>, _ kind: LogRecord.Kind
+    from start: WriteAheadLog.LSN, advancedSequences sequences: Set<ObjectID>,
+    _ kind: LogRecord.Kind
   ) -> Bool {
     guard let log, log.writtenLSN <= start else { return false }
     log.removeBuffered(from: start)
@@ -262,7 +263,7 @@ extension TransactionLog {
       commitCount -= 1
       lostCommitCount -= 1
     }
-    movedSequences.formUnion(sequences)
+    advancedSequences.formUnion(sequences)
     return deferWrite()
   }
 
@@ -270,20 +271,20 @@ extension TransactionLog {
   /// - Parameter lsn: the record's LSN; nil if only sequences or statistics are committed.
   /// - Parameter isFlushedLater: whether `flushBuffers()` writes the buffer before the response is
   ///   sent.
-  func commit(_ durability: Durability, at lsn: WriteAheadLog.LSN?, isSettledLater: Bool)
+  func commit(_ durability: Durability, at lsn: WriteAheadLog.LSN?, isFlushedLater: Bool)
     throws(StorageError)
   {
     guard let log else { return }
     if let lsn {
-      if promises.count == Self.promisesKeptMax { promises.removeFirst() }
-      promises.append((lsn, durability))
+      if recentCommits.count == Self.recentCommitCountMax { recentCommits.removeFirst() }
+      recentCommits.append((lsn, durability))
     }
     switch durability {
     case .fsync: try sync(log)
     case .group, .none:
-      undurableCommitCount += 1
-      if durability == .group { hasGroup = true }
-      try isSettledLater ? log.writeIfBufferIsFull() : log.write()
+      unsyncedCommitCount += 1
+      if durability == .group { hasPendingGroupCommit = true }
+      try isFlushedLater ? log.writeIfBufferIsFull() : log.write()
       asynchronousCommitEnd = log.endLSN
     }
   }
@@ -292,9 +293,9 @@ extension TransactionLog {
 
   private func sync(_ log: WriteAheadLog) throws(StorageError) {
     try log.sync()
-    undurableCommitCount = 0
+    unsyncedCommitCount = 0
     lostCommitCount = 0
-    hasGroup = false
+    hasPendingGroupCommit = false
   }
 
   /// Syncs the whole WAL to stable storage.
@@ -306,13 +307,13 @@ extension TransactionLog {
 
   /// When the next sync is due; nil if none is.
   var nextSyncMilliseconds: Int64? {
-    guard hasGroup, failure == nil, let log else { return nil }
+    guard hasPendingGroupCommit, failure == nil, let log else { return nil }
     return log.lastSyncMilliseconds + Durability.syncIntervalMilliseconds
   }
 
   /// Whether the WAL is large enough for a checkpoint. Bulk-loaded rows that are still live do not
   /// count, because a checkpoint would only write them again.
-  func wantsCheckpoint(_ heaps: [ObjectID: Heap]) -> Bool {
+  func needsCheckpoint(_ heaps: [ObjectID: Heap]) -> Bool {
     guard let log, failure == nil else { return false }
     let excess = log.checkpointExcessBytes
     guard excess > 0 else { return false }
@@ -324,9 +325,9 @@ extension TransactionLog {
     return excess > keptSizeBytes
   }
 
-  var exposure: Exposure {
-    guard undurableCommitCount > 0, let log else { return .none }
-    return Exposure(recordCount: undurableCommitCount, sizeBytes: log.unsyncedSizeBytes)
+  var unsyncedWrites: UnsyncedWrites {
+    guard unsyncedCommitCount > 0, let log else { return .none }
+    return UnsyncedWrites(recordCount: unsyncedCommitCount, sizeBytes: log.unsyncedSizeBytes)
   }
 }
 
@@ -344,7 +345,7 @@ extension LogRecord.TransactionEnd {
   }
 
   /// Groups ascending IDs into contiguous ranges.
-  static func stretches(_ ids: [TransactionID]) -> [Range<TransactionID>] {
+  static func ranges(_ ids: [TransactionID]) -> [Range<TransactionID>] {
     var parts: [Range<TransactionID>] = []
     for id in ids {
       if let last = parts.last, last.upperBound == id {

@@ -145,11 +145,11 @@ enum ValueCodec {
 /// Encodes a type for the WAL as its ID, followed by its modifier as a zigzag varint.
 enum TypeCodec {
   /// A sentinel type ID, which means that a collation and then the actual type follow.
-  static let collationMark = UInt32.max
+  static let collationMarker = UInt32.max
 
   static func append(_ type: SQLType, to bytes: inout [UInt8]) {
     if let collation = type.collation {
-      bytes.append(number: collationMark)
+      bytes.append(number: collationMarker)
       bytes.append(number: collation.id)
       bytes.append(number: collation.rules.rawValue)
       switch collation.derivation {
@@ -169,16 +169,18 @@ enum TypeCodec {
 }
 
 extension RecordReader {
-  mutating func type() throws(RecordFault) -> SQLType {
+  mutating func type() throws(RecordError) -> SQLType {
     let id: UInt32 = try number()
-    guard id == TypeCodec.collationMark else { return SQLType(TypeID(id), modifier: try number()) }
+    guard id == TypeCodec.collationMarker else {
+      return SQLType(TypeID(id), modifier: try number())
+    }
     var collation = Collation(id: try number(), rules: CollationRules(rawValue: try number()))
     let code: ObjectID = try number()
     collation.derivation = code == 0 ? .implicit : code == 1 ? .explicit : .conflict(other: code)
     return SQLType(TypeID(try number()), modifier: try number()).collated(collation)
   }
 
-  mutating func field() throws(RecordFault) -> TypeInfo.Field {
+  mutating func field() throws(RecordError) -> TypeInfo.Field {
     TypeInfo.Field(name: try text(), type: try type())
   }
 }

@@ -9,7 +9,7 @@ struct RequiredOrdering {
 
 /// A costed candidate for scanning a table, from which no plan node has been built yet.
 struct AccessPath {
-  enum Way {
+  enum ScanMethod {
     case sequential
     case index(IndexPath)
     case indexOnly(IndexPath)
@@ -17,9 +17,9 @@ struct AccessPath {
     case nearest(NearestPath)
   }
 
-  var way: Way
-  var start: Double
-  var total: Double
+  var method: ScanMethod
+  var startupCost: Double
+  var totalCost: Double
   /// The sort order of the output.
   var order: [SortTerm] = []
   /// Expressions that are constant across the output rows.
@@ -31,7 +31,7 @@ indirect enum BitmapPath {
   case index(IndexPath, rows: Double, cost: Double)
   case and([BitmapPath], rows: Double, cost: Double)
   /// A BitmapOr over the branches of an OR. `position` is the OR's index in the scan's conditions.
-  case or([Branch], place: Int, rows: Double, cost: Double)
+  case or([Branch], position: Int, rows: Double, cost: Double)
 
   struct Branch {
     var path: BitmapPath
@@ -52,14 +52,14 @@ indirect enum BitmapPath {
 
   /// The conditions that this path enforces, and their indices.
   func used(of conditions: [BoundExpression]) -> (
-    conditions: [BoundExpression], places: Set<Int>
+    conditions: [BoundExpression], positions: Set<Int>
   ) {
     switch self {
     case .index(let path, _, _): return (path.used(of: conditions), path.covered)
     case .and(let parts, _, _):
       let all = parts.map { $0.used(of: conditions) }
-      return (all.flatMap(\.conditions), all.reduce(into: []) { $0.formUnion($1.places) })
-    case .or(_, let place, _, _): return ([conditions[place]], [place])
+      return (all.flatMap(\.conditions), all.reduce(into: []) { $0.formUnion($1.positions) })
+    case .or(_, let position, _, _): return ([conditions[position]], [position])
     }
   }
 }
@@ -74,7 +74,7 @@ struct AccessPathSearch {
   let size: TableSize
   let conditions: [BoundExpression]
   /// The columns needed for conditions or output.
-  let read: Set<Int>
+  let neededColumns: Set<Int>
   let wanted: RequiredOrdering?
   /// The expected number of times that the scan runs.
   let loops: Double
@@ -95,7 +95,7 @@ struct AccessPathSearch {
     }
     let found = IndexPath.all(table, conditions)
     for path in found + ordered(found) {
-      for way in indexWays(path) { consider(way) }
+      for way in indexAccessPaths(path) { consider(way) }
     }
     if let path = bitmap(found) { consider(path) }
     for path in NearestPath.all(table, conditions, wanted, planner.session) {
@@ -107,20 +107,20 @@ struct AccessPathSearch {
   /// A path's effective cost: includes a sort if the order is wrong, and otherwise counts only the
   /// fraction of rows that will be fetched.
   private func cost(of path: AccessPath) -> Double {
-    guard let wanted else { return path.total }
+    guard let wanted else { return path.totalCost }
     let limit = wanted.rowLimit.map { min($0, rows) }
     guard !wanted.terms.isSatisfied(by: path.order, fixed: path.fixed) else {
       // As in PostgreSQL, a LIMIT that is a parameter is assumed to take a tenth of the rows.
       let share = limit.map { $0 / max(rows, 1) } ?? (wanted.isLimited ? 0.1 : 1)
-      return path.start + (path.total - path.start) * share
+      return path.startupCost + (path.totalCost - path.startupCost) * share
     }
-    return path.total + settings.sort(rows: rows, limit: limit).total
+    return path.totalCost + settings.sort(rows: rows, limit: limit).total
   }
 
   private func sequential() -> AccessPath {
     AccessPath(
-      way: .sequential, start: PlannerSettings.penalty(settings.allowsSequentialScan),
-      total: settings.sequentialScan(size, conditionCount: conditions.count))
+      method: .sequential, startupCost: PlannerSettings.penalty(settings.allowsSequentialScan),
+      totalCost: settings.sequentialScan(size, conditionCount: conditions.count))
   }
 
   /// Index paths that are useful only for their order: unconditional scans and backward scans.
@@ -144,36 +144,36 @@ struct AccessPathSearch {
   }
 
   /// The fraction of the table's rows that an index path selects.
-  private func share(of path: IndexPath) -> Double {
+  private func selectivity(of path: IndexPath) -> Double {
     if path.isUnique { return 1 / max(size.rows, 1) }
     return planner.selectivity(path.covered.sorted().map { conditions[$0] })
   }
 
-  private func indexWays(_ path: IndexPath) -> [AccessPath] {
+  private func indexAccessPaths(_ path: IndexPath) -> [AccessPath] {
     let order = path.order(table)
     let fixed = path.fixed(table)
     let rest = conditions.count - path.covered.count
     func way(isIndexOnly: Bool) -> AccessPath {
       let price = settings.indexScan(
-        size, share: share(of: path), correlation: correlation(path),
+        size, share: selectivity(of: path), correlation: correlation(path),
         conditionCount: path.covered.count, filterCount: rest, isIndexOnly: isIndexOnly,
         loops: loops)
       let penalty = PlannerSettings.penalty(
         isIndexOnly ? settings.allowsIndexOnlyScan : settings.allowsIndexScan)
       return AccessPath(
-        way: isIndexOnly ? .indexOnly(path) : .index(path), start: price.start + penalty,
-        total: price.total + penalty, order: order, fixed: fixed)
+        method: isIndexOnly ? .indexOnly(path) : .index(path), startupCost: price.start + penalty,
+        totalCost: price.total + penalty, order: order, fixed: fixed)
     }
-    guard holdsAllColumns(path.index) else { return [way(isIndexOnly: false)] }
+    guard isCovering(path.index) else { return [way(isIndexOnly: false)] }
     return [way(isIndexOnly: true), way(isIndexOnly: false)]
   }
 
-  private func holdsAllColumns(_ index: IndexDefinition) -> Bool {
+  private func isCovering(_ index: IndexDefinition) -> Bool {
     guard index.keys.allSatisfy({ KeyDecoding.canDecode($0.bound.type.comparedAs) }) else {
       return false
     }
     let keys = index.keys.compactMap(\.attribute)
-    return !keys.isEmpty && read.allSatisfy { keys.contains($0) }
+    return !keys.isEmpty && neededColumns.allSatisfy { keys.contains($0) }
   }
 
   private func correlation(_ path: IndexPath) -> Double {
@@ -188,8 +188,8 @@ struct AccessPathSearch {
   private func bitmap(_ found: [IndexPath]) -> AccessPath? {
     var singles: [(path: BitmapPath, covered: Set<Int>)] = []
     for path in found { singles.append((leaf(path, conditions), path.covered)) }
-    for (place, condition) in conditions.enumerated() {
-      if let path = disjunction(condition, at: place) { singles.append((path, [place])) }
+    for (position, condition) in conditions.enumerated() {
+      if let path = disjunction(condition, at: position) { singles.append((path, [position])) }
     }
     singles.sort { $0.path.rows < $1.path.rows }
     guard let first = singles.first else { return nil }
@@ -203,7 +203,7 @@ struct AccessPathSearch {
         rows: max(1, parts.reduce(size.rows) { $0 * ($1.rows / max(size.rows, 1)) }),
         cost: parts.reduce(0) { $0 + $1.cost })
       let path = heapScan(both)
-      guard path.total < best.total else { continue }
+      guard path.totalCost < best.totalCost else { continue }
       best = path
       chosen = parts
       covered.formUnion(single.covered)
@@ -221,7 +221,7 @@ struct AccessPathSearch {
   }
 
   /// A BitmapOr path for an OR condition; nil unless every branch can use an index.
-  private func disjunction(_ condition: BoundExpression, at place: Int) -> BitmapPath? {
+  private func disjunction(_ condition: BoundExpression, at position: Int) -> BitmapPath? {
     guard case .or(let branches) = condition, !condition.hasSubquery else { return nil }
     var parts: [BitmapPath.Branch] = []
     for branch in branches {
@@ -231,7 +231,7 @@ struct AccessPathSearch {
       parts.append(BitmapPath.Branch(path: path, conditions: own))
     }
     return .or(
-      parts, place: place, rows: min(size.rows, parts.reduce(0) { $0 + $1.path.rows }),
+      parts, position: position, rows: min(size.rows, parts.reduce(0) { $0 + $1.path.rows }),
       cost: parts.reduce(0) { $0 + $1.path.cost })
   }
 
@@ -239,7 +239,7 @@ struct AccessPathSearch {
     let price = settings.bitmapHeap(
       size, found: path.rows, conditionCount: 1, filterCount: max(0, conditions.count - 1),
       bitmap: path.cost)
-    return AccessPath(way: .bitmap(path), start: price.start, total: price.total)
+    return AccessPath(method: .bitmap(path), startupCost: price.start, totalCost: price.total)
   }
 }
 

@@ -70,14 +70,14 @@ struct IndexPath {
     var path = IndexPath(index: index)
     if let predicate = index.predicate {
       for part in predicate.bound.conjuncts {
-        guard let place = conditions.firstIndex(where: { table.byAttribute($0).matches(part) })
+        guard let position = conditions.firstIndex(where: { table.byAttribute($0).matches(part) })
         else { return nil }
-        path.implied.insert(place)
+        path.implied.insert(position)
       }
     }
     for key in index.keys {
-      guard let term = path.takeEquality(key, table, conditions) else {
-        path.takeRange(table, conditions)
+      guard let term = path.matchEquality(key, table, conditions) else {
+        path.matchRange(table, conditions)
         break
       }
       path.equal.append(term)
@@ -90,25 +90,25 @@ struct IndexPath {
   }
 
   /// Finds a `key = value` or `key = ANY (array)` condition and marks it as covered.
-  private mutating func takeEquality(
+  private mutating func matchEquality(
     _ key: IndexDefinition.Key, _ table: ScannedTable, _ conditions: [BoundExpression]
   ) -> Equality? {
-    var array: (place: Int, value: BoundExpression)?
-    for (place, condition) in conditions.enumerated() {
+    var array: (position: Int, value: BoundExpression)?
+    for (position, condition) in conditions.enumerated() {
       if let term = table.comparison(condition, key), term.symbol == "=" {
-        covered.insert(place)
+        covered.insert(position)
         return .value(term.value)
       }
-      if array == nil, let value = table.membership(condition, key) { array = (place, value) }
+      if array == nil, let value = table.membership(condition, key) { array = (position, value) }
     }
     guard let array else { return nil }
-    covered.insert(array.place)
+    covered.insert(array.position)
     return .anyOf(array.value)
   }
 
-  private mutating func takeRange(_ table: ScannedTable, _ conditions: [BoundExpression]) {
+  private mutating func matchRange(_ table: ScannedTable, _ conditions: [BoundExpression]) {
     let key = index.keys[equal.count]
-    for (place, condition) in conditions.enumerated() {
+    for (position, condition) in conditions.enumerated() {
       if table.excludesNulls(condition, key) {
         excludesNulls = true
       } else if let term = table.comparison(condition, key), term.symbol != "=" {
@@ -119,11 +119,11 @@ struct IndexPath {
       } else if let row = table.rowComparison(condition, index.keys[equal.count...]) {
         bounds.append(
           Bound(values: row.values, isStart: row.isGreater != key.isDescending, isInclusive: true))
-        rechecked.insert(place)
+        rechecked.insert(position)
       } else {
         continue
       }
-      covered.insert(place)
+      covered.insert(position)
     }
   }
 

@@ -29,7 +29,7 @@ struct JoinOrder {
     /// The tables that supply the lookup key.
     var tables: UInt64
     /// The cost of one lookup, given the total number of lookups.
-    var price: (Double) -> Double
+    var cost: (Double) -> Double
   }
 
   /// A join tree.
@@ -83,7 +83,7 @@ struct JoinOrder {
     for (outer, inner) in [(a, b), (b, a)] where inner.set & (inner.set - 1) == 0 {
       for lookup in tables[inner.set.trailingZeroBitCount].lookups
       where lookup.tables & ~outer.set == 0 {
-        cost = min(cost, outer.best.cost + outer.rows * lookup.price(outer.rows))
+        cost = min(cost, outer.best.cost + outer.rows * lookup.cost(outer.rows))
       }
     }
     return Best(tree: .join(more.best.tree, less.best.tree), cost: cost + rows * settings.row)

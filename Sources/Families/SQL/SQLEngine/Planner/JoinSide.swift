@@ -65,9 +65,9 @@ extension Planner {
   /// pushed into it. Returns nil if no index can apply them.
   /// - Parameter isSemiOrAnti: whether the side's columns are not output, so projections can be
   ///   skipped.
-  func lookups(
+  func parameterizedScan(
     _ side: JoinSide, _ on: [BoundExpression], _ outer: Set<ColumnID>, loops: Double,
-    isHalf: Bool
+    isSemiOrAnti: Bool
   ) throws(EngineError) -> PlanNode? {
     guard var source = side.source, mayLookUp(source.plan, side.columns, on, outer) else {
       return nil
@@ -75,7 +75,7 @@ extension Planner {
     let usable = on.filter { !$0.isVolatile && !$0.hasSubquery }
     guard usable.count == on.count else { return nil }
     source.conditions += usable
-    while isHalf, case .project(let input, let items) = source.plan {
+    while isSemiOrAnti, case .project(let input, let items) = source.plan {
       source.plan = input
       source.conditions = source.conditions.map { $0.substituting(items) }
       source.required = []
@@ -86,7 +86,7 @@ extension Planner {
     let node = try requiring(source.required) { () throws(EngineError) in
       try plan(source.plan, conditions: source.conditions)
     }
-    guard node.namesOuter(outer) else { return nil }
+    guard node.referencesOuter(outer) else { return nil }
     return node
   }
 
@@ -109,9 +109,9 @@ extension Planner {
 
 extension PlanNode {
   /// Whether the index conditions of this node or its descendants refer to outer columns.
-  fileprivate func namesOuter(_ outer: Set<ColumnID>) -> Bool {
+  fileprivate func referencesOuter(_ outer: Set<ColumnID>) -> Bool {
     detail.indexConditions.contains { !$0.columns.isDisjoint(with: outer) }
-      || inputs.contains { $0.namesOuter(outer) }
+      || inputs.contains { $0.referencesOuter(outer) }
   }
 }
 

@@ -21,10 +21,11 @@ extension LogicalPlan {
         columns.formUnion(table.columns)
         columns.formUnion(table.recursion?.columns ?? [])
       }
-    case .lockRows(_, let locks): columns.formUnion(locks.flatMap { [$0.version] + $0.others })
+    case .lockRows(_, let locks):
+      columns.formUnion(locks.flatMap { [$0.version] + $0.otherVersions })
     case .modify(let node):
       columns.formUnion(node.inputColumns)
-      columns.formUnion(node.others)
+      columns.formUnion(node.otherVersions)
       columns.formUnion(node.viewRow ?? [])
       columns.formUnion(node.returning?.map(\.id) ?? [])
     default: break

@@ -24,7 +24,7 @@ struct NearestPath {
       else { return nil }
       let target = call.arguments[1 - side]
       guard target.type.id == .vector, !target.isVolatile, !target.hasSubquery,
-        target.columns.isDisjoint(with: table.own)
+        target.columns.isDisjoint(with: table.columnIDs)
       else { return nil }
       return NearestPath(index: index, distance: distance, target: target, term: term)
     }
@@ -41,7 +41,7 @@ extension AccessPathSearch {
       size, share: 1, correlation: 0, conditionCount: 0, filterCount: conditions.count,
       isIndexOnly: false)
     return AccessPath(
-      way: .nearest(path), start: start, total: start + rest.total, order: [path.term])
+      method: .nearest(path), startupCost: start, totalCost: start + rest.total, order: [path.term])
   }
 }
 
@@ -49,7 +49,7 @@ extension Planner {
   func nearestScan(_ path: NearestPath, _ reading: TableReading) throws(EngineError) -> PlanNode {
     let scan = NearestScan(
       path: path, target: try ExpressionCompiler([], self).compile(path.target), reading: reading,
-      filter: try RowFilter(reading, reading.conditions, self), mayApproximate: onlyReads)
+      filter: try RowFilter(reading, reading.conditions, self), mayApproximate: isReadOnly)
     let node = PlanNode("Index Scan", reading.columns, scanned: reading.relationID, running: scan)
     node.detail.index = NodeDetail.IndexName(id: path.index.id, name: path.index.name)
     node.detail.indexOrder = [path.term.expression]

@@ -15,10 +15,10 @@ final class PlanCache {
 
   /// The cost limit for a generic plan. Above it, planning time is negligible and guessed
   /// selectivities could give a worse plan, so the statement is planned with its actual literals.
-  static let guessedCostMax = 2_000.0
+  static let genericCostMax = 2_000.0
 
   /// The cache state of a statement shape.
-  private enum Known {
+  private enum ShapeState {
     /// The shape has occurred once and has no plan yet.
     case seen
     /// No single plan suits all statements of this shape.
@@ -45,20 +45,20 @@ final class PlanCache {
   }
 
   /// Shapes by a hash of their key that is cheaper than Swift's. Entries also store the full key.
-  private var shapes: [UInt64: Known] = [:]
+  private var shapes: [UInt64: ShapeState] = [:]
   /// Recently parsed transaction control statements, which can be as frequent as all others
   /// combined.
   private var controls: [(text: [UInt8], statement: Statement)] = []
   private var shape = StatementShape()
   /// The number of cache hits, for tests.
   private(set) var hitCount = 0
-  var isOff = false
+  var isDisabled = false
 
   /// Returns a cached plan for a statement, along with the values of its literals.
   func find(_ text: UnsafeBufferPointer<UInt8>, _ session: SQLSession)
     -> (plan: StatementPlan, values: [SQLValue])?
   {
-    guard !isOff, shape.read(text) else { return nil }
+    guard !isDisabled, shape.read(text) else { return nil }
     let key = shape.key.withUnsafeBytes { StableHash.hash($0, seed: 0) }
     switch shapes[key] {
     case .planned(let entry)?:
@@ -88,7 +88,7 @@ final class PlanCache {
     return nil
   }
 
-  func keep(control statement: Statement, _ text: UnsafeBufferPointer<UInt8>) {
+  func store(control statement: Statement, _ text: UnsafeBufferPointer<UInt8>) {
     guard statement.isPlainControl, text.count < 100 else { return }
     controls = controls.suffix(3) + [(Array(text), statement)]
   }
@@ -104,7 +104,7 @@ final class PlanCache {
       let plan = try? StatementPlan(
         parsed.statement, session, parameterTypes: slots.parameterTypes, literals: slots),
       !slots.isContradictory,
-      plan.cost <= Self.guessedCostMax || !slots.slots.contains(where: \.isParameter)
+      plan.cost <= Self.genericCostMax || !slots.slots.contains(where: \.isParameter)
     else { return nil }
     var fixed: [(number: Int, text: [UInt8])] = []
     for (number, slot) in slots.slots.enumerated() where !slot.isParameter {
@@ -190,13 +190,13 @@ final class PlanCache {
     if text.count <= Numeric.smallScaleMax {
       var coefficient: Int64 = 0
       var scale: Int16 = 0
-      var isBehindPoint = false
+      var isAfterPoint = false
       for byte in text {
         if byte == UInt8(ascii: ".") {
-          isBehindPoint = true
+          isAfterPoint = true
         } else {
           coefficient = coefficient * 10 + Int64(byte & 15)
-          if isBehindPoint { scale += 1 }
+          if isAfterPoint { scale += 1 }
         }
       }
       return .numeric(.small(isNegated ? -coefficient : coefficient, scale: scale))

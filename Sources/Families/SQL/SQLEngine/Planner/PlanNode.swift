@@ -44,8 +44,8 @@ final class PlanNode {
   /// The node's EXPLAIN label, such as `Seq Scan on t`.
   var label: String { detail.label }
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
-    operation.source(ofColumnAt: place)
+  func source(ofColumnAt position: Int) -> JoinRuntimeFilter.Source? {
+    operation.source(ofColumnAt: position)
   }
 
   /// The runtime filter source for an expression over the node's rows; nil unless it is a plain

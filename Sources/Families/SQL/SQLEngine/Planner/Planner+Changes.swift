@@ -9,11 +9,11 @@ extension Planner {
     let general = try RowChanges(node, input, isInterleaved: isInterleaved, self)
     return PlanNode(
       "Modify", node.returning?.map(\.id) ?? [], inputs: [input],
-      running: try shortcut(for: node, input, otherwise: general) ?? general)
+      running: try fastPath(for: node, input, otherwise: general) ?? general)
   }
 
   /// A fast-path operator for a simple write; nil if none applies.
-  private func shortcut(for node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges)
+  private func fastPath(for node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges)
     throws(EngineError) -> (any PlanOperator)?
   {
     guard general.isPlain, node.viewRow == nil else { return nil }

@@ -60,7 +60,7 @@ extension Planner {
     let pace = isPulled ? pace(of: [condition], isPulled: true) : nil
     let result = PlanNode(
       "Filter", node.outputs, inputs: [node],
-      running: Filter(input: node, condition: evaluator, pace: pace))
+      running: Filter(input: node, condition: evaluator, batchingMode: pace))
     result.facts.rows = max(1, node.facts.rows * selectivity(conditions))
     result.facts.cost = node.facts.cost + node.facts.rows * settings.operation
     result.facts.order = node.facts.order
@@ -75,16 +75,16 @@ extension Planner {
   /// **Source:** J. M. Hellerstein, M. Stonebraker, "Predicate Migration", 1993.
   func inCheapestOrder(_ conditions: [BoundExpression]) -> [BoundExpression] {
     guard conditions.count > 1 else { return conditions }
-    func isFree(_ condition: BoundExpression) -> Bool {
+    func isReorderable(_ condition: BoundExpression) -> Bool {
       // A cast or a non-vectorized call costs 20, and may also fail.
-      condition.effort < 20 && !condition.mayFail && !condition.isVolatile
+      condition.evaluationCost < 20 && !condition.mayFail && !condition.isVolatile
         && !condition.hasSubquery
     }
-    let ranked = conditions.filter(isFree).enumerated().map { place, condition in
-      (condition, place, rank: condition.effort / max(1 - selectivity(condition), 0.001))
+    let ranked = conditions.filter(isReorderable).enumerated().map { position, condition in
+      (condition, position, rank: condition.evaluationCost / max(1 - selectivity(condition), 0.001))
     }
     return ranked.sorted { ($0.rank, $0.1) < ($1.rank, $1.1) }.map(\.0)
-      + conditions.filter { !isFree($0) }
+      + conditions.filter { !isReorderable($0) }
   }
 
   /// Plans a scan that may stop early. Conditions that have side effects or may fail are evaluated
@@ -92,11 +92,11 @@ extension Planner {
   func planPulledScan(_ scan: TableScan, _ conditions: [BoundExpression])
     throws(EngineError) -> PlanNode
   {
-    let served = placesServedByIndexes(scan, conditions)
+    let served = indexedConditionPositions(scan, conditions)
     var early: [BoundExpression] = []
     var late: [BoundExpression] = []
-    for (place, condition) in conditions.enumerated() {
-      if condition.effectCount > 0 || condition.mayFail && !served.contains(place) {
+    for (position, condition) in conditions.enumerated() {
+      if condition.effectCount > 0 || condition.mayFail && !served.contains(position) {
         late.append(condition)
       } else {
         early.append(condition)
@@ -109,10 +109,10 @@ extension Planner {
     condition.collectDeep(into: &named)
     let node = try requiring(named) { () throws(EngineError) in try planScan(scan, early) }
     let evaluator = try ExpressionCompiler(node.outputs, self).compile(condition)
-    let pace: RowwiseRun.Pace = condition.effectCount > 0 ? .rows : .batches
+    let pace: RowwiseRun.BatchingMode = condition.effectCount > 0 ? .rows : .batches
     let result = PlanNode(
       "Filter", node.outputs, inputs: [node],
-      running: Filter(input: node, condition: evaluator, pace: pace))
+      running: Filter(input: node, condition: evaluator, batchingMode: pace))
     result.facts = node.facts
     result.facts.rows = max(1, node.facts.rows * selectivity(late))
     result.detail.filter = late
@@ -121,7 +121,7 @@ extension Planner {
 
   /// The positions of the conditions that an index can apply, so that no other rows are tested by
   /// them.
-  private func placesServedByIndexes(_ scan: TableScan, _ conditions: [BoundExpression])
+  private func indexedConditionPositions(_ scan: TableScan, _ conditions: [BoundExpression])
     -> Set<Int>
   {
     guard conditions.contains(where: \.mayFail),
@@ -134,14 +134,14 @@ extension Planner {
 
 extension [BoundExpression] {
   /// The columns that must be non-NULL for all the conditions to be true.
-  var columnsKnownIfTrue: Set<ColumnID> {
-    reduce(into: []) { $0.formUnion($1.columnsKnownIfTrue) }
+  var nonNullColumnsIfTrue: Set<ColumnID> {
+    reduce(into: []) { $0.formUnion($1.nonNullColumnsIfTrue) }
   }
 }
 
 extension BoundExpression {
   /// The cost of evaluating the expression for one row, relative to comparing two numbers.
-  fileprivate var effort: Double {
+  fileprivate var evaluationCost: Double {
     var own = 20.0
     switch self {
     case .constant, .column, .parameter: own = 0
@@ -153,7 +153,7 @@ extension BoundExpression {
       own = !hasText ? 1 : call.name.contains("~") ? 12 : 3
     default: break
     }
-    return children.reduce(own) { $0 + $1.effort }
+    return children.reduce(own) { $0 + $1.evaluationCost }
   }
 
   /// Whether the condition has the same value for every row.

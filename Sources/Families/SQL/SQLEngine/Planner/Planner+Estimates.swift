@@ -4,7 +4,7 @@ import DateTime
 ///
 /// **Source:** PostgreSQL 15, `selfuncs.h` and `clausesel.c`, for the defaults without statistics.
 extension Planner {
-  enum Guess {
+  enum DefaultEstimate {
     static let equality = 0.005
     static let inequality = 1.0 / 3
     static let pattern = 0.05
@@ -39,7 +39,7 @@ extension Planner {
     var ranges: [(column: ColumnID, isLower: Bool, share: Double)] = []
     for condition in conditions.flatMap(\.conjuncts) {
       let share = selectivity(condition)
-      guard let end = rangeEnd(condition) else {
+      guard let end = rangeBound(condition) else {
         result *= share
         continue
       }
@@ -50,14 +50,14 @@ extension Planner {
       }
       let nulls = statistics(of: .column(end.column, .unknown))?.nullFraction ?? 0
       let before = ranges.remove(at: other).share
-      let isKnown = before != Guess.inequality || share != Guess.inequality
-      result *= isKnown ? max(before + share - 1 + nulls, 0.0001) : Guess.range
+      let isKnown = before != DefaultEstimate.inequality || share != DefaultEstimate.inequality
+      result *= isKnown ? max(before + share - 1 + nulls, 0.0001) : DefaultEstimate.range
     }
     return ranges.reduce(result) { $0 * $1.share }
   }
 
   /// Matches an inequality between a column that has statistics and a constant.
-  private func rangeEnd(_ condition: BoundExpression) -> (column: ColumnID, isLower: Bool)? {
+  private func rangeBound(_ condition: BoundExpression) -> (column: ColumnID, isLower: Bool)? {
     guard case .call(let call) = condition, call.isOperator, call.arguments.count == 2,
       ["<", "<=", ">", ">="].contains(call.name)
     else { return nil }
@@ -88,10 +88,10 @@ extension Planner {
       return selectivity(of: call)
     case .quantified(let quantified):
       guard !quantified.isAll, let count = length(of: quantified.array) else { return 0.5 }
-      let each = statistics(of: quantified.left)?.equalShare ?? Guess.equality
+      let each = statistics(of: quantified.left)?.equalitySelectivity ?? DefaultEstimate.equality
       return min(1, each * Double(count))
     case .subquery: return 0.5
-    default: return Guess.other
+    default: return DefaultEstimate.other
     }
   }
 
@@ -99,7 +99,7 @@ extension Planner {
   private func length(of array: BoundExpression) -> Int? {
     if case .array(let elements, _, _) = array { return elements.count }
     if case .array(let value)? = constant(array) { return value.elements.count }
-    return array.isFixed || array.hasSubquery ? Guess.arrayLength : nil
+    return array.isFixed || array.hasSubquery ? DefaultEstimate.arrayLength : nil
   }
 
   private func selectivity(of call: BoundCall) -> Double {
@@ -113,23 +113,23 @@ extension Planner {
     let found = statistics(of: left)
     switch name {
     case "=", "<>":
-      var share = found?.equalShare ?? Guess.equality
+      var share = found?.equalitySelectivity ?? DefaultEstimate.equality
       if let found, let value = constant(right) {
-        share = found.share(equalTo: value)
+        share = found.selectivity(equalTo: value)
       } else if let other = statistics(of: right), let found {
         share = 1 / max(found.distinctCount, other.distinctCount, 1)
       }
       return name == "=" ? share : max(0, 1 - share)
     case "<", "<=", ">", ">=":
       guard let found, var value = constant(right), !value.isNull else {
-        return Guess.inequality
+        return DefaultEstimate.inequality
       }
       // The column's statistics hold dates, so truncate the timestamp to a date.
-      if found.type == .date, right.type.id == .timestamp, case .int(let moment) = value {
-        value = .int(Calendar.floorDivide(moment, Calendar.microsecondsPerDay).quotient)
+      if found.type == .date, right.type.id == .timestamp, case .int(let timestamp) = value {
+        value = .int(Calendar.floorDivide(timestamp, Calendar.microsecondsPerDay).quotient)
       }
-      let below = found.share(below: value)
-      let equal = found.share(equalTo: value)
+      let below = found.selectivity(below: value)
+      let equal = found.selectivity(equalTo: value)
       return switch name {
       case "<": below
       case "<=": min(1, below + equal)
@@ -137,17 +137,17 @@ extension Planner {
       default: max(0, 1 - found.nullFraction - below)
       }
     case "~~", "~~*", "!~~", "!~~*":
-      var share = Guess.pattern
+      var share = DefaultEstimate.pattern
       if let found, case .text(let pattern)? = constant(right) {
         share =
           PatternSelectivity(
             statistics: found, pattern: pattern, ignoresCase: name.hasSuffix("*")
-          ).share() ?? share
+          ).selectivity() ?? share
       }
       return name.hasPrefix("!") ? max(0, 1 - (found?.nullFraction ?? 0) - share) : share
-    case "~": return Guess.pattern
-    case "!~": return 1 - Guess.pattern
-    default: return Guess.other
+    case "~": return DefaultEstimate.pattern
+    case "!~": return 1 - DefaultEstimate.pattern
+    default: return DefaultEstimate.other
     }
   }
 

@@ -17,7 +17,7 @@ extension Planner {
     let groups = distinctCount(node.keys.map(\.expression), among: input.facts.rows)
     let work =
       input.facts.rows * settings.operation * Double(node.keys.count + node.calls.count)
-    if let extremes = try planExtremes(node, below: input.facts.cost + work) { return extremes }
+    if let extremes = try planMinMax(node, below: input.facts.cost + work) { return extremes }
     var sorted: [SortTerm]?
     if !node.keys.isEmpty, node.sets == nil {
       let choice = try groupedOrder(node, input, groups, wanted, named)
@@ -102,7 +102,7 @@ extension Planner {
       name, outputs, inputs: [input],
       running: HashAggregation(
         input: input, grouping: grouping, sets: sets,
-        name: node.sets == nil ? node.keys.first?.id : nil))
+        filterID: node.sets == nil ? node.keys.first?.id : nil))
   }
 }
 
@@ -110,19 +110,21 @@ extension AggregateNode {
   /// Pushes conditions on the grouping keys below the aggregation. They keep or remove whole
   /// groups, so no aggregates are computed for the removed ones.
   /// - Returns: the node with those conditions on its input, and the remaining conditions.
-  func taking(_ conditions: [BoundExpression]) -> (node: AggregateNode, others: [BoundExpression]) {
+  func pushingDown(_ conditions: [BoundExpression]) -> (
+    node: AggregateNode, others: [BoundExpression]
+  ) {
     guard sets == nil, !keys.isEmpty,
       keys.allSatisfy({ !$0.expression.isVolatile && !$0.expression.hasSubquery })
     else { return (self, conditions) }
     let computed = Set(calls.map(\.id) + groupings.map(\.id))
-    func isOfKeys(_ condition: BoundExpression) -> Bool {
+    func referencesOnlyKeys(_ condition: BoundExpression) -> Bool {
       !condition.isVolatile && !condition.hasSubquery
         && condition.columns.isDisjoint(with: computed)
     }
-    let own = conditions.filter(isOfKeys).map { $0.substituting(keys) }
+    let own = conditions.filter(referencesOnlyKeys).map { $0.substituting(keys) }
     guard let condition = BoundExpression.conjunction(own) else { return (self, conditions) }
     var node = self
     node.input = .filter(input, condition)
-    return (node, conditions.filter { !isOfKeys($0) })
+    return (node, conditions.filter { !referencesOnlyKeys($0) })
   }
 }

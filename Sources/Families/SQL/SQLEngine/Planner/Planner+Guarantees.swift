@@ -16,10 +16,10 @@ extension Planner {
     var varying = keys.filter { key in !fixed.contains { $0.matches(key) } }
     var terms: [SortTerm] = []
     for term in node.facts.order where !varying.isEmpty {
-      guard let place = varying.firstIndex(where: { $0.matches(term.expression) }) else {
+      guard let position = varying.firstIndex(where: { $0.matches(term.expression) }) else {
         return nil
       }
-      varying.remove(at: place)
+      varying.remove(at: position)
       terms.append(term)
     }
     guard varying.isEmpty, !terms.isEmpty else { return nil }

@@ -24,12 +24,12 @@ extension Planner {
   }
 
   private func describe(_ node: PlanNode, _ path: IndexPath, _ reading: TableReading) {
-    let rest = path.rest(of: reading.conditions)
+    let rest = path.residual(of: reading.conditions)
     node.detail.index = NodeDetail.IndexName(
       id: path.index.id, name: path.index.name, isBackward: path.isBackward)
     node.detail.indexConditions = path.used(of: reading.conditions)
     node.detail.filter = rest
-    node.reading = IndexReading(path: path, reading: reading, rest: rest)
+    node.reading = IndexReading(path: path, reading: reading, residual: rest)
   }
 
   // MARK: - Bitmap scans
@@ -45,7 +45,7 @@ extension Planner {
       running: BitmapHeapScan(source: source, reading: reading, filter: filter))
     let used = path.used(of: reading.conditions)
     node.detail.recheckConditions = used.conditions
-    node.detail.filter = reading.conditions.indices.filter { !used.places.contains($0) }
+    node.detail.filter = reading.conditions.indices.filter { !used.positions.contains($0) }
       .map { reading.conditions[$0] }
     return node
   }
@@ -88,12 +88,12 @@ struct IndexReading {
   let path: IndexPath
   let reading: TableReading
   /// The residual conditions, which the index does not apply.
-  let rest: [BoundExpression]
+  let residual: [BoundExpression]
 }
 
 extension IndexPath {
   /// The conditions that the index does not apply.
-  fileprivate func rest(of conditions: [BoundExpression]) -> [BoundExpression] {
+  fileprivate func residual(of conditions: [BoundExpression]) -> [BoundExpression] {
     conditions.indices.filter { !covered.contains($0) }.map { conditions[$0] }
   }
 

@@ -54,7 +54,7 @@ extension Planner {
 
   /// A costed join method, whose node has not been built yet.
   struct Method {
-    var start: Double
+    var startupCost: Double
     var cost: Double
     var make: () throws(EngineError) -> PlanNode
   }
@@ -83,7 +83,7 @@ extension Planner {
     for method in methods.dropFirst() where method.cost < best.cost { best = method }
     let node = try best.make()
     node.facts.rows = task.rows
-    node.facts.startCost = best.start
+    node.facts.startCost = best.startupCost
     node.facts.cost = best.cost
     return node
   }
@@ -111,14 +111,14 @@ extension Planner {
     case .full: task.rows = max(pairs, leftRows, rightRows)
     case .semi, .anti:
       // Estimate the fraction of left rows whose key occurs on the right.
-      var met = 1.0
+      var matchedFraction = 1.0
       for (a, b) in zip(task.leftKeys, task.rightKeys) {
         let mine = distinctCount([a], among: leftRows)
         let theirs = distinctCount([b], among: rightRows)
-        met *= min(1, theirs / max(mine, 1))
+        matchedFraction *= min(1, theirs / max(mine, 1))
       }
-      if task.leftKeys.isEmpty { met = 0.5 }
-      let semi = max(1, leftRows * met)
+      if task.leftKeys.isEmpty { matchedFraction = 0.5 }
+      let semi = max(1, leftRows * matchedFraction)
       task.rows = task.kind == .semi ? semi : max(1, leftRows - semi, leftRows * 0.1)
     }
   }
@@ -156,10 +156,10 @@ extension Planner {
     let tests = settings.operation * Double(task.rest.count) * task.pairs
     let start = build + left.facts.startCost
     return Method(
-      start: start,
+      startupCost: start,
       cost: build + left.facts.cost + probe + tests + task.rows * settings.row
     ) { () throws(EngineError) in
-      let hash = self.passing(right, "Hash")
+      let hash = self.passThrough(right, "Hash")
       hash.facts.startCost = right.facts.cost
       let node = try self.joinNode("Hash Join", task, left, hash, .hash)
       node.detail.hashConditions = task.equalities
@@ -169,7 +169,7 @@ extension Planner {
   }
 
   /// A pass-through node, added so that the plan has the same shape as PostgreSQL's.
-  func passing(_ input: PlanNode, _ name: String) -> PlanNode {
+  func passThrough(_ input: PlanNode, _ name: String) -> PlanNode {
     let node = PlanNode(
       name, input.outputs, inputs: [input], running: PassThrough(input: input))
     node.facts = input.facts
@@ -197,7 +197,7 @@ extension Planner {
       leftSorted.facts.cost + rightSorted.facts.cost + rowWork + tests
       + task.rows * settings.row + penalty
     return Method(
-      start: leftSorted.facts.startCost + rightSorted.facts.startCost + penalty, cost: cost
+      startupCost: leftSorted.facts.startCost + rightSorted.facts.startCost + penalty, cost: cost
     ) { () throws(EngineError) in
       let node = try self.joinNode("Merge Join", task, leftSorted, rightSorted, .merge)
       node.detail.mergeConditions = task.equalities
@@ -217,8 +217,9 @@ extension Planner {
   ) throws(EngineError) -> PlanNode {
     let tests = matching == .loop ? task.on : task.rest
     let shape = JoinShape(
-      left: left.outputs, right: right.outputs, kept: task.kept, tested: Self.named(in: tests),
-      isHalf: task.kind == .semi || task.kind == .anti)
+      left: left.outputs, right: right.outputs, kept: task.kept,
+      tested: Self.referencedColumns(in: tests),
+      isSemiOrAnti: task.kind == .semi || task.kind == .anti)
     let residual = try ExpressionCompiler(shape.pairs, self).compile(
       ifAny: BoundExpression.conjunction(tests))
     let isKeyed = matching != .loop
@@ -232,8 +233,8 @@ extension Planner {
       types: task.leftKeys.map(\.type.comparedAs), leftKeys: leftKeys, rightKeys: rightKeys,
       residual: residual, shape: shape)
     if matching == .hash {
-      narrow(&operation, task)
-      operation.sources = onlyReads ? Self.sources(of: operation) : []
+      addKeyFilter(&operation, task)
+      operation.sources = isReadOnly ? Self.sources(of: operation) : []
     }
     let node = PlanNode(name, shape.outputs, inputs: [left, right], running: operation)
     node.detail.join = kind
@@ -247,7 +248,7 @@ extension Planner {
   }
 
   /// If one side is much smaller, uses its keys to filter the rows of the other side.
-  private func narrow(_ join: inout BatchJoin, _ task: JoinTask) {
+  private func addKeyFilter(_ join: inout BatchJoin, _ task: JoinTask) {
     let (left, right) = (task.left.node.facts.rows, task.right.node.facts.rows)
     let isFree = [task.left, task.right].allSatisfy { $0.source?.plan.isVolatile != true }
     guard isFree else { return }
@@ -266,7 +267,7 @@ extension Planner {
     return join.leftKeys.map(join.left.source(of:))
   }
 
-  static func named(in conditions: [BoundExpression]) -> Set<ColumnID> {
+  static func referencedColumns(in conditions: [BoundExpression]) -> Set<ColumnID> {
     var columns: Set<ColumnID> = []
     for condition in conditions { condition.collectDeep(into: &columns) }
     return columns

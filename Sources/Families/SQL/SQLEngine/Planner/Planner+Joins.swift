@@ -65,16 +65,16 @@ extension Planner {
   private func planInnerJoins(_ plan: LogicalPlan, _ conditions: [BoundExpression])
     throws(EngineError) -> PlanNode
   {
-    let early = try planInnerJoins(plan, conditions, defersHalfJoins: false)
+    let early = try planInnerJoins(plan, conditions, defersSemiJoins: false)
     guard early.hasDeferrable else { return early.node }
-    let late = try planInnerJoins(plan, conditions, defersHalfJoins: true)
+    let late = try planInnerJoins(plan, conditions, defersSemiJoins: true)
     return late.node.facts.cost < early.node.facts.cost ? late.node : early.node
   }
 
   /// - Parameter defersSemiJoins: whether to apply the semi and anti joins from one table's
   ///   subqueries after all inner joins, whose result may have fewer rows than the table.
   private func planInnerJoins(
-    _ plan: LogicalPlan, _ conditions: [BoundExpression], defersHalfJoins: Bool
+    _ plan: LogicalPlan, _ conditions: [BoundExpression], defersSemiJoins: Bool
   ) throws(EngineError) -> (node: PlanNode, hasDeferrable: Bool) {
     var leaves: [LogicalPlan] = []
     var pending = conditions
@@ -100,10 +100,10 @@ extension Planner {
       pending.removeAll(where: isOwn)
       // A condition with a subquery may be unnested into a join with just this table.
       var queries = own.filter(\.hasSubquery)
-      let deferrable = leaves.count > 1 ? queries.compactMap { halfJoin($0, over: leaf) } : []
+      let deferrable = leaves.count > 1 ? queries.compactMap { semiOrAntiJoin($0, over: leaf) } : []
       if !deferrable.isEmpty, deferrable.count == queries.count {
         hasDeferrable = true
-        if defersHalfJoins {
+        if defersSemiJoins {
           queries = []
           halves += deferrable
         }
@@ -118,18 +118,18 @@ extension Planner {
         JoinSide.Source(
           plan: input, conditions: own.filter { !$0.hasSubquery }, required: wanted))
     }
-    let parts = JoinParts(nodes: nodes, sources: sources, tables: tables, all: all)
+    let parts = JoinInputs(nodes: nodes, sources: sources, tables: tables, all: all)
     let later = volatile + halves.compactMap(\.condition)
     var side = try build(order(of: parts, pending), parts, &pending, later)
-    for (place, half) in halves.enumerated() {
-      let rest = halves[(place + 1)...].compactMap(\.condition)
+    for (position, half) in halves.enumerated() {
+      let rest = halves[(position + 1)...].compactMap(\.condition)
       side = try applied(half, to: side, later: pending + volatile + rest)
     }
     return (try filtered(side.node, pending + volatile), hasDeferrable)
   }
 
   /// The semi or anti join that a subquery condition unnests to; nil if it does not become one.
-  private func halfJoin(_ condition: BoundExpression, over leaf: LogicalPlan) -> JoinNode? {
+  private func semiOrAntiJoin(_ condition: BoundExpression, over leaf: LogicalPlan) -> JoinNode? {
     guard let unnested = unnested(condition, over: leaf), unnested.condition == nil,
       case .join(let join) = unnested.plan, join.kind == .semi || join.kind == .anti
     else { return nil }
@@ -159,14 +159,14 @@ extension Planner {
   }
 
   /// The planned inputs of a tree of inner joins.
-  struct JoinParts {
+  struct JoinInputs {
     let nodes: [PlanNode]
     let sources: [JoinSide.Source]
     let tables: [Set<ColumnID>]
     let all: Set<ColumnID>
   }
 
-  private func order(of parts: JoinParts, _ conditions: [BoundExpression]) -> JoinOrder.Tree {
+  private func order(of parts: JoinInputs, _ conditions: [BoundExpression]) -> JoinOrder.Tree {
     let count = parts.nodes.count
     if count == 1 { return .table(0) }
     // With too many tables for a bit mask, join them in the order written.
@@ -181,31 +181,31 @@ extension Planner {
         set |= 1 << UInt64(number)
       }
       for number in tables.indices where set >> UInt64(number) & 1 == 1 {
-        if let price = lookupPrice(condition, number, parts) {
+        if let price = lookupCost(condition, number, parts) {
           tables[number].lookups.append(
-            JoinOrder.Lookup(tables: set & ~(1 << UInt64(number)), price: price))
+            JoinOrder.Lookup(tables: set & ~(1 << UInt64(number)), cost: price))
         }
       }
       return JoinOrder.Link(
         tables: set, selectivity: joinSelectivity(condition, parts),
         isEquality: condition.isEquality)
     }
-    correct(&links, of: conditions, parts)
+    correctForCompositeKeys(&links, of: conditions, parts)
     return JoinOrder(tables: tables, links: links, settings: settings).best()
   }
 
   /// Corrects the underestimate for a join on a composite unique key, whose columns are not
   /// independent, by raising the selectivity of the last equality between the two tables.
-  private func correct(
-    _ links: inout [JoinOrder.Link], of conditions: [BoundExpression], _ parts: JoinParts
+  private func correctForCompositeKeys(
+    _ links: inout [JoinOrder.Link], of conditions: [BoundExpression], _ parts: JoinInputs
   ) {
     for last in links.indices where links[last].isEquality {
       let same = links.indices.filter {
         links[$0].isEquality && links[$0].tables == links[last].tables
       }
       guard same.count > 1, same.last == last else { continue }
-      let sides = same.flatMap { place -> [BoundExpression] in
-        guard case .call(let call) = conditions[place] else { return [] }
+      let sides = same.flatMap { position -> [BoundExpression] in
+        guard case .call(let call) = conditions[position] else { return [] }
         return call.arguments
       }
       let counts = parts.tables.indices.compactMap { number -> Double? in
@@ -222,7 +222,7 @@ extension Planner {
 
   /// The cost function for index lookups into a table by a join condition; nil if there is no
   /// index.
-  private func lookupPrice(_ condition: BoundExpression, _ number: Int, _ parts: JoinParts)
+  private func lookupCost(_ condition: BoundExpression, _ number: Int, _ parts: JoinInputs)
     -> ((Double) -> Double)?
   {
     let source = parts.sources[number]
@@ -235,7 +235,7 @@ extension Planner {
     else { return nil }
     if SystemTables.isSystem(relation) { return { _ in Self.systemLookupCost } }
     let size = tableSize(relation)
-    let share = statistics(of: inner)?.equalShare ?? 1 / max(size.rows, 1)
+    let share = statistics(of: inner)?.equalitySelectivity ?? 1 / max(size.rows, 1)
     let settings = settings
     let penalty = PlannerSettings.penalty(settings.allowsNestedLoop && settings.allowsIndexScan)
     return { loops in
@@ -247,7 +247,7 @@ extension Planner {
   }
 
   /// The fraction of row pairs that satisfy a join condition.
-  private func joinSelectivity(_ condition: BoundExpression, _ parts: JoinParts) -> Double {
+  private func joinSelectivity(_ condition: BoundExpression, _ parts: JoinInputs) -> Double {
     guard condition.isEquality, case .call(let call) = condition, call.arguments.count == 2 else {
       return selectivity(condition)
     }
@@ -261,7 +261,7 @@ extension Planner {
   }
 
   private func build(
-    _ tree: JoinOrder.Tree, _ parts: JoinParts, _ pending: inout [BoundExpression],
+    _ tree: JoinOrder.Tree, _ parts: JoinInputs, _ pending: inout [BoundExpression],
     _ later: [BoundExpression]
   ) throws(EngineError) -> JoinSide {
     guard case .join(let a, let b) = tree else {
@@ -290,12 +290,13 @@ extension Planner {
     let condition = try ExpressionCompiler(outputs, self).compile(
       ifAny: BoundExpression.conjunction(on))
     let shape = JoinShape(
-      left: left.outputs, right: right.outputs, kept: Set(outputs), tested: [], isHalf: false)
+      left: left.outputs, right: right.outputs, kept: Set(outputs), tested: [], isSemiOrAnti: false)
     let free = rightPlan.freeColumns
     let bound = left.outputs.enumerated().filter { free.contains($0.element) }
-      .map { (place: $0.offset, id: $0.element) }
+      .map { (position: $0.offset, id: $0.element) }
     let operation = RowLoop(
-      kind: kind, outer: left, inner: right, shape: shape, condition: condition, bound: bound)
+      kind: kind, outer: left, inner: right, shape: shape, condition: condition,
+      outerReferences: bound)
     let result = PlanNode("Nested Loop", outputs, inputs: [left, right], running: operation)
     result.detail.join = kind
     result.detail.joinFilter = on

@@ -6,16 +6,16 @@ import EngineAPI
 extension Planner {
   /// Replaces an ungrouped aggregation with single-row index scans; nil if indexes do not help.
   /// - Parameter limit: the cost of the ordinary aggregation.
-  func planExtremes(_ node: AggregateNode, below limit: Double) throws(EngineError)
+  func planMinMax(_ node: AggregateNode, below limit: Double) throws(EngineError)
     -> PlanNode?
   {
     guard node.keys.isEmpty, node.sets == nil, node.groupings.isEmpty, !node.calls.isEmpty,
-      node.input.isTable, node.calls.allSatisfy(\.isExtreme)
+      node.input.isTable, node.calls.allSatisfy(\.isMinMax)
     else { return nil }
     var parts: [PlanNode] = []
     var cost = 0.0
     for call in node.calls {
-      guard let part = try extreme(call, node.input) else { return nil }
+      guard let part = try minMaxScan(call, node.input) else { return nil }
       cost += part.facts.cost
       guard cost < limit else { return nil }
       parts.append(part)
@@ -29,7 +29,7 @@ extension Planner {
   }
 
   /// Plans a scan for the first non-NULL value, ascending for `min` and descending for `max`.
-  private func extreme(_ call: AggregateCall, _ input: LogicalPlan) throws(EngineError)
+  private func minMaxScan(_ call: AggregateCall, _ input: LogicalPlan) throws(EngineError)
     -> PlanNode?
   {
     let argument = call.arguments[0]
@@ -57,7 +57,7 @@ extension Planner {
 
 extension AggregateCall {
   /// Whether this is a plain call of the built-in `min` or `max`.
-  fileprivate var isExtreme: Bool {
+  fileprivate var isMinMax: Bool {
     (name == "min" || name == "max") && arguments.count == 1 && !isDistinct && filter == nil
       && orderBy.isEmpty && directArguments.isEmpty && !arguments[0].isVolatile
       && !arguments[0].hasSubquery && !arguments[0].columns.isEmpty

@@ -16,13 +16,13 @@ extension Planner {
     // A semi join stops at the first match, on average halfway through the inner side.
     let share = task.kind == .semi ? 0.5 : 1
     return Method(
-      start: left.facts.startCost + right.facts.startCost + penalty,
+      startupCost: left.facts.startCost + right.facts.startCost + penalty,
       cost: left.facts.cost + first + max(0, left.facts.rows - 1) * rescan * share + tests * share
         + penalty
     ) { () throws(EngineError) in
       let inner: PlanNode
       if isMaterialized {
-        let materialize = self.passing(right, "Materialize")
+        let materialize = self.passThrough(right, "Materialize")
         materialize.facts.cost = first
         inner = materialize
       } else {
@@ -39,16 +39,16 @@ extension Planner {
     guard [.inner, .left, .semi, .anti].contains(task.kind) else { return nil }
     let left = task.left.node
     guard
-      let inner = try lookups(
+      let inner = try parameterizedScan(
         task.right, task.on, task.left.columns, loops: left.facts.rows,
-        isHalf: task.kind == .semi || task.kind == .anti)
+        isSemiOrAnti: task.kind == .semi || task.kind == .anti)
     else { return nil }
     let share = task.kind == .semi || task.kind == .anti ? 0.6 : 1
     let cost =
       left.facts.cost + left.facts.rows * inner.facts.cost * share
       + task.pairs * settings.row + PlannerSettings.penalty(settings.allowsNestedLoop)
     return Method(
-      start: left.facts.startCost + inner.facts.startCost
+      startupCost: left.facts.startCost + inner.facts.startCost
         + PlannerSettings.penalty(settings.allowsNestedLoop), cost: cost
     ) { () throws(EngineError) in
       let node = try self.indexLoopNode(task, left, inner)
@@ -89,10 +89,11 @@ extension Planner {
     {
       let right = reading.reading.outputs.map(\.id)
       let shape = JoinShape(
-        left: left.outputs, right: right, kept: task.kept, tested: Self.named(in: reading.rest),
-        isHalf: task.kind == .semi || task.kind == .anti)
+        left: left.outputs, right: right, kept: task.kept,
+        tested: Self.referencedColumns(in: reading.residual),
+        isSemiOrAnti: task.kind == .semi || task.kind == .anti)
       let residual = try ExpressionCompiler(shape.pairs, self).compile(
-        ifAny: BoundExpression.conjunction(reading.rest))
+        ifAny: BoundExpression.conjunction(reading.residual))
       let operation = LookupJoin(
         kind: task.kind, probe: probe, reading: reading.reading, residual: residual, shape: shape,
         outer: left, inner: inner)
@@ -122,10 +123,11 @@ extension Planner {
   private func loopNode(_ task: JoinTask, _ left: PlanNode, _ inner: PlanNode) -> PlanNode {
     let shape = JoinShape(
       left: left.outputs, right: inner.outputs, kept: task.kept, tested: [],
-      isHalf: task.kind == .semi || task.kind == .anti)
-    let bound = left.outputs.enumerated().map { (place: $0.offset, id: $0.element) }
+      isSemiOrAnti: task.kind == .semi || task.kind == .anti)
+    let bound = left.outputs.enumerated().map { (position: $0.offset, id: $0.element) }
     let operation = RowLoop(
-      kind: task.kind, outer: left, inner: inner, shape: shape, condition: nil, bound: bound)
+      kind: task.kind, outer: left, inner: inner, shape: shape, condition: nil,
+      outerReferences: bound)
     return PlanNode("Nested Loop", shape.outputs, inputs: [left, inner], running: operation)
   }
 }

@@ -9,7 +9,7 @@ extension Planner {
     let result = PlanNode(
       "Sort", input.outputs, inputs: [input], running: Sort(input: input, order: order))
     result.detail.sortKeys = terms
-    priceSort(result, input, terms, limit: nil)
+    costSort(result, input, terms, limit: nil)
     return result
   }
 
@@ -39,7 +39,7 @@ extension Planner {
     let result = PlanNode("Sort", input.outputs, inputs: [input], running: operation)
     result.detail.sortKeys = terms
     result.detail.isTopN = true
-    priceSort(result, input, terms, limit: limit)
+    costSort(result, input, terms, limit: limit)
     return result
   }
 
@@ -54,7 +54,7 @@ extension Planner {
     return Double(max(0, wanted)) + Double(max(0, skipped))
   }
 
-  private func priceSort(
+  private func costSort(
     _ node: PlanNode, _ input: PlanNode, _ terms: [SortTerm], limit: Double?
   ) {
     let price = settings.sort(rows: input.facts.rows, limit: limit)

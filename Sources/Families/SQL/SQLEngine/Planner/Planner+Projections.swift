@@ -50,7 +50,7 @@ extension Planner {
     }
     let operation = Projection(
       input: node, items: try compiler.compile(kept.map(\.expression)),
-      pace: pace(of: kept.map(\.expression), isPulled: isPulled))
+      batchingMode: pace(of: kept.map(\.expression), isPulled: isPulled))
     let result = PlanNode("Project", kept.map(\.id), inputs: [node], running: operation)
     result.facts.order = node.facts.order.renamed(kept)
     result.facts.fixed = node.facts.fixed.compactMap { fixed in
@@ -60,7 +60,7 @@ extension Planner {
   }
 
   /// How to step through the rows when evaluating these expressions; nil for whole batches.
-  func pace(of expressions: [BoundExpression], isPulled: Bool) -> RowwiseRun.Pace? {
+  func pace(of expressions: [BoundExpression], isPulled: Bool) -> RowwiseRun.BatchingMode? {
     let effectCount = expressions.reduce(0) { $0 + $1.effectCount }
     guard isPulled else { return effectCount > 1 ? .rowsTogether : nil }
     if effectCount > 0 { return .rows }

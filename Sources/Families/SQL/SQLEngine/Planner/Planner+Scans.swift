@@ -13,7 +13,7 @@ extension Planner {
       origins[output.id] = (scan.relation, output.attribute)
     }
     if scan.includesChildren, session.catalog.hasChildren(relation.id) {
-      return try planFamily(relation, scan, conditions, wanted)
+      return try planHierarchyScan(relation, scan, conditions, wanted)
     }
     var named: Set<ColumnID> = []
     for condition in conditions { condition.collectDeep(into: &named) }
@@ -21,7 +21,7 @@ extension Planner {
     let all =
       kept + scan.outputs.filter { named.contains($0.id) && !required.contains($0.id) }
     if let node = try computedRows(of: relation, all, conditions) {
-      return try filtered(labelled(node, relation, scan), conditions)
+      return try filtered(labeled(node, relation, scan), conditions)
     }
     let table = ScannedTable(relation, scan, session)
     let reading = TableReading(
@@ -33,15 +33,15 @@ extension Planner {
     let rows = max(1, size.rows * selectivity(conditions))
     let best = AccessPathSearch(
       planner: self, table: table, size: size, conditions: conditions,
-      read: Set(all.map(\.attribute)), wanted: wanted, loops: loops, rows: rows
+      neededColumns: Set(all.map(\.attribute)), wanted: wanted, loops: loops, rows: rows
     ).best()
-    let node = try pinned(try made(best, reading), reading)
+    let node = try pinned(try makeNode(best, reading), reading)
     node.facts.rows = rows
-    node.facts.startCost = best.start
-    node.facts.cost = best.total
+    node.facts.startCost = best.startupCost
+    node.facts.cost = best.totalCost
     node.facts.order = best.order
     node.facts.fixed = best.fixed
-    return labelled(node, relation, scan)
+    return labeled(node, relation, scan)
   }
 
   /// Plans the scan of a relation without a heap: a sequence or a system table.
@@ -75,13 +75,13 @@ extension Planner {
     node.facts.startCost = price.start
     node.facts.cost = price.total
     node.facts.fixed = path.fixed(reading.table)
-    return labelled(node, reading.table.relation, reading.table.scan)
+    return labeled(node, reading.table.relation, reading.table.scan)
   }
 
-  private func made(_ path: AccessPath, _ reading: TableReading) throws(EngineError)
+  private func makeNode(_ path: AccessPath, _ reading: TableReading) throws(EngineError)
     -> PlanNode
   {
-    switch path.way {
+    switch path.method {
     case .sequential: try tableScan(reading)
     case .index(let index): try indexScan(index, reading)
     case .indexOnly(let index): try indexOnlyScan(index, reading)
@@ -92,7 +92,7 @@ extension Planner {
 
   /// Whether the table has been analyzed with ANALYZE.
   private func hasStatistics(_ relation: Relation) -> Bool {
-    session.database.statistics.known(relation.heap)?.isRequested == true
+    session.database.statistics.cached(relation.heap)?.isRequested == true
   }
 
   /// Estimates a table's size without scanning it.
@@ -101,11 +101,11 @@ extension Planner {
       return TableSize(rows: 1, pages: 1)
     }
     let rows = Double(heap.liveCount)
-    let known = session.database.statistics.known(relation.heap)
+    let known = session.database.statistics.cached(relation.heap)
     var width = PlannerSettings.rowHeaderByteCount
     for (attribute, column) in relation.liveColumns {
       width += Double(
-        known?.columns[attribute]?.averageWidth ?? TableSampler.usualWidth(of: column.type))
+        known?.columns[attribute]?.averageWidth ?? TableSampler.defaultWidth(of: column.type))
     }
     let pages = (rows * width / PlannerSettings.pageByteCount).rounded(.up)
     let least = known?.isRequested == true ? 1 : PlannerSettings.unknownPageCount
@@ -113,7 +113,7 @@ extension Planner {
   }
 
   /// Sets the node's target to the table that it scans.
-  private func labelled(_ node: PlanNode, _ relation: Relation, _ scan: TableScan)
+  private func labeled(_ node: PlanNode, _ relation: Relation, _ scan: TableScan)
     -> PlanNode
   {
     node.detail.target = NodeDetail.Target(
@@ -147,7 +147,7 @@ extension Planner {
     let filter = try RowFilter(reading, reading.conditions, self)
     let node = PlanNode(
       "Seq Scan", reading.columns, scanned: reading.relationID,
-      running: SequentialScan(reading: reading, filter: filter, mayReadAhead: onlyReads))
+      running: SequentialScan(reading: reading, filter: filter, mayReadAhead: isReadOnly))
     node.detail.filter = reading.conditions
     return node
   }

@@ -13,9 +13,9 @@ extension Planner {
       input = try planSort(input, keys.map(SortTerm.init(ascending:)))
       isSorted = true
     }
-    let places = columns.compactMap { input.outputs.firstIndex(of: $0) }
+    let positions = columns.compactMap { input.outputs.firstIndex(of: $0) }
     let operation = Distinct(
-      input: input, places: places, types: places.map { type(of: input.outputs[$0]) })
+      input: input, columnIndexes: positions, types: positions.map { type(of: input.outputs[$0]) })
     let result = PlanNode(
       isSorted ? "Unique" : "HashAggregate", input.outputs, inputs: [input], running: operation)
     if !isSorted { result.detail.groupKeys = [keys] }
@@ -32,7 +32,7 @@ extension Planner {
 
   func planSetOperation(_ node: SetOperationNode, isPulled: Bool) throws(EngineError) -> PlanNode {
     var inputs: [PlanNode] = []
-    var places: [[Int]] = []
+    var positions: [[Int]] = []
     let members = members(of: node)
     for member in members {
       pullsRows = isPulled && node.kind == .union && node.isAll
@@ -42,11 +42,11 @@ extension Planner {
         throw .internalError("a set operation lost a column")
       }
       inputs.append(input)
-      places.append(found)
+      positions.append(found)
     }
     let result = PlanNode(
       Self.name(of: node), node.outputs, inputs: inputs,
-      running: operation(of: node, inputs, places))
+      running: operation(of: node, inputs, positions))
     for (output, column) in zip(node.outputs, members[0].columns) {
       columnOrigins[output] = columnOrigins[output] ?? columnOrigins[column]
     }
@@ -66,22 +66,23 @@ extension Planner {
       guard node.kind == .union, case .setOperation(let inner) = plan, inner.kind == .union,
         inner.isAll || !node.isAll
       else { return [(plan, columns)] }
-      let places = columns.compactMap { inner.outputs.firstIndex(of: $0) }
-      return members(of: inner).map { member in (member.plan, places.map { member.columns[$0] }) }
+      let positions = columns.compactMap { inner.outputs.firstIndex(of: $0) }
+      return members(of: inner).map { member in (member.plan, positions.map { member.columns[$0] })
+      }
     }
   }
 
-  private func operation(of node: SetOperationNode, _ inputs: [PlanNode], _ places: [[Int]])
+  private func operation(of node: SetOperationNode, _ inputs: [PlanNode], _ positions: [[Int]])
     -> any PlanOperator
   {
     let types = node.leftColumns.map { type(of: $0) }
     guard node.kind != .union else {
-      let rows = Append(inputs: inputs, places: places)
+      let rows = Append(inputs: inputs, columnIndexes: positions)
       return node.isAll ? rows : Union(rows: rows, types: types)
     }
     return HashSetOperation(
-      left: (inputs[0], places[0]), right: (inputs[1], places[1]), types: types,
-      isExcluding: node.kind == .except, isAll: node.isAll)
+      left: (inputs[0], positions[0]), right: (inputs[1], positions[1]), types: types,
+      isExcept: node.kind == .except, isAll: node.isAll)
   }
 
   private static func name(of node: SetOperationNode) -> String {

@@ -113,7 +113,7 @@ extension Planner {
     node.keys = keys
     node.input =
       BoundExpression.conjunction(local).map { .filter(source, $0) } ?? source
-    let replaced = Self.replacingQuery(in: call, by: items[0].expression, node.calls)
+    let replaced = Self.replacingSubquery(in: call, by: items[0].expression, node.calls)
     return Unnested(
       plan: .join(
         JoinNode(
@@ -124,7 +124,7 @@ extension Planner {
 
   /// Replaces the subquery in a comparison with its output expression. For a missing group, each
   /// aggregate takes its value for empty input.
-  private static func replacingQuery(
+  private static func replacingSubquery(
     in call: BoundCall, by expression: BoundExpression, _ aggregates: [AggregateCall]
   ) -> BoundCall {
     var value = expression
@@ -188,11 +188,11 @@ extension LogicalPlan {
   private func typedOutputs(of conditions: [BoundExpression]) -> [Computed] {
     let mine = Set(outputs)
     var found: [ColumnID: SQLType] = [:]
-    func look(_ expression: BoundExpression) {
+    func visit(_ expression: BoundExpression) {
       if case .column(let id, let type) = expression, mine.contains(id) { found[id] = type }
-      for child in expression.children { look(child) }
+      for child in expression.children { visit(child) }
     }
-    for condition in conditions { look(condition) }
+    for condition in conditions { visit(condition) }
     return found.sorted { $0.key < $1.key }.map {
       Computed(id: $0.key, expression: .column($0.key, $0.value))
     }

@@ -49,7 +49,7 @@ extension Planner {
   /// introspection query has this form.
   /// - Returns: nil for any other join.
   func systemLookups(_ join: JoinNode, _ conditions: [BoundExpression]) -> JoinNode? {
-    guard let workTable, onlyReads else { return nil }
+    guard let workTable, isReadOnly else { return nil }
     let all = conditions + (join.condition?.conjuncts ?? [])
     for (outer, inner) in [(join.left, join.right), (join.right, join.left)] {
       guard case .commonTable(workTable, let columns) = outer, case .project = inner,

@@ -35,7 +35,7 @@ final class Planner {
   var commonTableNames: [Int: String] = [:]
   /// Whether the statement has no side effects, so that when and how many rows it reads is
   /// unobservable.
-  private(set) var onlyReads = false
+  private(set) var isReadOnly = false
   private var nextColumn: ColumnID
 
   init(
@@ -55,13 +55,13 @@ final class Planner {
   convenience init(binder: Binder, for plan: LogicalPlan, outputs: [ColumnID])
     throws(EngineError)
   {
-    try binder.settleRequests()
+    try binder.checkAccessRequests()
     var needed = Set(outputs)
     plan.collectNeeded(into: &needed)
     self.init(
       session: binder.session, needed: needed, columnTypes: binder.columnTypes,
       nextColumn: max(binder.columnCount, 1) + 1)
-    onlyReads = plan.canBePulled
+    isReadOnly = plan.canBePulled
     for (id, column) in binder.columnNames {
       columnOrigins[id] = .table(alias: column.table, name: column.name)
     }
@@ -108,10 +108,11 @@ final class Planner {
     switch logical {
     case .filter(let input, let condition):
       pullsRows = pulls
-      let reduced = input.reducingOuterJoins(known: (conditions + [condition]).columnsKnownIfTrue)
+      let reduced = input.reducingOuterJoins(
+        nonNull: (conditions + [condition]).nonNullColumnsIfTrue)
       return try planFilter(reduced, condition.conjuncts, conditions)
     case .join:
-      let reduced = logical.reducingOuterJoins(known: conditions.columnsKnownIfTrue)
+      let reduced = logical.reducingOuterJoins(nonNull: conditions.nonNullColumnsIfTrue)
       guard case .join(let join) = reduced else { throw .internalError("a join that is none") }
       return try planJoin(join, conditions)
     case .scan(let scan):
@@ -120,7 +121,7 @@ final class Planner {
       pullsRows = pulls
       return try planProject(input, items, conditions)
     case .aggregate(let node):
-      let (groups, others) = node.taking(conditions)
+      let (groups, others) = node.pushingDown(conditions)
       return try filtered(
         try requiring(needed) { () throws(EngineError) in try planOther(.aggregate(groups)) },
         others)

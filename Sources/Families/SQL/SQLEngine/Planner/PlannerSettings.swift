@@ -36,7 +36,7 @@ struct PlannerSettings {
 
   init(_ session: SQLSession) {
     // Fast path: most sessions change no planner settings, and short statements are planned often.
-    guard session.settings.values.keys.contains(where: Self.isKnown) else { return }
+    guard session.settings.values.keys.contains(where: Self.isPlannerSetting) else { return }
     func isOn(_ name: String) -> Bool { session.setting(name) != "off" }
     func number(_ name: String, _ usual: Double) -> Double {
       session.setting(name).flatMap { Double($0) } ?? usual
@@ -58,7 +58,7 @@ struct PlannerSettings {
     allowsMaterialize = isOn("enable_material")
   }
 
-  private static func isKnown(_ name: String) -> Bool {
+  private static func isPlannerSetting(_ name: String) -> Bool {
     name.hasPrefix("enable_") || name.hasSuffix("_cost")
   }
 

@@ -5,7 +5,7 @@ struct ScannedTable {
   let scan: TableScan
   let indexes: [IndexDefinition]
   /// The column IDs of this scan.
-  let own: Set<ColumnID>
+  let columnIDs: Set<ColumnID>
   private let attributes: [ColumnID: Int]
 
   init(_ relation: Relation, _ scan: TableScan, _ session: SQLSession) {
@@ -15,7 +15,7 @@ struct ScannedTable {
     indexes = relation.indexes.compactMap { session.catalog.index($0) }.filter { index in
       index.isSearchable && session.database.indexes[index.storage] != nil
     }
-    own = Set(scan.outputs.map(\.id))
+    columnIDs = Set(scan.outputs.map(\.id))
     var attributes: [ColumnID: Int] = [:]
     for output in scan.outputs { attributes[output.id] = output.attribute }
     self.attributes = attributes
@@ -49,7 +49,7 @@ struct ScannedTable {
       guard case .column(let id, _) = plain else { return false }
       return attributes[id] == attribute
     }
-    guard !plain.columns.isDisjoint(with: own) else { return false }
+    guard !plain.columns.isDisjoint(with: columnIDs) else { return false }
     return byAttribute(plain).matches(key.bound.withoutRelabeling)
   }
 
@@ -57,8 +57,9 @@ struct ScannedTable {
   private func isUsable(_ value: BoundExpression, _ type: TypeID, _ key: IndexDefinition.Key)
     -> Bool
   {
-    Self.agree(type, key.bound.type.id) && value.columns.isDisjoint(with: own) && !value.isVolatile
-      && !value.contains { if case .subquery(let query) = $0 { !query.isInitial } else { false } }
+    Self.areKeyCompatible(type, key.bound.type.id) && value.columns.isDisjoint(with: columnIDs)
+      && !value.isVolatile
+      && !value.contains { if case .subquery(let query) = $0 { !query.isInitPlan } else { false } }
   }
 
   /// Matches `key op value`, in either operand order.
@@ -118,7 +119,7 @@ struct ScannedTable {
   }
 
   /// Whether values of two types have the same index key representation.
-  static func agree(_ a: TypeID, _ b: TypeID) -> Bool {
+  static func areKeyCompatible(_ a: TypeID, _ b: TypeID) -> Bool {
     if a == b { return true }
     let groups: [[TypeID]] = [[.int2, .int4, .int8], [.text, .varchar], [.float4, .float8]]
     return groups.contains { $0.contains(a) && $0.contains(b) }

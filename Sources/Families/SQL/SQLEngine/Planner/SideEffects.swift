@@ -1,12 +1,12 @@
 /// The side effects and errors of calls, which limit when and for which rows they may be evaluated.
 extension BoundExpression {
   /// Volatile functions that have no observable side effects.
-  private static let harmless: Set<String> = [
+  private static let effectFreeFunctions: Set<String> = [
     "random", "gen_random_uuid", "uuidv4", "uuidv7", "clock_timestamp", "timeofday", "pg_sleep",
   ]
   /// Functions that never fail. Any other call may fail for some rows, for example by overflow or
   /// division by zero.
-  private static let total: Set<String> = [
+  private static let infallibleFunctions: Set<String> = [
     "=", "<>", "<", "<=", ">", ">=", "lower", "upper", "length", "char_length", "octet_length",
     "btrim", "ltrim", "rtrim", "date_part", "extract", "starts_with",
   ]
@@ -17,7 +17,7 @@ extension BoundExpression {
   var effectCount: Int {
     var count = children.reduce(0) { $0 + $1.effectCount }
     if case .call(let call) = self, call.volatility == .volatile,
-      !Self.harmless.contains(call.name)
+      !Self.effectFreeFunctions.contains(call.name)
     {
       count += 1
     }
@@ -39,9 +39,9 @@ extension BoundExpression {
     case .call(let call):
       if case .routine = call.body { return true }
       let isLike = Self.likeOperators.contains(call.name) && call.arguments.last?.isFixed == true
-      if !isLike, !Self.total.contains(call.name), !isFixed { return true }
+      if !isLike, !Self.infallibleFunctions.contains(call.name), !isFixed { return true }
     case .quantified(let quantified):
-      if !Self.total.contains(quantified.call.name) { return true }
+      if !Self.infallibleFunctions.contains(quantified.call.name) { return true }
     case .cast(let operand, let type, _):
       if !operand.type.id.alwaysFits(type), !isFixed { return true }
     case .domain, .subquery, .array(_, _, isNested: true): return true
@@ -56,8 +56,8 @@ extension TypeID {
   fileprivate func alwaysFits(_ type: SQLType) -> Bool {
     guard type.modifier == SQLType.noModifier else { return false }
     let integers: [TypeID] = [.int2, .int4, .int8]
-    if let place = integers.firstIndex(of: self) {
-      return integers[place...].contains(type.id) || [.numeric, .float8, .text].contains(type.id)
+    if let rank = integers.firstIndex(of: self) {
+      return integers[rank...].contains(type.id) || [.numeric, .float8, .text].contains(type.id)
     }
     return self == type.id || type.id == .text || type.id == .varchar
   }
@@ -65,15 +65,15 @@ extension TypeID {
 
 extension LogicalPlan {
   /// Whether the plan produces rows through calls that may run statements.
-  var runsStatements: Bool { makesRows(with: \.runsStatements) }
+  var runsStatements: Bool { producesRows(with: \.runsStatements) }
 
   /// Whether the plan produces rows through calls with observable side effects.
-  var hasEffects: Bool { makesRows { $0.effectCount > 0 } }
+  var hasEffects: Bool { producesRows { $0.effectCount > 0 } }
 
-  private func makesRows(with isMeant: (BoundExpression) -> Bool) -> Bool {
+  private func producesRows(with predicate: (BoundExpression) -> Bool) -> Bool {
     switch self {
     case .project, .filter, .values, .projectSet:
-      expressions.contains(where: isMeant) || inputs.contains { $0.makesRows(with: isMeant) }
+      expressions.contains(where: predicate) || inputs.contains { $0.producesRows(with: predicate) }
     default: false
     }
   }

@@ -24,7 +24,7 @@ final class StatementPlan {
   private let isQuery: Bool
   private let tagWord: String
   /// The precomputed command tag for one affected row, the most common case.
-  private let tagOfOne: String
+  private let singleRowTag: String
   /// The EXPLAIN names of the columns of ``node`` and its descendants.
   let columnOrigins: [ColumnID: ColumnOrigin]
   /// The table and attribute of each column that comes directly from a table.
@@ -34,12 +34,12 @@ final class StatementPlan {
   /// A fast path that bypasses ``node`` for a lookup by unique key.
   private let keyed: KeyedRow?
   /// The position of each result column among the outputs of ``node``.
-  private let places: [Int]
+  private let outputPositions: [Int]
   /// The result columns, as presented to the client.
-  let shown: [Column]
+  let displayColumns: [Column]
   private let canBePulled: Bool
   /// Whether the statement has no effects outside its session.
-  private let onlyReads: Bool
+  private let isReadOnly: Bool
 
   init(
     _ statement: Statement, _ session: SQLSession, parameterTypes: [SQLType?] = [],
@@ -58,8 +58,8 @@ final class StatementPlan {
     columnSources = planner.origins
     self.statement = statement
     isQuery = statement.isQuery
-    tagWord = statement.tagWord
-    tagOfOne = "\(tagWord) 1"
+    tagWord = statement.tagPrefix
+    singleRowTag = "\(tagWord) 1"
     columns = bound.columns
     columnCount = planner.columnCount
     locks = binder.locks
@@ -69,20 +69,20 @@ final class StatementPlan {
     definers = session.security.definers
     sizes = node.heaps(session)
     self.parameterTypes = binder.parameterTypes
-    var places: [Int] = []
+    var outputPositions: [Int] = []
     for column in bound.columns {
-      guard let place = node.outputs.firstIndex(of: column.id) else {
+      guard let position = node.outputs.firstIndex(of: column.id) else {
         throw .internalError("the plan lost the column \(column.name)")
       }
-      places.append(place)
+      outputPositions.append(position)
     }
-    self.places = places
-    canBePulled = statement.isQuery && planner.onlyReads
-    onlyReads =
+    self.outputPositions = outputPositions
+    canBePulled = statement.isQuery && planner.isReadOnly
+    isReadOnly =
       canBePulled
       || statement.isQuery && bound.plan.onlyReads(orCalls: StatementAccess.harmlessFunctions)
     let sources = planner.origins
-    shown = bound.columns.map { column in
+    displayColumns = bound.columns.map { column in
       session.results.column(
         column.name, column.type,
         of: sources[column.id].map { ($0.relation, $0.attribute) })
@@ -118,7 +118,7 @@ final class StatementPlan {
     let context = context(parameters, session)
     context.meter = session.recorder.meterIfMeasured(session)
     let start = session.recorder.now(session)
-    let forms = session.resultForms
+    let forms = session.resultFormats
     var rows = RowBatch(columnCount: columns.count)
     let found = try keyed?.read(context) { (row) throws(EngineError) in
       for index in columns.indices { try append(row[index], at: index, to: &rows, session, forms) }
@@ -127,7 +127,7 @@ final class StatementPlan {
     var count = found ?? 0
     if found == nil {
       let pulls = canBePulled && session.pullsRows
-      if onlyReads, session.routines.depth == 0 { session.run?.noteReadingPlan(self) }
+      if isReadOnly, session.routines.depth == 0 { session.run?.noteReadingPlan(self) }
       let stream = try node.open(context)
       while let batch = try stream.next() {
         try appendCells(of: batch, to: &rows, session, forms)
@@ -140,31 +140,31 @@ final class StatementPlan {
     }
     let affected = isQuery ? count : context.affectedCount
     session.recorder.note(self, context, rowCount: affected, since: start)
-    let tag = affected == 1 ? tagOfOne : "\(tagWord) \(affected)"
+    let tag = affected == 1 ? singleRowTag : "\(tagWord) \(affected)"
     if columns.isEmpty, !isQuery { return session.tag(tag) }
-    return .rows(RowList(columns: shown, batch: rows, tag: tag))
+    return .rows(RowList(columns: displayColumns, batch: rows, tag: tag))
   }
 
   /// Appends a batch from ``node`` to the result, in the requested formats.
   func appendCells(
-    of batch: Batch, to rows: inout RowBatch, _ session: SQLSession, _ forms: ResultForms?
+    of batch: Batch, to rows: inout RowBatch, _ session: SQLSession, _ forms: ResultFormats?
   ) throws(EngineError) {
     for row in 0..<batch.count {
-      for index in places.indices {
-        let column = batch.columns[places[index]]
+      for index in outputPositions.indices {
+        let column = batch.columns[outputPositions[index]]
         if column.isNull(at: row) {
           rows.append(nil as [UInt8]?)
         } else {
           try append(column[row], at: index, to: &rows, session, forms)
         }
       }
-      if places.isEmpty, isQuery { rows.appendEmptyRow() }
+      if outputPositions.isEmpty, isQuery { rows.appendEmptyRow() }
     }
   }
 
   private func append(
     _ value: SQLValue, at column: Int, to rows: inout RowBatch, _ session: SQLSession,
-    _ forms: ResultForms?
+    _ forms: ResultFormats?
   ) throws(EngineError) {
     rows.append(
       value.isNull ? nil : try session.results.cell(value, columns[column].type, at: column, forms))

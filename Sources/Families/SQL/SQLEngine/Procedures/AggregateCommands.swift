@@ -55,7 +55,7 @@ struct AggregateCommands {
     for name in [transition, final].compactMap({ $0 }) + aggregate.helpers.values {
       let functions = session.catalog.routines(named: name.name.text)
         .filter { session.catalog.schemaName($0.schema) == name.schema?.text }
-      routine.named.formUnion(functions.map(\.id))
+      routine.referencedObjects.formUnion(functions.map(\.id))
     }
     try store(routine, orReplace: statement.orReplace)
     return session.tag("CREATE AGGREGATE")
@@ -74,8 +74,10 @@ struct AggregateCommands {
       var isChanged = false
       func followed(_ old: QualifiedName) -> QualifiedName {
         let key = NameTable.key(old)
-        let now = routine.named.sorted().filter { name($0, in: before).map(NameTable.key) == key }
-          .compactMap { name($0, in: session.catalog) }
+        let now = routine.referencedObjects.sorted().filter {
+          name($0, in: before).map(NameTable.key) == key
+        }
+        .compactMap { name($0, in: session.catalog) }
         guard let new = now.first, !now.contains(where: { NameTable.key($0) == key }) else {
           return old
         }

@@ -14,7 +14,7 @@ extension Binder {
     let routines = session.catalog.routines(named: text)
     // In a stored definition, a name resolves as it did at creation, regardless of the current
     // session.
-    if let known = keptNames?.routines(named: text, in: session.catalog) {
+    if let known = storedNames?.routines(named: text, in: session.catalog) {
       // A schema-qualified name refers to that schema's function, even if a built-in has the same
       // name.
       let schema = name.schema.flatMap { session.names.schema(named: $0.text) }
@@ -68,12 +68,12 @@ extension Binder {
       variables = nil
       defer { variables = outerVariables }
       let value = try inLevel(inner) { () throws(EngineError) in try bind(syntax) }
-      if parameter.type.id.isPolymorphic { return try decided(value) }
+      if parameter.type.id.isPolymorphic { return try resolvingUnknown(value) }
       return try require(value, parameter.type)
     }
-    let place = index - (definition.arguments.count - definition.defaults.count)
-    let isKnown = definition.defaults.indices.contains(place)
-    return .constant(isKnown ? definition.defaults[place] : .null, SQLType(type))
+    let defaultIndex = index - (definition.arguments.count - definition.defaults.count)
+    let isKnown = definition.defaults.indices.contains(defaultIndex)
+    return .constant(isKnown ? definition.defaults[defaultIndex] : .null, SQLType(type))
   }
 }
 

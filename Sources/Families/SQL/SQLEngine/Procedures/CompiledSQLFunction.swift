@@ -26,9 +26,9 @@ final class CompiledSQLFunction: CompiledRoutine {
   private var steps: [Step] = []
   private var shape = Shape.nothing
   /// An error that was detected during compilation and is thrown when the function is called.
-  private var refusal: EngineError?
+  private var deferredError: EngineError?
   /// The relations, functions and sequences that the statements reference.
-  private(set) var named: Set<ObjectID> = []
+  private(set) var referencedObjects: Set<ObjectID> = []
 
   init(
     _ routine: Routine, _ statements: [Statement], _ types: CallTypes, _ session: SQLSession
@@ -49,9 +49,9 @@ final class CompiledSQLFunction: CompiledRoutine {
       guard statement.isPlanned else {
         if case .transaction = statement {
           throw .sql(
-            "0A000", "\(statement.words) is not allowed in an SQL function")
+            "0A000", "\(statement.commandName) is not allowed in an SQL function")
         }
-        if refusal == nil { refusal = refusedWrite(statement) }
+        if deferredError == nil { deferredError = volatilityError(statement) }
         steps.append(.utility(statement))
         continue
       }
@@ -61,9 +61,9 @@ final class CompiledSQLFunction: CompiledRoutine {
       ) { (query, binder) throws(EngineError) in
         isLast ? try self.shaped(query, binder, result) : query
       }
-      if refusal == nil { refusal = refusedWrite(statement) }
+      if deferredError == nil { deferredError = volatilityError(statement) }
       steps.append(.plan(plan))
-      named.formUnion(plan.named)
+      referencedObjects.formUnion(plan.referencedObjects)
     }
     let hasResult = last == statements.count - 1 && last != nil
     if !hasResult, result.id != .void, routine.kind == .function {
@@ -74,9 +74,9 @@ final class CompiledSQLFunction: CompiledRoutine {
   }
 
   /// The error for a statement that a non-volatile function may not contain; nil if it is allowed.
-  private func refusedWrite(_ statement: Statement) -> EngineError? {
+  private func volatilityError(_ statement: Statement) -> EngineError? {
     guard routine.volatility != .volatile, !statement.isQuery else { return nil }
-    return .sql("0A000", "\(statement.words) is not allowed in a non-volatile function")
+    return .sql("0A000", "\(statement.commandName) is not allowed in a non-volatile function")
   }
 
   private func mismatch(_ type: String, _ detail: String) -> EngineError {
@@ -194,9 +194,9 @@ final class CompiledSQLFunction: CompiledRoutine {
     _ arguments: [SQLValue], _ session: SQLSession, _ visibility: Visibility?,
     last: (PreparedPlan.Cursor) throws(EngineError) -> Void
   ) throws(EngineError) {
-    if let refusal {
-      session.routines.note("SQL function \"\(routine.name)\" during startup")
-      throw refusal
+    if let deferredError {
+      session.routines.addErrorContext("SQL function \"\(routine.name)\" during startup")
+      throw deferredError
     }
     let inputs = Array(arguments.prefix(inputCount))
     for (index, step) in steps.enumerated() {
@@ -204,7 +204,8 @@ final class CompiledSQLFunction: CompiledRoutine {
         try run(step, isLast: index == steps.count - 1, inputs, session, visibility, last: last)
       } catch {
         if !error.isWait {
-          session.routines.note("SQL function \"\(routine.name)\" statement \(index + 1)")
+          session.routines.addErrorContext(
+            "SQL function \"\(routine.name)\" statement \(index + 1)")
         }
         throw error
       }

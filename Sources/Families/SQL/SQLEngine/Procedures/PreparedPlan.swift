@@ -13,10 +13,10 @@ final class PreparedPlan {
   /// The statement's source text in the routine body.
   var text: String?
   /// The relations, functions and sequences that the statement references.
-  let named: Set<ObjectID>
+  let referencedObjects: Set<ObjectID>
   let node: PlanNode
   /// The index of each column among the node's outputs.
-  let places: [Int]
+  let outputPositions: [Int]
   let cursorStrategy: CursorQuery.Strategy
   private let columnCount: Int
   let locks: [(relation: ObjectID, mode: LockMode)]
@@ -37,15 +37,15 @@ final class PreparedPlan {
     let planner = try Planner(binder: binder, for: bound.plan, outputs: bound.columns.map(\.id))
     planner.pullsRows = pullsRows
     let node = try planner.plan(bound.plan)
-    var places: [Int] = []
+    var outputPositions: [Int] = []
     for column in bound.columns {
-      guard let place = node.outputs.firstIndex(of: column.id) else {
+      guard let position = node.outputs.firstIndex(of: column.id) else {
         throw .internalError("the plan lost the column \(column.name)")
       }
-      places.append(place)
+      outputPositions.append(position)
     }
     self.node = node
-    self.places = places
+    self.outputPositions = outputPositions
     self.statement = statement
     columns = bound.columns
     readsBackward = bound.plan.readsBackward
@@ -54,7 +54,7 @@ final class PreparedPlan {
     columnCount = planner.columnCount
     locks = binder.locks
     write = PlannedWrite(statement, binder)
-    named = binder.foundNames.objects.union(binder.foundNames.relations.values)
+    referencedObjects = binder.resolvedNames.objects.union(binder.resolvedNames.relations.values)
   }
 
   var writes: Bool { write != nil }
@@ -108,7 +108,7 @@ final class PreparedPlan {
         next = 0
       }
       defer { next += 1 }
-      return plan.places.map { batch.columns[$0][next] }
+      return plan.outputPositions.map { batch.columns[$0][next] }
     }
 
     /// Runs to completion and returns the number of remaining rows.

@@ -23,7 +23,7 @@ struct Routine {
     case builtin(BuiltinTrigger)
     case aggregate(UserAggregate)
     /// An invalid body, accepted because `check_function_bodies` was off. A call throws the error.
-    case wrong(EngineError)
+    case invalid(EngineError)
   }
 
   /// The PARALLEL option. A case's first letter is its code in pg_proc.proparallel.
@@ -68,9 +68,9 @@ struct Routine {
   var comment: String?
   /// The objects that a SQL-standard body references, which cannot be dropped. A quoted body has no
   /// tracked dependencies.
-  var named: Set<ObjectID> = []
+  var referencedObjects: Set<ObjectID> = []
   /// The dependencies on columns in a SQL-standard body, and those of parameter defaults.
-  var needs = DefinitionNeeds()
+  var dependencies = DefinitionDependencies()
 
   /// The parameters that a call supplies. For a procedure they include the OUT parameters.
   var arguments: [Parameter] {

@@ -224,7 +224,7 @@ struct RoutineBuilder {
         guard !session.routineCommands.checksFunctionBodies, error.category != .limit else {
           throw error
         }
-        routine.body = .wrong(error)
+        routine.body = .invalid(error)
       }
     }
   }
@@ -273,8 +273,8 @@ extension Routine {
     case .securityInvoker: isSecurityDefiner = false
     case .leakproof(let flag): isLeakproof = flag
     case .set(let setting):
-      let place = settings.firstIndex { $0.variableName == setting.variableName ?? "" }
-      if let place { settings[place] = setting } else { settings.append(setting) }
+      let index = settings.firstIndex { $0.variableName == setting.variableName ?? "" }
+      if let index { settings[index] = setting } else { settings.append(setting) }
     case .reset(.variable(let name)):
       settings.removeAll { $0.variableName == name.text.lowercased() }
     case .reset: settings = []
@@ -316,7 +316,7 @@ extension SetStatement {
 
 extension EngineError {
   /// The error without its source position, which refers to a text other than the caller's.
-  var withoutPlace: EngineError {
+  var withoutPosition: EngineError {
     var error = self
     error.span = nil
     return error

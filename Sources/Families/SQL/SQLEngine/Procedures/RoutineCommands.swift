@@ -28,7 +28,9 @@ struct RoutineCommands {
     guard !isText || routine.parameters.contains(where: { $0.defaultValue != nil }) else {
       return session.tag(word)
     }
-    if !isText, let body = body as? CompiledSQLFunction { routine.named = body.named }
+    if !isText, let body = body as? CompiledSQLFunction {
+      routine.referencedObjects = body.referencedObjects
+    }
     session.catalogEditor.put(.routine(try resolvingNames(in: routine)))
     return session.tag(word)
   }
@@ -39,7 +41,7 @@ struct RoutineCommands {
     var resolver = DefinitionResolver(session)
     for (index, parameter) in old.parameters.enumerated() {
       guard let value = parameter.defaultValue else { continue }
-      let context = DefinitionContext(home: old.schema, type: parameter.type)
+      let context = DefinitionContext(homeSchema: old.schema, type: parameter.type)
       new.parameters[index].defaultValue = try resolver.resolved(value, context)
     }
     if old.source.isEmpty, case .statements(let statements) = old.body {
@@ -48,8 +50,8 @@ struct RoutineCommands {
           try resolver.resolved(statement, DefinitionContext(bodyOf: old))
         })
     }
-    new.needs = resolver.needs
-    new.needs.objects.subtract(old.named.union([old.id]))
+    new.dependencies = resolver.needs
+    new.dependencies.objects.subtract(old.referencedObjects.union([old.id]))
     return new
   }
 
@@ -57,9 +59,9 @@ struct RoutineCommands {
   private func validate(_ routine: Routine) throws(EngineError) -> (any CompiledRoutine)? {
     guard !routine.isPolymorphic else { return nil }
     let types = CallTypes(arguments: routine.arguments.map(\.type), result: routine.result)
-    let isDefinition = session.security.onlyDefines
-    session.security.onlyDefines = true
-    defer { session.security.onlyDefines = isDefinition }
+    let isDefinition = session.security.isValidatingOnly
+    session.security.isValidatingOnly = true
+    defer { session.security.isValidatingOnly = isDefinition }
     do throws(EngineError) {
       guard !routine.settings.isEmpty, !routine.source.isEmpty else {
         return try session.routines.compile(routine, types)
@@ -68,8 +70,8 @@ struct RoutineCommands {
         try session.routines.compile(routine, types)
       }
     } catch {
-      guard routine.language == .sql, !routine.source.isEmpty else { throw error.withoutPlace }
-      if error.span == nil { session.routines.note("SQL function \"\(routine.name)\"") }
+      guard routine.language == .sql, !routine.source.isEmpty else { throw error.withoutPosition }
+      if error.span == nil { session.routines.addErrorContext("SQL function \"\(routine.name)\"") }
       throw error.inInternalQuery(routine.source)
     }
   }
@@ -204,7 +206,7 @@ struct RoutineCommands {
     binder.level.clause = .execute
     let bound = try binder.bindProcedure(call)
     var arguments: [SQLValue] = []
-    try binder.settleRequests()
+    try binder.checkAccessRequests()
     for argument in bound.arguments {
       arguments.append(try session.evaluate(argument, parameters: values))
     }
@@ -223,7 +225,7 @@ struct RoutineCommands {
       let value = index < record.count ? record[index] : .null
       rows.append(
         value.isNull
-          ? nil : try session.results.cell(value, field.type, at: index, session.resultForms))
+          ? nil : try session.results.cell(value, field.type, at: index, session.resultFormats))
     }
     let columns = bound.outputs.map { session.results.column($0.name, $0.type) }
     return .rows(RowList(columns: columns, batch: rows, tag: "CALL"))

@@ -144,10 +144,10 @@ final class RoutineRunner {
   ) throws(EngineError) -> T {
     try checkDepth()
     depth += 1
-    let outer = (session.security.ruleOwner, session.security.onlyDefines)
-    (session.security.ruleOwner, session.security.onlyDefines) = (ruleOwner, false)
+    let outer = (session.security.ruleOwner, session.security.isValidatingOnly)
+    (session.security.ruleOwner, session.security.isValidatingOnly) = (ruleOwner, false)
     defer {
-      (session.security.ruleOwner, session.security.onlyDefines) = outer
+      (session.security.ruleOwner, session.security.isValidatingOnly) = outer
       depth -= 1
     }
     // Ending the transaction would also reset the procedure's settings and privileges.
@@ -162,7 +162,7 @@ final class RoutineRunner {
       if routine.settings.isEmpty { return try work() }
       return try session.settingCommands.applying(routine.settings, work)
     } catch {
-      throw error.withoutPlace
+      throw error.withoutPosition
     }
   }
 
@@ -175,7 +175,7 @@ final class RoutineRunner {
   func compile(_ routine: Routine, _ types: CallTypes) throws(EngineError)
     -> any CompiledRoutine
   {
-    if routine.id == 0 || session.security.onlyDefines { return try makeBody(routine, types) }
+    if routine.id == 0 || session.security.isValidatingOnly { return try makeBody(routine, types) }
     let path = session.settings.values["search_path"]
     if session.catalogVersion != catalogVersion || path != searchPath
       || compiled.count >= Self.compiledCountMax
@@ -208,7 +208,7 @@ final class RoutineRunner {
     case .builtin:
       throw .sql("0A000", "trigger functions can only be called as triggers")
     case .aggregate: throw .internalError("an aggregate is no function")
-    case .wrong(let error): throw error
+    case .invalid(let error): throw error
     }
   }
 }
@@ -228,7 +228,7 @@ extension RoutineRunner {
   }
 
   /// Adds a context line to the error being propagated.
-  func note(_ line: String) {
+  func addErrorContext(_ line: String) {
     if errorContext.count < Self.contextMax { errorContext.append(line) }
   }
 
@@ -240,7 +240,7 @@ extension RoutineRunner {
   }
 
   /// Attaches the collected context lines to an error that ends the statement.
-  func placed(_ error: EngineError) -> EngineError {
+  func withErrorContext(_ error: EngineError) -> EngineError {
     guard !errorContext.isEmpty else { return error }
     var error = error
     error.context = ([error.context].compactMap { $0 } + errorContext).joined(separator: "\n")

@@ -122,7 +122,7 @@ package final class ReplicatedDatabase {
     let opened = sql.openSession(named: previous.name)
     guard let old = previous as? SQLSession, let new = opened as? SQLSession else { return opened }
     new.settings = old.transaction == nil ? old.settings : old.settingsAtBegin
-    new.resultForms = old.resultForms
+    new.resultFormats = old.resultFormats
     for (name, entry) in old.prepared.sorted { new.prepared[name] = entry }
     new.prepared.forgetPlans()
     return opened
@@ -153,8 +153,8 @@ extension SQLEngine {
         var own = changes[writer.transaction] ?? (shown: [], count: 0)
         own.count += 1
         if own.count <= Self.shownChangeCountMax {
-          let words = RecordWords(record, database, session)
-          var parts = [words.operation, words.place]
+          let words = LogRecordSummary(record, database, session)
+          var parts = [words.operation, words.target]
           if case .change = record { parts.append(words.change) }
           own.shown.append(parts.filter { !$0.isEmpty }.joined(separator: " "))
         }

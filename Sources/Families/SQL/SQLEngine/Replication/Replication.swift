@@ -59,10 +59,10 @@ extension SQLEngine {
       if let transaction = commit.holder.transaction {
         commit.holder.publish(transaction, process: commit.sessionNumber)
       }
-      commit.holder.letGo()
+      commit.holder.tearDown()
     }
-    settleWaits()
-    vacuumWhereDue()
+    resumeUnblocked()
+    autovacuum()
   }
 
   /// Logs the rollback of transactions that ended with a crash or a promotion. Standbys would
@@ -100,12 +100,12 @@ extension SQLSession {
 
   /// Transfers a committed transaction to a holder session until the standbys have confirmed it.
   func hold(_ transaction: Transaction, until wait: CommitWait) {
-    (transaction.readView, transaction.heldViews, transaction.heldLock) = (nil, [], nil)
-    transaction.isNumberKnown = true
+    (transaction.snapshot, transaction.heldSnapshots, transaction.heldLock) = (nil, [], nil)
+    transaction.isIDExposed = true
     let holder = SQLSession(name: name, number: -Int(transaction.id), engine: engine)
     if settings.hasLocal { settings.endTransaction() }
     (holder.settings, holder.transaction) = (settings, transaction)
-    database.locks.handOver(from: number, to: holder.number, part: transaction.id)
+    database.locks.transfer(from: number, to: holder.number, subtransaction: transaction.id)
     self.transaction = nil
     replication?.heldCommits.append(HeldCommit(wait: wait, holder: holder, sessionNumber: number))
   }

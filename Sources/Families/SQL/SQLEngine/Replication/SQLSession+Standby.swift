@@ -42,7 +42,7 @@ extension SQLSession {
   /// - Parameter name: nil for `RESET ALL`.
   func alterSystem(_ name: Identifier?, _ values: [SettingValue]) throws(EngineError) -> Outcome {
     guard let host = replication?.host else { throw .unsupported("ALTER SYSTEM") }
-    try refuseBlock("ALTER SYSTEM")
+    try preventInTransactionBlock("ALTER SYSTEM")
     guard routines.subtransactionCount == 0, case .alterSystem? = run?.statement else {
       throw .sql("25001", "ALTER SYSTEM cannot be executed from a function")
     }

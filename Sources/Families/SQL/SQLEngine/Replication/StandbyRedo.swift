@@ -19,7 +19,7 @@ final class StandbyRedo {
   struct Running {
     let localID: TransactionID
     /// Maps the primary's transaction and subtransaction IDs to local IDs.
-    var parts: [TransactionID: TransactionID]
+    var localIDs: [TransactionID: TransactionID]
     /// The after image of each catalog change, oldest first.
     var changes: [(part: TransactionID, id: ObjectID, after: [UInt8]?)] = []
     /// Heaps created for the transaction's rows. They may be orphaned when it ends.
@@ -57,14 +57,14 @@ final class StandbyRedo {
     (replayLSN, counters, backlog, running) = (lsn, recovery.counters, [], [:])
     (tables, session) = ((-1, [:]), nil)
     for (id, open) in recovery.unfinished {
-      var transaction = Running(localID: id, parts: [id: id])
-      for part in open.parts { transaction.parts[part] = part }
+      var transaction = Running(localID: id, localIDs: [id: id])
+      for part in open.transactionIDs { transaction.localIDs[part] = part }
       // Reconstruct after images: a checkpoint has only each object's final state and its before
       // images.
       var later: [ObjectID: [UInt8]?] = [:]
       for change in open.changes.reversed() {
         let after: [UInt8]? = later.updateValue(change.before, forKey: change.id) ?? change.after
-        transaction.changes.append((change.part, change.id, after))
+        transaction.changes.append((change.subtransaction, change.id, after))
       }
       transaction.changes.reverse()
       transaction.isPrepared = open.prepared != nil
@@ -85,7 +85,7 @@ final class StandbyRedo {
     defer { backlog.removeFirst(doneCount) }
     for entry in backlog {
       let record: LogRecord
-      do throws(RecordFault) { record = try LogRecord(entry.payload) } catch {
+      do throws(RecordError) { record = try LogRecord(entry.payload) } catch {
         throw .internalError("a WAL record is invalid: \(error.reason)")
       }
       if case .commit(let end) = record, let transaction = running[end.transaction] {
@@ -95,19 +95,19 @@ final class StandbyRedo {
         for other in conflicts { engine.cancelForRecovery(other) }
         if let definitions { try publish(definitions, recovery, session) }
       }
-      do throws(RecordFault) { try apply(record, recovery, session) } catch {
+      do throws(RecordError) { try apply(record, recovery, session) } catch {
         throw .internalError("a WAL record cannot be replayed: \(error.reason)")
       }
       (replayLSN, doneCount) = (entry.endLSN, doneCount + 1)
     }
-    engine.settleWaits()
-    engine.vacuumWhereDue()
+    engine.resumeUnblocked()
+    engine.autovacuum()
     if allowsRestartpoint { engine.checkpointIfDue(session) }
     return true
   }
 
   private func apply(_ record: LogRecord, _ recovery: Recovery, _ session: SQLSession)
-    throws(RecordFault)
+    throws(RecordError)
   {
     let database = recovery.database
     switch record {
@@ -141,7 +141,7 @@ final class StandbyRedo {
     case .note(.slot(let slot)): database.slots[slot.name] = slot
     case .note(.dropped(let name)): database.slots[name] = nil
     case .note: break
-    case .rewrite, .fill, .empty: throw RecordFault(offset: 0, reason: "it changes rows in place")
+    case .rewrite, .fill, .empty: throw RecordError(offset: 0, reason: "it changes rows in place")
     }
     counters.nextObject = max(counters.nextObject, recovery.counters.nextObject)
   }
@@ -150,14 +150,14 @@ final class StandbyRedo {
     counters.nextTransaction = max(counters.nextTransaction, writer.part + 1)
     if running[writer.transaction] == nil {
       let id = database.transactions.begin()
-      running[writer.transaction] = Running(localID: id, parts: [writer.transaction: id])
+      running[writer.transaction] = Running(localID: id, localIDs: [writer.transaction: id])
     }
     let top = running[writer.transaction]?.localID ?? TransactionManager.none
-    if let part = running[writer.transaction]?.parts[writer.part] {
+    if let part = running[writer.transaction]?.localIDs[writer.part] {
       return LogRecord.Writer(transaction: top, part: part)
     }
     let part = database.transactions.begin(under: top)
-    running[writer.transaction]?.parts[writer.part] = part
+    running[writer.transaction]?.localIDs[writer.part] = part
     return LogRecord.Writer(transaction: top, part: part)
   }
 
@@ -170,7 +170,7 @@ final class StandbyRedo {
     advance(to: end.counters)
     lastTransactionTime = end.time
     guard let transaction = running.removeValue(forKey: end.transaction) else { return }
-    for (part, local) in transaction.parts {
+    for (part, local) in transaction.localIDs {
       database.transactions.end([local], as: end.includes(part) ? .committed : .aborted)
     }
     dropUnused(transaction.newHeaps, database)
@@ -181,9 +181,9 @@ final class StandbyRedo {
     advance(to: end.counters)
     guard var transaction = running.removeValue(forKey: end.transaction) else { return }
     let isWhole = end.includes(end.transaction)
-    for (part, local) in transaction.parts where isWhole || end.includes(part) {
+    for (part, local) in transaction.localIDs where isWhole || end.includes(part) {
       database.transactions.end([local], as: .aborted)
-      transaction.parts[part] = nil
+      transaction.localIDs[part] = nil
     }
     guard !isWhole else {
       lastTransactionTime = end.time
@@ -205,7 +205,7 @@ final class StandbyRedo {
     let database = engine.database
     let unfinished = running.sorted { $0.key < $1.key }
     for (_, transaction) in unfinished {
-      database.transactions.end(transaction.parts.values.sorted(), as: .aborted)
+      database.transactions.end(transaction.localIDs.values.sorted(), as: .aborted)
       dropUnused(transaction.newHeaps, database)
     }
     // New transactions must not reuse an ID that occurs in the WAL.
@@ -213,13 +213,13 @@ final class StandbyRedo {
     database.catalog.numbers.skip(to: counters.nextObject)
     database.log.isReadOnly = false
     for heap in database.heaps.values { heap.changes = database.heapLog }
-    engine.logAborts(of: unfinished.map { (id: $0.key, parts: Array($0.value.parts.keys)) })
-    letGo()
+    engine.logAborts(of: unfinished.map { (id: $0.key, parts: Array($0.value.localIDs.keys)) })
+    tearDown()
   }
 
   /// Breaks the reference cycles through the session, which retains the ``Replication``.
-  func letGo() {
+  func tearDown() {
     tables = (-1, [:])
-    session.take()?.letGo()
+    session.take()?.tearDown()
   }
 }

@@ -17,40 +17,41 @@ struct AccessControl {
   }
 
   /// The built-in default grants, which apply until an object's ACL is changed.
-  private func usualGrants(on object: ObjectID) -> [AccessRules.Grant] {
-    func everybody(_ privileges: AccessRules.Privilege...) -> [AccessRules.Grant] {
+  private func defaultGrants(on object: ObjectID) -> [AccessRules.Grant] {
+    func publicGrants(_ privileges: AccessRules.Privilege...) -> [AccessRules.Grant] {
       privileges.map {
         AccessRules.Grant(grantee: Role.publicID, grantor: owner(of: object), privilege: $0)
       }
     }
     // The first database has ID 0 and no catalog object.
-    if object == 0 { return everybody(.temporary, .connect) }
+    if object == 0 { return publicGrants(.temporary, .connect) }
     switch session.catalog.objects[object] {
-    case .routine: return everybody(.execute)
-    case .type: return everybody(.usage)
+    case .routine: return publicGrants(.execute)
+    case .type: return publicGrants(.usage)
     case .schema(let schema) where schema.name == "public" || schema.id < Catalog.firstUserID:
-      return everybody(.usage)
-    case .relation(let relation) where SystemTables.isSystem(relation): return everybody(.select)
+      return publicGrants(.usage)
+    case .relation(let relation) where SystemTables.isSystem(relation): return publicGrants(.select)
     case .entry(let entry) where entry.kind == .database:
-      return entry.id < Catalog.firstUserID ? everybody(.connect) : everybody(.temporary, .connect)
+      return entry.id < Catalog.firstUserID
+        ? publicGrants(.connect) : publicGrants(.temporary, .connect)
     default: return []
     }
   }
 
   func grants(on object: ObjectID) -> [AccessRules.Grant] {
-    accessRules(of: object)?.grants ?? usualGrants(on: object)
+    accessRules(of: object)?.grants ?? defaultGrants(on: object)
   }
 
   /// Whether a role has a privilege.
   /// - Parameter column: an attribute index. A privilege on the whole table also suffices.
-  func mayUse(
+  func hasPrivilege(
     _ privilege: AccessRules.Privilege, _ object: ObjectID, as id: ObjectID, column: Int? = nil,
     grantable: Bool = false
   ) -> Bool {
     if session.roles.role(id)?.has(.superuser) == true { return true }
     let held = session.roles.rolesHeld(by: id)
     if held.contains(owner(of: object)),
-      grantable || accessRules(of: object)?.withheld.contains(privilege) != true
+      grantable || accessRules(of: object)?.revokedFromOwner.contains(privilege) != true
     {
       return true
     }
@@ -81,7 +82,7 @@ struct AccessControl {
   {
     guard !session.roles.isSuperuser else { return }
     let role = session.roles.current.id
-    guard privileges.contains(where: { mayUse($0, object.id, as: role) }) else {
+    guard privileges.contains(where: { hasPrivilege($0, object.id, as: role) }) else {
       throw denied(object)
     }
   }
@@ -95,7 +96,7 @@ struct AccessControl {
     switch object {
     case .relation(let relation):
       relation.kind == .composite ? "type" : relation.kind.objectKind.rawValue
-    case .routine(let routine): routine.kind.words
+    case .routine(let routine): routine.kind.displayName
     case .schema: "schema"
     case .type: "type"
     case .index: "index"
@@ -112,21 +113,23 @@ struct AccessControl {
   // MARK: - Schemas
 
   /// Whether the current role may look up names in a schema (USAGE).
-  func maySee(_ schema: ObjectID) -> Bool {
+  func hasUsage(_ schema: ObjectID) -> Bool {
     session.roles.isSuperuser || Catalog.isSystem(schema: schema)
-      || Catalog.isTemporary(schema) || mayUse(.usage, schema, as: session.roles.current.id)
+      || Catalog.isTemporary(schema) || hasPrivilege(.usage, schema, as: session.roles.current.id)
   }
 
   /// Checks the USAGE privilege on the schema of a qualified name.
   func requireUsage(of schema: Identifier?) throws(EngineError) {
-    guard let schema, let id = session.names.schema(named: schema.text), !maySee(id) else { return }
+    guard let schema, let id = session.names.schema(named: schema.text), !hasUsage(id) else {
+      return
+    }
     throw .sql("42501", "permission denied for schema \(schema.text)", at: schema.span)
   }
 
   /// Checks the CREATE privilege on a schema.
-  func requireCreation(in schema: ObjectID, as role: ObjectID? = nil) throws(EngineError) {
+  func requireCreate(in schema: ObjectID, as role: ObjectID? = nil) throws(EngineError) {
     guard !session.roles.isSuperuser, !Catalog.isTemporary(schema),
-      !mayUse(.create, schema, as: role ?? session.roles.current.id)
+      !hasPrivilege(.create, schema, as: role ?? session.roles.current.id)
     else { return }
     throw .sql("42501", "permission denied for schema \(session.catalog.schemaName(schema))")
   }
@@ -166,11 +169,11 @@ struct AccessControl {
 
   /// Checks the table or column privileges of a request. Throws 42501 if they are missing.
   func require(_ request: AccessRequest) throws(EngineError) {
-    guard request.isCertain || !request.attributes.isEmpty,
+    guard request.isUnconditional || !request.attributes.isEmpty,
       let relation = session.catalog.relation(request.relation)
     else { return }
     func isGranted(_ column: Int?) -> Bool {
-      mayUse(request.privilege, relation.id, as: request.role, column: column)
+      hasPrivilege(request.privilege, relation.id, as: request.role, column: column)
     }
     if isGranted(nil) { return }
     let isGrantedByColumn =
@@ -199,10 +202,10 @@ struct AccessControl {
     guard column == nil else { return granted.isEmpty ? nil : accessItems(granted) }
     var isChanged = rules?.grants != nil && (all.isEmpty || !granted.isEmpty)
     if case .schema = object, !granted.isEmpty { isChanged = true }
-    let withheld = rules?.withheld ?? []
+    let withheld = rules?.revokedFromOwner ?? []
     guard isChanged || !withheld.isEmpty else { return nil }
     let owner = owner(of: object.id)
-    let own = Self.possible(on: object).filter { !withheld.contains($0) }.map {
+    let own = Self.applicablePrivileges(on: object).filter { !withheld.contains($0) }.map {
       AccessRules.Grant(grantee: owner, grantor: owner, privilege: $0)
     }
     switch object {
@@ -219,15 +222,15 @@ struct AccessControl {
   func accessItems(_ grants: [AccessRules.Grant]) -> [String] {
     var lines: [(grantee: ObjectID, grantor: ObjectID, letters: [Character: Bool])] = []
     for grant in grants {
-      let place = lines.firstIndex { $0.grantee == grant.grantee && $0.grantor == grant.grantor }
-      if place == nil { lines.append((grant.grantee, grant.grantor, [:])) }
-      lines[place ?? lines.count - 1].letters[grant.privilege.letter] = grant.isGrantable
+      let position = lines.firstIndex { $0.grantee == grant.grantee && $0.grantor == grant.grantor }
+      if position == nil { lines.append((grant.grantee, grant.grantor, [:])) }
+      lines[position ?? lines.count - 1].letters[grant.privilege.letter] = grant.isGrantable
     }
     func name(_ id: ObjectID) -> String {
       id == Role.publicID ? "" : Self.itemName(session.roles.role(id)?.name ?? "\(id)")
     }
     return lines.map { line in
-      let letters = AccessRules.Privilege.printed.map(\.letter).compactMap { letter in
+      let letters = AccessRules.Privilege.aclOrder.map(\.letter).compactMap { letter in
         line.letters[letter].map { "\(letter)\($0 ? "*" : "")" }
       }
       return "\(name(line.grantee))=\(letters.joined())/\(name(line.grantor))"
@@ -240,7 +243,7 @@ struct AccessControl {
     return "\"" + name.flatMap { $0 == "\"" ? [$0, $0] : [$0] } + "\""
   }
 
-  static func possible(on object: CatalogObject) -> [AccessRules.Privilege] {
+  static func applicablePrivileges(on object: CatalogObject) -> [AccessRules.Privilege] {
     switch object {
     case .relation(let relation) where relation.kind == .sequence: [.usage, .select, .update]
     case .relation, .index: [.select, .insert, .update, .delete, .truncate, .references, .trigger]

@@ -30,7 +30,7 @@ struct AccessItem {
     }
     while let letter = letters.popFirst() {
       guard letter != "*" else { continue }
-      guard let privilege = Privilege.printed.first(where: { $0.letter == letter }) else {
+      guard let privilege = Privilege.aclOrder.first(where: { $0.letter == letter }) else {
         throw .sql("22P02", "invalid mode character: must be one of \"arwdDxtXUCTcsA\"")
       }
       privileges[privilege] = privileges[privilege] == true || letters.first == "*"
@@ -67,7 +67,7 @@ struct AccessItem {
   }
 
   func text(_ session: SQLSession) -> String {
-    let letters = Privilege.printed.compactMap { privilege in
+    let letters = Privilege.aclOrder.compactMap { privilege in
       privileges[privilege].map { "\(privilege.letter)\($0 ? "*" : "")" }
     }
     return

@@ -21,7 +21,7 @@ enum AccessListFunctions {
     for item in a[0].array.elements {
       guard !item.isNull else { throw .sql("22004", "ACL arrays must not contain null values") }
       let parsed = try AccessItem(parsing: item.string, session)
-      rows += AccessRules.Privilege.printed.compactMap { privilege in
+      rows += AccessRules.Privilege.aclOrder.compactMap { privilege in
         parsed.privileges[privilege].map { isGrantable in
           [
             CatalogReader.id(parsed.grantor), CatalogReader.id(parsed.grantee),

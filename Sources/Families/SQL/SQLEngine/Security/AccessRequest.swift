@@ -16,7 +16,7 @@ struct AccessRequest {
   /// The attributes accessed. System columns are negative.
   var attributes: Set<Int> = []
   /// Whether the request applies even without attributes. A privilege on any column then suffices.
-  var isCertain = true
+  var isUnconditional = true
 }
 
 /// Links a column to the access request that it is added to when it is referenced.

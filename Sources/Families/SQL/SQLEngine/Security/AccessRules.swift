@@ -24,7 +24,7 @@ struct AccessRules {
     }
 
     /// All privileges, in the order in which an ACL prints their letters.
-    static let printed: [Privilege] = [
+    static let aclOrder: [Privilege] = [
       .insert, .select, .update, .delete, .truncate, .references, .trigger, .execute, .usage,
       .create, .temporary, .connect,
     ]
@@ -54,7 +54,7 @@ struct AccessRules {
   /// The explicit grants; nil if the default privileges for the object's kind apply.
   var grants: [Grant]?
   /// The privileges revoked from the owner, which implicitly has all others.
-  var withheld: Set<Privilege> = []
+  var revokedFromOwner: Set<Privilege> = []
   var hasRowSecurity = false
   /// Whether policies also apply to the owner (FORCE ROW LEVEL SECURITY).
   var isRowSecurityForced = false
@@ -66,9 +66,9 @@ struct AccessRules {
 
   init(_ entry: CatalogEntry) {
     id = entry.id
-    object = entry.home
+    object = entry.container
     owner = entry["owner"].flatMap { ObjectID($0) } ?? Role.superuserID
-    withheld = Set(entry[all: "withheld"].compactMap(Privilege.init))
+    revokedFromOwner = Set(entry[all: "withheld"].compactMap(Privilege.init))
     hasRowSecurity = entry[flag: "row security"]
     isRowSecurityForced = entry[flag: "row security forced"]
     guard entry[flag: "has grants"] else { return }
@@ -91,9 +91,9 @@ struct AccessRules {
   }
 
   var entry: CatalogEntry {
-    var entry = CatalogEntry(id: id, kind: .access, home: object, name: "access")
+    var entry = CatalogEntry(id: id, kind: .access, container: object, name: "access")
     entry["owner"] = String(owner)
-    entry[all: "withheld"] = Privilege.allCases.filter(withheld.contains).map(\.rawValue)
+    entry[all: "withheld"] = Privilege.allCases.filter(revokedFromOwner.contains).map(\.rawValue)
     entry[flag: "row security"] = hasRowSecurity
     entry[flag: "row security forced"] = isRowSecurityForced
     entry[flag: "has grants"] = grants != nil

@@ -9,14 +9,14 @@ extension Binder {
 
   /// Whether privilege checks are skipped: for a superuser, a superuser's views, or when only
   /// validating a definition.
-  var isUnguarded: Bool {
-    if session.security.onlyDefines { return true }
+  var skipsPrivilegeChecks: Bool {
+    if session.security.isValidatingOnly { return true }
     guard let actingRole else { return session.roles.isSuperuser }
     return actingRole == Role.superuserID || session.roles.role(actingRole)?.has(.superuser) == true
   }
 
   /// Checks all recorded access requests, and throws for the first that is denied.
-  func settleRequests() throws(EngineError) {
+  func checkAccessRequests() throws(EngineError) {
     for request in accessRequests { try session.privileges.require(request) }
   }
 
@@ -24,10 +24,10 @@ extension Binder {
 
   /// Requests SELECT on a relation in FROM and applies its row security policies. A view's request
   /// precedes those of its underlying tables.
-  func guarded(_ relation: Relation, _ bind: () throws(EngineError) -> FromItem)
+  func withAccessChecks(_ relation: Relation, _ bind: () throws(EngineError) -> FromItem)
     throws(EngineError) -> FromItem
   {
-    guard !isUnguarded else { return try bind() }
+    guard !skipsPrivilegeChecks else { return try bind() }
     let request = accessRequests.count
     accessRequests.append(AccessRequest(relation: relation.id, role: role, privilege: .select))
     let item = try bind()
@@ -47,18 +47,21 @@ extension Binder {
   /// Marks a table's columns so that referencing one adds it to the given request.
   private func marked(_ table: SourceTable, _ relation: Relation, _ request: Int) -> SourceTable {
     var table = table
-    for (place, column) in columns(of: relation).enumerated() where place < table.columns.count {
-      table.columns[place].mark = ReadMark(request: request, attribute: column.attribute)
+    for (position, column) in columns(of: relation).enumerated()
+    where position < table.columns.count {
+      table.columns[position].mark = ReadMark(request: request, attribute: column.attribute)
     }
-    for place in table.systemColumns.indices {
-      table.systemColumns[place].mark = ReadMark(request: request, attribute: -1)
+    for position in table.systemColumns.indices {
+      table.systemColumns[position].mark = ReadMark(request: request, attribute: -1)
     }
     return table
   }
 
   /// Marks the columns of a write target so that referencing one requires SELECT on it.
   func marked(_ table: SourceTable, _ target: WriteTarget) -> SourceTable {
-    guard let request = target.reading, let named = session.catalog.relation(target.named) else {
+    guard let request = target.readRequestIndex,
+      let named = session.catalog.relation(target.namedRelation)
+    else {
       return table
     }
     return marked(table, named, request)
@@ -92,20 +95,20 @@ extension Binder {
 
   /// Requests SELECT on a write target, which applies only if its columns are referenced.
   /// - Returns: the request's index; nil if privilege checks are skipped.
-  func requestReading(_ named: Relation) -> Int? {
-    guard !isUnguarded else { return nil }
+  func requestSelect(_ named: Relation) -> Int? {
+    guard !skipsPrivilegeChecks else { return nil }
     accessRequests.append(
-      AccessRequest(relation: named.id, role: role, privilege: .select, isCertain: false))
+      AccessRequest(relation: named.id, role: role, privilege: .select, isUnconditional: false))
     return accessRequests.count - 1
   }
 
   /// Requests SELECT on columns that the statement references without binding them.
   /// - Parameter attributes: attribute indices of the underlying table.
-  func requestReading(of attributes: some Sequence<Int>, _ target: WriteTarget) {
-    guard let request = target.reading else { return }
+  func requestSelect(of attributes: some Sequence<Int>, _ target: WriteTarget) {
+    guard let request = target.readRequestIndex else { return }
     for attribute in attributes {
-      guard let place = target.attributes.firstIndex(of: attribute) else { continue }
-      accessRequests[request].attributes.insert(place)
+      guard let position = target.attributes.firstIndex(of: attribute) else { continue }
+      accessRequests[request].attributes.insert(position)
     }
   }
 
@@ -113,22 +116,22 @@ extension Binder {
   /// relations.
   /// - Parameter attributes: attribute indices of the table, or of the view whose INSTEAD OF
   ///   triggers perform the write.
-  func requestWriting(
+  func requestWrite(
     _ target: WriteTarget, _ privilege: AccessRules.Privilege, _ attributes: [Int] = []
   ) {
     let changed = Set(attributes.filter { $0 >= 0 })
-    if !isUnguarded {
+    if !skipsPrivilegeChecks {
       let named =
         target.levels.isEmpty
         ? changed
         : Set(changed.compactMap { attribute in target.attributes.firstIndex { $0 == attribute } })
       accessRequests.append(
         AccessRequest(
-          relation: target.named, role: role, privilege: privilege, attributes: named))
+          relation: target.namedRelation, role: role, privilege: privilege, attributes: named))
     }
-    for (place, level) in target.levels.enumerated() {
-      let isLast = place + 1 == target.levels.count
-      let below = isLast ? target.relation : target.levels[place + 1].view
+    for (position, level) in target.levels.enumerated() {
+      let isLast = position + 1 == target.levels.count
+      let below = isLast ? target.relation : target.levels[position + 1].view
       let role = session.privileges.actingRole(within: level.view) ?? session.roles.current.id
       guard role != Role.superuserID else { continue }
       let read = level.view.view?.columns.filter { $0.relation == below.id }.map(\.attribute) ?? []
@@ -142,7 +145,8 @@ extension Binder {
   }
 
   /// Runs `work` as the innermost view's owner, for binding against the underlying table.
-  func below<T>(_ target: WriteTarget, _ work: () throws(EngineError) -> T) throws(EngineError)
+  func asViewOwner<T>(_ target: WriteTarget, _ work: () throws(EngineError) -> T)
+    throws(EngineError)
     -> T
   {
     guard let view = target.levels.last?.view else { return try work() }

@@ -24,7 +24,7 @@ extension Binder {
     _ relation: Relation, _ commands: [PolicyStatement.Command], over row: SourceTable,
     isCheck: Bool
   ) throws(EngineError) -> BoundExpression? {
-    guard !isUnguarded, relation.kind == .table,
+    guard !skipsPrivilegeChecks, relation.kind == .table,
       let rules = session.privileges.accessRules(of: relation.id), rules.hasRowSecurity,
       let role = session.roles.role(role), !role.has(.bypassrls)
     else { return nil }
@@ -43,7 +43,8 @@ extension Binder {
       let checks = isCheck && command != .select
       parts.append(
         try condition(
-          of: policies.filter { $0.concerns(command, held) }, relation, over: row, isCheck: checks))
+          of: policies.filter { $0.appliesTo(command, held) }, relation, over: row, isCheck: checks)
+      )
     }
     return parts.count == 1 ? parts[0] : .and(parts)
   }
@@ -81,23 +82,23 @@ extension Binder {
       alias: condition.table ?? relation.name, relation: relation.id, columns: [],
       rowType: row.rowType)
     let kept = condition.names?.columns[relation.id]
-    for (place, column) in relation.liveColumns.enumerated() where place < row.columns.count {
+    for (position, column) in relation.liveColumns.enumerated() where position < row.columns.count {
       var name: String? = column.column.name
       // A column added after the policy was created is not visible to it.
       if let kept { name = kept.first { $0.attribute == column.index }?.name }
       guard let name else { continue }
-      own.columns.append(SourceColumn(name: name, expression: row.columns[place].expression))
+      own.columns.append(SourceColumn(name: name, expression: row.columns[position].expression))
     }
-    guard !openPolicies.contains(relation.id) else {
+    guard !activePolicyTables.contains(relation.id) else {
       throw .sql(
         "42P17", "infinite recursion detected in policy for relation \"\(relation.name)\"")
     }
-    openPolicies.append(relation.id)
-    let outer = (keptNames, commonTables, variables)
-    (keptNames, commonTables, variables) = (condition.names, [], nil)
+    activePolicyTables.append(relation.id)
+    let outer = (storedNames, commonTables, variables)
+    (storedNames, commonTables, variables) = (condition.names, [], nil)
     defer {
-      (keptNames, commonTables, variables) = outer
-      openPolicies.removeLast()
+      (storedNames, commonTables, variables) = outer
+      activePolicyTables.removeLast()
     }
     let inner = QueryLevel(parent: nil)
     inner.source = Source(own)
@@ -114,14 +115,14 @@ extension Binder {
   func policyChecks(
     _ target: WriteTarget, _ events: [PolicyCheck.Event], over row: SourceTable, reads: Bool
   ) throws(EngineError) -> [PolicyCheck] {
-    try below(target) { () throws(EngineError) in
+    try asViewOwner(target) { () throws(EngineError) in
       var checks: [PolicyCheck] = []
       for event in events {
         let command: PolicyStatement.Command =
           switch event {
           case .inserted: .insert
-          case .updated, .inTheWay, .mergedInto: .update
-          case .mergedAway: .delete
+          case .updated, .conflicting, .mergeUpdate: .update
+          case .mergeDelete: .delete
           }
         let condition = try rowCondition(
           target.relation, reads ? [command, .select] : [command], over: row,
@@ -151,19 +152,19 @@ extension UpdateStatement {
       }
     }
     return (values + returning.map(\.expression) + (filter.map { [$0] } ?? []))
-      .contains(where: \.namesColumns)
+      .contains(where: \.referencesColumns)
   }
 }
 
 extension DeleteStatement {
   var readsTarget: Bool {
-    (returning.map(\.expression) + (filter.map { [$0] } ?? [])).contains(where: \.namesColumns)
+    (returning.map(\.expression) + (filter.map { [$0] } ?? [])).contains(where: \.referencesColumns)
   }
 }
 
 extension Expression {
   /// Whether the expression contains a reference to a column of any table.
-  fileprivate var namesColumns: Bool {
+  fileprivate var referencesColumns: Bool {
     var isFound = false
     var mapping = SyntaxMapping()
     mapping.expression = { node in

@@ -45,7 +45,7 @@ struct DefaultPrivilegeCommands {
   private func privileges(_ grant: GrantStatement, onNew kind: ObjectKind) throws(EngineError)
     -> [AccessRules.Privilege]
   {
-    let possible = DefaultPrivileges.possible(on: kind)
+    let possible = DefaultPrivileges.applicablePrivileges(on: kind)
     let names = grant.privileges.map(\.name)
     if let wrong = names.first(where: { name in !possible.contains { $0.rawValue == name } }) {
       let word = kind == .table ? "relation" : kind.rawValue
@@ -61,11 +61,12 @@ struct DefaultPrivilegeCommands {
     _ rules: inout DefaultPrivileges
   ) throws(EngineError) {
     if grantee == Role.publicID, rules.schema == 0, [.function, .type].contains(rules.kind) {
-      rules.isWithoutPublic = !grant.isGrant
+      rules.isRevokedFromPublic = !grant.isGrant
       return
     }
     if grantee == rules.owner, rules.schema == 0, !grant.withGrantOption {
-      return grant.isGrant ? rules.withheld.subtract(wanted) : rules.withheld.formUnion(wanted)
+      return grant.isGrant
+        ? rules.revokedFromOwner.subtract(wanted) : rules.revokedFromOwner.formUnion(wanted)
     }
     for privilege in wanted {
       if grant.isGrant {

@@ -13,9 +13,9 @@ struct DefaultPrivileges {
   var kind: ObjectKind
   var grants: [AccessRules.Grant]
   /// Whether PUBLIC's default privileges on new functions and types have been revoked.
-  var isWithoutPublic = false
+  var isRevokedFromPublic = false
   /// The privileges revoked from the owner.
-  var withheld: Set<AccessRules.Privilege> = []
+  var revokedFromOwner: Set<AccessRules.Privilege> = []
 
   init(id: ObjectID, owner: ObjectID, schema: ObjectID, database: ObjectID, kind: ObjectKind) {
     home = schema == 0 ? database : schema
@@ -29,13 +29,13 @@ struct DefaultPrivileges {
   /// Decodes an entry, whose grants are stored in the format of ``AccessRules``.
   init(_ entry: CatalogEntry) {
     id = entry.id
-    home = entry.home
+    home = entry.container
     owner = entry["owner"].flatMap { ObjectID($0) } ?? Role.superuserID
     schema = entry["schema"].flatMap { ObjectID($0) } ?? 0
     kind = entry["kind"].flatMap(ObjectKind.init) ?? .table
     grants = AccessRules(entry).grants ?? []
-    withheld = AccessRules(entry).withheld
-    isWithoutPublic = entry[flag: "without public"]
+    revokedFromOwner = AccessRules(entry).revokedFromOwner
+    isRevokedFromPublic = entry[flag: "without public"]
   }
 
   var entry: CatalogEntry {
@@ -44,18 +44,19 @@ struct DefaultPrivileges {
     rules.owner = owner
     let texts = rules.entry[all: "grants"]
     var entry = CatalogEntry(
-      id: id, kind: .defaultPrivileges, home: home, name: "\(owner) \(schema) \(kind.rawValue)")
+      id: id, kind: .defaultPrivileges, container: home, name: "\(owner) \(schema) \(kind.rawValue)"
+    )
     entry["owner"] = String(owner)
     entry["schema"] = String(schema)
     entry["kind"] = kind.rawValue
     entry[flag: "has grants"] = true
     entry[all: "grants"] = texts
-    entry[all: "withheld"] = withheld.map(\.rawValue).sorted()
-    entry[flag: "without public"] = isWithoutPublic
+    entry[all: "withheld"] = revokedFromOwner.map(\.rawValue).sorted()
+    entry[flag: "without public"] = isRevokedFromPublic
     return entry
   }
 
-  static func possible(on kind: ObjectKind) -> [AccessRules.Privilege] {
+  static func applicablePrivileges(on kind: ObjectKind) -> [AccessRules.Privilege] {
     switch kind {
     case .table: [.select, .insert, .update, .delete, .truncate, .references, .trigger]
     case .sequence: [.usage, .select, .update]
@@ -74,11 +75,13 @@ struct DefaultPrivileges {
   /// built-in defaults and so includes them; an entry for one schema only adds to them.
   var effectiveGrants: [AccessRules.Grant] {
     var usual = schema == 0 ? [owner] : []
-    if schema == 0, !isWithoutPublic, kind == .function || kind == .type {
+    if schema == 0, !isRevokedFromPublic, kind == .function || kind == .type {
       usual.append(Role.publicID)
     }
     let implied = usual.flatMap { grantee in
-      Self.possible(on: kind).filter { grantee != owner || !withheld.contains($0) }.map {
+      Self.applicablePrivileges(on: kind).filter {
+        grantee != owner || !revokedFromOwner.contains($0)
+      }.map {
         AccessRules.Grant(grantee: grantee, grantor: owner, privilege: $0)
       }
     }
@@ -86,10 +89,10 @@ struct DefaultPrivileges {
   }
 
   /// Whether the entry leaves the built-in defaults unchanged.
-  var isEmpty: Bool { grants.isEmpty && withheld.isEmpty && !isWithoutPublic }
+  var isEmpty: Bool { grants.isEmpty && revokedFromOwner.isEmpty && !isRevokedFromPublic }
 
   /// Whether the entry mentions a role as owner or grantee.
-  func names(_ role: ObjectID) -> Bool {
+  func mentions(_ role: ObjectID) -> Bool {
     owner == role || grants.contains { $0.grantee == role }
   }
 }

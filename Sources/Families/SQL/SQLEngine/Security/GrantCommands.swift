@@ -8,7 +8,7 @@ struct GrantCommands {
   let session: SQLSession
 
   /// A privilege on an object, or on one column of it.
-  private typealias Wanted = (privilege: AccessRules.Privilege, column: Int?)
+  private typealias RequestedPrivilege = (privilege: AccessRules.Privilege, column: Int?)
 
   func grant(_ statement: GrantStatement) throws(EngineError) -> Outcome {
     var grantees: [ObjectID] = []
@@ -35,12 +35,12 @@ struct GrantCommands {
   }
 
   private func change(
-    _ statement: GrantStatement, _ wanted: [Wanted], on object: CatalogObject,
+    _ statement: GrantStatement, _ wanted: [RequestedPrivilege], on object: CatalogObject,
     by grantor: ObjectID, _ grantees: [ObjectID]
   ) throws(EngineError) {
     var grants = session.privileges.grants(on: object.id)
     let owner = session.privileges.owner(of: object.id)
-    var withheld = session.privileges.accessRules(of: object.id)?.withheld ?? []
+    var withheld = session.privileges.accessRules(of: object.id)?.revokedFromOwner ?? []
     for grantee in grantees {
       for (privilege, column) in wanted {
         // The owner has all privileges implicitly, so track only the revoked ones.
@@ -66,25 +66,27 @@ struct GrantCommands {
     }
     session.privileges.changeAccess(of: object.id) { rules in
       rules.grants = grants
-      rules.withheld = withheld
+      rules.revokedFromOwner = withheld
     }
   }
 
   /// Chooses the grantor to record: the owner, or else the role with the most grant options among
   /// those that the current role holds.
-  private func grantor(of wanted: [Wanted], on object: CatalogObject) -> ObjectID {
+  private func grantor(of wanted: [RequestedPrivilege], on object: CatalogObject) -> ObjectID {
     let owner = session.privileges.owner(of: object.id)
     let own = session.roles.current.id
     let held = session.roles.rolesHeld(by: own)
     if session.roles.isSuperuser || held.contains(owner) { return owner }
     func count(_ role: ObjectID) -> Int {
-      wanted.count { mayHandOn($0, on: object, role) }
+      wanted.count { hasGrantOption($0, on: object, role) }
     }
     let best = held.sorted().max { count($0) < count($1) } ?? own
     return count(best) > count(own) ? best : own
   }
 
-  private func mayHandOn(_ wanted: Wanted, on object: CatalogObject, _ role: ObjectID) -> Bool {
+  private func hasGrantOption(
+    _ wanted: RequestedPrivilege, on object: CatalogObject, _ role: ObjectID
+  ) -> Bool {
     role == session.privileges.owner(of: object.id)
       || session.privileges.grants(on: object.id).contains { grant in
         grant.grantee == role && grant.isGrantable && grant.privilege == wanted.privilege
@@ -95,15 +97,16 @@ struct GrantCommands {
   /// The requested privileges for which the grantor has the grant option. Warns if any are missing.
   /// - Throws: 42501 if the grantor has no privilege on the object at all.
   private func allowed(
-    _ wanted: [Wanted], _ statement: GrantStatement, by grantor: ObjectID, on object: CatalogObject
-  ) throws(EngineError) -> [Wanted] {
-    let allowed = wanted.filter { mayHandOn($0, on: object, grantor) }
+    _ wanted: [RequestedPrivilege], _ statement: GrantStatement, by grantor: ObjectID,
+    on object: CatalogObject
+  ) throws(EngineError) -> [RequestedPrivilege] {
+    let allowed = wanted.filter { hasGrantOption($0, on: object, grantor) }
     guard allowed.count < wanted.count else { return allowed }
-    let mayAnything = session.privileges.grants(on: object.id).contains { grant in
+    let hasAnyPrivilege = session.privileges.grants(on: object.id).contains { grant in
       (grant.grantee == grantor || grant.grantee == Role.publicID)
         && (grant.column == nil || wanted.contains { $0.column == grant.column })
     }
-    if allowed.isEmpty, !mayAnything { throw session.privileges.denied(object) }
+    if allowed.isEmpty, !hasAnyPrivilege { throw session.privileges.denied(object) }
     let (amount, verb) =
       statement.isGrant
       ? ("privileges were", "granted") : ("privileges could be", "revoked")
@@ -202,11 +205,11 @@ struct GrantCommands {
   }
 
   private func privileges(_ statement: GrantStatement, on object: CatalogObject)
-    throws(EngineError) -> [Wanted]
+    throws(EngineError) -> [RequestedPrivilege]
   {
-    let possible = AccessControl.possible(on: object)
+    let possible = AccessControl.applicablePrivileges(on: object)
     if statement.privileges.isEmpty { return possible.map { ($0, nil) } }
-    var found: [Wanted] = []
+    var found: [RequestedPrivilege] = []
     for named in statement.privileges {
       let name = named.name == "temp" ? "temporary" : named.name
       guard name == "all" || AccessRules.Privilege(rawValue: name) != nil else {

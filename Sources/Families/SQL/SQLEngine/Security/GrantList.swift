@@ -7,12 +7,12 @@ import EngineAPI
 /// **Source:** PostgreSQL 15, acl.c (aclupdate, recursive_revoke).
 extension [AccessRules.Grant] {
   mutating func grant(_ new: AccessRules.Grant) {
-    let place = firstIndex {
+    let position = firstIndex {
       $0.grantee == new.grantee && $0.grantor == new.grantor && $0.privilege == new.privilege
         && $0.column == new.column
     }
-    guard let place else { return append(new) }
-    if new.isGrantable { self[place].isGrantable = true }
+    guard let position else { return append(new) }
+    if new.isGrantable { self[position].isGrantable = true }
   }
 
   /// Orders the grants so that each follows the one that gave its grantor the grant option.
@@ -35,21 +35,21 @@ extension [AccessRules.Grant] {
   mutating func revoke(_ old: AccessRules.Grant, optionOnly: Bool, isCascade: Bool)
     throws(EngineError)
   {
-    func isMeant(_ grant: AccessRules.Grant) -> Bool {
+    func matches(_ grant: AccessRules.Grant) -> Bool {
       grant.privilege == old.privilege && (old.column == nil || grant.column == old.column)
     }
-    let places = indices.filter {
-      self[$0].grantee == old.grantee && self[$0].grantor == old.grantor && isMeant(self[$0])
+    let positions = indices.filter {
+      self[$0].grantee == old.grantee && self[$0].grantor == old.grantor && matches(self[$0])
     }
-    guard !places.isEmpty else { return }
-    for place in places.reversed() {
-      if optionOnly { self[place].isGrantable = false } else { remove(at: place) }
+    guard !positions.isEmpty else { return }
+    for position in positions.reversed() {
+      if optionOnly { self[position].isGrantable = false } else { remove(at: position) }
     }
     let mayStillGrant = contains {
-      $0.grantee == old.grantee && isMeant($0) && $0.isGrantable
+      $0.grantee == old.grantee && matches($0) && $0.isGrantable
     }
     guard !mayStillGrant else { return }
-    for handed in filter({ $0.grantor == old.grantee && isMeant($0) }) {
+    for handed in filter({ $0.grantor == old.grantee && matches($0) }) {
       guard isCascade else {
         throw .sql(
           "2BP01", "dependent privileges exist", hint: "Use CASCADE to revoke them too.")

@@ -63,7 +63,9 @@ struct LoginRules {
 
   /// - Throws: 42501 unless the role has the CONNECT privilege on the session's database.
   func requireConnectPrivilege(of role: Role) throws(EngineError) {
-    guard !session.privileges.mayUse(.connect, session.databaseID, as: role.id) else { return }
+    guard !session.privileges.hasPrivilege(.connect, session.databaseID, as: role.id) else {
+      return
+    }
     throw .sql(
       "42501", "permission denied for database \"\(session.databaseName)\"",
       detail: "User does not have CONNECT privilege.")

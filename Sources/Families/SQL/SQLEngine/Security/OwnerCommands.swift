@@ -41,7 +41,7 @@ struct OwnerCommands {
 
   /// Makes the creator the owner of a new object, and applies ALTER DEFAULT PRIVILEGES. A sequence
   /// owned by a column gets the table's owner.
-  func settleOwner(of object: CatalogObject) {
+  func assignOwner(of object: CatalogObject) {
     guard object.isOwned else { return }
     var owner = session.roles.current.id
     if case .relation(let relation) = object, let table = relation.owner?.relation,
@@ -57,12 +57,14 @@ struct OwnerCommands {
       }
     guard !defaults.isEmpty else { return }
     var grants = session.privileges.grants(on: object.id)
-    let withheld = Set(defaults.flatMap(\.withheld))
-    if defaults.contains(where: \.isWithoutPublic) {
+    let withheld = Set(defaults.flatMap(\.revokedFromOwner))
+    if defaults.contains(where: \.isRevokedFromPublic) {
       grants.removeAll { $0.grantee == Role.publicID }
     }
     for grant in defaults.flatMap(\.grants) where !grants.contains(grant) { grants.append(grant) }
-    session.privileges.changeAccess(of: object.id) { ($0.grants, $0.withheld) = (grants, withheld) }
+    session.privileges.changeAccess(of: object.id) {
+      ($0.grants, $0.revokedFromOwner) = (grants, withheld)
+    }
   }
 
   // MARK: - OWNER TO
@@ -88,10 +90,10 @@ struct OwnerCommands {
     }
     guard let object else { return result }
     if statement.kind == .database, owner != session.privileges.owner(of: object.id) {
-      try session.databases.requireCreationRight("change owner of database")
+      try session.databases.requireCreateDatabasePrivilege("change owner of database")
     }
     if object.schemaID != 0, statement.kind != .publication {
-      try session.privileges.requireCreation(in: object.schemaID, as: owner)
+      try session.privileges.requireCreate(in: object.schemaID, as: owner)
     }
     setOwner(of: object.id, to: owner)
     return result
@@ -102,7 +104,7 @@ struct OwnerCommands {
     let owner = from.removeLast()
     try refusePinned(from, "reassign ownership of")
     for rules in session.catalog.entries(of: .access).map(AccessRules.init)
-    where from.contains(rules.owner) && session.names.isHere(rules.object) {
+    where from.contains(rules.owner) && session.names.isInCurrentDatabase(rules.object) {
       setOwner(of: rules.object, to: owner)
     }
     for object in session.largeObjects.all where from.contains(object.owner) {
@@ -140,19 +142,21 @@ struct OwnerCommands {
     let databases = Set(session.catalog.entries(of: .database).map(\.id))
     let owned = rules.filter {
       ids.contains($0.owner) && $0.object != 0 && !databases.contains($0.object)
-        && session.names.isHere($0.object)
+        && session.names.isInCurrentDatabase($0.object)
     }.map { CatalogPart.object($0.object) }
     try session.dropper.drop(owned, isCascade: behavior == .cascade)
     for rule in rules
     where session.catalog.objects[rule.id] != nil && rule.grants != nil
-      && session.names.isHere(rule.object)
+      && session.names.isInCurrentDatabase(rule.object)
     {
       session.privileges.changeAccess(of: rule.object) {
         $0.grants?.removeAll { ids.contains($0.grantee) }
       }
     }
     for var policy in session.catalog.entries(of: .policy).map(Policy.init)
-    where policy.roles.contains(where: ids.contains) && session.names.isHere(policy.table) {
+    where policy.roles.contains(where: ids.contains)
+      && session.names.isInCurrentDatabase(policy.table)
+    {
       policy.roles.removeAll(where: ids.contains)
       if policy.roles.isEmpty {
         session.catalogEditor.remove(policy.id)

@@ -29,12 +29,12 @@ struct OwnershipCheck {
     case .rename(let rename):
       try requireOwner(of: rename.object, rename.kind)
       if case .name(let name) = rename.object, let found = session.names.findRelation(name) {
-        try session.privileges.requireCreation(in: found.schemaID)
+        try session.privileges.requireCreate(in: found.schemaID)
       }
     case .setSchema(let change):
       try requireOwner(of: change.object, change.kind)
       if let schema = session.names.schema(named: change.schema.text) {
-        try session.privileges.requireCreation(in: schema)
+        try session.privileges.requireCreate(in: schema)
       }
     case .setOwner(let change): try requireOwner(of: change.object, change.kind)
     case .comment(let comment):
@@ -82,7 +82,7 @@ struct OwnershipCheck {
       case .setOwner(let role):
         let owner = try session.owners.ownerID(role)
         if let found = session.names.findRelation(name) {
-          try session.privileges.requireCreation(in: found.schemaID, as: owner)
+          try session.privileges.requireCreate(in: found.schemaID, as: owner)
         }
       default: continue
       }
@@ -146,7 +146,7 @@ struct OwnershipCheck {
   private func requireOwner(ofRelation name: QualifiedName, as word: String? = nil)
     throws(EngineError)
   {
-    try session.names.refuseOtherDatabase(name)
+    try session.names.rejectOtherDatabase(name)
     try session.privileges.requireUsage(of: name.schema)
     if let found = session.names.findRelation(name) {
       try session.privileges.requireOwner(of: found, as: word)

@@ -21,7 +21,7 @@ struct Policy {
 
   init(_ entry: CatalogEntry) {
     id = entry.id
-    table = entry.home
+    table = entry.container
     name = entry.name
     comment = entry.comment
     command = entry["command"].flatMap(PolicyStatement.Command.init) ?? .all
@@ -29,7 +29,7 @@ struct Policy {
     roles = entry[all: "roles"].compactMap { ObjectID($0) }
     filter = PolicyCondition(entry, "using")
     check = PolicyCondition(entry, "check")
-    columns = entry.neededColumns
+    columns = entry.requiredColumns
   }
 
   init(id: ObjectID, table: ObjectID, _ statement: PolicyStatement, roles: [ObjectID]) {
@@ -42,19 +42,20 @@ struct Policy {
   }
 
   var entry: CatalogEntry {
-    var entry = CatalogEntry(id: id, kind: .policy, home: table, name: name)
+    var entry = CatalogEntry(id: id, kind: .policy, container: table, name: name)
     entry.comment = comment
     entry["command"] = command.rawValue
     entry[flag: "restrictive"] = isRestrictive
     entry[all: "roles"] = roles.map { String($0) }
     filter?.write(to: &entry, "using")
     check?.write(to: &entry, "check")
-    entry.neededColumns = columns
-    entry.needs = (filter?.dependencies ?? []).union(check?.dependencies ?? []).subtracting([table])
+    entry.requiredColumns = columns
+    entry.requiredObjects = (filter?.dependencies ?? []).union(check?.dependencies ?? [])
+      .subtracting([table])
     return entry
   }
 
-  func concerns(_ command: PolicyStatement.Command, _ held: Set<ObjectID>) -> Bool {
+  func appliesTo(_ command: PolicyStatement.Command, _ held: Set<ObjectID>) -> Bool {
     (self.command == .all || self.command == command)
       && roles.contains { $0 == Role.publicID || held.contains($0) }
   }

@@ -9,9 +9,9 @@ struct PolicyCheck: Sendable {
     /// The new version of an updated row.
     case updated
     /// The existing row that ON CONFLICT is about to update.
-    case inTheWay
+    case conflicting
     /// The existing row that MERGE is about to update or delete.
-    case mergedInto, mergedAway
+    case mergeUpdate, mergeDelete
   }
 
   var event: Event
@@ -36,7 +36,7 @@ struct CompiledPolicies {
     }
   }
 
-  func turned(_ attributes: [Int?]?) -> CompiledPolicies {
+  func remapped(_ attributes: [Int?]?) -> CompiledPolicies {
     var result = self
     result.attributes = attributes
     return result
@@ -49,7 +49,7 @@ struct CompiledPolicies {
     let row = attributes.map { $0.map { $0.map { row[$0] } ?? .null } } ?? row
     for check in checks where check.event == event {
       if case .bool(true) = try check.condition.value(row, context) { continue }
-      let isNew = event == .inserted || event == .updated || event == .inTheWay
+      let isNew = event == .inserted || event == .updated || event == .conflicting
       let isUsing = event != .inserted && event != .updated
       throw .sql(
         "42501",

@@ -6,14 +6,14 @@ struct PolicyCommands {
   let session: SQLSession
 
   func policies(of table: ObjectID) -> [Policy] {
-    session.catalog.entries(of: .policy).filter { $0.home == table }.map(Policy.init)
+    session.catalog.entries(of: .policy).filter { $0.container == table }.map(Policy.init)
       .sorted { $0.name < $1.name }
   }
 
   func policy(_ statement: PolicyStatement) throws(EngineError) -> Outcome {
     let relation = try session.names.relation(named: statement.table)
     guard relation.kind == .table else {
-      throw .wrongObject(relation.name, isNo: "table", at: statement.table.span)
+      throw .wrongObject(relation.name, isNot: "table", at: statement.table.span)
     }
     var roles: [ObjectID] = []
     for role in statement.roles { roles.append(try session.roles.roleID(role)) }
@@ -38,13 +38,13 @@ struct PolicyCommands {
     }
     if let filter = statement.filter { policy.filter = try condition(filter, relation) }
     if let check = statement.check { policy.check = try condition(check, relation) }
-    try refuseSides(of: policy)
-    policy.columns = namedColumns(of: policy)
+    try checkClauses(of: policy)
+    policy.columns = referencedColumns(of: policy)
     session.catalogEditor.put(.entry(policy.entry))
     return session.tag(statement.isAlter ? "ALTER POLICY" : "CREATE POLICY")
   }
 
-  private func refuseSides(of policy: Policy) throws(EngineError) {
+  private func checkClauses(of policy: Policy) throws(EngineError) {
     if policy.command == .insert, policy.filter != nil {
       throw .sql("42601", "only WITH CHECK expression allowed for INSERT")
     }
@@ -66,7 +66,7 @@ struct PolicyCommands {
   {
     let binder = session.binder(over: relation, Clause(name: "policy expressions"))
     _ = try binder.asBoolean(try binder.bind(expression), of: "POLICY", at: expression.span)
-    return PolicyCondition(expression, binder.foundNames, on: relation)
+    return PolicyCondition(expression, binder.resolvedNames, on: relation)
   }
 
   /// Binds a condition so that the binder records the columns that it references.
@@ -79,14 +79,14 @@ struct PolicyCommands {
     let row = SourceTable(
       alias: relation.name,
       columns: relation.liveColumns.map { index, column in
-        binder.note(index, relation.id, index)
+        binder.recordOrigin(index, relation.id, index)
         return SourceColumn(name: column.name, expression: .column(index, column.type))
       })
     return (try? binder.bind(condition, relation, over: row)).map { (binder, $0) }
   }
 
   /// The columns that a policy depends on.
-  private func namedColumns(of policy: Policy) -> Set<ColumnAddress> {
+  private func referencedColumns(of policy: Policy) -> Set<ColumnAddress> {
     guard let relation = session.catalog.relation(policy.table) else { return [] }
     return [policy.filter, policy.check].compactMap { $0 }.reduce(into: []) { columns, condition in
       guard let (binder, bound) = resolving(condition, relation) else { return }
@@ -95,10 +95,10 @@ struct PolicyCommands {
   }
 
   /// Backfills the column dependencies of policies that earlier releases stored.
-  func completePolicies() {
+  func backfillPolicyColumns() {
     for var policy in session.catalog.entries(of: .policy).map(Policy.init)
     where policy.columns.isEmpty {
-      policy.columns = namedColumns(of: policy)
+      policy.columns = referencedColumns(of: policy)
       if !policy.columns.isEmpty { session.catalogEditor.put(.entry(policy.entry)) }
     }
   }

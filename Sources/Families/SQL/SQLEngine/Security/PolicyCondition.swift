@@ -91,10 +91,11 @@ extension CatalogEntry {
     if bound.hasSubquery {
       throw .sql("0A000", "cannot use subquery in \(clause.dropLast())", at: expression.span)
     }
-    let stored = PolicyCondition(expression, binder.foundNames, on: table)
+    let stored = PolicyCondition(expression, binder.resolvedNames, on: table)
     expressions.append(stored)
-    needs.formUnion(stored.dependencies.subtracting([table.id]))
-    neededColumns.formUnion(bound.columns.map { ColumnAddress(relation: table.id, attribute: $0) })
+    requiredObjects.formUnion(stored.dependencies.subtracting([table.id]))
+    requiredColumns.formUnion(
+      bound.columns.map { ColumnAddress(relation: table.id, attribute: $0) })
     return bound
   }
 

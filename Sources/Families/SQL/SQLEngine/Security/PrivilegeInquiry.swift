@@ -6,22 +6,22 @@ struct PrivilegeInquiry {
   let session: SQLSession
 
   /// - Parameter context: the calling expression's context, which is borrowed from the session.
-  func answer(_ question: PrivilegeQuestion, _ context: inout EvaluationContext)
+  func evaluate(_ query: PrivilegeQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
     let role =
-      try question.role.map { (value) throws(EngineError) in
+      try query.role.map { (value) throws(EngineError) in
         try roleID(value)
       } ?? session.roles.current.id
-    let texts = Self.words(of: question.privileges)
-    if question.kind == .role {
+    let texts = Self.words(of: query.privileges)
+    if query.kind == .role {
       let held = session.roles.rolesHeld(by: role, all: true)
-      let other = try roleID(question.object)
+      let other = try roleID(query.object)
       return .bool(session.roles.role(role)?.has(.superuser) == true || held.contains(other))
     }
-    guard let object = try objectID(question, &context) else { return .null }
+    guard let object = try objectID(query, &context) else { return .null }
     var column: Int?
-    if let asked = question.column {
+    if let asked = query.column {
       guard let relation = session.catalog.relation(object) else { return .null }
       if case .int(let number) = asked {
         guard relation.columns.indices.contains(Int(number) - 1) else { return .null }
@@ -41,19 +41,19 @@ struct PrivilegeInquiry {
       if needsOption { name = String(name.dropLast(ending.count)) }
       guard let privilege = AccessRules.Privilege(rawValue: name == "temp" ? "temporary" : name)
       else { throw .sql("22023", "unrecognized privilege type: \"\(text)\"") }
-      if object == 0, question.kind != .database {
+      if object == 0, query.kind != .database {
         isHeld = true
-      } else if question.kind == .anyColumn, let relation = session.catalog.relation(object) {
+      } else if query.kind == .anyColumn, let relation = session.catalog.relation(object) {
         isHeld =
           isHeld
           || relation.liveColumns.contains {
-            session.privileges.mayUse(
+            session.privileges.hasPrivilege(
               privilege, object, as: role, column: $0.index, grantable: needsOption)
           }
       } else {
         isHeld =
           isHeld
-          || session.privileges.mayUse(
+          || session.privileges.hasPrivilege(
             privilege, object, as: role, column: column, grantable: needsOption)
       }
     }
@@ -82,17 +82,17 @@ struct PrivilegeInquiry {
   }
 
   /// - Returns: nil for an unknown OID; 0 for an object that every role may use.
-  private func objectID(_ question: PrivilegeQuestion, _ context: inout EvaluationContext)
+  private func objectID(_ query: PrivilegeQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> ObjectID?
   {
-    if case .int(let number) = question.object {
+    if case .int(let number) = query.object {
       let id = ObjectID(truncatingIfNeeded: number)
-      if question.kind == .database { return id == 0 ? nil : session.catalog.database(id)?.id }
+      if query.kind == .database { return id == 0 ? nil : session.catalog.database(id)?.id }
       return session.catalog.objects[id] == nil ? nil : id
     }
-    let name = Self.string(question.object)
+    let name = Self.string(query.object)
     let type: TypeID
-    switch question.kind {
+    switch query.kind {
     case .table, .column, .anyColumn, .sequence: type = .regclass
     case .schema: type = .regnamespace
     case .function: type = .regprocedure
@@ -102,7 +102,7 @@ struct PrivilegeInquiry {
     case .language, .tablespace, .role: return 0
     }
     let id = try RegistryNames.id(of: name, as: type, &context)
-    if question.kind == .sequence, let relation = session.catalog.relation(id),
+    if query.kind == .sequence, let relation = session.catalog.relation(id),
       relation.sequence == nil
     {
       throw .sql("42809", "\"\(name)\" is not a sequence")

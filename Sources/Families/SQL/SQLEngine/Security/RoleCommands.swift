@@ -24,8 +24,8 @@ struct RoleCommands {
     var role = Role(id: session.database.newObjectID(), name: name.text)
     if statement.kind == .user { role.attributes.insert(.login) }
     try apply(statement.options, to: &role)
-    for attribute in Role.Attribute.guarded where role.has(attribute) && !session.roles.isSuperuser
-    {
+    for attribute in Role.Attribute.superuserOnlyAttributes
+    where role.has(attribute) && !session.roles.isSuperuser {
       let word = attribute == .superuser ? "superusers" : "\(attribute.rawValue) users"
       throw .sql("42501", "must be superuser to create \(word)")
     }
@@ -234,7 +234,7 @@ struct RoleCommands {
       add("target of policy \(Policy(entry).name)", for: entry)
     }
     for entry in session.catalog.entries(of: .defaultPrivileges)
-    where DefaultPrivileges(entry).names(role.id) {
+    where DefaultPrivileges(entry).mentions(role.id) {
       add("default privileges", for: entry)
     }
     for id in session.largeObjects.objects(ownedBy: role.id) {
@@ -297,8 +297,9 @@ struct RoleCommands {
           continue
         }
         if statement.withAdminOption {
-          for place in member.memberships.indices where member.memberships[place].role == group.id {
-            member.memberships[place].isAdmin = false
+          for position in member.memberships.indices
+          where member.memberships[position].role == group.id {
+            member.memberships[position].isAdmin = false
           }
         } else {
           member.memberships.removeAll { $0.role == group.id }
@@ -312,5 +313,7 @@ struct RoleCommands {
 
 extension Role.Attribute {
   /// The attributes that only a superuser can grant.
-  fileprivate static let guarded: [Role.Attribute] = [.superuser, .replication, .bypassrls]
+  fileprivate static let superuserOnlyAttributes: [Role.Attribute] = [
+    .superuser, .replication, .bypassrls,
+  ]
 }

@@ -6,7 +6,7 @@ struct SecurityContext {
   var ruleOwner: ObjectID?
   /// Whether statements are bound only to validate a definition, so that privileges are not
   /// checked.
-  var onlyDefines = false
+  var isValidatingOnly = false
   /// Whether ``LargeObjectStore`` issued the statement, which may therefore use its hidden schema.
   var seesHiddenSchema = false
 }

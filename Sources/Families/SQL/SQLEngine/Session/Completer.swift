@@ -9,7 +9,7 @@ struct Completer {
 
   func completions(in text: String, at offset: Int) -> CompletionList {
     let context = SQLCompletion.at(offset, in: text)
-    var candidates = context.places.flatMap { self.candidates(for: $0, context) }
+    var candidates = context.kinds.flatMap { self.candidates(for: $0, context) }
     if context.qualifier.isEmpty {
       candidates += context.keywords.map { CompletionList.Candidate($0.uppercased()) }
     }
@@ -20,7 +20,7 @@ struct Completer {
     }
     return CompletionList(
       replaced: context.replaced, candidates: Array(matching.prefix(Self.candidateCountMax)),
-      isCut: matching.count > Self.candidateCountMax)
+      isTruncated: matching.count > Self.candidateCountMax)
   }
 
   /// Adapts a candidate for completion after an opening quote; nil if it is not an identifier.
@@ -30,16 +30,18 @@ struct Completer {
     return CompletionList.Candidate("\"\(candidate.text)\"", summary: candidate.summary)
   }
 
-  private func candidates(for place: CompletionPlace, _ context: SQLCompletion)
+  private func candidates(for site: CompletionKind, _ context: SQLCompletion)
     -> [CompletionList.Candidate]
   {
-    switch place {
+    switch site {
     case .relation: return relationCandidates(context)
     case .column: return columnCandidates(context)
     case .function:
       guard context.qualifier.isEmpty, !context.prefix.isEmpty else { return [] }
       let own = session.catalog.sorted.compactMap { object -> String? in
-        guard case .routine(let routine) = object, session.names.isHere(object) else { return nil }
+        guard case .routine(let routine) = object, session.names.isInCurrentDatabase(object) else {
+          return nil
+        }
         return routine.name
       }
       // Omit the functions that implement operators, whose names contain spaces.
@@ -49,7 +51,9 @@ struct Completer {
       }
     case .type:
       let own = session.catalog.sorted.compactMap { object -> String? in
-        guard case .type(let type) = object, !type.info.isArray, session.names.isHere(object) else {
+        guard case .type(let type) = object, !type.info.isArray,
+          session.names.isInCurrentDatabase(object)
+        else {
           return nil
         }
         return Deparser.quoted(type.name)
@@ -57,7 +61,9 @@ struct Completer {
       return (own + Self.commonTypes).map { CompletionList.Candidate($0, summary: "type") }
     case .schema:
       return session.catalog.sorted.compactMap { object in
-        guard case .schema(let schema) = object, session.names.isHere(object) else { return nil }
+        guard case .schema(let schema) = object, session.names.isInCurrentDatabase(object) else {
+          return nil
+        }
         return CompletionList.Candidate(Deparser.quoted(schema.name), summary: "schema")
       }
     case .setting:

@@ -59,7 +59,7 @@ final class Cursor {
   }
 
   /// Decodes a held cursor written by ``append(to:)``.
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     name = try reader.text()
     text = try reader.text()
     createdAt = try reader.signed()
@@ -67,11 +67,11 @@ final class Cursor {
     isBinary = try reader.flag()
     isScrollable = try reader.flag()
     position = try reader.index()
-    columns = try reader.list { (reader) throws(RecordFault) in
+    columns = try reader.list { (reader) throws(RecordError) in
       PlanColumn(id: try reader.index(), name: try reader.text(), type: try reader.type())
     }
-    rows = try reader.list { (reader) throws(RecordFault) in
-      try reader.list { (reader) throws(RecordFault) in try reader.value() }
+    rows = try reader.list { (reader) throws(RecordError) in
+      try reader.list { (reader) throws(RecordError) in try reader.value() }
     }
     // WHERE CURRENT OF is not allowed for a cursor that has outlived its transaction.
     (tables, relations) = ([], [])
@@ -96,7 +96,7 @@ final class Cursor {
   }
 
   /// The rows read so far, which are all rows once the cursor has outlived its transaction.
-  var heldRows: [[SQLValue]] { rows }
+  var bufferedRows: [[SQLValue]] { rows }
 
   /// The row at the current position; nil before the first row or after the last.
   var currentRow: [SQLValue]? {
@@ -146,12 +146,12 @@ final class Cursor {
     case .backward(let count):
       guard let count else { return try backward(.max) }
       return count < 0 ? try forward(Self.magnitude(count)) : try back(Int(count))
-    case .absolute(let place):
-      if place < 0 {
+    case .absolute(let target):
+      if target < 0 {
         try readAll()
-        return try jump(to: rows.count + 1 - Self.magnitude(place))
+        return try jump(to: rows.count + 1 - Self.magnitude(target))
       }
-      return try jump(to: Int(min(place, 1 << 40)))
+      return try jump(to: Int(min(target, 1 << 40)))
     case .relative(let offset):
       let distance = Int(max(min(offset, 1 << 40), -(1 << 40)))
       return try jump(to: position + distance)
@@ -191,14 +191,14 @@ final class Cursor {
     return result
   }
 
-  private func jump(to place: Int) throws(EngineError) -> [[SQLValue]] {
-    if place < position || place == position && position > 0 { try requireScroll() }
-    if place <= 0 {
+  private func jump(to target: Int) throws(EngineError) -> [[SQLValue]] {
+    if target < position || target == position && position > 0 { try requireScroll() }
+    if target <= 0 {
       position = 0
       return []
     }
-    try read(upTo: place)
-    position = min(place, rows.count + 1)
+    try read(upTo: target)
+    position = min(target, rows.count + 1)
     return currentRow.map { [$0] } ?? []
   }
 

@@ -50,7 +50,7 @@ final class CursorQuery {
     case .projected(let projection): stream = try projection.input.open(context)
     case .materialized: break
     }
-    session.transaction?.heldViews.append(visibility.view)
+    session.transaction?.heldSnapshots.append(visibility.snapshot)
   }
 
   var isFinished: Bool {
@@ -109,7 +109,7 @@ final class CursorQuery {
   }
 
   private func rows(of batch: Batch) -> [[SQLValue]] {
-    (0..<batch.count).map { row in plan.places.map { batch.columns[$0][row] } }
+    (0..<batch.count).map { row in plan.outputPositions.map { batch.columns[$0][row] } }
   }
 }
 

@@ -18,7 +18,7 @@ final class Database {
   /// Replication slots by name. While any exist, the WAL includes extra data for logical decoding
   /// (``TransactionLog/hasLogicalConsumers``).
   var slots: [String: ReplicationSlot] = [:] {
-    didSet { log.hasFollowers = !slots.isEmpty }
+    didSet { log.hasLogicalConsumers = !slots.isEmpty }
   }
   let rowLocks = RowLocks()
   let serializable = SerializableTransactions()
@@ -50,14 +50,14 @@ final class Database {
 
   /// Sets the state of the sequence with the given storage ID. A rollback does not undo this.
   /// - Parameter isTemporary: whether the sequence is temporary, and so not logged.
-  func setSequence(_ place: ObjectID, _ state: SequenceState, isTemporary: Bool) {
-    sequences[place] = state
-    if !isTemporary { log.noteMoved(place) }
+  func setSequence(_ storageID: ObjectID, _ state: SequenceState, isTemporary: Bool) {
+    sequences[storageID] = state
+    if !isTemporary { log.markAdvanced(storageID) }
   }
 
   /// Whether a copy of the database may read different index pages, so that page counts would
   /// differ.
-  var countsOtherwiseInCopies: Bool { heaps.values.contains(where: \.isOtherwiseInCopies) }
+  var pageCountsMayDifferInCopies: Bool { heaps.values.contains(where: \.mayDifferInCopies) }
 
   func newObjectID() -> ObjectID { catalog.numbers.newID() }
 

@@ -48,6 +48,6 @@ extension SQLEngine {
       }
       terminate(session, due.reason)
     }
-    settleWaits()
+    resumeUnblocked()
   }
 }

@@ -31,7 +31,7 @@ struct LastPlan {
     var text = ExpressionText(session: session, origins: plan.columnOrigins, names: names) { _ in
       "(SubPlan)"
     }
-    text.ownAlias = names.columnAlias(of: node) ?? names.onlyAlias
+    text.unqualifiedAlias = names.columnAlias(of: node) ?? names.onlyAlias
     return text.text(conditions.map(inlined))
   }
 

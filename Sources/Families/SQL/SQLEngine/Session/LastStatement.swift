@@ -11,9 +11,9 @@ struct LastStatement {
   /// The statement text; empty for a statement in a script or with parameters.
   var text: [UInt8] = []
   /// The error, if the statement failed.
-  var refusal: EngineError?
+  var failure: EngineError?
   /// The effect of a statement that has no plan.
-  var deed: UtilityResult?
+  var utilityResult: UtilityResult?
   /// Whether the statement had to wait for another session.
   var hasWaited = false
   /// Whether ``StatementRecorder/lastPlan`` belongs to this statement rather than an earlier one.
@@ -36,7 +36,7 @@ struct UtilityResult {
   struct Block: Equatable, Sendable {
     var id: TransactionID
     /// Whether BEGIN opened the transaction.
-    var isOpen: Bool
+    var isExplicit: Bool
     var hasWritten: Bool
     /// Whether the transaction has written WAL records.
     var isLogged: Bool
@@ -44,7 +44,7 @@ struct UtilityResult {
 
     init(_ transaction: Transaction, _ log: TransactionLog) {
       id = transaction.id
-      isOpen = transaction.isExplicit
+      isExplicit = transaction.isExplicit
       isLogged = log.isWriting(transaction.id)
       hasWritten = transaction.hasWritten || isLogged
       isFailed = transaction.isFailed
@@ -78,7 +78,7 @@ struct UtilityResult {
     for index in changes.indices { lastIndices[changes[index].id] = index }
     for first in changes where seen.insert(first.id).inserted {
       let after = lastIndices[first.id].flatMap { changes[$0].after }
-      guard let object = after ?? first.before, !object.belongsToTable else { continue }
+      guard let object = after ?? first.before, !object.isImplicitType else { continue }
       changeCount += 1
       guard self.changes.count < Self.changesMax else { continue }
       let isRelation =
@@ -96,7 +96,7 @@ struct UtilityResult {
 
 extension CatalogObject {
   /// Whether this is a table's row type or an array type, which is created and dropped implicitly.
-  fileprivate var belongsToTable: Bool {
+  fileprivate var isImplicitType: Bool {
     guard case .type(let type) = self else { return false }
     if case .array = type.info.kind { return true }
     return type.relation != nil
@@ -105,7 +105,7 @@ extension CatalogObject {
 
 extension Statement {
   /// Whether the statement's plan fully describes its effect.
-  var isToldByPlan: Bool {
+  var isDescribedByPlan: Bool {
     switch self {
     case .query(let query): query.intoClause == nil
     case .insert, .update, .delete, .merge, .execute, .explain: true

@@ -76,7 +76,7 @@ final class PreparedStatements {
       }
     }
     let plan = try StatementPlan(found.statement, session, parameterTypes: found.types)
-    if let result = found.result, plan.shown.map(ResultColumn.init) != result {
+    if let result = found.result, plan.displayColumns.map(ResultColumn.init) != result {
       throw .changedResultType()
     }
     byName[statement.name.text]?.plan = plan

@@ -20,9 +20,9 @@ extension SQLEngine {
     return [nextWaitDeadline, idleCheckMilliseconds, sync].compactMap { $0 }.min()
   }
 
-  var preamble: [String]? { statementStatistics.restoringCommand.map { [$0] } ?? [] }
+  var restoreStatements: [String]? { statementStatistics.restoringCommand.map { [$0] } ?? [] }
 
-  func settle() throws(EngineError) {
+  func flushBuffers() throws(EngineError) {
     isAttended = true
     // A node's WAL is replicated, so it must not depend on when the shell is idle.
     guard failure == nil, replication == nil, let log = database.log.log else { return }
@@ -34,7 +34,7 @@ extension SQLEngine {
         guard database.log.hasUnwrittenCommit else { return }
         throw .diskFull(error)
       }
-      try takeBack(after: error)
+      try reloadFromDisk(after: error)
       throw .notDurable(error)
     }
   }
@@ -53,7 +53,7 @@ extension SQLEngine {
     }
   }
 
-  var exposure: Exposure { database.log.exposure }
+  var unsyncedWrites: UnsyncedWrites { database.log.unsyncedWrites }
 
   func close() throws(EngineError) {
     guard failure == nil else { return }
@@ -69,7 +69,7 @@ extension SQLEngine {
       try database.log.sync(now: environment.time.nowMilliseconds)
     } catch {
       if error.isOutOfSpace, database.log.deferWrite() { throw .diskFull(error) }
-      try takeBack(after: error)
+      try reloadFromDisk(after: error)
       throw .notDurable(error)
     }
   }

@@ -15,7 +15,7 @@ struct PausedRun {
 
   /// Whether the statement took its transaction's snapshot. A replay would take it later and see
   /// more commits.
-  var hasTakenView: Bool { session.run?.hasTakenView == true }
+  var hasTakenView: Bool { session.run?.hasTakenSnapshot == true }
 
   /// Whether this statement can stay paused while one with the given access runs.
   func allows(_ access: StatementAccess) -> Bool {
@@ -55,9 +55,9 @@ extension SQLEngine: ResumingEngine {
     }
   }
 
-  func admission(of work: PendingWork, beside paused: [PausedStatement]) -> Admission {
+  func admission(of work: PendingWork, alongside paused: [PausedStatement]) -> Admission {
     switch work {
-    case .open, .settle: return .run
+    case .open, .flushBuffers: return .run
     case .resume(let session): return mayResume(session) ? .run : .wait
     default:
       let access = access(of: work)
@@ -150,7 +150,7 @@ extension SQLEngine: ResumingEngine {
         $0.catalog.objects[$0.temporarySchema] == nil ? .ending : .writing([])
       }
     case .read(let session), .cancelWait(let session): return access(session) { _ in .ending }
-    case .open, .settle, .resume, .exclusive: return .exclusive
+    case .open, .flushBuffers, .resume, .exclusive: return .exclusive
     }
   }
 }
@@ -167,7 +167,7 @@ extension SQLSession {
 
   /// The given tables together with their partitions and child tables.
   func tables(in relations: [ObjectID]) -> Set<ObjectID> {
-    Set(relations.flatMap { catalog.family(of: $0).map(\.id) })
+    Set(relations.flatMap { catalog.hierarchy(of: $0).map(\.id) })
   }
 
   /// Pauses until no paused query reads a table that a trigger, function or foreign key is about to

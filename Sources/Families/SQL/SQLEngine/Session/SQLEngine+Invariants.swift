@@ -47,8 +47,8 @@ extension SQLEngine {
     let context = session.plainContext()
     var expected: [TreeKey] = []
     for (number, page) in heap.pages.enumerated() {
-      let places = page.versions.indices.filter { !page.versions[$0].isRemoved }
-      try keys.append(places, ofPage: number, of: heap, context, to: &expected)
+      let slots = page.versions.indices.filter { !page.versions[$0].isRemoved }
+      try keys.append(slots, ofPage: number, of: heap, context, to: &expected)
     }
     let found = tree.entries
     let known = Set(found.map(\.version))

@@ -8,7 +8,8 @@ extension SQLEngine {
     if !waiting.contains(where: { $0 === session }) { waiting.append(session) }
     session.run?.waitStartMilliseconds = environment.time.nowMilliseconds
     if case .lock(let target, let mode) = wait {
-      database.locks.enqueue(target, mode, owner: session.number, part: session.lockRequestPart)
+      database.locks.enqueue(
+        target, mode, owner: session.number, subtransaction: session.lockRequestSubtransaction)
     }
     let name = blocker(of: session)?.name
     // A replay runs this statement before the paused one has taken its locks.
@@ -21,7 +22,7 @@ extension SQLEngine {
 
   /// Reruns all unblocked statements, oldest first, until none is left. Under a server it only
   /// marks them, and the host calls ``continueStatement(of:)``.
-  func settleWaits() {
+  func resumeUnblocked() {
     if !pendingSignals.isEmpty { deliverSignals() }
     guard !statementQueue.resumesWaits else {
       for session in waiting {
@@ -63,7 +64,7 @@ extension SQLEngine {
     pulledRows?.finish()
     session.stack = StackMeter(sizeBytes: environment.stackSizeBytes)
     let result = session.proceed()
-    defer { settleWaits() }
+    defer { resumeUnblocked() }
     if case .success(.blocked) = result { return nil }
     waiting.removeAll { $0 === session }
     finish(session, result)
@@ -81,10 +82,10 @@ extension SQLEngine {
       let next = session.queue.removeFirst()
       pulledRows?.finish()
       session.recorder.last = LastStatement()
-      let answer = session.start(next.text.span, next.parameters)
-      session.recorder.remember(answer)
-      if case .success(.blocked) = answer { return }
-      events.append(FinishedWait(session: session.name, result: answer))
+      let nextResult = session.start(next.text.span, next.parameters)
+      session.recorder.remember(nextResult)
+      if case .success(.blocked) = nextResult { return }
+      events.append(FinishedWait(session: session.name, result: nextResult))
     }
     session.becomeIdle()
   }
@@ -99,9 +100,9 @@ extension SQLEngine {
   /// Removes a session from all wait queues.
   func stopWaiting(_ session: SQLSession) {
     waiting.removeAll { $0 === session }
-    database.locks.leave(owner: session.number)
+    database.locks.dequeue(owner: session.number)
     database.locks.releaseAll(owner: session.number) { _, holder in
-      holder.isUnclaimed && holder.isOfSession
+      holder.isUnclaimed && holder.isSessionLevel
     }
   }
 
@@ -116,10 +117,10 @@ extension SQLEngine {
     switch wait {
     case .lock: database.locks.waiting[session.number] == nil
     case .safeSnapshot: session.transaction?.serializable?.safety != .unknown
-    case .parts(let parts):
+    case .transactions(let parts):
       parts.allSatisfy { database.transactions.status(of: $0) != .running }
     case .time(let milliseconds): milliseconds <= environment.time.nowMilliseconds
-    case .departure(let id, let end):
+    case .disconnection(let id, let end):
       end <= environment.time.nowMilliseconds
         || !connectedSessions.contains { $0 !== session && $0.databaseID == id }
     }
@@ -130,9 +131,9 @@ extension SQLEngine {
   /// The time at which a session's wait times out, and the error that it then raises.
   func deadline(of session: SQLSession) -> (milliseconds: Int64, error: EngineError)? {
     guard let run = session.run, let wait = run.wait else { return nil }
-    let isForLock = wait.endMilliseconds == nil && !run.isUnblocked
+    let isForLock = wait.deadlineMilliseconds == nil && !run.isUnblocked
     let lockTimeout = isForLock ? session.settings.lockTimeoutMilliseconds : 0
-    let timeout = run.memory.settings.timeoutMilliseconds
+    let timeout = run.sessionState.settings.timeoutMilliseconds
     let lockEnd = lockTimeout > 0 ? run.waitStartMilliseconds + lockTimeout : Int64.max
     if timeout > 0, run.startMilliseconds + timeout < lockEnd {
       return (run.startMilliseconds + timeout, .statementTimeout)
@@ -146,7 +147,7 @@ extension SQLEngine {
     for session in waiting {
       first = min(first, deadline(of: session)?.milliseconds ?? .max)
       guard let run = session.run, !run.isUnblocked else { continue }
-      first = min(first, run.wait?.endMilliseconds ?? .max)
+      first = min(first, run.wait?.deadlineMilliseconds ?? .max)
     }
     return first == .max ? nil : first
   }
@@ -155,7 +156,7 @@ extension SQLEngine {
   /// gets the error where it waited.
   private func expireWait(of session: SQLSession, _ error: EngineError) {
     guard error.code == EngineError.lockTimeout.code, let run = session.run,
-      run.waitsInGuardedBlock, run.journal.hasEntries
+      run.waitsInExceptionBlock, run.journal.hasEntries
     else { return fail(session, error) }
     var relation: ObjectID?
     if case .lock(.relation(let id), _)? = run.wait { relation = id }
@@ -187,10 +188,10 @@ extension SQLEngine {
     }
     while let due = next() {
       expireWait(of: due.session, due.error)
-      settleWaits()
+      resumeUnblocked()
     }
-    if waiting.contains(where: { $0.run?.wait?.endMilliseconds != nil }) {
-      settleWaits()
+    if waiting.contains(where: { $0.run?.wait?.deadlineMilliseconds != nil }) {
+      resumeUnblocked()
     }
   }
 }

@@ -21,7 +21,7 @@ final class SQLEngine: Engine {
   /// The prepared transactions, oldest first.
   var prepared: [PreparedTransaction] = []
   /// The report from recovery when the engine was opened.
-  private(set) var recoveryReport = RecoverySnapshot()
+  private(set) var recoveryReport = RecoveryViewModel()
   /// The fatal error that stopped the engine because memory and disk may differ; nil while healthy.
   private(set) var failure: EngineError?
   let slowStatements = SlowStatements()
@@ -63,13 +63,13 @@ final class SQLEngine: Engine {
   }
 
   deinit {
-    for session in holders { session.letGo() }
+    for session in holders { session.tearDown() }
     replication?.heldCommits = []
-    replication?.redo?.letGo()
+    replication?.redo?.tearDown()
   }
 
   private func recover() throws(StorageError) {
-    for part in prepared { part.holder.letGo() }
+    for part in prepared { part.holder.tearDown() }
     prepared = []
     replication?.heldCommits = []
     let recovery = Recovery(self, database)
@@ -78,7 +78,7 @@ final class SQLEngine: Engine {
     if let redo = replication?.redo {
       redo.resume(after: recovery, at: database.log.log?.endLSN ?? 0)
     } else if replication != nil {
-      logAborts(of: recovery.unfinished.map { (id: $0.id, parts: $0.open.parts) })
+      logAborts(of: recovery.unfinished.map { (id: $0.id, parts: $0.open.transactionIDs) })
     }
   }
 
@@ -92,7 +92,7 @@ final class SQLEngine: Engine {
     return session
   }
 
-  var recovery: any Snapshot { recoveryReport }
+  var recovery: any ViewModel { recoveryReport }
 
   /// The generator for a session's `random()`.
   func random(for session: String) -> SeededRandom {
@@ -120,7 +120,7 @@ final class SQLEngine: Engine {
   /// Handles a failed commit write: discards everything that is not durable, as a crash would, and
   /// reloads the database. All sessions lose their open transactions. If the reload fails too, the
   /// engine stops.
-  func takeBack(after error: StorageError) throws(EngineError) {
+  func reloadFromDisk(after error: StorageError) throws(EngineError) {
     earlierChangeCount += database.changeCount + database.log.recordCount
     pulledRows?.finish()
     for statement in statementQueue.pausedStatements() { statement.interrupt() }
@@ -135,7 +135,7 @@ final class SQLEngine: Engine {
       failure = broken
       throw broken
     }
-    for session in sessions { session.loseTransaction() }
+    for session in sessions { session.abandonTransaction() }
     for session in waiting where session.run?.wait != nil { fail(session, .notDurable(error)) }
   }
 }

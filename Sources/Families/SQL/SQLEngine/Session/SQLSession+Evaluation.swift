@@ -30,16 +30,16 @@ extension SQLSession {
     let context = ExecutionContext(
       session: self,
       visibility: Visibility(
-        manager: manager, view: manager.readView(), own: transaction?.id ?? 0,
+        manager: manager, snapshot: manager.takeSnapshot(), transactionID: transaction?.id ?? 0,
         command: (transaction?.commandID ?? 0) + 1),
       parameters: [], columnCount: max(planner.columnCount, columnCount + 1))
     let rows = try node.open(context).collect(columnCount: node.outputs.count, context.budget)
     var columns: [ColumnVector] = []
     for id in outputs {
-      guard let place = node.outputs.firstIndex(of: id) else {
+      guard let position = node.outputs.firstIndex(of: id) else {
         throw .internalError("the plan lost a column")
       }
-      columns.append(rows.columns[place])
+      columns.append(rows.columns[position])
     }
     return Batch(columns: columns, count: rows.count)
   }

@@ -37,15 +37,15 @@ extension SQLSession {
     }
     becomeIdle()
     recorder.remember(result)
-    if recorder.measuresRun || recorder.last.refusal != nil { recorder.keep(statement, parameters) }
+    if recorder.measuresRun || recorder.last.failure != nil { recorder.keep(statement, parameters) }
     if recorder.isSlow { recorder.keepSlow(statement, self) }
     if let rows = engine.pulledRows {
       rows.text = statement.withUnsafeBufferPointer {
         Array($0.prefix(SlowStatements.textLengthMax))
       }
     }
-    engine.settleWaits()
-    engine.vacuumWhereDue()
+    engine.resumeUnblocked()
+    engine.autovacuum()
     return try result.get()
   }
 
@@ -58,8 +58,8 @@ extension SQLSession {
     if !notices.isEmpty { notices = [] }
     if activity.isTerminated { return .failure(signals.reportTermination()) }
     activity.begin(statement, atMicroseconds: evaluation.statementTime)
-    engine.pace.note(atMicroseconds: evaluation.statementTime)
-    recorder.beginStatement(isAttended: engine.isAttended && !engine.pace.isRelentless)
+    engine.pace.record(atMicroseconds: evaluation.statementTime)
+    recorder.beginStatement(isInteractive: engine.isAttended && !engine.pace.isTightLoop)
     engine.isAttended = false
     do throws(EngineError) {
       copyInput.data = nil
@@ -126,13 +126,13 @@ extension SQLSession {
 
   /// Whether a statement outside a transaction block commits immediately. Most do not after `\set
   /// AUTOCOMMIT off`.
-  private func isCommittingByItself(_ statement: Statement) -> Bool {
+  private func autocommits(_ statement: Statement) -> Bool {
     guard settings.values["loupe.autocommit"] == "off" else { return true }
     switch statement {
     case .set, .reset, .show, .vacuum, .checkpoint, .alterSystem, .createDatabase: return true
     case .drop(let statement): return statement.kind == .database
     case .cluster(let statement): return statement.table == nil
-    case .reindex(let statement): return statement.isAlone
+    case .reindex(let statement): return statement.forbidsTransactionBlock
     default: return false
     }
   }
@@ -145,7 +145,7 @@ extension SQLSession {
       return try SQLText.parse(text.extracting(0..<end), for: self)?.statement
     }
     guard let statement = try SQLText.parse(text, for: self)?.statement else { return nil }
-    text.withUnsafeBufferPointer { plans.keep(control: statement, $0) }
+    text.withUnsafeBufferPointer { plans.store(control: statement, $0) }
     return statement
   }
 
@@ -153,15 +153,15 @@ extension SQLSession {
   /// - Precondition: ``SQLEngine/pulledRows`` have been finished.
   func proceed() -> Result<Outcome, EngineError> {
     guard let run else { return .failure(.internalError("nothing to run")) }
-    if run.isRepeated { rewind(run) }
+    if run.isRerun { rewind(run) }
     engine.runCount += 1
-    (run.isRepeated, run.number) = (true, engine.runCount)
+    (run.isRerun, run.number) = (true, engine.runCount)
     routines.reset()
     startTimer(after: (engine.environment.time.nowMilliseconds - run.startMilliseconds) * 1_000_000)
     defer {
       stopTimer()
-      if !run.revivedParts.isEmpty {
-        database.transactions.end(run.revivedParts.flatMap { $0 }, as: .aborted)
+      if !run.revivedSubtransactions.isEmpty {
+        database.transactions.end(run.revivedSubtransactions.flatMap { $0 }, as: .aborted)
       }
     }
     do throws(EngineError) {
@@ -189,16 +189,16 @@ extension SQLSession {
 
   /// Restores the session's state to the start of the statement, but keeps the journaled effects.
   private func rewind(_ run: StatementRun) {
-    run.memory.restore(to: self)
+    run.sessionState.restore(to: self)
     run.journal.rewind()
     run.clock.rewind()
     run.observations.rewind()
     (run.wait, run.isUnblocked) = (nil, false)
     run.awaitedRow = nil
-    run.waitsInGuardedBlock = false
+    run.waitsInExceptionBlock = false
     run.isSessionLock = false
-    run.revivedParts = run.abortedParts
-    database.transactions.revive(run.abortedParts.flatMap { $0 })
+    run.revivedSubtransactions = run.abortedSubtransactions
+    database.transactions.revive(run.abortedSubtransactions.flatMap { $0 })
   }
 
   /// Ends a failed statement, and rolls back or aborts its transaction.
@@ -217,11 +217,11 @@ extension SQLSession {
     if case .transaction(let control) = run.statement {
       let before = transaction.map { UtilityResult.Block($0, database.log) }
       let outcome = try runControl(control)
-      recorder.last.deed = UtilityResult(statement: run.statement, before: before)
+      recorder.last.utilityResult = UtilityResult(statement: run.statement, before: before)
       return outcome
     }
     if transaction?.isFailed == true { throw .failedTransaction() }
-    if transaction == nil { try begin(isExplicit: !isCommittingByItself(run.statement)) }
+    if transaction == nil { try begin(isExplicit: !autocommits(run.statement)) }
     guard let transaction else { throw .internalError("no transaction") }
     evaluation.transactionTime = transaction.startMicroseconds
     let start = run.start ?? beginStatement(in: transaction, run.statement)
@@ -232,24 +232,24 @@ extension SQLSession {
     // A serializable transaction must track all of its reads before it ends, so it cannot read
     // lazily.
     pullsRows =
-      run.statement.givesRowsOfQuery && transaction.serializable == nil && engine.pausedRuns.isEmpty
+      run.statement.returnsQueryRows && transaction.serializable == nil && engine.pausedRuns.isEmpty
     defer { pullsRows = false }
-    let outcome = try answer(run)
+    let outcome = try runStatement(run)
     try catalogEditor.readBackDefinitions(from: start.undo.catalogCount)
-    try catalogEditor.awaitRivals(from: start.undo.catalogCount)
-    if run.plan == nil, !run.statement.isToldByPlan {
-      recorder.last.deed = UtilityResult(
+    try catalogEditor.awaitConflictingDDL(from: start.undo.catalogCount)
+    if run.plan == nil, !run.statement.isDescribedByPlan {
+      recorder.last.utilityResult = UtilityResult(
         statement: run.statement, before: UtilityResult.Block(transaction, database.log),
         changes: transaction.catalogChanges[start.undo.catalogCount...])
     }
     transaction.writerID = start.outerWriter
     transaction.commandID += 1
     if !transaction.isExplicit, !isGrouping { try commit() }
-    return noting(outcome)
+    return attachingNotices(outcome)
   }
 
-  private func answer(_ run: StatementRun) throws(EngineError) -> Outcome {
-    if let known = run.driven, run.statement.hasKeptPlan {
+  private func runStatement(_ run: StatementRun) throws(EngineError) -> Outcome {
+    if let known = run.driverStatement, run.statement.hasCacheablePlan {
       return try self.driver.run(known, run.values)
     }
     guard let plan = run.plan else { return try perform(run.statement, run.values) }
@@ -269,9 +269,9 @@ extension SQLSession {
   private func beginStatement(in transaction: Transaction, _ statement: Statement)
     -> StatementRun.Start
   {
-    let undo = Undo(transaction)
+    let undo = RollbackPoint(transaction)
     var writer = transaction.writerID
-    if statement.mayDefine {
+    if statement.mayChangeCatalog {
       writer = database.transactions.begin(under: transaction.id)
       transaction.liveIDs.append(writer)
     }
@@ -284,30 +284,30 @@ extension SQLSession {
   private func takeView(for statement: Statement, _ transaction: Transaction)
     throws(EngineError)
   {
-    guard statement.looksAtData else { return }
+    guard statement.requiresSnapshot else { return }
     transaction.hasQueried = true
-    guard transaction.isolation.keepsReadView else { return }
+    guard transaction.isolation.usesTransactionSnapshot else { return }
     if transaction.isolation == .serializable {
       try refuseOnStandby(mode: .isolation(.serializable))
     }
-    if transaction.readView == nil { takeView(transaction) }
+    if transaction.snapshot == nil { takeView(transaction) }
     guard let tracked = transaction.serializable, transaction.isDeferrable, tracked.isReadOnly,
-      !transaction.isViewSafe
+      !transaction.hasSafeSnapshot
     else { return }
     if tracked.safety == .unsafe {
       database.serializable.rollBack(tracked)
       takeView(transaction)
     }
     guard let now = transaction.serializable, now.safety != .safe else {
-      transaction.isViewSafe = true
+      transaction.hasSafeSnapshot = true
       return
     }
-    throw wait(for: .safeSnapshot(now.overlappedWriters.map(\.id)))
+    throw wait(for: .safeSnapshot(now.concurrentWriters.map(\.id)))
   }
 
   private func takeView(_ transaction: Transaction) {
-    transaction.readView = database.transactions.readView()
-    run?.hasTakenView = true
+    transaction.snapshot = database.transactions.takeSnapshot()
+    run?.hasTakenSnapshot = true
     guard transaction.isolation == .serializable else { return }
     transaction.serializable = database.serializable.begin(
       transaction.id, isReadOnly: transaction.isReadOnly)
@@ -317,7 +317,7 @@ extension SQLSession {
   /// effects.
   /// - Returns: an error if the statement cannot be rerun.
   private func suspend(_ run: StatementRun, _ wait: Wait) -> EngineError? {
-    if !run.journal.hasEntries, case .lock(.relation, _) = wait { run.readView = nil }
+    if !run.journal.hasEntries, case .lock(.relation, _) = wait { run.snapshot = nil }
     guard let start = run.start else { return nil }
     guard transaction === start.transaction else {
       return .unsupported("to wait in a procedure that has ended a transaction")
@@ -329,19 +329,19 @@ extension SQLSession {
       return nil
     }
     // The rerun repeats the catalog changes, so they and all dependent effects must be rolled back.
-    guard run.statement.mayDefine || !run.journal.hasEntries else {
+    guard run.statement.mayChangeCatalog || !run.journal.hasEntries else {
       return .unsupported("to wait in a query whose functions have defined something")
     }
     rollBack(to: undo, start.transaction)
     run.journal.clear()
     run.nextSleep = 0
-    run.abortedParts = []
+    run.abortedSubtransactions = []
     run.start = nil
     return nil
   }
 
   /// Attaches the statement's notices to a row result.
-  private func noting(_ outcome: Outcome) -> Outcome {
+  private func attachingNotices(_ outcome: Outcome) -> Outcome {
     if notices.isEmpty, evaluation.notices.isEmpty { return outcome }
     if case .rows(let source) = outcome {
       let all = allNotices
@@ -375,7 +375,7 @@ extension SQLSession {
 
   /// The types of a statement's parameters, where the client specified them.
   func parameterTypes(of values: [SQLValue]) -> [SQLType?] {
-    guard let types = run?.driven?.types, types.count == values.count else {
+    guard let types = run?.driverStatement?.types, types.count == values.count else {
       return Array(repeating: nil, count: values.count)
     }
     return types

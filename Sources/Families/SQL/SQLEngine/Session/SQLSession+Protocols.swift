@@ -11,7 +11,7 @@ extension SQLSession {
     return .value(.int64(Int64(catalogVersion)))
   }
 
-  var preamble: [String]? { SavedSession(session: self).preamble }
+  var restoreStatements: [String]? { SavedSession(session: self).restoreStatements }
 
   var savedState: [UInt8] { SavedSession(session: self).encoded }
 
@@ -44,7 +44,7 @@ extension SQLSession {
     try SQLLoader(table, in: self)
   }
 
-  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
     // Treat the text as a table name if it has no unquoted whitespace, `(` or `;`.
     var isQuoted = false
     let isName = text.utf8.allSatisfy { byte in

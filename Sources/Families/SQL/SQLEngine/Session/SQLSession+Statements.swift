@@ -148,7 +148,7 @@ extension SQLSession {
     case .alterSystem(let name, let values): return try alterSystem(name, values)
     case .reindex(let statement): return try ReindexCommand(session: self).reindex(statement)
     case .cluster(let statement): return try ClusterCommand(session: self).cluster(statement)
-    default: throw .unsupported(statement.words)
+    default: throw .unsupported(statement.commandName)
     }
   }
 
@@ -181,7 +181,7 @@ extension SQLSession {
       try temporaryTables.dropAll()
       return tag("DISCARD TEMP")
     case .all:
-      try refuseBlock("DISCARD ALL")
+      try preventInTransactionBlock("DISCARD ALL")
       cursors.removeAll()
       prepared.removeAll()
       _ = try settingCommands.reset(.sessionAuthorization)

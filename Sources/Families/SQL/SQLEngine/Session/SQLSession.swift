@@ -14,7 +14,7 @@ import SQLSyntax
 ///    component is a struct that wraps the session and is created on each use
 ///    (`SQLSession+Parts.swift`).
 /// 3. Cursors and plans may retain the session, so ``tearDown()`` releases them when it closes.
-final class SQLSession: Session, Prompting, ImportExportSupport {
+final class SQLSession: Session, PromptSupport, ImportExportSupport {
   let name: String
   /// Identifies the session's locks and temporary schema. It is unique among open sessions.
   var number: Int
@@ -78,7 +78,7 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
   /// A cache of the statements that drivers have sent recently.
   let drivers = DriverStatements()
   /// The result formats that a driver requested; nil for human-readable text.
-  var resultForms: ResultForms?
+  var resultFormats: ResultFormats?
   /// The name of each sharded table's key column, keyed by schema and table. See ``ShardSession``.
   var shardKeys: [[String]: String] = [:]
   /// Whether a driver's statements are grouped in an implicit transaction, without BEGIN.
@@ -133,15 +133,15 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
 
   func visibility() -> Visibility {
     Visibility(
-      manager: database.transactions, view: currentView(), own: transaction?.id ?? 0,
+      manager: database.transactions, snapshot: currentView(), transactionID: transaction?.id ?? 0,
       command: transaction?.commandID ?? 0)
   }
 
   /// The transaction's snapshot, or else the statement's, which is taken on first use.
-  private func currentView() -> ReadView {
-    if let view = transaction?.readView ?? run?.readView { return view }
-    let view = database.transactions.readView()
-    run?.readView = view
+  private func currentView() -> MVCCSnapshot {
+    if let view = transaction?.snapshot ?? run?.snapshot { return view }
+    let view = database.transactions.takeSnapshot()
+    run?.snapshot = view
     return view
   }
 
@@ -188,12 +188,12 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
     }
     database.locks.releaseAll(owner: number) { _, _ in true }
     engine.sessions.removeAll { $0 === self }
-    letGo()
-    engine.settleWaits()
+    tearDown()
+    engine.resumeUnblocked()
   }
 
   /// Releases the cursors and plans, which may retain the session.
-  func letGo() {
+  func tearDown() {
     cursors.removeAll()
     prepared.removeAll()
     recorder.lastPlan = nil
@@ -214,17 +214,17 @@ final class SQLSession: Session, Prompting, ImportExportSupport {
 
   /// Explains the session's current wait, or else the error, effect or plan of its last
   /// statement.
-  func why() -> (any Snapshot)? {
-    guard run?.wait == nil else { return WaitSnapshot(self) }
+  func why() -> (any ViewModel)? {
+    guard run?.wait == nil else { return WaitViewModel(self) }
     if let refusal = whyRefused() { return refusal }
-    if let deed = UtilitySnapshot(self) { return deed }
+    if let utility = UtilityViewModel(self) { return utility }
     guard recorder.last.hasPlan else {
       guard recorder.last.step > 0 || recorder.lastPlan != nil else { return nil }
-      return NoPlanSnapshot(
+      return NoPlanViewModel(
         session: name, isRunning: engine.pulledRows?.isRunning(in: self) == true)
     }
-    return database.statistics.looking { WhySnapshot(self) }
+    return database.statistics.inspecting { WhyViewModel(self) }
   }
 
-  func whyRefused() -> (any Snapshot)? { RefusalSnapshot(self) }
+  func whyRefused() -> (any ViewModel)? { RefusalViewModel(self) }
 }

@@ -22,13 +22,13 @@ struct SavedSession {
   private static let savedVersion: UInt8 = 2
 
   /// Empty, because ``encoded`` holds all the state; nil if the session cannot be saved.
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     guard session.transaction == nil, session.run == nil,
       session.database.locks.held(by: session.number).isEmpty,
       session.prepared.sorted.allSatisfy({ !$0.value.text.isEmpty })
     else { return nil }
     let rowCount =
-      session.cursors.sorted.reduce(0) { $0 + $1.value.heldRows.count }
+      session.cursors.sorted.reduce(0) { $0 + $1.value.bufferedRows.count }
       + TemporaryObjects(session).heaps.reduce(0) { $0 + $1.liveCount }
     return rowCount <= Self.savedRowCountMax ? [] : nil
   }
@@ -72,10 +72,10 @@ struct SavedSession {
   }
 
   func restore(_ savedState: [UInt8]) throws(EngineError) {
-    let fault = savedState.withUnsafeBytes { bytes -> RecordFault? in
-      do throws(RecordFault) {
+    let fault = savedState.withUnsafeBytes { bytes -> RecordError? in
+      do throws(RecordError) {
         var reader = RecordReader(bytes)
-        try takeUp(&reader)
+        try load(&reader)
         try reader.finish()
         return nil
       } catch { return error }
@@ -83,25 +83,25 @@ struct SavedSession {
     if let fault { throw .internalError("a session can't be restored: \(fault.reason)") }
   }
 
-  private func takeUp(_ reader: inout RecordReader) throws(RecordFault) {
+  private func load(_ reader: inout RecordReader) throws(RecordError) {
     let version = try reader.byte()
     guard (1...Self.savedVersion).contains(version) else {
-      throw reader.fault("an unknown version")
+      throw reader.makeError("an unknown version")
     }
     session.number = try reader.number()
     // Skip the current user, which is restored with the settings.
     _ = try reader.text()
     var random = session.evaluation.random
-    for place in 0..<MemoryLayout<SeededRandom>.size {
+    for offset in 0..<MemoryLayout<SeededRandom>.size {
       let byte = try reader.byte()
-      withUnsafeMutableBytes(of: &random) { $0[place] = byte }
+      withUnsafeMutableBytes(of: &random) { $0[offset] = byte }
     }
     session.evaluation.random = random
-    try takeUpSettings(&reader, version: version)
+    try loadSettings(&reader, version: version)
     for _ in 0..<(try reader.count()) {
       session.sequences.values[try reader.number()] = try reader.signed()
     }
-    session.sequences.last = try reader.optional { (reader) throws(RecordFault) in
+    session.sequences.last = try reader.optional { (reader) throws(RecordError) in
       try reader.number()
     }
     for _ in 0..<(try reader.count()) {
@@ -117,24 +117,24 @@ struct SavedSession {
   }
 
   private func preparedStatement(_ reader: inout RecordReader, version: UInt8)
-    throws(RecordFault) -> PreparedStatements.Entry
+    throws(RecordError) -> PreparedStatements.Entry
   {
     let (statement, text) = try statement(&reader)
     let isFromSQL = try reader.flag()
     var entry = PreparedStatements.Entry(
       statement: statement,
-      types: try reader.list { (reader) throws(RecordFault) in
-        try reader.optional { (reader) throws(RecordFault) in try reader.type() }
+      types: try reader.list { (reader) throws(RecordError) in
+        try reader.optional { (reader) throws(RecordError) in try reader.type() }
       }, text: Array(text.utf8), isFromSQL: isFromSQL)
     guard version >= 2 else { return entry }
-    entry.preparedAt = try reader.optional { (reader) throws(RecordFault) in try reader.signed() }
-    entry.result = try reader.optional { (reader) throws(RecordFault) in
-      try reader.list { (reader) throws(RecordFault) in try ResultColumn(&reader) }
+    entry.preparedAt = try reader.optional { (reader) throws(RecordError) in try reader.signed() }
+    entry.result = try reader.optional { (reader) throws(RecordError) in
+      try reader.list { (reader) throws(RecordError) in try ResultColumn(&reader) }
     }
     return entry
   }
 
-  private func takeUpSettings(_ reader: inout RecordReader, version: UInt8) throws(RecordFault) {
+  private func loadSettings(_ reader: inout RecordReader, version: UInt8) throws(RecordError) {
     var layers = Settings.Layers()
     for _ in 0..<(try reader.count()) {
       let key = try reader.text()
@@ -151,15 +151,15 @@ struct SavedSession {
     session.settings.layers = layers
   }
 
-  private func statement(_ reader: inout RecordReader) throws(RecordFault) -> (Statement, String) {
+  private func statement(_ reader: inout RecordReader) throws(RecordError) -> (Statement, String) {
     let text = try reader.text()
     do throws(EngineError) {
       if let parsed = try SQLText.statements(text, for: session).first {
         guard case .prepare(let prepare) = parsed.statement else { return (parsed.statement, text) }
         return (prepare.statement, text)
       }
-    } catch { throw reader.fault("'\(text)' is not a statement: \(error.message)") }
-    throw reader.fault("'\(text)' is no statement")
+    } catch { throw reader.makeError("'\(text)' is not a statement: \(error.message)") }
+    throw reader.makeError("'\(text)' is no statement")
   }
 }
 
@@ -181,26 +181,26 @@ struct TemporaryObjects {
       : session.catalog.sorted.filter { $0.id == schema || $0.schemaID == schema }
   }
 
-  private var places: [ObjectID] {
+  private var storageIDs: [ObjectID] {
     objects.compactMap {
       if case .relation(let relation) = $0, relation.heap != 0 { relation.heap } else { nil }
     }
   }
 
-  var heaps: [Heap] { places.compactMap { session.database.heaps[$0] } }
+  var heaps: [Heap] { storageIDs.compactMap { session.database.heaps[$0] } }
 
   func append(to bytes: inout [UInt8]) {
     let encoded = objects.map(ObjectCodec.encoded)
     let order = encoded.indices.sorted {
-      let orders = [$0, $1].map { ObjectCodec.readingOrder(of: encoded[$0]) }
+      let orders = [$0, $1].map { ObjectCodec.loadOrder(of: encoded[$0]) }
       return orders[0] != orders[1] ? orders[0] < orders[1] : $0 < $1
     }
     bytes.append(list: order) { $0.append(sized: encoded[$1]) }
     let sequences = session.database.sequences
-    bytes.append(list: places.filter { sequences[$0] != nil }) { bytes, place in
-      bytes.append(number: place)
-      bytes.append(number: sequences[place]?.last ?? 0)
-      bytes.append(flag: sequences[place]?.isCalled ?? false)
+    bytes.append(list: storageIDs.filter { sequences[$0] != nil }) { bytes, id in
+      bytes.append(number: id)
+      bytes.append(number: sequences[id]?.last ?? 0)
+      bytes.append(flag: sequences[id]?.isCalled ?? false)
     }
     bytes.append(list: heaps) { append($1, to: &$0) }
   }
@@ -208,7 +208,7 @@ struct TemporaryObjects {
   private func append(_ heap: Heap, to bytes: inout [UInt8]) {
     bytes.append(number: heap.id)
     bytes.append(count: heap.versionCount)
-    bytes.append(count: heap.endedCount)
+    bytes.append(count: heap.deletedCount)
     bytes.append(heap.vacuumMark)
     let visibility = session.visibility()
     let live = (0..<heap.versionCount).filter { visibility.sees(heap.version($0)) }
@@ -219,11 +219,11 @@ struct TemporaryObjects {
     }
   }
 
-  static func restore(to session: SQLSession, _ reader: inout RecordReader) throws(RecordFault) {
-    let encoded = try reader.list { (reader) throws(RecordFault) in try reader.array() }
+  static func restore(to session: SQLSession, _ reader: inout RecordReader) throws(RecordError) {
+    let encoded = try reader.list { (reader) throws(RecordError) in try reader.array() }
     // The first pass skips domain constraints, which may call functions that are restored later.
     for isSecondPass in [false, true] {
-      for bytes in encoded where !isSecondPass || ObjectCodec.readingOrder(of: bytes) == 1 {
+      for bytes in encoded where !isSecondPass || ObjectCodec.loadOrder(of: bytes) == 1 {
         session.catalogEditor.put(
           try ObjectReader.object(bytes, session, skipsExpressions: !isSecondPass))
       }
@@ -244,13 +244,13 @@ struct TemporaryObjects {
         guard let index = session.catalog.index(id) else { continue }
         database.openIndex(index)
         do throws(EngineError) { try session.indexBuilder.fill(index, relation) } catch {
-          throw reader.fault("index \(index.name) can't be built: \(error.message)")
+          throw reader.makeError("index \(index.name) can't be built: \(error.message)")
         }
       }
     }
   }
 
-  private static func heap(_ reader: inout RecordReader) throws(RecordFault) -> Heap {
+  private static func heap(_ reader: inout RecordReader) throws(RecordError) -> Heap {
     let heap = Heap(id: try reader.number())
     let versionCount = try reader.index()
     let endedCount = try reader.index()
@@ -258,16 +258,16 @@ struct TemporaryObjects {
     for _ in 0..<(try reader.count()) {
       let index = try reader.index()
       guard index >= heap.versionCount else {
-        throw reader.fault("a version that is there already")
+        throw reader.makeError("a version that is there already")
       }
       heap.skip(to: index)
       let writer: TransactionID = try reader.number()
       heap.insert(
-        try reader.list { (reader) throws(RecordFault) in try reader.value() }, by: writer,
+        try reader.list { (reader) throws(RecordError) in try reader.value() }, by: writer,
         command: 0)
     }
     heap.skip(to: versionCount)
-    heap.restore(endedCount: endedCount, mark)
+    heap.restore(deletedCount: endedCount, mark)
     return heap
   }
 }

@@ -69,7 +69,7 @@ extension SessionAccess {
         isVisible ? Deparser.quoted(routine.name) : session.printer.qualifiedName(.routine(routine))
       types = routine.arguments.map(\.type)
     } else if let function = ExtensionFunction.find(id) {
-      name = session.extensions.shownName(function.definition.name, ofMemberOf: function.owner)
+      name = session.extensions.displayName(function.definition.name, ofMemberOf: function.owner)
       types = function.definition.arguments.map { SQLType($0) }
     } else {
       guard let function = SystemTables.builtinFunction(id) else { return nil }

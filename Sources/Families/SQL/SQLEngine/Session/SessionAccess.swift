@@ -58,7 +58,7 @@ final class SessionAccess: CatalogAccess {
 
   func shownName(of type: TypeInfo) -> String {
     guard case .type(let user)? = catalog.objects[type.id.rawValue] else {
-      return session.extensions.shownName(
+      return session.extensions.displayName(
         type.displayName, ofMemberOf: ExtensionLibrary.owner(of: type.id))
     }
     let object = CatalogObject.type(user)
@@ -139,7 +139,9 @@ final class SessionAccess: CatalogAccess {
       catalog.relation(owner.relation)?.columns[owner.attribute].identity != nil
     }
     let role = session.roles.current.id
-    let isAllowed = privileges.contains { session.privileges.mayUse($0, sequence.id, as: role) }
+    let isAllowed = privileges.contains {
+      session.privileges.hasPrivilege($0, sequence.id, as: role)
+    }
     guard isIdentity == true || isAllowed else {
       throw session.privileges.denied(.relation(sequence))
     }
@@ -150,7 +152,7 @@ final class SessionAccess: CatalogAccess {
       try require(.usage, .update, on: relation)
       if !session.temporaryTables.contains(id) {
         try session.requireReadWrite("nextval()")
-        session.transaction?.hasMovedSequence = true
+        session.transaction?.hasChangedSequence = true
       }
     }
     try session.lock(id, .rowExclusive)
@@ -222,7 +224,7 @@ final class SessionAccess: CatalogAccess {
     try require(.update, on: relation)
     if !session.temporaryTables.contains(id) {
       try session.requireReadWrite("setval()")
-      session.transaction?.hasMovedSequence = true
+      session.transaction?.hasChangedSequence = true
     }
     guard value >= parameters.minimum, value <= parameters.maximum else {
       throw .sql(
@@ -239,7 +241,7 @@ final class SessionAccess: CatalogAccess {
     if isCalled { session.sequences.values[id] = value }
   }
 
-  func sessionFact(_ name: String) -> String? {
+  func sessionInfo(_ name: String) -> String? {
     switch name {
     case "current_user", "user", "current_role": session.roles.currentUser
     case "session_user": session.roles.sessionUser

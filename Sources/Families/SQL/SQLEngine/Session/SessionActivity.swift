@@ -58,10 +58,10 @@ struct SessionActivity {
     bytes.append(termination?.rawValue ?? 0)
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     startMicroseconds = try reader.signed()
     stateChangeMicroseconds = try reader.signed()
-    queryStartMicroseconds = try reader.optional { (reader) throws(RecordFault) in
+    queryStartMicroseconds = try reader.optional { (reader) throws(RecordError) in
       try reader.signed()
     }
     queryBytes = try reader.array()

@@ -47,7 +47,7 @@ final class SessionCursors {
       }
     }
     if let lock = statement.query.locking.first {
-      let word = lock.strength.rowLock.words
+      let word = lock.strength.rowLock.keywords
       if statement.isHeld {
         throw .sql(
           "0A000", "DECLARE CURSOR WITH HOLD ... \(word) is not supported",
@@ -141,10 +141,10 @@ final class SessionCursors {
     guard !statement.isMove else { return session.tag("MOVE \(rows.count)") }
     var batch = RowBatch(columnCount: cursor.columns.count)
     // The formats of a Bind override the cursor's own.
-    if cursor.isBinary, session.resultForms?.areBinary.isEmpty == true {
-      session.resultForms = ResultForms(areBinary: [true])
+    if cursor.isBinary, session.resultFormats?.areBinary.isEmpty == true {
+      session.resultFormats = ResultFormats(areBinary: [true])
     }
-    let (results, forms) = (session.results, session.resultForms)
+    let (results, forms) = (session.results, session.resultFormats)
     for row in rows {
       for (index, column) in cursor.columns.enumerated() {
         let value = row[index]
@@ -209,7 +209,7 @@ final class SessionCursors {
         "24000", "cursor \"\(name.text)\" is held from a previous transaction", at: name.span)
     }
     let tables = cursor.tables.enumerated().filter { $0.element.relation == target.relation.id }
-    guard tables.count == 1, let place = tables.first?.offset else {
+    guard tables.count == 1, let tableIndex = tables.first?.offset else {
       throw .sql(
         "24000",
         "cursor \"\(name.text)\" is not a simply updatable scan of table "
@@ -220,6 +220,7 @@ final class SessionCursors {
     }
     let binder = Binder(session: session)
     return try binder.resolveOperator(
-      "=", .column(version, .int8), .constant(row[cursor.columns.count + place], .int8), at: .none)
+      "=", .column(version, .int8), .constant(row[cursor.columns.count + tableIndex], .int8),
+      at: .none)
   }
 }

@@ -4,7 +4,7 @@ extension Statement {
   var isQuery: Bool { if case .query = self { true } else { false } }
 
   /// Whether the statement only returns the rows of a query to the client.
-  var givesRowsOfQuery: Bool {
+  var returnsQueryRows: Bool {
     switch self {
     case .query, .execute: true
     case .copy(let copy): copy.direction == .to
@@ -13,7 +13,7 @@ extension Statement {
   }
 
   /// The command tag without its row count.
-  var tagWord: String {
+  var tagPrefix: String {
     switch self {
     case .query: "SELECT"
     case .insert: "INSERT 0"
@@ -25,7 +25,7 @@ extension Statement {
   }
 
   /// The command's name in error messages.
-  var words: String {
+  var commandName: String {
     switch self {
     case .query: "SELECT"
     case .insert: "INSERT"
@@ -75,7 +75,7 @@ extension Statement {
   }
 
   /// Whether the statement accesses data, and so needs a transaction snapshot.
-  var looksAtData: Bool {
+  var requiresSnapshot: Bool {
     switch self {
     case .transaction, .lock, .set, .show, .reset, .setConstraints, .discard, .deallocate, .fetch,
       .closeCursor, .checkpoint, .alterSystem, .listen, .notify, .unlisten:
@@ -85,11 +85,11 @@ extension Statement {
   }
 
   /// Whether the statement may change the catalog.
-  var mayDefine: Bool {
+  var mayChangeCatalog: Bool {
     switch self {
     case .query, .insert, .update, .delete, .merge, .execute, .explain, .prepare, .declareCursor:
       false
-    default: looksAtData
+    default: requiresSnapshot
     }
   }
 }

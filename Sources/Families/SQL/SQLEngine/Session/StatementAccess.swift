@@ -34,7 +34,7 @@ enum StatementAccess {
     }
     let doesMore =
       !transaction.catalogChanges.isEmpty || !transaction.deferredChecks.isEmpty
-      || !transaction.heldViews.isEmpty || session.hasCommitActions
+      || !transaction.heldSnapshots.isEmpty || session.hasCommitActions
     self = doesMore ? .writing([]) : .ending
   }
 
@@ -59,7 +59,7 @@ enum StatementAccess {
     session.run = nil
     defer { session.run = run }
     session.stack = StackMeter(sizeBytes: session.engine.environment.stackSizeBytes)
-    let types: [SQLType?] = run.plan?.parameterTypes ?? run.driven?.types ?? []
+    let types: [SQLType?] = run.plan?.parameterTypes ?? run.driverStatement?.types ?? []
     self = (try? Self.classify(run.statement, types: types, in: session)) ?? .exclusive
   }
 

@@ -2,22 +2,22 @@
 /// row counts for `\why` are only worth collecting for the latter.
 struct StatementPace {
   private static let pauseMicrosecondsMin: Int64 = 10_000
-  private static let hurriedCountMax = 1_000
+  private static let burstCountMax = 1_000
 
   private var lastMicroseconds: Int64?
   /// The number of statements since the last pause.
-  private var hurriedCount = 0
+  private var burstCount = 0
   /// Whether the clock has advanced. Under a frozen clock, statements never count as a burst.
   private var hasTimePassed = false
 
-  var isRelentless: Bool { hasTimePassed && hurriedCount > Self.hurriedCountMax }
+  var isTightLoop: Bool { hasTimePassed && burstCount > Self.burstCountMax }
 
-  mutating func note(atMicroseconds now: Int64) {
+  mutating func record(atMicroseconds now: Int64) {
     if let lastMicroseconds, (0..<Self.pauseMicrosecondsMin).contains(now - lastMicroseconds) {
-      hurriedCount += 1
+      burstCount += 1
       if now != lastMicroseconds { hasTimePassed = true }
     } else {
-      (hurriedCount, hasTimePassed) = (0, false)
+      (burstCount, hasTimePassed) = (0, false)
     }
     lastMicroseconds = now
   }

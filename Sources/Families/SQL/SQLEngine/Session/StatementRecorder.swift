@@ -13,14 +13,14 @@ final class StatementRecorder {
   /// Whether the plan that just ran exceeded ``SlowLimits``.
   private(set) var isSlow = false
   /// Whether a person typed the current statement.
-  private var isAttended = true
+  private var isInteractive = true
 
-  func beginStatement(isAttended: Bool) {
+  func beginStatement(isInteractive: Bool) {
     measuresRun = true
-    self.isAttended = isAttended
+    self.isInteractive = isInteractive
   }
 
-  func noteCachedPlan() { measuresRun = isAttended }
+  func noteCachedPlan() { measuresRun = isInteractive }
 
   func meterIfMeasured(_ session: SQLSession) -> PlanMeter? {
     measuresRun ? PlanMeter(session.engine.environment.time) : nil
@@ -48,7 +48,7 @@ final class StatementRecorder {
 
   func remember(_ result: Result<Outcome, EngineError>) {
     switch result {
-    case .failure(let error): last.refusal = error
+    case .failure(let error): last.failure = error
     case .success(.blocked): last.hasWaited = true
     case .success: break
     }
@@ -66,6 +66,6 @@ final class StatementRecorder {
     guard let lastPlan else { return }
     let bytes = text.withUnsafeBufferPointer { Array($0.prefix(SlowStatements.textLengthMax)) }
     let words = SlowStatements.normalized(String(decoding: bytes, as: UTF8.self))
-    session.engine.slowStatements.note(words, lastPlan, session)
+    session.engine.slowStatements.record(words, lastPlan, session)
   }
 }

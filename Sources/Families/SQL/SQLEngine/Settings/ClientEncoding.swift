@@ -140,8 +140,8 @@ package struct ClientEncoding: Sendable {
         && (2..<count).allSatisfy { text[index + $0] & 0xC0 == 0x80 }
       guard isValid else {
         let bytes = (index..<min(index + ((0xC0..<0xF8).contains(first) ? count : 1), text.count))
-          .map { place in
-            let digits = String(text[place], radix: 16)
+          .map { offset in
+            let digits = String(text[offset], radix: 16)
             return "0x" + (digits.count < 2 ? "0" : "") + digits
           }
         throw .sql(

@@ -93,8 +93,8 @@ struct ParameterPrivileges {
       let after = isGranted ? before.union(roles) : before.subtracting(roles)
       changed[all: privilege.rawValue] = after.sorted().map { String($0) }
     }
-    guard changed.facts != entry.facts else { return }
-    if changed.facts.isEmpty { return session.catalogEditor.remove(entry.id) }
+    guard changed.attributes != entry.attributes else { return }
+    if changed.attributes.isEmpty { return session.catalogEditor.remove(entry.id) }
     session.catalogEditor.put(.entry(changed))
   }
 }

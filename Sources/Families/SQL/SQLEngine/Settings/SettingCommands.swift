@@ -16,7 +16,7 @@ struct SettingCommands {
     case .transaction(let modes):
       session.warnUnlessInBlock("SET TRANSACTION")
       try session.apply(modes)
-    case .snapshot(let name): try ExportedSnapshots(session: session).adopt(name)
+    case .snapshot(let name): try ExportedSnapshots(session: session).importSnapshot(name)
     case .characteristics(let modes): setDefaults(modes)
     }
     return session.tag("SET")
@@ -130,8 +130,8 @@ struct SettingCommands {
 
   static func columns(of statement: ShowStatement) -> [Column] {
     switch statement {
-    case .variable(let name): [Column(ofTexts: SettingNames.shown(name.text))]
-    case .all: ["name", "setting", "description"].map(Column.init(ofTexts:))
+    case .variable(let name): [Column(textColumn: SettingNames.displayName(name.text))]
+    case .all: ["name", "setting", "description"].map(Column.init(textColumn:))
     }
   }
 

@@ -76,12 +76,12 @@ enum SettingNames {
   }
 
   /// A setting's name as SHOW prints it.
-  static func shown(_ name: String) -> String {
+  static func displayName(_ name: String) -> String {
     SettingDefinition.all[name.lowercased()]?.name ?? name.lowercased()
   }
 
   /// Whether EXPLAIN (SETTINGS) lists the setting.
-  static func isOfPlanner(_ key: String) -> Bool {
+  static func isPlannerSetting(_ key: String) -> Bool {
     let others = [
       "work_mem", "search_path", "hash_mem_multiplier", "temp_buffers", "force_parallel_mode",
       "max_parallel_workers", "max_parallel_workers_per_gather", "parallel_leader_participation",

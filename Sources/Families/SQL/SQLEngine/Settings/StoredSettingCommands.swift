@@ -63,7 +63,7 @@ struct StoredSettingCommands {
       if SettingDefinition.all[key] == nil {
         try SettingNames.requirePrivilege(on: key, in: session)
       }
-      let new = value.map { [(name: SettingNames.shown(key), value: $0)] } ?? []
+      let new = value.map { [(name: SettingNames.displayName(key), value: $0)] } ?? []
       let index = items.firstIndex { $0.name.lowercased() == key }
       items.replaceSubrange(index.map { $0..<$0 + 1 } ?? items.count..<items.count, with: new)
     } else {

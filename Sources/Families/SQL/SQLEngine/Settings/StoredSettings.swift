@@ -39,7 +39,8 @@ struct StoredSettings {
 
   /// The entry belongs to its database, so DROP DATABASE removes it.
   var entry: CatalogEntry {
-    var entry = CatalogEntry(id: id, kind: .settings, home: scope.database ?? 0, name: scope.name)
+    var entry = CatalogEntry(
+      id: id, kind: .settings, container: scope.database ?? 0, name: scope.name)
     entry["database"] = scope.database.map { String($0) }
     entry["role"] = scope.role.map { String($0) }
     entry[all: "names"] = items.map(\.name)

@@ -130,7 +130,7 @@ extension StatementStatistics {
     guard isValid else { throw .internalError("the saved statement statistics are damaged") }
   }
 
-  private func read(_ reader: inout RecordReader) throws(RecordFault) {
+  private func read(_ reader: inout RecordReader) throws(RecordError) {
     resetMicroseconds = try reader.signed()
     evictionCount = try reader.number()
     for _ in 0..<(try reader.count()) {

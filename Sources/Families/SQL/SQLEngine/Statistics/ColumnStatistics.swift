@@ -12,43 +12,44 @@ struct ColumnStatistics: Sendable {
   /// The estimated number of distinct non-null values in the whole table.
   var distinctCount: Double
   /// Whether ``distinctCount`` scales with the table's size.
-  var distinctGrows: Bool
+  var distinctCountScales: Bool
   /// The most common values (MCVs), each with its fraction of all rows.
-  var common: [(value: SQLValue, share: Double)] = []
+  var mostCommon: [(value: SQLValue, share: Double)] = []
   /// The bounds of an equi-depth histogram of the values that are not MCVs, in ascending order.
-  var bounds: [SQLValue] = []
+  var histogramBounds: [SQLValue] = []
   /// The correlation between value order and physical row order, from −1 to 1.
   var correlation: Double?
   let type: TypeID
 
-  var commonShare: Double { common.reduce(0) { $0 + $1.share } }
+  var mostCommonFraction: Double { mostCommon.reduce(0) { $0 + $1.share } }
 
   /// The selectivity of `column = value`.
-  func share(equalTo value: SQLValue) -> Double {
+  func selectivity(equalTo value: SQLValue) -> Double {
     if value.isNull { return 0 }
-    if let found = common.first(where: { ValueOrder.compare($0.value, value, as: type) == 0 }) {
+    if let found = mostCommon.first(where: { ValueOrder.compare($0.value, value, as: type) == 0 }) {
       return found.share
     }
-    let rest = max(distinctCount - Double(common.count), 1)
-    return max(0, 1 - nullFraction - commonShare) / rest
+    let rest = max(distinctCount - Double(mostCommon.count), 1)
+    return max(0, 1 - nullFraction - mostCommonFraction) / rest
   }
 
   /// The selectivity of an equality with a value that is unknown at planning time.
-  var equalShare: Double { (1 - nullFraction) / max(distinctCount, 1) }
+  var equalitySelectivity: Double { (1 - nullFraction) / max(distinctCount, 1) }
 
   /// The selectivity of `column < value`.
-  func share(below value: SQLValue) -> Double {
+  func selectivity(below value: SQLValue) -> Double {
     var result = 0.0
-    for (item, share) in common where ValueOrder.compare(item, value, as: type) < 0 {
+    for (item, share) in mostCommon where ValueOrder.compare(item, value, as: type) < 0 {
       result += share
     }
-    let rest = max(0, 1 - nullFraction - commonShare)
-    guard bounds.count > 1 else { return result + rest / 3 }
-    let low = bounds.partitionPoint { ValueOrder.compare($0, value, as: type) < 0 }
+    let rest = max(0, 1 - nullFraction - mostCommonFraction)
+    guard histogramBounds.count > 1 else { return result + rest / 3 }
+    let low = histogramBounds.partitionPoint { ValueOrder.compare($0, value, as: type) < 0 }
     guard low > 0 else { return result }
-    guard low < bounds.count else { return result + rest }
-    let within = Self.fraction(of: value, between: bounds[low - 1], and: bounds[low])
-    return result + rest * (Double(low - 1) + within) / Double(bounds.count - 1)
+    guard low < histogramBounds.count else { return result + rest }
+    let within = Self.fraction(
+      of: value, between: histogramBounds[low - 1], and: histogramBounds[low])
+    return result + rest * (Double(low - 1) + within) / Double(histogramBounds.count - 1)
   }
 
   /// The relative position of a value between two bounds, from 0 to 1; 0.5 for non-numeric values.

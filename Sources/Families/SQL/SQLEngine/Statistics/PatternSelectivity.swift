@@ -15,15 +15,15 @@ struct PatternSelectivity {
   let ignoresCase: Bool
 
   /// The estimated fraction of matching rows; nil for an invalid pattern.
-  func share() -> Double? {
+  func selectivity() -> Double? {
     var common = 0.0
-    for (value, share) in statistics.common {
+    for (value, share) in statistics.mostCommon {
       guard let isMatch = matches(value) else { return nil }
       if isMatch { common += share }
     }
-    let rest = max(0, 1 - statistics.nullFraction - statistics.commonShare)
-    var other = guess()
-    let inner = statistics.bounds.dropFirst().dropLast()
+    let rest = max(0, 1 - statistics.nullFraction - statistics.mostCommonFraction)
+    var other = heuristicSelectivity()
+    let inner = statistics.histogramBounds.dropFirst().dropLast()
     if inner.count >= 10 {
       var found = 0
       for value in inner {
@@ -44,16 +44,16 @@ struct PatternSelectivity {
   }
 
   /// Estimates the fixed prefix from the histogram, and the remainder from its characters.
-  private func guess() -> Double {
+  private func heuristicSelectivity() -> Double {
     var prefix: [UInt8] = []
-    var place = 0
-    while place < pattern.count, !Self.isWild(pattern[place]) {
-      if pattern[place] == UInt8(ascii: "\\") { place += 1 }
-      if place < pattern.count { prefix.append(pattern[place]) }
-      place += 1
+    var index = 0
+    while index < pattern.count, !Self.isWildcard(pattern[index]) {
+      if pattern[index] == UInt8(ascii: "\\") { index += 1 }
+      if index < pattern.count { prefix.append(pattern[index]) }
+      index += 1
     }
     var result = 1.0
-    for byte in pattern[min(place, pattern.count)...] {
+    for byte in pattern[min(index, pattern.count)...] {
       switch byte {
       case UInt8(ascii: "%"): result *= Self.anyText
       case UInt8(ascii: "_"): result *= Self.anyCharacter
@@ -61,15 +61,16 @@ struct PatternSelectivity {
       }
     }
     result = min(result, 1)
-    guard !prefix.isEmpty, !ignoresCase, !statistics.bounds.isEmpty,
+    guard !prefix.isEmpty, !ignoresCase, !statistics.histogramBounds.isEmpty,
       let end = ByteSearch.upperBound(ofPrefix: prefix)
     else { return result * Math.pow(Self.fixedCharacter, Double(prefix.count)) }
-    let rest = max(0.0001, 1 - statistics.nullFraction - statistics.commonShare)
-    let above = statistics.share(below: .text(end))
-    return result * min(1, max(0.0001, (above - statistics.share(below: .text(prefix))) / rest))
+    let rest = max(0.0001, 1 - statistics.nullFraction - statistics.mostCommonFraction)
+    let above = statistics.selectivity(below: .text(end))
+    return result
+      * min(1, max(0.0001, (above - statistics.selectivity(below: .text(prefix))) / rest))
   }
 
-  private static func isWild(_ byte: UInt8) -> Bool {
+  private static func isWildcard(_ byte: UInt8) -> Bool {
     byte == UInt8(ascii: "%") || byte == UInt8(ascii: "_")
   }
 }

@@ -46,7 +46,7 @@ struct RelationSizes {
     else { return 0 }
     let widths = widths(in: table, heap)
     let keyWidths = index.keys.map { key in
-      key.attribute.flatMap { widths[$0] } ?? TableSampler.usualWidth(of: key.bound.type)
+      key.attribute.flatMap { widths[$0] } ?? TableSampler.defaultWidth(of: key.bound.type)
     }
     let width = (keyWidths + index.included.compactMap { widths[$0] })
       .reduce(Self.entryHeaderSizeBytes, +)
@@ -63,7 +63,7 @@ struct RelationSizes {
   private func widths(in relation: Relation, _ heap: Heap) -> [Int: Int] {
     guard heap.liveCount > 0 else { return [:] }
     let store = session.database.statistics
-    let sample = store.looking {
+    let sample = store.inspecting {
       store.current(relation, heap, session.visibility(), now: 0)
     }
     return Dictionary(
@@ -71,7 +71,7 @@ struct RelationSizes {
         let width = sample.columns[attribute].map {
           Double($0.averageWidth) * (1 - $0.nullFraction)
         }
-        return (attribute, width.map { Int($0) } ?? TableSampler.usualWidth(of: column.type))
+        return (attribute, width.map { Int($0) } ?? TableSampler.defaultWidth(of: column.type))
       })
   }
 

@@ -27,10 +27,11 @@ struct StatisticsObjectCommands {
     if let name = statement.name {
       schema = try session.names.creationSchema(name, isTemporary: false)
     }
-    let taken = session.catalog.entries(of: .statistics).filter { $0.home == schema }.map(\.name)
+    let taken = session.catalog.entries(of: .statistics).filter { $0.container == schema }.map(
+      \.name)
     let name =
       statement.name?.name.text
-      ?? session.names.freeName([table.name] + columnNames + ["stat"], in: schema, taken: taken)
+      ?? session.names.unusedName([table.name] + columnNames + ["stat"], in: schema, taken: taken)
     if taken.contains(name) {
       let message = "statistics object \"\(name)\" already exists"
       guard statement.ifNotExists else { throw .sql("42710", message) }
@@ -38,7 +39,7 @@ struct StatisticsObjectCommands {
       return session.tag("CREATE STATISTICS")
     }
     var entry = CatalogEntry(
-      id: session.database.newObjectID(), kind: .statistics, home: schema, name: name)
+      id: session.database.newObjectID(), kind: .statistics, container: schema, name: name)
     try addKeys(statement.expressions.map(\.expression), of: table, to: &entry)
     entry[all: "kinds"] = try kinds(of: statement, hasColumn: !entry.listedColumns.isEmpty)
     session.catalogEditor.put(.entry(entry))
@@ -54,7 +55,7 @@ struct StatisticsObjectCommands {
       throw .sql("42809", "cannot define statistics for relation \"\(table.name)\"")
     }
     try session.privileges.requireOwner(of: .relation(table))
-    try session.names.refuseSystem(table)
+    try session.names.rejectSystemRelation(table)
     try session.lock(table.id, .shareUpdateExclusive)
     return table
   }
@@ -80,9 +81,9 @@ struct StatisticsObjectCommands {
         throw .sql("42701", "duplicate column name in statistics definition")
       }
       entry.listedColumns.append(index)
-      entry.neededColumns.insert(ColumnAddress(relation: table.id, attribute: index))
+      entry.requiredColumns.insert(ColumnAddress(relation: table.id, attribute: index))
     }
-    if entry.neededColumns.isEmpty { throw .unsupported("a statistics object without a column") }
+    if entry.requiredColumns.isEmpty { throw .unsupported("a statistics object without a column") }
   }
 
   private func kinds(of statement: CreateStatisticsStatement, hasColumn: Bool) throws(EngineError)
@@ -117,7 +118,7 @@ struct StatisticsObjectCommands {
   }
 
   func table(of entry: CatalogEntry) -> Relation? {
-    entry.neededColumns.first.flatMap { session.catalog.relation($0.relation) }
+    entry.requiredColumns.first.flatMap { session.catalog.relation($0.relation) }
   }
 
   /// The key list as SQL: the columns, then the expressions.
@@ -155,6 +156,7 @@ struct StatisticsObjectCommands {
     let kinds = entry[all: "kinds"]
     let list =
       [0, Self.kinds.count].contains(kinds.count) ? "" : " (\(kinds.joined(separator: ", ")))"
-    return "\(list) ON \(keysText(of: entry)) FROM \(session.describer.shownName(.relation(table)))"
+    return
+      "\(list) ON \(keysText(of: entry)) FROM \(session.describer.displayName(.relation(table)))"
   }
 }

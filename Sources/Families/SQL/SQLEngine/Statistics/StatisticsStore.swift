@@ -7,17 +7,17 @@ final class StatisticsStore {
   private var requested: [ObjectID: TableStatistics] = [:]
   private var samples: [ObjectID: TableStatistics] = [:]
   /// Set during inspection, which must not change the statistics that later plans use.
-  private var isLooking = false
+  private var isInspecting = false
 
   /// Runs an inspection without caching the samples that it takes.
-  func looking<Result, Failure>(_ look: () throws(Failure) -> Result) throws(Failure) -> Result {
-    isLooking = true
-    defer { isLooking = false }
-    return try look()
+  func inspecting<Result, Failure>(_ body: () throws(Failure) -> Result) throws(Failure) -> Result {
+    isInspecting = true
+    defer { isInspecting = false }
+    return try body()
   }
 
   /// The cached statistics of a table, without sampling it.
-  func known(_ heap: ObjectID) -> TableStatistics? { samples[heap] ?? requested[heap] }
+  func cached(_ heap: ObjectID) -> TableStatistics? { samples[heap] ?? requested[heap] }
 
   /// The results of the table's last ANALYZE.
   func requested(_ heap: ObjectID) -> TableStatistics? { requested[heap] }
@@ -39,10 +39,10 @@ final class StatisticsStore {
   func current(
     _ relation: Relation, _ heap: Heap, _ visibility: Visibility, now: Int64
   ) -> TableStatistics {
-    if let found = known(heap.id), !Self.isOld(found, heap) { return found }
+    if let found = cached(heap.id), !Self.isStale(found, heap) { return found }
     let fresh = TableSampler(relation: relation, heap: heap, visibility: visibility, now: now)
       .statistics(rowCountMax: TableSampler.quickRowCountMax, isRequested: false)
-    if !isLooking {
+    if !isInspecting {
       samples[heap.id] = fresh
       heap.usage.sampleCount += 1
     }
@@ -50,10 +50,10 @@ final class StatisticsStore {
   }
 
   /// Whether the next plan will use the cached statistics instead of sampling the table.
-  func isFresh(_ heap: Heap) -> Bool { known(heap.id).map { !Self.isOld($0, heap) } ?? false }
+  func isFresh(_ heap: Heap) -> Bool { cached(heap.id).map { !Self.isStale($0, heap) } ?? false }
 
   /// Whether the heap has shrunk, or grown by about half, since it was sampled.
-  private static func isOld(_ statistics: TableStatistics, _ heap: Heap) -> Bool {
+  private static func isStale(_ statistics: TableStatistics, _ heap: Heap) -> Bool {
     heap.versionCount > statistics.versionCount + statistics.versionCount / 2 + 50
       || heap.versionCount < statistics.versionCount
   }

@@ -6,7 +6,7 @@ struct TableSampler {
   static let rowCountMax = 30_000
   /// The sample size when the planner finds no statistics.
   static let quickRowCountMax = 3_000
-  private static let partCount = 100
+  private static let bucketCount = 100
   /// Larger values never become most common values or histogram bounds, as in PostgreSQL.
   private static let valueSizeBytesMax = 1024
 
@@ -19,9 +19,9 @@ struct TableSampler {
   func statistics(rowCountMax: Int, isRequested: Bool) -> TableStatistics {
     let (batch, rowCount) = sample(rowCountMax)
     var columns: [Int: ColumnStatistics] = [:]
-    for (place, (attribute, column)) in relation.liveColumns.enumerated() {
+    for (index, (attribute, column)) in relation.liveColumns.enumerated() {
       columns[attribute] = Self.statistics(
-        of: batch.columns[place], type: column.type.id, rowCount: rowCount)
+        of: batch.columns[index], type: column.type.id, rowCount: rowCount)
     }
     return TableStatistics(
       heap: heap.id, rowCount: rowCount, versionCount: heap.versionCount, columns: columns,
@@ -32,7 +32,7 @@ struct TableSampler {
     let attributes = relation.liveColumns.map(\.index)
     var batch = Batch.empty(columnCount: attributes.count)
     // Pages without visible rows, mostly emptied by VACUUM, would skew the sample.
-    let pages = heap.pages.filter { $0.visiblePlaces(visibility)?.isEmpty != true }
+    let pages = heap.pages.filter { $0.visibleSlots(visibility)?.isEmpty != true }
     let pageCount = pages.count
     // Take the same number of rows from each page.
     let perPage = max(1, wanted / max(pageCount, 1))
@@ -41,11 +41,11 @@ struct TableSampler {
     var pagesRead = 0
     for number in stride(from: 0, to: pageCount, by: step) {
       let page = pages[number]
-      let places = page.visiblePlaces(visibility) ?? Array(0..<page.count)
-      seen += places.count
+      let slots = page.visibleSlots(visibility) ?? Array(0..<page.count)
+      seen += slots.count
       pagesRead += 1
-      let stride = max(1, places.count / perPage)
-      let chosen = Swift.stride(from: 0, to: places.count, by: stride).map { places[$0] }
+      let stride = max(1, slots.count / perPage)
+      let chosen = Swift.stride(from: 0, to: slots.count, by: stride).map { slots[$0] }
       batch.append(
         Batch(
           columns: attributes.map { page.column($0, at: chosen) }, count: chosen.count))
@@ -62,7 +62,7 @@ struct TableSampler {
     let sampleCount = Double(max(column.count, 1))
     var result = ColumnStatistics(
       nullFraction: 1 - Double(present.count) / sampleCount,
-      averageWidth: width(column, present, type), distinctCount: 0, distinctGrows: false,
+      averageWidth: width(column, present, type), distinctCount: 0, distinctCountScales: false,
       type: type)
     guard !present.isEmpty else {
       if column.count == 0 { result.nullFraction = 0 }
@@ -70,7 +70,7 @@ struct TableSampler {
     }
     let values = column.gathering(present)
     let order = RowSorter(order: KeyOrder(terms: [KeyOrder.Term(type: type)]))
-      .places([values], count: present.count)
+      .sortedIndexes([values], count: present.count)
     let runs = runs(values, order, type)
     estimateDistinct(&result, runs, present.count, rowCount)
     collectCommon(&result, values, order, runs, sampleCount)
@@ -86,11 +86,11 @@ struct TableSampler {
     var table = KeyTable(types: [type])
     let numbers = table.insert([values], count: values.count)
     var runs: [(start: Int, count: Int)] = []
-    for (place, row) in order.enumerated() {
-      if place > 0, numbers[order[place - 1]] == numbers[row] {
+    for (index, row) in order.enumerated() {
+      if index > 0, numbers[order[index - 1]] == numbers[row] {
         runs[runs.count - 1].count += 1
       } else {
-        runs.append((place, 1))
+        runs.append((index, 1))
       }
     }
     return runs
@@ -111,7 +111,7 @@ struct TableSampler {
       result.distinctCount = min(
         total, max(found, sampled * found / (sampled - once + once * sampled / max(total, 1))))
     }
-    result.distinctGrows = result.distinctCount > total / 10
+    result.distinctCountScales = result.distinctCount > total / 10
   }
 
   private static func collectCommon(
@@ -119,12 +119,12 @@ struct TableSampler {
     _ runs: [(start: Int, count: Int)], _ sampleCount: Double
   ) {
     let average = Double(order.count) / Double(runs.count)
-    let isComplete = runs.count <= partCount && !result.distinctGrows
+    let isComplete = runs.count <= bucketCount && !result.distinctCountScales
     let frequent = runs.filter { isComplete || ($0.count > 1 && Double($0.count) > average * 1.25) }
     let chosen = frequent.sorted { a, b in
       a.count != b.count ? a.count > b.count : a.start < b.start
-    }.prefix(partCount)
-    result.common = chosen.map { (values[order[$0.start]], Double($0.count) / sampleCount) }
+    }.prefix(bucketCount)
+    result.mostCommon = chosen.map { (values[order[$0.start]], Double($0.count) / sampleCount) }
       .filter { !isLarge($0.0) }
   }
 
@@ -143,7 +143,7 @@ struct TableSampler {
     _ result: inout ColumnStatistics, _ values: ColumnVector, _ order: [Int],
     _ runs: [(start: Int, count: Int)], _ type: TypeID
   ) {
-    let common = result.common.map(\.value)
+    let common = result.mostCommon.map(\.value)
     var table = KeyTable(types: [type])
     for value in common { _ = table.insert([value]) }
     let firsts = values.gathering(runs.map { order[$0.start] })
@@ -151,16 +151,16 @@ struct TableSampler {
     for (run, number) in zip(runs, table.find([firsts], count: runs.count)) where number < 0 {
       rest += order[run.start..<(run.start + run.count)]
     }
-    result.bounds = bounds(of: rest, values)
-    guard result.bounds.contains(where: isLarge) else { return }
-    result.bounds = bounds(of: rest.filter { !isLarge(values[$0]) }, values)
+    result.histogramBounds = bounds(of: rest, values)
+    guard result.histogramBounds.contains(where: isLarge) else { return }
+    result.histogramBounds = bounds(of: rest.filter { !isLarge(values[$0]) }, values)
   }
 
   /// The bounds of an equi-depth histogram, given the rows in value order.
-  private static func bounds(of places: [Int], _ values: ColumnVector) -> [SQLValue] {
-    guard places.count > 1 else { return [] }
-    let partCount = min(partCount, places.count - 1)
-    return (0...partCount).map { values[places[$0 * (places.count - 1) / partCount]] }
+  private static func bounds(of rows: [Int], _ values: ColumnVector) -> [SQLValue] {
+    guard rows.count > 1 else { return [] }
+    let partCount = min(bucketCount, rows.count - 1)
+    return (0...partCount).map { values[rows[$0 * (rows.count - 1) / partCount]] }
   }
 
   /// The correlation between the rows' physical positions and their ranks in value order.
@@ -170,15 +170,15 @@ struct TableSampler {
     let mean = (count - 1) / 2
     var product = 0.0
     var square = 0.0
-    for (place, row) in order.enumerated() {
-      product += (Double(place) - mean) * (Double(row) - mean)
-      square += (Double(place) - mean) * (Double(place) - mean)
+    for (rank, row) in order.enumerated() {
+      product += (Double(rank) - mean) * (Double(row) - mean)
+      square += (Double(rank) - mean) * (Double(rank) - mean)
     }
     return square == 0 ? nil : product / square
   }
 
   /// The default width estimate for a type without statistics, in bytes.
-  static func usualWidth(of type: SQLType) -> Int {
+  static func defaultWidth(of type: SQLType) -> Int {
     if let width = fixedWidth(type.id) { return width }
     let limit = type.modifier >= 4 ? Int(type.modifier - 4) : 0
     switch type.id {

@@ -27,8 +27,8 @@ extension BTreeIndex {
     /// - Complexity: O(count) for a packed leaf.
     var entries: [TreeKey] { isPacked ? (0..<count).map { packed[$0] } : keys }
 
-    subscript(place: Int) -> TreeKey {
-      @inline(__always) get { keys.isEmpty ? packed[place] : keys[place] }
+    subscript(position: Int) -> TreeKey {
+      @inline(__always) get { keys.isEmpty ? packed[position] : keys[position] }
     }
 
     /// The position of the first entry that is not less than the key.
@@ -47,16 +47,16 @@ extension BTreeIndex {
     func unpack() {
       guard isPacked else { return }
       keys.reserveCapacity(BTreeIndex.fanOut)
-      for place in 0..<packed.count { keys.append(packed[place]) }
+      for position in 0..<packed.count { keys.append(packed[position]) }
       packed = PackedKeys()
     }
 
-    func remove(at place: Int) {
-      if isPacked { packed.remove(at: place) } else { keys.remove(at: place) }
+    func remove(at position: Int) {
+      if isPacked { packed.remove(at: position) } else { keys.remove(at: position) }
     }
 
-    func removeAll(where isGone: (_ version: Int) -> Bool) {
-      if isPacked { packed.removeAll(where: isGone) } else { keys.removeAll { isGone($0.version) } }
+    func removeAll(where isDead: (_ version: Int) -> Bool) {
+      if isPacked { packed.removeAll(where: isDead) } else { keys.removeAll { isDead($0.version) } }
     }
   }
 }

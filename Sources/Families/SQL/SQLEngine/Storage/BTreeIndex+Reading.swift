@@ -10,12 +10,12 @@ extension BTreeIndex {
   func versions(of key: TreeKey) -> [Int] {
     // No key is a prefix of another, so comparing the inline words is enough for a key that fits in
     // them.
-    if key.rest.isEmpty {
+    if key.overflow.isEmpty {
       var found: [Int] = []
       found.reserveCapacity(3)
       var first = key
       first.version = -1
-      lastTouch = Touch(kind: .search, key: first)
+      lastAccess = LastAccess(kind: .search, key: first)
       collect(from: key, to: key, below: root, into: &found)
       return found
     }
@@ -27,7 +27,7 @@ extension BTreeIndex {
   }
 
   /// Whether all entries are less than the key, ignoring row versions.
-  func isBelow(_ key: TreeKey) -> Bool {
+  func isEntirelyBelow(_ key: TreeKey) -> Bool {
     var node = root
     while let child = node.children.last { node = child }
     guard let last = node.last else { return true }
@@ -87,7 +87,7 @@ extension BTreeIndex {
       return collectAll(from: .below(prefix), to: .above(prefix), into: &found)
     }
     let lower = TreeKey.below(prefix)
-    lastTouch = Touch(kind: .search, key: lower)
+    lastAccess = LastAccess(kind: .search, key: lower)
     collect(from: lower, to: TreeKey(prefix, version: 0, padding: 0xFF), below: root, into: &found)
   }
 
@@ -97,8 +97,8 @@ extension BTreeIndex {
     within separators: UnsafePointer<TreeKey>? = nil, into found: inout [Int]
   ) {
     if node.isPacked {
-      let places = node.packed.places(from: lower, to: upper, within: separators)
-      for place in places { found.append(node.packed.version(at: place)) }
+      let positions = node.packed.positions(from: lower, to: upper, within: separators)
+      for position in positions { found.append(node.packed.version(at: position)) }
       lastLeaf = nil
       return
     }
@@ -106,15 +106,15 @@ extension BTreeIndex {
       // An internal node with only one child left has no separators.
       var (first, end) = (0, 0)
       if let base = entries.baseAddress {
-        first = Self.firstPlace(in: entries, near: lower, within: separators) {
+        first = Self.partitionPoint(in: entries, near: lower, within: separators) {
           !TreeKey.wordsAreBelow(base + $0, lower)
         }
         end = first
         while end < entries.count, !TreeKey.wordsAreAbove(base + end, upper) { end &+= 1 }
       }
       guard !node.isLeaf else {
-        for place in first..<end { found.append(entries[place].version) }
-        (lastLeaf, lastPlace) = (node, end)
+        for position in first..<end { found.append(entries[position].version) }
+        (lastLeaf, lastPosition) = (node, end)
         return
       }
       // Each separator is the first entry of the child to its right.
@@ -131,17 +131,17 @@ extension BTreeIndex {
     from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [Item],
     _ item: (TreeKey) -> Item
   ) -> TreeKey? {
-    lastTouch = Touch(kind: .search, key: lower)
+    lastAccess = LastAccess(kind: .search, key: lower)
     var next: TreeKey?
     var node = root
     while !node.isLeaf {
-      let place = Self.upperBound(node.keys, lower)
+      let position = Self.upperBound(node.keys, lower)
       // The next leaf starts at the nearest separator to the right.
-      if place < node.keys.count { next = node.keys[place] }
-      node = node.children[place]
+      if position < node.keys.count { next = node.keys[position] }
+      node = node.children[position]
     }
-    for place in node.lowerBound(lower)..<node.count {
-      let entry = node[place]
+    for position in node.lowerBound(lower)..<node.count {
+      let entry = node[position]
       guard entry < upper else { return nil }
       guard found.count < limit else { return entry }
       found.append(item(entry))
@@ -171,22 +171,22 @@ extension BTreeIndex {
     below upper: TreeKey, downTo lower: TreeKey, limit: Int, into found: inout [Item],
     _ item: (TreeKey) -> Item
   ) -> TreeKey? {
-    lastTouch = Touch(kind: .search, key: upper)
+    lastAccess = LastAccess(kind: .search, key: upper)
     var next: TreeKey?
     var node = root
     while !node.isLeaf {
-      let place = Self.lowerBound(node.keys, upper)
+      let position = Self.lowerBound(node.keys, upper)
       // All entries to the left of this child are less than its separator.
-      if place > 0 { next = node.keys[place - 1] }
-      node = node.children[place]
+      if position > 0 { next = node.keys[position - 1] }
+      node = node.children[position]
     }
-    var place = node.lowerBound(upper)
-    while place > 0 {
-      let entry = node[place - 1]
+    var position = node.lowerBound(upper)
+    while position > 0 {
+      let entry = node[position - 1]
       guard !(entry < lower) else { return nil }
-      guard found.count < limit else { return node[place] }
+      guard found.count < limit else { return node[position] }
       found.append(item(entry))
-      place -= 1
+      position -= 1
     }
     guard let next, lower < next else { return nil }
     return next
@@ -197,17 +197,17 @@ extension BTreeIndex {
     var path: [Int] = []
     var node = root
     while !node.isLeaf {
-      let place = Self.upperBound(node.keys, key)
-      path.append(place)
-      node = node.children[place]
+      let position = Self.upperBound(node.keys, key)
+      path.append(position)
+      node = node.children[position]
     }
     return path
   }
 
   @inline(__always)
   private static func upperBound(_ entries: [TreeKey], _ key: TreeKey) -> Int {
-    let place = lowerBound(entries, key)
-    return place < entries.count && entries[place] == key ? place + 1 : place
+    let position = lowerBound(entries, key)
+    return position < entries.count && entries[position] == key ? position + 1 : position
   }
 
   /// Checks the tree's invariants, for tests.
@@ -229,13 +229,13 @@ extension BTreeIndex {
       guard node.keys.count == node.children.count - 1 else {
         return "\(node.children.count) children, \(node.keys.count) separators"
       }
-      for (place, child) in node.children.enumerated() {
-        if place > 0, let last, !(last < node.keys[place - 1]) {
+      for (position, child) in node.children.enumerated() {
+        if position > 0, let last, !(last < node.keys[position - 1]) {
           return "an entry left of a separator is not below it"
         }
         let before = count
         if let broken = check(child, depth + 1) { return broken }
-        if place > 0, count == before { return "a child without entries" }
+        if position > 0, count == before { return "a child without entries" }
       }
       return nil
     }

@@ -30,19 +30,19 @@ final class BTreeIndex {
   private(set) var height = 1
   var usage = UsageCounts()
   /// The most recent operation, for `\view sql.btree`.
-  var lastTouch: Touch?
+  var lastAccess: LastAccess?
   /// The most recent page split, for `\view sql.split`.
   private(set) var lastSplit: PageSplit?
   /// The leaf where the last search ended. It is an insertion hint: UPDATE adds the new version's
   /// entry next to the one that it found.
   var lastLeaf: Node?
   /// The position in ``lastLeaf`` just after the matching entries.
-  var lastPlace = 0
+  var lastPosition = 0
   /// Nil unless this is a vector index that has been searched.
   var vectorCache: VectorIndexCache?
 
   /// A record of the tree's most recent operation.
-  struct Touch {
+  struct LastAccess {
     enum Kind: String { case insert, search, removal }
 
     var kind: Kind
@@ -76,8 +76,8 @@ final class BTreeIndex {
 
   func insert(_ key: TreeKey) {
     entryCount += 1
-    if insertInLastLeaf(key) || appendAtEdge(key) {
-      lastTouch = Touch(kind: .insert, key: key)
+    if insertInLastLeaf(key) || appendToRightmostLeaf(key) {
+      lastAccess = LastAccess(kind: .insert, key: key)
       return
     }
     let splitsBefore = splitCount
@@ -85,25 +85,25 @@ final class BTreeIndex {
       root = Node([Self.first(of: right)], [root, right])
       height += 1
     }
-    lastTouch = Touch(kind: .insert, key: key, splitCount: splitCount - splitsBefore)
+    lastAccess = LastAccess(kind: .insert, key: key, splitCount: splitCount - splitsBefore)
   }
 
   /// Prefetches the entries that an insert at ``lastPosition`` would shift.
-  func prefetchForInsert() { lastLeaf?.keys.prefetch(from: lastPlace) }
+  func prefetchForInsert() { lastLeaf?.keys.prefetch(from: lastPosition) }
 
   /// - Returns: false unless the key belongs at ``lastPosition``, between two entries of a leaf
   ///   that has room.
   private func insertInLastLeaf(_ key: TreeKey) -> Bool {
-    guard let leaf = lastLeaf.take(), leaf.keys.count < Self.fanOut, lastPlace > 0,
-      lastPlace < leaf.keys.count, leaf.keys[lastPlace - 1] < key,
-      key < leaf.keys[lastPlace]
+    guard let leaf = lastLeaf.take(), leaf.keys.count < Self.fanOut, lastPosition > 0,
+      lastPosition < leaf.keys.count, leaf.keys[lastPosition - 1] < key,
+      key < leaf.keys[lastPosition]
     else { return false }
-    leaf.keys.insert(key, at: lastPlace)
+    leaf.keys.insert(key, at: lastPosition)
     return true
   }
 
   /// - Returns: false unless the key is greater than all entries and the rightmost leaf has room.
-  private func appendAtEdge(_ key: TreeKey) -> Bool {
+  private func appendToRightmostLeaf(_ key: TreeKey) -> Bool {
     var edge = root
     while let child = edge.children.last { edge = child }
     guard edge.keys.count < Self.fanOut, let last = edge.keys.last, last < key else {
@@ -116,43 +116,43 @@ final class BTreeIndex {
   /// - Returns: the new right sibling if the node was split.
   private func insert(_ key: TreeKey, into node: Node, isRightmost: Bool) -> Node? {
     if node.isLeaf { node.unpack() }
-    let place = Self.lowerBound(node.keys, key)
+    let position = Self.lowerBound(node.keys, key)
     if node.isLeaf {
       guard node.keys.count >= Self.fanOut else {
-        node.keys.insert(key, at: place)
+        node.keys.insert(key, at: position)
         return nil
       }
       splitCount += 1
       let full = PageSplit.Page(node)
-      let isAtEnd = isRightmost && place == Self.fanOut
-      let right = Self.split(node, for: key, at: place, isAtEnd: isAtEnd)
+      let isAtEnd = isRightmost && position == Self.fanOut
+      let right = Self.split(node, for: key, at: position, isAtEnd: isAtEnd)
       lastSplit = PageSplit(version: key.version)
-      noteSplit(of: full, into: node, right)
+      recordSplit(of: full, into: node, right)
       if isAtEnd, entryCount >= Self.packedEntryCountMin { node.pack() }
       return right
     }
     // Entries are unique, and a key equal to a separator belongs in the separator's right child.
-    let child = place < node.keys.count && node.keys[place] == key ? place + 1 : place
+    let child = position < node.keys.count && node.keys[position] == key ? position + 1 : position
     let isLast = child == node.children.count - 1
     guard
       let right = insert(key, into: node.children[child], isRightmost: isRightmost && isLast)
     else { return nil }
-    lastSplit?.noteParent(node, ofChild: child)
+    lastSplit?.recordParent(node, ofChild: child)
     node.keys.insert(Self.first(of: right), at: child)
     node.children.insert(right, at: child + 1)
     guard node.children.count > Self.fanOut else { return nil }
     splitCount += 1
     let full = PageSplit.Page(node)
     let middle = isRightmost && isLast ? Self.fanOut - 1 : Self.fanOut / 2
-    let neighbour = Node(
+    let sibling = Node(
       Array(node.keys[(middle + 1)...]), Array(node.children[(middle + 1)...]))
     node.keys.removeSubrange(middle...)
     node.children.removeSubrange((middle + 1)...)
-    noteSplit(of: full, into: node, neighbour)
-    return neighbour
+    recordSplit(of: full, into: node, sibling)
+    return sibling
   }
 
-  private func noteSplit(of full: PageSplit.Page, into left: Node, _ right: Node) {
+  private func recordSplit(of full: PageSplit.Page, into left: Node, _ right: Node) {
     lastSplit?.levels.append(
       PageSplit.Level(
         full: full, left: .init(left), right: .init(right), separator: Self.first(of: right).version
@@ -162,17 +162,18 @@ final class BTreeIndex {
   /// Splits a full leaf and then inserts the key. Inserting first would double the array's
   /// capacity.
   /// - Returns: the new right sibling.
-  private static func split(_ leaf: Node, for key: TreeKey, at place: Int, isAtEnd: Bool) -> Node {
+  private static func split(_ leaf: Node, for key: TreeKey, at position: Int, isAtEnd: Bool) -> Node
+  {
     let middle = isAtEnd ? fanOut : fanOut / 2
-    let cut = place < middle ? middle - 1 : middle
+    let cut = position < middle ? middle - 1 : middle
     let right = Node([])
     right.keys.reserveCapacity(fanOut)
     right.keys += leaf.keys[cut...]
     leaf.keys.removeSubrange(cut...)
-    if place < middle {
-      leaf.keys.insert(key, at: place)
+    if position < middle {
+      leaf.keys.insert(key, at: position)
     } else {
-      right.keys.insert(key, at: place - cut)
+      right.keys.insert(key, at: position - cut)
     }
     return right
   }
@@ -189,54 +190,54 @@ final class BTreeIndex {
   func remove(_ values: [SQLValue], version: Int) -> Bool {
     let key = key(values, version: version)
     guard remove(key, from: root) else { return false }
-    lastTouch = Touch(kind: .removal, key: key)
+    lastAccess = LastAccess(kind: .removal, key: key)
     entryCount -= 1
-    lowerRoot()
+    collapseRoot()
     return true
   }
 
   private func remove(_ key: TreeKey, from node: Node) -> Bool {
-    let place = node.lowerBound(key)
-    let isHere = place < node.count && node[place] == key
+    let position = node.lowerBound(key)
+    let isHere = position < node.count && node[position] == key
     if node.isLeaf {
-      if isHere { node.remove(at: place) }
+      if isHere { node.remove(at: position) }
       return isHere
     }
-    let child = isHere ? place + 1 : place
+    let child = isHere ? position + 1 : position
     guard remove(key, from: node.children[child]) else { return false }
-    Self.giveBack(child, of: node)
+    Self.removeIfEmpty(child, of: node)
     return true
   }
 
   /// Scans the whole index and removes the entries of dead row versions, like `btbulkdelete`.
   /// - Complexity: O(entries).
-  func removeEntries(where isGone: (_ version: Int) -> Bool) {
-    removeEntries(below: root, isGone)
+  func removeEntries(where isDead: (_ version: Int) -> Bool) {
+    removeEntries(below: root, isDead)
     if entryCount == 0 { return removeAll() }
-    lowerRoot()
+    collapseRoot()
   }
 
-  private func removeEntries(below node: Node, _ isGone: (Int) -> Bool) {
+  private func removeEntries(below node: Node, _ isDead: (Int) -> Bool) {
     guard !node.isLeaf else {
       let before = node.count
-      node.removeAll(where: isGone)
+      node.removeAll(where: isDead)
       entryCount -= before - node.count
       return
     }
     for child in node.children.indices.reversed() {
-      removeEntries(below: node.children[child], isGone)
-      Self.giveBack(child, of: node)
+      removeEntries(below: node.children[child], isDead)
+      Self.removeIfEmpty(child, of: node)
     }
   }
 
   /// Unlinks an empty child from its parent.
-  private static func giveBack(_ child: Int, of node: Node) {
+  private static func removeIfEmpty(_ child: Int, of node: Node) {
     guard node.children[child].isLeaf, node.children[child].count == 0 else { return }
     node.children.remove(at: child)
     if !node.keys.isEmpty { node.keys.remove(at: max(child - 1, 0)) }
   }
 
-  private func lowerRoot() {
+  private func collapseRoot() {
     while root.children.count == 1 {
       root = root.children[0]
       height -= 1
@@ -259,7 +260,7 @@ final class BTreeIndex {
     root = Node([])
     height = 1
     entryCount = 0
-    (lastTouch, lastLeaf, lastSplit, vectorCache) = (nil, nil, nil, nil)
+    (lastAccess, lastLeaf, lastSplit, vectorCache) = (nil, nil, nil, nil)
   }
 
   /// Bulk-loads the tree from sorted entries, replacing its contents.
@@ -281,9 +282,9 @@ final class BTreeIndex {
       // If the last node has only one child, merge it into its left sibling.
       if level.count > 1, let last = level.last, last.children.count == 1 {
         level.removeLast()
-        let neighbour = level[level.count - 1]
-        neighbour.keys.append(Self.first(of: last))
-        neighbour.children += last.children
+        let sibling = level[level.count - 1]
+        sibling.keys.append(Self.first(of: last))
+        sibling.children += last.children
       }
     }
     root = level.first ?? Node([])
@@ -292,7 +293,7 @@ final class BTreeIndex {
   @inline(__always)
   static func lowerBound(_ entries: [TreeKey], _ key: TreeKey) -> Int {
     entries.withUnsafeBufferPointer { buffer in
-      firstPlace(in: buffer, near: key, within: nil) { !(buffer[$0] < key) }
+      partitionPoint(in: buffer, near: key, within: nil) { !(buffer[$0] < key) }
     }
   }
 
@@ -306,21 +307,21 @@ final class BTreeIndex {
   ///
   /// **Source:** Graefe, "B-tree indexes, interpolation search, and skew", 2006.
   @inline(__always)
-  static func firstPlace(
+  static func partitionPoint(
     in entries: UnsafeBufferPointer<TreeKey>, near key: TreeKey,
     within separators: UnsafePointer<TreeKey>?, where holds: (Int) -> Bool
   ) -> Int {
     var guess: Int?
     if entries.count > 8, let base = entries.baseAddress {
       let (first, last) = separators.map { ($0, $0 + 1) } ?? (base, base + (entries.count &- 1))
-      guess = key.place(from: first, to: last, count: entries.count)
+      guess = key.interpolatedIndex(from: first, to: last, count: entries.count)
     }
-    return firstPlace(count: entries.count, guess: guess, where: holds)
+    return partitionPoint(count: entries.count, guess: guess, where: holds)
   }
 
   /// A binary search that first probes around `guess`, which must be less than `count`.
   @inline(__always)
-  static func firstPlace(count: Int, guess: Int?, where holds: (Int) -> Bool) -> Int {
+  static func partitionPoint(count: Int, guess: Int?, where holds: (Int) -> Bool) -> Int {
     var (low, high) = (0, count)
     if let guess {
       if holds(guess) {

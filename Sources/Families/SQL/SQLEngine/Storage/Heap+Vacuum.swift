@@ -25,30 +25,30 @@ extension Heap {
   /// Records that VACUUM has processed all pages.
   func noteVacuumed() {
     restore(
-      endedCount: endedCount,
+      deletedCount: deletedCount,
       VacuumMark(
-        endedCount: endedCount, versionCount: versionCount,
+        endedCount: deletedCount, versionCount: versionCount,
         removedCount: pages.reduce(0) { $0 + $1.removedCount }))
   }
 
   /// Clears aborted transaction IDs from xmin and xmax, so that their commit status can be
   /// discarded.
   /// - Parameter horizon: all transactions with lower IDs have finished.
-  func forgetRolledBack(below horizon: TransactionID, _ transactions: TransactionManager) {
+  func freezeAborted(below horizon: TransactionID, _ transactions: TransactionManager) {
     for (number, page) in pages.enumerated() {
-      if page.removedCount == page.count || page.isSettled(transactions) { continue }
-      for (place, version) in page.versions.enumerated() where !version.isRemoved {
+      if page.removedCount == page.count || page.isAllLive(transactions) { continue }
+      for (slot, version) in page.versions.enumerated() where !version.isRemoved {
         var changed = version
         if version.xmin < horizon, transactions.status(of: version.xmin) == .aborted {
-          changed.xmin = TransactionManager.lost
+          changed.xmin = TransactionManager.frozenAborted
         }
         if version.xmax != TransactionManager.none, version.xmax < horizon,
           transactions.status(of: version.xmax) == .aborted
         {
           changed.xmax = TransactionManager.none
-          changed.next = number * HeapPage.rowCountMax + place
+          changed.next = number * HeapPage.rowCountMax + slot
         }
-        if changed != version { page.replace(place, changed) }
+        if changed != version { page.replace(slot, changed) }
       }
     }
   }

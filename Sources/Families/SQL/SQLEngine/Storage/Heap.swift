@@ -13,7 +13,7 @@ final class Heap {
   private(set) var pages: [HeapPage] = []
   private(set) var versionCount = 0
   /// The number of versions ever deleted or superseded by an update, and so candidates for VACUUM.
-  private(set) var endedCount = 0
+  private(set) var deletedCount = 0
   /// The heap's counters at the end of the last VACUUM.
   private(set) var vacuumMark = VacuumMark()
   /// A shared placeholder for every page whose versions have all been removed.
@@ -21,7 +21,7 @@ final class Heap {
 
   /// Whether the heap had versions when an image was taken. A copy restored from the image omits
   /// dead versions and rebuilds the indexes, so its index pages may differ.
-  private(set) var isOtherwiseInCopies = false
+  private(set) var mayDifferInCopies = false
 
   /// The table's usage counters. Only sequential scans count as scans here.
   var usage = UsageCounts()
@@ -34,14 +34,14 @@ final class Heap {
 
   init(id: ObjectID) { self.id = id }
 
-  func noteImage() { isOtherwiseInCopies = versionCount > 0 }
+  func noteImage() { mayDifferInCopies = versionCount > 0 }
 
   /// Appends a new row version.
   /// - Returns: the version's index.
   @discardableResult
   func insert(_ row: [SQLValue], by writer: TransactionID, command: UInt32) -> Int {
     let index = versionCount
-    openPage().append(row, RowVersion(xmin: writer, cmin: command, next: index))
+    writablePage().append(row, RowVersion(xmin: writer, cmin: command, next: index))
     versionCount += 1
     changes?.insert(row, at: index, of: self, by: writer)
     return index
@@ -56,7 +56,7 @@ final class Heap {
     let first = versionCount
     var done = 0
     while done < count {
-      let page = openPage()
+      let page = writablePage()
       let part = min(count - done, HeapPage.rowCountMax - page.count)
       page.append(columns, rows: done..<(done + part)) { row in
         RowVersion(xmin: writer, cmin: command, next: first + row)
@@ -76,13 +76,13 @@ final class Heap {
         add(vacantPage)
         versionCount += HeapPage.rowCountMax
       } else {
-        openPage().appendRemoved(next: versionCount)
+        writablePage().appendRemoved(next: versionCount)
         versionCount += 1
       }
     }
   }
 
-  private func openPage() -> HeapPage {
+  private func writablePage() -> HeapPage {
     if let last = pages.last, last.count < HeapPage.rowCountMax { return last }
     let page = HeapPage()
     add(page)
@@ -104,10 +104,10 @@ final class Heap {
   }
 
   /// Whether a row version found through an index is visible to the statement.
-  func shows(_ index: Int, to visibility: Visibility) -> Bool {
+  func isVisible(_ index: Int, to visibility: Visibility) -> Bool {
     guard index < versionCount else { return false }
     let page = page(of: index)
-    return page.isKnownWhole(to: visibility)
+    return page.isAllVisible(to: visibility)
       || visibility.sees(page.versions[index % HeapPage.rowCountMax])
   }
 
@@ -126,9 +126,9 @@ final class Heap {
 
   /// Marks a version as deleted by setting its xmax.
   /// - Parameter next: the version that replaces it, for recovery; nil for a plain deletion.
-  func end(_ index: Int, by writer: TransactionID, command: UInt32, next: Int? = nil) {
-    endedCount += 1
-    page(of: index).end(
+  func markDeleted(_ index: Int, by writer: TransactionID, command: UInt32, next: Int? = nil) {
+    deletedCount += 1
+    page(of: index).markDeleted(
       index % HeapPage.rowCountMax, by: writer, command: command, next: next ?? index)
     changes?.end(index, of: self, by: writer)
   }
@@ -141,19 +141,19 @@ final class Heap {
     command: UInt32
   ) -> Int {
     let index = versionCount
-    endedCount += 1
-    page(of: old).end(old % HeapPage.rowCountMax, by: writer, command: command, next: index)
-    openPage().append(row, RowVersion(xmin: writer, cmin: command, next: index))
+    deletedCount += 1
+    page(of: old).markDeleted(old % HeapPage.rowCountMax, by: writer, command: command, next: index)
+    writablePage().append(row, RowVersion(xmin: writer, cmin: command, next: index))
     versionCount += 1
     changes?.update(old, before, to: index, row, of: self, by: writer)
     return index
   }
 
   /// Marks a version as deleted because its row has moved to another partition.
-  func endElsewhere(_ index: Int, by writer: TransactionID, command: UInt32) {
-    end(index, by: writer, command: command)
+  func markMoved(_ index: Int, by writer: TransactionID, command: UInt32) {
+    markDeleted(index, by: writer, command: command)
     var version = version(index)
-    version.next = RowVersion.elsewhere
+    version.next = RowVersion.movedPartitions
     page(of: index).replace(index % HeapPage.rowCountMax, version)
   }
 
@@ -186,8 +186,8 @@ final class Heap {
   }
 
   /// Restores the counters that cannot be derived from the remaining versions.
-  func restore(endedCount: Int, _ mark: VacuumMark) {
-    self.endedCount = endedCount
+  func restore(deletedCount: Int, _ mark: VacuumMark) {
+    self.deletedCount = deletedCount
     vacuumMark = mark
   }
 
@@ -195,7 +195,7 @@ final class Heap {
     changes?.log.empty(heap: id)
     pages.removeAll()
     versionCount = 0
-    endedCount = 0
+    deletedCount = 0
     vacuumMark = VacuumMark()
   }
 

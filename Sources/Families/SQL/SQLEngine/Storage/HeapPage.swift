@@ -21,7 +21,7 @@ final class HeapPage {
   private var packed: [PackedColumn?] = []
   /// A cached all-visible hint: every version is visible to any snapshot that sees all transactions
   /// below this ID. Scans compute it, and any change resets it to 0 (unknown or not all-visible).
-  private var settledBelow: TransactionID = 0
+  private var allVisibleBelow: TransactionID = 0
   /// The number of versions that have been physically removed.
   private(set) var removedCount = 0
 
@@ -30,7 +30,7 @@ final class HeapPage {
   /// A full page whose versions have all been removed.
   static func vacant() -> HeapPage {
     let page = HeapPage()
-    for _ in 0..<rowCountMax { page.appendRemoved(next: RowVersion.elsewhere) }
+    for _ in 0..<rowCountMax { page.appendRemoved(next: RowVersion.movedPartitions) }
     return page
   }
 
@@ -38,7 +38,7 @@ final class HeapPage {
   var width: Int { columns.count }
 
   func append(_ row: [SQLValue], _ version: RowVersion) {
-    let place = count
+    let slot = count
     while columns.count < row.count { columns.append(nil) }
     versions.append(version)
     for index in columns.indices {
@@ -46,10 +46,10 @@ final class HeapPage {
       if columns[index] != nil {
         columns[index]?.append(value)
       } else if !value.isNull {
-        columns[index] = ColumnVector(after: place, nullsThen: value)
+        columns[index] = ColumnVector(after: slot, nullsThen: value)
       }
     }
-    settledBelow = 0
+    allVisibleBelow = 0
   }
 
   /// Appends an empty slot for a removed version.
@@ -57,38 +57,38 @@ final class HeapPage {
     for index in columns.indices where columns[index] != nil { columns[index]?.append(.null) }
     versions.append(RowVersion(xmin: TransactionManager.none, cmin: 0, next: next))
     removedCount += 1
-    settledBelow = 0
+    allVisibleBelow = 0
   }
 
   /// Appends a columnar batch of rows written by one statement.
   /// - Parameter rows: the range of the batch's rows to append.
   func append(_ batch: [ColumnVector], rows: Range<Int>, _ make: (Int) -> RowVersion) {
-    let place = count
+    let slot = count
     while columns.count < batch.count { columns.append(nil) }
     for index in rows { versions.append(make(index)) }
     for (index, source) in batch.enumerated() {
       let part = source.slice(rows)
-      if place == 0, !part.isMixed {
+      if slot == 0, !part.isMixed {
         columns[index] = part.hasNulls && !part.nulls.contains(false) ? nil : part
       } else if columns[index] != nil, !part.isMixed {
         columns[index]?.append(part)
       } else {
-        appendEach(part, to: index, at: place)
+        appendEach(part, to: index, at: slot)
       }
     }
     for index in batch.count..<max(columns.count, batch.count) {
       for _ in rows { columns[index]?.append(.null) }
     }
-    settledBelow = 0
+    allVisibleBelow = 0
   }
 
-  private func appendEach(_ part: ColumnVector, to index: Int, at place: Int) {
+  private func appendEach(_ part: ColumnVector, to index: Int, at slot: Int) {
     for offset in 0..<part.count {
       let value = part[offset]
       if columns[index] != nil {
         columns[index]?.append(value)
       } else if !value.isNull {
-        columns[index] = ColumnVector(after: place + offset, nullsThen: value)
+        columns[index] = ColumnVector(after: slot + offset, nullsThen: value)
       }
     }
   }
@@ -121,61 +121,61 @@ final class HeapPage {
     if attribute < packed.count { packed[attribute] = nil }
   }
 
-  func end(_ place: Int, by writer: TransactionID, command: UInt32, next: Int) {
-    var version = versions[place]
+  func markDeleted(_ slot: Int, by writer: TransactionID, command: UInt32, next: Int) {
+    var version = versions[slot]
     if version.isRemoved { return }
     (version.xmax, version.cmax, version.next) = (writer, command, next)
-    versions[place] = version
-    settledBelow = 0
+    versions[slot] = version
+    allVisibleBelow = 0
   }
 
   /// Overwrites a version's header, for recovery and for freezing by VACUUM.
-  func replace(_ place: Int, _ version: RowVersion) {
-    versions[place] = version
-    settledBelow = 0
+  func replace(_ slot: Int, _ version: RowVersion) {
+    versions[slot] = version
+    allVisibleBelow = 0
   }
 
-  func value(_ place: Int, _ attribute: Int) -> SQLValue {
-    if attribute < packed.count, let value = packed[attribute]?[place] { return value }
-    return attribute < columns.count ? columns[attribute]?[place] ?? .null : .null
+  func value(_ slot: Int, _ attribute: Int) -> SQLValue {
+    if attribute < packed.count, let value = packed[attribute]?[slot] { return value }
+    return attribute < columns.count ? columns[attribute]?[slot] ?? .null : .null
   }
 
-  func row(_ place: Int) -> [SQLValue] {
-    columns.indices.map { value(place, $0) }
+  func row(_ slot: Int) -> [SQLValue] {
+    columns.indices.map { value(slot, $0) }
   }
 
-  func prefetch(_ place: Int, _ attributes: [Int]) {
-    versions.prefetch(place)
+  func prefetch(_ slot: Int, _ attributes: [Int]) {
+    versions.prefetch(slot)
     for attribute in attributes where attribute < columns.count {
-      columns[attribute]?.prefetch(place)
-      if attribute < packed.count { packed[attribute]?.prefetch(place) }
+      columns[attribute]?.prefetch(slot)
+      if attribute < packed.count { packed[attribute]?.prefetch(slot) }
     }
   }
 
   /// Prefetches what ``number(_:_:)`` reads of a packed column: its header and one code.
   @inline(__always)
-  func prefetchCode(_ place: Int, _ attribute: Int) {
+  func prefetchCode(_ slot: Int, _ attribute: Int) {
     guard let column = packedColumn(attribute) else { return }
     column.prefetch(0)
-    column.prefetch(place)
+    column.prefetch(slot)
   }
 
   /// An integer, or the coefficient and scale of a numeric.
   /// - Returns: nil if the column has NULLs or another storage.
   @inline(__always)
-  func number(_ place: Int, _ attribute: Int) -> (value: Int64, scale: Int16?)? {
+  func number(_ slot: Int, _ attribute: Int) -> (value: Int64, scale: Int16?)? {
     if let column = packedColumn(attribute) {
       guard column.nulls.isEmpty, case .offsets(let base, let scale) = column.encoding else {
         return nil
       }
-      return (base &+ column.code(at: place), scale)
+      return (base &+ column.code(at: slot), scale)
     }
     guard attribute < columns.count, let column = columns[attribute], !column.hasNulls else {
       return nil
     }
     switch column.storage {
-    case .ints(let values): return (values[place], nil)
-    case .decimals(let values, let scale): return (values[place], scale)
+    case .ints(let values): return (values[slot], nil)
+    case .decimals(let values, let scale): return (values[slot], scale)
     default: return nil
     }
   }
@@ -189,34 +189,34 @@ final class HeapPage {
   }
 
   /// The values of a column in the given slots.
-  func column(_ attribute: Int, at places: [Int]) -> ColumnVector {
-    packedColumn(attribute)?.gathering(places) ?? column(attribute).gathering(places)
+  func column(_ attribute: Int, at slots: [Int]) -> ColumnVector {
+    packedColumn(attribute)?.gathering(slots) ?? column(attribute).gathering(slots)
   }
 
   /// Appends the values of a column in the given slots to a vector.
-  func append(_ attribute: Int, at places: [Int], to target: inout ColumnVector) {
-    if let column = packedColumn(attribute) { return column.append(places, to: &target) }
-    target.append(column(attribute), at: places)
+  func append(_ attribute: Int, at slots: [Int], to target: inout ColumnVector) {
+    if let column = packedColumn(attribute) { return column.append(slots, to: &target) }
+    target.append(column(attribute), at: slots)
   }
 
-  func rewrite(_ place: Int, _ row: [SQLValue]) {
+  func rewrite(_ slot: Int, _ row: [SQLValue]) {
     for index in 0..<max(row.count, columns.count) {
       let value = index < row.count ? row[index] : .null
       guard index < columns.count, columns[index] != nil || value.isNull else {
         while columns.count <= index { columns.append(nil) }
-        rebuild(index, replacing: place, with: value)
+        rebuild(index, replacing: slot, with: value)
         continue
       }
-      rebuild(index, replacing: place, with: value)
+      rebuild(index, replacing: slot, with: value)
     }
-    settledBelow = 0
+    allVisibleBelow = 0
   }
 
-  private func rebuild(_ attribute: Int, replacing place: Int, with value: SQLValue) {
+  private func rebuild(_ attribute: Int, replacing slot: Int, with value: SQLValue) {
     let before = column(attribute)
     clear(attribute)
     for index in 0..<count {
-      let value = index == place ? value : before[index]
+      let value = index == slot ? value : before[index]
       if columns[attribute] != nil {
         columns[attribute]?.append(value)
       } else if !value.isNull {
@@ -238,19 +238,19 @@ final class HeapPage {
   }
 
   /// Physically removes a version.
-  func remove(_ place: Int) {
-    guard !versions[place].isRemoved else { return }
-    versions[place] = RowVersion(xmin: TransactionManager.none, cmin: 0, next: versions[place].next)
+  func remove(_ slot: Int) {
+    guard !versions[slot].isRemoved else { return }
+    versions[slot] = RowVersion(xmin: TransactionManager.none, cmin: 0, next: versions[slot].next)
     removedCount += 1
-    settledBelow = 0
+    allVisibleBelow = 0
     if removedCount == count { (columns, packed) = ([], []) }
   }
 
   /// The slots of the versions visible to a statement; nil if all are visible.
-  func visiblePlaces(_ visibility: Visibility) -> [Int]? {
+  func visibleSlots(_ visibility: Visibility) -> [Int]? {
     if removedCount == count { return [] }
-    if settledBelow == 0 { settle(visibility.manager) }
-    if isKnownWhole(to: visibility) { return nil }
+    if allVisibleBelow == 0 { updateAllVisibleHint(visibility.manager) }
+    if isAllVisible(to: visibility) { return nil }
     var found: [Int] = []
     found.reserveCapacity(count)
     visibility.collect(versions, into: &found)
@@ -263,40 +263,40 @@ final class HeapPage {
     fileprivate let packed: [PackedColumn?]
     fileprivate let count: Int
     /// Nil if all slots are visible.
-    let visiblePlaces: [Int]?
+    let visibleSlots: [Int]?
 
     /// The given columns of the visible rows.
     func batch(of attributes: [Int]) -> PageBatch {
       let chosen: [PackedColumn?] =
         packed.isEmpty ? [] : attributes.map { $0 < packed.count ? packed[$0] : nil }
-      let plain = attributes.enumerated().map { place, attribute in
-        if !chosen.isEmpty, chosen[place] != nil { return ColumnVector(.values([])) }
+      let plain = attributes.enumerated().map { index, attribute in
+        if !chosen.isEmpty, chosen[index] != nil { return ColumnVector(.values([])) }
         return (attribute < columns.count ? columns[attribute] : nil)
           ?? ColumnVector(nullCount: count)
       }
       let whole = PageBatch(Batch(columns: plain, count: count), packed: chosen)
-      guard let visiblePlaces else { return whole }
-      return PageBatch(whole.gathering(visiblePlaces, firstColumns: attributes.count))
+      guard let visibleSlots else { return whole }
+      return PageBatch(whole.gathering(visibleSlots, firstColumns: attributes.count))
     }
   }
 
   func content(for visibility: Visibility) -> Content {
     Content(
-      columns: columns, packed: packed, count: count, visiblePlaces: visiblePlaces(visibility))
+      columns: columns, packed: packed, count: count, visibleSlots: visibleSlots(visibility))
   }
 
   /// Whether the cached all-visible hint applies to the statement's snapshot.
-  func isKnownWhole(to visibility: Visibility) -> Bool {
-    settledBelow != 0 && settledBelow <= visibility.oldestUnsettled
+  func isAllVisible(to visibility: Visibility) -> Bool {
+    allVisibleBelow != 0 && allVisibleBelow <= visibility.snapshotXmin
   }
 
   /// Whether every version has a committed xmin and no xmax.
-  func isSettled(_ manager: TransactionManager) -> Bool {
-    if settledBelow == 0 { settle(manager) }
-    return settledBelow != 0
+  func isAllLive(_ manager: TransactionManager) -> Bool {
+    if allVisibleBelow == 0 { updateAllVisibleHint(manager) }
+    return allVisibleBelow != 0
   }
 
-  private func settle(_ manager: TransactionManager) {
+  private func updateAllVisibleHint(_ manager: TransactionManager) {
     var newest: TransactionID = 0
     var last: TransactionID = 0
     for version in versions {
@@ -304,9 +304,9 @@ final class HeapPage {
       if version.xmin == last { continue }
       last = version.xmin
       guard manager.status(of: last) == .committed else { return }
-      newest = max(newest, manager.top(of: last))
+      newest = max(newest, manager.topLevelID(of: last))
     }
-    settledBelow = newest + 1
+    allVisibleBelow = newest + 1
   }
 
   /// Checks the page's invariants for tests, and returns the first violation.
@@ -321,8 +321,8 @@ final class HeapPage {
         return "column \(index) has \(column.nulls.count) null marks for \(column.count) places"
       }
     }
-    for (place, version) in versions.enumerated() where version.next < firstIndex + place {
-      return "version \(firstIndex + place) is replaced by \(version.next), which is older"
+    for (slot, version) in versions.enumerated() where version.next < firstIndex + slot {
+      return "version \(firstIndex + slot) is replaced by \(version.next), which is older"
     }
     let removed = versions.count(where: \.isRemoved)
     return removed == removedCount ? nil : "\(removed) removed versions, \(removedCount) counted"

@@ -25,8 +25,8 @@ struct PackedKeys {
     init(count: Int, position: UInt8, _ word: (Int) -> UInt64) {
       let first = word(0)
       var (lowest, highest, differing) = (first, first, UInt64(0))
-      for place in 1..<count {
-        let word = word(place)
+      for index in 1..<count {
+        let word = word(index)
         (lowest, highest) = (min(lowest, word), max(highest, word))
         differing |= word ^ first
       }
@@ -73,7 +73,7 @@ struct PackedKeys {
   init?(_ entries: UnsafeBufferPointer<TreeKey>) {
     let count = entries.count
     guard let keys = entries.baseAddress, count > 0,
-      (0..<count).allSatisfy({ keys[$0].rest.isEmpty && keys[$0].version >= 0 })
+      (0..<count).allSatisfy({ keys[$0].overflow.isEmpty && keys[$0].version >= 0 })
     else { return nil }
     let version = Field(count: count, position: 0) { UInt64(keys[$0].version) }
     let low = Field(count: count, position: version.end) { keys[$0].low }
@@ -81,41 +81,41 @@ struct PackedKeys {
     let high = Field(count: count, position: middle.end) { keys[$0].high }
     guard high.end < 64 else { return nil }
     (self.high, self.middle, self.low, self.version) = (high, middle, low, version)
-    codes = (0..<count).map { place in
-      let upper = high.code(of: keys[place].high) | middle.code(of: keys[place].middle)
-      return upper | low.code(of: keys[place].low) | version.code(of: UInt64(keys[place].version))
+    codes = (0..<count).map { index in
+      let upper = high.code(of: keys[index].high) | middle.code(of: keys[index].middle)
+      return upper | low.code(of: keys[index].low) | version.code(of: UInt64(keys[index].version))
     }
   }
 
   var count: Int { codes.count }
 
-  subscript(place: Int) -> TreeKey {
+  subscript(index: Int) -> TreeKey {
     @inline(__always) get {
-      let code = codes[place]
+      let code = codes[index]
       return TreeKey(
         high: high.word(in: code), middle: middle.word(in: code), low: low.word(in: code),
-        version: version(at: place))
+        version: version(at: index))
     }
   }
 
   @inline(__always)
-  func version(at place: Int) -> Int { Int(truncatingIfNeeded: version.word(in: codes[place])) }
+  func version(at index: Int) -> Int { Int(truncatingIfNeeded: version.word(in: codes[index])) }
 
   /// The position of the first entry that is not less than the key.
   func lowerBound(_ key: TreeKey) -> Int {
-    let bound = bound(key, version: key.rest.isEmpty ? UInt64(max(key.version, 0)) : .max)
-    return BTreeIndex.firstPlace(count: count, guess: nil) { codes[$0] >= bound }
+    let bound = bound(key, version: key.overflow.isEmpty ? UInt64(max(key.version, 0)) : .max)
+    return BTreeIndex.partitionPoint(count: count, guess: nil) { codes[$0] >= bound }
   }
 
   /// The positions of the entries whose words are between those of two keys, inclusive.
   /// - Parameter separators: as for ``BTreeIndex/partitionPoint(in:near:within:where:)``.
   @inline(__always)
-  func places(from lower: TreeKey, to upper: TreeKey, within separators: UnsafePointer<TreeKey>?)
+  func positions(from lower: TreeKey, to upper: TreeKey, within separators: UnsafePointer<TreeKey>?)
     -> Range<Int>
   {
     let (from, to) = (bound(lower, version: 0), bound(upper, version: .max))
-    let guess = separators.map { lower.place(from: $0, to: $0 + 1, count: count) }
-    let first = BTreeIndex.firstPlace(count: count, guess: guess) { codes[$0] >= from }
+    let guess = separators.map { lower.interpolatedIndex(from: $0, to: $0 + 1, count: count) }
+    let first = BTreeIndex.partitionPoint(count: count, guess: guess) { codes[$0] >= from }
     var end = first
     while end < count, codes[end] < to { end &+= 1 }
     return first..<end
@@ -134,10 +134,10 @@ struct PackedKeys {
     return bound
   }
 
-  mutating func remove(at place: Int) { codes.remove(at: place) }
+  mutating func remove(at index: Int) { codes.remove(at: index) }
 
-  mutating func removeAll(where isGone: (_ version: Int) -> Bool) {
+  mutating func removeAll(where isDead: (_ version: Int) -> Bool) {
     let field = version
-    codes.removeAll { isGone(Int(truncatingIfNeeded: field.word(in: $0))) }
+    codes.removeAll { isDead(Int(truncatingIfNeeded: field.word(in: $0))) }
   }
 }

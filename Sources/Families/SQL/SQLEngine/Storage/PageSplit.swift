@@ -40,7 +40,7 @@ struct PageSplit {
   var levels: [Level] = []
 
   /// Records the parent of the page that was split last.
-  mutating func noteParent(_ node: BTreeIndex.Node, ofChild child: Int) {
+  mutating func recordParent(_ node: BTreeIndex.Node, ofChild child: Int) {
     levels[levels.count - 1].parent = Parent(
       before: child > 0 ? node.entries[child - 1].version : nil,
       after: child < node.entries.count ? node.entries[child].version : nil, position: child,

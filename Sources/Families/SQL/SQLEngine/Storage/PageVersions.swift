@@ -13,17 +13,17 @@ struct PageVersions: RandomAccessCollection {
 
   var startIndex: Int { 0 }
 
-  subscript(place: Int) -> RowVersion {
+  subscript(index: Int) -> RowVersion {
     @inline(__always) get {
-      guard stored.isEmpty else { return stored[place] }
-      precondition(place >= 0 && place < endIndex)
+      guard stored.isEmpty else { return stored[index] }
+      precondition(index >= 0 && index < endIndex)
       var version = shared
-      version.next &+= place
+      version.next &+= index
       return version
     }
     @inline(__always) set {
       if stored.isEmpty { unpack() }
-      stored[place] = newValue
+      stored[index] = newValue
     }
   }
 
@@ -33,7 +33,7 @@ struct PageVersions: RandomAccessCollection {
     endIndex += 1
   }
 
-  func prefetch(_ place: Int) { if !stored.isEmpty { stored.prefetch(place) } }
+  func prefetch(_ slot: Int) { if !stored.isEmpty { stored.prefetch(slot) } }
 
   /// Packs the headers if they can all be derived from the first.
   mutating func pack() {

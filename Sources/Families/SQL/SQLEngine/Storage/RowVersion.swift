@@ -15,7 +15,7 @@ struct RowVersion: Equatable, Sendable {
   var next: Int
 
   /// The value of ``next`` after an UPDATE has moved the row to another partition.
-  static let elsewhere = Int.max
+  static let movedPartitions = Int.max
 
   /// Whether the version has been physically removed, leaving an empty slot.
   var isRemoved: Bool { xmin == TransactionManager.none }

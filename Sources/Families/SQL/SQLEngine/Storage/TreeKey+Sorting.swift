@@ -8,14 +8,14 @@ extension [TreeKey] {
   ///
   /// **Source:** Knuth, The Art of Computer Programming 3, section 5.2.5.
   mutating func sortEntries(polling budget: StatementBudget) throws(EngineError) {
-    guard let places = differingBytes else { return try sort(polling: budget, by: <) }
+    guard let offsets = differingBytes else { return try sort(polling: budget, by: <) }
     try budget.check(taking: count * 32)
     var items = withUnsafeBufferPointer { entries in
-      entries.indices.map { (word: entries[$0].packed(places), version: entries[$0].version) }
+      entries.indices.map { (word: entries[$0].packed(offsets), version: entries[$0].version) }
     }
     if items.indices.dropFirst().allSatisfy({ items[$0 - 1].word <= items[$0].word }) { return }
     var spare = items
-    for pass in places.indices {
+    for pass in offsets.indices {
       try budget.check(taking: 0)
       func digit(_ word: UInt64) -> Int { Int(UInt8(truncatingIfNeeded: word &>> (8 * pass))) }
       var starts = [Int](repeating: 0, count: 257)
@@ -30,7 +30,7 @@ extension [TreeKey] {
     // The keys are restored from their words, which needs no second array of entries.
     let shared = self[0].words
     for (index, item) in items.enumerated() {
-      self[index] = TreeKey(shared, replacing: places, with: item.word, version: item.version)
+      self[index] = TreeKey(shared, replacing: offsets, with: item.word, version: item.version)
     }
   }
 
@@ -39,11 +39,11 @@ extension [TreeKey] {
     guard let first else { return [] }
     var marks = TreeKey.Words.zero
     for index in indices {
-      guard self[index].rest.isEmpty else { return nil }
+      guard self[index].overflow.isEmpty else { return nil }
       marks |= self[index].words ^ first.words
     }
-    let places = (0..<TreeKey.wordsLength).filter { TreeKey.byte($0, of: marks) != 0 }
-    return places.count <= 8 ? places : nil
+    let offsets = (0..<TreeKey.wordsLength).filter { TreeKey.byte($0, of: marks) != 0 }
+    return offsets.count <= 8 ? offsets : nil
   }
 }
 
@@ -53,18 +53,18 @@ extension TreeKey {
   fileprivate var words: Words { Words(high, middle, low) }
 
   @inline(__always)
-  fileprivate static func byte(_ place: Int, of words: Words) -> UInt64 {
-    words[place >> 3] &>> UInt64(truncatingIfNeeded: 56 &- 8 &* (place & 7)) & 0xFF
+  fileprivate static func byte(_ offset: Int, of words: Words) -> UInt64 {
+    words[offset >> 3] &>> UInt64(truncatingIfNeeded: 56 &- 8 &* (offset & 7)) & 0xFF
   }
 
   /// The inverse of ``packed(_:)``, given the words of any entry.
   @inline(__always)
-  fileprivate init(_ words: Words, replacing places: [Int], with packed: UInt64, version: Int) {
+  fileprivate init(_ words: Words, replacing offsets: [Int], with packed: UInt64, version: Int) {
     var (high, middle, low, packed) = (words.x, words.y, words.z, packed)
-    for place in places.reversed() {
-      let shift = UInt64(truncatingIfNeeded: 56 &- 8 &* (place & 7))
+    for offset in offsets.reversed() {
+      let shift = UInt64(truncatingIfNeeded: 56 &- 8 &* (offset & 7))
       let (kept, byte) = (~(0xFF &<< shift), (packed & 0xFF) &<< shift)
-      switch place >> 3 {
+      switch offset >> 3 {
       case 0: high = high & kept | byte
       case 1: middle = middle & kept | byte
       default: low = low & kept | byte
@@ -75,8 +75,8 @@ extension TreeKey {
   }
 
   @inline(__always)
-  fileprivate func packed(_ places: [Int]) -> UInt64 {
+  fileprivate func packed(_ offsets: [Int]) -> UInt64 {
     let words = words
-    return places.reduce(0) { $0 &<< 8 | Self.byte($1, of: words) }
+    return offsets.reduce(0) { $0 &<< 8 | Self.byte($1, of: words) }
   }
 }

@@ -10,7 +10,7 @@ struct TreeKey: Comparable {
   private(set) var middle: UInt64
   private(set) var low: UInt64
   /// The key bytes that do not fit in the inline words.
-  var rest: [UInt8]
+  var overflow: [UInt8]
   var version: Int
 
   init(_ bytes: [UInt8], version: Int, padding: UInt8 = 0) {
@@ -24,21 +24,21 @@ struct TreeKey: Comparable {
     high = UInt64(bigEndian: words.0)
     middle = UInt64(bigEndian: words.1)
     low = UInt64(bigEndian: words.2)
-    rest = bytes.count > Self.wordsLength ? Array(bytes[Self.wordsLength...]) : []
-    if padding == 0xFF { rest = rest.isEmpty ? Self.top : rest + Self.top }
+    overflow = bytes.count > Self.wordsLength ? Array(bytes[Self.wordsLength...]) : []
+    if padding == 0xFF { overflow = overflow.isEmpty ? Self.maxSuffix : overflow + Self.maxSuffix }
     self.version = version
   }
 
   /// The encoded key, possibly padded with trailing zeros.
   var bytes: [UInt8] {
     var result: [UInt8] = []
-    result.reserveCapacity(Self.wordsLength + rest.count)
+    result.reserveCapacity(Self.wordsLength + overflow.count)
     for word in [high, middle, low] {
       for shift in stride(from: 56, through: 0, by: -8) {
         result.append(UInt8(truncatingIfNeeded: word >> UInt64(shift)))
       }
     }
-    return result + rest
+    return result + overflow
   }
 
   /// Encodes an integer as ``KeyEncoding`` does: a 1 byte, then the number with its sign bit
@@ -48,19 +48,19 @@ struct TreeKey: Comparable {
     high = 1 << 56 | word >> 8
     middle = word << 56
     low = 0
-    rest = []
+    overflow = []
     self.version = version
   }
 
   init(high: UInt64, middle: UInt64, low: UInt64, version: Int) {
     (self.high, self.middle, self.low) = (high, middle, low)
-    rest = []
+    overflow = []
     self.version = version
   }
 
   /// More ff bytes than can follow any column of a key: a NULL takes one, and a key has at most 32
   /// columns.
-  private static let top = [UInt8](repeating: 0xFF, count: 40)
+  private static let maxSuffix = [UInt8](repeating: 0xFF, count: 40)
 
   /// A bound less than all entries whose keys start with the prefix.
   static func below(_ prefix: [UInt8]) -> TreeKey { TreeKey(prefix, version: -1) }
@@ -85,14 +85,15 @@ struct TreeKey: Comparable {
   /// Whether two entries have the same key, ignoring their row versions.
   @inline(__always)
   func hasKey(of other: TreeKey) -> Bool {
-    high == other.high && middle == other.middle && low == other.low && rest == other.rest
+    high == other.high && middle == other.middle && low == other.low && overflow == other.overflow
   }
 
   /// Estimates the key's index among `count` evenly distributed keys, by interpolating on the first
   /// two words.
   @inline(__always)
-  func place(from first: UnsafePointer<TreeKey>, to last: UnsafePointer<TreeKey>, count: Int) -> Int
-  {
+  func interpolatedIndex(
+    from first: UnsafePointer<TreeKey>, to last: UnsafePointer<TreeKey>, count: Int
+  ) -> Int {
     let start = UInt128(first.pointee.high) << 64 | UInt128(first.pointee.middle)
     let end = UInt128(last.pointee.high) << 64 | UInt128(last.pointee.middle)
     let own = UInt128(high) << 64 | UInt128(middle)
@@ -124,8 +125,8 @@ struct TreeKey: Comparable {
     if a.high != b.high { return a.high < b.high }
     if a.middle != b.middle { return a.middle < b.middle }
     if a.low != b.low { return a.low < b.low }
-    if a.rest.isEmpty, b.rest.isEmpty { return a.version < b.version }
-    let order = ValueOrder.compareBytes(a.rest, b.rest)
+    if a.overflow.isEmpty, b.overflow.isEmpty { return a.version < b.version }
+    let order = ValueOrder.compareBytes(a.overflow, b.overflow)
     return order != 0 ? order < 0 : a.version < b.version
   }
 }

@@ -1,47 +1,50 @@
 /// Decides which row versions are visible to a statement, like `HeapTupleSatisfiesMVCC`.
 struct Visibility {
   let manager: TransactionManager
-  let view: ReadView
+  let snapshot: MVCCSnapshot
   /// The ID of the statement's top-level transaction.
-  let own: TransactionID
+  let transactionID: TransactionID
   /// The statement's command ID. Writes by earlier commands of the same transaction are visible.
   let command: UInt32
 
   /// Whether a row version is visible to the statement.
   func sees(_ version: RowVersion) -> Bool {
-    !version.isRemoved && isPast(version.xmin, version.cmin)
-      && (version.xmax == 0 || !isPast(version.xmax, version.cmax))
+    !version.isRemoved && seesWrites(version.xmin, version.cmin)
+      && (version.xmax == 0 || !seesWrites(version.xmax, version.cmax))
   }
 
   /// The snapshot's xmin: the lowest transaction ID whose commit the statement might not see.
-  var oldestUnsettled: TransactionID { view.running.first.map { min($0, view.end) } ?? view.end }
+  var snapshotXmin: TransactionID {
+    snapshot.running.first.map { min($0, snapshot.xmax) } ?? snapshot.xmax
+  }
 
   /// Appends the slots of the versions that are visible to the statement.
-  func collect(_ versions: PageVersions, into places: inout [Int]) {
+  func collect(_ versions: PageVersions, into slots: inout [Int]) {
     // Adjacent versions usually have the same xmin, so cache the last result.
-    var lastMin: TransactionID = 0
+    var lastXmin: TransactionID = 0
     var lastCommand: UInt32 = 0
-    var isLastMinPast = false
-    for (place, version) in versions.enumerated() {
+    var isLastXminVisible = false
+    for (slot, version) in versions.enumerated() {
       if version.isRemoved { continue }
-      if version.xmin != lastMin || version.cmin != lastCommand {
-        lastMin = version.xmin
+      if version.xmin != lastXmin || version.cmin != lastCommand {
+        lastXmin = version.xmin
         lastCommand = version.cmin
-        isLastMinPast = isPast(lastMin, lastCommand)
+        isLastXminVisible = seesWrites(lastXmin, lastCommand)
       }
-      if isLastMinPast, version.xmax == 0 || !isPast(version.xmax, version.cmax) {
-        places.append(place)
+      if isLastXminVisible, version.xmax == 0 || !seesWrites(version.xmax, version.cmax) {
+        slots.append(slot)
       }
     }
   }
 
   /// Whether the writes of a given transaction and command are visible to this statement.
   @inline(__always)
-  private func isPast(_ id: TransactionID, _ command: UInt32) -> Bool {
+  private func seesWrites(_ id: TransactionID, _ command: UInt32) -> Bool {
     switch manager.status(of: id) {
-    case .committed: view.includes(manager.top(of: id)) || manager.top(of: id) == own
+    case .committed:
+      snapshot.includes(manager.topLevelID(of: id)) || manager.topLevelID(of: id) == transactionID
     case .aborted: false
-    case .running: manager.top(of: id) == own && command < self.command
+    case .running: manager.topLevelID(of: id) == transactionID && command < self.command
     }
   }
 }
@@ -53,13 +56,13 @@ enum VersionState: Equatable {
   /// The version was inserted by an aborted transaction, or has been removed.
   case dead
   /// Another transaction that is still in progress inserted, deleted or updated the version.
-  case inDoubt(TransactionID)
+  case inProgress(TransactionID)
   /// A committed transaction, or an earlier command of this one, deleted the version.
   case deleted(by: TransactionID)
   /// A committed transaction, or an earlier command of this one, updated the version.
   case replaced(by: TransactionID, next: Int)
   /// The current statement has already deleted or updated the version (`TM_SelfModified`).
-  case endedBySelf
+  case selfModified
 }
 
 extension Visibility {
@@ -69,23 +72,25 @@ extension Visibility {
     switch manager.status(of: version.xmin) {
     case .aborted: return .dead
     case .running:
-      if manager.top(of: version.xmin) != own { return .inDoubt(manager.top(of: version.xmin)) }
+      if manager.topLevelID(of: version.xmin) != transactionID {
+        return .inProgress(manager.topLevelID(of: version.xmin))
+      }
     case .committed: break
     }
     guard version.xmax != 0 else { return .live }
     switch manager.status(of: version.xmax) {
     case .aborted: return .live
     case .running:
-      let top = manager.top(of: version.xmax)
-      if top != own { return .inDoubt(top) }
+      let top = manager.topLevelID(of: version.xmax)
+      if top != transactionID { return .inProgress(top) }
       return version.cmax >= command
-        ? .endedBySelf : ended(version.xmax, index: index, next: version.next)
+        ? .selfModified : deletedOrReplaced(version.xmax, index: index, next: version.next)
     case .committed:
-      return ended(version.xmax, index: index, next: version.next)
+      return deletedOrReplaced(version.xmax, index: index, next: version.next)
     }
   }
 
-  private func ended(_ id: TransactionID, index: Int, next: Int) -> VersionState {
+  private func deletedOrReplaced(_ id: TransactionID, index: Int, next: Int) -> VersionState {
     next == index ? .deleted(by: id) : .replaced(by: id, next: next)
   }
 }

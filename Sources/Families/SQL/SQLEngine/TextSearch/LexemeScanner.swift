@@ -75,8 +75,8 @@ struct LexemeScanner {
       let start = index
       while let byte = current, ASCII.isDigit(byte) { index += 1 }
       guard index > start else { throw error }
-      let place = Int(String(decoding: text[start..<index], as: UTF8.self)) ?? .max
-      guard place > 0 else {
+      let number = Int(String(decoding: text[start..<index], as: UTF8.self)) ?? .max
+      guard number > 0 else {
         throw .sql(
           "42601",
           "wrong position info in tsvector: \"\(String(decoding: text, as: UTF8.self))\"")
@@ -88,7 +88,7 @@ struct LexemeScanner {
       }
       positions.append(
         TextVector.Position(
-          place: min(place, SearchConfiguration.positionMax), weight: weight))
+          number: min(number, SearchConfiguration.positionMax), weight: weight))
     } while current == UInt8(ascii: ",")
     if let byte = current, !ASCII.isSpace(byte) { throw error }
     return positions

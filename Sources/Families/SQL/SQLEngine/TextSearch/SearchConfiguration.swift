@@ -60,7 +60,7 @@ final class SearchConfiguration {
   func lexemes(in text: [UInt8], after position: inout Int) -> [Lexeme] {
     let scalars = UTF8Text.scalars(text)
     var found: [Lexeme] = []
-    for token in SearchParser.tokens(in: scalars) where token.kind != .between {
+    for token in SearchParser.tokens(in: scalars) where token.kind != .separator {
       position += 1
       let word = UTF8Text.bytes(scalars[token.range])
       guard word.count <= 2046, let bytes = lexeme(for: word, isPlain: token.kind == .literal)

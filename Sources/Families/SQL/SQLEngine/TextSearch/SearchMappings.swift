@@ -72,7 +72,7 @@ extension CatalogEntry {
       for type in SearchTokenType.all {
         self[all: "mapping " + type.alias] = newValue[type.alias] ?? []
       }
-      needs = Set(newValue.values.joined().compactMap { ObjectID($0) })
+      requiredObjects = Set(newValue.values.joined().compactMap { ObjectID($0) })
     }
   }
 

@@ -14,7 +14,7 @@ struct SearchParser {
       /// A word with digits, a number or an address, which is indexed without stemming.
       case literal
       /// White space, punctuation, tags and entities, which are never indexed.
-      case between
+      case separator
       /// A part of a hyphenated word. The parts follow the token for the whole word.
       case part
     }
@@ -56,9 +56,9 @@ struct SearchParser {
 
   private mutating func step() {
     let first = at(index)
-    if first == "<", let end = endOfTag() { return take(.between, to: end) }
-    if first == "&", let end = endOfEntity() { return take(.between, to: end) }
-    if let end = endOfProtocol() { return take(.between, to: end) }
+    if first == "<", let end = endOfTag() { return take(.separator, to: end) }
+    if first == "&", let end = endOfEntity() { return take(.separator, to: end) }
+    if let end = endOfProtocol() { return take(.separator, to: end) }
     if takeAddress() { return }
     // Plain digits may begin a file name, as in `1/2`.
     let number = endOfNumber()
@@ -66,7 +66,7 @@ struct SearchParser {
     if let end = isInteger ? endOfFile() ?? number : number ?? endOfFile() {
       return take(.literal, to: end)
     }
-    guard Self.isAlphanumeric(first) else { return take(.between, to: index + 1) }
+    guard Self.isAlphanumeric(first) else { return take(.separator, to: index + 1) }
     takeWord()
   }
 
@@ -152,15 +152,15 @@ struct SearchParser {
       scalar.isASCII && (Self.isAlphanumeric(scalar) || scalar == "_" || scalar == "-")
     }
     // The first name has no hyphen or underscore, and a dot after digits begins a fraction.
-    var place = endOfLabel(from: index)
-    let start = place
-    if at(place) == ".", text[index..<place].allSatisfy(Self.isDigit) { return nil }
-    while at(place) == "/" || at(place) == "." {
-      let name = at(place) == "/" && at(place + 1) == "." ? place + 2 : place + 1
+    var offset = endOfLabel(from: index)
+    let start = offset
+    if at(offset) == ".", text[index..<offset].allSatisfy(Self.isDigit) { return nil }
+    while at(offset) == "/" || at(offset) == "." {
+      let name = at(offset) == "/" && at(offset + 1) == "." ? offset + 2 : offset + 1
       guard isPart(at(name)), at(name) != "-" else { break }
-      place = end(from: name, while: isPart)
+      offset = end(from: name, while: isPart)
     }
-    return place > start ? place : nil
+    return offset > start ? offset : nil
   }
 
   // MARK: - Numbers and words
@@ -168,26 +168,26 @@ struct SearchParser {
   /// Scans a number such as `-5`, `3.14`, `1e5` or `10.2.3`. Plain digits before a letter start a
   /// word instead.
   private func endOfNumber() -> Int? {
-    var place = index
-    let hasSign = at(place) == "-" || at(place) == "+"
-    if hasSign { place += 1 }
-    guard Self.isDigit(at(place)) else { return nil }
-    place = end(from: place, while: Self.isDigit)
-    let integerEnd = place
+    var offset = index
+    let hasSign = at(offset) == "-" || at(offset) == "+"
+    if hasSign { offset += 1 }
+    guard Self.isDigit(at(offset)) else { return nil }
+    offset = end(from: offset, while: Self.isDigit)
+    let integerEnd = offset
     var dotCount = 0
-    while at(place) == ".", Self.isDigit(at(place + 1)) {
-      place = end(from: place + 1, while: Self.isDigit)
+    while at(offset) == ".", Self.isDigit(at(offset + 1)) {
+      offset = end(from: offset + 1, while: Self.isDigit)
       dotCount += 1
     }
     // A version number has neither a sign nor an exponent.
-    if dotCount > 1 { return hasSign ? nil : place }
-    if at(place) == "e" || at(place) == "E" {
-      let sign = at(place + 1) == "-" || at(place + 1) == "+" ? 1 : 0
-      if Self.isDigit(at(place + 1 + sign)) {
-        place = end(from: place + 1 + sign, while: Self.isDigit)
+    if dotCount > 1 { return hasSign ? nil : offset }
+    if at(offset) == "e" || at(offset) == "E" {
+      let sign = at(offset + 1) == "-" || at(offset + 1) == "+" ? 1 : 0
+      if Self.isDigit(at(offset + 1 + sign)) {
+        offset = end(from: offset + 1 + sign, while: Self.isDigit)
       }
     }
-    return !hasSign && place == integerEnd && Self.isLetter(at(place)) ? nil : place
+    return !hasSign && offset == integerEnd && Self.isLetter(at(offset)) ? nil : offset
   }
 
   private mutating func takeWord() {
@@ -204,10 +204,10 @@ struct SearchParser {
     guard parts.count > 1 else { return take(kind(parts[0]), to: end) }
     tokens.append(Token(kind: kind(index..<end), range: index..<end))
     for part in parts {
-      if part.lowerBound > index { take(.between, to: part.lowerBound) }
+      if part.lowerBound > index { take(.separator, to: part.lowerBound) }
       take(kind(part) == .word ? .part : .literal, to: part.upperBound)
     }
     // After a compound word, a hyphen is not a minus sign.
-    if at(end) == "-" { take(.between, to: end + 1) }
+    if at(end) == "-" { take(.separator, to: end + 1) }
   }
 }

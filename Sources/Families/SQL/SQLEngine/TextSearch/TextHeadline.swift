@@ -51,7 +51,7 @@ struct TextHeadline {
         continue
       }
       var token = Token(kind: kind, text: text, position: 0)
-      if source.kind != .between {
+      if source.kind != .separator {
         position += 1
         token.position = min(position, SearchConfiguration.positionMax)
         if let lexeme = configuration.lexeme(for: text, isPlain: source.kind == .literal) {
@@ -65,7 +65,7 @@ struct TextHeadline {
   }
 
   private static func kind(of token: SearchParser.Token, _ text: [UInt8]) -> Token.Kind {
-    guard token.kind == .between else {
+    guard token.kind == .separator else {
       let isNumber = token.kind == .literal && text.allSatisfy("0123456789+-.eE".utf8.contains)
       return isNumber && text[0] | 0x20 != UInt8(ascii: "e") ? .symbol : .word
     }
@@ -113,7 +113,8 @@ struct TextHeadline {
         guard last - start < lengthMax else { break }
         try budget.check()
         for word in tokens[last].matches { found[word, default: []].insert(tokens[last].position) }
-        if TextQuery.holds(root, contains: { found[$0] != nil }, positions: { found[$0] ?? [] }) {
+        if TextQuery.evaluate(root, contains: { found[$0] != nil }, positions: { found[$0] ?? [] })
+        {
           covers.append(start..<last + 1)
           break
         }

@@ -3,39 +3,41 @@
 /// **Source:** PostgreSQL 15, tsvector_op.c (TS_execute, TS_phrase_execute).
 extension TextQuery {
   /// The positions at which a subphrase ends or, if it is negated, does not end.
-  private struct Places {
-    var places: Set<Int>
+  private struct PhraseMatches {
+    var positions: Set<Int>
     var isNegated = false
     /// The distance from the subphrase's start to its end.
     var width = 0
   }
 
-  func matches(_ vector: TextVector) -> Bool { root.map { Self.holds($0, vector) } ?? false }
+  func matches(_ vector: TextVector) -> Bool { root.map { Self.evaluate($0, vector) } ?? false }
 
-  static func holds(_ node: Node, _ vector: TextVector) -> Bool {
-    holds(node) { word in
+  static func evaluate(_ node: Node, _ vector: TextVector) -> Bool {
+    evaluate(node) { word in
       !matching(word, vector).isEmpty
     } positions: { word in
       let positions = matching(word, vector).flatMap(\.positions).filter {
         word.weights == 0 || word.weights >> $0.weight & 1 == 1
       }
-      return Set(positions.map(\.place))
+      return Set(positions.map(\.number))
     }
   }
 
-  static func holds(_ node: Node, contains: (Word) -> Bool, positions: (Word) -> Set<Int>) -> Bool {
+  static func evaluate(_ node: Node, contains: (Word) -> Bool, positions: (Word) -> Set<Int>)
+    -> Bool
+  {
     switch node {
     case .word(let word): return contains(word)
-    case .not(let operand): return !holds(operand, contains: contains, positions: positions)
+    case .not(let operand): return !evaluate(operand, contains: contains, positions: positions)
     case .and(let a, let b):
-      return holds(a, contains: contains, positions: positions)
-        && holds(b, contains: contains, positions: positions)
+      return evaluate(a, contains: contains, positions: positions)
+        && evaluate(b, contains: contains, positions: positions)
     case .or(let a, let b):
-      return holds(a, contains: contains, positions: positions)
-        || holds(b, contains: contains, positions: positions)
+      return evaluate(a, contains: contains, positions: positions)
+        || evaluate(b, contains: contains, positions: positions)
     case .phrase:
-      let found = places(of: node, positions)
-      return found.isNegated || !found.places.isEmpty
+      let found = phraseMatches(of: node, positions)
+      return found.isNegated || !found.positions.isEmpty
     }
   }
 
@@ -46,56 +48,61 @@ extension TextQuery {
     }
   }
 
-  private static func places(of node: Node, _ positions: (Word) -> Set<Int>) -> Places {
+  private static func phraseMatches(of node: Node, _ positions: (Word) -> Set<Int>) -> PhraseMatches
+  {
     switch node {
-    case .word(let word): return Places(places: positions(word))
+    case .word(let word): return PhraseMatches(positions: positions(word))
     case .not(let operand):
-      var found = places(of: operand, positions)
+      var found = phraseMatches(of: operand, positions)
       found.isNegated.toggle()
       return found
     case .and(let a, let b):
-      return aligned(places(of: a, positions), places(of: b, positions), both)
+      return aligned(phraseMatches(of: a, positions), phraseMatches(of: b, positions), intersection)
     case .or(let a, let b):
-      return aligned(places(of: a, positions), places(of: b, positions), either)
+      return aligned(phraseMatches(of: a, positions), phraseMatches(of: b, positions), union)
     case .phrase(let a, let b, let distance):
-      let (left, right) = (places(of: a, positions), places(of: b, positions))
-      var result = both(moved(left, by: distance + right.width), right)
+      let (left, right) = (phraseMatches(of: a, positions), phraseMatches(of: b, positions))
+      var result = intersection(shifted(left, by: distance + right.width), right)
       result.width = distance + left.width + right.width
       return result
     }
   }
 
-  private static func moved(_ places: Places, by distance: Int) -> Places {
-    Places(
-      places: Set(places.places.map { $0 + distance }), isNegated: places.isNegated,
-      width: places.width)
+  private static func shifted(_ positions: PhraseMatches, by distance: Int) -> PhraseMatches {
+    PhraseMatches(
+      positions: Set(positions.positions.map { $0 + distance }), isNegated: positions.isNegated,
+      width: positions.width)
   }
 
   /// Aligns operands of different widths, and then combines their positions.
   private static func aligned(
-    _ a: Places, _ b: Places, _ combine: (Places, Places) -> Places
-  ) -> Places {
+    _ a: PhraseMatches, _ b: PhraseMatches,
+    _ combine: (PhraseMatches, PhraseMatches) -> PhraseMatches
+  ) -> PhraseMatches {
     let width = max(a.width, b.width)
-    var result = combine(moved(a, by: width - a.width), moved(b, by: width - b.width))
+    var result = combine(shifted(a, by: width - a.width), shifted(b, by: width - b.width))
     result.width = width
     return result
   }
 
-  private static func both(_ a: Places, _ b: Places) -> Places {
+  private static func intersection(_ a: PhraseMatches, _ b: PhraseMatches) -> PhraseMatches {
     switch (a.isNegated, b.isNegated) {
-    case (false, false): Places(places: a.places.intersection(b.places))
-    case (true, false): Places(places: b.places.subtracting(a.places))
-    case (false, true): Places(places: a.places.subtracting(b.places))
-    case (true, true): Places(places: a.places.union(b.places), isNegated: true)
+    case (false, false): PhraseMatches(positions: a.positions.intersection(b.positions))
+    case (true, false): PhraseMatches(positions: b.positions.subtracting(a.positions))
+    case (false, true): PhraseMatches(positions: a.positions.subtracting(b.positions))
+    case (true, true): PhraseMatches(positions: a.positions.union(b.positions), isNegated: true)
     }
   }
 
-  private static func either(_ a: Places, _ b: Places) -> Places {
+  private static func union(_ a: PhraseMatches, _ b: PhraseMatches) -> PhraseMatches {
     switch (a.isNegated, b.isNegated) {
-    case (false, false): Places(places: a.places.union(b.places))
-    case (true, false): Places(places: a.places.subtracting(b.places), isNegated: true)
-    case (false, true): Places(places: b.places.subtracting(a.places), isNegated: true)
-    case (true, true): Places(places: a.places.intersection(b.places), isNegated: true)
+    case (false, false): PhraseMatches(positions: a.positions.union(b.positions))
+    case (true, false):
+      PhraseMatches(positions: a.positions.subtracting(b.positions), isNegated: true)
+    case (false, true):
+      PhraseMatches(positions: b.positions.subtracting(a.positions), isNegated: true)
+    case (true, true):
+      PhraseMatches(positions: a.positions.intersection(b.positions), isNegated: true)
     }
   }
 }

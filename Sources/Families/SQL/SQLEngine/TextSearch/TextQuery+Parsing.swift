@@ -4,12 +4,12 @@ import EngineAPI
 extension TextQuery {
   /// - Throws: 42601.
   init(parsing text: [UInt8]) throws(EngineError) {
-    try self.init(parsing: text) { (word) in Part(node: .word(word)) }
+    try self.init(parsing: text) { (word) in Subquery(node: .word(word)) }
   }
 
   /// A subquery after stop word removal. Removed words leave gaps before and after it, which add to
   /// phrase distances.
-  struct Part {
+  struct Subquery {
     var node: Node?
     var before = 0
     var after = 0
@@ -18,7 +18,7 @@ extension TextQuery {
   }
 
   /// - Parameter make: converts each word of the text to a subquery.
-  init(parsing text: [UInt8], _ make: @escaping (Word) throws(EngineError) -> Part)
+  init(parsing text: [UInt8], _ make: @escaping (Word) throws(EngineError) -> Subquery)
     throws(EngineError)
   {
     // The text may exceed the limit on its words, because it also has quotes, operators and
@@ -42,26 +42,26 @@ extension TextQuery {
 
     var scanner: LexemeScanner
     let text: [UInt8]
-    let make: (Word) throws(EngineError) -> Part
+    let make: (Word) throws(EngineError) -> Subquery
 
     private var noOperand: EngineError {
       .sql("42601", "no operand in tsquery: \"\(String(decoding: text, as: UTF8.self))\"")
     }
 
-    mutating func alternatives(depth: Int) throws(EngineError) -> Part {
+    mutating func alternatives(depth: Int) throws(EngineError) -> Subquery {
       guard depth < Self.depthMax else { throw .stackExhausted() }
       var parts = [try conjunction(depth)]
       while take("|") { parts.append(try conjunction(depth)) }
       return TextQuery.combined(parts) { .or($0, $1) }
     }
 
-    private mutating func conjunction(_ depth: Int) throws(EngineError) -> Part {
+    private mutating func conjunction(_ depth: Int) throws(EngineError) -> Subquery {
       var parts = [try phrase(depth)]
       while take("&") { parts.append(try phrase(depth)) }
       return TextQuery.combined(parts) { .and($0, $1) }
     }
 
-    private mutating func phrase(_ depth: Int) throws(EngineError) -> Part {
+    private mutating func phrase(_ depth: Int) throws(EngineError) -> Subquery {
       var left = try operand(depth)
       while let distance = try phraseOperator() {
         left = try TextQuery.following(left, try operand(depth), distance: distance)
@@ -69,7 +69,7 @@ extension TextQuery {
       return left
     }
 
-    private mutating func operand(_ depth: Int) throws(EngineError) -> Part {
+    private mutating func operand(_ depth: Int) throws(EngineError) -> Subquery {
       if take("!") {
         guard depth < Self.depthMax else { throw .stackExhausted() }
         var part = try operand(depth + 1)
@@ -136,10 +136,10 @@ extension TextQuery {
 
   /// Combines subqueries pairwise into a balanced tree, which stays shallow even for a million of
   /// them.
-  static func combined(_ parts: [Part], _ make: (Node, Node) -> Node) -> Part {
+  static func combined(_ parts: [Subquery], _ make: (Node, Node) -> Node) -> Subquery {
     var parts = parts
     while parts.count > 1 {
-      var pairs: [Part] = []
+      var pairs: [Subquery] = []
       pairs.reserveCapacity(parts.count / 2 + 1)
       for index in stride(from: 0, to: parts.count - 1, by: 2) {
         pairs.append(combined(parts[index], parts[index + 1], make))
@@ -147,37 +147,40 @@ extension TextQuery {
       if parts.count % 2 == 1 { pairs.append(parts[parts.count - 1]) }
       parts = pairs
     }
-    return parts.first ?? Part(node: nil)
+    return parts.first ?? Subquery(node: nil)
   }
 
-  private static func combined(_ a: Part, _ b: Part, _ make: (Node, Node) -> Node) -> Part {
+  private static func combined(_ a: Subquery, _ b: Subquery, _ make: (Node, Node) -> Node)
+    -> Subquery
+  {
     switch (a.node, b.node) {
     case (nil, nil):
       let distance = max(a.before, b.before)
-      return Part(node: nil, before: distance, after: distance)
+      return Subquery(node: nil, before: distance, after: distance)
     case (nil, _?): return b
     case (_?, nil): return a
     case (let left?, let right?):
-      return Part(node: make(left, right), depth: max(a.depth, b.depth) + 1)
+      return Subquery(node: make(left, right), depth: max(a.depth, b.depth) + 1)
     }
   }
 
   /// - Throws: 54000.
-  static func following(_ a: Part, _ b: Part, distance: Int) throws(EngineError) -> Part {
+  static func following(_ a: Subquery, _ b: Subquery, distance: Int) throws(EngineError) -> Subquery
+  {
     let depth = max(a.depth, b.depth) + 1
     guard depth <= depthMax else { throw tooLarge }
     switch (a.node, b.node) {
     case (nil, nil):
       let total = a.before + distance + b.before
-      return Part(node: nil, before: total, after: total)
+      return Subquery(node: nil, before: total, after: total)
     case (nil, _?):
-      return Part(
+      return Subquery(
         node: b.node, before: a.before + distance + b.before, after: b.after, depth: b.depth)
     case (_?, nil):
-      return Part(
+      return Subquery(
         node: a.node, before: a.before, after: a.after + distance + b.after, depth: a.depth)
     case (let left?, let right?):
-      return Part(
+      return Subquery(
         node: .phrase(left, right, distance: distance + a.after + b.before), before: a.before,
         after: b.after, depth: depth)
     }

@@ -42,7 +42,7 @@ struct TextQuery {
 
   var text: [UInt8] { root.map { Self.text(of: $0, within: 0, isRightOfPhrase: false) } ?? [] }
 
-  private static func rank(of node: Node) -> Int {
+  private static func precedence(of node: Node) -> Int {
     switch node {
     case .or: 1
     case .and: 2
@@ -53,7 +53,7 @@ struct TextQuery {
   }
 
   private static func text(of node: Node, within outer: Int, isRightOfPhrase: Bool) -> [UInt8] {
-    let rank = rank(of: node)
+    let rank = precedence(of: node)
     let inner: [UInt8]
     switch node {
     case .word(let word): return text(of: word)

@@ -33,12 +33,13 @@ struct TextRank {
     var isJoined = false
     if case .and = root { isJoined = true }
     if case .phrase = root { isJoined = true }
-    let rank = isJoined && words.count > 1 ? together(words, vector) : apart(words, vector)
+    let rank =
+      isJoined && words.count > 1 ? proximityRank(words, vector) : frequencyRank(words, vector)
     return normalized(rank < 0 ? 1e-20 : rank, vector, logarithmBase: 2)
   }
 
   /// Ranks by proximity, like `calc_rank_and`: words that are close together score higher.
-  private func together(_ words: [TextQuery.Word], _ vector: TextVector) -> Float {
+  private func proximityRank(_ words: [TextQuery.Word], _ vector: TextVector) -> Float {
     var result: Float = -1
     var before: [(positions: [TextVector.Position], isMissing: Bool)] = []
     for word in words {
@@ -47,11 +48,11 @@ struct TextRank {
         let isMissing = found.positions.isEmpty
         let positions =
           isMissing
-          ? [TextVector.Position(place: Self.positionMissing, weight: 0)] : found.positions
+          ? [TextVector.Position(number: Self.positionMissing, weight: 0)] : found.positions
         for other in before {
           for a in positions {
             for b in other.positions {
-              var distance = abs(a.place - b.place)
+              var distance = abs(a.number - b.number)
               guard distance > 0 || isMissing || other.isMissing else { continue }
               if distance == 0 { distance = SearchConfiguration.positionMax + 1 }
               let weight = Float(
@@ -75,24 +76,24 @@ struct TextRank {
       ? 1e-30 : Float(1 / (1.005 + 0.05 * Math.exp(Double(distance) / 1.5 - 2)))
   }
 
-  private func apart(_ words: [TextQuery.Word], _ vector: TextVector) -> Float {
+  private func frequencyRank(_ words: [TextQuery.Word], _ vector: TextVector) -> Float {
     var result: Float = 0
     for word in words {
       for found in vector.find(word.lexeme, isPrefix: word.isPrefix) {
         let positions =
-          found.positions.isEmpty ? [TextVector.Position(place: 0, weight: 0)] : found.positions
+          found.positions.isEmpty ? [TextVector.Position(number: 0, weight: 0)] : found.positions
         var sum: Float = 0
         var best: Float = -1
-        var place = 0
+        var bestIndex = 0
         for (index, position) in positions.enumerated() {
           let weight = weights[position.weight]
           sum += weight / Float((index + 1) * (index + 1))
-          if weight > best { (best, place) = (weight, index) }
+          if weight > best { (best, bestIndex) = (weight, index) }
         }
         // The sum of 1/i² is π²/6.
         result = Float(
           Double(result)
-            + Double(best + sum - best / Float((place + 1) * (place + 1))) / 1.64493406685)
+            + Double(best + sum - best / Float((bestIndex + 1) * (bestIndex + 1))) / 1.64493406685)
       }
     }
     return words.isEmpty ? result : result / Float(words.count)
@@ -130,7 +131,7 @@ struct TextRank {
         occurrences.append(Occurrence(word: index, position: position))
       }
     }
-    occurrences.sort { ($0.position.place, $0.word) < ($1.position.place, $1.word) }
+    occurrences.sort { ($0.position.number, $0.word) < ($1.position.number, $1.word) }
     var sum = 0.0
     var inverseDistances = 0.0
     var lastMiddle: Double?
@@ -140,10 +141,10 @@ struct TextRank {
       let part = occurrences[cover]
       let inverse = part.reduce(0.0) { $0 + 1 / Double(weights[$1.position.weight]) }
       let (first, last) = (part[cover.lowerBound].position, part[cover.upperBound - 1].position)
-      var noise = last.place - first.place - (cover.count - 1)
+      var noise = last.number - first.number - (cover.count - 1)
       if noise < 0 { noise = (cover.count - 1) / 2 }
       sum += Double(cover.count) / inverse / Double(1 + noise)
-      let middle = Double(first.place + last.place) / 2
+      let middle = Double(first.number + last.number) / 2
       if let lastMiddle, middle > lastMiddle { inverseDistances += 1 / (middle - lastMiddle) }
       lastMiddle = middle
       coverCount += 1
@@ -164,7 +165,7 @@ struct TextRank {
         TextVector.Word(
           lexeme: words[occurrence.word].lexeme, positions: [occurrence.position])
       }
-      return TextQuery.holds(root, TextVector(part))
+      return TextQuery.evaluate(root, TextVector(part))
     }
     var end = start
     repeat {

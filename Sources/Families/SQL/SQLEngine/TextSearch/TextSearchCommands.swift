@@ -21,7 +21,7 @@ struct TextSearchCommands {
       throw .sql("23505", "\(kind.rawValue) \"\(name.name.text)\" already exists", at: name.span)
     }
     var entry = CatalogEntry(
-      id: session.database.newObjectID(), kind: kind, home: schema, name: name.name.text)
+      id: session.database.newObjectID(), kind: kind, container: schema, name: name.name.text)
     entry["language"] = "simple"
     if kind == .searchDictionary {
       try defineDictionary(&entry, statement.options)
@@ -152,15 +152,15 @@ struct TextSearchCommands {
 
   /// The name of a mapping's dictionary, with its schema if the search path does not find it.
   func shownName(ofDictionary stored: String) -> String {
-    if let entry = userDictionary(stored) { return session.describer.shownName(.entry(entry)) }
-    return session.extensions.shownName(stored, ofMemberOf: stored == "unaccent" ? stored : nil)
+    if let entry = userDictionary(stored) { return session.describer.displayName(.entry(entry)) }
+    return session.extensions.displayName(stored, ofMemberOf: stored == "unaccent" ? stored : nil)
   }
 
   /// The text of a `regconfig` value, which stores the name that was visible when it was written.
   func shownName(ofConfiguration stored: String) -> String {
     if let found = try? SearchConfigurationName(stored, session.access) { return found.text }
     let entry = session.names.entries(of: .searchConfiguration).first { $0.name == stored }
-    return entry.map { session.describer.shownName(.entry($0)) } ?? stored
+    return entry.map { session.describer.displayName(.entry($0)) } ?? stored
   }
 }
 

@@ -26,7 +26,7 @@ enum TextSearchFunctions {
   }
 
   /// Defines two overloads of a function: with and without a leading `regconfig` argument.
-  private static func both(
+  private static func overloads(
     _ name: String, _ rest: String, _ result: String, volatility: Volatility = .stable,
     _ body:
       @escaping @Sendable (SearchConfiguration, [SQLValue], inout EvaluationContext)
@@ -43,21 +43,21 @@ enum TextSearchFunctions {
   }
 
   private static var documents: [FunctionDefinition] {
-    both("to_tsvector", "text", "tsvector") { configuration, a, _ in
+    overloads("to_tsvector", "text", "tsvector") { configuration, a, _ in
       var position = 0
       return value(TextVector(configuration.lexemes(in: a[0].bytes, after: &position)))
     }
-      + both("to_tsvector", "jsonb", "tsvector") { configuration, a, _ in
+      + overloads("to_tsvector", "jsonb", "tsvector") { configuration, a, _ in
         value(JSONWords.string.vector(of: a[0].json, configuration))
       }
-      + both("to_tsvector", "json", "tsvector") { configuration, a, _ throws(EngineError) in
+      + overloads("to_tsvector", "json", "tsvector") { configuration, a, _ throws(EngineError) in
         value(JSONWords.string.vector(of: try tree(a[0]), configuration))
       }
-      + both("jsonb_to_tsvector", "jsonb, jsonb", "tsvector") {
+      + overloads("jsonb_to_tsvector", "jsonb, jsonb", "tsvector") {
         configuration, a, _ throws(EngineError) in
         value(try JSONWords(parsing: a[1].json).vector(of: a[0].json, configuration))
       }
-      + both("json_to_tsvector", "json, jsonb", "tsvector") {
+      + overloads("json_to_tsvector", "json, jsonb", "tsvector") {
         configuration, a, _ throws(EngineError) in
         value(try JSONWords(parsing: a[1].json).vector(of: try tree(a[0]), configuration))
       }
@@ -76,18 +76,18 @@ enum TextSearchFunctions {
   }
 
   private static var queries: [FunctionDefinition] {
-    both("to_tsquery", "text", "tsquery") { configuration, a, context throws(EngineError) in
+    overloads("to_tsquery", "text", "tsquery") { configuration, a, context throws(EngineError) in
       value(try TextQuery.normalized(a[0].bytes, configuration), &context)
     }
-      + both("plainto_tsquery", "text", "tsquery") {
+      + overloads("plainto_tsquery", "text", "tsquery") {
         configuration, a, context throws(EngineError) in
         value(TextQuery(try TextQuery.part(a[0].bytes, configuration, .all).node), &context)
       }
-      + both("phraseto_tsquery", "text", "tsquery") {
+      + overloads("phraseto_tsquery", "text", "tsquery") {
         configuration, a, context throws(EngineError) in
         value(TextQuery(try TextQuery.part(a[0].bytes, configuration, .phrase).node), &context)
       }
-      + both("websearch_to_tsquery", "text", "tsquery") {
+      + overloads("websearch_to_tsquery", "text", "tsquery") {
         configuration, a, context throws(EngineError) in
         value(try TextQuery.web(a[0].bytes, configuration), &context)
       }
@@ -188,7 +188,7 @@ enum TextSearchFunctions {
 
   private static var headlines: [FunctionDefinition] {
     ["text, tsquery", "text, tsquery, text"].flatMap { arguments in
-      both("ts_headline", arguments, "text") { configuration, a, context throws(EngineError) in
+      overloads("ts_headline", arguments, "text") { configuration, a, context throws(EngineError) in
         let options = try HeadlineOptions(parsing: a.count > 2 ? a[2].bytes : [], &context)
         let headline = try TextHeadline(
           of: a[0].bytes, try query(a[1], &context), options, configuration, context.budget)
@@ -210,7 +210,7 @@ enum TextSearchFunctions {
           guard !word.positions.isEmpty else { return [.text(word.lexeme), .null, .null] }
           return [
             .text(word.lexeme),
-            .array(SQLArray(word.positions.map { .int($0.place) }, of: .int2)),
+            .array(SQLArray(word.positions.map { .int($0.number) }, of: .int2)),
             .array(SQLArray(word.positions.map { .text([UInt8(68 - $0.weight)]) }, of: .text)),
           ]
         })

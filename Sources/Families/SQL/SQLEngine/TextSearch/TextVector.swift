@@ -10,7 +10,7 @@ import EngineAPI
 struct TextVector {
   struct Position: Equatable {
     /// The word's position in the document, starting at 1.
-    var place: Int
+    var number: Int
     /// The weight label, from 3 for A down to 0 for D.
     var weight: Int
   }
@@ -40,16 +40,16 @@ struct TextVector {
       }
     }
     self.words = merged.map { word in
-      Word(lexeme: word.lexeme, positions: Self.settled(word.positions))
+      Word(lexeme: word.lexeme, positions: Self.deduplicated(word.positions))
     }
   }
 
   /// Sorts the positions and removes duplicates, keeping the highest weight of each.
-  private static func settled(_ positions: [Position]) -> [Position] {
+  private static func deduplicated(_ positions: [Position]) -> [Position] {
     guard positions.count > 1 else { return positions }
     var result: [Position] = []
-    for position in positions.sorted(by: { ($0.place, -$0.weight) < ($1.place, -$1.weight) })
-    where result.last?.place != position.place {
+    for position in positions.sorted(by: { ($0.number, -$0.weight) < ($1.number, -$1.weight) })
+    where result.last?.number != position.number {
       result.append(position)
     }
     return Array(result.prefix(positionCountMax))
@@ -58,7 +58,7 @@ struct TextVector {
   init(_ lexemes: [SearchConfiguration.Lexeme]) {
     self.init(
       lexemes.map {
-        Word(lexeme: $0.bytes, positions: [Position(place: $0.position, weight: 0)])
+        Word(lexeme: $0.bytes, positions: [Position(number: $0.position, weight: 0)])
       })
   }
 
@@ -79,7 +79,7 @@ struct TextVector {
       result += Self.quoted(word.lexeme)
       for (index, position) in word.positions.enumerated() {
         result.append(index == 0 ? UInt8(ascii: ":") : UInt8(ascii: ","))
-        result += Array(String(position.place).utf8)
+        result += Array(String(position.number).utf8)
         if position.weight > 0 { result.append(UInt8(68 - position.weight)) }
       }
     }
@@ -112,12 +112,13 @@ struct TextVector {
 
   /// Concatenates two vectors, shifting the other's positions past the last one of this vector.
   func appending(_ other: TextVector) -> TextVector {
-    let last = words.flatMap(\.positions).map(\.place).max() ?? 0
+    let last = words.flatMap(\.positions).map(\.number).max() ?? 0
     let moved = other.words.map { word in
       Word(
         lexeme: word.lexeme,
         positions: word.positions.map {
-          Position(place: min($0.place + last, SearchConfiguration.positionMax), weight: $0.weight)
+          Position(
+            number: min($0.number + last, SearchConfiguration.positionMax), weight: $0.weight)
         })
     }
     return TextVector(words + moved)
@@ -130,7 +131,7 @@ struct TextVector {
         guard lexemes?.contains(word.lexeme) ?? true else { return word }
         return Word(
           lexeme: word.lexeme,
-          positions: word.positions.map { Position(place: $0.place, weight: weight) })
+          positions: word.positions.map { Position(number: $0.number, weight: weight) })
       })
   }
 

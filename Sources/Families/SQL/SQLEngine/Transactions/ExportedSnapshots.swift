@@ -19,27 +19,27 @@ struct ExportedSnapshots {
       let digits = String(number, radix: 16, uppercase: true)
       return String(repeating: "0", count: 8 - digits.count) + digits
     }
-    let name = "\(numbers[0])-\(numbers[1])-\(transaction.exportedViews.count + 1)"
-    let view = session.visibility().view
-    transaction.exportedViews[name] = view
-    transaction.heldViews.append(view)
+    let name = "\(numbers[0])-\(numbers[1])-\(transaction.exportedSnapshots.count + 1)"
+    let view = session.visibility().snapshot
+    transaction.exportedSnapshots[name] = view
+    transaction.heldSnapshots.append(view)
     // Otherwise a later transaction could reuse this ID, and so get the same snapshot identifier.
-    transaction.isNumberKnown = true
+    transaction.isIDExposed = true
     return name
   }
 
-  func adopt(_ name: String) throws(EngineError) {
+  func importSnapshot(_ name: String) throws(EngineError) {
     session.warnUnlessInBlock("SET TRANSACTION")
     guard let transaction = session.transaction, !transaction.hasQueried,
       transaction.savepoints.isEmpty
     else { throw .sql("25001", "SET TRANSACTION SNAPSHOT must be called before any query") }
-    guard transaction.isolation.keepsReadView else {
+    guard transaction.isolation.usesTransactionSnapshot else {
       throw .sql(
         "0A000",
         "a snapshot-importing transaction must have isolation level SERIALIZABLE or REPEATABLE READ"
       )
     }
-    let source = session.engine.sessions.first { $0.transaction?.exportedViews[name] != nil }
+    let source = session.engine.sessions.first { $0.transaction?.exportedSnapshots[name] != nil }
     guard let source, let exporter = source.transaction, !exporter.isFailed else {
       throw .sql("22023", "invalid snapshot identifier: \"\(name)\"")
     }
@@ -47,7 +47,7 @@ struct ExportedSnapshots {
     guard source.databaseID == session.databaseID else {
       throw .sql("0A000", "cannot import a snapshot from a different database")
     }
-    transaction.readView = exporter.exportedViews[name]
+    transaction.snapshot = exporter.exportedSnapshots[name]
     transaction.hasQueried = true
     guard transaction.isolation == .serializable else { return }
     transaction.serializable = session.database.serializable.begin(

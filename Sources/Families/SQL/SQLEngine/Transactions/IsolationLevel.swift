@@ -6,5 +6,5 @@ enum IsolationLevel: String, Sendable {
   case serializable = "serializable"
 
   /// Whether one snapshot is used for the whole transaction, like `IsolationUsesXactSnapshot`.
-  var keepsReadView: Bool { self == .repeatableRead || self == .serializable }
+  var usesTransactionSnapshot: Bool { self == .repeatableRead || self == .serializable }
 }

@@ -22,24 +22,24 @@ final class LockManager {
     /// The number of acquisitions. An advisory lock must be released once for each.
     var count = 1
     /// The (sub)transaction that acquired the lock; 0 for a session-level lock.
-    var part: TransactionID
+    var subtransaction: TransactionID
     /// Whether the lock was granted to a waiting owner that has not resumed yet.
     var isUnclaimed = false
 
-    var isOfSession: Bool { part == TransactionManager.none }
+    var isSessionLevel: Bool { subtransaction == TransactionManager.none }
   }
 
   /// A lock request in a wait queue.
   struct Request: Equatable, Sendable {
     var owner: Int
     var mode: LockMode
-    var part: TransactionID
+    var subtransaction: TransactionID
   }
 
   /// The holders and the wait queue of one lock target.
   struct State: Equatable, Sendable {
     var holders: [Holder] = []
-    var line: [Request] = []
+    var queue: [Request] = []
 
     /// The other owners that hold the target in a conflicting mode.
     func blockers(of mode: LockMode, owner: Int) -> [Int] {
@@ -67,121 +67,129 @@ final class LockManager {
   private(set) var waiting: [Int: LockTarget] = [:]
 
   var states: [LockTarget: State] {
-    leaveFastPath()
+    flushFastPath()
     return table
   }
 
   /// Acquires a lock if it can be granted immediately.
   /// - Parameter subtransaction: the acquiring (sub)transaction; 0 for a session-level lock.
   /// - Returns: whether the owner now holds the lock.
-  func take(_ target: LockTarget, _ mode: LockMode, owner: Int, part: TransactionID) -> Bool {
+  func acquire(_ target: LockTarget, _ mode: LockMode, owner: Int, subtransaction: TransactionID)
+    -> Bool
+  {
     if mode <= .rowExclusive, table.isEmpty, fastPath.count < Self.fastPathCountMax {
-      takeOnFastPath(target, Holder(owner: owner, mode: mode, part: part))
+      acquireOnFastPath(target, Holder(owner: owner, mode: mode, subtransaction: subtransaction))
       return true
     }
-    leaveFastPath()
-    let answer = Self.take(mode, owner: owner, part: part, in: &table[target, default: State()])
-    if answer == .granted { note(target, of: owner) }
-    return answer != .refused
+    flushFastPath()
+    let result = Self.acquire(
+      mode, owner: owner, subtransaction: subtransaction, in: &table[target, default: State()])
+    if result == .granted { addTarget(target, of: owner) }
+    return result != .refused
   }
 
-  private func takeOnFastPath(_ target: LockTarget, _ new: Holder) {
+  private func acquireOnFastPath(_ target: LockTarget, _ new: Holder) {
     let index = fastPath.firstIndex {
       $0.target == target && $0.holder.owner == new.owner && $0.holder.mode == new.mode
-        && $0.holder.isOfSession == new.isOfSession
+        && $0.holder.isSessionLevel == new.isSessionLevel
     }
     if let index { fastPath[index].holder.count += 1 } else { fastPath.append((target, new)) }
   }
 
-  private func leaveFastPath() {
+  private func flushFastPath() {
     guard !fastPath.isEmpty else { return }
     for (target, holder) in fastPath {
       table[target, default: State()].holders.append(holder)
-      note(target, of: holder.owner)
+      addTarget(target, of: holder.owner)
     }
     fastPath = []
   }
 
-  private enum Answer { case granted, held, refused }
+  private enum AcquireResult { case granted, held, refused }
 
-  private static func take(_ mode: LockMode, owner: Int, part: TransactionID, in state: inout State)
-    -> Answer
+  private static func acquire(
+    _ mode: LockMode, owner: Int, subtransaction: TransactionID, in state: inout State
+  )
+    -> AcquireResult
   {
     if let index = state.holders.firstIndex(where: {
       $0.owner == owner && $0.mode == mode
-        && $0.isOfSession == (part == TransactionManager.none)
+        && $0.isSessionLevel == (subtransaction == TransactionManager.none)
     }) {
       if !state.holders[index].isUnclaimed { state.holders[index].count += 1 }
       state.holders[index].isUnclaimed = false
       return .held
     }
     guard state.blockers(of: mode, owner: owner).isEmpty,
-      state.line.isEmpty
-        || !state.line[..<place(in: state, owner)].contains(where: { $0.mode.conflicts(with: mode) }
+      state.queue.isEmpty
+        || !state.queue[..<queuePosition(in: state, owner)].contains(where: {
+          $0.mode.conflicts(with: mode)
+        }
         )
     else { return .refused }
-    state.holders.append(Holder(owner: owner, mode: mode, part: part))
+    state.holders.append(Holder(owner: owner, mode: mode, subtransaction: subtransaction))
     return .granted
   }
 
   /// The queue position for a new request: ahead of any waiter that the owner already blocks, so
   /// that a lock upgrade does not wait for those waiters.
-  private static func place(in state: State, _ owner: Int) -> Int {
+  private static func queuePosition(in state: State, _ owner: Int) -> Int {
     let held = state.holders.filter { $0.owner == owner }.map(\.mode)
-    guard !held.isEmpty else { return state.line.count }
-    return state.line.firstIndex { request in
+    guard !held.isEmpty else { return state.queue.count }
+    return state.queue.firstIndex { request in
       held.contains { $0.conflicts(with: request.mode) }
-    } ?? state.line.count
+    } ?? state.queue.count
   }
 
   /// Adds a request to the target's wait queue.
-  func enqueue(_ target: LockTarget, _ mode: LockMode, owner: Int, part: TransactionID) {
+  func enqueue(_ target: LockTarget, _ mode: LockMode, owner: Int, subtransaction: TransactionID) {
     precondition(waiting[owner] == nil, "a session stands in one line at most")
-    leaveFastPath()
+    flushFastPath()
     var state = table[target] ?? State()
-    state.line.insert(
-      Request(owner: owner, mode: mode, part: part), at: Self.place(in: state, owner))
+    state.queue.insert(
+      Request(owner: owner, mode: mode, subtransaction: subtransaction),
+      at: Self.queuePosition(in: state, owner))
     table[target] = state
     waiting[owner] = target
   }
 
   /// Removes the owner's request from its wait queue.
-  func leave(owner: Int) {
+  func dequeue(owner: Int) {
     guard let target = waiting.removeValue(forKey: owner) else { return }
-    table[target]?.line.removeAll { $0.owner == owner }
+    table[target]?.queue.removeAll { $0.owner == owner }
     grant(target)
   }
 
   /// Moves a request ahead of another in the same wait queue, to resolve a soft deadlock.
   func move(_ owner: Int, aheadOf other: Int, in target: LockTarget) {
-    guard var line = table[target]?.line,
+    guard var line = table[target]?.queue,
       let from = line.firstIndex(where: { $0.owner == owner })
     else { return }
     let request = line.remove(at: from)
     guard let to = line.firstIndex(where: { $0.owner == other }) else { return }
     line.insert(request, at: to)
-    table[target]?.line = line
+    table[target]?.queue = line
   }
 
   /// Restores an earlier order of a wait queue.
-  func arrange(_ target: LockTarget, _ owners: [Int]) {
-    guard let line = table[target]?.line else { return }
-    table[target]?.line = owners.compactMap { owner in line.first { $0.owner == owner } }
+  func restoreQueueOrder(_ target: LockTarget, _ owners: [Int]) {
+    guard let line = table[target]?.queue else { return }
+    table[target]?.queue = owners.compactMap { owner in line.first { $0.owner == owner } }
   }
 
   /// Releases one acquisition of a lock.
   /// - Returns: whether the lock was held.
-  func release(_ target: LockTarget, _ mode: LockMode, owner: Int, isOfSession: Bool) -> Bool {
-    leaveFastPath()
+  func release(_ target: LockTarget, _ mode: LockMode, owner: Int, isSessionLevel: Bool) -> Bool {
+    flushFastPath()
     guard
       let index = table[target]?.holders.firstIndex(where: {
-        $0.owner == owner && $0.mode == mode && $0.isOfSession == isOfSession
+        $0.owner == owner && $0.mode == mode && $0.isSessionLevel == isSessionLevel
       })
     else { return false }
     table[target]?.holders[index].count -= 1
     if table[target]?.holders[index].count == 0 {
       table[target]?.holders.remove(at: index)
-      forget(target, of: owner)
+      removeTarget(target, of: owner)
       grant(target)
     }
     return true
@@ -196,7 +204,7 @@ final class LockManager {
       guard let index = table.index(forKey: target) else { continue }
       let count = table.values[index].holders.count
       table.values[index].holders.removeAll { $0.owner == owner && isReleased(target, $0) }
-      let (holders, line) = (table.values[index].holders, table.values[index].line)
+      let (holders, line) = (table.values[index].holders, table.values[index].queue)
       if holders.contains(where: { $0.owner == owner }) { kept.append(target) }
       if !line.isEmpty {
         if holders.count != count { grant(target) }
@@ -209,25 +217,25 @@ final class LockManager {
 
   /// Releases the owner's transaction-level locks, and keeps its session-level locks.
   func releaseTransaction(owner: Int) {
-    releaseAll(owner: owner) { _, holder in !holder.isOfSession }
+    releaseAll(owner: owner) { _, holder in !holder.isSessionLevel }
   }
 
   /// Atomically transfers the owner's transaction-level locks to another owner.
   /// - Parameter subtransaction: the transaction ID that the locks now belong to.
-  func handOver(from owner: Int, to other: Int, part: TransactionID) {
-    leaveFastPath()
+  func transfer(from owner: Int, to other: Int, subtransaction: TransactionID) {
+    flushFastPath()
     var kept: [LockTarget] = []
     for target in targets[owner] ?? [] {
       guard var state = table[target] else { continue }
-      for place in state.holders.indices
-      where state.holders[place].owner == owner && !state.holders[place].isOfSession {
-        state.holders[place].owner = other
-        state.holders[place].part = part
+      for index in state.holders.indices
+      where state.holders[index].owner == owner && !state.holders[index].isSessionLevel {
+        state.holders[index].owner = other
+        state.holders[index].subtransaction = subtransaction
         // Transferred locks are only released all at once.
-        state.holders[place].count = 1
+        state.holders[index].count = 1
       }
       table[target] = state
-      if state.holders.contains(where: { $0.owner == other }) { note(target, of: other) }
+      if state.holders.contains(where: { $0.owner == other }) { addTarget(target, of: other) }
       if state.holders.contains(where: { $0.owner == owner }) { kept.append(target) }
     }
     targets[owner] = kept.isEmpty ? nil : kept
@@ -238,7 +246,7 @@ final class LockManager {
     guard var state = table[target] else { return }
     var ahead: [LockMode] = []
     var line: [Request] = []
-    for request in state.line {
+    for request in state.queue {
       let isHeldUp =
         ahead.contains { $0.conflicts(with: request.mode) }
         || !state.blockers(of: request.mode, owner: request.owner).isEmpty
@@ -249,15 +257,16 @@ final class LockManager {
       }
       state.holders.append(
         Holder(
-          owner: request.owner, mode: request.mode, part: request.part, isUnclaimed: true))
+          owner: request.owner, mode: request.mode, subtransaction: request.subtransaction,
+          isUnclaimed: true))
       waiting[request.owner] = nil
-      note(target, of: request.owner)
+      addTarget(target, of: request.owner)
     }
-    state.line = line
+    state.queue = line
     table[target] = state.holders.isEmpty && line.isEmpty ? nil : state
   }
 
-  private func note(_ target: LockTarget, of owner: Int) {
+  private func addTarget(_ target: LockTarget, of owner: Int) {
     Self.add(target, to: &targets[owner, default: []])
   }
 
@@ -266,18 +275,18 @@ final class LockManager {
     if list.count > 16 || !list.contains(target) { list.append(target) }
   }
 
-  private func forget(_ target: LockTarget, of owner: Int) {
+  private func removeTarget(_ target: LockTarget, of owner: Int) {
     guard table[target]?.holders.contains(where: { $0.owner == owner }) != true else { return }
     targets[owner]?.removeAll { $0 == target }
     if targets[owner]?.isEmpty == true { targets[owner] = nil }
-    if let state = table[target], state.holders.isEmpty, state.line.isEmpty {
+    if let state = table[target], state.holders.isEmpty, state.queue.isEmpty {
       table[target] = nil
     }
   }
 
   /// The owner's locks, in acquisition order.
   func held(by owner: Int) -> [(target: LockTarget, holder: Holder)] {
-    leaveFastPath()
+    flushFastPath()
     var seen: Set<LockTarget> = []
     return (targets[owner] ?? []).filter { seen.insert($0).inserted }.flatMap { target in
       (table[target]?.holders ?? []).filter { $0.owner == owner }.map { (target, $0) }

@@ -24,14 +24,14 @@ enum LockMode: Int, Comparable, Sendable, CaseIterable {
   }
 
   /// Parses a mode as LOCK TABLE spells it, such as `access share`.
-  init?(words: String) {
-    guard let found = Self.allCases.first(where: { $0.words == words.lowercased() }) else {
+  init?(keywords: String) {
+    guard let found = Self.allCases.first(where: { $0.keywords == keywords.lowercased() }) else {
       return nil
     }
     self = found
   }
 
-  var words: String {
+  var keywords: String {
     [
       "access share", "row share", "row exclusive", "share update exclusive", "share",
       "share row exclusive", "exclusive", "access exclusive",
@@ -64,7 +64,7 @@ enum RowLockStrength: Int, Comparable, Sendable {
     }
   }
 
-  var words: String {
+  var keywords: String {
     switch self {
     case .keyShare: "FOR KEY SHARE"
     case .share: "FOR SHARE"

@@ -20,9 +20,9 @@ struct PlannedWrite {
       })
     else { return nil }
     if statement.isQuery, let strength = binder.firstRowLockStrength {
-      command = "SELECT \(strength.rowLock.words)"
+      command = "SELECT \(strength.rowLock.keywords)"
     } else {
-      command = statement.words
+      command = statement.commandName
     }
   }
 

@@ -51,10 +51,10 @@ struct PreparedTransaction {
   init(_ state: State, _ transaction: Transaction, preparedAt time: Int64, _ engine: SQLEngine) {
     self.state = state
     transaction.startMicroseconds = time
-    transaction.isNumberKnown = true
+    transaction.isIDExposed = true
     // A prepared transaction reads nothing more and cannot roll back to a savepoint.
-    transaction.readView = nil
-    transaction.heldViews = []
+    transaction.snapshot = nil
+    transaction.heldSnapshots = []
     transaction.savepoints = []
     transaction.heldLock = nil
     // A negative number cannot collide with a client session, and is stable across restarts.
@@ -89,7 +89,7 @@ extension SQLEngine {
         guard case .relation(let id) = lock.target else { return nil }
         return part.holder.catalog.relation(id)?.heap
       }
-      transaction.serializable = database.serializable.takeUp(transaction.id, reading: tables)
+      transaction.serializable = database.serializable.recover(transaction.id, reading: tables)
     }
   }
 }

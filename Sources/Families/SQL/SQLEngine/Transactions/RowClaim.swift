@@ -89,10 +89,10 @@ struct RowClaims {
   /// - Throws: 40001, 55P03, `mustWait`.
   func claim(
     _ version: Int, _ strength: RowLockStrength, wait: LockingClause.Wait = .block,
-    keeps: Bool
+    keepsLock: Bool
   ) throws(EngineError) -> RowClaim {
     let entry = try session.once { () throws(EngineError) in
-      switch try follow(version, strength, wait, keeps) {
+      switch try followUpdateChain(version, strength, wait, keepsLock) {
       case .current: .done
       case .changed(let newest): .version(newest)
       case .gone: .refused
@@ -105,14 +105,14 @@ struct RowClaims {
     }
   }
 
-  private func follow(
-    _ start: Int, _ strength: RowLockStrength, _ wait: LockingClause.Wait, _ keeps: Bool
+  private func followUpdateChain(
+    _ start: Int, _ strength: RowLockStrength, _ wait: LockingClause.Wait, _ keepsLock: Bool
   ) throws(EngineError) -> RowClaim {
     var index = start
     /// The version to lock: the successor of the last conflicting update in the chain.
-    var wanted = start
+    var target = start
     // Fast path: most rows have no xmax and no lock.
-    if !keeps, locks.isEmpty, case let version = heap.version(start), !version.isRemoved,
+    if !keepsLock, locks.isEmpty, case let version = heap.version(start), !version.isRemoved,
       version.xmax == TransactionManager.none, manager.status(of: version.xmin) != .aborted
     {
       return .current
@@ -129,7 +129,7 @@ struct RowClaims {
       }
       if !blockers.isEmpty {
         switch wait {
-        case .block: throw session.wait(forParts: blockers, of: row)
+        case .block: throw session.wait(forTransactions: blockers, of: row)
         case .noWait: throw .lockNotAvailable(rowOf: table.name)
         case .skipLocked: return .gone
         }
@@ -145,31 +145,31 @@ struct RowClaims {
         continue
       case .committed(let used):
         if used.conflicts(with: strength) {
-          try refuseIfViewed(isDeletion: version.next == index)
-          if version.next == RowVersion.elsewhere { throw .movedRow() }
+          try checkSerializationFailure(isDeletion: version.next == index)
+          if version.next == RowVersion.movedPartitions { throw .movedRow() }
           if version.next == index { return .gone }
-          wanted = version.next
+          target = version.next
           passed = []
         }
         index = version.next
         continue
       }
-      if keeps || wanted != start { take(strength, passed) }
-      return wanted == start ? .current : .changed(wanted)
+      if keepsLock || target != start { acquire(strength, passed) }
+      return target == start ? .current : .changed(target)
     }
   }
 
-  private func take(_ strength: RowLockStrength, _ versions: [Int]) {
+  private func acquire(_ strength: RowLockStrength, _ versions: [Int]) {
     for version in versions {
-      locks.take(
+      locks.acquire(
         strength, on: RowLocks.Row(heap: heap.id, version: version), owner: transaction.id,
-        part: transaction.writerID)
+        subtransaction: transaction.writerID)
     }
   }
 
   /// Under a transaction-level snapshot, a concurrent update or delete is a serialization failure.
-  private func refuseIfViewed(isDeletion: Bool) throws(EngineError) {
-    guard transaction.isolation.keepsReadView else { return }
+  private func checkSerializationFailure(isDeletion: Bool) throws(EngineError) {
+    guard transaction.isolation.usesTransactionSnapshot else { return }
     throw .serialization(
       "could not serialize access due to concurrent \(isDeletion ? "delete" : "update")")
   }
@@ -186,14 +186,14 @@ struct RowClaims {
     switch manager.status(of: version.xmax) {
     case .aborted: return .none
     case .running:
-      if manager.top(of: version.xmax) == transaction.id { return .bySelf }
-      return .running(version.xmax, used(by: version, index))
-    case .committed: return .committed(used(by: version, index))
+      if manager.topLevelID(of: version.xmax) == transaction.id { return .bySelf }
+      return .running(version.xmax, impliedLock(by: version, index))
+    case .committed: return .committed(impliedLock(by: version, index))
     }
   }
 
-  private func used(by version: RowVersion, _ index: Int) -> RowLockStrength {
-    version.next == index || version.next == RowVersion.elsewhere
+  private func impliedLock(by version: RowVersion, _ index: Int) -> RowLockStrength {
+    version.next == index || version.next == RowVersion.movedPartitions
       ? .update : strength(of: heap.row(index), heap.row(version.next))
   }
 }

@@ -12,7 +12,7 @@ final class RowLocks {
     /// The top-level transaction.
     var owner: TransactionID
     /// The (sub)transaction that acquired the lock.
-    var part: TransactionID
+    var subtransaction: TransactionID
     var strength: RowLockStrength
   }
 
@@ -34,19 +34,20 @@ final class RowLocks {
   {
     guard let holding = holders[row] else { return [] }
     return holding.filter { $0.owner != owner && $0.strength.conflicts(with: strength) }
-      .map(\.part)
+      .map(\.subtransaction)
   }
 
   /// Records a lock. The caller must have checked for conflicts.
-  func take(
-    _ strength: RowLockStrength, on row: Row, owner: TransactionID, part: TransactionID
+  func acquire(
+    _ strength: RowLockStrength, on row: Row, owner: TransactionID, subtransaction: TransactionID
   ) {
     if let holding = holders[row],
       holding.contains(where: { $0.owner == owner && $0.strength >= strength })
     {
       return
     }
-    holders[row, default: []].append(Holder(owner: owner, part: part, strength: strength))
+    holders[row, default: []].append(
+      Holder(owner: owner, subtransaction: subtransaction, strength: strength))
     rows[owner, default: []].append(row)
   }
 
@@ -67,16 +68,18 @@ final class RowLocks {
   }
 
   /// Releases the row locks of aborted subtransactions.
-  func release(parts: [TransactionID], owner: TransactionID) {
+  func release(subtransactions: [TransactionID], owner: TransactionID) {
     guard let held = rows[owner] else { return }
-    for row in held { remove(from: row) { $0.owner == owner && parts.contains($0.part) } }
+    for row in held {
+      remove(from: row) { $0.owner == owner && subtransactions.contains($0.subtransaction) }
+    }
     let kept = held.filter { row in holders[row]?.contains { $0.owner == owner } == true }
     rows[owner] = kept.isEmpty ? nil : kept
   }
 
-  private func remove(from row: Row, where isGone: (Holder) -> Bool) {
+  private func remove(from row: Row, where isReleased: (Holder) -> Bool) {
     guard var holding = holders[row] else { return }
-    holding.removeAll(where: isGone)
+    holding.removeAll(where: isReleased)
     holders[row] = holding.isEmpty ? nil : holding
   }
 

@@ -15,23 +15,23 @@ extension SQLSession {
   /// - Returns: the error that the caller must throw.
   func wait(for wait: Wait) -> EngineError {
     guard let run else { return .internalError("nothing runs that could wait") }
-    do throws(EngineError) { try journal.repeatLockTimeout() } catch { return error }
+    do throws(EngineError) { try journal.replayLockTimeout() } catch { return error }
     run.wait = wait
     return .mustWait
   }
 
   /// The (sub)transaction that owns newly acquired locks.
-  var lockPart: TransactionID { transaction?.writerID ?? TransactionManager.none }
+  var lockSubtransaction: TransactionID { transaction?.writerID ?? TransactionManager.none }
 
   /// Locks a table until the end of the transaction, waiting if necessary.
   /// - Throws: `mustWait`, or 55P03 under NOWAIT.
   func lock(_ relation: ObjectID, _ mode: LockMode, noWait: Bool = false) throws(EngineError) {
     // System tables need no lock, because they never change while they are being read.
     guard relation >= Catalog.firstUserID, run != nil, let transaction else { return }
-    try journal.repeatLockTimeout(on: relation)
+    try journal.replayLockTimeout(on: relation)
     if let held = transaction.heldLock, held.relation == relation, held.mode == mode { return }
     let target = LockTarget.relation(relation)
-    if database.locks.take(target, mode, owner: number, part: lockPart) {
+    if database.locks.acquire(target, mode, owner: number, subtransaction: lockSubtransaction) {
       transaction.heldLock = (relation, mode)
       return
     }
@@ -42,34 +42,37 @@ extension SQLSession {
   }
 
   /// Waits for other (sub)transactions to commit or abort.
-  func wait(forParts parts: [TransactionID]) -> EngineError {
+  func wait(forTransactions parts: [TransactionID]) -> EngineError {
     var distinct: [TransactionID] = []
     for part in parts where !distinct.contains(part) { distinct.append(part) }
-    return wait(for: .parts(distinct))
+    return wait(for: .transactions(distinct))
   }
 
   /// Takes a new snapshot for a query nested in a statement, such as a foreign key check or a query
   /// in a volatile function.
-  func freshView() throws(EngineError) -> ReadView {
-    let entry = try once { () throws(EngineError) in .view(database.transactions.readView()) }
-    guard case .view(let view) = entry else { throw .internalError("the journal is out of step") }
+  func freshSnapshot() throws(EngineError) -> MVCCSnapshot {
+    let entry = try once { () throws(EngineError) in .snapshot(database.transactions.takeSnapshot())
+    }
+    guard case .snapshot(let view) = entry else {
+      throw .internalError("the journal is out of step")
+    }
     return view
   }
 
   /// The (sub)transaction that will own the lock that the session is waiting for.
-  var lockRequestPart: TransactionID {
+  var lockRequestSubtransaction: TransactionID {
     run?.isSessionLock == true
       ? TransactionManager.none : run?.start?.writer ?? transaction?.id ?? TransactionManager.none
   }
 
   /// Waits for the (sub)transactions that hold conflicting locks on a row.
-  func wait(forParts parts: [TransactionID], of row: RowLocks.Row) -> EngineError {
+  func wait(forTransactions parts: [TransactionID], of row: RowLocks.Row) -> EngineError {
     run?.awaitedRow = row
-    return wait(forParts: parts)
+    return wait(forTransactions: parts)
   }
 
   func cancelWait() {
     engine.forget(self)
-    engine.settleWaits()
+    engine.resumeUnblocked()
   }
 }

@@ -5,7 +5,7 @@ extension SQLSession {
   /// The state at the start of a subtransaction.
   struct SubtransactionMark {
     fileprivate var transaction: Transaction
-    fileprivate var undo: Undo
+    fileprivate var undo: RollbackPoint
     fileprivate var outerWriter: UInt32
     fileprivate var isReadOnly: Bool
   }
@@ -13,7 +13,7 @@ extension SQLSession {
   /// Starts a subtransaction, whose writes can be rolled back separately.
   func beginSubtransaction() throws(EngineError) -> SubtransactionMark? {
     guard let transaction else { return nil }
-    var undo = Undo(transaction, settings: settings)
+    var undo = RollbackPoint(transaction, settings: settings)
     let outer = transaction.writerID
     let entry = try once { () throws(EngineError) in
       let id = database.transactions.begin(under: transaction.id)
@@ -44,13 +44,13 @@ extension SQLSession {
     _ = try once { () throws(EngineError) in
       isFirst = true
       let parts = mark.transaction.liveIDs.dropFirst(mark.undo.liveCount)
-      run?.abortedParts.append(Array(parts))
+      run?.abortedSubtransactions.append(Array(parts))
       rollBack(to: mark.undo, mark.transaction)
       return .done
     }
-    if !isFirst, let parts = run?.revivedParts.first {
+    if !isFirst, let parts = run?.revivedSubtransactions.first {
       database.transactions.end(parts, as: .aborted)
-      run?.revivedParts.removeFirst()
+      run?.revivedSubtransactions.removeFirst()
     }
     mark.transaction.undoDeferrals(to: mark.undo)
     if let earlier = mark.undo.settings { settings.rollBack(to: earlier) }
@@ -73,8 +73,9 @@ extension SQLSession {
   /// transaction has its own.
   func freshVisibility() throws(EngineError) -> Visibility {
     let seen = visibility()
-    guard transaction?.readView == nil else { return seen }
+    guard transaction?.snapshot == nil else { return seen }
     return Visibility(
-      manager: seen.manager, view: try freshView(), own: seen.own, command: seen.command)
+      manager: seen.manager, snapshot: try freshSnapshot(), transactionID: seen.transactionID,
+      command: seen.command)
   }
 }

@@ -104,7 +104,7 @@ extension SQLSession {
     }
   }
 
-  func requireBlock(_ what: String) throws(EngineError) -> Transaction {
+  func requireTransactionBlock(_ what: String) throws(EngineError) -> Transaction {
     guard let transaction, transaction.isExplicit else {
       throw .sql("25P01", "\(what) can only be used in transaction blocks")
     }
@@ -112,12 +112,12 @@ extension SQLSession {
   }
 
   private func setSavepoint(_ name: Identifier) throws(EngineError) -> Outcome {
-    let transaction = try requireBlock("SAVEPOINT")
+    let transaction = try requireTransactionBlock("SAVEPOINT")
     if transaction.isFailed { throw .failedTransaction() }
     let id = database.transactions.begin(under: transaction.id)
     transaction.savepoints.append(
       Transaction.Savepoint(
-        name: name.text, id: id, undo: Undo(transaction, settings: settings),
+        name: name.text, id: id, undo: RollbackPoint(transaction, settings: settings),
         isReadOnly: transaction.isReadOnly))
     transaction.liveIDs.append(id)
     transaction.writerID = id
@@ -125,7 +125,7 @@ extension SQLSession {
   }
 
   private func release(_ name: Identifier) throws(EngineError) -> Outcome {
-    let transaction = try requireBlock("RELEASE SAVEPOINT")
+    let transaction = try requireTransactionBlock("RELEASE SAVEPOINT")
     if transaction.isFailed { throw .failedTransaction() }
     guard let index = transaction.savepoints.lastIndex(where: { $0.name == name.text }) else {
       throw noSavepoint(name)
@@ -138,7 +138,7 @@ extension SQLSession {
   }
 
   private func rollBack(to name: Identifier) throws(EngineError) -> Outcome {
-    let transaction = try requireBlock("ROLLBACK TO SAVEPOINT")
+    let transaction = try requireTransactionBlock("ROLLBACK TO SAVEPOINT")
     guard let index = transaction.savepoints.lastIndex(where: { $0.name == name.text }) else {
       throw noSavepoint(name)
     }
@@ -201,7 +201,7 @@ extension SQLSession {
   }
 
   /// Rejects a command inside a transaction block or a function, like `PreventInTransactionBlock`.
-  func refuseBlock(_ what: String) throws(EngineError) {
+  func preventInTransactionBlock(_ what: String) throws(EngineError) {
     if isGrouping || transaction?.isExplicit == true {
       throw .sql("25001", "\(what) cannot run inside a transaction block")
     }

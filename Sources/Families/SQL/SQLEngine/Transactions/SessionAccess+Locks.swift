@@ -4,12 +4,12 @@ import EngineAPI
 extension SessionAccess {
   func takeLock(_ lock: AdvisoryLock, waits: Bool) throws(EngineError) -> Bool {
     let mode: LockMode = lock.isShared ? .share : .exclusive
-    let part = lock.isOfTransaction ? session.lockPart : TransactionManager.none
+    let part = lock.isTransactionLevel ? session.lockSubtransaction : TransactionManager.none
     let (locks, target) = (session.database.locks, lock.target(in: session.databaseID))
     let entry = try session.once { () throws(EngineError) in
-      if locks.take(target, mode, owner: session.number, part: part) { return .done }
+      if locks.acquire(target, mode, owner: session.number, subtransaction: part) { return .done }
       guard waits else { return .refused }
-      session.run?.isSessionLock = !lock.isOfTransaction
+      session.run?.isSessionLock = !lock.isTransactionLevel
       throw session.wait(for: .lock(target, mode))
     }
     return entry == .done
@@ -19,7 +19,7 @@ extension SessionAccess {
     let mode: LockMode = lock.isShared ? .share : .exclusive
     let entry = try session.once { () throws(EngineError) in
       session.database.locks.release(
-        lock.target(in: session.databaseID), mode, owner: session.number, isOfSession: true
+        lock.target(in: session.databaseID), mode, owner: session.number, isSessionLevel: true
       ) ? .done : .refused
     }
     return entry == .done
@@ -29,7 +29,7 @@ extension SessionAccess {
     _ = try session.once { () throws(EngineError) in
       session.database.locks.releaseAll(owner: session.number) { target, holder in
         if case .relation = target { return false }
-        return holder.isOfSession
+        return holder.isSessionLevel
       }
       return .done
     }
@@ -38,7 +38,7 @@ extension SessionAccess {
   var sessionNumber: Int { session.number }
 
   var transactionNumber: Int64 {
-    session.transaction?.isNumberKnown = true
+    session.transaction?.isIDExposed = true
     return Int64(session.transaction?.id ?? 0)
   }
 }

@@ -33,7 +33,7 @@ extension Statement {
     case .createType: "CREATE TYPE"
     case .createDomain: "CREATE DOMAIN"
     case .createLanguage: "CREATE LANGUAGE"
-    case .createFunction(let statement): statement.isProcedure ? "CREATE PROCEDURE" : words
+    case .createFunction(let statement): statement.isProcedure ? "CREATE PROCEDURE" : commandName
     case .policy(let statement): statement.isAlter ? "ALTER POLICY" : "CREATE POLICY"
     case .searchMapping: "ALTER TEXT SEARCH CONFIGURATION"
     case .alterTable(let statement): "ALTER \(statement.kind.tagWords)"
@@ -50,7 +50,7 @@ extension Statement {
       .createStatistics, .alterStatistics, .publication, .define, .createCast, .alterSequence,
       .alterDomain, .alterEnum, .alterRole,
       .alterDatabase, .refresh, .reassignOwned, .dropOwned, .unsupported:
-      words
+      commandName
     }
   }
 }

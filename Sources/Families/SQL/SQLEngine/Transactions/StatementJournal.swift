@@ -31,7 +31,7 @@ final class StatementJournal {
     case version(Int)
     /// A sequence value or a subtransaction ID.
     case number(Int64)
-    case view(ReadView)
+    case snapshot(MVCCSnapshot)
     /// A wait that `lock_timeout` ended, with the table if it was for a table lock.
     case lockTimeout(relation: ObjectID?)
   }
@@ -52,7 +52,7 @@ final class StatementJournal {
 
   /// Replays a lock timeout that an earlier run hit at this point, even if the lock is now free.
   /// - Parameter relation: replays the timeout only if it was for this table.
-  func repeatLockTimeout(on relation: ObjectID? = nil) throws(EngineError) {
+  func replayLockTimeout(on relation: ObjectID? = nil) throws(EngineError) {
     guard isReplaying, case .lockTimeout(let awaited) = entries[next],
       relation == nil || relation == awaited
     else { return }
@@ -82,7 +82,7 @@ final class StatementJournal {
   @inline(__always)
   func once(_ effect: () throws(EngineError) -> Entry) throws(EngineError) -> Entry {
     if next < entries.count {
-      try repeatLockTimeout()
+      try replayLockTimeout()
       defer { next += 1 }
       return entries[next]
     }

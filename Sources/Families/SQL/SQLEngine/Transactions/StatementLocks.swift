@@ -126,8 +126,8 @@ struct StatementLocks {
   // MARK: - LOCK TABLE
 
   private func lockTables(_ statement: LockStatement) throws(EngineError) {
-    _ = try session.requireBlock("LOCK TABLE")
-    let mode = LockMode(words: statement.mode.rawValue) ?? .accessExclusive
+    _ = try session.requireTransactionBlock("LOCK TABLE")
+    let mode = LockMode(keywords: statement.mode.rawValue) ?? .accessExclusive
     for table in statement.tables {
       let relation = try session.names.relation(named: table.name)
       guard relation.kind == .table || relation.kind == .view else {

@@ -9,7 +9,7 @@ final class StatementRun {
   /// The cached plan, if there is one. ``values`` then holds the statement's literals.
   let plan: StatementPlan?
   /// Set if a driver sent the statement with its parameters.
-  let driven: DriverStatement?
+  let driverStatement: DriverStatement?
   /// The text of a statement with a cached plan, saved when it has to wait.
   var text: [UInt8]?
   /// The text of a PREPARE or DECLARE, which the catalogs show.
@@ -21,7 +21,7 @@ final class StatementRun {
   var sleepEnds: [Int64] = []
   var nextSleep = 0
   /// Whether the wait is inside a PL/pgSQL block with exception handlers.
-  var waitsInGuardedBlock = false
+  var waitsInExceptionBlock = false
   /// Nil unless `pg_stat_statements` counts the statement.
   var sample: StatementSample?
   /// The statement's plan, if it is a query without effects outside its session.
@@ -29,19 +29,19 @@ final class StatementRun {
   /// Orders the runs of all sessions by their start.
   var number = 0
   /// Whether this statement took the transaction's snapshot.
-  var hasTakenView = false
+  var hasTakenSnapshot = false
   /// Whether the wait is over and the host has yet to resume the statement.
   var isUnblocked = false
   private let queuedMilliseconds: Int64
   /// Whether the statement is running again after a wait.
-  var isRepeated = false
+  var isRerun = false
   /// The statement's own snapshot, if the transaction does not have one.
-  var readView: ReadView?
+  var snapshot: MVCCSnapshot?
   /// The subtransactions that the statement has aborted, with one list for each rollback.
-  var abortedParts: [[TransactionID]] = []
+  var abortedSubtransactions: [[TransactionID]] = []
   /// The aborted subtransactions whose rollback the current rerun has not reached yet. Until it
   /// does, it sees their writes, as the first run did.
-  var revivedParts: [[TransactionID]] = []
+  var revivedSubtransactions: [[TransactionID]] = []
   /// The condition that the statement is waiting for; nil while it runs.
   var wait: Wait?
   /// The row that the statement is waiting for; nil for any other wait.
@@ -53,12 +53,12 @@ final class StatementRun {
   /// The transaction's state before the statement; nil until the statement starts.
   var start: Start?
   /// The session's state at the start of the statement, which is restored before each rerun.
-  let memory: SessionMemory
+  let sessionState: StatementSessionState
 
   /// The transaction's state at the start of a statement.
   struct Start {
     var transaction: Transaction
-    var undo: SQLSession.Undo
+    var undo: SQLSession.RollbackPoint
     /// The (sub)transaction ID with which the statement writes.
     var writer: TransactionID
     var outerWriter: TransactionID
@@ -67,21 +67,21 @@ final class StatementRun {
 
   init(
     _ statement: Statement, _ values: [SQLValue], of session: SQLSession,
-    plan: StatementPlan? = nil, driven: DriverStatement? = nil
+    plan: StatementPlan? = nil, driverStatement: DriverStatement? = nil
   ) {
     self.statement = statement
     self.values = values
     self.plan = plan
-    self.driven = driven
+    self.driverStatement = driverStatement
     journal = session.journal
     journal.clear()
-    memory = SessionMemory(of: session)
+    sessionState = StatementSessionState(of: session)
     queuedMilliseconds = session.engine.environment.time.queuedMilliseconds
   }
 
   func noteReadingPlan(_ plan: StatementPlan) {
     if case .query(let query) = statement, query.intoClause != nil { return }
-    if statement.givesRowsOfQuery { readingPlan = plan }
+    if statement.returnsQueryRows { readingPlan = plan }
   }
 
   func keepSource(_ text: Span<UInt8>) {
@@ -96,12 +96,12 @@ final class StatementRun {
 
   /// When the statement arrived, on the environment's clock.
   var startMilliseconds: Int64 {
-    (memory.statementTime + SQLSession.epochMicroseconds) / 1000 - queuedMilliseconds
+    (sessionState.statementTime + SQLSession.epochMicroseconds) / 1000 - queuedMilliseconds
   }
 }
 
 /// The session state that a statement can change while it runs.
-struct SessionMemory {
+struct StatementSessionState {
   private let random: SeededRandom
   fileprivate let statementTime: Int64
   let settings: Settings

@@ -56,7 +56,7 @@ final class Transaction {
     var name: String
     /// The ID of the subtransaction that the savepoint starts.
     var id: TransactionID
-    var undo: SQLSession.Undo
+    var undo: SQLSession.RollbackPoint
     /// The access mode when the savepoint was set. RELEASE restores this too.
     var isReadOnly: Bool
   }
@@ -69,7 +69,7 @@ final class Transaction {
   var beganInRecovery = false
   var isDeferrable = false
   /// Whether a DEFERRABLE transaction has obtained a safe snapshot, which cannot show an anomaly.
-  var isViewSafe = false
+  var hasSafeSnapshot = false
   /// Whether a query has run, after which the isolation level cannot change.
   var hasQueried = false
   /// Whether BEGIN opened the transaction, so that it stays open between statements.
@@ -84,11 +84,11 @@ final class Transaction {
   /// The command counter, which keeps a statement from seeing its own changes.
   var commandID: UInt32 = 0
   /// The transaction-level snapshot under REPEATABLE READ and SERIALIZABLE.
-  var readView: ReadView?
+  var snapshot: MVCCSnapshot?
   /// Snapshots that hold back VACUUM: those of open cursors and large objects, and exported ones.
-  var heldViews: [ReadView] = []
+  var heldSnapshots: [MVCCSnapshot] = []
   /// The snapshots exported by `pg_export_snapshot()`, by identifier.
-  var exportedViews: [String: ReadView] = [:]
+  var exportedSnapshots: [String: MVCCSnapshot] = [:]
   /// Open large objects by descriptor number.
   var largeObjects: [LargeObjectDescriptor?] = []
   /// The transaction's SSI conflict tracking state; nil unless it is serializable.
@@ -114,9 +114,9 @@ final class Transaction {
   var hasWritten = false
   /// Whether the transaction has called nextval or setval, which are logged even if it writes
   /// nothing else.
-  var hasMovedSequence = false
+  var hasChangedSequence = false
   /// Whether the transaction's ID has been exposed, so that it must not be reused.
-  var isNumberKnown = false
+  var isIDExposed = false
   /// Caches the most recently acquired table lock, which most statements request again.
   var heldLock: (relation: ObjectID, mode: LockMode)?
   /// The transaction's start time, as returned by `now()`.
@@ -137,7 +137,7 @@ final class Transaction {
   }
 
   /// Restores the constraint modes and the pending checks, including checks that have run since.
-  func undoDeferrals(to undo: SQLSession.Undo) {
+  func undoDeferrals(to undo: SQLSession.RollbackPoint) {
     if earlierDeferrals.count > undo.deferralCount {
       (constraintModes, allConstraintsDeferred, deferredChecks) =
         earlierDeferrals[undo.deferralCount]
@@ -147,7 +147,7 @@ final class Transaction {
   }
 
   /// As in PostgreSQL, the modes set under a released savepoint survive a rollback to an outer one.
-  func keepConstraintModes(since undo: SQLSession.Undo) {
+  func keepConstraintModes(since undo: SQLSession.RollbackPoint) {
     for index in earlierDeferrals.indices.dropFirst(undo.deferralCount) {
       earlierDeferrals[index].modes = constraintModes
       earlierDeferrals[index].all = allConstraintsDeferred

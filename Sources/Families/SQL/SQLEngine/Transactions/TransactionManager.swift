@@ -26,21 +26,21 @@ final class TransactionManager {
 
   static let none: TransactionID = 0
   /// The xmin of rows whose inserting transaction aborted and no longer has a status entry.
-  static let lost: TransactionID = 1
+  static let frozenAborted: TransactionID = 1
   /// The xmin of rows that are older than every tracked transaction, like `FrozenTransactionId`.
   static let frozen: TransactionID = 2
   static let first: TransactionID = 3
 
   /// The number of status entries that can accumulate before truncation is attempted.
-  static let rememberedCountMax = 1 << 16
+  static let statusCountMax = 1 << 16
 
   /// The oldest tracked ID. All earlier transactions have finished, and their status is discarded.
   private var base = first
   /// The status of each transaction, indexed by its offset from ``base``.
   private var statuses: [Status] = []
-  private var tops: [TransactionID] = []
+  private var topLevelIDs: [TransactionID] = []
   /// The number of status entries at which the next truncation is attempted.
-  private var forgettingCount = rememberedCountMax
+  private var truncationThreshold = statusCountMax
   /// The top-level transactions in progress, in ascending order. Subtransactions are not listed.
   private(set) var running: [TransactionID] = []
 
@@ -52,29 +52,29 @@ final class TransactionManager {
   func begin(under top: TransactionID? = nil) -> TransactionID {
     let id = nextID
     statuses.append(.running)
-    tops.append(top ?? id)
+    topLevelIDs.append(top ?? id)
     if top == nil { running.append(id) }
     return id
   }
 
   func status(of id: TransactionID) -> Status {
-    guard id >= base else { return id == Self.lost ? .aborted : .committed }
+    guard id >= base else { return id == Self.frozenAborted ? .aborted : .committed }
     let index = Int(id - base)
     return index < statuses.count ? statuses[index] : .aborted
   }
 
   /// The top-level transaction that an ID belongs to.
-  func top(of id: TransactionID) -> TransactionID {
+  func topLevelID(of id: TransactionID) -> TransactionID {
     guard id >= base else { return id }
     let index = Int(id - base)
-    return index < tops.count ? tops[index] : id
+    return index < topLevelIDs.count ? topLevelIDs[index] : id
   }
 
   /// - Parameter ids: the IDs to mark as committed or aborted, in ascending order.
   func end(_ ids: [TransactionID], as status: Status) {
     for id in ids where id >= base {
       statuses[Int(id - base)] = status
-      if let place = running.firstIndex(of: id) { running.remove(at: place) }
+      if let index = running.firstIndex(of: id) { running.remove(at: index) }
     }
   }
 
@@ -95,13 +95,13 @@ final class TransactionManager {
     base = min(aborted.min() ?? nextID, prepared.map(\.id).min() ?? nextID, nextID)
     let count = Int(nextID - base)
     statuses = Array(repeating: .committed, count: count)
-    tops = (0..<count).map { base + TransactionID($0) }
+    topLevelIDs = (0..<count).map { base + TransactionID($0) }
     running = prepared.map(\.id).sorted()
     for id in aborted where id < nextID { statuses[Int(id - base)] = .aborted }
     for (top, parts) in prepared {
       for id in parts where id >= base && id < nextID {
         statuses[Int(id - base)] = .running
-        tops[Int(id - base)] = top
+        topLevelIDs[Int(id - base)] = top
       }
     }
   }
@@ -109,7 +109,7 @@ final class TransactionManager {
   /// Advances the next ID to `id` without starting a transaction.
   func skip(to id: TransactionID) {
     while nextID < id {
-      tops.append(nextID)
+      topLevelIDs.append(nextID)
       statuses.append(.committed)
     }
   }
@@ -118,16 +118,16 @@ final class TransactionManager {
 
   /// Recycles the ID of a finished read-only transaction if it is the newest, so that reads consume
   /// no IDs. Snapshots that list the ID as running will not see its next owner's writes either.
-  func giveBack(_ id: TransactionID) {
+  func recycle(_ id: TransactionID) {
     guard id >= base, id + 1 == nextID else { return }
     statuses.removeLast()
-    tops.removeLast()
+    topLevelIDs.removeLast()
   }
 
   /// The number of status entries, including those of running transactions.
-  var rememberedCount: Int { statuses.count }
+  var statusCount: Int { statuses.count }
 
-  var isForgettingDue: Bool { statuses.count >= forgettingCount }
+  var isTruncationDue: Bool { statuses.count >= truncationThreshold }
 
   func hasAborted(below id: TransactionID) -> Bool {
     id > base && statuses[..<Int(id - base)].contains(.aborted)
@@ -136,26 +136,26 @@ final class TransactionManager {
   /// Discards the status of finished transactions. No row version may still refer to an aborted
   /// one.
   /// - Parameter id: a horizon below which every snapshot sees all committed transactions.
-  func forget(below id: TransactionID) {
+  func truncate(below id: TransactionID) {
     if id > base {
       statuses.removeFirst(Int(id - base))
-      tops.removeFirst(Int(id - base))
+      topLevelIDs.removeFirst(Int(id - base))
       base = id
     }
-    forgettingCount = 2 * statuses.count + Self.rememberedCountMax
+    truncationThreshold = 2 * statuses.count + Self.statusCountMax
   }
 
   /// Takes a snapshot of the transactions in progress, like `GetSnapshotData`.
-  func readView() -> ReadView {
-    ReadView(end: nextID, running: running)
+  func takeSnapshot() -> MVCCSnapshot {
+    MVCCSnapshot(xmax: nextID, running: running)
   }
 }
 
 /// An MVCC snapshot, which determines whose committed writes a statement or a transaction sees.
-struct ReadView: Equatable, Sendable {
+struct MVCCSnapshot: Equatable, Sendable {
   /// The first ID that was unassigned when the snapshot was taken. It and all later IDs are
   /// invisible.
-  var end: TransactionID
+  var xmax: TransactionID
   /// The transactions in progress when the snapshot was taken, in ascending order (PostgreSQL's
   /// `xip`).
   var running: [TransactionID]
@@ -163,7 +163,7 @@ struct ReadView: Equatable, Sendable {
   /// Whether a transaction had finished when the snapshot was taken. For a subtransaction, pass its
   /// top-level ID.
   func includes(_ id: TransactionID) -> Bool {
-    guard id < end else { return false }
+    guard id < xmax else { return false }
     guard let oldest = running.first, id >= oldest else { return true }
     var low = 0
     var high = running.count

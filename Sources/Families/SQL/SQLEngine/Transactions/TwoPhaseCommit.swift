@@ -19,15 +19,15 @@ struct TwoPhaseCommit {
     do throws(EngineError) {
       try session.refuseDuringRecovery("PREPARE TRANSACTION")
       try session.runDeferredChecks(transaction)
-      try session.catalogEditor.awaitRivals()
-      try refusePreparing(transaction)
-      try refuseName(name)
+      try session.catalogEditor.awaitConflictingDDL()
+      try requirePreparable(transaction)
+      try validateName(name)
       state = preparedState(name, transaction)
       if let tracked = transaction.serializable {
         try session.database.serializable.prepare(tracked)
       }
       try session.cursors.commit(transaction.id)
-      try session.engine.makePrepared(transaction, of: session, state)
+      try session.engine.logPrepare(transaction, of: session, state)
     } catch {
       if !error.isWait, session.transaction === transaction { session.rollBack() }
       throw error
@@ -35,8 +35,8 @@ struct TwoPhaseCommit {
     let prepared = PreparedTransaction(
       state, transaction, preparedAt: session.evaluation.statementTime, session.engine)
     session.engine.prepared.append(prepared)
-    session.database.locks.handOver(
-      from: session.number, to: prepared.holder.number, part: transaction.id)
+    session.database.locks.transfer(
+      from: session.number, to: prepared.holder.number, subtransaction: transaction.id)
     session.transaction = nil
     session.awaitStandbys()
     if session.settings.hasLocal { session.settings.endTransaction() }
@@ -51,9 +51,10 @@ struct TwoPhaseCommit {
     return PreparedTransaction.State(
       name: name, owner: session.roles.current.id, database: session.databaseID,
       isSerializable: transaction.serializable != nil,
-      locks: session.database.locks.held(by: session.number).filter { !$0.holder.isOfSession }.map {
-        PreparedTransaction.Lock(target: $0.target, mode: $0.holder.mode)
-      },
+      locks: session.database.locks.held(by: session.number).filter { !$0.holder.isSessionLevel }
+        .map {
+          PreparedTransaction.Lock(target: $0.target, mode: $0.holder.mode)
+        },
       rowLocks: rowLocks.rows(of: transaction.id).flatMap { row in
         (rowLocks.holders[row] ?? []).filter { $0.owner == transaction.id }.map {
           PreparedTransaction.RowLock(row: row, strength: $0.strength)
@@ -62,7 +63,7 @@ struct TwoPhaseCommit {
   }
 
   /// Rejects a transaction that uses session-level state, which a prepared transaction cannot keep.
-  private func refusePreparing(_ transaction: Transaction) throws(EngineError) {
+  private func requirePreparable(_ transaction: Transaction) throws(EngineError) {
     func refusal(_ what: String) -> EngineError { .sql("0A000", "cannot PREPARE " + what) }
     if transaction.hasNotified {
       throw refusal("a transaction that has executed LISTEN, UNLISTEN, or NOTIFY")
@@ -74,7 +75,7 @@ struct TwoPhaseCommit {
     let held = session.database.locks.held(by: session.number)
     let usesTemporary =
       held.contains { lock in
-        if case .relation(let id) = lock.target, !lock.holder.isOfSession {
+        if case .relation(let id) = lock.target, !lock.holder.isSessionLevel {
           return session.temporaryTables.contains(id)
         }
         return false
@@ -83,14 +84,14 @@ struct TwoPhaseCommit {
         (change.after ?? change.before).map { Catalog.isTemporary($0.schemaID) } ?? false
       }
     if usesTemporary { throw refusal("a transaction that has operated on temporary objects") }
-    let ofSession = Set(held.filter(\.holder.isOfSession).map(\.target))
-    if held.contains(where: { !$0.holder.isOfSession && ofSession.contains($0.target) }) {
+    let ofSession = Set(held.filter(\.holder.isSessionLevel).map(\.target))
+    if held.contains(where: { !$0.holder.isSessionLevel && ofSession.contains($0.target) }) {
       throw refusal(
         "while holding both session-level and transaction-level locks on the same object")
     }
   }
 
-  private func refuseName(_ name: String) throws(EngineError) {
+  private func validateName(_ name: String) throws(EngineError) {
     if name.utf8.count > PreparedTransaction.nameLengthMax {
       throw .sql("22023", "transaction identifier \"\(name)\" is too long")
     }
@@ -110,7 +111,7 @@ struct TwoPhaseCommit {
     let words = isCommitted ? "COMMIT PREPARED" : "ROLLBACK PREPARED"
     if session.transaction?.isFailed == true { throw .failedTransaction() }
     try session.refuseDuringRecovery(words)
-    try session.refuseBlock(words)
+    try session.preventInTransactionBlock(words)
     guard let prepared = session.engine.prepared.first(where: { $0.state.name == name }) else {
       throw .sql("42704", "prepared transaction with identifier \"\(name)\" does not exist")
     }
@@ -126,7 +127,7 @@ struct TwoPhaseCommit {
     }
     try prepared.holder.endHeld(isCommitted: isCommitted)
     session.engine.prepared.removeAll { $0.holder === prepared.holder }
-    prepared.holder.letGo()
+    prepared.holder.tearDown()
     session.awaitStandbys()
     session.engine.checkpointIfDue(session)
     return session.tag(words)

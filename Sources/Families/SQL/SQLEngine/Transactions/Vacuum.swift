@@ -20,7 +20,7 @@ struct Vacuum {
     var removedCount = 0
     /// The number of deleted versions that cannot be removed yet, because a snapshot may still see
     /// them.
-    var heldCount = 0
+    var recentlyDeadCount = 0
     var keptCount = 0
   }
 
@@ -30,7 +30,7 @@ struct Vacuum {
   private let catalogVersion: Int
   private var nextPage = 0
   /// Whether so many versions are dead that scanning each index once beats a lookup per version.
-  private var sweeps = false
+  private var usesBulkDelete = false
   /// The versions that have been removed but not yet logged, in ascending order.
   private var removed: [Range<Int>] = []
   private(set) var report: Report
@@ -54,10 +54,10 @@ struct Vacuum {
   /// Vacuums all remaining pages.
   mutating func run(_ engine: SQLEngine, isAutomatic: Bool = false) {
     let limits = engine.vacuumLimits
-    let endedCount = heap.endedCount - heap.vacuumMark.endedCount
-    sweeps = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
-    while !isDone { goOver(engine.database, limits) }
-    settle(engine.database)
+    let endedCount = heap.deletedCount - heap.vacuumMark.endedCount
+    usesBulkDelete = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
+    while !isDone { vacuumPage(engine.database, limits) }
+    finishBatch(engine.database)
     if isAutomatic {
       heap.usage.autovacuums.add(at: engine.statementTime)
     } else {
@@ -69,27 +69,27 @@ struct Vacuum {
   /// Vacuums the next page.
   mutating func step(_ engine: SQLEngine) {
     guard !isDone else { return }
-    goOver(engine.database, engine.vacuumLimits)
-    settle(engine.database)
+    vacuumPage(engine.database, engine.vacuumLimits)
+    finishBatch(engine.database)
   }
 
-  private mutating func goOver(_ database: Database, _ limits: VacuumLimits) {
+  private mutating func vacuumPage(_ database: Database, _ limits: VacuumLimits) {
     let page = heap.pages[nextPage]
     let first = nextPage * HeapPage.rowCountMax
     nextPage += 1
     report.pageCount += 1
     guard page.removedCount < page.count else { return }
-    if page.isSettled(database.transactions) {
+    if page.isAllLive(database.transactions) {
       report.keptCount += page.count
       return
     }
-    for (place, version) in page.versions.enumerated() where !version.isRemoved {
+    for (slot, version) in page.versions.enumerated() where !version.isRemoved {
       if limits.allowRemoval(of: version, database.transactions) {
-        remove(first + place, database)
+        remove(first + slot, database)
       } else if version.xmax != TransactionManager.none,
         database.transactions.status(of: version.xmax) == .committed
       {
-        report.heldCount += 1
+        report.recentlyDeadCount += 1
       } else {
         report.keptCount += 1
       }
@@ -97,7 +97,7 @@ struct Vacuum {
   }
 
   private mutating func remove(_ version: Int, _ database: Database) {
-    for index in sweeps ? [] : indexes {
+    for index in usesBulkDelete ? [] : indexes {
       guard let attributes = index.attributes else { continue }
       // A partial index may have no entry for the version, which is harmless.
       database.indexes[index.storage]?.remove(
@@ -113,9 +113,9 @@ struct Vacuum {
   }
 
   /// Removes dead entries from the indexes that need a full scan, and logs the removed versions.
-  private mutating func settle(_ database: Database) {
+  private mutating func finishBatch(_ database: Database) {
     if !removed.isEmpty {
-      for index in indexes where sweeps || index.attributes == nil {
+      for index in indexes where usesBulkDelete || index.attributes == nil {
         database.indexes[index.storage]?.removeEntries { heap.version($0).isRemoved }
       }
     }
@@ -128,7 +128,7 @@ struct Vacuum {
 /// The snapshots and subtransactions whose row versions VACUUM must keep.
 struct VacuumLimits {
   /// The snapshots in use.
-  var views: [ReadView]
+  var snapshots: [MVCCSnapshot]
   /// Aborted subtransactions of waiting statements, which will see those writes again when they
   /// rerun.
   var revivable: Set<TransactionID>
@@ -141,30 +141,33 @@ struct VacuumLimits {
     guard version.xmax != TransactionManager.none,
       transactions.status(of: version.xmax) == .committed
     else { return false }
-    let ended = transactions.top(of: version.xmax)
-    return views.allSatisfy { $0.includes(ended) }
+    let ended = transactions.topLevelID(of: version.xmax)
+    return snapshots.allSatisfy { $0.includes(ended) }
   }
 }
 
 extension SQLEngine {
   /// The snapshots in use by any statement, transaction or cursor.
-  var views: [ReadView] {
+  var activeSnapshots: [MVCCSnapshot] {
     [pulledRows?.view].compactMap { $0 }
-      + sessions.flatMap { session -> [ReadView] in
-        let kept = session.transaction.map { [$0.readView].compactMap { $0 } + $0.heldViews } ?? []
-        return kept + (session.run?.readView.map { [$0] } ?? [])
+      + sessions.flatMap { session -> [MVCCSnapshot] in
+        let kept =
+          session.transaction.map { [$0.snapshot].compactMap { $0 } + $0.heldSnapshots } ?? []
+        return kept + (session.run?.snapshot.map { [$0] } ?? [])
       }
   }
 
   var vacuumLimits: VacuumLimits {
     VacuumLimits(
-      views: views, revivable: Set(sessions.flatMap { $0.run?.abortedParts.flatMap { $0 } ?? [] }))
+      snapshots: activeSnapshots,
+      revivable: Set(sessions.flatMap { $0.run?.abortedSubtransactions.flatMap { $0 } ?? [] }))
   }
 
   /// The xmin horizon: the lowest transaction ID that an active snapshot might not see.
   var horizon: TransactionID {
     let next = database.transactions.nextID
-    return views.map { view in min(view.running.first ?? view.end, view.end) }.min() ?? next
+    return activeSnapshots.map { view in min(view.running.first ?? view.xmax, view.xmax) }.min()
+      ?? next
   }
 
   func isRemovable(_ version: RowVersion) -> Bool {
@@ -176,9 +179,9 @@ extension SQLEngine {
   /// Vacuums the tables that have enough dead versions. A table with an open writer is postponed,
   /// because its dead versions are only known once the writer finishes. With several writers the
   /// table may never be idle, so it is postponed only until it has twice the threshold.
-  func vacuumWhereDue() {
+  func autovacuum() {
     guard pausedRuns.isEmpty else { return }
-    forgetOldTransactions()
+    truncateTransactionStatus()
     guard !database.vacuumDue.isEmpty else { return }
     for id in database.vacuumDue.sorted() {
       let writers = database.locks.states[.relation(id)]?.blockers(of: .shareRowExclusive, owner: 0)
@@ -197,7 +200,7 @@ extension SQLEngine {
   private func isVacuumOverdue(_ id: ObjectID) -> Bool {
     guard let heap = database.catalog.relation(id).flatMap({ database.heaps[$0.heap] })
     else { return false }
-    return heap.isVacuumWorthwhile(for: (heap.endedCount - heap.vacuumMark.endedCount) / 2)
+    return heap.isVacuumWorthwhile(for: (heap.deletedCount - heap.vacuumMark.endedCount) / 2)
       && !isLocked(id, for: .shareUpdateExclusive)
   }
 
@@ -208,22 +211,22 @@ extension SQLEngine {
   }
 
   /// Once many status entries have accumulated, discards those below the xmin horizon.
-  private func forgetOldTransactions() {
+  private func truncateTransactionStatus() {
     let transactions = database.transactions
-    guard transactions.isForgettingDue else { return }
+    guard transactions.isTruncationDue else { return }
     var horizon = min(horizon, transactions.running.first ?? transactions.nextID)
     if let oldest = vacuumLimits.revivable.min() { horizon = min(horizon, oldest) }
     if transactions.hasAborted(below: horizon) {
-      for heap in database.heaps.values { heap.forgetRolledBack(below: horizon, transactions) }
+      for heap in database.heaps.values { heap.freezeAborted(below: horizon, transactions) }
     }
-    transactions.forget(below: horizon)
+    transactions.truncate(below: horizon)
   }
 }
 
 extension Database {
   /// Schedules a table for autovacuum if enough of its versions have been deleted or updated.
-  func noteEnds(in heap: Heap, of relation: ObjectID) {
-    let ended = heap.endedCount - heap.vacuumMark.endedCount
+  func noteDeletions(in heap: Heap, of relation: ObjectID) {
+    let ended = heap.deletedCount - heap.vacuumMark.endedCount
     if ended > Heap.vacuumThreshold, heap.isVacuumWorthwhile(for: ended) {
       vacuumDue.insert(relation)
     }

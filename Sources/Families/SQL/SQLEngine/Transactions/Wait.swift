@@ -5,20 +5,20 @@ enum Wait: Equatable, Sendable {
   /// A table lock or an advisory lock, for which the session is queued.
   case lock(LockTarget, LockMode)
   /// The commit or abort of all of these (sub)transactions.
-  case parts([TransactionID])
+  case transactions([TransactionID])
   /// The end of the serializable transactions that could make a DEFERRABLE transaction's snapshot
   /// unsafe.
   case safeSnapshot([TransactionID])
   /// A point in time on the environment's clock.
   case time(milliseconds: Int64)
   /// The disconnection of a database's other sessions, with a deadline.
-  case departure(database: ObjectID, untilMilliseconds: Int64)
+  case disconnection(database: ObjectID, untilMilliseconds: Int64)
 
   /// The wait's deadline; nil if only `lock_timeout` limits it.
-  var endMilliseconds: Int64? {
+  var deadlineMilliseconds: Int64? {
     switch self {
-    case .time(let end), .departure(_, let end): end
-    case .lock, .parts, .safeSnapshot: nil
+    case .time(let end), .disconnection(_, let end): end
+    case .lock, .transactions, .safeSnapshot: nil
     }
   }
 }

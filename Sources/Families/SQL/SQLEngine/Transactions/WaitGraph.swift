@@ -40,21 +40,21 @@ struct WaitGraph {
       let hard = state.blockers(of: mode, owner: waiter).map {
         Edge(waiter: waiter, blocker: $0, wait: wait, isSoft: false)
       }
-      let ahead = state.line.prefix { $0.owner != waiter }.filter { $0.mode.conflicts(with: mode) }
+      let ahead = state.queue.prefix { $0.owner != waiter }.filter { $0.mode.conflicts(with: mode) }
       return hard
         + ahead.map { Edge(waiter: waiter, blocker: $0.owner, wait: wait, isSoft: true) }
-    case .parts(let parts), .safeSnapshot(let parts):
+    case .transactions(let parts), .safeSnapshot(let parts):
       var found: [Edge] = []
       for part in parts where engine.database.transactions.status(of: part) == .running {
-        let top = engine.database.transactions.top(of: part)
+        let top = engine.database.transactions.topLevelID(of: part)
         guard let owner = engine.holders.first(where: { $0.transaction?.id == top }) else {
           continue
         }
         found.append(
-          Edge(waiter: waiter, blocker: owner.number, wait: .parts([part]), isSoft: false))
+          Edge(waiter: waiter, blocker: owner.number, wait: .transactions([part]), isSoft: false))
       }
       return found
-    case .time, .departure: return []
+    case .time, .disconnection: return []
     }
   }
 
@@ -90,7 +90,7 @@ extension SQLEngine {
       // The victim is the session whose `deadlock_timeout` would expire first or, in a tie, the one
       // that closed the cycle.
       let victim = cycle.compactMap { edge in sessions.first { $0.number == edge.waiter } }
-        .min { patience(of: $0) < patience(of: $1) }
+        .min { deadlockTimeoutMilliseconds(of: $0) < deadlockTimeoutMilliseconds(of: $1) }
       guard let victim else { return nil }
       let error = deadlock(cycle, seenBy: victim)
       guard victim === session else {
@@ -104,7 +104,7 @@ extension SQLEngine {
     return nil
   }
 
-  private func patience(of session: SQLSession) -> Int64 {
+  private func deadlockTimeoutMilliseconds(of session: SQLSession) -> Int64 {
     session.settings.milliseconds(of: "deadlock_timeout")
   }
 
@@ -112,14 +112,14 @@ extension SQLEngine {
   private func reorder(_ cycle: [WaitGraph.Edge]) -> Bool {
     for edge in cycle where edge.isSoft {
       guard case .lock(let target, _) = edge.wait else { continue }
-      let line = database.locks.states[target]?.line.map(\.owner) ?? []
+      let line = database.locks.states[target]?.queue.map(\.owner) ?? []
       database.locks.move(edge.waiter, aheadOf: edge.blocker, in: target)
       let graph = WaitGraph(engine: self)
       if line.allSatisfy({ graph.cycle(through: $0) == nil }) {
         database.locks.grant(target)
         return true
       }
-      database.locks.arrange(target, line)
+      database.locks.restoreQueueOrder(target, line)
     }
     return false
   }
@@ -144,10 +144,10 @@ extension SQLEngine {
     case .lock(.advisoryPair(let high, let low, let database), let mode):
       "\(mode.catalogName) on advisory lock [\(DatabaseDefinition.oid(of: database)),"
         + "\(UInt32(bitPattern: high)),\(UInt32(bitPattern: low)),2]"
-    case .parts(let parts), .safeSnapshot(let parts):
-      "ShareLock on transaction \(database.transactions.top(of: parts.first ?? 0))"
+    case .transactions(let parts), .safeSnapshot(let parts):
+      "ShareLock on transaction \(database.transactions.topLevelID(of: parts.first ?? 0))"
     case .time: "a moment"
-    case .departure(let database, _):
+    case .disconnection(let database, _):
       "other sessions to leave database \(DatabaseDefinition.oid(of: database))"
     }
   }

@@ -60,8 +60,8 @@ enum ArrayText {
   ) throws(EngineError) {
     result.append(UInt8(ascii: "{"))
     let delimiter = delimiter(of: array.elementType, context)
-    for place in 0..<array.dimensions[depth].count {
-      if place > 0 { result.append(delimiter) }
+    for position in 0..<array.dimensions[depth].count {
+      if position > 0 { result.append(delimiter) }
       if depth + 1 < array.dimensions.count {
         try printed(array, depth: depth + 1, &index, into: &result, &context)
       } else {

@@ -28,7 +28,7 @@ extension ColumnVector {
 
   /// Appends a value, converting the storage to ``Storage/values(_:)`` if it cannot hold the value.
   mutating func append(_ value: SQLValue) {
-    if value.isNull, nulls.isEmpty { markNulls() }
+    if value.isNull, nulls.isEmpty { allocateNullFlags() }
     let marksNulls = value.isNull || !nulls.isEmpty
     if !appendTyped(value) {
       var values = (0..<count).map { self[$0] }

@@ -47,10 +47,10 @@ struct ColumnVector: Sendable {
       }
       for _ in 0..<length { bytes.append(UInt8(ascii: "-")) }
       bytes.withUnsafeMutableBufferPointer { buffer in
-        var place = buffer.count
+        var offset = buffer.count
         repeat {
-          place -= 1
-          buffer[place] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10)
+          offset -= 1
+          buffer[offset] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10)
           rest /= 10
         } while rest > 0
       }

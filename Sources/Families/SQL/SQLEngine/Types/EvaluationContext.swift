@@ -118,11 +118,11 @@ protocol CatalogAccess: AnyObject {
   func searchConfiguration(named path: [String]) -> SearchConfigurationName?
   func schemaName(_ id: UInt32) -> String?
   /// Evaluates a system catalog information function.
-  func answer(_ question: CatalogQuery, _ context: inout EvaluationContext)
+  func evaluate(_ query: CatalogQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
 
   /// The value of `current_user`, `session_user`, `current_database` or `current_schema`.
-  func sessionFact(_ name: String) -> String?
+  func sessionInfo(_ name: String) -> String?
   /// A setting's value as SHOW prints it; nil if there is no such setting.
   func setting(_ name: String) -> String?
   /// Changes a setting, and returns the resulting input and output settings.
@@ -165,10 +165,10 @@ final class BuiltinCatalog: CatalogAccess {
   }
   func searchConfiguration(named path: [String]) -> SearchConfigurationName? { nil }
   func schemaName(_ id: UInt32) -> String? { nil }
-  func answer(_ question: CatalogQuery, _ context: inout EvaluationContext)
+  func evaluate(_ query: CatalogQuery, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   { .null }
-  func sessionFact(_ name: String) -> String? { nil }
+  func sessionInfo(_ name: String) -> String? { nil }
   func userCast(from source: TypeID, to target: TypeID) -> UserCast? { nil }
   func setting(_ name: String) -> String? { nil }
   func changeSetting(_ name: String, to value: String?, isLocal: Bool) throws(EngineError)

@@ -14,8 +14,8 @@ enum RecordText {
     guard body.first == UInt8(ascii: "(") else { throw malformed("Missing left parenthesis.") }
     var index = body.startIndex + 1
     var values: [SQLValue] = []
-    for (place, field) in fields.enumerated() {
-      if place > 0 {
+    for (position, field) in fields.enumerated() {
+      if position > 0 {
         guard index < body.endIndex, body[index] == UInt8(ascii: ",") else {
           throw malformed("Too few columns.")
         }

@@ -51,7 +51,7 @@ enum RegistryNames {
       let isRole = type == .regrole
       guard
         case .int(let id) =
-          try context.catalog.answer(isRole ? .role(name) : .schema(name), &context)
+          try context.catalog.evaluate(isRole ? .role(name) : .schema(name), &context)
       else {
         throw isRole
           ? .sql("42704", "role \"\(name)\" does not exist")
@@ -60,7 +60,7 @@ enum RegistryNames {
       return id
     default:
       let question = CatalogQuery.routine(name, withTypes: type == .regprocedure)
-      guard case .int(let id) = try context.catalog.answer(question, &context) else {
+      guard case .int(let id) = try context.catalog.evaluate(question, &context) else {
         throw .sql("42883", "function \"\(name)\" does not exist")
       }
       return id
@@ -71,7 +71,7 @@ enum RegistryNames {
     _ id: UInt32, withTypes: Bool, _ context: inout EvaluationContext
   ) -> String? {
     let question = CatalogQuery.routineName(id, withTypes: withTypes)
-    guard case .text(let name)? = try? context.catalog.answer(question, &context) else {
+    guard case .text(let name)? = try? context.catalog.evaluate(question, &context) else {
       return nil
     }
     return String(decoding: name, as: UTF8.self)

@@ -95,13 +95,13 @@ enum ScalarText {
     }
     if value == 0 { return Array((value.sign == .minus ? "-0" : "0").utf8) }
     let shortest = isReal ? Float(value).description : value.description
-    let text = arrange(Array(shortest.utf8), fixedDigitsMax: isReal ? 6 : 15)
+    let text = reformat(Array(shortest.utf8), fixedDigitsMax: isReal ? 6 : 15)
     guard abs(value) >= (isReal ? 0x1p24 : 0x1p53), isHalfway(text, isReal: isReal) else {
       return text
     }
     for digitCount in 2...17 {
       let longer = Math.format(value, significantDigits: digitCount)
-      let text = arrange(Array(longer.utf8), fixedDigitsMax: isReal ? 6 : 15)
+      let text = reformat(Array(longer.utf8), fixedDigitsMax: isReal ? 6 : 15)
       guard (isReal ? Float(longer).map(Double.init) : Double(longer)) == value else { continue }
       if !isHalfway(text, isReal: isReal) { return text }
     }
@@ -122,7 +122,7 @@ enum ScalarText {
   }
 
   /// Reformats Swift's shortest round-trip text in the style of C's `%g`.
-  private static func arrange(_ shortest: [UInt8], fixedDigitsMax: Int) -> [UInt8] {
+  private static func reformat(_ shortest: [UInt8], fixedDigitsMax: Int) -> [UInt8] {
     var digits: [UInt8] = []
     var pointAt: Int?
     var exponent = 0

@@ -93,12 +93,12 @@ enum TextForm {
     case .regclass, .regtype, .regproc, .regprocedure, .regnamespace, .regrole, .regcollation:
       .int(try RegistryNames.parse(text, as: type.id, &context))
     case .vector: try StoredVector.fit(StoredVector(parsing: text).stored, modifier: type.modifier)
-    default: try parseWritten(text, type.id, &context)
+    default: try parseTextBacked(text, type.id, &context)
     }
   }
 
   /// Parses the types that are stored as canonical text.
-  private static func parseWritten(
+  private static func parseTextBacked(
     _ text: [UInt8], _ type: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue? {
     switch type {

@@ -4,17 +4,17 @@ import EngineAPI
 ///
 /// It is stored as one integer with the page number in the high bits, so it sorts as in PostgreSQL.
 enum TupleID {
-  private static let placeBitCount: Int64 = 16
+  private static let offsetBitCount: Int64 = 16
 
   /// The `tid` of the row version at a heap index.
   static func value(ofVersion index: Int) -> Int64 {
-    Int64(index / HeapPage.rowCountMax) << placeBitCount
+    Int64(index / HeapPage.rowCountMax) << offsetBitCount
       | Int64(index % HeapPage.rowCountMax + 1)
   }
 
   static func printed(_ value: Int64) -> [UInt8] {
-    let place = value & (1 << placeBitCount - 1)
-    return Array("(\(value >> placeBitCount),\(place))".utf8)
+    let offset = value & (1 << offsetBitCount - 1)
+    return Array("(\(value >> offsetBitCount),\(offset))".utf8)
   }
 
   static func parse(_ text: [UInt8]) throws(EngineError) -> Int64 {
@@ -23,10 +23,10 @@ enum TupleID {
     let parts = trimmed.dropFirst().prefix { $0 != ")" }.split(
       separator: ",", omittingEmptySubsequences: false)
     guard trimmed.first == "(", trimmed.contains(")"), parts.count == 2,
-      let page = UInt32(parts[0]), let place = UInt16(parts[1])
+      let page = UInt32(parts[0]), let offset = UInt16(parts[1])
     else {
       throw .sql("22P02", "invalid input syntax for type tid: \"\(written)\"")
     }
-    return Int64(page) << placeBitCount | Int64(place)
+    return Int64(page) << offsetBitCount | Int64(offset)
   }
 }

@@ -5,7 +5,7 @@ enum BuiltinTypes {
   /// All built-in types, including array types, by OID.
   static let byID: [TypeID: TypeInfo] = {
     var result: [TypeID: TypeInfo] = [:]
-    for type in base + pseudo + ranges + written + bundled {
+    for type in base + pseudo + ranges + textBacked + bundled {
       result[type.id] = type
       if type.arrayID != .none { result[type.arrayID] = array(of: type) }
     }

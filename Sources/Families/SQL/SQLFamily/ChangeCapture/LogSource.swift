@@ -19,7 +19,7 @@ struct LogSource: ChangeSource {
 
   let family = "sql"
   let method: ChangeFlow.Capture? = .log
-  let way = "its log"
+  let methodDescription = "its log"
   let table: String
 
   private var entity: String { SQLTable.literal(table) }
@@ -46,7 +46,7 @@ struct LogSource: ChangeSource {
       slot: row[0] ?? "", relation: row[1] ?? "", number: Int(row[2] ?? "") ?? 0, last: row[3])
   }
 
-  func isNoting(_ databases: any Databases) throws(EngineError) -> Bool {
+  func isCapturing(_ databases: any Databases) throws(EngineError) -> Bool {
     guard try SQLTable(name: Self.positions).exists(databases),
       let position = try position(databases)
     else { return false }
@@ -65,7 +65,8 @@ struct LogSource: ChangeSource {
     try SQLTable(name: table).shape(databases)
   }
 
-  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError) {
+  func begin(_ shape: FlowShape, isResnapshot: Bool, _ databases: any Databases) throws(EngineError)
+  {
     let relation = "\(entity)::regclass::oid"
     for statement in [
       """
@@ -89,42 +90,42 @@ struct LogSource: ChangeSource {
     let number = max(position.number, try SQLTable.lastNumber(databases))
     _ = try databases.run(
       "UPDATE \(Self.positions) SET relation = \(relation), number = \(number),"
-        + " last = '\(isAgain ? "[]" : "{}")' WHERE entity = \(entity)", in: family)
+        + " last = '\(isResnapshot ? "[]" : "{}")' WHERE entity = \(entity)", in: family)
     _ = try databases.run(
       "SELECT pg_create_logical_replication_slot('\(position.slot)', 'json_decoding')", in: family)
   }
 
-  func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
+  func pendingChanges(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
     guard let position = try position(databases) else { return [] }
     if position.last == "[]" {
       let number = position.number + 1
-      return [Change(number: number, .truncate, key: [], row: nil, place: "last = '{}'")]
+      return [Change(number: number, .truncate, key: [], row: nil, position: "last = '{}'")]
     }
     if let last = position.last {
-      let changes = try rows(behind: last, countMax, position, databases)
+      let changes = try rows(after: last, countMax, position, databases)
       if !changes.isEmpty { return changes }
       _ = try databases.run(
         "UPDATE \(Self.positions) SET last = NULL WHERE entity = \(entity)", in: family)
     }
-    return try logged(countMax, position, databases)
+    return try committedChanges(countMax, position, databases)
   }
 
   /// The next rows of the initial snapshot, in primary key order.
   private func rows(
-    behind last: String, _ countMax: Int, _ position: Position, _ databases: any Databases
+    after last: String, _ countMax: Int, _ position: Position, _ databases: any Databases
   ) throws(EngineError) -> [Change] {
     let columns = try SQLTable(name: table).keyColumns(databases)
     let names = columns.map(\.name)
     let keys = names.map { "t." + SQLTable.quoted($0) }.joined(separator: ", ")
-    var behind = ""
+    var condition = ""
     if case .array(let texts) = try Self.parsed(last) {
       let values = zip(texts, columns).map {
         "\(SQLTable.literal($0.stringValue ?? ""))::\($1.type)"
       }
-      behind = " WHERE (\(keys)) > (\(values.joined(separator: ", ")))"
+      condition = " WHERE (\(keys)) > (\(values.joined(separator: ", ")))"
     }
     let found = try databases.rows(
-      "SELECT \(SQLTable.key(names, of: "t")), to_json(t.*), \(keys) FROM \(table) t\(behind)"
+      "SELECT \(SQLTable.key(names, of: "t")), to_json(t.*), \(keys) FROM \(table) t\(condition)"
         + " ORDER BY \(keys) LIMIT \(countMax)", in: family)
     var changes: [Change] = []
     for row in found {
@@ -141,12 +142,12 @@ struct LogSource: ChangeSource {
         "flow", .usage, "the snapshot of \(table) cannot continue after the key \(last)",
         hint: "The key's text is not exact. Check the setting extra_float_digits.")
     }
-    changes[changes.count - 1].place = "last = " + SQLTable.literal(next.serialized())
+    changes[changes.count - 1].position = "last = " + SQLTable.literal(next.serialized())
     return changes
   }
 
   /// The changes committed since the slot's position.
-  private func logged(
+  private func committedChanges(
     _ countMax: Int, _ position: Position, _ databases: any Databases
   ) throws(EngineError) -> [Change] {
     // Read a larger batch, because each call decodes all pending WAL.
@@ -172,7 +173,7 @@ struct LogSource: ChangeSource {
       _ = try databases.run(
         "SELECT pg_replication_slot_advance('\(position.slot)', '\(end)')", in: family)
     }
-    if !changes.isEmpty { changes[changes.count - 1].place = "\(lines.count - 1)" }
+    if !changes.isEmpty { changes[changes.count - 1].position = "\(lines.count - 1)" }
     return changes
   }
 
@@ -182,14 +183,14 @@ struct LogSource: ChangeSource {
       + "'\(position.relation)')"
   }
 
-  func take(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
+  func acknowledge(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
     guard let last = changes.last, let position = try position(databases) else { return }
-    let lineCount = Int(last.place)
-    let place = lineCount == nil ? ", " + last.place : ""
+    let lineCount = Int(last.position)
+    let assignment = lineCount == nil ? ", " + last.position : ""
     // Save the number first. Changes redelivered after a crash then get higher numbers, matching
     // their later delivery.
     _ = try databases.run(
-      "UPDATE \(Self.positions) SET number = \(last.number)\(place) WHERE entity = \(entity)",
+      "UPDATE \(Self.positions) SET number = \(last.number)\(assignment) WHERE entity = \(entity)",
       in: family)
     guard let lineCount else { return }
     // Consume by count, because LSNs may differ when `\undo` replays these statements.
@@ -197,11 +198,11 @@ struct LogSource: ChangeSource {
       "SELECT count(*) FROM " + self.changes("get", lineCount, position), in: family)
   }
 
-  func waitingCount(_ databases: any Databases) throws(EngineError) -> Int {
+  func pendingCount(_ databases: any Databases) throws(EngineError) -> Int {
     guard let position = try position(databases) else { return 0 }
     var count = 0
     if let last = position.last {
-      count = try last == "[]" ? 1 : rows(behind: last, 1000, position, databases).count
+      count = try last == "[]" ? 1 : rows(after: last, 1000, position, databases).count
     }
     let rows = try databases.rows(
       "SELECT count(*) FROM " + changes("peek", nil, position), in: family)

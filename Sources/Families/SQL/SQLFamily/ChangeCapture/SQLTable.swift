@@ -77,11 +77,11 @@ struct SQLTable {
   /// above it, or its targets would reject its changes as stale.
   static func lastNumber(_ databases: any Databases) throws(EngineError) -> Int {
     var last = 0
-    for (table, question) in [
+    for (table, query) in [
       (TriggerSource.outbox, "SELECT last_value FROM \(TriggerSource.outbox)_number_seq"),
       (LogSource.positions, "SELECT max(number) FROM \(LogSource.positions)"),
     ] where try SQLTable(name: table).exists(databases) {
-      let rows = try databases.rows(question, in: "sql")
+      let rows = try databases.rows(query, in: "sql")
       last = max(last, Int((rows.first?.first ?? nil) ?? "") ?? 0)
     }
     return last

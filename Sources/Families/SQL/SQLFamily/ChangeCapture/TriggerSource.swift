@@ -13,14 +13,14 @@ struct TriggerSource: ChangeSource {
 
   let family = "sql"
   let method: ChangeFlow.Capture? = .trigger
-  let way = "a trigger"
+  let methodDescription = "a trigger"
   let table: String
 
   private var name: String { "flow_" + FlowShape(table: table).plainName }
   private var trigger: String { SQLTable.quoted(name) }
   private var entity: String { SQLTable.literal(table) }
 
-  func isNoting(_ databases: any Databases) throws(EngineError) -> Bool {
+  func isCapturing(_ databases: any Databases) throws(EngineError) -> Bool {
     try !databases.rows(
       "SELECT 1 FROM pg_trigger WHERE tgname = \(SQLTable.literal(name))"
         + " AND tgrelid = \(entity)::regclass", in: family
@@ -31,12 +31,13 @@ struct TriggerSource: ChangeSource {
     try SQLTable(name: table).shape(databases)
   }
 
-  func begin(_ shape: FlowShape, isAgain: Bool, _ databases: any Databases) throws(EngineError) {
-    if try isNoting(databases) { return }
+  func begin(_ shape: FlowShape, isResnapshot: Bool, _ databases: any Databases) throws(EngineError)
+  {
+    if try isCapturing(databases) { return }
     let number = try SQLTable.lastNumber(databases)
     _ = try databases.run("BEGIN", in: family)
     do throws(EngineError) {
-      for statement in opening(shape, behind: number, isAgain: isAgain) {
+      for statement in setupStatements(shape, after: number, isRestart: isResnapshot) {
         _ = try databases.run(statement, in: family)
       }
       _ = try databases.run("COMMIT", in: family)
@@ -47,7 +48,7 @@ struct TriggerSource: ChangeSource {
   }
 
   /// The statements that set up the capture, to be run in one transaction.
-  private func opening(_ shape: FlowShape, behind number: Int, isAgain: Bool) -> [String] {
+  private func setupStatements(_ shape: FlowShape, after number: Int, isRestart: Bool) -> [String] {
     let keys = shape.columns.filter(\.isKey).map(\.name)
     func key(of row: String) -> String { SQLTable.key(keys, of: row) }
     let into = "INSERT INTO \(Self.outbox) (entity, operation, key, row)"
@@ -90,12 +91,12 @@ struct TriggerSource: ChangeSource {
       CREATE TRIGGER flow_truncate BEFORE TRUNCATE ON \(table)
       FOR EACH STATEMENT EXECUTE FUNCTION \(trigger)()
       """,
-      "\(into) SELECT \(entity), 'truncate', '{}', NULL WHERE \(isAgain)",
+      "\(into) SELECT \(entity), 'truncate', '{}', NULL WHERE \(isRestart)",
       "\(into) SELECT \(entity), 'read', \(key(of: "t")), to_jsonb(t.*) FROM \(table) t",
     ]
   }
 
-  func waiting(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
+  func pendingChanges(_ countMax: Int, _ databases: any Databases) throws(EngineError) -> [Change] {
     try databases.rows(
       "SELECT number, operation, key, row FROM \(Self.outbox) WHERE entity = \(entity)"
         + " ORDER BY number LIMIT \(countMax)", in: family
@@ -110,12 +111,12 @@ struct TriggerSource: ChangeSource {
     }
   }
 
-  func take(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
+  func acknowledge(_ changes: [Change], _ databases: any Databases) throws(EngineError) {
     let numbers = changes.map { "\($0.number)" }.joined(separator: ", ")
     _ = try databases.run("DELETE FROM \(Self.outbox) WHERE number IN (\(numbers))", in: family)
   }
 
-  func waitingCount(_ databases: any Databases) throws(EngineError) -> Int {
+  func pendingCount(_ databases: any Databases) throws(EngineError) -> Int {
     let rows = try databases.rows(
       "SELECT count(*) FROM \(Self.outbox) WHERE entity = \(entity)", in: family)
     return Int((rows.first?.first ?? nil) ?? "") ?? 0

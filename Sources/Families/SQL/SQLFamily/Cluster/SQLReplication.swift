@@ -10,7 +10,7 @@ extension ReplicationSupport {
     support.errors.unconfirmed = (
       "40003", "result is ambiguous: too few nodes acknowledged the commit"
     )
-    support.errors.unread.code = "57P03"
+    support.errors.unconfirmedRead.code = "57P03"
     support.errors.lostTransactionCode = "08006"
     (support.errors.abortedCode, support.errors.inDoubtCode) = ("40001", "40003")
     support.rollbackStatements = ["ROLLBACK;"]
@@ -28,7 +28,7 @@ extension ReplicationSupport {
 extension SQLRouter {
   var beginStatement: String { "BEGIN;" }
 
-  func words(for outcome: CommitNode.Outcome) -> String {
+  func statement(for outcome: CommitNode.Outcome) -> String {
     outcome == .committed ? "COMMIT;" : "ROLLBACK;"
   }
 }

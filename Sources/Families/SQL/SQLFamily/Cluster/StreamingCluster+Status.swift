@@ -52,7 +52,7 @@ extension StreamingCluster {
         + "\(reachableCount) can respond"
     }
     for standby in sortedServers where standby.isStandby {
-      if let obstacle = standby.receiver.obstacle {
+      if let obstacle = standby.receiver.failureReason {
         return "\(obstacle); run loupe_rewind('\(primary.name)') on \(standby.name)"
       }
       if store == nil, standby.receiver.upstream.flatMap({ servers[$0] }) == nil {

@@ -233,8 +233,8 @@ final class StreamingCluster: ClusterModel {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     guard arguments.isEmpty else { throw .cluster("\\view replication takes no arguments") }
-    return ReplicationSnapshot(self)
+    return ReplicationViewModel(self)
   }
 }

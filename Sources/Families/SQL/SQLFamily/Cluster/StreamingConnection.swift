@@ -39,7 +39,7 @@ final class StreamingConnection: ClusterConnection {
   private var server: StreamingServer? { model.servers.values.first { $0.database === database } }
 
   private var isInTransaction: Bool {
-    local.preparing.map { $0.transactionState != TransactionState.none } ?? false
+    local.statementPreparer.map { $0.transactionState != TransactionState.none } ?? false
   }
 
   func peek(_ statement: ClientStatement) throws(EngineError) -> Outcome? {
@@ -63,7 +63,7 @@ final class StreamingConnection: ClusterConnection {
     queue.append(pending)
     startNext()
     guard !queue.isEmpty else { return }
-    pending.patience = 0
+    pending.timeout = 0
     if queue.count == 1 { watchQueue() }
   }
 
@@ -116,7 +116,7 @@ final class StreamingConnection: ClusterConnection {
             ? "Start the primary, or run SELECT pg_promote() on a standby. See \\nodes."
             : "No standby could be promoted. \\nodes shows why."))
     }
-    pending.patience = max(pending.patience, deadline - cluster.network.now + Ticks.second)
+    pending.timeout = max(pending.timeout, deadline - cluster.network.now + Ticks.second)
     cluster.network.after(Self.retryInterval, on: nil) { [self] in
       route(pending, deadline: deadline)
     }

@@ -41,7 +41,7 @@ extension StreamingServer {
   /// `retry_timeout`.
   func manageFailover() throws(EngineError) {
     guard let store = model.store else { return }
-    guard isStandby else { return try keepLease(in: store) }
+    guard isStandby else { return try maintainLease(in: store) }
     guard store.isReachable(from: id) else { return }
     let holder = store.currentHolder()
     if holder == id { return try promote() }
@@ -53,7 +53,7 @@ extension StreamingServer {
     if holder == nil, store.report(position, of: id) { try promote() }
   }
 
-  private func keepLease(in store: LeaseStore) throws(EngineError) {
+  private func maintainLease(in store: LeaseStore) throws(EngineError) {
     let age = network.now - lastRenewal
     guard age >= store.leaseTime / 3 else { return }
     if !store.isReachable(from: id) {

@@ -17,7 +17,7 @@ struct WALReceiver {
   var start = TimelineHistory.Position(timeline: 1, lsn: 0)
   var latestEndLSN: UInt64 = 0
   /// The reason why this node cannot stream from its upstream node; nil if none is known.
-  var obstacle: String?
+  var failureReason: String?
   /// When replay began waiting for a conflicting read-only transaction.
   var conflictStart: Tick?
 }
@@ -45,7 +45,9 @@ extension StreamingServer {
         if upstream.senders[id]?.connection == connection { upstream.senders[id] = nil }
       }
     }
-    (receiver.upstream, receiver.applicationName, receiver.obstacle) = (node, applicationName, nil)
+    (receiver.upstream, receiver.applicationName, receiver.failureReason) = (
+      node, applicationName, nil
+    )
     disconnect()
     connect()
   }
@@ -77,7 +79,7 @@ extension StreamingServer {
       try file.write(to: disk)
       closeSenders()
     }
-    (receiver.isStreaming, receiver.obstacle, receiver.start) = (true, nil, position)
+    (receiver.isStreaming, receiver.failureReason, receiver.start) = (true, nil, position)
     receiver.latestEndLSN = database.flushLSN
     noteContact()
   }
@@ -105,8 +107,8 @@ extension StreamingServer {
       let lsn = ReplicatedDatabase.text(ofLSN: fork.lsn)
       obstacle = "\(name) has WAL after \(lsn) that n\(upstream + 1) lacks"
     }
-    if obstacle != receiver.obstacle { network.note("cannot stream: \(obstacle)", at: id) }
-    (receiver.isStreaming, receiver.obstacle) = (false, obstacle)
+    if obstacle != receiver.failureReason { network.note("cannot stream: \(obstacle)", at: id) }
+    (receiver.isStreaming, receiver.failureReason) = (false, obstacle)
   }
 
   func receive(_ message: WALMessage) throws(EngineError) {

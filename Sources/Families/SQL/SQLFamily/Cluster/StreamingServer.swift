@@ -147,7 +147,7 @@ final class StreamingServer {
     while isAlive, !requests.isEmpty {
       cluster.changes += 1
       let request = requests.removeFirst()
-      run { () throws(EngineError) in try carryOut(request) }
+      run { () throws(EngineError) in try perform(request) }
     }
     guard isAlive else { return }
     if receiver.conflictStart != nil { run { () throws(EngineError) in try replayAndReport() } }
@@ -163,7 +163,7 @@ final class StreamingServer {
     }
   }
 
-  private func carryOut(_ request: Deferred) throws(EngineError) {
+  private func perform(_ request: Deferred) throws(EngineError) {
     switch request {
     case .reloadConfiguration: try reloadConfiguration()
     case .replay: try replayAndReport()

@@ -19,9 +19,9 @@ final class SQLClientState {
   var wasInTransaction = false
   /// The shards whose rows of distributed tables the open transaction has read.
   var readNodes = NodeSet()
-  var resultForms: ResultForms?
+  var resultFormats: ResultFormats?
   var lastStatement: ClientStatement?
-  /// A session that still has `resultForms`, because its statement waited for a lock.
+  /// A session that still has `resultFormats`, because its statement waited for a lock.
   var waitingSession: (any Session)?
 
   private unowned let client: ShardClient
@@ -37,15 +37,16 @@ final class SQLClientState {
     return state
   }
 
-  private func home() throws(EngineError) -> any Preparing {
-    guard let home = try cluster.session(of: client, at: try cluster.home()).preparing else {
+  private func home() throws(EngineError) -> any StatementPreparer {
+    guard let home = try cluster.session(of: client, at: try cluster.homeShard()).statementPreparer
+    else {
       throw EngineError("0A000", .unsupported, "this engine does not support driver connections")
     }
     return home
   }
 }
 
-extension SQLClientState: Preparing {
+extension SQLClientState: StatementPreparer {
   func statements(in text: Span<UInt8>) throws(EngineError) -> [Range<Int>] {
     try home().statements(in: text)
   }
@@ -64,7 +65,7 @@ extension SQLClientState: Preparing {
   func preparedStatement(named name: String) -> PreparedText? { prepared[name] }
   func setting(_ name: String) -> String? { (try? home())?.setting(name) }
   var processNumber: Int { (try? home())?.processNumber ?? 0 }
-  var givenSettings: [String: String] { (try? home())?.givenSettings ?? [:] }
+  var explicitSettings: [String: String] { (try? home())?.explicitSettings ?? [:] }
 
   var isOnlyReading: Bool {
     guard let lastStatement, let statement = try? SQLRequest.parse(lastStatement),

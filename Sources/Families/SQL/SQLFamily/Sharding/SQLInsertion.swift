@@ -22,32 +22,32 @@ struct SQLInsertion {
   /// DEFAULT.
   mutating func overrideValues() {
     guard insert.overriding == .user else { return }
-    for place in columns.indices where columns[place]?.isIdentity == true {
-      for row in rows.indices where place < rows[row].count {
-        rows[row][place] = Expression(.defaultValue)
+    for position in columns.indices where columns[position]?.isIdentity == true {
+      for row in rows.indices where position < rows[row].count {
+        rows[row][position] = Expression(.defaultValue)
       }
     }
   }
 
-  private func place(of column: SQLTables.Column) -> Int? {
+  private func columnIndex(of column: SQLTables.Column) -> Int? {
     columns.firstIndex { $0?.number == column.number }
   }
 
   /// A row's explicit value for a column; nil if the row uses the default.
-  func given(_ column: SQLTables.Column, in row: Int) -> Expression? {
-    guard let place = place(of: column), place < rows[row].count,
-      rows[row][place].kind != .defaultValue
+  func explicitValue(_ column: SQLTables.Column, in row: Int) -> Expression? {
+    guard let position = columnIndex(of: column), position < rows[row].count,
+      rows[row][position].kind != .defaultValue
     else { return nil }
-    return rows[row][place]
+    return rows[row][position]
   }
 
   mutating func set(_ column: SQLTables.Column, to value: Expression, in row: Int) {
-    if column.isAlwaysDrawn { insert.overriding = .system }
+    if column.isGeneratedAlways { insert.overriding = .system }
     isChanged = true
-    let place = place(of: column) ?? columns.count
-    if place == columns.count { columns.append(column) }
-    while rows[row].count <= place { rows[row].append(Expression(.defaultValue)) }
-    rows[row][place] = value
+    let position = columnIndex(of: column) ?? columns.count
+    if position == columns.count { columns.append(column) }
+    while rows[row].count <= position { rows[row].append(Expression(.defaultValue)) }
+    rows[row][position] = value
   }
 
   /// The statement restricted to the given rows.
@@ -76,7 +76,7 @@ struct SQLInsertion {
 
 extension InsertStatement {
   /// The expressions in ON CONFLICT and RETURNING, which are evaluated for each inserted row.
-  var laterExpressions: [Expression] {
+  var perRowExpressions: [Expression] {
     var found = returning.map(\.expression)
     guard case .update(let assignments, let filter)? = onConflict?.action else { return found }
     found += assignments.map { assignment in

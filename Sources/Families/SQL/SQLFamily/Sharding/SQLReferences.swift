@@ -7,15 +7,15 @@ struct SQLReferences {
   /// Whether the statement uses a view or a user-defined function, which may read any table.
   private(set) var isOpaque = false
   /// Whether the statement takes a value from a sequence.
-  private(set) var drawsNumbers = false
+  private(set) var advancesSequence = false
   /// Whether the statement sets a sequence.
-  private(set) var setsNumbers = false
+  private(set) var setsSequence = false
   /// The names of the functions that it calls.
   private(set) var functions: Set<String> = []
 
-  var spread: [SQLTables.Table] { tables.filter(\.isSpread) }
+  var shardedTables: [SQLTables.Table] { tables.filter(\.isSharded) }
   /// Whether the statement may read rows that no single shard has in full.
-  var needsShards: Bool { isOpaque || tables.contains(where: \.isSpread) }
+  var needsShards: Bool { isOpaque || tables.contains(where: \.isSharded) }
 
   init(_ statement: Statement, in known: SQLTables) {
     var names: [QualifiedName] = []
@@ -43,7 +43,7 @@ struct SQLReferences {
     tables = names.compactMap { known.table($0) }
     isOpaque = tables.contains(where: \.isView) || !calls.isDisjoint(with: known.functions)
     functions = calls
-    (drawsNumbers, setsNumbers) = (calls.contains("nextval"), calls.contains("setval"))
+    (advancesSequence, setsSequence) = (calls.contains("nextval"), calls.contains("setval"))
   }
 
   init(_ expressions: [Expression], in known: SQLTables) {

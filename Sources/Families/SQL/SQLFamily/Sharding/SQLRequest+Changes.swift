@@ -5,14 +5,16 @@ import Topologies
 extension SQLRequest {
   func run(_ update: UpdateStatement) throws(EngineError) -> Outcome {
     guard let table = tables.table(update.table.name) else { return try runAtHome() }
-    try requireKey(of: table, in: update.assignments)
+    try requireUnchangedKey(of: table, in: update.assignments)
     return try change(
       table, update.table, .update(update), joining: update.from, where: update.filter,
       hasWith: update.with != nil)
   }
 
   /// Rejects an update of the shard key, because rows cannot move between shards.
-  func requireKey(of table: SQLTables.Table, in assignments: [Assignment]) throws(EngineError) {
+  func requireUnchangedKey(of table: SQLTables.Table, in assignments: [Assignment])
+    throws(EngineError)
+  {
     let changed = assignments.flatMap { assignment in
       switch assignment {
       case .single(let target, _): [target.column.text]
@@ -39,19 +41,19 @@ extension SQLRequest {
   ) throws(EngineError) -> Outcome {
     try requireTable(table)
     let references = SQLReferences(parsed, in: tables)
-    if !table.isSpread, !references.needsShards { return try runEverywhere() }
+    if !table.isSharded, !references.needsShards { return try runEverywhere() }
     let scope = SQLScope([.table(target)] + others, where: filter, in: tables)
-    let isSeen = scope.isSimple && scope.items.count == references.spread.count + 1
-    guard table.isSpread, isSeen, !references.isOpaque, !hasWith else {
-      return try runWithConstants(parsed, or: elsewhere(table))
+    let isSeen = scope.isSimple && scope.items.count == references.shardedTables.count + 1
+    guard table.isSharded, isSeen, !references.isOpaque, !hasWith else {
+      return try runWithConstants(parsed, or: crossShardReadError(table))
     }
     let nodes = try nodes(of: scope) ?? cluster.serving
-    guard nodes.count == 1 || scope.isOneGroup else { throw elsewhere(table) }
+    guard nodes.count == 1 || scope.isOneGroup else { throw crossShardReadError(table) }
     if client.route.reason.isEmpty {
       client.route.reason = "no condition on the shard key selects a shard"
     }
     let outcome = try run(at: nodes, isWrite: true)
-    return nodes.count > 1 ? outcome.noting(client.route.notice.map { [$0] } ?? []) : outcome
+    return nodes.count > 1 ? outcome.addingNotices(client.route.notice.map { [$0] } ?? []) : outcome
   }
 
   /// Rejects a write through a view, because the router cannot tell which shards hold its rows.
@@ -62,7 +64,7 @@ extension SQLRequest {
       hint: "Write to the underlying table.")
   }
 
-  func elsewhere(_ table: SQLTables.Table) -> EngineError {
+  func crossShardReadError(_ table: SQLTables.Table) -> EngineError {
     refused(
       "a write to \"\(table.name)\" cannot read rows from other shards",
       hint: "Join the tables on their shard keys, or read the rows first and then write by key.")

@@ -15,10 +15,10 @@ extension SQLRequest {
   /// Runs a query whose rows the router reads.
   func result(of query: Query) throws(EngineError) -> Outcome {
     var request = request(Deparser.text(query))
-    request.forms = nil
+    request.formats = nil
     let outcome = try request.run(query)
     guard case .blocked = outcome else { return outcome }
-    cluster.stopWaits(of: client.name)
+    cluster.cancelWaits(of: client.name)
     throw EngineError("55P03", .conflict, "could not obtain lock on the rows of a subquery")
   }
 
@@ -31,9 +31,9 @@ extension SQLRequest {
     // Keep the source type if it differs from the target's, so that an assignment cast converts the
     // value instead of the input function.
     var casts: [TypeName?] = []
-    for (place, column) in source.columns.enumerated() {
+    for (index, column) in source.columns.enumerated() {
       let isRead =
-        column.type == "text" || place < columns.count && columns[place]?.type == column.type
+        column.type == "text" || index < columns.count && columns[index]?.type == column.type
       casts.append(isRead ? nil : try SQLParser.parseTypeName(column.type))
     }
     return try source.cellTexts().map { row in
@@ -63,7 +63,7 @@ extension SQLRequest {
     var mapping = SyntaxMapping()
     mapping.expression = { expression in
       guard failure == nil, SQLReferences([expression], in: tables).needsShards else { return nil }
-      do throws(EngineError) { return try answered(expression) } catch {
+      do throws(EngineError) { return try evaluatedSubquery(expression) } catch {
         failure = error
         return nil
       }
@@ -78,7 +78,7 @@ extension SQLRequest {
   }
 
   /// - Returns: nil if the expression is not a subquery.
-  private func answered(_ expression: Expression) throws(EngineError) -> Expression? {
+  private func evaluatedSubquery(_ expression: Expression) throws(EngineError) -> Expression? {
     switch expression.kind {
     case .subquery, .exists, .arrayQuery: return try constant(for: expression)
     case .inQuery(let operand, let query, let isNegated):

@@ -10,25 +10,25 @@ extension SQLRequest {
     let isAlone = client.transaction == nil
     if isAlone { try cluster.begin(client) }
     do throws(EngineError) {
-      let session = try cluster.session(of: client, at: try cluster.home())
-      let before = try router.check(session)
+      let session = try cluster.session(of: client, at: try cluster.homeShard())
+      let before = try router.loadTables(session)
       let outcome = try run(at: cluster.serving, isWrite: true, isSame: true)
-      client.transaction?.hasDefined = true
-      let after = try router.check(session)
+      client.transaction?.hasDDL = true
+      let after = try router.loadTables(session)
       try after.checkKeys(since: before)
-      let fresh = after.spread.filter { before.table(like: $0)?.isSpread != true }
+      let fresh = after.shardedTables.filter { before.table(like: $0)?.isSharded != true }
       var remarks = fresh.map { "\"\($0.name)\" is sharded by \($0.keyName ?? "")" }
       if case .createTable(let create) = parsed {
-        if let table = after.table(create.name), !table.isSpread {
+        if let table = after.table(create.name), !table.isSharded {
           remarks.append("every shard has a full copy of \"\(table.name)\"")
         }
         // A new table has no rows to redistribute.
-        try settle(after, since: before, [])
+        try redistribute(after, since: before, [])
       } else {
-        try settle(after, since: before, fresh)
+        try redistribute(after, since: before, fresh)
       }
       if isAlone { remarks += try cluster.commit(client) }
-      return outcome.noting(remarks)
+      return outcome.addingNotices(remarks)
     } catch {
       if isAlone { cluster.rollBack(client) }
       throw error
@@ -38,48 +38,49 @@ extension SQLRequest {
   /// After DDL, keeps each row on exactly one shard, and makes new sequences generate distinct
   /// values on each shard.
   /// - Parameter whole: newly sharded tables, of which each shard still has a full copy.
-  private func settle(_ after: SQLTables, since before: SQLTables, _ whole: [SQLTables.Table])
+  private func redistribute(_ after: SQLTables, since before: SQLTables, _ whole: [SQLTables.Table])
     throws(EngineError)
   {
-    let turned = after.spread.filter { table in
-      before.table(like: table).map { $0.isSpread && $0.keyColumn != table.keyColumn } ?? false
+    let turned = after.shardedTables.filter { table in
+      before.table(like: table).map { $0.isSharded && $0.keyColumn != table.keyColumn } ?? false
     }
-    let known = Set(before.spacedSequences)
-    let sequences = after.spacedSequences.filter { !known.contains($0) }
+    let known = Set(before.interleavedSequences)
+    let sequences = after.interleavedSequences.filter { !known.contains($0) }
     guard !whole.isEmpty || !turned.isEmpty || !sequences.isEmpty else { return }
-    let answers = cluster.ask(
+    let replies = cluster.dispatch(
       cluster.serving, "redistribute rows by the new shard key", for: client
     ) {
       (node) throws(EngineError) in
-      let keeper = housekeeper(at: node)
+      let keeper = maintenance(at: node)
       for table in turned {
-        guard try keeper.foreignKeys(of: table, at: node, cluster.map).isEmpty else {
+        guard try keeper.keysOfOtherShards(of: table, at: node, cluster.map).isEmpty else {
           throw SQLTables.changedKey(of: table)
         }
       }
       _ = try keeper.removeForeignRows(of: whole, at: node, cluster.map)
       guard !sequences.isEmpty else { return }
-      try keeper.space(sequences, at: node)
-      for table in after.spread {
-        guard let old = before.table(like: table), old.isSpread else { continue }
+      try keeper.interleave(sequences, at: node)
+      for table in after.shardedTables {
+        guard let old = before.table(like: table), old.isSharded else { continue }
         // All shards have filled a new column with the same numbers.
         let added = table.columns.filter { new in !old.columns.contains { $0.number == new.number }
         }
         for column in added where column.sequence.map(sequences.contains) ?? false {
-          _ = try keeper.ask("UPDATE \(table.text) SET \(Deparser.quoted(column.name)) = DEFAULT;")
+          _ = try keeper.execute(
+            "UPDATE \(table.text) SET \(Deparser.quoted(column.name)) = DEFAULT;")
         }
       }
     }
-    _ = try cluster.results(answers)
+    _ = try cluster.results(replies)
   }
 
   /// Shard maintenance that runs inside the client's transaction.
-  private func housekeeper(at node: Int) -> SQLShardMaintenance {
-    SQLShardMaintenance { (question) throws(EngineError) in
-      switch try cluster.run(ClientStatement(Array(question.utf8)), at: node, for: client) {
+  private func maintenance(at node: Int) -> SQLShardMaintenance {
+    SQLShardMaintenance { (query) throws(EngineError) in
+      switch try cluster.run(ClientStatement(Array(query.utf8)), at: node, for: client) {
       case .rows(let source): return try source.cellTexts()
       case .blocked:
-        cluster.stopWaits(of: client.name)
+        cluster.cancelWaits(of: client.name)
         throw EngineError("55P03", .conflict, "could not obtain lock on rows of n\(node + 1)")
       default: return []
       }
@@ -92,13 +93,13 @@ extension SQLRequest {
         "CREATE TABLE AS EXECUTE is not supported on shards",
         hint: "Use CREATE TABLE and then INSERT … SELECT.")
     }
-    try requireWholeSource(create.source)
+    try requireUnshardedSource(create.source)
     return try define(.createTableAs(create))
   }
 
   /// Rejects a source query on sharded tables, because every shard builds the new table from its
   /// own rows.
-  func requireWholeSource(_ source: Statement) throws(EngineError) {
+  func requireUnshardedSource(_ source: Statement) throws(EngineError) {
     guard SQLReferences(source, in: tables).needsShards else { return }
     throw refused(
       "creating a table from a query on sharded rows is not supported",

@@ -12,7 +12,7 @@ extension SQLRequest {
   func gather(
     _ references: SQLReferences, _ filter: (item: SQLScope.Item, condition: Expression)?
   ) throws(EngineError) -> Outcome {
-    if client.transaction?.hasDefined == true {
+    if client.transaction?.hasDDL == true {
       throw refused(
         "a transaction that has changed tables cannot gather rows from several shards",
         hint: "COMMIT first.")
@@ -22,28 +22,28 @@ extension SQLRequest {
     where !table.isView && !wanted.contains(table) {
       // The home shard has all rows of an unsharded table, but an open transaction needs its own
       // view of them.
-      if table.isSpread || client.transaction != nil && table.kind == "r" { wanted.append(table) }
+      if table.isSharded || client.transaction != nil && table.kind == "r" { wanted.append(table) }
     }
-    let home = try cluster.home()
+    let home = try cluster.homeShard()
     state.readNodes = NodeSet(cluster.serving)
-    let names = wanted.filter(\.isSpread).map(\.name).joined(separator: ", ")
-    let answers = cluster.ask(cluster.serving, "rows of \(names)", for: client) {
+    let names = wanted.filter(\.isSharded).map(\.name).joined(separator: ", ")
+    let replies = cluster.dispatch(cluster.serving, "rows of \(names)", for: client) {
       (node) throws(EngineError) -> [[UInt8]] in
       var (texts, count) = ([[UInt8]](), 0)
       for table in wanted {
-        guard table.isSpread || node == home else {
+        guard table.isSharded || node == home else {
           texts.append([])
           continue
         }
-        let question = ClientStatement(Array(Self.question(for: table, filter).utf8))
+        let question = ClientStatement(Array(Self.fetchStatement(for: table, filter).utf8))
         let (lines, lineCount) = try cluster.run(question, at: node, for: client).lines()
         texts.append(lines)
-        if table.isSpread { count += lineCount }
+        if table.isSharded { count += lineCount }
       }
-      client.route.noteMoved(count, from: node)
+      client.route.recordMovedRows(count, from: node)
       return texts
     }
-    let texts = try cluster.results(answers)
+    let texts = try cluster.results(replies)
     guard client.route.movedCount <= Self.movedCountMax else {
       throw EngineError(
         "54000", .limit,
@@ -51,21 +51,21 @@ extension SQLRequest {
         hint: "Add a condition on the shard key to query a single shard.")
     }
     let outcome = try run(
-      over: wanted.enumerated().map { place, table in
-        (table, texts.flatMap { $0[place] })
+      over: wanted.enumerated().map { index, table in
+        (table, texts.flatMap { $0[index] })
       })
-    return outcome.noting(client.route.notice.map { [$0] } ?? [])
+    return outcome.addingNotices(client.route.notice.map { [$0] } ?? [])
   }
 
   /// The COPY statement that fetches a table's rows from a shard.
-  private static func question(
+  private static func fetchStatement(
     for table: SQLTables.Table, _ filter: (item: SQLScope.Item, condition: Expression)?
   ) -> String {
     guard let filter, table == filter.item.table else {
-      return "COPY \(table.text) (\(table.written)) TO STDOUT;"
+      return "COPY \(table.text) (\(table.insertableColumnList)) TO STDOUT;"
     }
     return
-      "COPY (SELECT \(table.written) FROM \(table.text) AS \(Deparser.quoted(filter.item.alias))"
+      "COPY (SELECT \(table.insertableColumnList) FROM \(table.text) AS \(Deparser.quoted(filter.item.alias))"
       + " WHERE \(Deparser.text(filter.condition))) TO STDOUT;"
   }
 
@@ -76,10 +76,10 @@ extension SQLRequest {
     let gathering = try gathered(rows)
     let session = try cluster.session(of: client, in: gathering)
     _ = try gathering.takeChange()
-    session.preparing?.resultForms = forms
-    let outcome = try statement.run(in: session).whole()
+    session.statementPreparer?.resultFormats = formats
+    let outcome = try statement.run(in: session).materialized()
     // Commit first, because side effects such as `nextval` can only be detected afterward.
-    if client.transaction != nil { _ = try session.execute(router.words(for: .committed)) }
+    if client.transaction != nil { _ = try session.execute(router.statement(for: .committed)) }
     guard try gathering.takeChange() else { return outcome }
     throw refused(
       "a query with side effects is not supported across shards",
@@ -97,7 +97,7 @@ extension SQLRequest {
     for (table, lines) in rows {
       _ = try loader.execute("DELETE FROM \(table.text);")
       if !lines.isEmpty {
-        _ = try loader.execute(table.filling(with: lines).span, parameters: .none)
+        _ = try loader.execute(table.copyStatement(with: lines).span, parameters: .none)
       }
     }
     loader.close()

@@ -11,11 +11,11 @@ extension SQLRequest {
       throw refused(
         "WITH before INSERT is not supported on shards", hint: "Use INSERT … SELECT without WITH.")
     }
-    guard !SQLReferences(insert.laterExpressions, in: tables).needsShards else {
-      throw elsewhere(table)
+    guard !SQLReferences(insert.perRowExpressions, in: tables).needsShards else {
+      throw crossShardReadError(table)
     }
     if case .update(let assignments, _)? = insert.onConflict?.action {
-      try requireKey(of: table, in: assignments)
+      try requireUnchangedKey(of: table, in: assignments)
     }
     var insertion = SQLInsertion(insert, into: table)
     if case .query(let query) = insert.source {
@@ -23,7 +23,7 @@ extension SQLRequest {
         // Let a shard report the error for rows of different lengths.
         guard Set(rows.map(\.count)).count < 2 else { return try runAtHome() }
         insertion.rows = rows
-        try settle(&insertion)
+        try precomputeValues(&insertion)
       } else {
         // Run the source query first, and insert its rows as values.
         insertion.rows = try values(of: query, for: insertion.columns)
@@ -36,10 +36,10 @@ extension SQLRequest {
       guard insertion.isChanged else { return try runEverywhere() }
       client.route.reason = "every shard has a full copy of the table"
       try router.alignSequences(of: cluster)
-      let all = try written(insertion, insertion.rows)
+      let all = try deparsed(insertion, insertion.rows)
       return try run(cluster.serving.map { ($0, all) }, isWrite: true, isSame: true)
     }
-    return try spread(&insertion, table, key)
+    return try distribute(&insertion, table, key)
   }
 
   private func insertNothing(_ insert: InsertStatement) throws(EngineError) -> Outcome {
@@ -52,7 +52,7 @@ extension SQLRequest {
       RowList(columns: columns, batch: RowBatch(columnCount: columns.count), tag: "INSERT 0 0"))
   }
 
-  private func written(_ insertion: SQLInsertion, _ rows: [[Expression]]) throws(EngineError)
+  private func deparsed(_ insertion: SQLInsertion, _ rows: [[Expression]]) throws(EngineError)
     -> ClientStatement
   {
     guard let text = Deparser.text(try insertion.statement(with: rows)) else {
@@ -63,15 +63,15 @@ extension SQLRequest {
   }
 
   /// Evaluates the values that read other shards or use a sequence, before the rows are sent.
-  private func settle(_ insertion: inout SQLInsertion) throws(EngineError) {
+  private func precomputeValues(_ insertion: inout SQLInsertion) throws(EngineError) {
     for row in insertion.rows.indices {
-      for place in insertion.rows[row].indices {
-        let expression = insertion.rows[row][place]
+      for index in insertion.rows[row].indices {
+        let expression = insertion.rows[row][index]
         if expression.isConstant || expression.kind == .defaultValue { continue }
         let references = SQLReferences([expression], in: tables)
-        guard references.needsShards || references.drawsNumbers else { continue }
-        let column = place < insertion.columns.count ? insertion.columns[place] : nil
-        insertion.rows[row][place] = try constant(for: expression, in: column)
+        guard references.needsShards || references.advancesSequence else { continue }
+        let column = index < insertion.columns.count ? insertion.columns[index] : nil
+        insertion.rows[row][index] = try constant(for: expression, in: column)
         insertion.isChanged = true
       }
     }
@@ -80,42 +80,42 @@ extension SQLRequest {
   // MARK: - Distributing rows
 
   /// Sends each row to its shard.
-  private func spread(
+  private func distribute(
     _ insertion: inout SQLInsertion, _ table: SQLTables.Table, _ key: SQLTables.Column
   ) throws(EngineError) -> Outcome {
-    for column in table.columns where column.isDrawnAtHome && column != key {
-      for row in insertion.rows.indices where insertion.given(column, in: row) == nil {
-        try draw(column, nil, for: row, &insertion)
+    for column in table.columns where column.isGeneratedAtHome && column != key {
+      for row in insertion.rows.indices where insertion.explicitValue(column, in: row) == nil {
+        try materialize(column, nil, for: row, &insertion)
       }
     }
     var parts: [Int: [[Expression]]] = [:]
     for row in insertion.rows.indices {
-      let given = insertion.given(key, in: row)
+      let given = insertion.explicitValue(key, in: row)
       // Evaluate the shard key once here, so that the shard does not compute a different value.
-      if given?.isConstant != true { try draw(key, given, for: row, &insertion) }
-      let value = insertion.given(key, in: row) ?? Expression(.literal(.null))
+      if given?.isConstant != true { try materialize(key, given, for: row, &insertion) }
+      let value = insertion.explicitValue(key, in: row) ?? Expression(.literal(.null))
       let found = try shardKey(value, key)
       let node = cluster.map.shard(of: found)
-      cluster.load.note(found, at: cluster.map.point(of: found), on: node)
-      client.route.reason = "\(key.name) = \(found.words) belongs to n\(node + 1)"
+      cluster.load.record(found, at: cluster.map.point(of: found), on: node)
+      client.route.reason = "\(key.name) = \(found.displayText) belongs to n\(node + 1)"
       parts[node, default: []].append(insertion.rows[row])
     }
     let nodes = parts.keys.sorted()
     if nodes.count == 1, !insertion.isChanged { return try run(at: nodes, isWrite: true) }
     if nodes.count > 1 { client.route.reason = "its rows belong to \(nodes.count) shards" }
     var statements: [(node: Int, statement: ClientStatement)] = []
-    for node in nodes { statements.append((node, try written(insertion, parts[node] ?? []))) }
+    for node in nodes { statements.append((node, try deparsed(insertion, parts[node] ?? []))) }
     return try run(statements, isWrite: true)
   }
 
   /// Evaluates a column's value now, and stores it in the row as a literal.
   /// - Parameter expression: nil for the column's default.
-  private func draw(
+  private func materialize(
     _ column: SQLTables.Column, _ expression: Expression?, for row: Int,
     _ insertion: inout SQLInsertion
   ) throws(EngineError) {
     var value: String?
-    if let text = expression.map({ Deparser.text($0) }) ?? column.drawText {
+    if let text = expression.map({ Deparser.text($0) }) ?? column.defaultExpression {
       value = try self.value(of: "CAST((\(text)) AS \(column.type))::text")
     }
     insertion.set(column, to: Expression(.literal(value.map { .string($0) } ?? .null)), in: row)

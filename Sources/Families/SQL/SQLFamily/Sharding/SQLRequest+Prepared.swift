@@ -22,7 +22,7 @@ extension SQLRequest {
       home.cancelWait()
       throw EngineError("55P03", .conflict, "could not obtain lock to prepare \"\(name)\"")
     }
-    state.prepared[name] = home.preparing?.preparedStatement(named: name).map {
+    state.prepared[name] = home.statementPreparer?.preparedStatement(named: name).map {
       PreparedText(text: text, parameterTypes: $0.parameterTypes)
     }
     return outcome
@@ -111,6 +111,6 @@ extension SQLRequest {
       + "\(declare.isHeld ? "WITH HOLD " : "")FOR SELECT \(items.joined(separator: ", ")) "
       + "FROM (VALUES \(values.joined(separator: ", "))) AS gathered"
       + (rows.isEmpty ? " LIMIT 0;" : ";")
-    return try run([(try cluster.home(), ClientStatement(Array(text.utf8)))], isWrite: false)
+    return try run([(try cluster.homeShard(), ClientStatement(Array(text.utf8)))], isWrite: false)
   }
 }

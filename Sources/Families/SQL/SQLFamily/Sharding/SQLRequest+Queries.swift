@@ -12,32 +12,33 @@ extension SQLRequest {
         hint: "Run it as a separate statement in the same transaction.")
     }
     if query.into != nil {
-      try requireWholeSource(.query(query))
+      try requireUnshardedSource(.query(query))
       return try define(.query(query))
     }
     let references = SQLReferences(.query(query), in: tables)
     if references.functions.contains("set_config") { return try configure(references) }
     try requireHomeSequences(references)
-    if references.setsNumbers { return try set(query, references) }
+    if references.setsSequence { return try set(query, references) }
     guard references.needsShards else { return try runAtHome() }
     var filter: (item: SQLScope.Item, condition: Expression)?
     // A CTE's name may shadow that of a table.
     if case .select(let core) = query.body, query.with == nil, !references.isOpaque {
       let scope = SQLScope(core.from, where: core.filter, in: tables)
-      if scope.isSimple, scope.items.count == references.spread.count {
+      if scope.isSimple, scope.items.count == references.shardedTables.count {
         if let nodes = try nodes(of: scope), nodes.count == 1 {
           state.readNodes.insert(nodes[0])
           return try run(at: nodes, isWrite: !query.locking.isEmpty)
         }
         if let item = scope.items.first, scope.items.count == 1, core.from.count == 1 {
-          if case .table = core.from[0], let condition = core.filter, condition.canBeSent {
+          if case .table = core.from[0], let condition = core.filter, condition.canBePushedDown {
             filter = (item, condition)
           }
           // In an outer join, an unmatched row would be counted on every shard.
-          if !item.isOptional, core.filter.map(\.canBeSent) ?? true, let functions = core.sums,
+          if !item.isOptional, core.filter.map(\.canBePushedDown) ?? true,
+            let functions = core.combineFunctions,
             query.isPlain
           {
-            return try add(functions)
+            return try aggregate(functions)
           }
         }
       }
@@ -67,7 +68,7 @@ extension SQLRequest {
   /// of its other columns, so no single session knows the last one.
   private func requireHomeSequences(_ references: SQLReferences) throws(EngineError) {
     guard !references.functions.isDisjoint(with: ["currval", "lastval"]),
-      tables.spread.contains(where: { table in
+      tables.shardedTables.contains(where: { table in
         table.columns.contains { $0.sequence != nil && $0 != table.keyColumn }
       })
     else { return }
@@ -85,16 +86,16 @@ extension SQLRequest {
           "a query on several shards cannot set a sequence",
           hint: "Use a subquery for the value: setval('s', (SELECT max(id) FROM t))."))
     }
-    let outcome = try runAtHome().whole()
-    try router.spaceSequences(of: cluster)
+    let outcome = try runAtHome().materialized()
+    try router.interleaveSequences(of: cluster)
     return outcome
   }
 
   func run(_ copy: CopyStatement) throws(EngineError) -> Outcome {
-    guard copy.direction == .to else { return try fill(copy) }
+    guard copy.direction == .to else { return try copyFrom(copy) }
     switch copy.source {
     case .table(let name, _):
-      guard let table = tables.table(name), table.isSpread else { return try runAtHome() }
+      guard let table = tables.table(name), table.isSharded else { return try runAtHome() }
       var reference = SelectCore()
       reference.from = [.table(TableReference(name))]
       return try gather(
@@ -122,18 +123,18 @@ extension SQLRequest {
       }
     }
     guard case .query(let query) = explain.statement, case .select(let core) = query.body,
-      !references.spread.isEmpty
+      !references.shardedTables.isEmpty
     else { return try runAtHome() }
     let scope = SQLScope(core.from, where: core.filter, in: tables)
     var nodes = cluster.serving
-    if scope.isSimple, scope.items.count == references.spread.count,
+    if scope.isSimple, scope.items.count == references.shardedTables.count,
       let some = try self.nodes(of: scope)
     {
       nodes = some
     }
     let outcome = try run(at: [nodes[0]], isWrite: false)
     guard nodes.count > 1, case .rows(let source) = outcome else { return outcome }
-    let names = Set(references.spread.map(\.name)).sorted().joined(separator: ", ")
+    let names = Set(references.shardedTables.map(\.name)).sorted().joined(separator: ", ")
     var batch = RowBatch(columnCount: 1)
     batch.append("Gather from \(nodes.map { "n\($0 + 1)" }.joined(separator: " ")): \(names)")
     for row in try source.cellTexts() { batch.append("  " + (row.first.flatMap { $0 } ?? "")) }
@@ -147,8 +148,8 @@ extension SQLRequest {
     var found = NodeSet()
     for group in NodeSet(scope.items.map(\.group)).nodes {
       var allowed: [Int]?
-      for (place, item) in scope.items.enumerated() where item.group == group {
-        guard let bound = scope.bounds[place],
+      for (index, item) in scope.items.enumerated() where item.group == group {
+        guard let bound = scope.bounds[index],
           let nodes = try nodes(within: bound, of: item.table)
         else { continue }
         allowed = allowed.map { $0.filter(nodes.contains) } ?? nodes
@@ -157,7 +158,7 @@ extension SQLRequest {
       for node in allowed { found.insert(node) }
     }
     // Contradictory conditions match no shard, so any shard can return the empty result.
-    return found.isEmpty ? [try cluster.home()] : found.nodes
+    return found.isEmpty ? [try cluster.homeShard()] : found.nodes
   }
 
   private func nodes(within bound: SQLScope.Bound, of table: SQLTables.Table)
@@ -170,9 +171,9 @@ extension SQLRequest {
       for value in values {
         let key = try shardKey(value, column)
         let node = cluster.map.shard(of: key)
-        cluster.load.note(key, at: cluster.map.point(of: key), on: node)
+        cluster.load.record(key, at: cluster.map.point(of: key), on: node)
         found.insert(node)
-        client.route.reason = "\(column.name) = \(key.words) is on n\(node + 1)"
+        client.route.reason = "\(column.name) = \(key.displayText) is on n\(node + 1)"
       }
       if found.count > 1 {
         client.route.reason = "these values of \(column.name) are on several shards"
@@ -196,13 +197,13 @@ extension SQLRequest {
     case .parameter(let number) where typedParameters.indices.contains(number - 1):
       let (type, text) = typedParameters[number - 1]
       // A cast would fail for a value that is out of the column's range and matches no row.
-      if column.isWhole, let whole = text.flatMap({ Int64($0) }) { return ShardKey("\(whole)") }
+      if column.isInteger, let whole = text.flatMap({ Int64($0) }) { return ShardKey("\(whole)") }
       if column.type == "text", type == Self.textTypeID { return ShardKey(text) }
       return try computedShardKey(value, column)
     case .literal(.null): return ShardKey(nil)
-    case .literal(.integer(let number)) where column.isWhole: return ShardKey("\(number)")
+    case .literal(.integer(let number)) where column.isInteger: return ShardKey("\(number)")
     case .literal(.string(let text)) where column.type == "text": return ShardKey(text)
-    case .literal(.string(let text)) where column.isWhole && Int64(text) != nil:
+    case .literal(.string(let text)) where column.isInteger && Int64(text) != nil:
       return ShardKey(Int64(text).map { "\($0)" })
     default: return try computedShardKey(value, column)
     }
@@ -227,9 +228,9 @@ extension SQLRequest {
 
   /// Evaluates an expression on the home shard, and returns its value as text.
   func value(of text: String) throws(EngineError) -> String? {
-    let question = statement.replacingText(
+    let query = statement.replacingText(
       with: Array("SELECT \(text);".utf8))
-    guard case .rows(let rows) = try question.run(in: try homeSession()) else { return nil }
+    guard case .rows(let rows) = try query.run(in: try homeSession()) else { return nil }
     return try rows.cellTexts().first?.first.flatMap { $0 }
   }
 }
@@ -237,7 +238,7 @@ extension SQLRequest {
 extension Expression {
   /// Whether the condition can be pushed down to the shards: it has no subqueries, and evaluates
   /// the same on each.
-  var canBeSent: Bool {
+  var canBePushedDown: Bool {
     var isFit = true
     var mapping = SyntaxMapping()
     mapping.expression = { expression in

@@ -12,7 +12,7 @@ struct SQLRequest {
   let router: SQLRouter
   let tables: SQLTables
   /// The formats in which a driver wants the result; nil if the router or the prompt reads it.
-  var forms: ResultForms?
+  var formats: ResultFormats?
 
   var state: SQLClientState { .of(client, cluster) }
 
@@ -63,10 +63,10 @@ struct SQLRequest {
     case .explain(let explain): return try run(explain)
     case .set(let set):
       if case .transaction(let modes) = set.target {
-        let outcome = try runWhereBegun("SET", includesHome: set.scope == .local)
-        return outcome.noting(isolationWarnings(modes, isBegin: false))
+        let outcome = try runOnParticipants("SET", includesHome: set.scope == .local)
+        return outcome.addingNotices(isolationWarnings(modes, isBegin: false))
       }
-      if set.scope == .local { return try runWhereBegun("SET", includesHome: true) }
+      if set.scope == .local { return try runOnParticipants("SET", includesHome: true) }
       if case .variable(let name, _) = set.target { return try runSetting(name.text) }
       return try runSetting(nil)
     case .reset: return try runSetting(nil)
@@ -82,18 +82,19 @@ struct SQLRequest {
       if let name { _ = try preparedStatement(name.text) }
       deallocate(name.map { [$0.text] } ?? state.prepared.keys.sorted())
       return .tag(name == nil ? "DEALLOCATE ALL" : "DEALLOCATE", notices: [])
-    case .declareCursor(let declare) where !tables.spread.isEmpty: return try run(declare)
-    case .fetch where !tables.spread.isEmpty, .closeCursor where !tables.spread.isEmpty:
+    case .declareCursor(let declare) where !tables.shardedTables.isEmpty: return try run(declare)
+    case .fetch where !tables.shardedTables.isEmpty,
+      .closeCursor where !tables.shardedTables.isEmpty:
       return try runAtHome()
-    case .setConstraints: return try runWhereBegun("SET CONSTRAINTS")
+    case .setConstraints: return try runOnParticipants("SET CONSTRAINTS")
     case .show, .listen, .notify, .unlisten: return try runAtHome()
     case .vacuum, .analyze, .reindex, .cluster, .checkpoint, .createDatabase:
-      return try runPlainly()
-    case .createIndex(let index) where index.isConcurrent: return try runPlainly()
+      return try runMaintenance()
+    case .createIndex(let index) where index.isConcurrent: return try runMaintenance()
     case .truncate, .lock: return try runEverywhere()
     case .merge, .declareCursor, .fetch, .closeCursor, .call,
       .doBlock, .refresh:
-      return try runIfNothingIsSpread()
+      return try runIfUnsharded()
     case .createTableAs(let create): return try run(create)
     default: return try define(parsed)
     }
@@ -102,17 +103,21 @@ struct SQLRequest {
   // MARK: - Choosing shards
 
   func homeSession() throws(EngineError) -> any Session {
-    try cluster.session(of: client, at: try cluster.home())
+    try cluster.session(of: client, at: try cluster.homeShard())
   }
 
   /// Runs a statement whose rows go to the client. The router's own queries always get text.
   func withResultForms(
     in session: any Session, _ run: () throws(EngineError) -> Outcome
   ) throws(EngineError) -> Outcome {
-    session.preparing?.resultForms = forms
+    session.statementPreparer?.resultFormats = formats
     var isWaiting = false
     defer {
-      if isWaiting { state.waitingSession = session } else { session.preparing?.resultForms = nil }
+      if isWaiting {
+        state.waitingSession = session
+      } else {
+        session.statementPreparer?.resultFormats = nil
+      }
     }
     let outcome = try run()
     if case .blocked = outcome { isWaiting = true }
@@ -120,24 +125,24 @@ struct SQLRequest {
   }
 
   private func runForClient(
-    _ statement: ClientStatement, at node: Int, at moment: (Int64, UInt64)? = nil
+    _ statement: ClientStatement, at node: Int, at timeAndSeed: (Int64, UInt64)? = nil
   ) throws(EngineError) -> Outcome {
     let session = try cluster.session(of: client, at: node)
-    (session.preparing as? any ShardSession)?.shardKeys = tables.shardKeys
+    (session.statementPreparer as? any ShardSession)?.shardKeys = tables.shardKeys
     return try withResultForms(in: session) { () throws(EngineError) in
-      try cluster.run(statement, at: node, for: client, at: moment)
+      try cluster.run(statement, at: node, for: client, at: timeAndSeed)
     }
   }
 
   /// Runs a statement that uses no sharded tables on the home shard.
   func runAtHome() throws(EngineError) -> Outcome {
     if client.route.reason.isEmpty { client.route.reason = "the statement uses no sharded rows" }
-    return try run(at: [try cluster.home()], isWrite: false)
+    return try run(at: [try cluster.homeShard()], isWrite: false)
   }
 
   /// Runs a statement that the router cannot analyze, provided that no table is sharded.
-  private func runIfNothingIsSpread() throws(EngineError) -> Outcome {
-    guard tables.spread.isEmpty else {
+  private func runIfUnsharded() throws(EngineError) -> Outcome {
+    guard tables.shardedTables.isEmpty else {
       let words = statement.words.prefix(1).joined().uppercased()
       throw refused(
         "\(words) is not supported on shards",
@@ -152,12 +157,12 @@ struct SQLRequest {
     client.route.reason = "the statement applies to every shard"
     let replayable = try cluster.replayable(statement)
     let nodes = cluster.serving.filter { cluster.shards[$0].running != nil }
-    let answers = cluster.ask(nodes, statement.label, for: client) {
-      (node) throws(EngineError) in try runForClient(statement, at: node).whole()
+    let replies = cluster.dispatch(nodes, statement.label, for: client) {
+      (node) throws(EngineError) in try runForClient(statement, at: node).materialized()
     }
-    let outcome = try cluster.results(answers)[0]
+    let outcome = try cluster.results(replies)[0]
     let setting = ShardClient.Setting(statement: statement, name: name)
-    if client.transaction == nil { client.note(setting) }
+    if client.transaction == nil { client.record(setting) }
     client.transaction?.opening.append(replayable)
     client.transaction?.settings.append(setting)
     return outcome
@@ -180,7 +185,7 @@ struct SQLRequest {
   }
 
   private func requireSharedDatabase(_ name: String) throws(EngineError) {
-    let keeper = try cluster.keeper(at: try cluster.home())
+    let keeper = try cluster.maintenanceSession(at: try cluster.homeShard())
     guard try keeper.rows("SELECT current_database();").first?[0] != name else { return }
     throw refused(
       "the shards serve a single database, which is not \"\(name)\"",
@@ -192,26 +197,26 @@ struct SQLRequest {
   /// - Parameters:
   ///   - tag: the command tag to return if no shard participates yet.
   ///   - includesHome: for a setting, because the home shard computes the shard keys.
-  func runWhereBegun(_ tag: String, includesHome: Bool = false) throws(EngineError) -> Outcome {
+  func runOnParticipants(_ tag: String, includesHome: Bool = false) throws(EngineError) -> Outcome {
     guard let transaction = client.transaction else { return try runAtHome() }
-    let nodes = NodeSet(transaction.nodes + (includesHome ? [try cluster.home()] : [])).nodes
+    let nodes = NodeSet(transaction.nodes + (includesHome ? [try cluster.homeShard()] : [])).nodes
     client.route.reason = "the statement goes to the shards that take part in the transaction"
     let replayable = try cluster.replayable(statement)
-    let answers = cluster.ask(nodes, statement.label, for: client) {
+    let replies = cluster.dispatch(nodes, statement.label, for: client) {
       (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
     }
-    let results = try cluster.results(answers)
+    let results = try cluster.results(replies)
     client.transaction?.opening.append(replayable)
     return results.first ?? .tag(tag, notices: [])
   }
 
   /// Runs a maintenance statement on every shard, without starting a transaction.
-  private func runPlainly() throws(EngineError) -> Outcome {
+  private func runMaintenance() throws(EngineError) -> Outcome {
     client.route.reason = "each shard runs the statement on its own data"
-    let answers = cluster.ask(cluster.serving, statement.label, for: client) {
+    let replies = cluster.dispatch(cluster.serving, statement.label, for: client) {
       (node) throws(EngineError) in try cluster.run(statement, at: node, for: client)
     }
-    return try cluster.results(answers)[0]
+    return try cluster.results(replies)[0]
   }
 
   /// Runs the same statement on every shard, with the same result on each.
@@ -233,27 +238,27 @@ struct SQLRequest {
     guard parts.count > 1 else { return try run(parts[0].statement, at: parts[0].node, isWrite) }
     let isAlone = client.transaction == nil
     if isAlone { try cluster.begin(client) }
-    let home = try cluster.running(at: try cluster.home())
-    let moment = isSame ? (home.clock.nowMilliseconds, cluster.nextSeed()) : nil
+    let home = try cluster.running(at: try cluster.homeShard())
+    let timeAndSeed = isSame ? (home.clock.nowMilliseconds, cluster.nextSeed()) : nil
     let statements = Dictionary(uniqueKeysWithValues: parts.map { ($0.node, $0.statement) })
     do throws(EngineError) {
-      let answers = cluster.ask(parts.map(\.node), statement.label, for: client) {
+      let replies = cluster.dispatch(parts.map(\.node), statement.label, for: client) {
         (node) throws(EngineError) -> Outcome in
         if isWrite { client.transaction?.writers.insert(node) }
         let own = statements[node] ?? statement
-        let outcome = try runForClient(own, at: node, at: moment)
-        guard case .blocked(let holder) = outcome else { return try outcome.whole() }
+        let outcome = try runForClient(own, at: node, at: timeAndSeed)
+        guard case .blocked(let holder) = outcome else { return try outcome.materialized() }
         throw EngineError(
           "55P03", .conflict, "could not obtain lock on rows of n\(node + 1)",
           hint:
             "\(holder ?? "Another session") holds the lock. A multi-shard statement does "
             + "not wait for locks.")
       }
-      let results = try cluster.results(answers)
+      let results = try cluster.results(replies)
       let outcome = isSame ? results[0] : Outcome.joined(results)
-      return outcome.noting(isAlone ? try cluster.commit(client) : [])
+      return outcome.addingNotices(isAlone ? try cluster.commit(client) : [])
     } catch {
-      cluster.stopWaits(of: client.name)
+      cluster.cancelWaits(of: client.name)
       if isAlone { cluster.rollBack(client) }
       throw error
     }
@@ -263,31 +268,31 @@ struct SQLRequest {
     throws(EngineError) -> Outcome
   {
     if isWrite { client.transaction?.writers.insert(node) }
-    let answers = cluster.ask([node], statement.label, for: client) {
+    let replies = cluster.dispatch([node], statement.label, for: client) {
       (node) throws(EngineError) in try runForClient(statement, at: node)
     }
-    let outcome = try cluster.results(answers)[0]
+    let outcome = try cluster.results(replies)[0]
     guard case .blocked = outcome else {
       // Read all rows now, or a later error could abort the transaction without the router
       // noticing.
-      return client.transaction == nil ? outcome : try outcome.whole()
+      return client.transaction == nil ? outcome : try outcome.materialized()
     }
-    guard let circle = cluster.deadlock(of: client.name) else { return outcome }
-    giveWay()
+    guard let cycle = cluster.deadlock(of: client.name) else { return outcome }
+    abortForDeadlock()
     throw EngineError(
       "40P01", .conflict, "deadlock detected",
       hint: "The router detected this deadlock, because it spans several shards.",
-      detail: circle.joined(separator: "; ") + ".")
+      detail: cycle.joined(separator: "; ") + ".")
   }
 
   /// Aborts a deadlock victim back to its last savepoint, which releases the locks taken since
   /// then.
-  private func giveWay() {
-    cluster.stopWaits(of: client.name)
+  private func abortForDeadlock() {
+    cluster.cancelWaits(of: client.name)
     if let transaction = client.transaction, let savepoint = transaction.savepoints.last {
       let back = ClientStatement(
         Array("ROLLBACK TO SAVEPOINT \(Deparser.quoted(savepoint.name));".utf8))
-      _ = cluster.ask(transaction.nodes, back.label, for: client) {
+      _ = cluster.dispatch(transaction.nodes, back.label, for: client) {
         (node) throws(EngineError) in try cluster.run(back, at: node, for: client)
       }
     } else {

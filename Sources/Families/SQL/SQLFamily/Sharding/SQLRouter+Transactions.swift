@@ -19,7 +19,7 @@ extension SQLRouter {
       if let open = client.transaction {
         if open.hasFailed { throw Self.failedTransaction }
         // The shards are in a transaction block already, and apply only the modes.
-        if !modes.isEmpty { _ = try request.runWhereBegun("BEGIN") }
+        if !modes.isEmpty { _ = try request.runOnParticipants("BEGIN") }
         defer { state.isImplicit = false }
         return .tag(
           "BEGIN",
@@ -36,7 +36,7 @@ extension SQLRouter {
     case .commit(false), .rollback(false):
       let commits = transaction == .commit(andChain: false)
       let isInBlock = state.transactionState != .none
-      return try end(commits: commits, request).noting(
+      return try end(commits: commits, request).addingNotices(
         isInBlock ? [] : ["WARNING:  there is no transaction in progress"])
     case .savepoint, .release, .rollbackTo: return try runSavepoint(transaction, request)
     case .commit, .rollback, .prepare, .commitPrepared, .rollbackPrepared:
@@ -95,8 +95,8 @@ extension SQLRouter {
     if open.hasFailed {
       guard case .rollbackTo = transaction else { throw Self.failedTransaction }
     }
-    func place(of name: Identifier) throws(EngineError) -> Int {
-      if let place = open.savepoints.lastIndex(where: { $0.name == name.text }) { return place }
+    func savepointIndex(of name: Identifier) throws(EngineError) -> Int {
+      if let index = open.savepoints.lastIndex(where: { $0.name == name.text }) { return index }
       throw EngineError("3B001", .reference, "savepoint \"\(name.text)\" does not exist")
     }
     var (savepoints, settings, tag) = (open.savepoints, open.settings, "ROLLBACK")
@@ -106,14 +106,14 @@ extension SQLRouter {
       savepoints.append(.init(name: name.text, settingCount: settings.count))
     case .release(let name):
       tag = "RELEASE"
-      savepoints.removeSubrange(try place(of: name)...)
+      savepoints.removeSubrange(try savepointIndex(of: name)...)
     case .rollbackTo(let name):
-      let place = try place(of: name)
-      savepoints.removeSubrange((place + 1)...)
-      settings.removeSubrange(savepoints[place].settingCount...)
+      let index = try savepointIndex(of: name)
+      savepoints.removeSubrange((index + 1)...)
+      settings.removeSubrange(savepoints[index].settingCount...)
     default: break
     }
-    let outcome = try request.runWhereBegun(tag)
+    let outcome = try request.runOnParticipants(tag)
     request.client.transaction?.savepoints = savepoints
     request.client.transaction?.settings = settings
     // In an aborted transaction only ROLLBACK TO gets this far, and it clears the failure.

@@ -14,26 +14,27 @@ import Topologies
 /// **Source:** the restrictions follow those of Citus 12.
 final class SQLRouter: ShardRouter {
   private let keys: [Sharding.Column]
-  private var known: SQLTables?
+  private var cachedTables: SQLTables?
 
   init(by keys: [Sharding.Column]) { self.keys = keys }
 
   var hasTransactions: Bool { true }
 
   func tables(of cluster: ShardedEngine) throws(EngineError) -> SQLTables {
-    if let known { return known }
-    let tables = try SQLTables(try cluster.keeper(at: try cluster.home()), by: keys)
-    known = tables
+    if let cachedTables { return cachedTables }
+    let tables = try SQLTables(
+      try cluster.maintenanceSession(at: try cluster.homeShard()), by: keys)
+    cachedTables = tables
     return tables
   }
 
   /// - Parameter session: a session that may have uncommitted DDL.
   /// - Throws: `0A000` if the resulting schema cannot be sharded.
-  func check(_ session: any Session) throws(EngineError) -> SQLTables {
+  func loadTables(_ session: any Session) throws(EngineError) -> SQLTables {
     try SQLTables(session, by: keys)
   }
 
-  func forgetTables() { known = nil }
+  func invalidateTables() { cachedTables = nil }
 
   // MARK: - Statements
 
@@ -48,9 +49,9 @@ final class SQLRouter: ShardRouter {
           "55000", .conflict, "another command is already in progress",
           hint: "It is waiting for a lock. ROLLBACK cancels it.")
       }
-      cluster.stopWaits(of: client.name)
+      cluster.cancelWaits(of: client.name)
     }
-    state.waitingSession?.preparing?.resultForms = nil
+    state.waitingSession?.statementPreparer?.resultFormats = nil
     (state.waitingSession, state.lastStatement) = (nil, statement)
     if client.transaction == nil {
       // A shard crash has aborted the transaction, and that error ended the group.
@@ -62,7 +63,7 @@ final class SQLRouter: ShardRouter {
     do throws(EngineError) {
       let request = SQLRequest(
         statement: statement, client: client, cluster: cluster, router: self,
-        tables: try tables(for: client, cluster), forms: state.resultForms)
+        tables: try tables(for: client, cluster), formats: state.resultFormats)
       if let driverRequest { return try run(driverRequest, request) }
       return try route(request)
     } catch {
@@ -126,11 +127,11 @@ final class SQLRouter: ShardRouter {
   {
     var tables = try tables(of: cluster)
     let (hasDefined, hasFailed) = (
-      client.transaction?.hasDefined == true, client.transaction?.hasFailed == true
+      client.transaction?.hasDDL == true, client.transaction?.hasFailed == true
     )
-    guard !hasFailed, hasDefined || tables.hasEqualNames else { return tables }
-    let session = try cluster.session(of: client, at: try cluster.home())
-    if hasDefined { tables = try check(session) }
+    guard !hasFailed, hasDefined || tables.hasDuplicateNames else { return tables }
+    let session = try cluster.session(of: client, at: try cluster.homeShard())
+    if hasDefined { tables = try loadTables(session) }
     tables.path = try session.rows("SELECT unnest(current_schemas(true));").compactMap { $0[0] }
     return tables
   }

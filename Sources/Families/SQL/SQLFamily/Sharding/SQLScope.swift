@@ -38,7 +38,7 @@ struct SQLScope {
     self.tables = tables
     for element in from { add(element, isOptional: false) }
     if Set(items.map(\.alias)).count < items.count { isSimple = false }
-    if let filter { note(filter, isBinding: true, from: 0) }
+    if let filter { analyze(filter, isBinding: true, from: 0) }
   }
 
   /// Whether all tables have the same shard key in every result row, so that the join is colocated.
@@ -62,15 +62,15 @@ struct SQLScope {
       }
       switch join.condition {
       case .on(let condition):
-        note(condition, isBinding: !isOptional && !isOuter, from: isOuter ? middle : 0)
-      case .using(let names, _): tie(items.indices[start...], by: names.map(\.text))
+        analyze(condition, isBinding: !isOptional && !isOuter, from: isOuter ? middle : 0)
+      case .using(let names, _): link(items.indices[start...], by: names.map(\.text))
       case .none, .natural: break
       }
     }
   }
 
   private mutating func add(_ reference: TableReference, isOptional: Bool) {
-    guard let table = tables.table(reference.name), table.isSpread else { return }
+    guard let table = tables.table(reference.name), table.isSharded else { return }
     // Column aliases may rename the shard key.
     if reference.alias?.columns.isEmpty == false { isSimple = false }
     items.append(
@@ -80,14 +80,14 @@ struct SQLScope {
   }
 
   /// USING links only the tables on the two sides of its own join.
-  private mutating func tie(_ places: Range<Int>, by names: [String]) {
-    let tied = places.filter { names.contains(items[$0].table.keyName ?? "") }
-    for place in tied.dropFirst() { join(tied[0], place) }
+  private mutating func link(_ indices: Range<Int>, by names: [String]) {
+    let tied = indices.filter { names.contains(items[$0].table.keyName ?? "") }
+    for index in tied.dropFirst() { join(tied[0], index) }
   }
 
   private mutating func join(_ one: Int, _ other: Int) {
     let (kept, gone) = (items[one].group, items[other].group)
-    for place in items.indices where items[place].group == gone { items[place].group = kept }
+    for index in items.indices where items[index].group == gone { items[index].group = kept }
   }
 
   // MARK: - Conditions
@@ -96,45 +96,47 @@ struct SQLScope {
   ///   - isBinding: whether every result row satisfies the condition, so that it can restrict key
   ///     values.
   ///   - first: the first item that is null-extended in rows that fail the condition.
-  private mutating func note(_ condition: Expression, isBinding: Bool, from first: Int) {
+  private mutating func analyze(_ condition: Expression, isBinding: Bool, from first: Int) {
     switch condition.kind {
-    case .and(let parts): for part in parts { note(part, isBinding: isBinding, from: first) }
+    case .and(let parts): for part in parts { analyze(part, isBinding: isBinding, from: first) }
     case .binary(let name, let left, let right) where name.schema == nil:
       if name.symbol == "=", let one = item(left), let other = item(right) {
-        if !(isKept(one, before: first) && isKept(other, before: first)) { join(one, other) }
-      } else if isBinding, let place = item(left), right.isConstant {
-        bind(place, name.symbol, right)
-      } else if isBinding, let place = item(right), left.isConstant {
+        if !(isPreserved(one, before: first) && isPreserved(other, before: first)) {
+          join(one, other)
+        }
+      } else if isBinding, let index = item(left), right.isConstant {
+        bind(index, name.symbol, right)
+      } else if isBinding, let index = item(right), left.isConstant {
         let turned = ["<": ">", ">": "<", "<=": ">=", ">=": "<="]
-        bind(place, turned[name.symbol] ?? name.symbol, left)
+        bind(index, turned[name.symbol] ?? name.symbol, left)
       }
     case .inList(let operand, let list, false) where isBinding:
-      if let place = item(operand), list.allSatisfy(\.isConstant) { allow(list, at: place) }
+      if let index = item(operand), list.allSatisfy(\.isConstant) { allow(list, at: index) }
     case .between(let between) where isBinding && !between.isNegated && !between.isSymmetric:
-      guard let place = item(between.operand) else { return }
-      if between.low.isConstant { bind(place, ">=", between.low) }
-      if between.high.isConstant { bind(place, "<=", between.high) }
+      guard let index = item(between.operand) else { return }
+      if between.low.isConstant { bind(index, ">=", between.low) }
+      if between.high.isConstant { bind(index, "<=", between.high) }
     default: break
     }
   }
 
   /// Whether the item's group has a member on the preserved side of the join.
-  private func isKept(_ place: Int, before first: Int) -> Bool {
-    items[..<first].contains { $0.group == items[place].group }
+  private func isPreserved(_ index: Int, before first: Int) -> Bool {
+    items[..<first].contains { $0.group == items[index].group }
   }
 
-  private mutating func bind(_ place: Int, _ symbol: String, _ value: Expression) {
+  private mutating func bind(_ index: Int, _ symbol: String, _ value: Expression) {
     switch symbol {
-    case "=": allow([value], at: place)
-    case "<", "<=": bounds[place, default: Bound()].high = value
-    case ">", ">=": bounds[place, default: Bound()].low = value
+    case "=": allow([value], at: index)
+    case "<", "<=": bounds[index, default: Bound()].high = value
+    case ">", ">=": bounds[index, default: Bound()].low = value
     default: break
     }
   }
 
-  private mutating func allow(_ values: [Expression], at place: Int) {
+  private mutating func allow(_ values: [Expression], at index: Int) {
     // If there are two such conditions, either one is a valid restriction.
-    if bounds[place]?.values == nil { bounds[place, default: Bound()].values = values }
+    if bounds[index]?.values == nil { bounds[index, default: Bound()].values = values }
   }
 
   /// The item whose shard key the expression refers to; nil for any other expression.
@@ -144,8 +146,8 @@ struct SQLScope {
     if let alias = reference.table?.name.text {
       return items.firstIndex { $0.alias == alias && $0.table.keyName == name }
     }
-    let found = items.indices.filter { place in
-      items[place].table.columns.contains { $0.name == name }
+    let found = items.indices.filter { index in
+      items[index].table.columns.contains { $0.name == name }
     }
     // USING merges columns of the same name into one.
     let isOne = found.allSatisfy {

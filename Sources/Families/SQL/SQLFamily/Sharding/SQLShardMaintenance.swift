@@ -19,29 +19,30 @@ struct SQLShardMaintenance {
   }
 
   private static let countPerDeletion = 100_000
-  private static let sequenceQuestion = """
+  private static let sequenceQuery = """
     SELECT quote_ident(schemaname) || '.' || quote_ident(sequencename), increment_by, start_value
     FROM pg_sequences ORDER BY 1;
     """
 
   /// Runs a statement and returns its rows.
-  let ask: (String) throws(EngineError) -> [[String?]]
+  let execute: (String) throws(EngineError) -> [[String?]]
 
   init(_ session: any Session) {
-    ask = { (question) throws(EngineError) in try session.rows(question) }
+    execute = { (question) throws(EngineError) in try session.rows(question) }
   }
 
-  init(_ ask: @escaping (String) throws(EngineError) -> [[String?]]) { self.ask = ask }
+  init(_ execute: @escaping (String) throws(EngineError) -> [[String?]]) { self.execute = execute }
 
   // MARK: - Rows
 
   /// The shard keys in a table that the shard map assigns to other shards.
-  func foreignKeys(of table: SQLTables.Table, at node: Int, _ map: ShardMap) throws(EngineError)
+  func keysOfOtherShards(of table: SQLTables.Table, at node: Int, _ map: ShardMap)
+    throws(EngineError)
     -> [String?]
   {
     guard let column = table.keyColumn else { return [] }
     let text = column.keyText(Deparser.quoted(column.name))
-    return try ask("SELECT DISTINCT \(text) FROM \(table.text);").compactMap(\.first)
+    return try execute("SELECT DISTINCT \(text) FROM \(table.text);").compactMap(\.first)
       .filter { map.shard(of: column.shardKey($0)) != node }
   }
 
@@ -50,9 +51,9 @@ struct SQLShardMaintenance {
   func removeForeignRows(of tables: [SQLTables.Table], at node: Int, _ map: ShardMap)
     throws(EngineError) -> Bool
   {
-    let role = try ask("SHOW session_replication_role;").first?.first ?? nil
+    let role = try execute("SHOW session_replication_role;").first?.first ?? nil
     // Disable foreign key checks and triggers, because referencing rows move along with these.
-    _ = try ask("SET session_replication_role = replica;")
+    _ = try execute("SET session_replication_role = replica;")
     let result: Result<Bool, EngineError>
     do throws(EngineError) {
       var hasFound = false
@@ -61,7 +62,7 @@ struct SQLShardMaintenance {
       }
       result = .success(hasFound)
     } catch { result = .failure(error) }
-    _ = try ask("SET session_replication_role = \(role ?? "origin");")
+    _ = try execute("SET session_replication_role = \(role ?? "origin");")
     return try result.get()
   }
 
@@ -69,14 +70,14 @@ struct SQLShardMaintenance {
     throws(EngineError) -> Bool
   {
     guard let column = table.keyColumn else { return false }
-    let foreign = try foreignKeys(of: table, at: node, map)
+    let foreign = try keysOfOtherShards(of: table, at: node, map)
     let name = Deparser.quoted(column.name)
-    if foreign.contains(nil) { _ = try ask("DELETE FROM \(table.text) WHERE \(name) IS NULL;") }
+    if foreign.contains(nil) { _ = try execute("DELETE FROM \(table.text) WHERE \(name) IS NULL;") }
     let texts = foreign.compactMap { $0 }.map { Deparser.literal($0) }
     for start in stride(from: 0, to: texts.count, by: Self.countPerDeletion) {
       let some = texts[start..<min(texts.count, start + Self.countPerDeletion)]
         .joined(separator: ", ")
-      _ = try ask("DELETE FROM \(table.text) WHERE \(column.keyText(name)) IN (\(some));")
+      _ = try execute("DELETE FROM \(table.text) WHERE \(column.keyText(name)) IN (\(some));")
     }
     return !foreign.isEmpty
   }
@@ -84,18 +85,18 @@ struct SQLShardMaintenance {
   // MARK: - Sequences
 
   func sequences() throws(EngineError) -> [Sequence] {
-    var found = try ask(Self.sequenceQuestion).map { row in
+    var found = try execute(Self.sequenceQuery).map { row in
       Sequence(
         name: row[0] ?? "", increment: row[1].flatMap { Int($0) } ?? 1,
         start: row[2].flatMap { Int($0) } ?? 1)
     }
     guard !found.isEmpty else { return [] }
-    let parts = found.enumerated().map { place, sequence in
-      "SELECT \(place) AS place, last_value, is_called FROM \(sequence.name)"
+    let parts = found.enumerated().map { index, sequence in
+      "SELECT \(index) AS place, last_value, is_called FROM \(sequence.name)"
     }
-    for row in try ask(parts.joined(separator: " UNION ALL ") + " ORDER BY place;") {
-      guard let place = row[0].flatMap({ Int($0) }) else { continue }
-      (found[place].value, found[place].isCalled) = (row[1].flatMap { Int($0) } ?? 0, row[2] == "t")
+    for row in try execute(parts.joined(separator: " UNION ALL ") + " ORDER BY place;") {
+      guard let index = row[0].flatMap({ Int($0) }) else { continue }
+      (found[index].value, found[index].isCalled) = (row[1].flatMap { Int($0) } ?? 0, row[2] == "t")
     }
     return found
   }
@@ -105,31 +106,31 @@ struct SQLShardMaintenance {
   ///     n1: 1 17 33 …    n2: 2 18 34 …
   ///
   /// - Parameter others: the state of these sequences on the other shards.
-  func space(_ names: [String], at node: Int, after others: [Sequence] = [])
+  func interleave(_ names: [String], at node: Int, after others: [Sequence] = [])
     throws(EngineError)
   {
-    let step = ShardedEngine.placeCount
+    let step = ShardedEngine.shardSlotCount
     for sequence in try sequences() where names.contains(sequence.name) {
       let isSpaced = sequence.increment == step
       let before = (isSpaced ? sequence.start - 1 : sequence.start + step - 2) / step * step
       let same = [sequence] + others.filter { $0.name == sequence.name }
       let last = same.map(\.last).max() ?? 0
       let next = max(0, last + step - 1) / step * step + node + 1
-      _ = try ask(
+      _ = try execute(
         "ALTER SEQUENCE \(sequence.name) INCREMENT BY \(step) START WITH \(before + node + 1) "
           + "RESTART WITH \(next);")
     }
   }
 
   /// Sets the sequences to the state that they have in another database.
-  func align(with due: [Sequence]) throws(EngineError) {
-    guard !due.isEmpty else { return }
+  func align(with targets: [Sequence]) throws(EngineError) {
+    guard !targets.isEmpty else { return }
     let own = try sequences()
-    for sequence in due {
+    for sequence in targets {
       guard let present = own.first(where: { $0.name == sequence.name }),
         (present.value, present.isCalled) != (sequence.value, sequence.isCalled)
       else { continue }
-      _ = try ask(
+      _ = try execute(
         "SELECT setval(\(Deparser.literal(sequence.name)), \(sequence.value), "
           + "\(sequence.isCalled));")
     }

@@ -5,7 +5,7 @@ import SQLSyntax
 extension SQLTables {
   struct UniqueIndex {
     /// A join with `pg_class` would list every built-in relation. Users' OIDs start at 16384.
-    private static let question = """
+    private static let query = """
       SELECT indrelid, indkey, indisprimary, (SELECT relname FROM pg_class WHERE oid = indexrelid)
       FROM pg_index WHERE indisunique AND indrelid >= 16384 ORDER BY 4;
       """
@@ -17,7 +17,7 @@ extension SQLTables {
     var isPrimary: Bool
 
     static func all(in session: any Session) throws(EngineError) -> [UniqueIndex] {
-      try session.rows(question).map { row in
+      try session.rows(query).map { row in
         UniqueIndex(
           name: row[3] ?? "", table: row[0] ?? "", columns: SQLTables.numbers(in: row[1]),
           isPrimary: row[2] == "t")
@@ -30,11 +30,11 @@ extension SQLTables {
     (text ?? "").split { !$0.isNumber }.map(String.init)
   }
 
-  private static let referenceQuestion = """
+  private static let referenceQuery = """
     SELECT conrelid, conkey, confrelid, confkey, conname FROM pg_constraint
     WHERE contype = 'f' ORDER BY conname, conrelid;
     """
-  private static let triggerQuestion = """
+  private static let triggerQuery = """
     SELECT t.tgname, c.relname, p.prosrc
     FROM pg_trigger t JOIN pg_class c ON c.oid = t.tgrelid JOIN pg_proc p ON p.oid = t.tgfoid
     WHERE NOT t.tgisinternal ORDER BY 1, 2;
@@ -47,7 +47,7 @@ extension SQLTables {
   /// Checks that every foreign key refers to a row on the same shard, or to a table that is copied
   /// to all shards.
   func checkReferences(in session: any Session) throws(EngineError) {
-    for row in try session.rows(Self.referenceQuestion) {
+    for row in try session.rows(Self.referenceQuery) {
       guard let from = tables.first(where: { $0.identifier == row[0] }),
         let to = tables.first(where: { $0.identifier == row[2] }), let target = to.keyColumn
       else { continue }
@@ -67,15 +67,15 @@ extension SQLTables {
 
   /// Rejects triggers that query tables, because a trigger sees only the rows of its own shard.
   func checkTriggers(in session: any Session) throws(EngineError) {
-    guard !spread.isEmpty else { return }
-    for row in try session.rows(Self.triggerQuestion) where Self.looksAtRows(row[2] ?? "") {
+    guard !shardedTables.isEmpty else { return }
+    for row in try session.rows(Self.triggerQuery) where Self.accessesTables(row[2] ?? "") {
       throw Self.refused(
         "the trigger \"\(row[0] ?? "")\" on \"\(row[1] ?? "")\" uses other rows, which may "
           + "be on other shards", hint: "On shards, a trigger can use only NEW and OLD.")
     }
   }
 
-  private static func looksAtRows(_ source: String) -> Bool {
+  private static func accessesTables(_ source: String) -> Bool {
     let words: Set = [
       "select", "insert", "update", "delete", "merge", "truncate", "perform", "execute", "call",
     ]
@@ -89,7 +89,7 @@ extension SQLTables {
   /// Checks that no table's shard key has changed.
   /// - Parameter before: the tables as they were before the statement.
   func checkKeys(since before: SQLTables) throws(EngineError) {
-    for table in before.spread {
+    for table in before.shardedTables {
       guard let now = self.table(like: table), now.keyColumn?.number != table.keyColumn?.number
       else { continue }
       throw Self.changedKey(of: table)

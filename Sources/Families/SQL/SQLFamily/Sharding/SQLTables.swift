@@ -19,15 +19,15 @@ struct SQLTables: Sendable {
     var isComputed: Bool
 
     var isIdentity: Bool { !identity.isEmpty }
-    var isAlwaysDrawn: Bool { identity == "a" }
+    var isGeneratedAlways: Bool { identity == "a" }
 
     /// The expression for the column's value if an INSERT omits it; nil for NULL.
-    var drawText: String? {
+    var defaultExpression: String? {
       defaultText ?? sequence.map { "nextval(\(Deparser.literal($0)))" }
     }
     /// Whether the default uses a sequence that the column does not own. Only the home shard
     /// evaluates it, because the shards would generate duplicates.
-    var isDrawnAtHome: Bool { sequence == nil && defaultText?.contains("nextval(") == true }
+    var isGeneratedAtHome: Bool { sequence == nil && defaultText?.contains("nextval(") == true }
   }
 
   struct Table: Equatable, Sendable {
@@ -43,20 +43,20 @@ struct SQLTables: Sendable {
     /// The index of the shard key column; nil for a table that is copied to every shard.
     var key: Int?
 
-    var isSpread: Bool { key != nil }
+    var isSharded: Bool { key != nil }
     var isView: Bool { kind == "v" }
     var keyColumn: Column? { key.map { columns[$0] } }
     var keyName: String? { keyColumn?.name }
     /// The schema-qualified name, quoted where necessary.
     var text: String { "\(Deparser.quoted(schema)).\(Deparser.quoted(name))" }
     /// The quoted names of the non-generated columns, separated by commas.
-    var written: String {
+    var insertableColumnList: String {
       columns.filter { !$0.isComputed }.map { Deparser.quoted($0.name) }.joined(separator: ", ")
     }
 
     /// A COPY … FROM STDIN statement, followed by the given data lines.
-    func filling(with lines: [UInt8]) -> [UInt8] {
-      Array("COPY \(text) (\(written)) FROM STDIN;\n".utf8) + lines
+    func copyStatement(with lines: [UInt8]) -> [UInt8] {
+      Array("COPY \(text) (\(insertableColumnList)) FROM STDIN;\n".utf8) + lines
     }
   }
 
@@ -68,9 +68,9 @@ struct SQLTables: Sendable {
   /// The schema search path.
   var path = ["public"]
 
-  var spread: [Table] { tables.filter(\.isSpread) }
+  var shardedTables: [Table] { tables.filter(\.isSharded) }
   /// Whether several schemas have a table of the same name, so that the search path matters.
-  var hasEqualNames: Bool { Set(tables.map(\.name)).count < tables.count }
+  var hasDuplicateNames: Bool { Set(tables.map(\.name)).count < tables.count }
 
   /// Looks up a table or view by name; nil for system relations.
   func table(_ name: QualifiedName) -> Table? {
@@ -88,7 +88,7 @@ struct SQLTables: Sendable {
   /// Filtering by these before any join skips thousands of built-in columns and functions.
   static let systemSchemas =
     "(SELECT oid FROM pg_namespace WHERE nspname IN ('pg_catalog', 'information_schema'))"
-  private static let columnQuestion = """
+  private static let columnQuery = """
     SELECT n.nspname, c.relname, c.relkind, a.attname, format_type(a.atttypid, a.atttypmod),
       pg_get_expr(d.adbin, d.adrelid), a.attgenerated, a.attnum,
       pg_get_serial_sequence(quote_ident(n.nspname) || '.' || quote_ident(c.relname), a.attname),
@@ -101,13 +101,13 @@ struct SQLTables: Sendable {
       AND c.relnamespace NOT IN \(systemSchemas) AND n.nspname !~ '^pg_temp'
     ORDER BY 1, 2, a.attnum;
     """
-  private static let functionQuestion =
+  private static let functionQuery =
     "SELECT proname FROM pg_proc WHERE pronamespace NOT IN \(systemSchemas) ORDER BY 1;"
 
   /// Loads the metadata from a shard's system catalogs.
   /// - Throws: `0A000` if the schema cannot be sharded as requested.
   init(_ session: any Session, by keys: [Sharding.Column]) throws(EngineError) {
-    for row in try session.rows(Self.columnQuestion) {
+    for row in try session.rows(Self.columnQuery) {
       if tables.last?.identifier != row[10] {
         tables.append(
           Table(
@@ -119,14 +119,14 @@ struct SQLTables: Sendable {
           name: row[3] ?? "", number: row[7] ?? "", type: row[4] ?? "", defaultText: row[5],
           sequence: row[8], identity: row[9] ?? "", isComputed: row[6]?.isEmpty == false))
     }
-    functions = Set(try session.rows(Self.functionQuestion).compactMap { $0[0] })
+    functions = Set(try session.rows(Self.functionQuery).compactMap { $0[0] })
     let indexes = try UniqueIndex.all(in: session)
-    for place in tables.indices where ["r", "p"].contains(tables[place].kind) {
-      let own = indexes.filter { $0.table == tables[place].identifier }
-      tables[place].key = Self.key(
-        of: tables[place], by: keys, primary: own.first(where: \.isPrimary)?.columns.first)
-      try tables[place].checkKey(own)
-      shardKeys[[tables[place].schema, tables[place].name]] = tables[place].keyName
+    for index in tables.indices where ["r", "p"].contains(tables[index].kind) {
+      let own = indexes.filter { $0.table == tables[index].identifier }
+      tables[index].key = Self.key(
+        of: tables[index], by: keys, primary: own.first(where: \.isPrimary)?.columns.first)
+      try tables[index].checkKey(own)
+      shardKeys[[tables[index].schema, tables[index].name]] = tables[index].keyName
     }
     try checkReferences(in: session)
     try checkTriggers(in: session)

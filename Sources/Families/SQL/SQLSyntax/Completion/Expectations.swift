@@ -7,14 +7,14 @@ struct Expectations {
   var offset: Int32
   /// The expected keywords, in the order in which the parser tried them.
   var keywords: [Keyword] = []
-  var places: [CompletionPlace] = []
+  var kinds: [CompletionKind] = []
 
   mutating func add(_ keyword: Keyword) {
     if !keywords.contains(keyword) { keywords.append(keyword) }
   }
 
-  mutating func add(_ place: CompletionPlace) {
-    if !places.contains(place) { places.append(place) }
+  mutating func add(_ kind: CompletionKind) {
+    if !kinds.contains(kind) { kinds.append(kind) }
   }
 }
 
@@ -33,7 +33,7 @@ extension Parser {
 
   /// Records that a kind of name is valid at the current token.
   @inline(__always)
-  mutating func note(_ place: CompletionPlace) {
-    if expectations != nil, token.start == expectations?.offset { expectations?.add(place) }
+  mutating func note(_ kind: CompletionKind) {
+    if expectations != nil, token.start == expectations?.offset { expectations?.add(kind) }
   }
 }

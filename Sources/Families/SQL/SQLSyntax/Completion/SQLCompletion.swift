@@ -10,7 +10,7 @@ public struct SQLCompletion: Equatable, Sendable {
   /// The valid keywords that start with the prefix, in lowercase, most likely first.
   public var keywords: [String]
   /// The kinds of names that are valid at the cursor.
-  public var places: [CompletionPlace]
+  public var kinds: [CompletionKind]
   /// The names that qualify the partial word, as in `app.orders.`.
   public var qualifier: [String]
   /// The tables that the statement refers to, for completing column names.
@@ -37,15 +37,15 @@ public struct SQLCompletion: Equatable, Sendable {
       let statement = UnsafeBufferPointer(rebasing: buffer[start..<buffer.count])
       let expectations = expectations(after: before)
       let qualifier = qualifier(before)
-      let isHousekeeping = isHousekeeping(before)
-      let isUnasked = expectations.places.isEmpty && !qualifier.isEmpty || isHousekeeping
+      let isHousekeeping = isBareMaintenanceCommand(before)
+      let isUnasked = expectations.kinds.isEmpty && !qualifier.isEmpty || isHousekeeping
       let keywords = expectations.keywords.filter {
-        !isHousekeeping || housekeepingOptions.contains($0)
+        !isHousekeeping || maintenanceOptions.contains($0)
       }
       return SQLCompletion(
         replaced: wordStart..<cursor, prefix: prefix,
         keywords: keywords.map(\.spelling).filter { $0.hasPrefix(prefix) },
-        places: isUnasked ? [.relation] : expectations.places, qualifier: qualifier,
+        kinds: isUnasked ? [.relation] : expectations.kinds, qualifier: qualifier,
         tables: SQLCompletion.tables(in: statement))
     }
   }
@@ -81,16 +81,16 @@ public struct SQLCompletion: Equatable, Sendable {
     return wordStart
   }
 
-  private static let housekeepingOptions: [Keyword] = [.full, .freeze, .verbose]
+  private static let maintenanceOptions: [Keyword] = [.full, .freeze, .verbose]
 
   /// Whether the text is a bare ANALYZE, VACUUM or CLUSTER. These are complete statements, so the
   /// parser does not expect a table after them.
-  private static func isHousekeeping(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+  private static func isBareMaintenanceCommand(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
     var lexer = Lexer(text)
     var token = lexer.next()
     let commands: [Keyword] = [.analyze, .analyse, .vacuum, .cluster]
     guard commands.contains(token.keyword) else { return false }
-    let words = commands + housekeepingOptions
+    let words = commands + maintenanceOptions
     while words.contains(token.keyword) { token = lexer.next() }
     return token.kind == .end
   }
@@ -137,9 +137,9 @@ public struct SQLCompletion: Equatable, Sendable {
     var parser = Parser(text)
     var tables: [Table] = []
     var isList = false
-    while !parser.atMark(.end), !parser.atMark(.semicolon) {
+    while !parser.atToken(.end), !parser.atToken(.semicolon) {
       let keyword = parser.token.keyword
-      let isComma = parser.atMark(.comma) && isList
+      let isComma = parser.atToken(.comma) && isList
       switch keyword {
       case .from, .join, .into, .update, .using, .table: isList = keyword == .from
       case .where, .group, .order, .on, .set, .select, .values: isList = false
@@ -165,7 +165,7 @@ public struct SQLCompletion: Equatable, Sendable {
     guard parser.atColumnID else { return nil }
     do throws(EngineError) {
       let name = try parser.qualifiedName()
-      guard !parser.atMark(.leftParenthesis) else { return nil }
+      guard !parser.atToken(.leftParenthesis) else { return nil }
       let hasAs = parser.take(.as)
       guard hasAs || parser.atColumnID, parser.token.keyword != .set else {
         return Table(name: name)

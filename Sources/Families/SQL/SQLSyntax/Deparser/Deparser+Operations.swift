@@ -16,7 +16,7 @@ extension Deparser {
 
   /// Writes an operator or a predicate. The catalog style always parenthesizes it.
   mutating func writeOperation(_ expression: Expression) {
-    if style == .catalog || Deparser.holdsQuery(expression) {
+    if style == .catalog || Deparser.isSubqueryPredicate(expression) {
       write("(")
       writeBare(expression)
       write(")")
@@ -102,7 +102,8 @@ extension Deparser {
   private mutating func operand(_ expression: Expression, of name: OperatorName, isLeft: Bool) {
     guard style == .pretty, name.schema == nil,
       case .binary(let inner, _, _) = expression.kind, inner.schema == nil,
-      let outerLevel = Deparser.level(name.symbol), let innerLevel = Deparser.level(inner.symbol)
+      let outerLevel = Deparser.precedence(name.symbol),
+      let innerLevel = Deparser.precedence(inner.symbol)
     else { return operand(expression) }
     if innerLevel > outerLevel || (innerLevel == outerLevel && isLeft) {
       write(expression)
@@ -111,7 +112,7 @@ extension Deparser {
     }
   }
 
-  private static func level(_ symbol: String) -> Int? {
+  private static func precedence(_ symbol: String) -> Int? {
     switch symbol {
     case "+", "-": 1
     case "*", "/", "%": 2
@@ -120,7 +121,7 @@ extension Deparser {
   }
 
   /// Whether the expression is a subquery predicate, which is always parenthesized.
-  static func holdsQuery(_ expression: Expression) -> Bool {
+  static func isSubqueryPredicate(_ expression: Expression) -> Bool {
     switch expression.kind {
     case .exists, .inQuery, .quantifiedQuery: true
     default: false

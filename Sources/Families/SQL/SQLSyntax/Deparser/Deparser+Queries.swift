@@ -5,7 +5,7 @@ extension Deparser {
     if let with = query.with { write(with) }
     write(query.body, columnNames: columnNames)
     if !isSetOperation(query.body), !isNested(query.body) { indent += Deparser.clauseIndent }
-    writeEnd(query)
+    writeTrailingClauses(query)
     indent = outer
   }
 
@@ -20,7 +20,7 @@ extension Deparser {
   }
 
   /// Writes the ORDER BY, OFFSET, LIMIT and locking clauses.
-  private mutating func writeEnd(_ query: Query) {
+  private mutating func writeTrailingClauses(_ query: Query) {
     if !query.orderBy.isEmpty {
       writeClause(" ORDER BY ", plus: 1)
       write(query.orderBy)
@@ -245,7 +245,7 @@ extension Deparser {
     }
     write("(")
     writeLine("", before: 0, after: 0, plus: 0)
-    if !write(item.statement) { isWhole = false }
+    if !write(item.statement) { isComplete = false }
     writeLine("", before: 0, after: 0, plus: 0)
     write(")")
     if let search = item.search {

@@ -25,7 +25,7 @@ public struct Deparser {
   var text = ""
   var indent = 0
   /// False if a statement nested in WITH could not be deparsed.
-  var isWhole = true
+  var isComplete = true
 
   init(_ style: Style) { self.style = style }
 
@@ -48,7 +48,7 @@ public struct Deparser {
   /// Deparses a query, INSERT, UPDATE or DELETE; nil for other statements.
   public static func text(_ statement: Statement, style: Style = .catalog) -> String? {
     var deparser = Deparser(style)
-    guard deparser.write(statement), deparser.isWhole else { return nil }
+    guard deparser.write(statement), deparser.isComplete else { return nil }
     return deparser.text
   }
 

@@ -9,8 +9,8 @@ extension EngineError {
     let start = min(Int(span.start), lexer.text.count)
     let end = min(Int(span.end), lexer.text.count)
     guard end > start else {
-      let place = SourceSpan(start..<start)
-      return EngineError("42601", .syntax, "\(message) at end of input", at: place, hint: hint)
+      let position = SourceSpan(start..<start)
+      return EngineError("42601", .syntax, "\(message) at end of input", at: position, hint: hint)
     }
     let word = String(
       decoding: UnsafeBufferPointer(rebasing: lexer.text[start..<end]), as: UTF8.self)

@@ -26,24 +26,25 @@ public struct NewerFeature: Sendable {
 
   /// The message fragments that indicate a feature, each with any text that the statement must also
   /// contain.
-  private static let signs: [(fragment: [UInt8], required: [UInt8]?, hint: String)] = all.flatMap {
-    feature in
-    feature.patterns.flatMap { pattern in
-      let parts = pattern.split(separator: "&")
-      let required = parts.dropFirst().first.map { Array($0.utf8) }
-      return feature.fragments(of: parts[0]).map {
-        (Array($0.utf8), required, feature.hint(for: pattern))
+  private static let indicators: [(fragment: [UInt8], required: [UInt8]?, hint: String)] =
+    all.flatMap {
+      feature in
+      feature.patterns.flatMap { pattern in
+        let parts = pattern.split(separator: "&")
+        let required = parts.dropFirst().first.map { Array($0.utf8) }
+        return feature.fragments(of: parts[0]).map {
+          (Array($0.utf8), required, feature.hint(for: pattern))
+        }
       }
     }
-  }
 
   /// The error with a hint, if its message is about a newer feature.
   public static func explained(_ error: EngineError, in statement: Span<UInt8>) -> EngineError {
     guard ["42", "22", "0A"].contains(error.code.prefix(2)) else { return error }
     let message = error.message.utf8.prefix(200).map(ASCII.lowercased)
-    for sign in signs where message.holds(sign.fragment) {
+    for sign in indicators where message.containsSequence(sign.fragment) {
       if let required = sign.required,
-        !statement.withUnsafeBufferPointer({ $0.map(ASCII.lowercased) }).holds(required)
+        !statement.withUnsafeBufferPointer({ $0.map(ASCII.lowercased) }).containsSequence(required)
       {
         continue
       }
@@ -139,7 +140,7 @@ public struct NewerFeature: Sendable {
 }
 
 extension [UInt8] {
-  fileprivate func holds(_ part: [UInt8]) -> Bool {
+  fileprivate func containsSequence(_ part: [UInt8]) -> Bool {
     withUnsafeBytes { text in
       var start = 0
       while let found = ByteSearch.firstIndex(of: part[0], in: text, from: start),

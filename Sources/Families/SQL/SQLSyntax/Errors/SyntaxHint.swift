@@ -18,7 +18,7 @@ enum SyntaxHint {
     for word in [parser.token, parser.previous] where word.kind == .identifier {
       let written = parser.lexer.name(word)
       let keywords = expected(at: word.start, in: text)
-      guard let near = NearestName.find(written, among: NearestName.harmless(keywords)) else {
+      guard let near = NearestName.find(written, among: NearestName.nonDestructive(keywords)) else {
         continue
       }
       var improved = error

@@ -25,16 +25,16 @@ struct EscapeDecoder {
     while offset < end {
       let byte = lexer.byte(offset)
       if byte == UInt8(ascii: "'") {
-        guard try passQuote() else { break }
+        guard try consumeQuote() else { break }
       } else if byte == UInt8(ascii: "\\") {
         try escape()
       } else {
-        try noSurrogateWaits()
+        try requireNoPendingSurrogate()
         result.append(byte)
         offset += 1
       }
     }
-    try noSurrogateWaits()
+    try requireNoPendingSurrogate()
     return try text()
   }
 
@@ -47,7 +47,7 @@ struct EscapeDecoder {
       let byte = lexer.byte(offset)
       if byte == quote {
         if lexer.byte(offset + 1) == quote, offset + 1 < end {
-          try noSurrogateWaits()
+          try requireNoPendingSurrogate()
           result.append(quote)
           offset += 2
         } else if quote == UInt8(ascii: "'"), offset + 1 < end,
@@ -60,20 +60,20 @@ struct EscapeDecoder {
       } else if byte == escape {
         try unicodeEscape(escape)
       } else {
-        try noSurrogateWaits()
+        try requireNoPendingSurrogate()
         result.append(byte)
         offset += 1
       }
     }
-    try noSurrogateWaits()
+    try requireNoPendingSurrogate()
     return try text()
   }
 
   /// Handles a quote. Returns true if it is doubled or the string continues, and false if it ends
   /// the string.
-  private mutating func passQuote() throws(EngineError) -> Bool {
+  private mutating func consumeQuote() throws(EngineError) -> Bool {
     if lexer.byte(offset + 1) == UInt8(ascii: "'"), offset + 1 < Int(token.end) {
-      try noSurrogateWaits()
+      try requireNoPendingSurrogate()
       result.append(UInt8(ascii: "'"))
       offset += 2
       return true
@@ -92,7 +92,7 @@ struct EscapeDecoder {
     case UInt8(ascii: "U"): return try hexadecimal(at: offset + 2, digitCount: 8)
     default: break
     }
-    try noSurrogateWaits()
+    try requireNoPendingSurrogate()
     offset += 2
     switch letter {
     case UInt8(ascii: "b"): result.append(8)
@@ -136,7 +136,7 @@ struct EscapeDecoder {
   /// Decodes `\XXXX`, `\+XXXXXX` or a doubled escape character.
   private mutating func unicodeEscape(_ escape: UInt8) throws(EngineError) {
     if lexer.byte(offset + 1) == escape {
-      try noSurrogateWaits()
+      try requireNoPendingSurrogate()
       result.append(escape)
       offset += 2
     } else if lexer.byte(offset + 1) == UInt8(ascii: "+") {
@@ -183,7 +183,7 @@ struct EscapeDecoder {
     result.append(contentsOf: Array(String(Character(scalar)).utf8))
   }
 
-  private func noSurrogateWaits() throws(EngineError) {
+  private func requireNoPendingSurrogate() throws(EngineError) {
     if highSurrogate != nil { throw surrogateError(offset) }
   }
 

@@ -2,7 +2,7 @@
 extension Lexer {
   /// An unquoted identifier, folded to lowercase (ASCII only) and truncated to 63 bytes.
   func name(_ token: LexicalToken) -> String {
-    let bytes = clipped(UnsafeBufferPointer(rebasing: text[Int(token.start)..<Int(token.end)]))
+    let bytes = truncated(UnsafeBufferPointer(rebasing: text[Int(token.start)..<Int(token.end)]))
     var hasUpper = false
     for byte in bytes where byte &- 65 < 26 { hasUpper = true }
     guard hasUpper else { return String(decoding: bytes, as: UTF8.self) }
@@ -13,7 +13,7 @@ extension Lexer {
   }
 
   /// Truncates a name to the maximum length, at a character boundary.
-  func clipped(_ bytes: UnsafeBufferPointer<UInt8>) -> UnsafeBufferPointer<UInt8> {
+  func truncated(_ bytes: UnsafeBufferPointer<UInt8>) -> UnsafeBufferPointer<UInt8> {
     guard bytes.count > Lexer.nameSizeMax else { return bytes }
     var count = Lexer.nameSizeMax
     while count > 0, bytes[count] & 0xC0 == 0x80 { count -= 1 }
@@ -24,9 +24,9 @@ extension Lexer {
   func quotedName(_ token: LexicalToken) -> String {
     let quote = UInt8(ascii: "\"")
     let inner = UnsafeBufferPointer(rebasing: text[(Int(token.start) + 1)..<(Int(token.end) - 1)])
-    guard inner.contains(quote) else { return String(decoding: clipped(inner), as: UTF8.self) }
+    guard inner.contains(quote) else { return String(decoding: truncated(inner), as: UTF8.self) }
     let bytes = undoubled(inner, quote: quote)
-    return bytes.withUnsafeBufferPointer { String(decoding: clipped($0), as: UTF8.self) }
+    return bytes.withUnsafeBufferPointer { String(decoding: truncated($0), as: UTF8.self) }
   }
 
   func undoubled(_ bytes: UnsafeBufferPointer<UInt8>, quote: UInt8) -> [UInt8] {

@@ -18,7 +18,7 @@ public struct NormalizedStatement {
   private var parameterCount = 0
 
   /// The meaning of a bare integer at one level of parentheses.
-  private enum Place { case value, outputColumn, typeModifier }
+  private enum IntegerContext { case value, outputColumn, typeModifier }
 
   /// - Parameter replacesConstants: false for a utility statement, whose text is kept verbatim.
   public init(_ source: [UInt8], replacesConstants: Bool) {
@@ -49,7 +49,7 @@ public struct NormalizedStatement {
     var lexer = start
     let none = LexicalToken(kind: .end, keyword: .notKeyword, start: 0, end: 0)
     var (earlier, last, token) = (none, none, lexer.next())
-    var places = [Place.value]
+    var contexts = [IntegerContext.value]
     var key: [UInt8] = []
     while token.kind != .end {
       var next = lexer.next()
@@ -57,7 +57,7 @@ public struct NormalizedStatement {
         next.start = token.start
         (token, next) = (next, lexer.next())
       }
-      if Self.isConstant(token, after: (earlier, last), before: next, in: places.last ?? .value) {
+      if Self.isConstant(token, after: (earlier, last), before: next, in: contexts.last ?? .value) {
         constants.append(Int(token.start)..<Int(token.end))
         key += [0, token.isString ? LexicalToken.Kind.string.rawValue : token.kind.rawValue]
       } else {
@@ -70,7 +70,7 @@ public struct NormalizedStatement {
           parameterCount = max(parameterCount, Int(number))
         }
       }
-      Self.move(&places, over: token, after: (earlier, last))
+      Self.updateContexts(&contexts, over: token, after: (earlier, last))
       (earlier, last, token) = (last, token, next)
     }
     fingerprint = StableHash.hash(key)
@@ -78,14 +78,14 @@ public struct NormalizedStatement {
 
   private static func isConstant(
     _ token: LexicalToken, after before: (LexicalToken, LexicalToken), before next: LexicalToken,
-    in place: Place
+    in context: IntegerContext
   ) -> Bool {
     let (earlier, last) = before
     switch token.kind {
-    case .integer where place == .outputColumn:
+    case .integer where context == .outputColumn:
       let isItem = last.keyword == .by || last.kind == .comma
       return !isItem || ![.comma, .keyword, .rightParenthesis, .end].contains(next.kind)
-    case .integer: return place != .typeModifier
+    case .integer: return context != .typeModifier
     case .numeric, .nationalString, .bitString, .hexString: return true
     case .keyword where [.null, .true, .false].contains(token.keyword):
       return last.keyword != .is && !(last.keyword == .not && earlier.keyword == .is)
@@ -93,17 +93,18 @@ public struct NormalizedStatement {
     }
   }
 
-  private static func move(
-    _ places: inout [Place], over token: LexicalToken, after before: (LexicalToken, LexicalToken)
+  private static func updateContexts(
+    _ contexts: inout [IntegerContext], over token: LexicalToken,
+    after before: (LexicalToken, LexicalToken)
   ) {
     let (earlier, last) = before
     switch token.kind {
     case .leftParenthesis, .leftBracket:
       let isOfType = earlier.kind == .typecast || typesWithModifiers.contains(last.keyword)
-      places.append(isOfType ? .typeModifier : .value)
-    case .rightParenthesis, .rightBracket: if places.count > 1 { places.removeLast() }
-    case .keyword where token.keyword == .by: places[places.count - 1] = .outputColumn
-    case .keyword where token.keyword == .select: places[places.count - 1] = .value
+      contexts.append(isOfType ? .typeModifier : .value)
+    case .rightParenthesis, .rightBracket: if contexts.count > 1 { contexts.removeLast() }
+    case .keyword where token.keyword == .by: contexts[contexts.count - 1] = .outputColumn
+    case .keyword where token.keyword == .select: contexts[contexts.count - 1] = .value
     default: break
     }
   }

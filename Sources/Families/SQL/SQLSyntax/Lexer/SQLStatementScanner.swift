@@ -41,36 +41,36 @@ public enum SQLStatementScanner {
         return isBlank ? .blank : .statement(byteCount: Int(token.start))
       }
       isBlank = false
-      if depth <= 0 { body.see(token.keyword) }
+      if depth <= 0 { body.track(token.keyword) }
     }
   }
 
   /// Fast path for the common case of a statement with only words, numbers, punctuation and plain
   /// quotes. Returns its length, or nil if it needs the full lexer.
   private static func plainExtent(of text: UnsafeBufferPointer<UInt8>) -> Int? {
-    var place = 0
-    while place < text.count, StatementShape.isBlank(text[place]) { place += 1 }
+    var offset = 0
+    while offset < text.count, StatementShape.isBlank(text[offset]) { offset += 1 }
     // CREATE may start a function definition, whose body can contain semicolons.
-    guard place + 1 < text.count,
-      (text[place] | 0x20, text[place + 1] | 0x20) != (UInt8(ascii: "c"), UInt8(ascii: "r"))
+    guard offset + 1 < text.count,
+      (text[offset] | 0x20, text[offset + 1] | 0x20) != (UInt8(ascii: "c"), UInt8(ascii: "r"))
     else { return nil }
     var depth = 0
-    let marks = plainMarks
+    let marks = plainDelimiters
     while true {
-      place = marks.next(in: text, from: place)
-      guard place < text.count else { return nil }
-      let (byte, before) = (text[place], place > 0 ? text[place - 1] : 0)
-      place += 1
+      offset = marks.next(in: text, from: offset)
+      guard offset < text.count else { return nil }
+      let (byte, before) = (text[offset], offset > 0 ? text[offset - 1] : 0)
+      offset += 1
       switch byte {
-      case UInt8(ascii: ";"): if depth <= 0 { return place }
+      case UInt8(ascii: ";"): if depth <= 0 { return offset }
       case UInt8(ascii: "("): depth += 1
       case UInt8(ascii: ")"): depth = max(0, depth - 1)
       case UInt8(ascii: "'"), UInt8(ascii: "\""):
         // A string with a prefix, such as `E'…'`, has different quoting rules.
         guard !Lexer.continuesName(before), before != UInt8(ascii: "&") else { return nil }
-        while place < text.count, text[place] != byte { place += 1 }
-        guard place < text.count else { return nil }
-        place += 1
+        while offset < text.count, text[offset] != byte { offset += 1 }
+        guard offset < text.count else { return nil }
+        offset += 1
       case UInt8(ascii: "-"), UInt8(ascii: "*"):
         if before == byte || before == UInt8(ascii: "/") { return nil }
       case UInt8(ascii: "$"), UInt8(ascii: "\\"), 0: return nil
@@ -79,7 +79,7 @@ public enum SQLStatementScanner {
     }
   }
 
-  private static let plainMarks = MarkSet(";()'\"-*$\0")
+  private static let plainDelimiters = DelimiterSet(";()'\"-*$\0")
 
   private static func end(isBlank: Bool, count: Int, isAtEnd: Bool) -> StatementExtent {
     if isBlank { return .blank }
@@ -94,7 +94,7 @@ public enum SQLStatementScanner {
     /// The number of BEGIN and CASE keywords not yet matched by an END.
     var depth = 0
 
-    mutating func see(_ keyword: Keyword) {
+    mutating func track(_ keyword: Keyword) {
       defer { wordCount += 1 }
       switch (wordCount, keyword) {
       case (0, .create): isFunction = true

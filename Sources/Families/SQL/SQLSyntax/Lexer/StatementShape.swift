@@ -42,7 +42,7 @@ public struct StatementShape {
 
   /// Characters that can start a literal, a comment or a quoted identifier, or that rule out a
   /// shape.
-  private static let marks = MarkSet("0123456789'\"-/$&", hasControls: true)
+  private static let delimiters = DelimiterSet("0123456789'\"-/$&", hasControls: true)
 
   public init() {}
 
@@ -52,17 +52,17 @@ public struct StatementShape {
     guard text.count <= Self.lengthMax else { return false }
     var start = 0
     while start < text.count, Self.isBlank(text[start]) { start += 1 }
-    guard Self.isPlanned(text, at: start) else { return false }
+    guard Self.startsPlannableStatement(text, at: start) else { return false }
     literals.removeAll(keepingCapacity: true)
-    let marks = Self.marks
-    var place = marks.next(in: text, from: start)
-    while place < text.count {
-      guard let end = mark(text, at: place) else { return false }
-      place = marks.next(in: text, from: end)
+    let marks = Self.delimiters
+    var offset = marks.next(in: text, from: start)
+    while offset < text.count {
+      guard let end = scanDelimiter(text, at: offset) else { return false }
+      offset = marks.next(in: text, from: end)
     }
     guard literals.count <= Self.literalCountMax else { return false }
-    while Self.isBlank(text[place - 1]) { place -= 1 }
-    makeKey(UnsafeRawBufferPointer(text), start..<place)
+    while Self.isBlank(text[offset - 1]) { offset -= 1 }
+    makeKey(UnsafeRawBufferPointer(text), start..<offset)
     return true
   }
 
@@ -84,11 +84,13 @@ public struct StatementShape {
   @inline(__always)
   static func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte &- 9 < 5 }
 
-  private static func isPlanned(_ text: UnsafeBufferPointer<UInt8>, at place: Int) -> Bool {
-    guard text.count - place > 6 else { return false }
+  private static func startsPlannableStatement(_ text: UnsafeBufferPointer<UInt8>, at offset: Int)
+    -> Bool
+  {
+    guard text.count - offset > 6 else { return false }
     func isWord(_ word: StaticString) -> Bool {
-      for index in 0..<6 where text[place + index] | 0x20 != word.utf8Start[index] { return false }
-      return !Lexer.continuesName(text[place + 6])
+      for index in 0..<6 where text[offset + index] | 0x20 != word.utf8Start[index] { return false }
+      return !Lexer.continuesName(text[offset + 6])
     }
     return isWord("select") || isWord("insert") || isWord("update") || isWord("delete")
   }
@@ -118,7 +120,7 @@ public struct StatementShape {
 
   /// - Returns: the end of the construct that starts at the delimiter, or nil if the statement has
   ///   no shape.
-  private mutating func mark(_ text: UnsafeBufferPointer<UInt8>, at start: Int) -> Int? {
+  private mutating func scanDelimiter(_ text: UnsafeBufferPointer<UInt8>, at start: Int) -> Int? {
     let (byte, before) = (text[start], text[start - 1])
     let next = start + 1 < text.count ? text[start + 1] : 0
     let isInName = Lexer.continuesName(before) && literals.last?.end != start

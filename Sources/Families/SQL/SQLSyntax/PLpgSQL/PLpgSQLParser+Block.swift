@@ -55,15 +55,15 @@ extension PLpgSQLParser {
   }
 
   private mutating func condition() throws(EngineError) -> PLpgSQLBlock.Condition {
-    if atWord("sqlstate"), ahead().isString {
+    if atWord("sqlstate"), peek().isString {
       advance()
-      return .state(try state())
+      return .state(try sqlState())
     }
     return .named(try name())
   }
 
   /// Parses a five-character SQLSTATE code.
-  mutating func state() throws(EngineError) -> String {
+  mutating func sqlState() throws(EngineError) -> String {
     let start = token
     let text = try string()
     let isValid =
@@ -87,7 +87,7 @@ extension PLpgSQLParser {
     if takeWord("alias") {
       try expectWord("for")
       let target = try target()
-      try expectMark(.semicolon)
+      try expectToken(.semicolon)
       return PLpgSQLDeclaration(name: name, kind: .alias(target.path), line: line)
     }
     if let cursor = try cursorDeclaration(name) {
@@ -100,16 +100,16 @@ extension PLpgSQLParser {
     if takeWord("collate") {
       let first = try self.name()
       variable.collation =
-        takeMark(.dot) ? QualifiedName(schema: first, try self.name()) : QualifiedName(first)
+        takeToken(.dot) ? QualifiedName(schema: first, try self.name()) : QualifiedName(first)
     }
     if takeWord("not") {
       try expectWord("null")
       variable.isNotNull = true
     }
-    if takeWord("default") || takeMark(.colonEquals) || takeMark(.equals) {
+    if takeWord("default") || takeToken(.colonEquals) || takeToken(.equals) {
       variable.initial = try expression(until: .semicolon)
     }
-    try expectMark(.semicolon)
+    try expectToken(.semicolon)
     return PLpgSQLDeclaration(name: name, kind: .variable(variable), line: line)
   }
 
@@ -117,11 +117,11 @@ extension PLpgSQLParser {
     -> PLpgSQLDeclaration.Cursor?
   {
     var isScrollable: Bool?
-    if atWord("no"), isWord(ahead(), "scroll") {
+    if atWord("no"), isWord(peek(), "scroll") {
       advance()
       advance()
       isScrollable = false
-    } else if atWord("scroll"), isWord(ahead(), "cursor") {
+    } else if atWord("scroll"), isWord(peek(), "cursor") {
       advance()
       isScrollable = true
     }
@@ -130,19 +130,19 @@ extension PLpgSQLParser {
       return nil
     }
     var parameters: [PLpgSQLDeclaration.Cursor.Parameter] = []
-    if takeMark(.leftParenthesis) {
+    if takeToken(.leftParenthesis) {
       repeat {
         let parameter = try self.name()
-        let text = try text(until: Stop(marks: [.comma, .rightParenthesis]))
+        let text = try text(until: Terminator(tokenKinds: [.comma, .rightParenthesis]))
         parameters.append(
           PLpgSQLDeclaration.Cursor.Parameter(
             name: parameter, type: try SQLParser.parseTypeName(text)))
-      } while takeMark(.comma)
-      try expectMark(.rightParenthesis)
+      } while takeToken(.comma)
+      try expectToken(.rightParenthesis)
     }
     guard takeWord("for") || takeWord("is") else { throw unexpected() }
     let query = try query(until: .semicolon)
-    try expectMark(.semicolon)
+    try expectToken(.semicolon)
     cursors[cursors.count - 1].insert(name.text)
     return PLpgSQLDeclaration.Cursor(
       parameters: parameters, query: query, isScrollable: isScrollable)
@@ -154,9 +154,9 @@ extension PLpgSQLParser {
       look.advance()
       if look.takeWord("type") {
         var isArray = look.takeWord("array")
-        while look.takeMark(.leftBracket) {
+        while look.takeToken(.leftBracket) {
           if look.token.kind == .integer { look.advance() }
-          try look.expectMark(.rightBracket)
+          try look.expectToken(.rightBracket)
           isArray = true
         }
         self = look
@@ -172,8 +172,8 @@ extension PLpgSQLParser {
     }
     let start = token
     let text = try text(
-      until: Stop(
-        marks: [.semicolon, .colonEquals, .equals], words: ["not", "default", "collate"]))
+      until: Terminator(
+        tokenKinds: [.semicolon, .colonEquals, .equals], words: ["not", "default", "collate"]))
     guard !text.isEmpty else {
       throw EngineError(
         "42601", .syntax, "missing data type declaration", at: start.span.source)
@@ -187,7 +187,7 @@ extension PLpgSQLParser {
   /// Parses a dotted name such as `a.b.c`. Returns nil if there is none.
   private mutating func dottedPath() -> [Identifier]? {
     guard var path = takeName().map({ [$0] }) else { return nil }
-    while takeMark(.dot) {
+    while takeToken(.dot) {
       guard let next = takeName() else { return nil }
       path.append(next)
     }

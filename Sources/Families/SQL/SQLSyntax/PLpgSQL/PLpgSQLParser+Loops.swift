@@ -34,14 +34,14 @@ extension PLpgSQLParser {
     }
     let isReverse = takeWord("reverse")
     let start = token
-    let text = try text(until: Stop(marks: [.dotDot], words: ["loop"]))
-    guard takeMark(.dotDot) else {
+    let text = try text(until: Terminator(tokenKinds: [.dotDot], words: ["loop"]))
+    guard takeToken(.dotDot) else {
       if isReverse {
         throw EngineError(
           "42601", .syntax, "cannot specify REVERSE in query FOR loop", at: start.span.source)
       }
       guard !text.isEmpty else { throw unexpected() }
-      return .query(targets, .fixed(numbered(text, try parsed(text))))
+      return .query(targets, .fixed(makeExpression(text, try parsed(text))))
     }
     guard targets.count == 1, targets[0].path.count == 1, targets[0].parts.isEmpty else {
       throw EngineError(
@@ -49,7 +49,7 @@ extension PLpgSQLParser {
         at: start.span.source)
     }
     let lower = try expression(of: text)
-    let upper = try expression(until: Stop(words: ["loop", "by"]))
+    let upper = try expression(until: Terminator(words: ["loop", "by"]))
     let step = takeWord("by") ? try expression(until: .loop) : nil
     return .integers(
       targets[0].path[0],
@@ -61,12 +61,12 @@ extension PLpgSQLParser {
   private mutating func cursorHead(_ targets: [PLpgSQLTarget]) throws(EngineError)
     -> PLpgSQLStatement.Head?
   {
-    var look = self
-    let name = try look.name()
+    var lookahead = self
+    let name = try lookahead.name()
     guard cursors.contains(where: { $0.contains(name.text) }),
-      look.token.kind == .leftParenthesis || look.atWord("loop")
+      lookahead.token.kind == .leftParenthesis || lookahead.atWord("loop")
     else { return nil }
-    self = look
+    self = lookahead
     let arguments = try cursorArguments()
     guard targets.count == 1, targets[0].path.count == 1, targets[0].parts.isEmpty else {
       throw EngineError(
@@ -121,11 +121,11 @@ extension PLpgSQLParser {
   private mutating func cursorArguments() throws(EngineError)
     -> [PLpgSQLStatement.CursorArgument]
   {
-    guard takeMark(.leftParenthesis) else { return [] }
+    guard takeToken(.leftParenthesis) else { return [] }
     var arguments: [PLpgSQLStatement.CursorArgument] = []
     repeat {
       var name: Identifier?
-      let following = ahead().kind
+      let following = peek().kind
       if token.isName || token.kind == .keyword,
         following == .colonEquals || following == .equalsGreater
       {
@@ -134,9 +134,10 @@ extension PLpgSQLParser {
       }
       arguments.append(
         PLpgSQLStatement.CursorArgument(
-          name: name, value: try expression(until: Stop(marks: [.comma, .rightParenthesis]))))
-    } while takeMark(.comma)
-    try expectMark(.rightParenthesis)
+          name: name,
+          value: try expression(until: Terminator(tokenKinds: [.comma, .rightParenthesis]))))
+    } while takeToken(.comma)
+    try expectToken(.rightParenthesis)
     return arguments
   }
 
@@ -153,7 +154,7 @@ extension PLpgSQLParser {
   }
 
   private mutating func direction() throws(EngineError) -> PLpgSQLStatement.Direction {
-    let from = Stop(words: ["from", "in"])
+    let from = Terminator(words: ["from", "in"])
     let next = PLpgSQLStatement.Direction.relative(nil, isBackward: false)
     var result = next
     if takeWord("next") {
@@ -171,9 +172,9 @@ extension PLpgSQLParser {
     } else if takeWord("all") {
       result = .all(isBackward: false)
     } else if takeWord("forward") {
-      result = try counted(isBackward: false)
+      result = try countedDirection(isBackward: false)
     } else if takeWord("backward") {
-      result = try counted(isBackward: true)
+      result = try countedDirection(isBackward: true)
     } else if atWord("from") || atWord("in") {
       result = next
     } else if token.kind == .integer || token.kind == .minus || token.kind == .leftParenthesis {
@@ -186,14 +187,14 @@ extension PLpgSQLParser {
     return result
   }
 
-  private mutating func counted(isBackward: Bool) throws(EngineError)
+  private mutating func countedDirection(isBackward: Bool) throws(EngineError)
     -> PLpgSQLStatement.Direction
   {
     if takeWord("all") { return .all(isBackward: isBackward) }
     var count: PLpgSQLExpression?
-    let isName = token.isName && !isWord(ahead(), "from") && !isWord(ahead(), "in")
+    let isName = token.isName && !isWord(peek(), "from") && !isWord(peek(), "in")
     if !atWord("from"), !atWord("in"), !isName {
-      count = try expression(until: Stop(words: ["from", "in"]))
+      count = try expression(until: Terminator(words: ["from", "in"]))
     }
     return isBackward ? .backward(count) : .forward(count)
   }

@@ -18,7 +18,7 @@ extension PLpgSQLParser {
       try format(&raise)
     } else if atWord("sqlstate") {
       advance()
-      raise.condition = .state(try state())
+      raise.condition = .state(try sqlState())
     } else if !atWord("using") {
       raise.condition = .named(try name())
     }
@@ -29,9 +29,9 @@ extension PLpgSQLParser {
   private mutating func format(_ raise: inout PLpgSQLStatement.Raise) throws(EngineError) {
     let start = token
     let format = try string()
-    let item = Stop(marks: [.comma, .semicolon], words: ["using"])
-    while takeMark(.comma) { raise.arguments.append(try expression(until: item)) }
-    let wanted = Self.placeCount(of: format)
+    let item = Terminator(tokenKinds: [.comma, .semicolon], words: ["using"])
+    while takeToken(.comma) { raise.arguments.append(try expression(until: item)) }
+    let wanted = Self.placeholderCount(of: format)
     guard wanted == raise.arguments.count else {
       throw EngineError(
         "42601", .syntax,
@@ -42,7 +42,7 @@ extension PLpgSQLParser {
   }
 
   /// Counts the `%` placeholders in a format string. `%%` is a literal percent sign.
-  private static func placeCount(of format: String) -> Int {
+  private static func placeholderCount(of format: String) -> Int {
     var count = 0
     var isEscaped = false
     for byte in format.utf8 {
@@ -63,10 +63,10 @@ extension PLpgSQLParser {
         throw EngineError(
           "42601", .syntax, "unrecognized RAISE statement option", at: name.span.source)
       }
-      guard takeMark(.equals) || takeMark(.colonEquals) else { throw unexpected() }
+      guard takeToken(.equals) || takeToken(.colonEquals) else { throw unexpected() }
       raise.options.append(
         PLpgSQLStatement.Raise.Setting(
           option: option, value: try expression(until: .listItem)))
-    } while takeMark(.comma)
+    } while takeToken(.comma)
   }
 }

@@ -10,7 +10,7 @@ extension PLpgSQLParser {
     while !atEndOfStatements {
       let line = line(of: token)
       result.append(PLpgSQLStatement(kind: try statement(), line: line))
-      try expectMark(.semicolon)
+      try expectToken(.semicolon)
     }
     return result
   }
@@ -25,7 +25,7 @@ extension PLpgSQLParser {
   /// Whether the current token starts an assignment: a variable followed by `:=`, `=`, `[` or `.`.
   private var isAssignment: Bool {
     guard token.isName || token.kind == .keyword || token.kind == .parameter else { return false }
-    switch ahead().kind {
+    switch peek().kind {
     case .colonEquals, .equals, .leftBracket, .dot: return true
     default: return false
     }
@@ -50,16 +50,16 @@ extension PLpgSQLParser {
 
   private mutating func simpleStatement() throws(EngineError) -> PLpgSQLStatement.Kind? {
     if takeWord("if") { return try conditional() }
-    if takeWord("case") { return try cases() }
-    if takeWord("return") { return try returns() }
+    if takeWord("case") { return try caseStatement() }
+    if takeWord("return") { return try returnStatement() }
     if takeWord("raise") { return .raise(try raise()) }
-    if takeWord("exit") { return try leave(isExit: true) }
-    if takeWord("continue") { return try leave(isExit: false) }
+    if takeWord("exit") { return try exitOrContinue(isExit: true) }
+    if takeWord("continue") { return try exitOrContinue(isExit: false) }
     if takeWord("perform") { return .perform(try expression(until: .semicolon)) }
     if takeWord("execute") { return try execute() }
     if takeWord("assert") {
       let condition = try expression(until: .listItem)
-      let message = takeMark(.comma) ? try expression(until: .semicolon) : nil
+      let message = takeToken(.comma) ? try expression(until: .semicolon) : nil
       return .assert(condition, message: message)
     }
     if takeWord("null") { return .null }
@@ -78,7 +78,7 @@ extension PLpgSQLParser {
 
   private mutating func assignment() throws(EngineError) -> PLpgSQLStatement.Kind {
     let target = try target()
-    guard takeMark(.colonEquals) || takeMark(.equals) else { throw unexpected() }
+    guard takeToken(.colonEquals) || takeToken(.equals) else { throw unexpected() }
     return .assign(target, try expression(until: .semicolon))
   }
 
@@ -99,12 +99,12 @@ extension PLpgSQLParser {
     return PLpgSQLStatement.Branch(condition: condition, statements: try statements())
   }
 
-  private mutating func cases() throws(EngineError) -> PLpgSQLStatement.Kind {
+  private mutating func caseStatement() throws(EngineError) -> PLpgSQLStatement.Kind {
     var selector: PLpgSQLStatement.Selector?
     if !atWord("when") {
       caseCount += 1
       selector = PLpgSQLStatement.Selector(
-        value: try expression(until: Stop(words: ["when"])),
+        value: try expression(until: Terminator(words: ["when"])),
         variable: "__Case__Variable_\(caseCount)__")
     }
     var branches: [PLpgSQLStatement.Branch] = []
@@ -128,7 +128,7 @@ extension PLpgSQLParser {
 
   // MARK: - RETURN, EXIT, EXECUTE and GET DIAGNOSTICS
 
-  private mutating func returns() throws(EngineError) -> PLpgSQLStatement.Kind {
+  private mutating func returnStatement() throws(EngineError) -> PLpgSQLStatement.Kind {
     if takeWord("next") {
       return .returnNext(token.kind == .semicolon ? nil : try expression(until: .semicolon))
     }
@@ -136,7 +136,7 @@ extension PLpgSQLParser {
     return .returns(token.kind == .semicolon ? nil : try expression(until: .semicolon))
   }
 
-  private mutating func leave(isExit: Bool) throws(EngineError) -> PLpgSQLStatement.Kind {
+  private mutating func exitOrContinue(isExit: Bool) throws(EngineError) -> PLpgSQLStatement.Kind {
     var label: Identifier?
     if token.kind != .semicolon, !atWord("when") { label = try name() }
     let condition = takeWord("when") ? try expression(until: .semicolon) : nil
@@ -144,7 +144,8 @@ extension PLpgSQLParser {
   }
 
   private mutating func execute() throws(EngineError) -> PLpgSQLStatement.Kind {
-    let text = try expression(until: Stop(marks: [.semicolon], words: ["into", "using"]))
+    let text = try expression(
+      until: Terminator(tokenKinds: [.semicolon], words: ["into", "using"]))
     var into: PLpgSQLStatement.Into?
     var values: [PLpgSQLExpression] = []
     while atWord("into") || atWord("using") {
@@ -153,7 +154,7 @@ extension PLpgSQLParser {
         into = try self.into()
       } else {
         guard values.isEmpty else { throw unexpected() }
-        values = try using(until: Stop(marks: [.semicolon], words: ["into"]))
+        values = try using(until: Terminator(tokenKinds: [.semicolon], words: ["into"]))
       }
     }
     return .execute(text, into: into, using: values)
@@ -173,7 +174,7 @@ extension PLpgSQLParser {
     var items: [PLpgSQLStatement.Diagnostic] = []
     repeat {
       let target = try target()
-      guard takeMark(.colonEquals) || takeMark(.equals) else { throw unexpected() }
+      guard takeToken(.colonEquals) || takeToken(.equals) else { throw unexpected() }
       let start = token
       let item = try name()
       let allowed = isStacked ? Self.stackedItems : Self.currentItems
@@ -187,7 +188,7 @@ extension PLpgSQLParser {
             : "unrecognized GET DIAGNOSTICS item", at: start.span.source)
       }
       items.append(PLpgSQLStatement.Diagnostic(target: target, item: item))
-    } while takeMark(.comma)
+    } while takeToken(.comma)
     return .diagnostics(isStacked: isStacked, items)
   }
 
@@ -232,6 +233,6 @@ extension PLpgSQLParser {
       advance()
     }
     text += slice(partStart, Int(token.start))
-    return .sql(numbered(text, try parsed(text)), into: into)
+    return .sql(makeExpression(text, try parsed(text)), into: into)
   }
 }

@@ -57,7 +57,7 @@ public struct PLpgSQLParser {
     let label = try takeLabel()
     guard atWord("declare") || atWord("begin") else { throw unexpected() }
     let block = try self.block(label)
-    _ = takeMark(.semicolon)
+    _ = takeToken(.semicolon)
     guard token.kind == .end else { throw unexpected() }
     return PLpgSQLFunction(
       block: block, conflict: conflict, expressionCount: expressionCount)
@@ -87,7 +87,7 @@ public struct PLpgSQLParser {
     token = lexer.next()
   }
 
-  func ahead() -> LexicalToken {
+  func peek() -> LexicalToken {
     var copy = lexer
     return copy.next()
   }
@@ -114,14 +114,14 @@ public struct PLpgSQLParser {
     guard takeWord(word) else { throw unexpected() }
   }
 
-  mutating func takeMark(_ kind: LexicalToken.Kind) -> Bool {
+  mutating func takeToken(_ kind: LexicalToken.Kind) -> Bool {
     guard token.kind == kind else { return false }
     advance()
     return true
   }
 
-  mutating func expectMark(_ kind: LexicalToken.Kind) throws(EngineError) {
-    guard takeMark(kind) else { throw unexpected() }
+  mutating func expectToken(_ kind: LexicalToken.Kind) throws(EngineError) {
+    guard takeToken(kind) else { throw unexpected() }
   }
 
   /// Whether the current token is the operator `symbol`.

@@ -24,7 +24,7 @@ public struct PLpgSQLStatement: Equatable, Sendable {
     case perform(PLpgSQLExpression)
     case execute(PLpgSQLExpression, into: Into?, using: [PLpgSQLExpression])
     case diagnostics(isStacked: Bool, [Diagnostic])
-    case open(PLpgSQLTarget, Opening)
+    case open(PLpgSQLTarget, OpenQuery)
     case fetch(Fetch)
     case close(PLpgSQLTarget)
     case commit(andChain: Bool)
@@ -97,7 +97,7 @@ public struct PLpgSQLStatement: Equatable, Sendable {
     public var options: [Setting] = []
 
     /// Whether this is a bare RAISE, which rethrows the error being handled.
-    public var isAgain: Bool { condition == nil && format == nil && options.isEmpty }
+    public var isRethrow: Bool { condition == nil && format == nil && options.isEmpty }
 
     /// The severity level of a RAISE.
     public enum Level: String, Equatable, Sendable, CaseIterable {
@@ -117,7 +117,7 @@ public struct PLpgSQLStatement: Equatable, Sendable {
   }
 
   /// The query that OPEN runs for a cursor.
-  public enum Opening: Equatable, Sendable {
+  public enum OpenQuery: Equatable, Sendable {
     /// The query in the cursor's declaration, with these arguments.
     case bound(arguments: [CursorArgument])
     /// `[NO] SCROLL FOR query`.

@@ -6,7 +6,7 @@ extension Parser {
     advance()
     switch token.keyword {
     case .table, .index, .view, .sequence, .materialized: return try alterRelation()
-    case .foreign where ahead().keyword == .table: return try alterRelation()
+    case .foreign where peek().keyword == .table: return try alterRelation()
     case .type: return try alterType()
     case .domain: return try alterDomain()
     case .function, .procedure, .routine: return try alterFunction()
@@ -14,7 +14,7 @@ extension Parser {
     case .database: return try alterDatabase()
     case .system: return try alterSystem()
     case .default: return try defaultPrivileges()
-    case .policy where ahead().keyword != .if: return try policy(isAlter: true)
+    case .policy where peek().keyword != .if: return try policy(isAlter: true)
     default: return try alterOther()
     }
   }
@@ -90,7 +90,7 @@ extension Parser {
           newName: newName, behavior: dropBehavior()))
     }
     if let common = try alterCommon(.type, object, ifExists: false) { return common }
-    if token.keyword == .set, ahead().kind == .leftParenthesis {
+    if token.keyword == .set, peek().kind == .leftParenthesis {
       return try unsupported("ALTER TYPE")
     }
     let actions = try list { (parser: inout Parser) throws(EngineError) in
@@ -103,14 +103,14 @@ extension Parser {
   private mutating func addValue(_ name: QualifiedName) throws(EngineError) -> AlterEnumStatement {
     let ifNotExists = try takeIfNotExists()
     let label = try enumLabel()
-    var place = AlterEnumStatement.Place.last
+    var position = AlterEnumStatement.LabelPosition.last
     if take(.before) {
-      place = .before(try enumLabel())
+      position = .before(try enumLabel())
     } else if take(.after) {
-      place = .after(try enumLabel())
+      position = .after(try enumLabel())
     }
     return AlterEnumStatement(
-      name: name, action: .add(label, ifNotExists: ifNotExists, place: place))
+      name: name, action: .add(label, ifNotExists: ifNotExists, position: position))
   }
 
   private mutating func attributeAction() throws(EngineError) -> AlterTableAction {
@@ -231,7 +231,7 @@ extension Parser {
       return common
     }
     var statement = AlterDatabaseStatement(name: name)
-    if token.keyword == .set, ahead().keyword == .tablespace {
+    if token.keyword == .set, peek().keyword == .tablespace {
       advance()
       statement.options = [OptionSetting(name: try takeName(), value: .word(try columnID().text))]
     } else if take(.refresh) {

@@ -196,7 +196,7 @@ extension Parser {
   }
 
   private mutating func setAction() throws(EngineError) -> AlterTableAction {
-    if atMark(.leftParenthesis) { return .setOptions(try settings()) }
+    if atToken(.leftParenthesis) { return .setOptions(try settings()) }
     if take(.tablespace) { return .setTablespace(try columnID()) }
     if take(.logged) { return .setLogged(true) }
     if take(.unlogged) { return .setLogged(false) }
@@ -242,7 +242,7 @@ extension Parser {
 
   private mutating func setColumn(_ column: Identifier) throws(EngineError) -> AlterTableAction {
     guard token.keyword == .set else { throw unexpected() }
-    let following = ahead().keyword
+    let following = peek().keyword
     switch following {
     case .generated, .increment, .minvalue, .maxvalue, .start, .cache, .cycle, .restart, .no,
       .sequence, .owned, .as:

@@ -7,26 +7,28 @@ extension Parser {
     _ name: QualifiedName, from start: LexicalToken
   ) throws(EngineError) -> Expression {
     var call = FunctionCall(name)
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     try arguments(of: &call)
-    try expectMark(.rightParenthesis)
-    if token.isString { return try modifiedLiteral(call) }
-    try callEnd(&call)
+    try expectToken(.rightParenthesis)
+    if token.isString { return try typedLiteralWithModifiers(call) }
+    try trailingClauses(&call)
     return Expression(.call(call), span: span(from: start))
   }
 
   /// Parses a plain `f(…)` with no trailing clauses, as in CALL (`func_application` in `gram.y`).
   mutating func functionApplication() throws(EngineError) -> FunctionCall {
     var call = FunctionCall(try functionName())
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     try arguments(of: &call)
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return call
   }
 
   /// Reinterprets a call followed by a string, `t(10) 'literal'`, as a typed literal whose type
   /// modifiers are the arguments.
-  private mutating func modifiedLiteral(_ call: FunctionCall) throws(EngineError) -> Expression {
+  private mutating func typedLiteralWithModifiers(_ call: FunctionCall) throws(EngineError)
+    -> Expression
+  {
     guard !call.arguments.isEmpty, !call.isDistinct, !call.isVariadic, call.orderBy.isEmpty,
       !call.arguments.contains(where: { $0.name != nil })
     else { throw unexpected() }
@@ -35,8 +37,8 @@ extension Parser {
   }
 
   private mutating func arguments(of call: inout FunctionCall) throws(EngineError) {
-    if atMark(.rightParenthesis) { return }
-    if takeMark(.star) {
+    if atToken(.rightParenthesis) { return }
+    if takeToken(.star) {
       call.isStar = true
       return
     }
@@ -52,14 +54,14 @@ extension Parser {
         break
       }
       call.arguments.append(try argument())
-    } while takeMark(.comma)
+    } while takeToken(.comma)
     call.orderBy = try orderByIfAny()
   }
 
   /// Parses one argument: `value`, `name => value` or `name := value`.
   mutating func argument() throws(EngineError) -> FunctionCall.Argument {
     if isTypeOrFunctionName(token) {
-      let following = ahead().kind
+      let following = peek().kind
       if following == .equalsGreater || following == .colonEquals {
         let name = try takeName()
         advance()
@@ -70,15 +72,15 @@ extension Parser {
   }
 
   /// Parses the optional `WITHIN GROUP (…)`, `FILTER (…)` and `OVER …` clauses.
-  private mutating func callEnd(_ call: inout FunctionCall) throws(EngineError) {
+  private mutating func trailingClauses(_ call: inout FunctionCall) throws(EngineError) {
     guard token.kind == .keyword else { return }
     if token.keyword == .within { try withinGroup(&call) }
     if token.keyword == .filter {
       advance()
-      try expectMark(.leftParenthesis)
+      try expectToken(.leftParenthesis)
       try expect(.where)
       call.filter = try expression()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     }
     if token.keyword == .over { call.over = try overClause() }
   }
@@ -87,10 +89,10 @@ extension Parser {
     let start = token.span
     advance()
     try expect(.group)
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     try expect(.order, .by)
     let keys = try sortKeys()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     if !call.orderBy.isEmpty {
       throw .grammar("cannot use multiple ORDER BY clauses with WITHIN GROUP", at: start)
     }
@@ -104,14 +106,14 @@ extension Parser {
 
   private mutating func overClause() throws(EngineError) -> FunctionCall.Window {
     advance()
-    if atMark(.leftParenthesis) { return .specification(try windowSpecification()) }
+    if atToken(.leftParenthesis) { return .specification(try windowSpecification()) }
     return .named(try columnID())
   }
 
   mutating func windowSpecification() throws(EngineError) -> WindowSpecification {
     let start = token
     var window = WindowSpecification()
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     if atColumnID, !startsFrame, token.keyword != .partition {
       window.base = try columnID()
     }
@@ -122,7 +124,7 @@ extension Parser {
     window.orderBy = try orderByIfAny()
     if startsFrame { window.frame = try windowFrame() }
     expect(noteAny: [.rows, .range, .groups])
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     window.span = span(from: start)
     return window
   }
@@ -163,7 +165,7 @@ extension Parser {
 
   private mutating func frameBound() throws(EngineError) -> WindowFrame.Bound {
     if token.keyword == .unbounded {
-      let following = ahead().keyword
+      let following = peek().keyword
       if following == .preceding || following == .following {
         advance()
         advance()
@@ -182,9 +184,10 @@ extension Parser {
     _ first: WindowFrame.Bound, at span: SyntaxSpan
   ) throws(EngineError) {
     switch first {
-    case .unboundedFollowing: throw windowing("frame start cannot be UNBOUNDED FOLLOWING", span)
+    case .unboundedFollowing:
+      throw windowingError("frame start cannot be UNBOUNDED FOLLOWING", span)
     case .following:
-      throw windowing("frame starting from following row cannot end with current row", span)
+      throw windowingError("frame starting from following row cannot end with current row", span)
     default: break
     }
   }
@@ -194,18 +197,18 @@ extension Parser {
   ) throws(EngineError) {
     switch (first, last) {
     case (.unboundedFollowing, _):
-      throw windowing("frame start cannot be UNBOUNDED FOLLOWING", span)
+      throw windowingError("frame start cannot be UNBOUNDED FOLLOWING", span)
     case (_, .unboundedPreceding):
-      throw windowing("frame end cannot be UNBOUNDED PRECEDING", span)
+      throw windowingError("frame end cannot be UNBOUNDED PRECEDING", span)
     case (.currentRow, .preceding):
-      throw windowing("frame starting from current row cannot have preceding rows", span)
+      throw windowingError("frame starting from current row cannot have preceding rows", span)
     case (.following, .preceding), (.following, .currentRow):
-      throw windowing("frame starting from following row cannot have preceding rows", span)
+      throw windowingError("frame starting from following row cannot have preceding rows", span)
     default: break
     }
   }
 
-  private func windowing(_ message: String, _ span: SyntaxSpan) -> EngineError {
+  private func windowingError(_ message: String, _ span: SyntaxSpan) -> EngineError {
     EngineError("42P20", .syntax, message, at: span.source)
   }
 

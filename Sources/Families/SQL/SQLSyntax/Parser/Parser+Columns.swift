@@ -7,22 +7,22 @@ extension Parser {
     note(.column)
     note(.function)
     let first = try takeName()
-    if !atMark(.dot) {
-      if atMark(.leftParenthesis) { return try functionCall(QualifiedName(first), from: start) }
+    if !atToken(.dot) {
+      if atToken(.leftParenthesis) { return try functionCall(QualifiedName(first), from: start) }
       if token.isString {
         return try typedLiteral(TypeName(QualifiedName(first), span: first.span))
       }
-      return try columnEnd(ColumnReference(first))
+      return try columnWithIndirection(ColumnReference(first))
     }
     return try dottedExpression(first, from: start)
   }
 
   /// Parses a call or typed literal that starts with a keyword allowed only as a function or type
   /// name.
-  mutating func functionWordExpression() throws(EngineError) -> Expression {
+  mutating func functionKeywordExpression() throws(EngineError) -> Expression {
     let start = token
     let name = try takeName()
-    if atMark(.leftParenthesis) { return try functionCall(QualifiedName(name), from: start) }
+    if atToken(.leftParenthesis) { return try functionCall(QualifiedName(name), from: start) }
     return try typedLiteral(TypeName(QualifiedName(name), span: name.span))
   }
 
@@ -30,8 +30,8 @@ extension Parser {
     _ first: Identifier, from start: LexicalToken
   ) throws(EngineError) -> Expression {
     var parts = [first]
-    while takeMark(.dot) {
-      if takeMark(.star) {
+    while takeToken(.dot) {
+      if takeToken(.star) {
         let table = try relationName(parts)
         return Expression(.star(table), span: span(from: start))
       }
@@ -39,7 +39,7 @@ extension Parser {
       note(.relation)
       parts.append(try label())
     }
-    if atMark(.leftParenthesis) {
+    if atToken(.leftParenthesis) {
       return try functionCall(try qualifiedName(of: parts), from: start)
     }
     if token.isString {
@@ -47,7 +47,7 @@ extension Parser {
       return try typedLiteral(TypeName(name, span: name.span))
     }
     let column = parts.removeLast()
-    return try columnEnd(ColumnReference(table: try relationName(parts), column))
+    return try columnWithIndirection(ColumnReference(table: try relationName(parts), column))
   }
 
   private func relationName(_ parts: [Identifier]) throws(EngineError) -> QualifiedName {
@@ -60,9 +60,11 @@ extension Parser {
   }
 
   /// Parses any subscripts and field selections after a column reference.
-  private mutating func columnEnd(_ column: ColumnReference) throws(EngineError) -> Expression {
+  private mutating func columnWithIndirection(_ column: ColumnReference) throws(EngineError)
+    -> Expression
+  {
     let expression = Expression(.column(column), span: column.span)
-    return atMark(.leftBracket) ? try indirection(expression) : expression
+    return atToken(.leftBracket) ? try indirection(expression) : expression
   }
 
   /// Parses the string constant after a type name, as in `date '2020-01-01'`.

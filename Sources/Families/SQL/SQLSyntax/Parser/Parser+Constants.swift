@@ -34,7 +34,7 @@ extension Parser {
         throw .syntax("UESCAPE must be followed by a simple string literal", near: text.span, lexer)
       }
       let value = Array(lexer.plainString(text, prefixSize: 0).utf8)
-      guard value.count == 1, EscapeDecoder.mayEscape(value[0]) else {
+      guard value.count == 1, EscapeDecoder.isValidEscapeCharacter(value[0]) else {
         throw .syntax("invalid Unicode escape character", near: text.span, lexer)
       }
       escape = value[0]
@@ -104,15 +104,15 @@ extension Parser {
 
   /// - Returns: whether the sign was a minus.
   private mutating func takeSign() -> Bool {
-    if takeMark(.minus) { return true }
-    _ = takeMark(.plus)
+    if takeToken(.minus) { return true }
+    _ = takeToken(.plus)
     return false
   }
 }
 
 extension EscapeDecoder {
   /// Whether a character may be the escape character of `UESCAPE`.
-  static func mayEscape(_ byte: UInt8) -> Bool {
+  static func isValidEscapeCharacter(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "a")...UInt8(ascii: "f"),
       UInt8(ascii: "A")...UInt8(ascii: "F"), UInt8(ascii: "+"), UInt8(ascii: "'"),

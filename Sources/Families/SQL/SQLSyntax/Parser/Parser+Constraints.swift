@@ -33,7 +33,7 @@ extension Parser {
   /// Parses one column constraint, if present (`ColConstraintElem` in `gram.y`).
   private mutating func columnConstraint() throws(EngineError) -> ColumnConstraint.Kind? {
     switch token.keyword {
-    case .not where ahead().keyword != .deferrable:
+    case .not where peek().keyword != .deferrable:
       advance()
       try expect(.null)
       return .notNull
@@ -62,9 +62,9 @@ extension Parser {
   }
 
   mutating func expressionInParentheses() throws(EngineError) -> Expression {
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let condition = try expression()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return condition
   }
 
@@ -85,10 +85,10 @@ extension Parser {
 
   /// Parses an optional parenthesized list of sequence options.
   mutating func sequenceOptionList() throws(EngineError) -> [SequenceOption] {
-    guard takeMark(.leftParenthesis) else { return [] }
+    guard takeToken(.leftParenthesis) else { return [] }
     let options = try sequenceOptions()
     guard !options.isEmpty else { throw unexpected() }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return options
   }
 
@@ -106,11 +106,11 @@ extension Parser {
   ) throws(EngineError) -> Bool {
     let start = token.span
     var timing = ConstraintTiming()
-    guard try oneTiming(&timing) else { return false }
-    guard let last = constraints.indices.last else { throw misplaced(timing, at: start) }
+    guard try timingClause(&timing) else { return false }
+    guard let last = constraints.indices.last else { throw misplacedTimingError(timing, at: start) }
     switch constraints[last].kind {
     case .unique, .primaryKey, .references: break
-    default: throw misplaced(timing, at: start)
+    default: throw misplacedTimingError(timing, at: start)
     }
     if let isDeferrable = timing.isDeferrable {
       guard constraints[last].timing.isDeferrable == nil else {
@@ -130,7 +130,8 @@ extension Parser {
     return true
   }
 
-  private func misplaced(_ timing: ConstraintTiming, at span: SyntaxSpan) -> EngineError {
+  private func misplacedTimingError(_ timing: ConstraintTiming, at span: SyntaxSpan) -> EngineError
+  {
     let clause =
       switch (timing.isDeferrable, timing.isInitiallyDeferred) {
       case (true?, _): "DEFERRABLE"
@@ -142,12 +143,12 @@ extension Parser {
   }
 
   /// Consumes one DEFERRABLE, NOT DEFERRABLE or INITIALLY clause, if present.
-  private mutating func oneTiming(_ timing: inout ConstraintTiming) throws(EngineError) -> Bool {
+  private mutating func timingClause(_ timing: inout ConstraintTiming) throws(EngineError) -> Bool {
     switch token.keyword {
     case .deferrable:
       advance()
       timing.isDeferrable = true
-    case .not where ahead().keyword == .deferrable:
+    case .not where peek().keyword == .deferrable:
       advance()
       advance()
       timing.isDeferrable = false
@@ -177,7 +178,7 @@ extension Parser {
     var timing = ConstraintTiming()
     while true {
       let start = token.span
-      if token.keyword == .not, ahead().keyword == .valid {
+      if token.keyword == .not, peek().keyword == .valid {
         advance()
         advance()
         isNotValid = true
@@ -185,7 +186,7 @@ extension Parser {
         noInherit = true
       } else {
         let before = timing
-        guard try oneTiming(&timing) else { return timing }
+        guard try timingClause(&timing) else { return timing }
         try checkConflict(before, timing, at: start)
       }
     }
@@ -216,7 +217,7 @@ extension Parser {
     let timing = try constraintTiming(isNotValid: &isNotValid, noInherit: &noInherit)
     if noInherit {
       guard case .check(let condition, _) = kind else {
-        throw refused(kind, "NO INHERIT", at: attributes)
+        throw unsupportedAttributeError(kind, "NO INHERIT", at: attributes)
       }
       kind = .check(condition, noInherit: true)
     }
@@ -232,15 +233,15 @@ extension Parser {
   ) throws(EngineError) {
     if case .check = kind {
       if timing.isDeferrable == true || timing.isInitiallyDeferred == true {
-        throw refused(kind, "DEFERRABLE", at: span)
+        throw unsupportedAttributeError(kind, "DEFERRABLE", at: span)
       }
       return
     }
     if case .foreignKey = kind { return }
-    if isNotValid { throw refused(kind, "NOT VALID", at: span) }
+    if isNotValid { throw unsupportedAttributeError(kind, "NOT VALID", at: span) }
   }
 
-  private func refused(
+  private func unsupportedAttributeError(
     _ kind: TableConstraint.Kind, _ property: String, at span: SyntaxSpan
   ) -> EngineError {
     let subject =
@@ -283,7 +284,7 @@ extension Parser {
 
   private mutating func exclusion() throws(EngineError) -> TableConstraint.Kind {
     let method = take(.using) ? try columnID() : nil
-    let exclusions = try parenthesised { (parser: inout Parser) throws(EngineError) in
+    let exclusions = try parenthesized { (parser: inout Parser) throws(EngineError) in
       let element = try parser.indexElement()
       try parser.expect(.with)
       return TableConstraint.Exclusion(
@@ -303,7 +304,7 @@ extension Parser {
     var settings = IndexSettings()
     if take(.include) { settings.include = try columnNames() }
     settings.options = try withOptionsIfAny()
-    if token.keyword == .using, ahead().keyword == .index {
+    if token.keyword == .using, peek().keyword == .index {
       advance()
       advance()
       try expect(.tablespace)
@@ -330,7 +331,7 @@ extension Parser {
     var sawDelete = false
     var sawUpdate = false
     while token.keyword == .on {
-      let following = ahead().keyword
+      let following = peek().keyword
       if following == .delete, !sawDelete {
         sawDelete = true
         reference.onDelete = try keyAction(allowsColumns: true)

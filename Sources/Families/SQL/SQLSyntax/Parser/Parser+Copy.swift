@@ -6,9 +6,9 @@ extension Parser {
     advance()
     var isOldBinary = false
     let source: CopyStatement.Source
-    if takeMark(.leftParenthesis) {
+    if takeToken(.leftParenthesis) {
       source = .statement(try preparableStatement())
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     } else {
       isOldBinary = take(.binary)
       let name = try qualifiedName()
@@ -29,10 +29,10 @@ extension Parser {
       copy.options.append(option("delimiter", .string(try stringConstant())))
     }
     _ = take(.with)
-    if atMark(.leftParenthesis) {
+    if atToken(.leftParenthesis) {
       copy.options += try optionList()
     } else {
-      while let old = try oldCopyOption() { copy.options.append(old) }
+      while let old = try legacyCopyOption() { copy.options.append(old) }
     }
     if take(.where) {
       copy.filter = try expression()
@@ -56,7 +56,7 @@ extension Parser {
   }
 
   /// Parses one legacy COPY option, such as `CSV`, `DELIMITER AS ','` or `FORCE QUOTE a, b`.
-  private mutating func oldCopyOption() throws(EngineError) -> OptionSetting? {
+  private mutating func legacyCopyOption() throws(EngineError) -> OptionSetting? {
     switch token.keyword {
     case .binary, .csv:
       let format = try takeName().text
@@ -86,7 +86,7 @@ extension Parser {
       name = "force_null"
     } else {
       try expect(.quote)
-      if takeMark(.star) { return option(name, .star) }
+      if takeToken(.star) { return option(name, .star) }
     }
     let columns = try names()
     return option(name, .list(columns.map { .word($0.text) }))

@@ -150,7 +150,7 @@ extension Parser {
 
   /// Parses the key columns of an index, such as `(a, lower(b) DESC, (c + 1) opclass)`.
   mutating func indexElements() throws(EngineError) -> [IndexElement] {
-    try parenthesised { (parser: inout Parser) throws(EngineError) in
+    try parenthesized { (parser: inout Parser) throws(EngineError) in
       try parser.indexElement()
     }
   }
@@ -160,7 +160,7 @@ extension Parser {
     if take(.collate) { element.collation = try qualifiedName(.type) }
     if atColumnID, token.keyword != .nulls {
       element.operatorClass = try qualifiedName(.type)
-      if atMark(.leftParenthesis) { element.operatorClassOptions = try settings() }
+      if atToken(.leftParenthesis) { element.operatorClassOptions = try settings() }
     }
     element.direction = sortDirection()
     element.nulls = try nullsOrder()
@@ -169,12 +169,12 @@ extension Parser {
 
   private mutating func indexedExpression() throws(EngineError) -> Expression {
     note(.column)
-    if takeMark(.leftParenthesis) {
+    if takeToken(.leftParenthesis) {
       let value = try expression()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
       return value
     }
-    let following = ahead().kind
+    let following = peek().kind
     let isCall =
       following == .leftParenthesis || following == .dot || !atColumnID || token.keyword == .cast
     if !isCall {

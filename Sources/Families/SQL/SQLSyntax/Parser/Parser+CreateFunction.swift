@@ -33,10 +33,10 @@ extension Parser {
       try expect(.atomic)
       var statements: [Statement] = []
       while !take(.end) {
-        if takeMark(.semicolon) { continue }
+        if takeToken(.semicolon) { continue }
         statements.append(
           take(.return) ? .query(try returnedQuery()) : try statement())
-        try expectMark(.semicolon)
+        try expectToken(.semicolon)
       }
       function.body = .atomic(statements)
     }
@@ -53,12 +53,12 @@ extension Parser {
 
   /// Parses a function's parameter list (`func_args_with_defaults` in `gram.y`).
   mutating func functionParameters() throws(EngineError) -> [FunctionParameter] {
-    try expectMark(.leftParenthesis)
-    if takeMark(.rightParenthesis) { return [] }
+    try expectToken(.leftParenthesis)
+    if takeToken(.rightParenthesis) { return [] }
     let parameters = try list { (parser: inout Parser) throws(EngineError) in
       try parser.functionParameter()
     }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return parameters
   }
 
@@ -73,7 +73,7 @@ extension Parser {
     }
     let type = try functionType()
     var value: Expression?
-    if take(.default) || takeMark(.equals) { value = try expression() }
+    if take(.default) || takeToken(.equals) { value = try expression() }
     return FunctionParameter(
       name: name, mode: mode ?? .input, type: type, defaultValue: value)
   }
@@ -105,8 +105,8 @@ extension Parser {
   /// Whether the current token is a parameter name followed by its type.
   private var startsNamedParameter: Bool {
     guard isTypeOrFunctionName(token) else { return false }
-    if token.keyword == .double, ahead().keyword == .precision { return false }
-    let following = ahead()
+    if token.keyword == .double, peek().keyword == .precision { return false }
+    let following = peek()
     switch following.kind {
     case .identifier, .quotedIdentifier, .unicodeIdentifier: return true
     case .keyword:
@@ -127,7 +127,7 @@ extension Parser {
     while take(.as) {
       guard body == nil else { throw conflictingOptions() }
       var sources = [try stringConstant()]
-      if takeMark(.comma) { sources.append(try stringConstant()) }
+      if takeToken(.comma) { sources.append(try stringConstant()) }
       body = .source(sources)
     }
     switch token.keyword {
@@ -224,9 +224,9 @@ extension Parser {
       if !trigger.forEachRow { try expect(.statement) }
     }
     if take(.when) {
-      try expectMark(.leftParenthesis)
+      try expectToken(.leftParenthesis)
       trigger.condition = try expression()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     }
     try expect(.execute)
     guard take(.function) || take(.procedure) else { throw unexpected() }
@@ -265,14 +265,14 @@ extension Parser {
   }
 
   private mutating func triggerArguments() throws(EngineError) -> [String] {
-    try expectMark(.leftParenthesis)
-    if takeMark(.rightParenthesis) { return [] }
+    try expectToken(.leftParenthesis)
+    if takeToken(.rightParenthesis) { return [] }
     let arguments = try list { (parser: inout Parser) throws(EngineError) -> String in
       if parser.token.isString { return try parser.stringConstant() }
       if parser.atSignedNumber { return try parser.signedNumber() }
       return try parser.label().text
     }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return arguments
   }
 
@@ -304,13 +304,15 @@ extension Parser {
 
   private mutating func ruleActions() throws(EngineError) -> [Statement] {
     if take(.nothing) { return [] }
-    guard atMark(.leftParenthesis), !startsQuery || rulesList else { return [try ruleAction()] }
+    guard atToken(.leftParenthesis), !startsQuery || startsRuleActionList else {
+      return [try ruleAction()]
+    }
     advance()
     var actions: [Statement] = []
-    while !atMark(.rightParenthesis) {
-      if takeMark(.semicolon) { continue }
+    while !atToken(.rightParenthesis) {
+      if takeToken(.semicolon) { continue }
       actions.append(try ruleAction())
-      guard atMark(.semicolon) || atMark(.rightParenthesis) else { throw unexpected() }
+      guard atToken(.semicolon) || atToken(.rightParenthesis) else { throw unexpected() }
     }
     advance()
     return actions
@@ -318,10 +320,10 @@ extension Parser {
 
   /// Whether the current parenthesis opens a list of rule actions, `(SELECT …; …)`, rather than a
   /// query.
-  private var rulesList: Bool { ahead().kind != .leftParenthesis }
+  private var startsRuleActionList: Bool { peek().kind != .leftParenthesis }
 
   private mutating func ruleAction() throws(EngineError) -> Statement {
-    if token.keyword == .notify, let statement = try housekeepingStatement() { return statement }
+    if token.keyword == .notify, let statement = try maintenanceStatement() { return statement }
     return try preparableStatement()
   }
 }

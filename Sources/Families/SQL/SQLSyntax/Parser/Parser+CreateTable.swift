@@ -19,26 +19,26 @@ extension Parser {
       table.partitionOf = try qualifiedName()
       table.elements = try typedElementsIfAny()
       table.partitionBound = try partitionBound()
-    } else if atMark(.leftParenthesis) {
+    } else if atToken(.leftParenthesis) {
       table.elements = try tableElements()
       if take(.inherits) {
-        try expectMark(.leftParenthesis)
+        try expectToken(.leftParenthesis)
         table.inherits = try qualifiedNames()
-        try expectMark(.rightParenthesis)
+        try expectToken(.rightParenthesis)
       }
     } else {
       // This must be CREATE TABLE AS, whose parser handles WITH, ON COMMIT and TABLESPACE.
       return try createTableAs(name, persistence, ifNotExists: ifNotExists, columns: [])
     }
-    try tableEnd(&table)
+    try trailingTableClauses(&table)
     return .createTable(table)
   }
 
   /// Whether `(` opens a list of column names without types, as in `CREATE TABLE t (a, b) AS …`.
   /// Only the first item is examined.
   private var atBareColumnList: Bool {
-    guard atMark(.leftParenthesis) else { return false }
-    let (first, mark) = ahead2()
+    guard atToken(.leftParenthesis) else { return false }
+    let (first, mark) = peekTwo()
     return isLabel(first) && (mark.kind == .comma || mark.kind == .rightParenthesis)
   }
 
@@ -50,7 +50,9 @@ extension Parser {
     return true
   }
 
-  private mutating func tableEnd(_ table: inout CreateTableStatement) throws(EngineError) {
+  private mutating func trailingTableClauses(_ table: inout CreateTableStatement)
+    throws(EngineError)
+  {
     if take(.partition) { table.partitionBy = try partitionKey() }
     if take(.using) { table.accessMethod = try columnID() }
     table.options = try tableOptionsIfAny()
@@ -111,12 +113,12 @@ extension Parser {
   // MARK: - Table elements
 
   mutating func tableElements() throws(EngineError) -> [TableElement] {
-    if atMark(.leftParenthesis), ahead().kind == .rightParenthesis {
+    if atToken(.leftParenthesis), peek().kind == .rightParenthesis {
       advance()
       advance()
       return []
     }
-    return try parenthesised { (parser: inout Parser) throws(EngineError) in
+    return try parenthesized { (parser: inout Parser) throws(EngineError) in
       try parser.tableElement()
     }
   }
@@ -130,7 +132,7 @@ extension Parser {
   var startsTableConstraint: Bool {
     switch token.keyword {
     case .constraint, .check, .unique, .primary, .foreign: true
-    case .exclude: ahead().kind == .leftParenthesis || ahead().keyword == .using
+    case .exclude: peek().kind == .leftParenthesis || peek().keyword == .using
     default: false
     }
   }
@@ -151,8 +153,8 @@ extension Parser {
   /// Parses the optional element list of `OF type` or `PARTITION OF`, whose columns have
   /// constraints but no types.
   private mutating func typedElementsIfAny() throws(EngineError) -> [TableElement] {
-    guard atMark(.leftParenthesis) else { return [] }
-    return try parenthesised { (parser: inout Parser) throws(EngineError) in
+    guard atToken(.leftParenthesis) else { return [] }
+    return try parenthesized { (parser: inout Parser) throws(EngineError) in
       if parser.startsTableConstraint { return .constraint(try parser.tableConstraint()) }
       let start = parser.token
       let name = try parser.columnID()
@@ -191,7 +193,7 @@ extension Parser {
   private mutating func partitionKey() throws(EngineError) -> PartitionKey {
     try expect(.by)
     let strategy = try columnID()
-    let elements = try parenthesised { (parser: inout Parser) throws(EngineError) in
+    let elements = try parenthesized { (parser: inout Parser) throws(EngineError) in
       try parser.indexElement()
     }
     return PartitionKey(strategy: strategy, elements: elements)
@@ -211,14 +213,14 @@ extension Parser {
   }
 
   private mutating func expressionList() throws(EngineError) -> [Expression] {
-    try parenthesised { (parser: inout Parser) throws(EngineError) in try parser.expression() }
+    try parenthesized { (parser: inout Parser) throws(EngineError) in try parser.expression() }
   }
 
   private mutating func hashBound() throws(EngineError) -> PartitionBound {
     var modulus: Int?
     var remainder: Int?
     let start = token
-    _ = try parenthesised { (parser: inout Parser) throws(EngineError) in
+    _ = try parenthesized { (parser: inout Parser) throws(EngineError) in
       let name = try parser.nonReservedWord()
       let value = try parser.integerConstant()
       switch name.text {

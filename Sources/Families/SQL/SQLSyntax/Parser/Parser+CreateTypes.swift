@@ -25,23 +25,23 @@ extension Parser {
   mutating func createType() throws(EngineError) -> CreateTypeStatement {
     advance()
     let name = try qualifiedName(.newName)
-    if atMark(.leftParenthesis) {
+    if atToken(.leftParenthesis) {
       return CreateTypeStatement(name: name, kind: .base(try settings()))
     }
     guard take(.as) else { return CreateTypeStatement(name: name, kind: .shell) }
     if take(.enum) {
-      try expectMark(.leftParenthesis)
+      try expectToken(.leftParenthesis)
       var labels: [EnumLabel] = []
-      if !atMark(.rightParenthesis) {
+      if !atToken(.rightParenthesis) {
         labels = try list { (parser: inout Parser) throws(EngineError) in
           try parser.enumLabel()
         }
       }
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
       return CreateTypeStatement(name: name, kind: .enumeration(labels))
     }
     if take(.range) { return CreateTypeStatement(name: name, kind: .range(try settings())) }
-    if atMark(.leftParenthesis), ahead().kind == .rightParenthesis {
+    if atToken(.leftParenthesis), peek().kind == .rightParenthesis {
       advance()
       advance()
       return CreateTypeStatement(name: name, kind: .composite([]))
@@ -181,7 +181,7 @@ extension Parser {
         try expect(.limit)
         name.text = "connection limit"
       }
-      _ = takeMark(.equals)
+      _ = takeToken(.equals)
       if take(.default) {
         options.append(OptionSetting(name: name))
       } else if atSignedNumber {
@@ -200,7 +200,7 @@ extension Parser {
   mutating func createStatistics() throws(EngineError) -> CreateStatisticsStatement {
     advance()
     let ifNotExists = try takeIfNotExists()
-    let isNamed = token.keyword != .on && !atMark(.leftParenthesis)
+    let isNamed = token.keyword != .on && !atToken(.leftParenthesis)
     let name = isNamed ? try qualifiedName(.newName) : nil
     let kinds = try columnNamesIfAny()
     try expect(.on)
@@ -219,11 +219,11 @@ extension Parser {
 
   mutating func createCast() throws(EngineError) -> CreateCastStatement {
     advance()
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let source = try typeName()
     try expect(.as)
     let target = try typeName()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     var cast = CreateCastStatement(source: source, target: target, context: .explicit)
     if take(.without) {
       try expect(.function)

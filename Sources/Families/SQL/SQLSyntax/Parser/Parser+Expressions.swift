@@ -10,7 +10,7 @@ extension Parser {
   /// Parses a comma-separated list of expressions (`expr_list` in `gram.y`).
   mutating func expressions() throws(EngineError) -> [Expression] {
     var elements = [try expression()]
-    while takeMark(.comma) { elements.append(try expression()) }
+    while takeToken(.comma) { elements.append(try expression()) }
     return elements
   }
 
@@ -39,17 +39,17 @@ extension Parser {
     _ first: Expression, atLeast minimum: Precedence, isRestricted: Bool
   ) throws(EngineError) -> Expression {
     var left = first
-    var ownHeight = height + 1
+    var treeHeight = height + 1
     while true {
       if expectations != nil { noteOperators() }
       let precedence = infixPrecedence(isRestricted: isRestricted)
       guard precedence != .none, precedence >= minimum else { break }
       height = 0
       left = try infix(left, precedence, isRestricted: isRestricted)
-      ownHeight = max(ownHeight, height) + 1
-      guard ownHeight <= heightMax else { throw .tooDeep(at: token.span) }
+      treeHeight = max(treeHeight, height) + 1
+      guard treeHeight <= heightMax else { throw .tooDeep(at: token.span) }
     }
-    height = ownHeight
+    height = treeHeight
     return left
   }
 
@@ -108,12 +108,12 @@ extension Parser {
       return try quantified(left, name, quantifier)
     }
     let right = try expression(atLeast: precedence.next, isRestricted: isRestricted)
-    if precedence == .comparison { try refuseChain(precedence, isRestricted: isRestricted) }
+    if precedence == .comparison { try rejectChain(precedence, isRestricted: isRestricted) }
     return Expression(.binary(name, left, right), span: span(from: left.span))
   }
 
   /// Rejects a chain of non-associative operators, such as `a < b < c`, at the second operator.
-  mutating func refuseChain(_ precedence: Precedence, isRestricted: Bool) throws(EngineError) {
+  mutating func rejectChain(_ precedence: Precedence, isRestricted: Bool) throws(EngineError) {
     if infixPrecedence(isRestricted: isRestricted) == precedence { throw unexpected() }
   }
 
@@ -146,15 +146,15 @@ extension Parser {
     let start = token
     if token.keyword == .operator {
       advance()
-      try expectMark(.leftParenthesis)
+      try expectToken(.leftParenthesis)
       var schema: Identifier?
       while !isSymbol(token.kind) {
         schema = try columnID()
-        try expectMark(.dot)
+        try expectToken(.dot)
       }
       let symbol = symbolText(token)
       advance()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
       return OperatorName(schema: schema, symbol, span: span(from: start))
     }
     guard isSymbol(token.kind) else { throw unexpected() }
@@ -170,7 +170,7 @@ extension Parser {
     var schema: Identifier?
     while !isSymbol(token.kind) {
       schema = try columnID()
-      try expectMark(.dot)
+      try expectToken(.dot)
     }
     let symbol = symbolText(token)
     advance()

@@ -4,7 +4,7 @@ import EngineAPI
 extension Parser {
   mutating func fromList() throws(EngineError) -> [TableExpression] {
     var elements = [try tableExpression()]
-    while takeMark(.comma) { elements.append(try tableExpression()) }
+    while takeToken(.comma) { elements.append(try tableExpression()) }
     return elements
   }
 
@@ -94,7 +94,7 @@ extension Parser {
 
   private mutating func tablePrimary() throws(EngineError) -> TableExpression {
     let start = token
-    if atMark(.leftParenthesis) { return try parenthesisedTable(from: start) }
+    if atToken(.leftParenthesis) { return try parenthesizedTable(from: start) }
     if token.keyword == .lateral {
       advance()
       return try lateral(from: start)
@@ -112,10 +112,10 @@ extension Parser {
   }
 
   private mutating func lateral(from start: LexicalToken) throws(EngineError) -> TableExpression {
-    guard atMark(.leftParenthesis) else {
+    guard atToken(.leftParenthesis) else {
       return try functionReference(isLateral: true, from: start)
     }
-    let query = try parenthesisedQuery()
+    let query = try parenthesizedQuery()
     return .query(try subquery(query, isLateral: true, from: start))
   }
 
@@ -124,9 +124,9 @@ extension Parser {
     let start = token
     if take(.only) {
       let name: QualifiedName
-      if takeMark(.leftParenthesis) {
+      if takeToken(.leftParenthesis) {
         name = try qualifiedName()
-        try expectMark(.rightParenthesis)
+        try expectToken(.rightParenthesis)
       } else {
         name = try qualifiedName()
       }
@@ -135,14 +135,14 @@ extension Parser {
       return table
     }
     let name = try qualifiedName()
-    _ = takeMark(.star)
+    _ = takeToken(.star)
     return TableReference(name, span: span(from: start))
   }
 
   // MARK: - Parenthesized FROM items
 
   /// Parses `(SELECT …) AS a` or `(a JOIN b …) AS c`.
-  private mutating func parenthesisedTable(
+  private mutating func parenthesizedTable(
     from start: LexicalToken
   ) throws(EngineError) -> TableExpression {
     switch try tableParenthesis() {
@@ -163,18 +163,18 @@ extension Parser {
 
   private mutating func tableParenthesis() throws(EngineError) -> TableParenthesis {
     try enter()
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let start = token
     expect(noteAny: [.select, .with, .values])
     let content: TableParenthesis
     if Parser.startsQuery(token.keyword) {
       content = .query(try query())
-    } else if atMark(.leftParenthesis), startsQuery {
+    } else if atToken(.leftParenthesis), startsQuery {
       content = try innerTableParenthesis(from: start)
     } else {
       content = .table(try joinOnly())
     }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     leave()
     return content
   }
@@ -187,7 +187,7 @@ extension Parser {
     let first: TableExpression
     switch try tableParenthesis() {
     case .query(let inner):
-      if atMark(.rightParenthesis) { return .query(inner) }
+      if atToken(.rightParenthesis) { return .query(inner) }
       switch token.keyword {
       case .union, .intersect, .except, .order, .limit, .offset, .fetch, .for:
         return .query(try query(startingWith: inner, from: start))
@@ -235,7 +235,7 @@ extension Parser {
 
   /// Whether the current FROM item is a function rather than a relation.
   private var startsFunction: Bool {
-    if token.keyword == .rows { return ahead().keyword == .from || startsCall }
+    if token.keyword == .rows { return peek().keyword == .from || startsCall }
     if Parser.valueFunctions(token.keyword) != nil || token.keyword == .cast { return true }
     if token.keyword == .currentSchema { return true }
     guard isLabel(token), token.keyword.category != .reserved else { return false }
@@ -261,11 +261,11 @@ extension Parser {
     var function = FunctionReference(
       functions: [], isRowsFrom: false, isLateral: isLateral, withOrdinality: false,
       span: start.span)
-    if token.keyword == .rows, ahead().keyword == .from {
+    if token.keyword == .rows, peek().keyword == .from {
       advance()
       advance()
       function.isRowsFrom = true
-      function.functions = try parenthesised(Parser.rowsFromItem)
+      function.functions = try parenthesized(Parser.rowsFromItem)
     } else {
       let call = try primary()
       try requireFunction(call)
@@ -298,14 +298,14 @@ extension Parser {
   /// Parses the optional alias of a table function (`func_alias_clause` in `gram.y`).
   private mutating func functionAliasIfAny() throws(EngineError) -> TableAlias? {
     if take(.as) {
-      if atMark(.leftParenthesis) {
+      if atToken(.leftParenthesis) {
         return TableAlias(nil, definitions: try functionColumns())
       }
     } else if !atColumnID {
       return nil
     }
     let name = try columnID()
-    guard atMark(.leftParenthesis) else { return TableAlias(name) }
+    guard atToken(.leftParenthesis) else { return TableAlias(name) }
     var copy = lexer
     _ = copy.next()
     let second = copy.next().kind
@@ -317,7 +317,7 @@ extension Parser {
 
   /// Parses a column definition list, such as `(a int COLLATE c, b text)`.
   mutating func functionColumns() throws(EngineError) -> [FunctionColumn] {
-    try parenthesised { (parser: inout Parser) throws(EngineError) in
+    try parenthesized { (parser: inout Parser) throws(EngineError) in
       try parser.functionColumn()
     }
   }
@@ -332,14 +332,14 @@ extension Parser {
   private mutating func tableSample() throws(EngineError) -> TableSample {
     let start = token
     let method = try functionName()
-    let arguments = try parenthesised { (parser: inout Parser) throws(EngineError) in
+    let arguments = try parenthesized { (parser: inout Parser) throws(EngineError) in
       try parser.expression()
     }
     var seed: Expression?
     if take(.repeatable) {
-      try expectMark(.leftParenthesis)
+      try expectToken(.leftParenthesis)
       seed = try expression()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     }
     return TableSample(method: method, arguments: arguments, seed: seed, span: span(from: start))
   }

@@ -118,7 +118,7 @@ extension Parser {
   private mutating func privileges() throws(EngineError) -> [GrantStatement.Privilege] {
     if take(.all) {
       _ = take(.privileges)
-      guard atMark(.leftParenthesis) else { return [] }
+      guard atToken(.leftParenthesis) else { return [] }
       return [.init(name: "all", columns: try columnNames())]
     }
     return try list { (parser: inout Parser) throws(EngineError) in
@@ -169,45 +169,45 @@ extension Parser {
 
   private mutating func grantKind() -> ObjectKind? {
     switch token.keyword {
-    case .table: return took(.table)
-    case .sequence: return took(.sequence)
-    case .schema: return took(.schema)
-    case .database: return took(.database)
-    case .function: return took(.function)
-    case .procedure: return took(.procedure)
-    case .routine: return took(.routine)
-    case .language: return took(.language)
-    case .tablespace: return took(.tablespace)
-    case .type: return took(.type)
-    case .domain: return took(.domain)
-    case .parameter: return took(.constraint)
+    case .table: return consumeKind(.table)
+    case .sequence: return consumeKind(.sequence)
+    case .schema: return consumeKind(.schema)
+    case .database: return consumeKind(.database)
+    case .function: return consumeKind(.function)
+    case .procedure: return consumeKind(.procedure)
+    case .routine: return consumeKind(.routine)
+    case .language: return consumeKind(.language)
+    case .tablespace: return consumeKind(.tablespace)
+    case .type: return consumeKind(.type)
+    case .domain: return consumeKind(.domain)
+    case .parameter: return consumeKind(.constraint)
     case .foreign:
       advance()
       if take(.server) { return .server }
       advance()
-      return took(.foreignDataWrapper)
+      return consumeKind(.foreignDataWrapper)
     case .large:
       advance()
-      return took(.largeObject)
+      return consumeKind(.largeObject)
     default: return nil
     }
   }
 
   /// Consumes the keyword that names an object kind, and returns `kind`.
-  private mutating func took(_ kind: ObjectKind) -> ObjectKind {
+  private mutating func consumeKind(_ kind: ObjectKind) -> ObjectKind {
     advance()
     return kind
   }
 
   private mutating func pluralKind() throws(EngineError) -> ObjectKind {
     switch token.keyword {
-    case .tables: return took(.table)
-    case .sequences: return took(.sequence)
-    case .functions: return took(.function)
-    case .procedures: return took(.procedure)
-    case .routines: return took(.routine)
-    case .types: return took(.type)
-    case .schemas: return took(.schema)
+    case .tables: return consumeKind(.table)
+    case .sequences: return consumeKind(.sequence)
+    case .functions: return consumeKind(.function)
+    case .procedures: return consumeKind(.procedure)
+    case .routines: return consumeKind(.routine)
+    case .types: return consumeKind(.type)
+    case .schemas: return consumeKind(.schema)
     default: throw unexpected()
     }
   }

@@ -8,13 +8,13 @@ extension Parser {
     case .reserved: return try reservedExpression(keyword)
     case .columnName: return try columnNameExpression(keyword)
     case .typeOrFunctionName:
-      if keyword == .currentSchema, ahead().kind != .leftParenthesis {
+      if keyword == .currentSchema, peek().kind != .leftParenthesis {
         return valueFunction(.currentSchema)
       }
-      if keyword == .collation, ahead().keyword == .for { return try collationFor() }
-      return try functionWordExpression()
+      if keyword == .collation, peek().keyword == .for { return try collationFor() }
+      return try functionKeywordExpression()
     case .unreserved:
-      if keyword == .double, ahead().keyword == .precision { return try keywordTypeLiteral() }
+      if keyword == .double, peek().keyword == .precision { return try keywordTypeLiteral() }
       return try nameExpression()
     }
   }
@@ -33,7 +33,7 @@ extension Parser {
     case .unique:
       let start = token.span
       advance()
-      _ = try parenthesisedQuery()
+      _ = try parenthesizedQuery()
       throw .notSupported("UNIQUE predicate is not yet implemented", at: start)
     default:
       if let function = Parser.valueFunctions(keyword) {
@@ -80,9 +80,9 @@ extension Parser {
     var precision: Int?
     switch function {
     case .currentTime, .currentTimestamp, .localTime, .localTimestamp:
-      if takeMark(.leftParenthesis) {
+      if takeToken(.leftParenthesis) {
         precision = try integerConstant()
-        try expectMark(.rightParenthesis)
+        try expectToken(.rightParenthesis)
       }
     default: break
     }
@@ -110,11 +110,11 @@ extension Parser {
   private mutating func castExpression() throws(EngineError) -> Expression {
     let start = token
     advance()
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let value = try expression()
     try expect(.as)
     let type = try typeName()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return Expression(.cast(value, type), span: span(from: start))
   }
 
@@ -122,8 +122,8 @@ extension Parser {
   private mutating func arrayExpression() throws(EngineError) -> Expression {
     let start = token
     advance()
-    if atMark(.leftParenthesis) {
-      let query = try parenthesisedQuery()
+    if atToken(.leftParenthesis) {
+      let query = try parenthesizedQuery()
       return Expression(.arrayQuery(query), span: span(from: start))
     }
     return try arrayElements(from: start)
@@ -131,14 +131,14 @@ extension Parser {
 
   private mutating func arrayElements(from start: LexicalToken) throws(EngineError) -> Expression {
     try enter()
-    try expectMark(.leftBracket)
+    try expectToken(.leftBracket)
     var elements: [Expression] = []
-    if atMark(.leftBracket) {
-      repeat { elements.append(try arrayElements(from: token)) } while takeMark(.comma)
-    } else if !atMark(.rightBracket) {
+    if atToken(.leftBracket) {
+      repeat { elements.append(try arrayElements(from: token)) } while takeToken(.comma)
+    } else if !atToken(.rightBracket) {
       elements = try expressions()
     }
-    try expectMark(.rightBracket)
+    try expectToken(.rightBracket)
     leave()
     return Expression(.array(elements), span: span(from: start))
   }
@@ -151,23 +151,23 @@ extension Parser {
     switch keyword {
     case .int, .integer, .smallint, .bigint, .real, .boolean, .float, .decimal, .dec, .numeric,
       .bit, .character, .char, .nchar, .varchar, .national, .time, .timestamp:
-      return startsTypedLiteral ? try keywordTypeLiteral() : try columnOnly()
+      return startsTypedLiteral ? try keywordTypeLiteral() : try keywordAsColumn()
     case .interval: return try intervalLiteral()
     case .row:
-      return ahead().kind == .leftParenthesis ? try rowExpression() : try columnOnly()
+      return peek().kind == .leftParenthesis ? try rowExpression() : try keywordAsColumn()
     case .exists:
-      guard ahead().kind == .leftParenthesis else { return try columnOnly() }
+      guard peek().kind == .leftParenthesis else { return try keywordAsColumn() }
       let start = token
       advance()
-      return Expression(.exists(try parenthesisedQuery()), span: span(from: start))
+      return Expression(.exists(try parenthesizedQuery()), span: span(from: start))
     default:
-      return ahead().kind == .leftParenthesis ? try specialCall(keyword) : try columnOnly()
+      return peek().kind == .leftParenthesis ? try specialCall(keyword) : try keywordAsColumn()
     }
   }
 
   /// Parses a keyword as a column name. It cannot be a function name or the type of a literal.
-  private mutating func columnOnly() throws(EngineError) -> Expression {
-    let following = ahead()
+  private mutating func keywordAsColumn() throws(EngineError) -> Expression {
+    let following = peek()
     if following.kind == .leftParenthesis || following.isString {
       advance()
       throw unexpected()
@@ -177,7 +177,7 @@ extension Parser {
 
   /// Whether the current keyword starts a typed literal, such as `timestamp '…'`.
   private var startsTypedLiteral: Bool {
-    let following = ahead()
+    let following = peek()
     if following.isString || following.kind == .leftParenthesis { return true }
     switch token.keyword {
     case .bit, .character, .char, .nchar: return following.keyword == .varying
@@ -195,7 +195,7 @@ extension Parser {
 
   /// Parses an interval literal, such as `INTERVAL '1' DAY` or `INTERVAL(3) '1.5 s'`.
   private mutating func intervalLiteral() throws(EngineError) -> Expression {
-    let following = ahead()
+    let following = peek()
     guard following.isString || following.kind == .leftParenthesis else {
       return try nameExpression()
     }
@@ -214,9 +214,9 @@ extension Parser {
   private mutating func rowExpression() throws(EngineError) -> Expression {
     let start = token
     advance()
-    try expectMark(.leftParenthesis)
-    let elements = atMark(.rightParenthesis) ? [] : try expressions()
-    try expectMark(.rightParenthesis)
+    try expectToken(.leftParenthesis)
+    let elements = atToken(.rightParenthesis) ? [] : try expressions()
+    try expectToken(.rightParenthesis)
     return Expression(.row(elements, isExplicit: true), span: span(from: start))
   }
 }

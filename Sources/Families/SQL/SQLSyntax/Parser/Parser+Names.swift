@@ -85,19 +85,19 @@ extension Parser {
   }
 
   /// Parses a name with up to three parts (`any_name` or `qualified_name` in `gram.y`).
-  mutating func qualifiedName(_ place: CompletionPlace = .relation) throws(EngineError)
+  mutating func qualifiedName(_ context: CompletionKind = .relation) throws(EngineError)
     -> QualifiedName
   {
-    note(place)
+    note(context)
     let first = try columnID()
-    guard atMark(.dot) else { return QualifiedName(first) }
+    guard atToken(.dot) else { return QualifiedName(first) }
     return try dotted(after: first)
   }
 
   /// Parses the remaining dot-separated parts of a name that starts with `first`.
   mutating func dotted(after first: Identifier) throws(EngineError) -> QualifiedName {
     var parts = [first]
-    while takeMark(.dot) { parts.append(try label()) }
+    while takeToken(.dot) { parts.append(try label()) }
     return try qualifiedName(of: parts)
   }
 
@@ -117,7 +117,7 @@ extension Parser {
   /// `gram.y`).
   mutating func functionName() throws(EngineError) -> QualifiedName {
     note(.function)
-    if ahead().kind == .dot {
+    if peek().kind == .dot {
       let first = try columnID()
       return try dotted(after: first)
     }
@@ -129,23 +129,23 @@ extension Parser {
     _ element: (inout Parser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
     var elements = [try element(&self)]
-    while takeMark(.comma) { elements.append(try element(&self)) }
+    while takeToken(.comma) { elements.append(try element(&self)) }
     return elements
   }
 
   /// Parses a comma-separated list in parentheses.
-  mutating func parenthesised<Element>(
+  mutating func parenthesized<Element>(
     _ element: (inout Parser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let elements = try list(element)
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return elements
   }
 
   /// Parses a parenthesized list of column names.
   mutating func columnNames() throws(EngineError) -> [Identifier] {
-    try parenthesised { (parser: inout Parser) throws(EngineError) in
+    try parenthesized { (parser: inout Parser) throws(EngineError) in
       parser.note(.column)
       return try parser.columnID()
     }
@@ -153,7 +153,7 @@ extension Parser {
 
   /// Parses an optional parenthesized list of column names.
   mutating func columnNamesIfAny() throws(EngineError) -> [Identifier] {
-    atMark(.leftParenthesis) ? try columnNames() : []
+    atToken(.leftParenthesis) ? try columnNames() : []
   }
 
   mutating func qualifiedNames() throws(EngineError) -> [QualifiedName] {

@@ -9,7 +9,7 @@ extension Parser {
       advance()
       return kind
     }
-    let following = ahead().keyword
+    let following = peek().keyword
     let kind: ObjectKind?
     switch (keyword, following) {
     case (.materialized, .view): kind = .materializedView
@@ -44,7 +44,7 @@ extension Parser {
   }
 
   private func textSearchKind() -> ObjectKind? {
-    switch ahead().keyword {
+    switch peek().keyword {
     case .configuration: .textSearchConfiguration
     case .dictionary: .textSearchDictionary
     case .parser: .textSearchParser
@@ -74,11 +74,11 @@ extension Parser {
     case .publication: .publication
     case .role: .role
     case .routine: .routine
-    default: simpleKindsToo(keyword)
+    default: moreSimpleKinds(keyword)
     }
   }
 
-  private static func simpleKindsToo(_ keyword: Keyword) -> ObjectKind? {
+  private static func moreSimpleKinds(_ keyword: Keyword) -> ObjectKind? {
     switch keyword {
     case .rule: .rule
     case .schema: .schema
@@ -121,26 +121,26 @@ extension Parser {
   }
 
   private mutating func castAddress() throws(EngineError) -> ObjectAddress {
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let source = try typeName()
     try expect(.as)
     let target = try typeName()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return .cast(source, target)
   }
 
   private mutating func operatorAddress() throws(EngineError) -> ObjectAddress {
     let name = try anyOperator()
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let left = try operand()
-    if atMark(.rightParenthesis) {
+    if atToken(.rightParenthesis) {
       throw EngineError(
         "42601", .syntax, "missing argument", at: token.span.source,
         hint: "Use NONE to denote the missing argument of a unary operator.")
     }
-    try expectMark(.comma)
+    try expectToken(.comma)
     let right = try operand()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return .operatorName(name, left: left, right: right)
   }
 
@@ -151,7 +151,7 @@ extension Parser {
   /// Parses a function name and its optional parameter list (`function_with_argtypes` in `gram.y`).
   mutating func functionSignature() throws(EngineError) -> FunctionSignature {
     var signature = FunctionSignature(name: try functionName())
-    if atMark(.leftParenthesis) { signature.parameters = try functionParameters() }
+    if atToken(.leftParenthesis) { signature.parameters = try functionParameters() }
     return signature
   }
 
@@ -167,20 +167,20 @@ extension Parser {
 
   /// Parses an aggregate's parameters: `(*)`, `(types)` or `(direct ORDER BY aggregated)`.
   mutating func aggregateParameters(_ signature: inout FunctionSignature) throws(EngineError) {
-    if atMark(.leftParenthesis), ahead().kind == .star {
+    if atToken(.leftParenthesis), peek().kind == .star {
       advance()
       advance()
       signature.parameters = []
-      return try expectMark(.rightParenthesis)
+      return try expectToken(.rightParenthesis)
     }
-    let following = ahead().keyword
+    let following = peek().keyword
     guard following != .order else {
       advance()
       signature.parameters = []
       return try orderedParameters(&signature)
     }
-    try expectMark(.leftParenthesis)
-    if takeMark(.rightParenthesis) {
+    try expectToken(.leftParenthesis)
+    if takeToken(.rightParenthesis) {
       signature.parameters = []
       return
     }
@@ -188,7 +188,7 @@ extension Parser {
       try parser.aggregateParameter()
     }
     if token.keyword == .order { return try orderedParameters(&signature) }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
   }
 
   private mutating func orderedParameters(
@@ -198,7 +198,7 @@ extension Parser {
     signature.orderedParameters = try list { (parser: inout Parser) throws(EngineError) in
       try parser.aggregateParameter()
     }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
   }
 
   // MARK: - DROP
@@ -212,7 +212,7 @@ extension Parser {
       return .dropOwned(by: roles, dropBehavior())
     }
     let kind: ObjectKind
-    if token.keyword == .user, ahead().keyword != .mapping {
+    if token.keyword == .user, peek().keyword != .mapping {
       advance()
       kind = .user
     } else if token.keyword == .operator, let special = operatorKind() {
@@ -239,8 +239,8 @@ extension Parser {
   private mutating func dropDatabase(_ start: DropStatement) throws(EngineError) -> DropStatement {
     var drop = start
     drop.objects = [try droppedObject(.database)]
-    guard take(.with) || atMark(.leftParenthesis) else { return drop }
-    _ = try parenthesised { (parser: inout Parser) throws(EngineError) in
+    guard take(.with) || atToken(.leftParenthesis) else { return drop }
+    _ = try parenthesized { (parser: inout Parser) throws(EngineError) in
       try parser.expect(.force)
     }
     drop.isForced = true
@@ -258,7 +258,7 @@ extension Parser {
   /// Returns the object kind for `OPERATOR CLASS` or `OPERATOR FAMILY`, or nil for a plain
   /// operator.
   func operatorKind() -> ObjectKind? {
-    switch ahead().keyword {
+    switch peek().keyword {
     case .class: .operatorClass
     case .family: .operatorFamily
     default: nil

@@ -5,7 +5,7 @@ extension Parser {
   /// Parses `(name value, …)`, the option syntax without `=` used by EXPLAIN, VACUUM, COPY and
   /// others.
   mutating func optionList() throws(EngineError) -> [OptionSetting] {
-    try parenthesised { (parser: inout Parser) throws(EngineError) in
+    try parenthesized { (parser: inout Parser) throws(EngineError) in
       let name = try parser.optionName()
       return OptionSetting(name: name, value: try parser.genericOptionValue())
     }
@@ -18,10 +18,10 @@ extension Parser {
   }
 
   private mutating func genericOptionValue() throws(EngineError) -> OptionValue? {
-    if atMark(.comma) || atMark(.rightParenthesis) { return nil }
-    if takeMark(.star) { return .star }
-    if atMark(.leftParenthesis) {
-      let words = try parenthesised { (parser: inout Parser) throws(EngineError) -> OptionValue in
+    if atToken(.comma) || atToken(.rightParenthesis) { return nil }
+    if takeToken(.star) { return .star }
+    if atToken(.leftParenthesis) {
+      let words = try parenthesized { (parser: inout Parser) throws(EngineError) -> OptionValue in
         .word(try parser.optionWord())
       }
       return .list(words)
@@ -42,21 +42,21 @@ extension Parser {
 
   /// Parses an optional `WITH (…)` clause.
   mutating func withOptionsIfAny() throws(EngineError) -> [OptionSetting] {
-    guard at(.with), ahead().kind == .leftParenthesis else { return [] }
+    guard at(.with), peek().kind == .leftParenthesis else { return [] }
     advance()
     return try settings()
   }
 
   /// Parses `(name = value, namespace.name = value, name)`.
   mutating func settings() throws(EngineError) -> [OptionSetting] {
-    try parenthesised { (parser: inout Parser) throws(EngineError) in
+    try parenthesized { (parser: inout Parser) throws(EngineError) in
       var namespace: Identifier?
       var name = try parser.label()
-      if parser.takeMark(.dot) {
+      if parser.takeToken(.dot) {
         namespace = name
         name = try parser.label()
       }
-      let value = parser.takeMark(.equals) ? try parser.definitionValue() : nil
+      let value = parser.takeToken(.equals) ? try parser.definitionValue() : nil
       return OptionSetting(namespace: namespace, name: name, value: value)
     }
   }
@@ -66,7 +66,7 @@ extension Parser {
   mutating func definitionValue() throws(EngineError) -> OptionValue {
     if atSignedNumber, !startsOperator { return .number(try signedNumber()) }
     if token.isString { return .string(try stringConstant()) }
-    if isSymbol(token.kind) || (token.keyword == .operator && ahead().kind == .leftParenthesis) {
+    if isSymbol(token.kind) || (token.keyword == .operator && peek().kind == .leftParenthesis) {
       return .operatorName(try operatorName())
     }
     if token.keyword == .none { return .word(try takeName().text) }
@@ -85,7 +85,7 @@ extension Parser {
   /// operator.
   private var startsOperator: Bool {
     guard token.kind == .plus || token.kind == .minus else { return false }
-    let following = ahead().kind
+    let following = peek().kind
     return following != .integer && following != .numeric
   }
 

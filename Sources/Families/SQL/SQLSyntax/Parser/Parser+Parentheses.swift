@@ -32,23 +32,23 @@ extension Parser {
   /// Parses `( … )` as a query or as expressions. A prefix such as `((SELECT 1)` can start either.
   mutating func parenthesis() throws(EngineError) -> Parenthesis {
     try enter()
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     expect(noteAny: [.select, .with, .values])
     let content: Parenthesis
     if Parser.startsQuery(token.keyword), token.keyword != .values || valuesIsQuery {
       content = .query(try query())
-    } else if atMark(.leftParenthesis), startsQuery {
+    } else if atToken(.leftParenthesis), startsQuery {
       content = try innerParenthesis()
     } else {
       content = .expressions(try expressions())
     }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     leave()
     return content
   }
 
   /// Whether VALUES is followed by `(` and so starts a query. Otherwise it is a name.
-  private var valuesIsQuery: Bool { ahead().kind == .leftParenthesis }
+  private var valuesIsQuery: Bool { peek().kind == .leftParenthesis }
 
   /// Parses the contents of parentheses that start with a nested `(`, which may hold a query.
   private mutating func innerParenthesis() throws(EngineError) -> Parenthesis {
@@ -56,7 +56,7 @@ extension Parser {
     let first: Expression
     switch try parenthesis() {
     case .query(let inner):
-      if atMark(.rightParenthesis) { return .query(inner) }
+      if atToken(.rightParenthesis) { return .query(inner) }
       if continuesQuery { return .query(try query(startingWith: inner, from: start)) }
       first = try indirection(Expression(.subquery(inner), span: span(from: start)))
     case .expressions(let list) where list.count == 1:
@@ -65,7 +65,7 @@ extension Parser {
       first = Expression(.row(list, isExplicit: false), span: span(from: start))
     }
     var elements = [try climb(first, atLeast: .or, isRestricted: false)]
-    while takeMark(.comma) { elements.append(try expression()) }
+    while takeToken(.comma) { elements.append(try expression()) }
     return .expressions(elements)
   }
 
@@ -78,9 +78,9 @@ extension Parser {
   }
 
   /// Parses a query in required parentheses (`select_with_parens` in `gram.y`).
-  mutating func parenthesisedQuery() throws(EngineError) -> Query {
-    guard atMark(.leftParenthesis), startsQuery else {
-      if takeMark(.leftParenthesis) { expect(noteAny: [.select, .with, .values]) }
+  mutating func parenthesizedQuery() throws(EngineError) -> Query {
+    guard atToken(.leftParenthesis), startsQuery else {
+      if takeToken(.leftParenthesis) { expect(noteAny: [.select, .with, .values]) }
       throw unexpected()
     }
     guard case .query(let query) = try parenthesis() else { throw unexpected() }

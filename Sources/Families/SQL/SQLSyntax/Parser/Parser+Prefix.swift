@@ -22,7 +22,7 @@ extension Parser {
       advance()
       let operand = try expression(atLeast: .not, isRestricted: false)
       return Expression(.not(operand), span: span(from: start))
-    case .keyword where token.keyword == .operator && ahead().kind == .leftParenthesis:
+    case .keyword where token.keyword == .operator && peek().kind == .leftParenthesis:
       let name = try operatorName()
       let operand = try expression(atLeast: .additive, isRestricted: isRestricted)
       return Expression(.unary(name, operand), span: span(from: start))
@@ -33,23 +33,23 @@ extension Parser {
 
   /// Applies unary minus, folding it into the operand if that is a numeric literal.
   private func negated(_ operand: Expression, sign: LexicalToken) -> Expression {
-    let place = span(from: sign)
+    let signedSpan = span(from: sign)
     if case .literal(let literal) = operand.kind {
       switch literal {
       case .integer(Int64.min):
-        return Expression(.literal(.numeric("9223372036854775808")), span: place)
+        return Expression(.literal(.numeric("9223372036854775808")), span: signedSpan)
       case .integer(let value):
-        return Expression(.literal(.integer(-value)), span: place)
+        return Expression(.literal(.integer(-value)), span: signedSpan)
       case .numeric(let digits):
         if digits == "9223372036854775808" {
-          return Expression(.literal(.integer(Int64.min)), span: place)
+          return Expression(.literal(.integer(Int64.min)), span: signedSpan)
         }
         let text = digits.hasPrefix("-") ? String(digits.dropFirst()) : "-" + digits
-        return Expression(.literal(.numeric(text)), span: place)
+        return Expression(.literal(.numeric(text)), span: signedSpan)
       default: break
       }
     }
-    return Expression(.unary(OperatorName("-", span: sign.span), operand), span: place)
+    return Expression(.unary(OperatorName("-", span: sign.span), operand), span: signedSpan)
   }
 
   /// Parses a primary expression (`c_expr` in `gram.y`).
@@ -72,7 +72,7 @@ extension Parser {
       let literal: Literal = start.kind == .bitString ? .bits(digits) : .hexBits(digits)
       return Expression(.literal(literal), span: start.span)
     case .parameter: return try indirection(parameter())
-    case .leftParenthesis: return try parenthesisedExpression()
+    case .leftParenthesis: return try parenthesizedExpression()
     case .identifier, .quotedIdentifier, .unicodeIdentifier: return try nameExpression()
     case .keyword: return try keywordExpression()
     default:
@@ -111,7 +111,7 @@ extension Parser {
   }
 
   /// Parses a parenthesized query, expression or row.
-  private mutating func parenthesisedExpression() throws(EngineError) -> Expression {
+  private mutating func parenthesizedExpression() throws(EngineError) -> Expression {
     let start = token
     switch try parenthesis() {
     case .query(let query):
@@ -127,11 +127,11 @@ extension Parser {
     var result = base
     var stepCount = 0
     while true {
-      if atMark(.leftBracket) {
+      if atToken(.leftBracket) {
         let subscripts = try self.subscripts()
         result = Expression(.subscripts(result, subscripts), span: span(from: base.span))
-      } else if takeMark(.dot) {
-        if takeMark(.star) {
+      } else if takeToken(.dot) {
+        if takeToken(.star) {
           return Expression(.fields(result), span: span(from: base.span))
         }
         note(.column)
@@ -148,20 +148,20 @@ extension Parser {
   /// Parses a sequence of subscripts and slices, such as `[1][2:3]`.
   mutating func subscripts() throws(EngineError) -> [Expression.Subscript] {
     var subscripts: [Expression.Subscript] = []
-    while takeMark(.leftBracket) {
-      if takeMark(.colon) {
-        let high = atMark(.rightBracket) ? nil : try expression()
+    while takeToken(.leftBracket) {
+      if takeToken(.colon) {
+        let high = atToken(.rightBracket) ? nil : try expression()
         subscripts.append(.slice(nil, high))
       } else {
         let low = try expression()
-        if takeMark(.colon) {
-          let high = atMark(.rightBracket) ? nil : try expression()
+        if takeToken(.colon) {
+          let high = atToken(.rightBracket) ? nil : try expression()
           subscripts.append(.slice(low, high))
         } else {
           subscripts.append(.element(low))
         }
       }
-      try expectMark(.rightBracket)
+      try expectToken(.rightBracket)
     }
     return subscripts
   }

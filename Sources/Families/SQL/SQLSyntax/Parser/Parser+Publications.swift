@@ -24,7 +24,7 @@ extension Parser {
     } else {
       try expect(.set)
     }
-    if statement.action == .set, atMark(.leftParenthesis) {
+    if statement.action == .set, atToken(.leftParenthesis) {
       statement.options = try settings()
     } else {
       statement.objects = try publishedObjects()
@@ -52,7 +52,7 @@ extension Parser {
         let filter = take(.where) ? try expressionInParentheses() : nil
         objects.append(.table(table, columns: columns, filter: filter))
       }
-    } while takeMark(.comma)
+    } while takeToken(.comma)
     return objects
   }
 }

@@ -15,7 +15,7 @@ extension Parser {
     with: WithClause?, from start: LexicalToken
   ) throws(EngineError) -> Query {
     let body = try queryBody(atLeastIntersect: false)
-    return try queryEnd(body, with: with, from: start)
+    return try trailingQueryClauses(body, with: with, from: start)
   }
 
   /// Continues after a parenthesized query that turned out to be the first operand of a larger
@@ -24,7 +24,7 @@ extension Parser {
     startingWith inner: Query, from start: LexicalToken
   ) throws(EngineError) -> Query {
     let body = try setOperations(operand(inner), atLeastIntersect: false)
-    return try queryEnd(body, with: nil, from: start)
+    return try trailingQueryClauses(body, with: nil, from: start)
   }
 
   /// Converts a parenthesized query to an operand. It stays nested only if it has WITH, ORDER BY,
@@ -37,7 +37,7 @@ extension Parser {
   }
 
   /// Parses the ORDER BY, LIMIT, OFFSET, FETCH and locking clauses after a query body.
-  private mutating func queryEnd(
+  private mutating func trailingQueryClauses(
     _ body: QueryBody, with: WithClause?, from start: LexicalToken
   ) throws(EngineError) -> Query {
     var query = Query(body, with: with)
@@ -140,17 +140,17 @@ extension Parser {
     case .table: return .select(try tableQuery())
     default:
       expect(noteAny: [.select, .values, .table])
-      guard atMark(.leftParenthesis) else { throw unexpected() }
-      return operand(try parenthesisedQuery())
+      guard atToken(.leftParenthesis) else { throw unexpected() }
+      return operand(try parenthesizedQuery())
     }
   }
 
   mutating func valuesRows() throws(EngineError) -> [[Expression]] {
     try expect(.values)
     return try list { (parser: inout Parser) throws(EngineError) in
-      try parser.expectMark(.leftParenthesis)
+      try parser.expectToken(.leftParenthesis)
       let row = try parser.expressions()
-      try parser.expectMark(.rightParenthesis)
+      try parser.expectToken(.rightParenthesis)
       return row
     }
   }
@@ -178,7 +178,7 @@ extension Parser {
         return
       }
       query.limit = LimitClause(count: try expression(), withTies: false)
-      if atMark(.comma) {
+      if atToken(.comma) {
         throw EngineError(
           "42601", .syntax, "LIMIT #,# syntax is not supported", at: start.source,
           hint: "Use separate LIMIT and OFFSET clauses.")
@@ -201,7 +201,7 @@ extension Parser {
 
   /// Parses the row count of FETCH FIRST: a signed number or a primary expression.
   private mutating func fetchCount() throws(EngineError) -> Expression {
-    if atMark(.plus) || atMark(.minus) { return try prefix(isRestricted: false) }
+    if atToken(.plus) || atToken(.minus) { return try prefix(isRestricted: false) }
     return try primary()
   }
 
@@ -216,7 +216,7 @@ extension Parser {
 
   private mutating func lockingClauses(_ query: inout Query) throws(EngineError) {
     if !query.locking.isEmpty { throw unexpected() }
-    if ahead().keyword == .read {
+    if peek().keyword == .read {
       advance()
       advance()
       return try expect(.only)

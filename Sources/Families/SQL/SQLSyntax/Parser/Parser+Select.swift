@@ -23,7 +23,7 @@ extension Parser {
   private mutating func selectList(_ core: inout SelectCore) throws(EngineError) {
     if take(.distinct) {
       core.distinct = .distinct
-      if take(.on) { core.distinct = .on(try parenthesised(Parser.element)) }
+      if take(.on) { core.distinct = .on(try parenthesized(Parser.element)) }
     } else {
       _ = take(.all)
       if endsSelectList { return }
@@ -54,7 +54,7 @@ extension Parser {
   mutating func selectItems() throws(EngineError) -> [SelectItem] {
     var items: [SelectItem] = []
     repeat {
-      if takeMark(.star) {
+      if takeToken(.star) {
         items.append(SelectItem(Expression(.star(nil), span: previous.span)))
         continue
       }
@@ -68,7 +68,7 @@ extension Parser {
       } else {
         items.append(SelectItem(value))
       }
-    } while takeMark(.comma)
+    } while takeToken(.comma)
     return items
   }
 
@@ -91,7 +91,7 @@ extension Parser {
       advance()
       return .temporary
     case .local, .global:
-      let following = ahead().keyword
+      let following = peek().keyword
       guard following == .temp || following == .temporary else { return .permanent }
       advance()
       advance()
@@ -126,26 +126,26 @@ extension Parser {
   }
 
   private mutating func groupingElement() throws(EngineError) -> GroupingElement {
-    let following = ahead()
+    let following = peek()
     switch token.keyword {
     case .rollup where following.kind == .leftParenthesis:
       advance()
-      return .rollup(try parenthesised(Parser.element))
+      return .rollup(try parenthesized(Parser.element))
     case .cube where following.kind == .leftParenthesis:
       advance()
-      return .cube(try parenthesised(Parser.element))
+      return .cube(try parenthesized(Parser.element))
     case .grouping where following.keyword == .sets:
       advance()
       advance()
       try enter()
-      try expectMark(.leftParenthesis)
+      try expectToken(.leftParenthesis)
       let elements = try groupingElements()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
       leave()
       return .sets(elements)
     default: break
     }
-    if atMark(.leftParenthesis), following.kind == .rightParenthesis {
+    if atToken(.leftParenthesis), following.kind == .rightParenthesis {
       advance()
       advance()
       return .empty
@@ -203,7 +203,7 @@ extension Parser {
   /// Whether the current token is the RECURSIVE keyword rather than a CTE named `recursive`.
   private var startsRecursive: Bool {
     guard token.keyword == .recursive else { return false }
-    let following = ahead()
+    let following = peek()
     return following.kind != .leftParenthesis && following.keyword != .as
   }
 
@@ -219,9 +219,9 @@ extension Parser {
     } else if take(.materialized) {
       isMaterialized = true
     }
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let statement = try preparableStatement()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     var item = CommonTableExpression(
       name: name, columns: columns, statement: statement, isMaterialized: isMaterialized,
       span: span(from: start))

@@ -33,7 +33,7 @@ extension Parser {
   private mutating func explain() throws(EngineError) -> ExplainStatement {
     advance()
     var options: [OptionSetting] = []
-    if atMark(.leftParenthesis), !startsQuery {
+    if atToken(.leftParenthesis), !startsQuery {
       options = try optionList()
     } else {
       if at(.analyze) || at(.analyse) { options.append(flag("analyze")) }
@@ -71,9 +71,9 @@ extension Parser {
     advance()
     let name = try newName()
     var types: [TypeName] = []
-    if takeMark(.leftParenthesis) {
+    if takeToken(.leftParenthesis) {
       types = try typeNames()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     }
     try expect(.as)
     let start = token
@@ -87,9 +87,9 @@ extension Parser {
     note(.preparedStatement)
     let name = try columnID()
     var arguments: [Expression] = []
-    if takeMark(.leftParenthesis) {
+    if takeToken(.leftParenthesis) {
       arguments = try expressions()
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     }
     return ExecuteStatement(name: name, arguments: arguments)
   }
@@ -97,7 +97,7 @@ extension Parser {
   private mutating func deallocate() throws(EngineError) -> Statement {
     advance()
     if token.keyword == .prepare {
-      let following = ahead()
+      let following = peek()
       if isLabel(following) { advance() }
     }
     if take(.all) { return .deallocate(nil) }
@@ -160,7 +160,7 @@ extension Parser {
   /// cursor name instead.
   private mutating func fetchDirection() throws(EngineError) -> FetchStatement.Direction {
     if atSignedNumber { return .forward(try signedInteger()) }
-    let following = ahead()
+    let following = peek()
     let isLast = following.kind == .end || following.kind == .semicolon
     if isLast { return .forward(1) }
     switch token.keyword {

@@ -8,8 +8,8 @@ extension Parser {
     var scope = SetStatement.Scope.unspecified
     if take(.local) {
       scope = .local
-    } else if token.keyword == .session, ahead().keyword != .authorization {
-      if ahead().keyword == .characteristics {
+    } else if token.keyword == .session, peek().keyword != .authorization {
+      if peek().keyword == .characteristics {
         advance()
         advance()
         try expect(.as)
@@ -45,7 +45,7 @@ extension Parser {
   /// (`set_rest_more` in `gram.y`).
   mutating func setTarget() throws(EngineError) -> SetStatement.Target {
     let start = token
-    let following = ahead()
+    let following = peek()
     switch token.keyword {
     case .time where following.keyword == .zone:
       advance()
@@ -123,7 +123,7 @@ extension Parser {
 
   /// Parses `TO a, b` or `= a, b`. Returns an empty array for `DEFAULT`.
   private mutating func assignedValues() throws(EngineError) -> [SettingValue] {
-    guard take(.to) || takeMark(.equals) else { throw unexpected() }
+    guard take(.to) || takeToken(.equals) else { throw unexpected() }
     if take(.default) { return [] }
     return try list { (parser: inout Parser) throws(EngineError) in try parser.settingValue() }
   }
@@ -141,7 +141,7 @@ extension Parser {
   mutating func settingName() throws(EngineError) -> Identifier {
     note(.setting)
     var name = try columnID()
-    while takeMark(.dot) {
+    while takeToken(.dot) {
       let part = try columnID()
       name = Identifier(name.text + "." + part.text, span: name.span.through(part.span))
     }

@@ -12,7 +12,7 @@ extension Parser {
       advance()
       advance()
       let call = try specialArguments(keyword, at: start.span)
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
       return Expression(call, span: span(from: start))
     case .xmlattributes, .xmlconcat, .xmlelement, .xmlexists, .xmlforest, .xmlnamespaces,
       .xmlparse, .xmlpi, .xmlroot, .xmlserialize, .xmltable:
@@ -27,10 +27,10 @@ extension Parser {
     _ keyword: Keyword, from start: LexicalToken
   ) throws(EngineError) -> Expression {
     advance()
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     let list = try expressions()
     if keyword == .nullif, list.count != 2 { throw unexpected() }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     let kind: Expression.Kind =
       switch keyword {
       case .coalesce: .coalesce(list)
@@ -57,11 +57,11 @@ extension Parser {
       try expect(.as)
       let type = try typeName()
       // TREAT is converted to a call of the function that has the same name as the type.
-      return special(type.name.name.text, [value], span)
+      return specialSyntaxCall(type.name.name.text, [value], span)
     }
   }
 
-  private func special(
+  private func specialSyntaxCall(
     _ name: String, _ arguments: [Expression], _ span: SyntaxSpan
   ) -> Expression.Kind {
     .call(
@@ -72,15 +72,15 @@ extension Parser {
 
   /// Parses the arguments of a special-syntax function called with ordinary syntax, as in
   /// `substring('abc', 1)`.
-  private mutating func ordinary(
+  private mutating func ordinaryCall(
     _ name: String, _ span: SyntaxSpan, first: Expression?
   ) throws(EngineError) -> Expression.Kind {
     var call = FunctionCall(QualifiedName(Identifier(name, span: span)))
     if let first {
       call.arguments.append(FunctionCall.Argument(first))
-      while takeMark(.comma) { call.arguments.append(try argument()) }
-    } else if !atMark(.rightParenthesis) {
-      repeat { call.arguments.append(try argument()) } while takeMark(.comma)
+      while takeToken(.comma) { call.arguments.append(try argument()) }
+    } else if !atToken(.rightParenthesis) {
+      repeat { call.arguments.append(try argument()) } while takeToken(.comma)
     }
     return .call(call)
   }
@@ -88,7 +88,7 @@ extension Parser {
   /// Whether the current token starts a named argument, as in `substring(string => 'abc')`.
   private var startsNamedArgument: Bool {
     guard isTypeOrFunctionName(token) else { return false }
-    let following = ahead().kind
+    let following = peek().kind
     return following == .equalsGreater || following == .colonEquals
   }
 
@@ -108,54 +108,56 @@ extension Parser {
     try expect(.from)
     let source = try expression()
     let literal = Expression(.literal(.string(name)), span: field.span)
-    return special("extract", [literal, source], span)
+    return specialSyntaxCall("extract", [literal, source], span)
   }
 
   private mutating func position(_ span: SyntaxSpan) throws(EngineError) -> Expression.Kind {
     let part = try restrictedExpression()
     try expect(.in)
     let whole = try restrictedExpression()
-    return special("position", [whole, part], span)
+    return specialSyntaxCall("position", [whole, part], span)
   }
 
   private mutating func overlay(_ span: SyntaxSpan) throws(EngineError) -> Expression.Kind {
-    if atMark(.rightParenthesis) || startsNamedArgument {
-      return try ordinary("overlay", span, first: nil)
+    if atToken(.rightParenthesis) || startsNamedArgument {
+      return try ordinaryCall("overlay", span, first: nil)
     }
     let text = try expression()
-    guard take(.placing) else { return try ordinary("overlay", span, first: text) }
+    guard take(.placing) else { return try ordinaryCall("overlay", span, first: text) }
     let placed = try expression()
     try expect(.from)
     var arguments = [text, placed, try expression()]
     if take(.for) { arguments.append(try expression()) }
-    return special("overlay", arguments, span)
+    return specialSyntaxCall("overlay", arguments, span)
   }
 
   private mutating func substring(_ span: SyntaxSpan) throws(EngineError) -> Expression.Kind {
-    if atMark(.rightParenthesis) || startsNamedArgument {
-      return try ordinary("substring", span, first: nil)
+    if atToken(.rightParenthesis) || startsNamedArgument {
+      return try ordinaryCall("substring", span, first: nil)
     }
     let text = try expression()
     if take(.from) {
       var arguments = [text, try expression()]
       if take(.for) { arguments.append(try expression()) }
-      return special("substring", arguments, span)
+      return specialSyntaxCall("substring", arguments, span)
     }
     if take(.for) {
       let count = try expression()
-      if take(.from) { return special("substring", [text, try expression(), count], span) }
+      if take(.from) {
+        return specialSyntaxCall("substring", [text, try expression(), count], span)
+      }
       // Cast the count to `int4` so that the call cannot resolve to the pattern-matching
       // `substring`.
       let one = Expression(.literal(.integer(1)))
       let cast = Expression(.cast(count, .system("int4")), span: count.span)
-      return special("substring", [text, one, cast], span)
+      return specialSyntaxCall("substring", [text, one, cast], span)
     }
     if take(.similar) {
       let pattern = try expression()
       try expect(.escape)
-      return special("substring", [text, pattern, try expression()], span)
+      return specialSyntaxCall("substring", [text, pattern, try expression()], span)
     }
-    return try ordinary("substring", span, first: text)
+    return try ordinaryCall("substring", span, first: text)
   }
 
   private mutating func trim(_ span: SyntaxSpan) throws(EngineError) -> Expression.Kind {
@@ -167,25 +169,25 @@ extension Parser {
     } else {
       _ = take(.both)
     }
-    if take(.from) { return special(name, try expressions(), span) }
+    if take(.from) { return specialSyntaxCall(name, try expressions(), span) }
     let first = try expression()
     if take(.from) {
       let list = try expressions()
-      return special(name, list + [first], span)
+      return specialSyntaxCall(name, list + [first], span)
     }
     var list = [first]
-    while takeMark(.comma) { list.append(try expression()) }
-    return special(name, list, span)
+    while takeToken(.comma) { list.append(try expression()) }
+    return specialSyntaxCall(name, list, span)
   }
 
   private mutating func normalize(_ span: SyntaxSpan) throws(EngineError) -> Expression.Kind {
     var arguments = [try expression()]
-    if takeMark(.comma) {
+    if takeToken(.comma) {
       guard let form = normalizationForm() else { throw unexpected() }
       arguments.append(Expression(.literal(.string(form)), span: token.span))
       advance()
     }
-    return special("normalize", arguments, span)
+    return specialSyntaxCall("normalize", arguments, span)
   }
 
   mutating func collationFor() throws(EngineError) -> Expression {
@@ -193,6 +195,7 @@ extension Parser {
     advance()
     advance()
     let value = try expressionInParentheses()
-    return Expression(special("pg_collation_for", [value], start.span), span: span(from: start))
+    return Expression(
+      specialSyntaxCall("pg_collation_for", [value], start.span), span: span(from: start))
   }
 }

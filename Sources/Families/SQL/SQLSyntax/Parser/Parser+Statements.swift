@@ -6,13 +6,13 @@ extension Parser {
   mutating func statements() throws(EngineError) -> [ParsedStatement] {
     var statements: [ParsedStatement] = []
     while true {
-      while takeMark(.semicolon) {}
-      if atMark(.end) {
+      while takeToken(.semicolon) {}
+      if atToken(.end) {
         expect(noteAny: Parser.statementKeywords)
         return statements
       }
       statements.append(try parsedStatement())
-      guard atMark(.semicolon) || atMark(.end) else { throw unexpected() }
+      guard atToken(.semicolon) || atToken(.end) else { throw unexpected() }
     }
   }
 
@@ -35,10 +35,10 @@ extension Parser {
     case .drop: return try drop()
     default: break
     }
-    if atMark(.leftParenthesis) { return try preparableStatement() }
+    if atToken(.leftParenthesis) { return try preparableStatement() }
     if let statement = try transactionStatement() { return statement }
     if let statement = try sessionStatement() { return statement }
-    if let statement = try housekeepingStatement() { return statement }
+    if let statement = try maintenanceStatement() { return statement }
     expect(noteAny: Parser.statementKeywords)
     throw unexpected()
   }
@@ -55,10 +55,10 @@ extension Parser {
   /// Skips to the end of a statement that is recognized by its first keywords but not supported.
   mutating func unsupported(_ tag: String) throws(EngineError) -> Statement {
     var depth = 0
-    while !atMark(.end), depth > 0 || !atMark(.semicolon) {
+    while !atToken(.end), depth > 0 || !atToken(.semicolon) {
       if token.lexicalError != nil { throw unexpected() }
-      if atMark(.leftParenthesis) { depth += 1 }
-      if atMark(.rightParenthesis) {
+      if atToken(.leftParenthesis) { depth += 1 }
+      if atToken(.rightParenthesis) {
         depth -= 1
         if depth < 0 { throw unexpected() }
       }

@@ -20,9 +20,9 @@ extension Parser {
       return .transaction(.savepoint(try columnID()))
     case .release:
       advance()
-      if token.keyword == .savepoint, isLabel(ahead()) { advance() }
+      if token.keyword == .savepoint, isLabel(peek()) { advance() }
       return .transaction(.release(try columnID()))
-    case .prepare where ahead().keyword == .transaction:
+    case .prepare where peek().keyword == .transaction:
       advance()
       advance()
       return .transaction(.prepare(try stringConstant()))
@@ -83,7 +83,7 @@ extension Parser {
     var modes: [TransactionMode] = []
     repeat {
       modes.append(try transactionMode())
-    } while takeMark(.comma) || startsTransactionMode
+    } while takeToken(.comma) || startsTransactionMode
     return modes
   }
 

@@ -11,18 +11,18 @@ extension Parser {
     var type = try simpleTypeName()
     type.isSetOf = isSetOf
     if take(.array) {
-      type.arrayBounds = [takeMark(.leftBracket) ? try bound() : nil]
+      type.arrayBounds = [takeToken(.leftBracket) ? try bound() : nil]
     } else {
-      while takeMark(.leftBracket) { type.arrayBounds.append(try bound()) }
+      while takeToken(.leftBracket) { type.arrayBounds.append(try bound()) }
     }
     type.span = span(from: start)
     return type
   }
 
   private mutating func bound() throws(EngineError) -> Int? {
-    if takeMark(.rightBracket) { return nil }
+    if takeToken(.rightBracket) { return nil }
     let bound = try integerConstant()
-    try expectMark(.rightBracket)
+    try expectToken(.rightBracket)
     return bound
   }
 
@@ -41,12 +41,12 @@ extension Parser {
   /// `table.column%TYPE`.
   private mutating func genericType() throws(EngineError) -> TypeName {
     let start = token
-    guard isTypeOrFunctionName(token) || (atColumnID && ahead().kind == .dot) else {
+    guard isTypeOrFunctionName(token) || (atColumnID && peek().kind == .dot) else {
       throw unexpected()
     }
     var parts = [try takeName()]
-    while takeMark(.dot) { parts.append(try label()) }
-    if atMark(.percent), ahead().keyword == .type, parts.count > 1 {
+    while takeToken(.dot) { parts.append(try label()) }
+    if atToken(.percent), peek().keyword == .type, parts.count > 1 {
       advance()
       advance()
       let column = parts.removeLast()
@@ -60,9 +60,9 @@ extension Parser {
 
   /// Parses optional type modifiers, such as `(10, 2)`.
   mutating func typeModifiers() throws(EngineError) -> [Expression] {
-    guard takeMark(.leftParenthesis) else { return [] }
+    guard takeToken(.leftParenthesis) else { return [] }
     let modifiers = try expressions()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return modifiers
   }
 
@@ -78,7 +78,7 @@ extension Parser {
     case .boolean: return simple("bool")
     case .float: return try floatType()
     case .double:
-      guard ahead().keyword == .precision else { return nil }
+      guard peek().keyword == .precision else { return nil }
       advance()
       return simple("float8")
     case .decimal, .dec, .numeric:
@@ -103,10 +103,10 @@ extension Parser {
   private mutating func floatType() throws(EngineError) -> TypeName {
     advance()
     let start = previous.span
-    guard takeMark(.leftParenthesis) else { return .system("float8", span: start) }
+    guard takeToken(.leftParenthesis) else { return .system("float8", span: start) }
     let digits = token.span
     let precision = try integerConstant()
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     guard precision >= 1 else {
       throw EngineError(
         "22023", .syntax, "precision for type float must be at least 1 bit", at: digits.source)
@@ -134,11 +134,11 @@ extension Parser {
     advance()
     if !isVarying { isVarying = take(.varying) }
     var modifiers: [Expression] = []
-    if takeMark(.leftParenthesis) {
+    if takeToken(.leftParenthesis) {
       let digits = token
       let length = Int64(try integerConstant())
       modifiers = [Expression(.literal(.integer(length)), span: digits.span)]
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     } else if !isVarying {
       modifiers = [Expression(.literal(.integer(1)))]
     }
@@ -152,14 +152,14 @@ extension Parser {
     let base = token.keyword == .time ? "time" : "timestamp"
     advance()
     var modifiers: [Expression] = []
-    if takeMark(.leftParenthesis) {
+    if takeToken(.leftParenthesis) {
       let digits = token
       let precision = Int64(try integerConstant())
       modifiers = [Expression(.literal(.integer(precision)), span: digits.span)]
-      try expectMark(.rightParenthesis)
+      try expectToken(.rightParenthesis)
     }
     var hasZone = false
-    if token.keyword == .with || token.keyword == .without, ahead().keyword == .time {
+    if token.keyword == .with || token.keyword == .without, peek().keyword == .time {
       hasZone = token.keyword == .with
       advance()
       advance()
@@ -186,10 +186,10 @@ extension Parser {
 
   /// Parses an optional precision, such as `(6)`, after INTERVAL or SECOND.
   mutating func intervalPrecision() throws(EngineError) -> Expression? {
-    guard takeMark(.leftParenthesis) else { return nil }
+    guard takeToken(.leftParenthesis) else { return nil }
     let digits = token
     let precision = Int64(try integerConstant())
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return Expression(.literal(.integer(precision)), span: digits.span)
   }
 

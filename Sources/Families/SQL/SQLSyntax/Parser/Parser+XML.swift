@@ -6,16 +6,16 @@ extension Parser {
     let start = token
     let name = try takeName().text
     var value = XMLExpression(name: name, arguments: [], attributes: [], words: [])
-    try expectMark(.leftParenthesis)
+    try expectToken(.leftParenthesis)
     switch start.keyword {
     case .xmlelement:
       try expect(.name)
       value.words = [try label().text]
-      if takeMark(.comma) { try elementContent(&value) }
+      if takeToken(.comma) { try elementContent(&value) }
     case .xmlpi:
       try expect(.name)
       value.words = [try label().text]
-      if takeMark(.comma) { value.arguments = [try expression()] }
+      if takeToken(.comma) { value.arguments = [try expression()] }
     case .xmlforest: value.attributes = try xmlAttributes()
     case .xmlconcat: value.arguments = try expressions()
     case .xmlparse, .xmlserialize: try xmlConversion(&value)
@@ -23,16 +23,16 @@ extension Parser {
     case .xmlexists: try xmlExists(&value)
     default: throw unexpected()
     }
-    try expectMark(.rightParenthesis)
+    try expectToken(.rightParenthesis)
     return Expression(.xml(value), span: span(from: start))
   }
 
   private mutating func elementContent(_ value: inout XMLExpression) throws(EngineError) {
     if take(.xmlattributes) {
-      try expectMark(.leftParenthesis)
+      try expectToken(.leftParenthesis)
       value.attributes = try xmlAttributes()
-      try expectMark(.rightParenthesis)
-      guard takeMark(.comma) else { return }
+      try expectToken(.rightParenthesis)
+      guard takeToken(.comma) else { return }
     }
     value.arguments = try expressions()
   }
@@ -60,7 +60,7 @@ extension Parser {
 
   private mutating func xmlRoot(_ value: inout XMLExpression) throws(EngineError) {
     value.arguments = [try expression()]
-    try expectMark(.comma)
+    try expectToken(.comma)
     try expect(.version)
     if take(.no) {
       try expect(.value)
@@ -68,7 +68,7 @@ extension Parser {
     } else {
       value.arguments.append(try expression())
     }
-    guard takeMark(.comma) else { return }
+    guard takeToken(.comma) else { return }
     try expect(.standalone)
     if take(.yes) {
       value.words.append("yes")

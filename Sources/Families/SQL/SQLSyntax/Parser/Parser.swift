@@ -51,15 +51,15 @@ struct Parser {
   }
 
   @inline(__always)
-  func atMark(_ kind: LexicalToken.Kind) -> Bool { token.kind == kind }
+  func atToken(_ kind: LexicalToken.Kind) -> Bool { token.kind == kind }
 
   /// Returns the token after the current one without consuming anything.
-  func ahead() -> LexicalToken {
+  func peek() -> LexicalToken {
     var copy = lexer
     return copy.next()
   }
 
-  func ahead2() -> (LexicalToken, LexicalToken) {
+  func peekTwo() -> (LexicalToken, LexicalToken) {
     var copy = lexer
     let first = copy.next()
     return (first, copy.next())
@@ -67,7 +67,7 @@ struct Parser {
 
   /// Whether the current token is the keyword `first` and the next one is `second`.
   mutating func at(_ first: Keyword, _ second: Keyword) -> Bool {
-    at(first) && ahead().keyword == second
+    at(first) && peek().keyword == second
   }
 
   // MARK: - Consuming tokens
@@ -94,7 +94,7 @@ struct Parser {
   }
 
   @inline(__always)
-  mutating func takeMark(_ kind: LexicalToken.Kind) -> Bool {
+  mutating func takeToken(_ kind: LexicalToken.Kind) -> Bool {
     guard token.kind == kind else { return false }
     advance()
     return true
@@ -109,8 +109,8 @@ struct Parser {
     try expect(second)
   }
 
-  mutating func expectMark(_ kind: LexicalToken.Kind) throws(EngineError) {
-    guard takeMark(kind) else { throw unexpected() }
+  mutating func expectToken(_ kind: LexicalToken.Kind) throws(EngineError) {
+    guard takeToken(kind) else { throw unexpected() }
   }
 
   // MARK: - Spans

@@ -50,7 +50,7 @@ extension Parser {
   private func keywordPrecedence(isRestricted: Bool) -> Precedence {
     switch token.keyword {
     case .is: return isRestricted ? restrictedTest() : .test
-    case .operator: return ahead().kind == .leftParenthesis ? .other : .none
+    case .operator: return peek().kind == .leftParenthesis ? .other : .none
     default: return isRestricted ? .none : wordPrecedence()
     }
   }
@@ -58,7 +58,7 @@ extension Parser {
   /// Returns the precedence of IS in `b_expr`, which allows only `IS [NOT] DISTINCT FROM` and `IS
   /// [NOT] DOCUMENT`.
   private func restrictedTest() -> Precedence {
-    let (first, second) = ahead2()
+    let (first, second) = peekTwo()
     let word = first.keyword == .not ? second.keyword : first.keyword
     return word == .distinct || word == .document ? .test : .none
   }
@@ -69,13 +69,13 @@ extension Parser {
     case .or: return .or
     case .isnull, .notnull: return .test
     case .in, .like, .ilike, .between: return .membership
-    case .similar: return ahead().keyword == .to ? .membership : .none
+    case .similar: return peek().keyword == .to ? .membership : .none
     case .not:
-      switch ahead().keyword {
+      switch peek().keyword {
       case .in, .like, .ilike, .between, .similar: return .membership
       default: return .none
       }
-    case .at: return ahead().keyword == .time ? .at : .none
+    case .at: return peek().keyword == .time ? .at : .none
     case .collate: return .collate
     case .overlaps: return .other
     default: return .none

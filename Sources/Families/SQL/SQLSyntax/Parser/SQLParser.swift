@@ -32,7 +32,7 @@ public enum SQLParser {
   public static func parseExpression(
     _ text: String, heightMax: Int = smallHeightMax, stack: StackMeter? = nil
   ) throws(EngineError) -> Expression {
-    try whole(text) { (parser: inout Parser) throws(EngineError) in
+    try parseEntire(text) { (parser: inout Parser) throws(EngineError) in
       parser.heightMax = heightMax
       parser.stack = stack
       return try parser.expression()
@@ -41,7 +41,7 @@ public enum SQLParser {
 
   /// Parses text that consists of a single type name, such as the argument of `to_regtype`.
   public static func parseTypeName(_ text: String) throws(EngineError) -> TypeName {
-    try whole(text) { (parser: inout Parser) throws(EngineError) in try parser.typeName() }
+    try parseEntire(text) { (parser: inout Parser) throws(EngineError) in try parser.typeName() }
   }
 
   private static func parse(
@@ -60,14 +60,14 @@ public enum SQLParser {
     }
   }
 
-  private static func whole<Result>(
+  private static func parseEntire<Result>(
     _ text: String, _ parse: (inout Parser) throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
     let bytes = Array(text.utf8)
     return try bytes.span.withUnsafeBufferPointer { (buffer) throws(EngineError) in
       var parser = Parser(buffer)
       let result = try parse(&parser)
-      guard parser.atMark(.end) else { throw parser.unexpected() }
+      guard parser.atToken(.end) else { throw parser.unexpected() }
       return result
     }
   }

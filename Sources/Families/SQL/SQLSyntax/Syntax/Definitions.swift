@@ -91,12 +91,12 @@ public struct AlterEnumStatement: Equatable, Sendable {
 
   /// The change to the enum type: ADD VALUE or RENAME VALUE.
   public enum Action: Equatable, Sendable {
-    case add(EnumLabel, ifNotExists: Bool, place: Place)
+    case add(EnumLabel, ifNotExists: Bool, position: LabelPosition)
     case rename(EnumLabel, to: EnumLabel)
   }
 
   /// The position of a new label in the enum's sort order.
-  public enum Place: Equatable, Sendable {
+  public enum LabelPosition: Equatable, Sendable {
     case last
     case before(EnumLabel)
     case after(EnumLabel)

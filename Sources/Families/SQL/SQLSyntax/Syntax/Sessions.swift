@@ -204,7 +204,7 @@ public struct ReindexStatement: Equatable, Sendable {
 
   /// Whether the statement cannot run inside a transaction block, regardless of which tables it
   /// affects.
-  public var isAlone: Bool {
+  public var forbidsTransactionBlock: Bool {
     switch target {
     case .index, .table: isConcurrent
     case .schema, .database, .system: true

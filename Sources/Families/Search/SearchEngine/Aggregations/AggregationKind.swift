@@ -5,7 +5,7 @@ struct AggregationKind {
   enum Shape { case metric, bucket, buckets }
 
   typealias Reader =
-    @Sendable (Aggregator) -> (Aggregator.Definition, Options) throws(SearchFault) ->
+    @Sendable (Aggregator) -> (Aggregator.Definition, Options) throws(SearchError) ->
     Aggregator.Computation
 
   let shape: Shape
@@ -55,7 +55,7 @@ struct AggregationKind {
     "change_point", "inference",
   ]
 
-  static func fault(forUnknown type: String) -> SearchFault {
+  static func error(forUnknown type: String) -> SearchError {
     if unsupported.contains(type) { return .unsupported("the aggregation [\(type)]") }
     let known = Array(all.keys) + ["filter"] + PipelineAggregation.types
     let nearest = NearestName.find(type, among: known.sorted())

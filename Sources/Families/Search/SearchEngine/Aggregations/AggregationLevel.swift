@@ -13,7 +13,7 @@ struct AggregationLevel {
   subscript(name: String) -> Entry? { aggregations.first { $0.definition.name == name } }
 
   /// Checks that each bucket aggregation in a path contains the next one.
-  private func check(_ path: BucketPath) throws(SearchFault) {
+  private func check(_ path: BucketPath) throws(SearchError) {
     var level = self
     for step in path.steps where !step.hasPrefix("'") {
       guard let definition = level[step]?.definition else {
@@ -29,7 +29,7 @@ struct AggregationLevel {
   /// Adds pipelines in the order of their dependencies.
   /// - Throws: if a path names no aggregation of this level, or the paths form a cycle.
   mutating func add(_ unordered: [PipelineAggregation], _ budget: StatementBudget)
-    throws(SearchFault)
+    throws(SearchError)
   {
     guard !unordered.isEmpty else { return }
     var ready = Set(aggregations.map(\.definition.name) + ["_count", "_key"])

@@ -22,7 +22,7 @@ final class AggregationProfile {
     return child
   }
 
-  func note(
+  func record(
     _ result: AggregationResult, _ definition: Aggregator.Definition, _ found: [FoundDocuments],
     nanoseconds: UInt64
   ) {
@@ -133,7 +133,7 @@ extension Plan {
     case .boosting: "BoostingQuery"
     case .scored: "FunctionScoreQuery"
     case .nested: "ToParentBlockJoinQuery"
-    case .known: "KnnFloatVectorQuery"
+    case .precomputed: "KnnFloatVectorQuery"
     case .leaf: "SpanQuery"
     }
   }

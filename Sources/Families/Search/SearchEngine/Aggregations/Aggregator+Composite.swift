@@ -16,7 +16,7 @@ extension Aggregator {
     let bucket: (BucketKey) -> BucketKey?
 
     init(_ name: String, _ type: String, _ options: Options, _ aggregator: Aggregator)
-      throws(SearchFault)
+      throws(SearchError)
     {
       (self.name, self.type) = (name, type)
       let zone = type == "date_histogram" ? try Aggregator.zone(options) : .utc
@@ -74,7 +74,7 @@ extension Aggregator {
     }
 
     /// Reads a value of `after`.
-    func key(after json: JSON, now: Int64) throws(SearchFault) -> BucketKey? {
+    func key(after json: JSON, now: Int64) throws(SearchError) -> BucketKey? {
       if json == .null {
         if includesMissing { return nil }
         throw .illegalArgument("Invalid value for [after.\(name)], expected comparable, got [null]")
@@ -91,27 +91,29 @@ extension Aggregator {
     }
   }
 
-  private func sources(_ options: Options) throws(SearchFault) -> [CompositeSource] {
-    let sources = try options.required("sources").list.map { (json) throws(SearchFault) in
+  private func sources(_ options: Options) throws(SearchError) -> [CompositeSource] {
+    let sources = try options.required("sources").list.map { (json) throws(SearchError) in
       guard json.members.count == 1, let source = json.members.first,
         source.value.members.count == 1, let type = source.value.members.first
-      else { throw options.fault("sources", "must have one name and one type in each element") }
-      return try Options.read(type.value, of: .object(type.name)) { (options) throws(SearchFault) in
+      else {
+        throw options.invalidValue("sources", "must have one name and one type in each element")
+      }
+      return try Options.read(type.value, of: .object(type.name)) { (options) throws(SearchError) in
         try CompositeSource(source.name, type.name, options, self)
       }
     }
     guard !sources.isEmpty else {
-      throw options.fault("sources", "Composite [sources] cannot be null or empty")
+      throw options.invalidValue("sources", "Composite [sources] cannot be null or empty")
     }
     var names: Set<String> = []
     for source in sources where !names.insert(source.name).inserted {
-      throw options.fault(
+      throw options.invalidValue(
         "sources", "Composite source names must be unique, found duplicates: [\(source.name)]")
     }
     return sources
   }
 
-  private func after(_ options: Options, _ sources: [CompositeSource]) throws(SearchFault)
+  private func after(_ options: Options, _ sources: [CompositeSource]) throws(SearchError)
     -> [BucketKey?]?
   {
     guard let after = try options.object("after") else { return nil }
@@ -119,7 +121,7 @@ extension Aggregator {
       throw .illegalArgument(
         "[after] has \(after.members.count) value(s) but [sources] has \(sources.count)")
     }
-    return try sources.map { (source) throws(SearchFault) in
+    return try sources.map { (source) throws(SearchError) in
       guard let json = after[source.name] else {
         throw .illegalArgument("Missing value for [after.\(source.name)]")
       }
@@ -127,7 +129,7 @@ extension Aggregator {
     }
   }
 
-  func composite(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func composite(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     for (_, type) in definition.ancestors
     where !["nested", "reverse_nested", "filter"].contains(type) {
       throw .illegalArgument(
@@ -145,8 +147,8 @@ extension Aggregator {
       return false
     }
     func isAfter(_ key: [BucketKey?]) -> Bool { after.map { precedes($0, key) } ?? true }
-    return { (found) throws(SearchFault) in
-      let groups = try found.grouped { (part, groups) throws(SearchFault) in
+    return { (found) throws(SearchError) in
+      let groups = try found.grouped { (part, groups) throws(SearchError) in
         let request = definition.options["sources"] ?? .null
         guard let (index, key) = try compositeIndex(part, sources, request) else {
           return try combine(part, sources, into: &groups)
@@ -166,16 +168,16 @@ extension Aggregator {
         return bucket
       }
       let last = buckets.last?.members.map { JSON.Member("after_key", $0.value) }
-      return try multiple(buckets, definition, members: last ?? [])
+      return try multiBucketResult(buckets, definition, members: last ?? [])
     }
   }
 
   /// The segment's index for these sources, and a function that reads the key at a position in it.
   /// - Returns: nil if a source has no column, or an index would not pay off.
   private func compositeIndex(_ part: FoundDocuments, _ sources: [CompositeSource], _ request: JSON)
-    throws(SearchFault) -> (index: CompositeIndex, key: (Int) -> [BucketKey?])?
+    throws(SearchError) -> (index: CompositeIndex, key: (Int) -> [BucketKey?])?
   {
-    let columns = try sources.gathered { (source) throws(SearchFault) in
+    let columns = try sources.typedCompactMap { (source) throws(SearchError) in
       try source.values.ordinals(in: part)
     }
     guard columns.count == sources.count else { return nil }
@@ -184,7 +186,7 @@ extension Aggregator {
       sources: request, fields: sources.compactMap { $0.values.column(in: part)?.field.name },
       areFloating: sources.map(\.values.isFloating))
     let index = try segment.composites.value(for: key, matchCount: part.documents.count) {
-      () throws(SearchFault) in
+      () throws(SearchError) in
       try CompositeIndex(
         zip(sources, columns).map { $0.indexSource($1) }, documentCount: segment.count,
         context.budget)
@@ -203,8 +205,8 @@ extension Aggregator {
   private func combine(
     _ part: FoundDocuments, _ sources: [CompositeSource],
     into groups: inout DocumentGroups<[BucketKey?]>
-  ) throws(SearchFault) {
-    let values = try sources.map { (source) throws(SearchFault) in
+  ) throws(SearchError) {
+    let values = try sources.map { (source) throws(SearchError) in
       var own: [UInt32: [BucketKey]] = [:]
       try source.values.forEach(part) { document, key in
         guard let bucket = source.bucket(key), own[document]?.last != bucket else { return }

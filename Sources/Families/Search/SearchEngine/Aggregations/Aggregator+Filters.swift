@@ -3,8 +3,10 @@ import EngineAPI
 /// Buckets for the documents that match queries.
 extension Aggregator {
   /// The documents among `parts` that match a query.
-  func found(by query: JSON, in parts: [FoundDocuments]) throws(SearchFault) -> [FoundDocuments] {
-    try parts.map { (part) throws(SearchFault) in
+  func matchingDocuments(by query: JSON, in parts: [FoundDocuments]) throws(SearchError)
+    -> [FoundDocuments]
+  {
+    try parts.map { (part) throws(SearchError) in
       var part = part
       let matches = try runner.matches(of: query, in: part)
       part.documents = Matches(part.documents).intersection(matches, addsScores: false).documents
@@ -12,15 +14,15 @@ extension Aggregator {
     }
   }
 
-  func filter(_ definition: Definition) throws(SearchFault) -> Computation {
+  func filter(_ definition: Definition) throws(SearchError) -> Computation {
     try runner.prepare(definition.options)
-    return { (parts) throws(SearchFault) in
-      try single(found(by: definition.options, in: parts), definition)
+    return { (parts) throws(SearchError) in
+      try singleBucketResult(matchingDocuments(by: definition.options, in: parts), definition)
     }
   }
 
   /// Reads `filters`. Named ones are sorted by name, and those in an array have empty names.
-  private func queries(_ options: Options) throws(SearchFault) -> [JSON.Member] {
+  private func queries(_ options: Options) throws(SearchError) -> [JSON.Member] {
     let json = options.json("filters") ?? .null
     let queries =
       json.isObject ? json.members.sorted { $0.name < $1.name } : json.list.map { .init("", $0) }
@@ -29,7 +31,7 @@ extension Aggregator {
     return queries
   }
 
-  func filters(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func filters(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     var queries = try queries(options)
     let isKeyed = options.json("filters")?.isObject ?? false
     if !isKeyed { for index in queries.indices { queries[index].name = String(index) } }
@@ -38,16 +40,18 @@ extension Aggregator {
       let rest: JSON = ["bool": ["must_not": .array(queries.map(\.value))]]
       queries.append(.init(otherKey ?? "_other_", rest))
     }
-    return { [queries] (parts) throws(SearchFault) in
-      let buckets = try queries.map { (query) throws(SearchFault) in
-        Bucket(name: query.name, showsKey: false, documents: try found(by: query.value, in: parts))
+    return { [queries] (parts) throws(SearchError) in
+      let buckets = try queries.map { (query) throws(SearchError) in
+        Bucket(
+          name: query.name, showsKey: false,
+          documents: try matchingDocuments(by: query.value, in: parts))
       }
-      return try multiple(buckets, definition, isKeyed: isKeyed)
+      return try multiBucketResult(buckets, definition, isKeyed: isKeyed)
     }
   }
 
   /// A bucket for each filter and for each pair of filters, unless it is empty.
-  func adjacency(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func adjacency(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let separator = try options.text("separator") ?? "&"
     _ = try options.object("filters")
     let filters = try queries(options)
@@ -60,27 +64,27 @@ extension Aggregator {
             + "[index.max_adjacency_matrix_filters] index level setting.")
       }
     }
-    return { (parts) throws(SearchFault) in
+    return { (parts) throws(SearchError) in
       var buckets: [Bucket] = []
       for (index, first) in filters.enumerated() {
-        let own = try found(by: first.value, in: parts)
+        let own = try matchingDocuments(by: first.value, in: parts)
         guard own.documentCount > 0 else { continue }
         buckets.append(Bucket(name: first.name, documents: own))
         for second in filters[(index + 1)...] {
           try context.checkBuckets(buckets.count)
-          let both = try found(by: second.value, in: own)
+          let both = try matchingDocuments(by: second.value, in: own)
           guard both.documentCount > 0 else { continue }
           buckets.append(Bucket(name: first.name + separator + second.name, documents: both))
         }
       }
-      return try multiple(buckets.sorted { $0.name < $1.name }, definition)
+      return try multiBucketResult(buckets.sorted { $0.name < $1.name }, definition)
     }
   }
 
-  func missing(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func missing(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(options, ValueSource.Kind.allCases, for: definition.type, self)
-    return { (parts) throws(SearchFault) in
-      let without = try parts.map { (part) throws(SearchFault) in
+    return { (parts) throws(SearchError) in
+      let without = try parts.map { (part) throws(SearchError) in
         var (part, present) = (part, Set<UInt32>())
         if source.missing == nil, let column = try source.ordinals(in: part) {
           part.documents = column.filter(part.documents, in: 0..<0, includesMissing: true)
@@ -90,21 +94,21 @@ extension Aggregator {
         part.documents.removeAll(where: present.contains)
         return part
       }
-      return try single(without, definition)
+      return try singleBucketResult(without, definition)
     }
   }
 
-  func global(_ definition: Definition, _: Options) throws(SearchFault) -> Computation {
+  func global(_ definition: Definition, _: Options) throws(SearchError) -> Computation {
     if let parent = definition.ancestors.last {
       throw .aggregation(
         "Aggregation [\(parent.name)] cannot have a global sub-aggregation [\(definition.name)]. "
           + "Global aggregations can only be defined as top level aggregations")
     }
-    return { (_) throws(SearchFault) in try single(allDocuments(), definition) }
+    return { (_) throws(SearchError) in try singleBucketResult(allDocuments(), definition) }
   }
 
   /// The documents of the searched indices, regardless of the query.
-  func allDocuments() throws(SearchFault) -> [FoundDocuments] {
+  func allDocuments() throws(SearchError) -> [FoundDocuments] {
     var all: [FoundDocuments] = []
     for (number, target) in runner.targets.enumerated() {
       for reader in target.readers {
@@ -118,7 +122,7 @@ extension Aggregator {
   }
 
   /// All documents of the searched indices, including their nested objects.
-  func allObjects() throws(SearchFault) -> [FoundDocuments] {
+  func allObjects() throws(SearchError) -> [FoundDocuments] {
     try allDocuments().map { part in
       var part = part
       let segment = part.reader.segment

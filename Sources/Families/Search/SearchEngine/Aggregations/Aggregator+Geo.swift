@@ -10,17 +10,17 @@ extension Aggregator {
     private let box: GeoBox?
 
     /// Reads `precision` and `bounds`.
-    init(_ type: String, _ options: Options) throws(SearchFault) {
+    init(_ type: String, _ options: Options) throws(SearchError) {
       isHash = type == "geohash_grid"
-      box = try options.object("bounds").map { (json) throws(SearchFault) in try GeoBox(json) }
+      box = try options.object("bounds").map { (json) throws(SearchError) in try GeoBox(json) }
       let text = options.json("precision")?.stringValue
-      if isHash, let text, Int(text) == nil, let meters = Distance.metres(text) {
+      if isHash, let text, Int(text) == nil, let meters = Distance.meters(text) {
         precision = Self.geohashLength(meters)
       } else {
         precision = try options.int("precision") ?? (isHash ? 5 : 7)
       }
       guard (isHash ? 1...12 : 0...29) ~= precision else {
-        throw options.fault(
+        throw options.invalidValue(
           "precision",
           isHash
             ? "Invalid geohash aggregation precision of \(precision). Must be between 1 and 12."
@@ -49,7 +49,7 @@ extension Aggregator {
       return "\(tile >> 58)/\(tile >> 29 & 0x1FFF_FFFF)/\(tile & 0x1FFF_FFFF)"
     }
 
-    static func tile(named name: String) throws(SearchFault) -> BucketKey {
+    static func tile(named name: String) throws(SearchError) -> BucketKey {
       let parts = name.split(separator: "/").compactMap { Int64($0) }
       guard parts.count == 3, 0...29 ~= parts[0],
         parts[1...].allSatisfy({ 0..<(1 << parts[0]) ~= $0 })
@@ -58,22 +58,22 @@ extension Aggregator {
     }
   }
 
-  func grid(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func grid(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(options, [.point], for: definition.type, self)
     let grid = try Grid(definition.type, options)
     let size = try options.int("size", from: 1) ?? 10_000
     // One shard always returns at least `size` cells.
     _ = try options.int("shard_size", from: 1)
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let cells = try source.groups(found, by: grid.cell).map { ($1.documentCount, $0, $1) }
       let buckets = cells.sorted { ($1.0, $1.1) < ($0.0, $0.1) }.prefix(size).map {
         Bucket(name: Grid.name(of: $0.1), documents: $0.2)
       }
-      return try multiple(buckets, definition)
+      return try multiBucketResult(buckets, definition)
     }
   }
 
-  private static func points(_ source: ValueSource, _ found: [FoundDocuments]) throws(SearchFault)
+  private static func points(_ source: ValueSource, _ found: [FoundDocuments]) throws(SearchError)
     -> (latitudes: [Double], longitudes: [Double])
   {
     var points: [GeoPoint] = []
@@ -87,9 +87,9 @@ extension Aggregator {
     ["lat": .double(latitude), "lon": .double(longitude)]
   }
 
-  func centroid(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func centroid(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(options, [.point], for: definition.type, self)
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let (latitudes, longitudes) = try Self.points(source, found)
       let count = Double(latitudes.count)
       let center = Self.point(Self.sum(latitudes) / count, Self.sum(longitudes) / count)
@@ -99,10 +99,10 @@ extension Aggregator {
     }
   }
 
-  func bounds(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func bounds(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(options, [.point], for: definition.type, self)
     let wraps = try options.flag("wrap_longitude") ?? true
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let (latitudes, longitudes) = try Self.points(source, found)
       guard let north = latitudes.max(), let south = latitudes.min(), var west = longitudes.min(),
         var east = longitudes.max()

@@ -15,12 +15,12 @@ extension Aggregator {
     init(
       _ options: Options, _ source: ValueSource, _ definition: Definition, _ aggregator: Aggregator
     )
-      throws(SearchFault)
+      throws(SearchError)
     {
       (self.source, self.definition, self.aggregator) = (source, definition, aggregator)
       countMin = try options.int("min_doc_count", from: 0) ?? 0
       isKeyed = try options.flag("keyed") ?? false
-      let order = try BucketOrder(options, standard: ["_key": "asc"], definition, aggregator)
+      let order = try BucketOrder(options, defaultOrder: ["_key": "asc"], definition, aggregator)
       self.order = options.has("order") ? order : nil
       for pipeline in definition.inner.pipelines where countMin > 0 {
         try pipeline.checkSparseParent()
@@ -36,15 +36,15 @@ extension Aggregator {
     func groups(
       _ found: [FoundDocuments], interval: (BucketKey) -> Int64, isMonotonic: Bool = true,
       limits: (min: Int64, max: Int64),
-      between: (Int64, Int64) throws(SearchFault) -> [Int64]
-    ) throws(SearchFault) -> [Int64: [FoundDocuments]] {
+      between: (Int64, Int64) throws(SearchError) -> [Int64]
+    ) throws(SearchError) -> [Int64: [FoundDocuments]] {
       guard source.kind == .range else {
         return try source.groups(found, isMonotonic: isMonotonic) { key in
           let number = interval(key)
           return number >= limits.min && number <= limits.max ? number : nil
         }
       }
-      return try found.grouped { (part, groups) throws(SearchFault) in
+      return try found.grouped { (part, groups) throws(SearchError) in
         guard let column = source.column(in: part), let numbers = column.numbers else { return }
         let isFloating = column.field.type.rangeElement?.isFloating ?? false
         for document in part.documents {
@@ -65,22 +65,22 @@ extension Aggregator {
     /// - Parameter extent: the intervals of `extended_bounds`.
     func result(
       _ groups: [Int64: [FoundDocuments]], extent: (min: Int64?, max: Int64?),
-      key: (Int64) -> BucketKey, between: (Int64, Int64) throws(SearchFault) -> [Int64]
-    ) throws(SearchFault) -> AggregationResult {
+      key: (Int64) -> BucketKey, between: (Int64, Int64) throws(SearchError) -> [Int64]
+    ) throws(SearchError) -> AggregationResult {
       var numbers = groups.keys.sorted()
       if countMin == 0, let first = [numbers.first, extent.min].compactMap({ $0 }).min(),
         let last = [numbers.last, extent.max].compactMap({ $0 }).max(), first <= last
       {
         numbers = Set(try between(first, last)).union(numbers).sorted()
       }
-      let buckets = try numbers.gathered { (number) throws(SearchFault) -> Bucket? in
+      let buckets = try numbers.typedCompactMap { (number) throws(SearchError) -> Bucket? in
         try PlanRunner.poll(aggregator.context.budget, taking: 256)
         var bucket = Bucket(key(number), documents: groups[number] ?? [])
         guard bucket.count >= countMin else { return nil }
         bucket.label(source.format, isTextFirst: true)
         return bucket
       }
-      return try aggregator.multiple(
+      return try aggregator.multiBucketResult(
         order?.sorted(buckets) ?? buckets, definition, isKeyed: isKeyed)
     }
   }
@@ -92,10 +92,10 @@ extension Aggregator {
 
     /// - Throws: if a minimum exceeds its maximum, or the extended bounds exceed the hard ones.
     static func both(
-      _ options: Options, _ name: String, _ parse: (JSON) throws(SearchFault) -> BucketKey
-    ) throws(SearchFault) -> (extended: Bounds, hard: Bounds) {
-      func read(_ option: String) throws(SearchFault) -> Bounds {
-        let bounds = try options.nested(option) { (options) throws(SearchFault) in
+      _ options: Options, _ name: String, _ parse: (JSON) throws(SearchError) -> BucketKey
+    ) throws(SearchError) -> (extended: Bounds, hard: Bounds) {
+      func read(_ option: String) throws(SearchError) -> Bounds {
+        let bounds = try options.nested(option) { (options) throws(SearchError) in
           Bounds(min: try options.json("min").map(parse), max: try options.json("max").map(parse))
         }
         if let min = bounds?.min, let max = bounds?.max, max < min {
@@ -114,7 +114,7 @@ extension Aggregator {
     }
   }
 
-  func histogram(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func histogram(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(
       options, ValueSource.numbers + [.range], for: definition.type, self)
     if let field = source.field, field.type == .dateRange || field.type == .ipRange {
@@ -123,7 +123,7 @@ extension Aggregator {
     }
     let histogram = try Histogram(options, source, definition, self)
     let offset = try options.double("offset") ?? 0
-    let (extended, hard) = try Bounds.both(options, definition.name) { (json) throws(SearchFault) in
+    let (extended, hard) = try Bounds.both(options, definition.name) { (json) throws(SearchError) in
       .double(try ValueFormat.raw.number(json, now: 0).number ?? 0)
     }
     guard let width = try options.double("interval"), width > 0 else {
@@ -132,7 +132,7 @@ extension Aggregator {
     func interval(_ key: BucketKey) -> Int64 {
       Int64(clampedTo: (((key.number ?? 0) - offset) / width).rounded(.down))
     }
-    func between(_ first: Int64, _ last: Int64) throws(SearchFault) -> [Int64] {
+    func between(_ first: Int64, _ last: Int64) throws(SearchError) -> [Int64] {
       let (distance, overflows) = last.subtractingReportingOverflow(first)
       try context.checkBuckets(overflows ? .max : Int(distance))
       return Array(first...last)
@@ -142,7 +142,7 @@ extension Aggregator {
     let highest = hard.max?.number.map { Int64(clampedTo: ($0 / width).rounded(.down)) }
     let (low, high) =
       source.kind == .range ? (hard.min.map(interval), hard.max.map(interval)) : (lowest, highest)
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       try histogram.result(
         histogram.groups(
           found, interval: interval, limits: (low ?? .min, high ?? .max), between: between),
@@ -170,7 +170,7 @@ extension Aggregator {
   ///
   /// Elasticsearch does this with the first `initial_buffer` values and adds the others in index
   /// order, so its result for more values is unspecified. Loupe buffers all of them.
-  func variableWidthHistogram(_ definition: Definition, _ options: Options) throws(SearchFault)
+  func variableWidthHistogram(_ definition: Definition, _ options: Options) throws(SearchError)
     -> Computation
   {
     let source = try numberSource(definition, options)
@@ -183,7 +183,7 @@ extension Aggregator {
         "3/4 of shard_size must be at least buckets but was [\(runCount)<\(wanted)] for "
           + "[\(definition.name)]")
     }
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let clusters = try clusters(source.numbers(found).sorted(), runCount, wanted)
       let groups = try source.groups(found, isMonotonic: true) { key in
         clusters.partitionPoint { $0.max < key.number ?? 0 }
@@ -195,11 +195,11 @@ extension Aggregator {
           .flatMap { source.format.members($0, $1) }
         return bucket
       }
-      return try multiple(buckets, definition)
+      return try multiBucketResult(buckets, definition)
     }
   }
 
-  private func clusters(_ values: [Double], _ runCount: Int, _ wanted: Int) throws(SearchFault)
+  private func clusters(_ values: [Double], _ runCount: Int, _ wanted: Int) throws(SearchError)
     -> [Cluster]
   {
     let runLength = (values.count + runCount - 1) / runCount

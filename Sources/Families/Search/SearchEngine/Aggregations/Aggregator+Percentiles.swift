@@ -21,17 +21,17 @@ extension Aggregator {
   }
 
   private static func checkCompression(_ options: Options, _ name: String, allowsZero: Bool = true)
-    throws(SearchFault)
+    throws(SearchError)
   {
     guard let value = try options.double("compression"), value < 0 || value == 0 && !allowsZero
     else { return }
-    throw options.fault(
+    throw options.invalidValue(
       "compression",
       "must be greater than \(allowsZero ? "or equal to " : "")0. Found "
         + "[\(JavaNumber.text(value))] in [\(name)]")
   }
 
-  func percentiles(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation
+  func percentiles(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation
   {
     let source = try numberSource(definition, options)
     let isRank = definition.type == "percentile_ranks"
@@ -39,21 +39,21 @@ extension Aggregator {
       .sorted()
     let isKeyed = try options.flag("keyed") ?? true
     guard !options.has("hdr") || !options.has("tdigest") else {
-      throw options.fault("hdr", "Only one percentiles method should be declared.")
+      throw options.invalidValue("hdr", "Only one percentiles method should be declared.")
     }
-    try options.nested("tdigest") { (options) throws(SearchFault) in
+    try options.nested("tdigest") { (options) throws(SearchError) in
       try Self.checkCompression(options, definition.name)
     }
-    let digits = try options.nested("hdr") { (options) throws(SearchFault) in
+    let digits = try options.nested("hdr") { (options) throws(SearchError) in
       let digits = try options.int("number_of_significant_value_digits") ?? 3
       guard 0...5 ~= digits else {
-        throw options.fault("number_of_significant_value_digits", "must be between 0 and 5")
+        throw options.invalidValue("number_of_significant_value_digits", "must be between 0 and 5")
       }
       return digits
     }
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let values = try source.numbers(found).sorted()
-      let histogram = try digits.map { (digits) throws(SearchFault) in
+      let histogram = try digits.map { (digits) throws(SearchError) in
         try HDRHistogram(values, digits: digits)
       }
       return Percentiles.result(
@@ -66,12 +66,12 @@ extension Aggregator {
     }
   }
 
-  func medianDeviation(_ definition: Definition, _ options: Options) throws(SearchFault)
+  func medianDeviation(_ definition: Definition, _ options: Options) throws(SearchError)
     -> Computation
   {
     let source = try numberSource(definition, options)
     try Self.checkCompression(options, definition.name, allowsZero: false)
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let values = try source.numbers(found).sorted()
       let median = Self.quantile(0.5, of: values)
       let deviation = Self.quantile(0.5, of: values.map { ($0 - median).magnitude }.sorted())
@@ -79,10 +79,10 @@ extension Aggregator {
     }
   }
 
-  func boxplot(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func boxplot(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try numberSource(definition, options)
     try Self.checkCompression(options, definition.name)
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let values = try source.numbers(found).sorted()
       let named =
         [("min", values.first ?? .infinity), ("max", values.last ?? -.infinity)]
@@ -96,25 +96,28 @@ extension Aggregator {
 
 /// The options and the response that the percentile aggregations share.
 enum Percentiles {
-  private static func numbers(_ name: String, _ options: Options) throws(SearchFault) -> [Double]? {
+  private static func numbers(_ name: String, _ options: Options) throws(SearchError) -> [Double]? {
     try options.value(name, .array) { json in
       let numbers = json.list.compactMap(\.double).filter { !$0.isNaN }
       return numbers.count == json.list.count ? numbers : nil
     }
   }
 
-  static func percents(_ options: Options) throws(SearchFault) -> [Double] {
+  static func percents(_ options: Options) throws(SearchError) -> [Double] {
     let percents = try numbers("percents", options) ?? [1, 5, 25, 50, 75, 95, 99]
-    guard !percents.isEmpty else { throw options.fault("percents", "must not be empty") }
+    guard !percents.isEmpty else { throw options.invalidValue("percents", "must not be empty") }
     if let wrong = percents.first(where: { !(0...100).contains($0) }) {
-      throw options.fault("percents", "percent must be in [0,100], got [\(JavaNumber.text(wrong))]")
+      throw options.invalidValue(
+        "percents", "percent must be in [0,100], got [\(JavaNumber.text(wrong))]")
     }
     return percents
   }
 
-  static func values(_ options: Options) throws(SearchFault) -> [Double] {
+  static func values(_ options: Options) throws(SearchError) -> [Double] {
     guard let values = try numbers("values", options) else { throw options.owner.missing("values") }
-    guard !values.isEmpty else { throw options.fault("values", "must not be an empty array") }
+    guard !values.isEmpty else {
+      throw options.invalidValue("values", "must not be an empty array")
+    }
     return values
   }
 
@@ -145,9 +148,9 @@ private struct HDRHistogram {
   private let intervalCount: Double
 
   /// - Parameter values: in ascending order.
-  init(_ values: [Double], digits: Int) throws(SearchFault) {
+  init(_ values: [Double], digits: Int) throws(SearchError) {
     guard values.first ?? 0 >= 0 else {
-      throw SearchFault(
+      throw SearchError(
         "array_index_out_of_bounds_exception", "Histogram recorded value cannot be negative.",
         status: 500)
     }

@@ -17,10 +17,10 @@ extension Aggregator {
 
   private func ranges(
     _ definition: Definition, _ options: Options,
-    _ read: (Options) throws(SearchFault) -> KeyRange
-  ) throws(SearchFault) -> [KeyRange] {
-    let ranges = try (options.json("ranges")?.list ?? []).map { (json) throws(SearchFault) in
-      try Options.read(json, of: .object("ranges")) { (options) throws(SearchFault) in
+    _ read: (Options) throws(SearchError) -> KeyRange
+  ) throws(SearchError) -> [KeyRange] {
+    let ranges = try (options.json("ranges")?.list ?? []).map { (json) throws(SearchError) in
+      try Options.read(json, of: .object("ranges")) { (options) throws(SearchError) in
         var range = try read(options)
         range.name = try options.text("key") ?? range.name
         return range
@@ -40,7 +40,7 @@ extension Aggregator {
     _ ranges: [KeyRange], _ source: ValueSource, _ definition: Definition, _ options: Options,
     value: @escaping (BucketKey) -> BucketKey = { $0 },
     bound: @escaping (String, BucketKey) -> [JSON.Member]
-  ) throws(SearchFault) -> Computation {
+  ) throws(SearchError) -> Computation {
     let isKeyed = try options.flag("keyed") ?? false
     let labels = ranges.map { range in
       let ends = [range.from, range.to].map { $0.map(source.format.text) ?? "*" }
@@ -50,9 +50,9 @@ extension Aggregator {
       bucket.members += range.to.map { bound("to", $0) } ?? []
       return bucket
     }
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let groups: [Int: [FoundDocuments]] = try found.grouped {
-        (part, groups) throws(SearchFault) in
+        (part, groups) throws(SearchError) in
         if let column = try source.ordinals(in: part), column.isDense(for: part.documents.count) {
           for (index, range) in ranges.enumerated() {
             try PlanRunner.poll(context.budget, taking: 4 * part.documents.count)
@@ -69,7 +69,7 @@ extension Aggregator {
           }
           return
         }
-        try source.forEach(part) { (document, key) throws(SearchFault) in
+        try source.forEach(part) { (document, key) throws(SearchError) in
           if ranges.count > 64 { try PlanRunner.poll(context.budget, taking: 8 * ranges.count) }
           let value = value(key)
           for (index, range) in ranges.enumerated() where range.contains(value) {
@@ -81,7 +81,7 @@ extension Aggregator {
       for (index, documents) in groups {
         (buckets[index].documents, buckets[index].count) = (documents, documents.documentCount)
       }
-      return try multiple(buckets, definition, isKeyed: isKeyed)
+      return try multiBucketResult(buckets, definition, isKeyed: isKeyed)
     }
   }
 
@@ -93,12 +93,12 @@ extension Aggregator {
   }
 
   /// The `range` and `date_range` aggregations.
-  func range(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func range(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let isDate = definition.type == "date_range"
     let source = try ValueSource(
       options, isDate ? [.date, .number, .boolean] : ValueSource.numbers, for: definition.type,
       self, zone: isDate ? Self.zone(options) : .utc)
-    func bound(_ json: JSON) throws(SearchFault) -> BucketKey? {
+    func bound(_ json: JSON) throws(SearchError) -> BucketKey? {
       var (json, format) = (json, source.format)
       // In `range` a number is the raw value. In `date_range` it is read with the format.
       if case .number = json {
@@ -108,7 +108,7 @@ extension Aggregator {
         $0.isFinite ? .double($0) : nil
       }
     }
-    let ranges = try ranges(definition, options) { (options) throws(SearchFault) in
+    let ranges = try ranges(definition, options) { (options) throws(SearchError) in
       KeyRange(
         from: try options.json("from").flatMap(bound), to: try options.json("to").flatMap(bound))
     }
@@ -122,18 +122,18 @@ extension Aggregator {
       bound: { source.format.members($0, $1.number ?? 0) })
   }
 
-  func ipRange(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func ipRange(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(options, [.ip], for: definition.type, self)
-    func bound(_ json: JSON) throws(SearchFault) -> BucketKey {
-      do throws(SearchFault) { return try source.key(of: json, now: 0) } catch {
-        throw options.fault("ranges", error.reason)
+    func bound(_ json: JSON) throws(SearchError) -> BucketKey {
+      do throws(SearchError) { return try source.key(of: json, now: 0) } catch {
+        throw options.invalidValue("ranges", error.reason)
       }
     }
-    let ranges = try ranges(definition, options) { (options) throws(SearchFault) in
+    let ranges = try ranges(definition, options) { (options) throws(SearchError) in
       let (from, to) = (try options.json("from").map(bound), try options.json("to").map(bound))
       guard let mask = try options.text("mask") else { return KeyRange(from: from, to: to) }
       guard mask.contains("/"), let (first, last) = IPAddress.range(of: mask) else {
-        throw options.fault("mask", "Expected [ip/prefix] but was [\(mask)]")
+        throw options.invalidValue("mask", "Expected [ip/prefix] but was [\(mask)]")
       }
       let next = last.lastIndex { $0 < 0xFF }.map { index in
         Array(last[..<index]) + [last[index] + 1] + [UInt8](repeating: 0, count: 15 - index)
@@ -151,21 +151,22 @@ extension Aggregator {
     }
   }
 
-  func geoDistance(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation
+  func geoDistance(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation
   {
     let source = try ValueSource(options, [.point], for: definition.type, self)
-    let origins = try ["origin", "center", "point", "por"].gathered { (name) throws(SearchFault) in
+    let origins = try ["origin", "center", "point", "por"].typedCompactMap {
+      (name) throws(SearchError) in
       try options.value(name, .object) { GeoPoint($0) }
     }
     guard let origin = origins.first else {
       throw .illegalArgument("Aggregation [\(definition.name)] must define an [origin].")
     }
     let unitName = try options.text("unit") ?? "m"
-    guard let unit = Distance.metres("1" + unitName) else {
-      throw options.fault("unit", "No distance unit match [\(unitName)]")
+    guard let unit = Distance.meters("1" + unitName) else {
+      throw options.invalidValue("unit", "No distance unit match [\(unitName)]")
     }
     let isPlane = try options.choice("distance_type", ["arc", "plane"]) == "plane"
-    let ranges = try ranges(definition, options) { (options) throws(SearchFault) in
+    let ranges = try ranges(definition, options) { (options) throws(SearchError) in
       let (from, to) = (try options.double("from") ?? 0, try options.double("to"))
       let name = (from == 0 ? "*" : JavaNumber.text(from)) + "-" + (to.map(JavaNumber.text) ?? "*")
       return KeyRange(name: name, from: .double(from), to: to.map(BucketKey.double))

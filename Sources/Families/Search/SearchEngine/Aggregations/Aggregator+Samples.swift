@@ -3,7 +3,7 @@ import EngineAPI
 /// Aggregations that restrict their sub-aggregations to the best-scoring documents.
 extension Aggregator {
   /// `diversified_sampler` also limits the number of documents with the same value.
-  func sampler(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func sampler(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let size = try options.int("shard_size", from: 1) ?? 100
     var (source, countMax): (ValueSource?, Int) = (nil, .max)
     if definition.type == "diversified_sampler" {
@@ -11,8 +11,8 @@ extension Aggregator {
       countMax = try options.int("max_docs_per_value", from: 1) ?? 1
       try options.hint(.text, "execution_hint")
     }
-    return { [source, countMax] (parts) throws(SearchFault) in
-      let values = try parts.map { (part) throws(SearchFault) in try Self.values(source, part) }
+    return { [source, countMax] (parts) throws(SearchError) in
+      let values = try parts.map { (part) throws(SearchError) in try Self.values(source, part) }
       var sample = parts
       for index in sample.indices { sample[index].documents = [] }
       var counts: [Int: Int] = [:]
@@ -28,15 +28,15 @@ extension Aggregator {
         sample[entry.part].documents.append(entry.document)
       }
       for index in sample.indices { sample[index].documents.sort() }
-      return try single(sample, definition, type: "sampler")
+      return try singleBucketResult(sample, definition, type: "sampler")
     }
   }
 
-  private static func values(_ source: ValueSource?, _ part: FoundDocuments) throws(SearchFault)
+  private static func values(_ source: ValueSource?, _ part: FoundDocuments) throws(SearchError)
     -> [UInt32: BucketKey]
   {
     var values: [UInt32: BucketKey] = [:]
-    try source?.forEach(part) { (document, key) throws(SearchFault) in
+    try source?.forEach(part) { (document, key) throws(SearchError) in
       guard values.updateValue(key, forKey: document) == nil else {
         throw .illegalArgument("Sample diversifying key must be a single valued-field")
       }
@@ -45,7 +45,7 @@ extension Aggregator {
   }
 
   /// All documents by descending score.
-  private func ranked(_ parts: [FoundDocuments]) throws(SearchFault) -> [(
+  private func ranked(_ parts: [FoundDocuments]) throws(SearchError) -> [(
     part: Int, document: UInt32, score: Float
   )] {
     var entries: [(part: Int, document: UInt32, score: Float)] = []

@@ -12,11 +12,11 @@ extension Aggregator {
     let background: [FoundDocuments]?
     let backgroundSize: Int
 
-    init(_ options: Options, _ name: String, _ aggregator: Aggregator) throws(SearchFault) {
+    init(_ options: Options, _ name: String, _ aggregator: Aggregator) throws(SearchError) {
       limits = try TermLimits(options, name: name, countMin: 3) { 2 * ($0 + $0 / 2 + 10) }
       significance = try Significance(options)
-      background = try options.object("background_filter").map { (query) throws(SearchFault) in
-        try aggregator.found(by: query, in: aggregator.allDocuments())
+      background = try options.object("background_filter").map { (query) throws(SearchError) in
+        try aggregator.matchingDocuments(by: query, in: aggregator.allDocuments())
       }
       // As in Lucene, nested objects count as documents.
       let all = if let background { background } else { try aggregator.allObjects() }
@@ -24,13 +24,13 @@ extension Aggregator {
     }
   }
 
-  func significantTerms(_ definition: Definition, _ options: Options) throws(SearchFault)
+  func significantTerms(_ definition: Definition, _ options: Options) throws(SearchError)
     -> Computation
   {
     try options.unsupported("script")
     let source = try ValueSource(options, ValueSource.scalars, for: definition.type, self)
     guard !source.isNumeric || !source.isFloating else {
-      throw SearchFault(
+      throw SearchError(
         "unsupported_operation_exception", "No support for examining floating point numerics",
         status: 500)
     }
@@ -40,19 +40,19 @@ extension Aggregator {
     let documents = if let given = shared.background { given } else { try allObjects() }
     let background = Counts(
       try counts(source, documents, nil).map { ($0, $1) }, uniquingKeysWith: +)
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       var buckets = significant(try counts(source, found, selection), found, shared) {
         background[$0] ?? 0
       }
       if !definition.inner.isEmpty { try collect(&buckets, source, found) }
       for index in buckets.indices { buckets[index].label(source.format) }
-      return try multiple(
+      return try multiBucketResult(
         buckets, definition, type: source.isNumeric ? "siglterms" : "sigsterms",
         members: sizes(found, shared))
     }
   }
 
-  func significantText(_ definition: Definition, _ options: Options) throws(SearchFault)
+  func significantText(_ definition: Definition, _ options: Options) throws(SearchError)
     -> Computation
   {
     let name = try options.requiredText("field")
@@ -73,7 +73,7 @@ extension Aggregator {
           + target.compiler.frequency(of: term, in: target.index.mapping.field(name)?.name ?? name)
       }
     }
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       var counts =
         removesCopies || sourceFields != nil
         ? try analyzedCounts(name, sourceFields, found, removesCopies: removesCopies)
@@ -81,7 +81,8 @@ extension Aggregator {
       for key in counts.keys where try selection?.accepts(key) == false { counts[key] = nil }
       var buckets = significant(counts.map { ($0, $1) }, found, shared, background: frequency)
       for index in buckets.indices { buckets[index].label(.raw) }
-      return try multiple(buckets, definition, type: "sigsterms", members: sizes(found, shared))
+      return try multiBucketResult(
+        buckets, definition, type: "sigsterms", members: sizes(found, shared))
     }
   }
 
@@ -132,7 +133,7 @@ extension Aggregator {
   /// Counts terms by analyzing the sources again.
   private func analyzedCounts(
     _ name: String, _ sourceFields: [String]?, _ found: [FoundDocuments], removesCopies: Bool
-  ) throws(SearchFault) -> Counts {
+  ) throws(SearchError) -> Counts {
     var counts: Counts = [:]
     var copies = CopiedWords()
     for part in found {

@@ -3,11 +3,11 @@ import EngineAPI
 /// Statistics of strings and of several fields, and metrics that scripts compute.
 extension Aggregator {
   /// The lengths of strings, and the Shannon entropy of their characters.
-  func stringStats(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation
+  func stringStats(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation
   {
     let source = try ValueSource(options, [.text], for: definition.type, self)
     let showsDistribution = try options.flag("show_distribution") ?? false
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       var lengths: [Double] = []
       var letters: [Unicode.Scalar: Int] = [:]
       for part in found {
@@ -36,7 +36,7 @@ extension Aggregator {
   }
 
   /// Moments and correlations of fields, over the documents that have all of them.
-  func matrixStats(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation
+  func matrixStats(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation
   {
     try options.unsupported("script")
     guard let names = try options.names("fields"), !names.isEmpty else {
@@ -44,11 +44,11 @@ extension Aggregator {
     }
     let mode = try options.choice("mode", ["avg", "min", "max", "sum", "median"])
     let sources = try Options.read(options.object("missing"), of: .object("missing")) {
-      (missing) throws(SearchFault) in
-      try names.map { (name) throws(SearchFault) in
+      (missing) throws(SearchError) in
+      try names.map { (name) throws(SearchError) in
         try Options.read(
           ["field": .string(name), "missing": missing.json(name) ?? .null], of: options.owner
-        ) { (options) throws(SearchFault) in try numberSource(definition, options) }
+        ) { (options) throws(SearchError) in try numberSource(definition, options) }
       }
     }
     func reduce(_ values: [Double]) -> Double {
@@ -60,10 +60,10 @@ extension Aggregator {
       default: Self.sum(values) / Double(values.count)
       }
     }
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       var columns = [[Double]](repeating: [], count: names.count)
       for part in found {
-        let values = try sources.map { (source) throws(SearchFault) in
+        let values = try sources.map { (source) throws(SearchError) in
           var values: [UInt32: [Double]] = [:]
           try source.forEach(part) { values[$0, default: []].append($1.number ?? 0) }
           return values
@@ -75,20 +75,23 @@ extension Aggregator {
         }
       }
       var members: [JSON.Member] = [.init("doc_count", .int(columns[0].count))]
-      if !columns[0].isEmpty { members.append(.init("fields", try moments(names, columns))) }
+      if !columns[0].isEmpty {
+        members.append(.init("fields", try fieldStatistics(names, columns)))
+      }
       return AggregationResult(definition.type, members)
     }
   }
 
-  private func moments(_ names: [String], _ columns: [[Double]]) throws(SearchFault) -> JSON {
+  private func fieldStatistics(_ names: [String], _ columns: [[Double]]) throws(SearchError) -> JSON
+  {
     let count = Double(columns[0].count)
     let means = columns.map { Self.sum($0) / count }
     let deviations = zip(columns, means).map { column, mean in column.map { $0 - mean } }
-    func moment(_ index: Int, _ power: Double) -> Double {
+    func powerSum(_ index: Int, _ power: Double) -> Double {
       Self.sum(deviations[index].map { Math.pow($0, power) })
     }
-    let squares = names.indices.map { moment($0, 2) }
-    let fields = try names.indices.map { (index) throws(SearchFault) -> JSON in
+    let squares = names.indices.map { powerSum($0, 2) }
+    let fields = try names.indices.map { (index) throws(SearchError) -> JSON in
       try PlanRunner.poll(context.budget, taking: 128 * names.count)
       let products = deviations.map { Self.sum(zip(deviations[index], $0).map { $0 * $1 }) }
       func row(_ value: (Int) -> Double) -> JSON {
@@ -98,8 +101,8 @@ extension Aggregator {
       return [
         "name": .string(names[index]), "count": .int(Int(count)), "mean": .double(means[index]),
         "variance": .nonFinite(second / (count - 1)),
-        "skewness": .nonFinite(count.squareRoot() * moment(index, 3) / Math.pow(second, 1.5)),
-        "kurtosis": .nonFinite(count * moment(index, 4) / (second * second)),
+        "skewness": .nonFinite(count.squareRoot() * powerSum(index, 3) / Math.pow(second, 1.5)),
+        "kurtosis": .nonFinite(count * powerSum(index, 4) / (second * second)),
         "covariance": row { products[$0] / (count - 1) },
         "correlation": row { $0 == index ? 1 : products[$0] / (second * squares[$0]).squareRoot() },
       ]
@@ -108,10 +111,10 @@ extension Aggregator {
   }
 
   /// There is one shard, so `reduce_script` gets one state.
-  func scriptedMetric(_ definition: Definition, _ options: Options) throws(SearchFault)
+  func scriptedMetric(_ definition: Definition, _ options: Options) throws(SearchError)
     -> Computation
   {
-    let scripts = try ["init", "map", "combine", "reduce"].map { (stage) throws(SearchFault) in
+    let scripts = try ["init", "map", "combine", "reduce"].map { (stage) throws(SearchError) in
       try options.json(stage + "_script").map(context.script)
     }
     guard let map = scripts[1] else {
@@ -119,7 +122,7 @@ extension Aggregator {
     }
     let given = try options.object("params") ?? .object([])
     let needsScore = map.source.components(separatedBy: "_score").count > 1
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       var parameters: ScriptMap?
       if case .map(let own) = ScriptValue(given) { parameters = own }
       let state = ScriptValue.map(ScriptMap())

@@ -12,13 +12,13 @@ extension Aggregator {
 
     /// - Parameter shardSize: the default for a given `size`.
     init(_ options: Options, name: String, countMin: Int, shardSize: (Int) -> Int)
-      throws(SearchFault)
+      throws(SearchError)
     {
-      func number(_ option: String, from least: Int) throws(SearchFault) -> Int? {
+      func number(_ option: String, from least: Int) throws(SearchError) -> Int? {
         guard let value = try options.int(option) else { return nil }
         guard value >= least else {
           let bound = least > 0 ? "greater than 0" : "greater than or equal to 0"
-          throw options.fault(option, "must be \(bound). Found [\(value)] in [\(name)]")
+          throw options.invalidValue(option, "must be \(bound). Found [\(value)] in [\(name)]")
         }
         return value
       }
@@ -33,7 +33,7 @@ extension Aggregator {
 
   /// The number of documents that have each value, in the order of the values.
   func counts(_ source: ValueSource, _ found: [FoundDocuments], _ selection: TermSelection?)
-    throws(SearchFault) -> [TermCount]
+    throws(SearchError) -> [TermCount]
   {
     var counts: [TermCount] = []
     var hashed: [BucketKey: Int] = [:]
@@ -53,7 +53,8 @@ extension Aggregator {
     }
     counts = Self.summed(counts + hashed.map { ($0.key, $0.value) })
     guard let selection else { return counts }
-    return try counts.kept { (entry) throws(SearchFault) in try selection.accepts(entry.key) }
+    return try counts.typedFilter { (entry) throws(SearchError) in try selection.accepts(entry.key)
+    }
   }
 
   /// Adds up the counts of equal keys. The sort merges the runs that are already in order.
@@ -72,7 +73,7 @@ extension Aggregator {
 
   /// Assigns the matching documents to each bucket.
   func collect(_ buckets: inout [Bucket], _ source: ValueSource, _ found: [FoundDocuments])
-    throws(SearchFault)
+    throws(SearchError)
   {
     var positions = [BucketKey: Int](minimumCapacity: buckets.count)
     for index in buckets.indices { if let key = buckets[index].key { positions[key] = index } }
@@ -81,10 +82,10 @@ extension Aggregator {
     }
   }
 
-  func terms(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func terms(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(options, ValueSource.scalars, for: definition.type, self)
     let selection = try TermSelection(options, source, definition.name, context)
-    let order = try BucketOrder(options, standard: ["_count": "desc"], definition, self)
+    let order = try BucketOrder(options, defaultOrder: ["_count": "desc"], definition, self)
     let limits = try TermLimits(options, name: definition.name, countMin: 1) {
       order.isByKey ? $0 : $0 + $0 / 2 + 10
     }
@@ -95,7 +96,7 @@ extension Aggregator {
     let zeros: [TermCount] = all.map { ($0.key, 0) }
     let type =
       (source.isNumeric && !source.isUnmapped ? source.isFloating ? "d" : "l" : "s") + "terms"
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       var counts = try counts(source, found, selection)
       if !zeros.isEmpty { counts = Self.summed(counts + zeros) }
       var buckets = counts.filter { $1 >= limits.shardCountMin }.map { Bucket($0, count: $1) }
@@ -112,33 +113,33 @@ extension Aggregator {
         buckets[index].label(source.format)
         if showsError { buckets[index].statistics = [error] }
       }
-      return try multiple(
+      return try multiBucketResult(
         buckets, definition, type: type,
         members: [error, .init("sum_other_doc_count", .int(otherCount))])
     }
   }
 
-  func rareTerms(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func rareTerms(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let source = try ValueSource(options, ValueSource.scalars, for: definition.type, self)
     let selection = try TermSelection(options, source, definition.name, context)
     let countMax = try options.int("max_doc_count", from: 1) ?? 1
     guard countMax <= 100 else {
-      throw options.fault("max_doc_count", "must be smallerthan 100in [\(definition.name)]")
+      throw options.invalidValue("max_doc_count", "must be smallerthan 100in [\(definition.name)]")
     }
     // Counts are always exact, so `precision` is only validated.
     guard try options.double("precision") ?? 1 >= 0.00001 else {
-      throw options.fault("precision", "must be greater than 0.00001")
+      throw options.invalidValue("precision", "must be greater than 0.00001")
     }
     guard !source.isNumeric || !source.isFloating else {
       throw .illegalArgument("RareTerms aggregation does not support floating point fields.")
     }
     let type = (source.isUnmapped ? "um" : source.isNumeric ? "l" : "s") + "rareterms"
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       var buckets = try counts(source, found, selection).filter { $1 <= countMax }
         .sorted { $0.count < $1.count }.map { Bucket($0, count: $1) }
       if !definition.inner.isEmpty { try collect(&buckets, source, found) }
       for index in buckets.indices { buckets[index].label(source.format) }
-      return try multiple(buckets, definition, type: type)
+      return try multiBucketResult(buckets, definition, type: type)
     }
   }
 }

@@ -6,14 +6,14 @@ extension Aggregator {
   /// - Parameter tracksScores: whether scores are needed even if the order does not use them.
   private func hits(
     _ found: [FoundDocuments], by keys: [SortKey], countMax: Int, tracksScores: Bool = false
-  ) throws(SearchFault) -> (hits: [Hit], maximumScore: Float?) {
+  ) throws(SearchError) -> (hits: [Hit], maximumScore: Float?) {
     var top = TopHits(countMax, by: keys)
     var best: Float?
     for part in found {
       let segment = part.reader.segment
       let readers = runner.targets[part.target].readers
       guard let reader = readers.firstIndex(where: { $0.segment === segment }) else { continue }
-      let sorters = try keys.map { (key) throws(SearchFault) in try SortReader(key, part.index) }
+      let sorters = try keys.map { (key) throws(SearchError) in try SortReader(key, part.index) }
       let scores = try runner.matches(in: part)
       var matches = Matches(part.documents)
       if keys.isEmpty || tracksScores || sorters.contains(where: { $0.orderKey == nil }) {
@@ -29,7 +29,7 @@ extension Aggregator {
     return (top.sorted, keys.isEmpty || tracksScores ? best : nil)
   }
 
-  func topHits(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
+  func topHits(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
     let (from, size) = (
       try options.int("from", from: 0) ?? 0, try options.int("size", from: 0) ?? 3
     )
@@ -46,7 +46,7 @@ extension Aggregator {
     let keys = try SortKey.keys(options.json("sort") ?? [], context).droppingDefault
     let fetch = try FetchOptions(options)
     let writer = try HitWriter(runner, fetch, sortedBy: keys)
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let (hits, best) = try hits(
         found, by: keys, countMax: from + size, tracksScores: fetch.tracksScores)
       let written = try hits.dropFirst(from).map(writer.write)
@@ -58,9 +58,9 @@ extension Aggregator {
     }
   }
 
-  func topMetrics(_ definition: Definition, _ options: Options) throws(SearchFault) -> Computation {
-    let names = try options.required("metrics").list.map { (json) throws(SearchFault) in
-      try Options.read(json, of: .object("metrics")) { (options) throws(SearchFault) in
+  func topMetrics(_ definition: Definition, _ options: Options) throws(SearchError) -> Computation {
+    let names = try options.required("metrics").list.map { (json) throws(SearchError) in
+      try Options.read(json, of: .object("metrics")) { (options) throws(SearchError) in
         try options.requiredText("field")
       }
     }
@@ -72,7 +72,7 @@ extension Aggregator {
         "[top_metrics.size] must not be more than [\(limit)] but was [\(size)]. This limit can be "
           + "set by changing the [index.top_metrics_max_size] index level setting.")
     }
-    return { (found) throws(SearchFault) in
+    return { (found) throws(SearchError) in
       let top = try hits(found, by: keys, countMax: size).hits.map { hit -> JSON in
         let target = runner.targets[hit.target]
         let sort = zip(keys, hit.sort).map { key, value -> JSON in

@@ -13,7 +13,7 @@ struct Aggregator {
   let runner: SearchRunner
   let hasTypedNames: Bool
 
-  typealias Computation = ([FoundDocuments]) throws(SearchFault) -> AggregationResult
+  typealias Computation = ([FoundDocuments]) throws(SearchError) -> AggregationResult
 
   /// An aggregation as defined in a request.
   struct Definition {
@@ -26,18 +26,18 @@ struct Aggregator {
     var inner = AggregationLevel()
   }
 
-  func run(_ json: JSON, _ found: [FoundDocuments]) throws(SearchFault) -> [JSON.Member] {
+  func run(_ json: JSON, _ found: [FoundDocuments]) throws(SearchError) -> [JSON.Member] {
     try results(of: level(json, below: []), found).map { $0.member(hasTypedNames: hasTypedNames) }
   }
 
   // Request parsing.
 
   private func level(_ json: JSON?, below ancestors: [(name: String, type: String)])
-    throws(SearchFault) -> AggregationLevel
+    throws(SearchError) -> AggregationLevel
   {
     var level = AggregationLevel()
     var pipelines: [PipelineAggregation] = []
-    let members = try Options.read(json, of: .object("aggregations")) { $0.rest() }
+    let members = try Options.read(json, of: .object("aggregations")) { $0.remaining() }
     for member in members {
       try PlanRunner.poll(context.budget)
       let definition = try definition(member, below: ancestors)
@@ -52,7 +52,7 @@ struct Aggregator {
   }
 
   private func definition(_ member: JSON.Member, below ancestors: [(name: String, type: String)])
-    throws(SearchFault) -> Definition
+    throws(SearchError) -> Definition
   {
     let name = member.name
     guard !name.isEmpty, !name.contains(where: { "[]>".contains($0) }) else {
@@ -65,13 +65,13 @@ struct Aggregator {
         "Expected [START_OBJECT] under [\(wrong.name)], but got a [\(wrong.value.tokenName)] in "
           + "[\(name)]")
     }
-    return try Options.read(member.value, of: .keys(in: name)) { (options) throws(SearchFault) in
+    return try Options.read(member.value, of: .keys(in: name)) { (options) throws(SearchError) in
       let (meta, inner) = (options.json("meta"), options.json("aggs"))
       guard inner == nil || !options.has("aggregations") else {
         throw .parsing("Found two sub aggregation definitions under [\(name)]")
       }
       let children = inner ?? options.json("aggregations")
-      let types = options.rest()
+      let types = options.remaining()
       guard let type = types.first else {
         throw .parsing("Missing definition for aggregation [\(name)]")
       }
@@ -86,28 +86,28 @@ struct Aggregator {
     }
   }
 
-  private func computation(_ definition: Definition) throws(SearchFault) -> Computation {
+  private func computation(_ definition: Definition) throws(SearchError) -> Computation {
     if definition.type == "filter" { return try filter(definition) }
     guard let kind = AggregationKind.all[definition.type] else {
-      throw AggregationKind.fault(forUnknown: definition.type)
+      throw AggregationKind.error(forUnknown: definition.type)
     }
     guard kind.shape != .metric || definition.inner.isEmpty else {
-      throw SearchFault(
+      throw SearchError(
         "aggregation_initialization_exception",
         "Aggregator [\(definition.name)] of type [\(definition.type)] cannot accept "
           + "sub-aggregations", status: 500)
     }
     return try Options.read(definition.options, of: kind.owner(definition)) {
-      (options) throws(SearchFault) in try kind.read(self)(definition, options)
+      (options) throws(SearchError) in try kind.read(self)(definition, options)
     }
   }
 
   // Result computation.
 
-  private func results(of level: AggregationLevel, _ found: [FoundDocuments]) throws(SearchFault)
+  private func results(of level: AggregationLevel, _ found: [FoundDocuments]) throws(SearchError)
     -> [AggregationResult]
   {
-    var results = try level.aggregations.map { (aggregation) throws(SearchFault) in
+    var results = try level.aggregations.map { (aggregation) throws(SearchError) in
       try result(of: aggregation, found)
     }
     for pipeline in level.pipelines {
@@ -117,7 +117,7 @@ struct Aggregator {
   }
 
   func result(of aggregation: AggregationLevel.Entry, _ found: [FoundDocuments])
-    throws(SearchFault) -> AggregationResult
+    throws(SearchError) -> AggregationResult
   {
     try PlanRunner.poll(context.budget)
     let outer = context.profile
@@ -126,13 +126,13 @@ struct Aggregator {
     let start = outer == nil ? 0 : context.time.monotonicNanoseconds
     var result = try aggregation.compute(found)
     (result.name, result.meta) = (aggregation.definition.name, aggregation.definition.meta)
-    context.profile?.note(
+    context.profile?.record(
       result, aggregation.definition, found,
       nanoseconds: context.time.monotonicNanoseconds &- start)
     return result
   }
 
-  private func complete(_ bucket: inout Bucket, _ definition: Definition) throws(SearchFault) {
+  private func complete(_ bucket: inout Bucket, _ definition: Definition) throws(SearchError) {
     try PlanRunner.poll(context.budget, taking: 256)
     bucket.results = try results(of: definition.inner, bucket.documents)
     bucket.documents = []
@@ -140,10 +140,10 @@ struct Aggregator {
 
   /// The result of a multi-bucket aggregation, with its sub-aggregations and parent pipelines.
   /// - Parameter type: the name for `typed_keys`, if it is not the aggregation's type.
-  func multiple(
+  func multiBucketResult(
     _ buckets: [Bucket], _ definition: Definition, type: String? = nil, isKeyed: Bool = false,
     members: [JSON.Member] = []
-  ) throws(SearchFault) -> AggregationResult {
+  ) throws(SearchError) -> AggregationResult {
     try context.addBuckets(buckets.count)
     var buckets = buckets
     for index in buckets.indices { try complete(&buckets[index], definition) }
@@ -152,8 +152,10 @@ struct Aggregator {
   }
 
   /// The result of a single-bucket aggregation.
-  func single(_ documents: [FoundDocuments], _ definition: Definition, type: String? = nil)
-    throws(SearchFault) -> AggregationResult
+  func singleBucketResult(
+    _ documents: [FoundDocuments], _ definition: Definition, type: String? = nil
+  )
+    throws(SearchError) -> AggregationResult
   {
     var bucket = Bucket(documents: documents)
     try complete(&bucket, definition)
@@ -161,9 +163,9 @@ struct Aggregator {
   }
 }
 
-extension SearchFault {
+extension SearchError {
   /// The error for an aggregation that is well formed but cannot be computed.
-  static func aggregation(_ reason: String) -> SearchFault {
-    SearchFault("aggregation_execution_exception", reason, status: 500)
+  static func aggregation(_ reason: String) -> SearchError {
+    SearchError("aggregation_execution_exception", reason, status: 500)
   }
 }

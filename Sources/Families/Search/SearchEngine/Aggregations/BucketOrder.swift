@@ -12,13 +12,13 @@ struct BucketOrder {
 
   /// - Parameter defaultOrder: the order to use if the request has none.
   init(
-    _ options: Options, standard: JSON, _ definition: Aggregator.Definition,
+    _ options: Options, defaultOrder: JSON, _ definition: Aggregator.Definition,
     _ aggregator: Aggregator
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     self.aggregator = aggregator
-    for item in (options.json("order") ?? standard).list {
+    for item in (options.json("order") ?? defaultOrder).list {
       guard !item.members.isEmpty else {
-        throw options.fault("order", "must specify at least one field")
+        throw options.invalidValue("order", "must specify at least one field")
       }
       for member in item.members {
         guard let direction = member.value.stringValue?.lowercased(),
@@ -29,13 +29,13 @@ struct BucketOrder {
     }
   }
 
-  private func criterion(_ text: String, _ definition: Aggregator.Definition) throws(SearchFault)
+  private func criterion(_ text: String, _ definition: Aggregator.Definition) throws(SearchError)
     -> Criterion
   {
     if ["_key", "_term", "_time"].contains(text) { return .key }
     if text == "_count" { return .count }
     let path = try BucketPath(text)
-    func invalid(_ reason: String) -> SearchFault {
+    func invalid(_ reason: String) -> SearchError {
       .aggregation("Invalid aggregation order path [\(text)]. " + reason)
     }
     guard let entry = definition.inner[path.first] else {
@@ -66,9 +66,9 @@ struct BucketOrder {
 
   /// The first buckets in this order.
   /// - Parameter buckets: in the order of their keys.
-  func sorted(_ buckets: [Bucket], countMax: Int = .max) throws(SearchFault) -> [Bucket] {
+  func sorted(_ buckets: [Bucket], countMax: Int = .max) throws(SearchError) -> [Bucket] {
     // An empty column means sorting by key.
-    let columns = try criteria.map { (entry) throws(SearchFault) in
+    let columns = try criteria.map { (entry) throws(SearchError) in
       (values: try values(entry.criterion, buckets), isDescending: entry.isDescending)
     }
     func precedes(_ a: Int, _ b: Int) -> Bool {
@@ -96,12 +96,12 @@ struct BucketOrder {
     return a == b ? nil : (a < b) != isDescending
   }
 
-  private func values(_ criterion: Criterion, _ buckets: [Bucket]) throws(SearchFault) -> [Double] {
+  private func values(_ criterion: Criterion, _ buckets: [Bucket]) throws(SearchError) -> [Double] {
     switch criterion {
     case .key: []
     case .count: buckets.map { Double($0.count) }
     case .metric(let path, let entry):
-      try buckets.map { (bucket) throws(SearchFault) in
+      try buckets.map { (bucket) throws(SearchError) in
         var bucket = bucket
         bucket.results = [try aggregator.result(of: entry, bucket.documents)]
         return try path.value(in: bucket, countsBuckets: true) ?? .nan

@@ -8,7 +8,7 @@ struct BucketPath {
   /// The names of aggregations, and the keys and metric names after them.
   private(set) var steps: [String] = []
 
-  init(_ text: String) throws(SearchFault) {
+  init(_ text: String) throws(SearchError) {
     self.text = text
     let elements = text.split(separator: ">").map { $0.trimmed }
     for (index, element) in elements.enumerated() {
@@ -38,12 +38,12 @@ struct BucketPath {
   /// - Parameter countsBuckets: whether a single-bucket aggregation evaluates to its document
   ///   count, as in an `order`.
   /// - Returns: nil if the bucket lacks the result, as the first one lacks a derivative.
-  func value(in bucket: Bucket, countsBuckets: Bool = false) throws(SearchFault) -> Double? {
+  func value(in bucket: Bucket, countsBuckets: Bool = false) throws(SearchError) -> Double? {
     try value(steps[...], in: bucket, countsBuckets)
   }
 
   private func value(_ steps: ArraySlice<String>, in bucket: Bucket, _ countsBuckets: Bool)
-    throws(SearchFault) -> Double?
+    throws(SearchError) -> Double?
   {
     guard let name = steps.first else {
       if countsBuckets { return Double(bucket.count) }
@@ -77,7 +77,7 @@ struct BucketPath {
     throw .illegalArgument("path not supported for [\(name)]: [\(rest.joined(separator: ", "))]")
   }
 
-  private func mismatch(_ className: String, at name: String) -> SearchFault {
+  private func mismatch(_ className: String, at name: String) -> SearchError {
     .illegalArgument(
       "buckets_path must reference either a number value or a single value numeric metric "
         + "aggregation, got: [\(className)] at aggregation [\(name)]")

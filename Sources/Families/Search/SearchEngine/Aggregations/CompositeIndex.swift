@@ -48,7 +48,7 @@ struct CompositeIndex {
   }
 
   /// - Returns: nil if the documents have more than 16 combinations of values on average.
-  init?(_ sources: [Source], documentCount: Int, _ budget: StatementBudget) throws(SearchFault) {
+  init?(_ sources: [Source], documentCount: Int, _ budget: StatementBudget) throws(SearchError) {
     guard let (owners, columns) = try Self.rows(sources, documentCount, budget) else { return nil }
     self.documentCount = documentCount
     var order = Array(0..<UInt32(owners.count))
@@ -80,7 +80,7 @@ struct CompositeIndex {
 
   /// One row for each combination of a document's values: the document, and an ordinal per source.
   private static func rows(_ sources: [Source], _ documentCount: Int, _ budget: StatementBudget)
-    throws(SearchFault) -> (owners: [UInt32], columns: [[UInt32]])?
+    throws(SearchError) -> (owners: [UInt32], columns: [[UInt32]])?
   {
     var owners = Array(0..<UInt32(documentCount))
     var columns: [[UInt32]] = []

@@ -19,27 +19,27 @@ struct DateSteps {
   init(_ unit: CalendarUnit, in zone: TimeZone) { (length, self.zone) = (.unit(unit), zone) }
 
   /// Reads `calendar_interval`, `fixed_interval` or `interval`, and `offset`.
-  init(_ options: Options, in zone: TimeZone) throws(SearchFault) {
+  init(_ options: Options, in zone: TimeZone) throws(SearchError) {
     self.zone = zone
-    let given = try ["calendar_interval", "fixed_interval", "interval"].gathered {
-      (name) throws(SearchFault) in try options.text(name).map { (name: name, text: $0) }
+    let given = try ["calendar_interval", "fixed_interval", "interval"].typedCompactMap {
+      (name) throws(SearchError) in try options.text(name).map { (name: name, text: $0) }
     }
     guard let (name, text) = given.first else {
       throw .illegalArgument("Invalid interval specified, must be non-null and non-empty")
     }
     guard given.count == 1 else {
-      throw options.fault(
+      throw options.invalidValue(
         given[1].name, "Cannot use [\(given[1].name)] with [\(name)] configuration option.")
     }
     if name != "fixed_interval", let unit = CalendarUnit(interval: text) {
       length = .unit(unit)
     } else if name == "calendar_interval" {
-      throw options.fault(
+      throw options.invalidValue(
         name, "The supplied interval [\(text)] could not be parsed as a calendar interval.")
     } else {
       let bare = name == "interval" ? Int64(text) : nil
       guard let milliseconds = bare ?? Self.milliseconds(text), milliseconds < 1 << 57 else {
-        throw options.fault(
+        throw options.invalidValue(
           name,
           "failed to parse setting [date_histogram.fixedInterval] with value [\(text)] as a time "
             + "value: unit is missing or unrecognized")
@@ -69,12 +69,12 @@ struct DateSteps {
 
   /// The start of the interval that contains a time.
   func start(of milliseconds: Int64) -> Int64 {
-    unshiftedStart(of: Instant.nearest(milliseconds) - offset) + offset
+    unshiftedStart(of: Instant.clamped(milliseconds) - offset) + offset
   }
 
   /// Like ``start(of:)``, but ignoring `offset`. Bounds are rounded this way.
   func unshiftedStart(of milliseconds: Int64) -> Int64 {
-    let time = Instant.nearest(milliseconds)
+    let time = Instant.clamped(milliseconds)
     let east = millisecondsEast(at: time)
     let local: Int64
     var startsAtMidnight = false
@@ -101,12 +101,12 @@ struct DateSteps {
   }
 
   private func millisecondsEast(at time: Int64) -> Int64 {
-    Int64(zone.secondsEast(atMilliseconds: Instant.nearest(time))) * 1000
+    Int64(zone.secondsEast(atMilliseconds: Instant.clamped(time))) * 1000
   }
 
   /// The starts of all intervals from one to another, including both.
   func starts(from first: Int64, to last: Int64, _ context: SearchContext, countMax: Int? = nil)
-    throws(SearchFault) -> [Int64]
+    throws(SearchError) -> [Int64]
   {
     let average =
       switch length {

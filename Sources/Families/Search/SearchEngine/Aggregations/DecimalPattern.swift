@@ -14,7 +14,7 @@ struct DecimalPattern {
   /// Nil unless the notation is scientific.
   private var exponentDigitCount: Int?
 
-  init(_ pattern: String) throws(SearchFault) {
+  init(_ pattern: String) throws(SearchError) {
     var rest = pattern[...]
     let (prefix, number, suffix) = section(&rest)
     (positive, negative) = ((prefix, suffix), ("-" + prefix, suffix))

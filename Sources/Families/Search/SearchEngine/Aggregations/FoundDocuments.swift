@@ -43,8 +43,8 @@ extension [FoundDocuments] {
   /// Groups the documents of all segments by key.
   /// - Parameter sort: assigns the documents of one segment to groups.
   func grouped<Key: Hashable>(
-    _ sort: (FoundDocuments, inout DocumentGroups<Key>) throws(SearchFault) -> Void
-  ) throws(SearchFault) -> [Key: [FoundDocuments]] {
+    _ sort: (FoundDocuments, inout DocumentGroups<Key>) throws(SearchError) -> Void
+  ) throws(SearchError) -> [Key: [FoundDocuments]] {
     var result: [Key: [FoundDocuments]] = [:]
     for part in self {
       var own = DocumentGroups<Key>()

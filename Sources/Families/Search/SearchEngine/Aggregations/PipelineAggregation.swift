@@ -8,7 +8,7 @@ import EngineAPI
 /// **Source:** Elasticsearch documentation, "Pipeline aggregations".
 struct PipelineAggregation {
   typealias Summary = ([(name: String, value: Double)]) -> AggregationResult
-  typealias Change = (inout [Bucket]) throws(SearchFault) -> Void
+  typealias Change = (inout [Bucket]) throws(SearchError) -> Void
 
   private enum Action {
     case sibling(PipelineInput, Summary)
@@ -33,7 +33,7 @@ struct PipelineAggregation {
   var name: String { definition.name }
 
   /// - Returns: nil if the aggregation is not a pipeline.
-  init?(_ definition: Aggregator.Definition, _ context: SearchContext) throws(SearchFault) {
+  init?(_ definition: Aggregator.Definition, _ context: SearchContext) throws(SearchError) {
     guard Self.types.contains(definition.type) else { return nil }
     guard definition.inner.isEmpty else {
       throw .parsing("Aggregation [\(definition.name)] cannot define sub-aggregations")
@@ -45,7 +45,7 @@ struct PipelineAggregation {
       definition.type)
     let owner: Options.Owner = isObject ? .object(definition.type) : .keys(in: definition.name)
     (action, paths) = try Options.read(definition.options, of: owner) {
-      (options) throws(SearchFault) -> (Action, [BucketPath]) in
+      (options) throws(SearchError) -> (Action, [BucketPath]) in
       let reader = PipelineReader(definition: definition, options: options, context: context)
       if Self.siblings.contains(definition.type) {
         let input = try reader.input()
@@ -62,7 +62,7 @@ struct PipelineAggregation {
   }
 
   /// - Throws: if the pipeline is not allowed at this level.
-  func check(in level: AggregationLevel) throws(SearchFault) {
+  func check(in level: AggregationLevel) throws(SearchError) {
     let subject = "\(definition.type) aggregation [\(name)]"
     if case .sibling(let input, _) = action {
       guard let type = level[input.path.first]?.definition.type else {
@@ -95,20 +95,20 @@ struct PipelineAggregation {
   }
 
   /// - Throws: if the pipeline needs the empty buckets that its histogram omits.
-  func checkSparseParent() throws(SearchFault) {
+  func checkSparseParent() throws(SearchError) {
     guard Self.series.contains(definition.type) else { return }
     throw .validation(
       "parent histogram of \(definition.type) aggregation [\(name)] must have min_doc_count of 0")
   }
 
   /// - Returns: nil for a parent pipeline.
-  func result(beside results: [AggregationResult]) throws(SearchFault) -> AggregationResult? {
+  func result(beside results: [AggregationResult]) throws(SearchError) -> AggregationResult? {
     guard case .sibling(let input, let summarize) = action,
       case .buckets(let buckets, _)? = results.first(where: { $0.name == input.path.first })?
         .content
     else { return nil }
     let inner = PipelineInput(path: input.path.inner, gapPolicy: input.gapPolicy)
-    let values = try buckets.gathered { (bucket) throws(SearchFault) in
+    let values = try buckets.typedCompactMap { (bucket) throws(SearchError) in
       try inner.value(in: bucket).flatMap { $0.isNaN ? nil : (name: bucket.name, value: $0) }
     }
     var result = summarize(values)
@@ -117,7 +117,7 @@ struct PipelineAggregation {
   }
 
   /// Does nothing for a sibling pipeline.
-  func apply(to buckets: inout [Bucket]) throws(SearchFault) {
+  func apply(to buckets: inout [Bucket]) throws(SearchError) {
     if case .parent(let change) = action { try change(&buckets) }
   }
 }
@@ -133,7 +133,7 @@ struct PipelineInput {
 
   /// A gap is a value that is not finite, or any value but the count of an empty bucket.
   /// - Returns: NaN for a gap that is skipped, and nil if the bucket lacks the result.
-  func value(in bucket: Bucket) throws(SearchFault) -> Double? {
+  func value(in bucket: Bucket) throws(SearchError) -> Double? {
     guard let value = try path.value(in: bucket) else { return nil }
     let isEmpty = bucket.count == 0 && path.steps != ["_count"] && gapPolicy != .keepValues
     if value.isFinite, !isEmpty { return value }

@@ -3,9 +3,9 @@ import EngineAPI
 /// Pipelines that treat the buckets of a histogram as a time series.
 extension PipelineReader {
   /// Computes an optional result for each bucket from the values of all buckets.
-  private typealias Series = ([Double?], [Bucket]) throws(SearchFault) -> [AggregationResult?]
+  private typealias Series = ([Double?], [Bucket]) throws(SearchError) -> [AggregationResult?]
 
-  func series() throws(SearchFault) -> Parent {
+  func series() throws(SearchError) -> Parent {
     let (input, format) = (try input(), try ValueFormat(numbers: options))
     let series =
       switch definition.type {
@@ -15,15 +15,15 @@ extension PipelineReader {
       case "moving_fn": try movingFunction(format)
       default: try movingAverage(format)
       }
-    let change: PipelineAggregation.Change = { (buckets) throws(SearchFault) in
+    let change: PipelineAggregation.Change = { (buckets) throws(SearchError) in
       let results = try series(buckets.map(input.value), buckets)
       for case (let index, let result?) in results.enumerated() { add(result, to: &buckets[index]) }
     }
     return (change, [input.path])
   }
 
-  private func derivative(_ format: ValueFormat) throws(SearchFault) -> Series {
-    let unit = try options.text("unit").map { (text) throws(SearchFault) -> Double in
+  private func derivative(_ format: ValueFormat) throws(SearchError) -> Series {
+    let unit = try options.text("unit").map { (text) throws(SearchError) -> Double in
       if let unit = CalendarUnit(interval: text) { return Double(unit.averageMilliseconds) }
       return try Duration.milliseconds(text, of: "unit")
     }
@@ -57,7 +57,7 @@ extension PipelineReader {
     }
   }
 
-  private func serialDifference(_ format: ValueFormat) throws(SearchFault) -> Series {
+  private func serialDifference(_ format: ValueFormat) throws(SearchError) -> Series {
     let lag = try options.int("lag", from: 1) ?? 1
     return { values, _ in
       values.indices.map { index in
@@ -73,12 +73,12 @@ extension PipelineReader {
   /// - Parameter reduce: returns nil to leave a bucket without a result.
   private func sliding(
     _ window: Int, shift: Int, _ format: ValueFormat,
-    _ reduce: @escaping (ScriptValue, _ count: Int) throws(SearchFault) -> Double?
+    _ reduce: @escaping (ScriptValue, _ count: Int) throws(SearchError) -> Double?
   ) -> Series {
-    { (values, _) throws(SearchFault) in
+    { (values, _) throws(SearchError) in
       let present = values.compactMap { $0 }.filter { !$0.isNaN }.map(ScriptValue.double)
       var index = 0
-      return try values.map { (value) throws(SearchFault) in
+      return try values.map { (value) throws(SearchError) in
         guard let value, !value.isNaN else { return nil }
         let end = min(max(0, index + shift), present.count)
         let start = min(max(0, index + shift - window), present.count)
@@ -91,23 +91,23 @@ extension PipelineReader {
     }
   }
 
-  private func window() throws(SearchFault) -> Int? {
+  private func window() throws(SearchError) -> Int? {
     let window = try options.int("window")
     guard window ?? 1 > 0 else {
-      throw options.fault("window", "must be a positive, non-zero integer.")
+      throw options.invalidValue("window", "must be a positive, non-zero integer.")
     }
     return window
   }
 
-  private func movingFunction(_ format: ValueFormat) throws(SearchFault) -> Series {
+  private func movingFunction(_ format: ValueFormat) throws(SearchError) -> Series {
     guard let window = try window() else { throw options.owner.missing("window") }
     let script = try context.script(options.required("script"))
     return sliding(window, shift: try options.int("shift") ?? 0, format) {
-      (values, _) throws(SearchFault) in try Self.number(script.run(["values": values])) ?? .nan
+      (values, _) throws(SearchError) in try Self.number(script.run(["values": values])) ?? .nan
     }
   }
 
-  private func movingAverage(_ format: ValueFormat) throws(SearchFault) -> Series {
+  private func movingAverage(_ format: ValueFormat) throws(SearchError) -> Series {
     try options.unsupported("predict")
     let model = try options.choice("model", ["simple", "linear", "ewma", "holt", "holt_winters"])
     guard try options.flag("minimize") != true, model != "holt_winters" else {
@@ -121,8 +121,8 @@ extension PipelineReader {
       default: ("unweightedAvg", [:])
       }
     let settings = try Options.read(options.object("settings"), of: .keys(in: definition.name)) {
-      (settings) throws(SearchFault) in
-      try defaults.map { (entry) throws(SearchFault) in
+      (settings) throws(SearchError) in
+      try defaults.map { (entry) throws(SearchError) in
         ScriptValue.double(try settings.double(entry.key) ?? entry.value)
       }
     }

@@ -9,7 +9,7 @@ struct PipelineReader {
   let options: Options
   let context: SearchContext
 
-  private func gapPolicy() throws(SearchFault) -> PipelineInput.GapPolicy {
+  private func gapPolicy() throws(SearchError) -> PipelineInput.GapPolicy {
     guard let name = try options.text("gap_policy") else { return .skip }
     guard let policy = PipelineInput.GapPolicy(rawValue: name.lowercased()) else {
       let names = PipelineInput.GapPolicy.allCases.map(\.rawValue).joined(separator: ", ")
@@ -18,14 +18,14 @@ struct PipelineReader {
     return policy
   }
 
-  private var missingPath: SearchFault {
+  private var missingPath: SearchError {
     .parsing(
       "Missing required field [buckets_path] for \(definition.type) aggregation "
         + "[\(definition.name)]")
   }
 
   /// Reads `buckets_path` and `gap_policy`.
-  func input() throws(SearchFault) -> PipelineInput {
+  func input() throws(SearchError) -> PipelineInput {
     guard let paths = try options.texts("buckets_path") else { throw missingPath }
     guard paths.count == 1 else {
       throw .validation(
@@ -45,7 +45,7 @@ struct PipelineReader {
 
   // Sibling pipelines.
 
-  func summary() throws(SearchFault) -> PipelineAggregation.Summary {
+  func summary() throws(SearchError) -> PipelineAggregation.Summary {
     let (type, format) = (definition.type, try ValueFormat(numbers: options))
     switch type {
     case "avg_bucket", "sum_bucket":
@@ -83,19 +83,19 @@ struct PipelineReader {
   // Parent pipelines.
 
   /// The `bucket_script` and `bucket_selector` pipelines.
-  func script() throws(SearchFault) -> Parent {
+  func script() throws(SearchError) -> Parent {
     let (policy, isSelector) = (try gapPolicy(), definition.type == "bucket_selector")
     let format = isSelector ? .raw : try ValueFormat(numbers: options)
-    let inputs = try variables().map { (member) throws(SearchFault) in
+    let inputs = try variables().map { (member) throws(SearchError) in
       guard let text = member.value.stringValue else {
-        throw options.fault("buckets_path", "must only contain strings")
+        throw options.invalidValue("buckets_path", "must only contain strings")
       }
       return (
         name: member.name, input: PipelineInput(path: try BucketPath(text), gapPolicy: policy)
       )
     }
     let script = try context.script(options.required("script"))
-    func evaluate(_ bucket: Bucket) throws(SearchFault) -> ScriptValue {
+    func evaluate(_ bucket: Bucket) throws(SearchError) -> ScriptValue {
       var variables: [String: ScriptValue] = [:]
       let parameters = ScriptMap()
       for (name, input) in inputs {
@@ -107,9 +107,11 @@ struct PipelineReader {
       }
       return try script.run(variables, parameters: parameters)
     }
-    let change: PipelineAggregation.Change = { (buckets) throws(SearchFault) in
+    let change: PipelineAggregation.Change = { (buckets) throws(SearchError) in
       guard !isSelector else {
-        buckets = try buckets.kept { (bucket) throws(SearchFault) in try evaluate(bucket).isTrue }
+        buckets = try buckets.typedFilter { (bucket) throws(SearchError) in
+          try evaluate(bucket).isTrue
+        }
         return
       }
       for index in buckets.indices {
@@ -121,14 +123,14 @@ struct PipelineReader {
   }
 
   /// - Returns: nil for `null`.
-  static func number(_ value: ScriptValue) throws(SearchFault) -> Double? {
+  static func number(_ value: ScriptValue) throws(SearchError) -> Double? {
     if let number = value.number { return number }
     if case .null = value { return nil }
     throw .illegalArgument("the script of a pipeline aggregation must return a number")
   }
 
   /// The script's bucket paths, keyed by variable name.
-  private func variables() throws(SearchFault) -> [JSON.Member] {
+  private func variables() throws(SearchError) -> [JSON.Member] {
     switch options.json("buckets_path") {
     case nil: throw missingPath
     case .object(let members)?: members
@@ -138,7 +140,7 @@ struct PipelineReader {
   }
 
   /// `bucket_sort`. A bucket that has none of the sort values is dropped.
-  func sort() throws(SearchFault) -> Parent {
+  func sort() throws(SearchError) -> Parent {
     let keys = try sortKeys(try gapPolicy())
     let (from, size) = (try options.int("from", from: 0) ?? 0, try options.int("size", from: 1))
     guard !keys.isEmpty || size != nil || from > 0 else {
@@ -146,10 +148,10 @@ struct PipelineReader {
         "[\(definition.name)] is configured to perform nothing. Please set either of "
           + "[sort, size, from] to use bucket_sort")
     }
-    let change: PipelineAggregation.Change = { (buckets) throws(SearchFault) in
+    let change: PipelineAggregation.Change = { (buckets) throws(SearchError) in
       var rows: [(bucket: Bucket, values: [Double])] = []
       for bucket in buckets {
-        let values = try keys.map { (key) throws(SearchFault) in
+        let values = try keys.map { (key) throws(SearchError) in
           key.input.path.text == "_key" ? 0 : try key.input.value(in: bucket) ?? .nan
         }
         if keys.isEmpty || values.contains(where: { !$0.isNaN }) { rows.append((bucket, values)) }
@@ -171,16 +173,16 @@ struct PipelineReader {
   }
 
   /// `"total"`, `{"total": "desc"}` or `{"total": {"order": "desc"}}`
-  private func sortKeys(_ policy: PipelineInput.GapPolicy) throws(SearchFault)
+  private func sortKeys(_ policy: PipelineInput.GapPolicy) throws(SearchError)
     -> [(input: PipelineInput, isDescending: Bool)]
   {
     let members = (options.json("sort")?.list ?? []).flatMap { item in
       item.isObject ? item.members : [.init(item.javaText, "asc")]
     }
-    return try members.map { (member) throws(SearchFault) in
+    return try members.map { (member) throws(SearchError) in
       let body: JSON = member.value.isObject ? member.value : ["order": member.value]
       let order = try Options.read(body, of: .object("field_sort")) {
-        (options) throws(SearchFault) in try options.choice("order", ["asc", "desc"])
+        (options) throws(SearchError) in try options.choice("order", ["asc", "desc"])
       }
       return (PipelineInput(path: try BucketPath(member.name), gapPolicy: policy), order == "desc")
     }

@@ -6,7 +6,7 @@ import EngineAPI
 /// *Introduction to Information Retrieval*, 13.5.
 struct Significance {
   private enum Measure: String, CaseIterable {
-    case share = "jlh"
+    case jlh = "jlh"
     case mutualInformation = "mutual_information"
     case chiSquare = "chi_square"
     case distance = "gnd"
@@ -16,16 +16,18 @@ struct Significance {
   private let measure: Measure
   private let includesNegatives: Bool
   /// Whether the background set contains the foreground set (`background_is_superset`).
-  private let isInBackground: Bool
+  private let isBackgroundSuperset: Bool
 
-  init(_ options: Options) throws(SearchFault) {
+  init(_ options: Options) throws(SearchError) {
     try options.unsupported("script_heuristic")
-    let measure = Measure.allCases.first { options.has($0.rawValue) } ?? .share
+    let measure = Measure.allCases.first { options.has($0.rawValue) } ?? .jlh
     self.measure = measure
     let body = try options.object(measure.rawValue)
-    (includesNegatives, isInBackground) = try Options.read(body, of: .object(measure.rawValue)) {
-      (options) throws(SearchFault) in
-      guard measure != .share, measure != .percentage else { return (false, true) }
+    (includesNegatives, isBackgroundSuperset) = try Options.read(
+      body, of: .object(measure.rawValue)
+    ) {
+      (options) throws(SearchError) in
+      guard measure != .jlh, measure != .percentage else { return (false, true) }
       return (
         measure == .distance ? false : try options.flag("include_negatives") ?? false,
         try options.flag("background_is_superset") ?? true
@@ -39,13 +41,13 @@ struct Significance {
     let background = Double(background)
     guard found > 0, all > 0 else { return 0 }
     switch measure {
-    case .share:
+    case .jlh:
       let (share, general) = (own / found, max(background, 1) / all)
       return share > general ? (share - general) * (share / general) : 0
     case .percentage: return background > 0 ? own / background : 0
     case .distance:
-      let with = isInBackground ? background : background + own
-      let size = isInBackground ? all : all + found
+      let with = isBackgroundSuperset ? background : background + own
+      let size = isBackgroundSuperset ? all : all + found
       guard own > 0 else { return 0 }
       if with == found, with == own { return 1 }
       let distance =
@@ -53,12 +55,14 @@ struct Significance {
         / (Math.log(size) - min(Math.log(with), Math.log(found)))
       return Math.exp(-distance)
     case .mutualInformation, .chiSquare:
-      return score(own, found, isInBackground ? background - own : background, rest(all, found))
+      return score(
+        own, found, isBackgroundSuperset ? background - own : background,
+        nonForegroundSize(all, found))
     }
   }
 
-  private func rest(_ all: Double, _ found: Double) -> Double {
-    isInBackground ? all - found : all
+  private func nonForegroundSize(_ all: Double, _ found: Double) -> Double {
+    isBackgroundSuperset ? all - found : all
   }
 
   /// Scores the 2×2 contingency table of documents with and without the term, inside and outside

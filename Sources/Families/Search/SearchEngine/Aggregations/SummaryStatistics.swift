@@ -33,10 +33,10 @@ struct SummaryStatistics {
     }
   }
 
-  static func sigma(_ options: Options, _ name: String) throws(SearchFault) -> Double {
+  static func sigma(_ options: Options, _ name: String) throws(SearchError) -> Double {
     let sigma = try options.double("sigma") ?? 2
     guard sigma >= 0 else {
-      throw options.fault(
+      throw options.invalidValue(
         "sigma",
         "must be greater than or equal to 0. Found [\(JavaNumber.text(sigma))] in [\(name)]")
     }

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The `include` and `exclude` options: lists of values, regular expressions, or a partition.
 struct TermSelection {
-  private typealias Test = (BucketKey) throws(SearchFault) -> Bool
+  private typealias Test = (BucketKey) throws(SearchError) -> Bool
 
   private var include: Test?
   private var exclude: Test?
@@ -10,12 +10,12 @@ struct TermSelection {
   /// - Parameter source: nil if the terms come from analyzed text.
   /// - Returns: nil if neither option is given.
   init?(_ options: Options, _ source: ValueSource?, _ name: String, _ context: SearchContext)
-    throws(SearchFault)
+    throws(SearchError)
   {
-    func test(_ json: JSON) throws(SearchFault) -> Test {
+    func test(_ json: JSON) throws(SearchError) -> Test {
       if case .array(let values) = json {
         let keys = Set(
-          try values.map { (value) throws(SearchFault) -> BucketKey in
+          try values.map { (value) throws(SearchError) -> BucketKey in
             guard let source else { return .term(Array(value.javaText.utf8)) }
             return source.normalized(try source.key(of: value, now: context.now))
           })
@@ -31,7 +31,7 @@ struct TermSelection {
             + "include/exclude clauses")
       }
       let expression = try Pattern(term: text)
-      return { (key) throws(SearchFault) in
+      return { (key) throws(SearchError) in
         guard case .term(let bytes) = key else { return false }
         return try expression.hasMatch(in: bytes, context.budget)
       }
@@ -44,28 +44,28 @@ struct TermSelection {
       return
     }
     guard excluded == nil else {
-      throw options.fault(
+      throw options.invalidValue(
         "exclude", "Cannot specify any excludes when using a partition-based include")
     }
     include = try Options.read(included, of: .object("include"), Self.partition)
   }
 
-  private static func partition(_ options: Options) throws(SearchFault) -> Test {
-    func number(_ name: String) throws(SearchFault) -> Int {
+  private static func partition(_ options: Options) throws(SearchError) -> Test {
+    func number(_ name: String) throws(SearchError) -> Int {
       guard let number = try options.int(name) else {
-        throw options.fault(name, "Missing [\(name)] parameter for partition-based include")
+        throw options.invalidValue(name, "Missing [\(name)] parameter for partition-based include")
       }
       return number
     }
     let (partition, count) = (try number("partition"), try number("num_partitions"))
     guard partition >= 0, partition < count else {
-      throw options.fault(
+      throw options.invalidValue(
         "partition", "Partition must be >=0 and < numPartition which is \(count)")
     }
     return { $0.partition(of: count) == partition }
   }
 
-  func accepts(_ key: BucketKey) throws(SearchFault) -> Bool {
+  func accepts(_ key: BucketKey) throws(SearchError) -> Bool {
     if try include?(key) == false { return false }
     return try exclude?(key) != true
   }

@@ -11,7 +11,7 @@ enum ValueFormat {
   case ip
 
   /// The `format` of a pipeline, or of another aggregation that only has numbers.
-  init(numbers options: Options) throws(SearchFault) {
+  init(numbers options: Options) throws(SearchError) {
     guard let pattern = try options.text("format") else {
       self = .raw
       return
@@ -27,7 +27,7 @@ enum ValueFormat {
     case (_, .term(let bytes)): String(decoding: bytes, as: UTF8.self)
     case (.boolean, _): key.number == 0 ? "false" : "true"
     case (.date(let format, let zone), _):
-      format.text(Instant(milliseconds: Instant.nearest(key.integer ?? 0)), in: zone)
+      format.text(Instant(milliseconds: Instant.clamped(key.integer ?? 0)), in: zone)
     case (.decimal(let pattern), .int(let value)): pattern.text(value)
     case (.decimal(let pattern), .double(let value)): pattern.text(value)
     case (_, .int(let value)): String(value)
@@ -46,12 +46,12 @@ enum ValueFormat {
   }
 
   /// Reads a number, a date with date math, or a boolean.
-  func number(_ json: JSON, now: Int64) throws(SearchFault) -> BucketKey {
+  func number(_ json: JSON, now: Int64) throws(SearchError) -> BucketKey {
     let text = json.text ?? json.serialized()
     switch self {
     case .date(let format, let zone):
       return .int(
-        try DateMath.moment(text, format, in: zone, now: now, roundsUp: false).milliseconds)
+        try DateMath.evaluate(text, format, in: zone, now: now, roundsUp: false).milliseconds)
     case .boolean:
       guard text == "true" || text == "false" else {
         throw .illegalArgument("Cannot parse boolean [\(text)], expected either [true] or [false]")
@@ -60,7 +60,7 @@ enum ValueFormat {
     default:
       if let value = Int64(text) { return .int(value) }
       guard let value = Double(text), !value.isNaN else {
-        throw SearchFault("number_format_exception", "For input string: \"\(text)\"")
+        throw SearchError("number_format_exception", "For input string: \"\(text)\"")
       }
       return .double(value)
     }

@@ -28,12 +28,12 @@ struct ValueSource {
   init(
     _ options: Options, _ kinds: [Kind], for type: String, _ aggregator: Aggregator,
     zone: TimeZone = .utc, takesMissing: Bool = true
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     (name, runner) = (try options.text("field"), aggregator.runner)
     script = try options.json("script").map(aggregator.context.script)
     needsScore = script?.source.components(separatedBy: "_score").count ?? 0 > 1
     let hint = try Self.valueType(options)
-    let (pattern, standIn) = (
+    let (pattern, missingValue) = (
       try options.text("format"), takesMissing ? options.json("missing") : nil
     )
     guard name != nil || script != nil else {
@@ -51,13 +51,13 @@ struct ValueSource {
     field = fields.first
     kind = (field?.type ?? hint).map(Self.kind) ?? kinds[0]
     guard kinds.contains(kind) else {
-      throw options.fault("value_type", "is not supported for aggregation [\(type)]")
+      throw options.invalidValue("value_type", "is not supported for aggregation [\(type)]")
     }
     isFloating =
       script == nil ? fields.contains(where: \.type.isFloating) : hint?.isFloating ?? true
     format = try Self.format(pattern, kind, field, zone)
-    guard let standIn else { return }
-    let key = try key(of: standIn, now: aggregator.context.now)
+    guard let missingValue else { return }
+    let key = try key(of: missingValue, now: aggregator.context.now)
     if let number = key.number, number != number.rounded() { isFloating = true }
     missing = normalized(key)
   }
@@ -68,11 +68,11 @@ struct ValueSource {
     "double": .double, "float": .double, "number": .double, "numeric": .double,
   ]
 
-  private static func valueType(_ options: Options) throws(SearchFault) -> FieldType? {
+  private static func valueType(_ options: Options) throws(SearchError) -> FieldType? {
     let (name, older) = (try options.text("value_type"), try options.text("valueType"))
     guard let name = name ?? older else { return nil }
     guard let type = valueTypes[name] else {
-      throw options.fault("value_type", "has the unknown value [\(name)]")
+      throw options.invalidValue("value_type", "has the unknown value [\(name)]")
     }
     return type
   }
@@ -87,7 +87,7 @@ struct ValueSource {
   }
 
   private static func format(_ pattern: String?, _ kind: Kind, _ field: Field?, _ zone: TimeZone)
-    throws(SearchFault) -> ValueFormat
+    throws(SearchError) -> ValueFormat
   {
     if kind == .date || field?.type == .dateRange {
       return .date(try pattern.map(DateFormat.init) ?? field?.format ?? .standard, zone)
@@ -107,12 +107,12 @@ struct ValueSource {
   var isNumeric: Bool { Self.numbers.contains(kind) }
 
   /// Reads a value in a request, such as `missing` or an element of `include`.
-  func key(of json: JSON, now: Int64) throws(SearchFault) -> BucketKey {
+  func key(of json: JSON, now: Int64) throws(SearchError) -> BucketKey {
     if isNumeric { return try format.number(json, now: now) }
     switch kind {
     case .point:
       guard let point = GeoPoint(json) else {
-        throw SearchFault("parse_exception", "unsupported symbol or value for a geo_point")
+        throw SearchError("parse_exception", "unsupported symbol or value for a geo_point")
       }
       return .int(point.stored)
     case .ip:
@@ -138,8 +138,8 @@ struct ValueSource {
 
   /// Calls `body` with each value of each document, in the order of the documents.
   func forEach(
-    _ part: FoundDocuments, _ body: (UInt32, BucketKey) throws(SearchFault) -> Void
-  ) throws(SearchFault) {
+    _ part: FoundDocuments, _ body: (UInt32, BucketKey) throws(SearchError) -> Void
+  ) throws(SearchError) {
     let column = column(in: part)
     let scores = needsScore ? try runner.matches(in: part) : nil
     var keys: [BucketKey] = []
@@ -182,7 +182,7 @@ struct ValueSource {
 
   /// The values as ordinals; nil if they come from a script, are ranges or points, or have no
   /// column in the segment.
-  func ordinals(in part: FoundDocuments) throws(SearchFault) -> OrdinalColumn? {
+  func ordinals(in part: FoundDocuments) throws(SearchError) -> OrdinalColumn? {
     guard script == nil, kind != .range, kind != .point, let column = column(in: part) else {
       return nil
     }
@@ -211,7 +211,7 @@ struct ValueSource {
 
   /// With a field, the script runs for each value and sees it as `_value`.
   private func run(_ script: Script, _ variables: [String: ScriptValue], on keys: [BucketKey])
-    throws(SearchFault) -> [BucketKey]
+    throws(SearchError) -> [BucketKey]
   {
     guard name != nil else { return try self.keys(of: script.run(variables)) }
     var (variables, results) = (variables, [BucketKey]())
@@ -222,12 +222,12 @@ struct ValueSource {
     return results
   }
 
-  private func keys(of value: ScriptValue) throws(SearchFault) -> [BucketKey] {
+  private func keys(of value: ScriptValue) throws(SearchError) -> [BucketKey] {
     var values = [value]
     if case .list(let list) = value { values = list.values }
-    return try values.gathered { (value) throws(SearchFault) -> BucketKey? in
-      if isNumeric, case .date(let moment) = value.plain {
-        return normalized(.int(moment.milliseconds))
+    return try values.typedCompactMap { (value) throws(SearchError) -> BucketKey? in
+      if isNumeric, case .date(let date) = value.plain {
+        return normalized(.int(date.milliseconds))
       }
       if isNumeric, case .double(let number) = value { return normalized(.double(number)) }
       let json = try value.json()
@@ -251,7 +251,7 @@ struct ValueSource {
   }
 
   /// All values of a numeric source.
-  func numbers(_ found: [FoundDocuments]) throws(SearchFault) -> [Double] {
+  func numbers(_ found: [FoundDocuments]) throws(SearchError) -> [Double] {
     var numbers: [Double] = []
     numbers.reserveCapacity(found.documentCount)
     for part in found {
@@ -275,8 +275,8 @@ struct ValueSource {
   ///   - bucket: returns nil for a value that is in no bucket.
   func groups<Key: Hashable>(
     _ found: [FoundDocuments], isMonotonic: Bool = false, by bucket: (BucketKey) -> Key?
-  ) throws(SearchFault) -> [Key: [FoundDocuments]] {
-    try found.grouped { (part, groups) throws(SearchFault) in
+  ) throws(SearchError) -> [Key: [FoundDocuments]] {
+    try found.grouped { (part, groups) throws(SearchError) in
       if let column = try ordinals(in: part), column.isDense(for: part.documents.count) {
         groups = column.groups(of: part.documents, isMonotonic: isMonotonic, by: bucket)
         return
@@ -290,19 +290,19 @@ struct ValueSource {
 
 extension Aggregator {
   /// A field in each of the searched indices that has it.
-  func fields(named name: String) throws(SearchFault) -> [Field] {
+  func fields(named name: String) throws(SearchError) -> [Field] {
     if name == "_index" || name == "_id" { return [try Field(name, .keyword, .object([]))] }
     return runner.targets.compactMap { $0.index.mapping.field(name) }
   }
 
   /// Reads `time_zone`.
-  static func zone(_ options: Options) throws(SearchFault) -> TimeZone {
+  static func zone(_ options: Options) throws(SearchError) -> TimeZone {
     guard let json = options.json("time_zone") else { return .utc }
     if case .number = json, let hours = json.int, -18...18 ~= hours {
       return .fixed(secondsEast: hours * 3600)
     }
     guard let zone = json.text.flatMap({ TimeZone($0) }) else {
-      throw options.fault("time_zone", "Unknown time-zone ID: \(json.javaText)")
+      throw options.invalidValue("time_zone", "Unknown time-zone ID: \(json.javaText)")
     }
     return zone
   }

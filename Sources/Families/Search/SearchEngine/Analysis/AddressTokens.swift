@@ -28,7 +28,7 @@ struct AddressTokens {
         consumed = best.range.upperBound
       }
       StandardWords.forEach(in: text, lengthMax: lengthMax) { word in
-        guard word.upperBound > consumed, meter.take(0) else { return }
+        guard word.upperBound > consumed, meter.reserve(0) else { return }
         guard word.lowerBound < consumed else { return emit(word) }
         let base = consumed
         let rest = UnsafeBufferPointer(rebasing: text[base..<word.upperBound])

@@ -10,7 +10,7 @@ final class AnalysisMeter {
 
   let budget: StatementBudget?
   private var remainingBytes: Int
-  private var fault: SearchFault?
+  private var failure: SearchError?
 
   /// - Parameters:
   ///   - budget: nil for stored documents, which are never rejected.
@@ -21,33 +21,33 @@ final class AnalysisMeter {
   }
 
   /// - Returns: whether another `sizeBytes` may be allocated.
-  func take(_ sizeBytes: Int) -> Bool {
-    guard fault == nil else { return false }
+  func reserve(_ sizeBytes: Int) -> Bool {
+    guard failure == nil else { return false }
     remainingBytes -= sizeBytes
-    if remainingBytes < 0 { fault = .illegalArgument("analysis produces too many tokens") }
+    if remainingBytes < 0 { failure = .illegalArgument("analysis produces too many tokens") }
     if let budget {
-      do throws(SearchFault) { try PlanRunner.poll(budget, taking: sizeBytes) } catch {
-        fault = error
+      do throws(SearchError) { try PlanRunner.poll(budget, taking: sizeBytes) } catch {
+        failure = error
       }
     }
-    return fault == nil
+    return failure == nil
   }
 
   /// Stops analysis with an error, except for a stored document.
-  func fail(_ error: SearchFault) { if budget != nil, fault == nil { fault = error } }
+  func fail(_ error: SearchError) { if budget != nil, failure == nil { failure = error } }
 
   /// Appends a token, unless analysis has to stop.
   @discardableResult
   func add(_ token: AnalyzedToken, to tokens: inout [AnalyzedToken]) -> Bool {
     let growthBytes =
       tokens.count == tokens.capacity ? 2 * tokens.count * MemoryLayout<AnalyzedToken>.stride : 0
-    guard take(Self.tokenSizeBytes + token.bytes.count + growthBytes) else { return false }
+    guard reserve(Self.tokenSizeBytes + token.bytes.count + growthBytes) else { return false }
     tokens.append(token)
     return true
   }
 
   /// - Throws: the error that stopped the analysis, if any.
-  func check() throws(SearchFault) {
-    if let fault { throw fault }
+  func check() throws(SearchError) {
+    if let failure { throw failure }
   }
 }

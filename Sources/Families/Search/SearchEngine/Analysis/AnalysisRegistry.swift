@@ -28,24 +28,24 @@ final class AnalysisRegistry {
   /// - Parameters:
   ///   - index: the settings under the `index` key.
   ///   - isStored: whether the settings were accepted earlier, possibly by another release.
-  convenience init(_ index: JSON = .object([]), isStored: Bool = false) throws(SearchFault) {
+  convenience init(_ index: JSON = .object([]), isStored: Bool = false) throws(SearchError) {
     try self.init(index, new: isStored ? .null : index)
   }
 
   /// Checks the definitions in a request, which can refer to those of an index or of templates.
   /// - Parameter all: the settings with those of the request merged in.
-  static func check(_ new: IndexSettings, among all: IndexSettings) throws(SearchFault) {
+  static func check(_ new: IndexSettings, among all: IndexSettings) throws(SearchError) {
     _ = try AnalysisRegistry(all.nested["index"] ?? .null, new: new.nested["index"] ?? .null)
   }
 
   /// Checks the definitions in a template, which can refer to those of other templates.
-  static func check(template new: IndexSettings, among all: IndexSettings) throws(SearchFault) {
-    do throws(SearchFault) { try check(new, among: all) } catch {
+  static func check(template new: IndexSettings, among all: IndexSettings) throws(SearchError) {
+    do throws(SearchError) { try check(new, among: all) } catch {
       guard error.isMissingComponent else { throw error }
     }
   }
 
-  private init(_ index: JSON, new: JSON) throws(SearchFault) {
+  private init(_ index: JSON, new: JSON) throws(SearchError) {
     (settings, newSettings) = (index["analysis"] ?? .null, new["analysis"] ?? .null)
     limits = [
       .init(GramSizes.limitKeys.grams, index["max_ngram_diff"] ?? .null),
@@ -69,18 +69,18 @@ final class AnalysisRegistry {
 
   /// Runs code that reads a definition, leniently if that is a stored one.
   private func reading<Value>(
-    _ kind: String, _ name: String, _ body: () throws(SearchFault) -> Value
+    _ kind: String, _ name: String, _ body: () throws(SearchError) -> Value
   )
-    throws(SearchFault) -> Value
+    throws(SearchError) -> Value
   {
     settings[kind]?[name] == nil || isNew(kind, name) ? try body() : try Options.readingStored(body)
   }
 
-  func analyzer(_ name: String) throws(SearchFault) -> Analyzer {
+  func analyzer(_ name: String) throws(SearchError) -> Analyzer {
     if let known = analyzers[name] { return known }
     let definition = settings["analyzer"]?[name]
-    let analyzer = try reading("analyzer", name) { () throws(SearchFault) in
-      try Options.read(definition, of: .component(name)) { (options) throws(SearchFault) in
+    let analyzer = try reading("analyzer", name) { () throws(SearchError) in
+      try Options.read(definition, of: .component(name)) { (options) throws(SearchError) in
         let type =
           try options.text("type")
           ?? (definition != nil ? "custom" : name == "default" ? "standard" : name)
@@ -96,7 +96,7 @@ final class AnalysisRegistry {
   }
 
   /// The default analyzer, for fields whose mapping does not specify one.
-  func standard(forSearch: Bool) throws(SearchFault) -> Analyzer {
+  func defaultAnalyzer(forSearch: Bool) throws(SearchError) -> Analyzer {
     let own = settings["analyzer"]
     if forSearch, own?["default_search"] != nil { return try analyzer("default_search") }
     return try analyzer(own?["default"] == nil ? "standard" : "default")
@@ -108,7 +108,7 @@ final class AnalysisRegistry {
     return json.stringValue == nil ? json.list : json.names.map(JSON.string)
   }
 
-  private func custom(_ name: String, _ options: Options) throws(SearchFault) -> Analyzer {
+  private func custom(_ name: String, _ options: Options) throws(SearchError) -> Analyzer {
     try options.unsupported("offset_gap")
     guard let tokenizer = options.json("tokenizer") else {
       throw .illegalArgument(
@@ -125,7 +125,7 @@ final class AnalysisRegistry {
   func analyzer(
     _ name: String, _ tokenizer: JSON?, filters: [JSON], characterFilters: [JSON],
     positionGap: Int? = nil
-  ) throws(SearchFault) -> Analyzer {
+  ) throws(SearchError) -> Analyzer {
     if tokenizer == nil {
       for json in filters where !TokenFilters.isNormalizing(part(json, "filter").type) {
         try Options.reject(
@@ -140,13 +140,13 @@ final class AnalysisRegistry {
       positionGap: min(positionGap ?? Analyzer.valueGap, 1 << 20))
   }
 
-  func normalizer(_ name: String) throws(SearchFault) -> Analyzer {
+  func normalizer(_ name: String) throws(SearchError) -> Analyzer {
     guard
       let definition = settings["normalizer"]?[name]
         ?? (name == "lowercase" ? ["filter": .string(name)] : nil)
-    else { throw SearchFault("mapper_parsing_exception", "normalizer [\(name)] not found") }
-    return try reading("normalizer", name) { () throws(SearchFault) in
-      try Options.read(definition, of: .component(name)) { (options) throws(SearchFault) in
+    else { throw SearchError("mapper_parsing_exception", "normalizer [\(name)] not found") }
+    return try reading("normalizer", name) { () throws(SearchError) in
+      try Options.read(definition, of: .component(name)) { (options) throws(SearchError) in
         let type = try options.choice("type", ["custom", "lowercase"])
         if options.has("tokenizer") {
           try Options.reject(
@@ -162,13 +162,13 @@ final class AnalysisRegistry {
   // Components.
 
   private static func unknown(_ kind: String, _ name: String, _ type: String, isDefined: Bool)
-    -> SearchFault
+    -> SearchError
   {
     if unsupported.contains(type) || pluginPrefixes.contains(where: type.hasPrefix) {
       return .unsupported("the \(kind) [\(type)]")
     }
     guard isDefined else {
-      return SearchFault(
+      return SearchError(
         "illegal_argument_exception",
         "failed to find global \(kind) \(kind == "analyzer" ? "" : "under ")[\(name)]",
         isMissingComponent: true)
@@ -194,15 +194,15 @@ final class AnalysisRegistry {
   ///   can no longer be made, so that its index still opens.
   private func component<Value>(
     _ json: JSON, _ kind: String, fallback: @autoclosure () -> Value,
-    _ make: (_ type: String, Options, _ isBuiltIn: Bool) throws(SearchFault) -> Value?
-  ) throws(SearchFault) -> (name: String, value: Value) {
+    _ make: (_ type: String, Options, _ isBuiltIn: Bool) throws(SearchError) -> Value?
+  ) throws(SearchError) -> (name: String, value: Value) {
     let (name, type, definition) = part(json, kind)
-    func read() throws(SearchFault) -> Value {
-      do throws(SearchFault) {
+    func read() throws(SearchError) -> Value {
+      do throws(SearchError) {
         let value = try Options.read(
           .object(limits + (definition?.members ?? [])), of: .component(name)
         ) {
-          (options) throws(SearchFault) in try make(type, options, definition == nil)
+          (options) throws(SearchError) in try make(type, options, definition == nil)
         }
         guard let value else { throw Self.unknown(kind, name, type, isDefined: definition != nil) }
         return value
@@ -219,25 +219,25 @@ final class AnalysisRegistry {
     )
   }
 
-  func tokenizer(_ json: JSON) throws(SearchFault) -> Tokenizer {
+  func tokenizer(_ json: JSON) throws(SearchError) -> Tokenizer {
     let (name, made) = try component(json, "tokenizer", fallback: Tokenizers.standard()) {
-      (type, options, _) throws(SearchFault) in try Tokenizers.make(type, options)
+      (type, options, _) throws(SearchError) in try Tokenizers.make(type, options)
     }
     var tokenizer = made
     tokenizer.name = name
     return tokenizer
   }
 
-  private func characterFilter(_ json: JSON) throws(SearchFault) -> CharacterFilter {
+  private func characterFilter(_ json: JSON) throws(SearchError) -> CharacterFilter {
     let identity: CharacterFilters.Change = { text, _ in text }
     let (name, change) = try component(json, "char_filter", fallback: identity) {
-      (type, options, _) throws(SearchFault) in try CharacterFilters.make(type, options)
+      (type, options, _) throws(SearchError) in try CharacterFilters.make(type, options)
     }
     return CharacterFilter(name: name, apply: change)
   }
 
   /// Builds the token filters that follow the stages of `start`.
-  private func chain(_ list: [JSON], after start: Analyzer) throws(SearchFault) -> [TokenFilter] {
+  private func chain(_ list: [JSON], after start: Analyzer) throws(SearchError) -> [TokenFilter] {
     var (filters, before) = ([TokenFilter](), start)
     for json in list {
       let filter = try filter(json, after: before)
@@ -247,10 +247,10 @@ final class AnalysisRegistry {
     return filters
   }
 
-  private func filter(_ json: JSON, after before: Analyzer) throws(SearchFault) -> TokenFilter {
+  private func filter(_ json: JSON, after before: Analyzer) throws(SearchError) -> TokenFilter {
     let name = part(json, "filter").name
     var filter = try component(json, "filter", fallback: TokenFilter { _, _ in }) {
-      (type, options, isBuiltIn) throws(SearchFault) -> TokenFilter? in
+      (type, options, isBuiltIn) throws(SearchError) -> TokenFilter? in
       switch type {
       case "synonym", "synonym_graph":
         for filter in before.filters where filter.synonymRole == .refused {
@@ -261,7 +261,7 @@ final class AnalysisRegistry {
         let analyzer = Analyzer("", before.characterFilters, before.tokenizer, applied)
         return try SynonymFilter(options, isGraph: type != "synonym", after: analyzer).filter
       case "multiplexer":
-        let branches = try (options.texts("filters") ?? []).map { (names) throws(SearchFault) in
+        let branches = try (options.texts("filters") ?? []).map { (names) throws(SearchError) in
           try inner(JSON.string(names).names, of: name, after: before)
         }
         return .multiplexer(branches, keepsOriginal: try options.flag("preserve_original") ?? true)
@@ -284,7 +284,7 @@ final class AnalysisRegistry {
 
   /// Builds the filters nested inside another filter.
   private func inner(_ names: [String], of owner: String, after before: Analyzer)
-    throws(SearchFault) -> [TokenFilter]
+    throws(SearchError) -> [TokenFilter]
   {
     guard openFilters.insert(owner).inserted else {
       throw .illegalArgument("[\(owner)] filter refers to itself")

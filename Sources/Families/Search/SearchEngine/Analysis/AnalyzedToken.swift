@@ -16,7 +16,7 @@ struct AnalyzedToken: Equatable {
   var text: String { String(decoding: bytes, as: UTF8.self) }
 
   /// A copy of the token that spans one position.
-  var alone: AnalyzedToken {
+  var withUnitLength: AnalyzedToken {
     var token = self
     token.length = 1
     return token

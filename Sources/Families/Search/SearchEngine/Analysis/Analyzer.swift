@@ -41,11 +41,11 @@ final class Analyzer {
       name, characterFilters, tokenizer, filters + [filter], positionGap: positionGap)
   }
 
-  func tokens(in text: String, _ budget: StatementBudget) throws(SearchFault) -> [AnalyzedToken] {
+  func tokens(in text: String, _ budget: StatementBudget) throws(SearchError) -> [AnalyzedToken] {
     try tokens(in: text, AnalysisMeter(budget))
   }
 
-  func tokens(in text: String, _ meter: AnalysisMeter) throws(SearchFault) -> [AnalyzedToken] {
+  func tokens(in text: String, _ meter: AnalysisMeter) throws(SearchError) -> [AnalyzedToken] {
     try stream(of: text, meter).tokens
   }
 
@@ -55,7 +55,7 @@ final class Analyzer {
   func stream(
     of text: String, _ meter: AnalysisMeter, filtered: ([UInt8]) -> Void = { _ in },
     stage: (TokenStream) -> Void = { _ in }
-  ) throws(SearchFault) -> TokenStream {
+  ) throws(SearchError) -> TokenStream {
     let original = Array(text.utf8)
     var text = FilteredText(original)
     for filter in characterFilters {
@@ -85,16 +85,16 @@ final class Analyzer {
   @inline(__always)
   func forEachTerm(
     in text: String, _ meter: AnalysisMeter, _ body: (UnsafeRawBufferPointer, Int) -> Void
-  ) throws(SearchFault) -> Int {
+  ) throws(SearchError) -> Int {
     guard let wordFilters, let rule = tokenizer.rule else {
       let stream = try stream(of: text, meter)
-      _ = meter.take(2 * stream.tokens.reduce(0) { $0 + 16 + $1.bytes.count })
+      _ = meter.reserve(2 * stream.tokens.reduce(0) { $0 + 16 + $1.bytes.count })
       try meter.check()
       for token in stream.tokens { token.bytes.withUnsafeBytes { body($0, token.position) } }
       return stream.endPosition
     }
     // The caller keeps each word with its position, in arrays that double.
-    var isStopped = !meter.take(10 * text.utf8.count)
+    var isStopped = !meter.reserve(10 * text.utf8.count)
     try meter.check()
     var position = -1
     // The buffer is reused for each word.
@@ -105,7 +105,7 @@ final class Analyzer {
         let written = UnsafeBufferPointer(rebasing: bytes[range])
         position += 1
         if wordFilters.isEmpty { return body(UnsafeRawBufferPointer(written), position) }
-        if position & 0xFF == 0xFF { isStopped = !meter.take(0) }
+        if position & 0xFF == 0xFF { isStopped = !meter.reserve(0) }
         if isStopped { return }
         word.removeAll(keepingCapacity: true)
         word.append(contentsOf: written)

@@ -5,10 +5,10 @@ import EngineAPI
 /// **Source:** Elasticsearch documentation, "Built-in analyzer reference" and "Language analyzers".
 enum BuiltInAnalyzers {
   /// - Returns: nil if `type` is not a built-in analyzer.
-  static func make(_ name: String, type: String, _ options: Options) throws(SearchFault)
+  static func make(_ name: String, type: String, _ options: Options) throws(SearchError)
     -> Analyzer?
   {
-    func stop(_ standard: String) throws(SearchFault) -> [TokenFilter] {
+    func stop(_ standard: String) throws(SearchError) -> [TokenFilter] {
       let words = try StopLists.words(options, default: standard, caseOption: "stopwords_case")
       return words.isEmpty ? [] : [named("stop", TokenFilters.stop(words))]
     }
@@ -49,26 +49,26 @@ enum BuiltInAnalyzers {
     return filter
   }
 
-  private static func stemmer(_ name: String) throws(SearchFault) -> TokenFilter {
+  private static func stemmer(_ name: String) throws(SearchError) -> TokenFilter {
     named("stemmer", try Stemmers.filter(name))
   }
 
-  private static func filter(_ type: String) throws(SearchFault) -> TokenFilter {
-    let filter = try Options.read(nil, of: .component(type)) { (options) throws(SearchFault) in
+  private static func filter(_ type: String) throws(SearchError) -> TokenFilter {
+    let filter = try Options.read(nil, of: .component(type)) { (options) throws(SearchError) in
       try TokenFilters.make(type, options, isBuiltIn: true)
     }
     return named(type, filter ?? TokenFilter { _, _ in })
   }
 
-  private static func tokenizer(_ type: String, _ options: Options) throws(SearchFault) -> Tokenizer
+  private static func tokenizer(_ type: String, _ options: Options) throws(SearchError) -> Tokenizer
   {
     var tokenizer = try Tokenizers.make(type, options) ?? Tokenizers.standard()
     tokenizer.name = type
     return tokenizer
   }
 
-  private static func tokenizer(_ type: String) throws(SearchFault) -> Tokenizer {
-    try Options.read(nil, of: .component(type)) { (options) throws(SearchFault) in
+  private static func tokenizer(_ type: String) throws(SearchError) -> Tokenizer {
+    try Options.read(nil, of: .component(type)) { (options) throws(SearchError) in
       try tokenizer(type, options)
     }
   }
@@ -109,8 +109,8 @@ enum BuiltInAnalyzers {
 
   private static func language(
     _ name: String, _ type: String, _ options: Options,
-    stop: (String) throws(SearchFault) -> [TokenFilter]
-  ) throws(SearchFault) -> Analyzer? {
+    stop: (String) throws(SearchError) -> [TokenFilter]
+  ) throws(SearchError) -> Analyzer? {
     // Earlier releases accepted the name of any stemmer as an analyzer.
     let isFormer = Options.isLenient && (try? Stemmers.filter(type)) != nil
     guard let stages = languages[type] ?? (isFormer ? "lowercase stop stem:\(type)" : nil) else {

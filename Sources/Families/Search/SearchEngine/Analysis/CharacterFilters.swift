@@ -6,7 +6,7 @@ enum CharacterFilters {
   typealias Change = (FilteredText, AnalysisMeter) -> FilteredText
 
   /// - Returns: nil if `type` is not a known character filter.
-  static func make(_ type: String, _ options: Options) throws(SearchFault) -> Change? {
+  static func make(_ type: String, _ options: Options) throws(SearchError) -> Change? {
     switch type {
     case "html_strip": return HTMLStripper(keeping: try options.names("escaped_tags") ?? []).strip
     case "mapping":
@@ -30,7 +30,7 @@ enum CharacterFilters {
     let matches = pattern.matches(in: text.bytes, limit: limit, meter)
     guard !matches.isEmpty else { return text }
     let template: JavaReplacement
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       template = try JavaReplacement(replacement, for: pattern.compiled)
     } catch {
       meter.fail(.illegalArgument(error.message))
@@ -42,14 +42,14 @@ enum CharacterFilters {
       guard let whole = match[0] else { continue }
       let sizeBytes = template.sizeBytes(for: match)
       size += sizeBytes - whole.count
-      guard size <= sizeBytesMax, meter.take(96 + sizeBytes) else { return nil }
+      guard size <= sizeBytesMax, meter.reserve(96 + sizeBytes) else { return nil }
       changes.append((whole, template.bytes(for: match, in: text.bytes)))
     }
     return text.replacing(changes, meter)
   }
 
   /// Rules such as `ph => f`. Of several that match, the longest wins.
-  static func mapping(_ lines: [String], isGiven: Bool = true) throws(SearchFault) -> Change {
+  static func mapping(_ lines: [String], isGiven: Bool = true) throws(SearchError) -> Change {
     if !isGiven {
       try Options.reject(
         .illegalArgument("mapping requires either `mappings` or `mappings_path` to be configured"))
@@ -69,7 +69,7 @@ enum CharacterFilters {
     return { [rules] text, meter in
       var changes: [(range: Range<Int>, bytes: [UInt8])] = []
       var offset = 0
-      scan: while offset < text.bytes.count, meter.take(48) {
+      scan: while offset < text.bytes.count, meter.reserve(48) {
         for length in lengths[text.bytes[offset]] ?? [] where offset + length <= text.bytes.count {
           guard let bytes = rules[Array(text.bytes[offset..<offset + length])] else { continue }
           changes.append((offset..<offset + length, bytes))

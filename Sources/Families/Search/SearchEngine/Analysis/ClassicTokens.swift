@@ -18,12 +18,12 @@ struct ClassicTokens {
 
   static func tokenizer(lengthMax: Int) -> Tokenizer {
     Tokenizer { bytes, meter in
-      guard meter.take(16 * bytes.count) else { return [] }
+      guard meter.reserve(16 * bytes.count) else { return [] }
       let (scanner, offsets) = (
         ClassicTokens(text: bytes.scalars), bytes.characterStarts + [bytes.count]
       )
       var (tokens, start, increment) = ([AnalyzedToken](), 0, 1)
-      while start < scanner.text.count, meter.take(0) {
+      while start < scanner.text.count, meter.reserve(0) {
         guard let (end, type, hasFinalDot) = scanner.match(at: start) else {
           start += 1
           continue

@@ -9,31 +9,31 @@ final class FieldAnalysis {
   init(_ registry: AnalysisRegistry) { self.registry = registry }
 
   /// - Returns: nil for a field whose values are indexed verbatim.
-  func indexAnalyzer(for field: Field) throws(SearchFault) -> Analyzer? {
+  func indexAnalyzer(for field: Field) throws(SearchError) -> Analyzer? {
     if let known = indexAnalyzers[field.name] { return known }
     let analyzer = try make(field, field.analyzerName, forSearch: false)
     indexAnalyzers[field.name] = .some(analyzer)
     return analyzer
   }
 
-  func searchAnalyzer(for field: Field) throws(SearchFault) -> Analyzer? {
+  func searchAnalyzer(for field: Field) throws(SearchError) -> Analyzer? {
     if let known = searchAnalyzers[field.name] { return known }
     let analyzer = try make(field, field.searchAnalyzerName ?? field.analyzerName, forSearch: true)
     searchAnalyzers[field.name] = .some(analyzer)
     return analyzer
   }
 
-  private func make(_ field: Field, _ name: String?, forSearch: Bool) throws(SearchFault)
+  private func make(_ field: Field, _ name: String?, forSearch: Bool) throws(SearchError)
     -> Analyzer?
   {
     guard field.type.isText || field.type == .tokenCount else {
-      return try field.normalizerName.map { (name) throws(SearchFault) in
+      return try field.normalizerName.map { (name) throws(SearchError) in
         try registry.normalizer(name)
       }
     }
     let base =
       if let name { try registry.analyzer(name) } else {
-        try registry.standard(forSearch: forSearch)
+        try registry.defaultAnalyzer(forSearch: forSearch)
       }
     guard field.type == .searchAsYouType else { return base }
     if field.isPrefixField {

@@ -35,7 +35,7 @@ struct FilteredText {
     -> FilteredText
   {
     guard !changes.isEmpty,
-      meter.take(2 * changes.reduce(bytes.count) { $0 + 16 + 17 * $1.bytes.count })
+      meter.reserve(2 * changes.reduce(bytes.count) { $0 + 16 + 17 * $1.bytes.count })
     else { return self }
     var (result, list, copied) = ([UInt8](), [Correction](), 0)
     for (range, replacement) in changes {

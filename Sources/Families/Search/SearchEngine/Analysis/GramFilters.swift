@@ -3,7 +3,7 @@ import EngineAPI
 /// Elasticsearch's token filters that split or join tokens.
 enum GramFilters {
   /// - Returns: nil if `type` is not one of these filters.
-  static func make(_ type: String, _ options: Options, isBuiltIn: Bool) throws(SearchFault)
+  static func make(_ type: String, _ options: Options, isBuiltIn: Bool) throws(SearchError)
     -> TokenFilter?
   {
     switch type {
@@ -24,7 +24,7 @@ enum GramFilters {
     }
   }
 
-  private static func grams(isEdge: Bool, _ options: Options, _ isBuiltIn: Bool) throws(SearchFault)
+  private static func grams(isEdge: Bool, _ options: Options, _ isBuiltIn: Bool) throws(SearchError)
     -> TokenFilter
   {
     let sizes = try GramSizes(options, isEdge: isEdge, defaultMax: isEdge && isBuiltIn ? 1 : 2)
@@ -41,12 +41,12 @@ enum GramFilters {
   }
 
   /// One token of the sorted, distinct terms; none if it would exceed `max_output_size`.
-  static func fingerprint(_ options: Options) throws(SearchFault) -> TokenFilter {
+  static func fingerprint(_ options: Options) throws(SearchError) -> TokenFilter {
     let separator = (try options.text("separator") ?? " ").unicodeScalars.prefix(1).utf8Bytes
     let lengthMax = try options.int("max_output_size") ?? 255
     return TokenFilter(synonymRole: .refused) { stream, meter in
       guard !stream.tokens.isEmpty,
-        meter.take(stream.tokens.reduce(0) { $0 + 72 + 2 * $1.bytes.count })
+        meter.reserve(stream.tokens.reduce(0) { $0 + 72 + 2 * $1.bytes.count })
       else { return }
       let words = Set(stream.tokens.map(\.bytes)).sorted { $0.lexicographicallyPrecedes($1) }
       let token = AnalyzedToken(
@@ -57,7 +57,7 @@ enum GramFilters {
     }
   }
 
-  private static func commonGrams(_ options: Options, _ isBuiltIn: Bool) throws(SearchFault)
+  private static func commonGrams(_ options: Options, _ isBuiltIn: Bool) throws(SearchError)
     -> TokenFilter
   {
     let common = try WordSet(
@@ -87,7 +87,7 @@ enum GramFilters {
     }
   }
 
-  private static func decompounder(_ options: Options) throws(SearchFault) -> TokenFilter {
+  private static func decompounder(_ options: Options) throws(SearchError) -> TokenFilter {
     let words = try WordSet(
       options, "word_list", caseOption: "word_list_case", requiredBy: "dictionary_decompounder")
     let wordMin = try options.int("min_word_size", from: 0) ?? 5
@@ -99,7 +99,7 @@ enum GramFilters {
       guard add(token), starts.count > wordMin else { return }
       for first in starts.indices {
         let last = min(first + partMax, starts.count - 1)
-        guard meter.take(8 * (last - first)) else { return }
+        guard meter.reserve(8 * (last - first)) else { return }
         let parts = stride(from: first + partMin, through: last, by: 1).lazy
           .map { Array(token.bytes[starts[first]..<starts[$0]]) }.filter(words.contains)
         for part in Array(parts).suffix(keepsLongest ? 1 : .max) { _ = add(token.with(part)) }
@@ -108,11 +108,11 @@ enum GramFilters {
   }
 
   /// `pattern_capture`: a token for each group of each match, in the order of their starts.
-  private static func captures(_ options: Options) throws(SearchFault) -> TokenFilter {
+  private static func captures(_ options: Options) throws(SearchError) -> TokenFilter {
     guard let sources = try options.texts("patterns") else {
       throw .illegalArgument("required setting 'patterns' is missing for token filter")
     }
-    let patterns = try sources.map { (source) throws(SearchFault) in try Pattern(source) }
+    let patterns = try sources.map { (source) throws(SearchError) in try Pattern(source) }
     let keepsOriginal = try options.flag("preserve_original") ?? true
     return .expanding { token, meter, add in
       let ranges = patterns.flatMap { $0.matches(in: token.bytes, meter) }
@@ -145,7 +145,7 @@ enum GramFilters {
         }
         run = []
       }
-      for (index, token) in stream.tokens.enumerated() where meter.take(16 * token.bytes.count) {
+      for (index, token) in stream.tokens.enumerated() where meter.reserve(16 * token.bytes.count) {
         let isPaired = types.contains(token.type)
         if !isPaired || run.last?.end != token.start { flush() }
         guard isPaired else {
@@ -168,7 +168,7 @@ enum GramFilters {
   /// Flattens a token graph, because an index cannot store one. Each node moves to its greatest
   /// distance from the start.
   private static func flatten(_ stream: inout TokenStream, _ meter: AnalysisMeter) {
-    guard meter.take(256 * stream.tokens.count) else { return }
+    guard meter.reserve(256 * stream.tokens.count) else { return }
     var depths: [Int: Int] = [:]
     var furthest = (node: 0, depth: 0)
     for token in stream.tokens {

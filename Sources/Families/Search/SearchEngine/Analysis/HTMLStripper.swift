@@ -39,7 +39,7 @@ struct HTMLStripper {
   func strip(_ text: FilteredText, _ meter: AnalysisMeter) -> FilteredText {
     var changes: [(range: Range<Int>, bytes: [UInt8])] = []
     var (finder, offset, sectionEnd) = (Finder(text.bytes), 0, Int?.none)
-    while offset < text.bytes.count, meter.take(32) {
+    while offset < text.bytes.count, meter.reserve(32) {
       var change: (end: Int, bytes: [UInt8]?)?
       if let end = sectionEnd {
         (offset, change, sectionEnd) = (end - 3, (end, []), nil)

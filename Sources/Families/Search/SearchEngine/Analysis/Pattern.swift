@@ -20,9 +20,9 @@ struct Pattern {
   init(
     _ source: String, _ dialect: PCREPattern.Dialect = .java, flags: String = "",
     matchesWhole: Bool = false
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     self.source = source
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       compiled = try PCREPattern(source, dialect, flags: flags, matchesWhole: matchesWhole)
     } catch { throw .illegalArgument("invalid regular expression [\(source)]: \(error.message)") }
   }
@@ -35,13 +35,13 @@ struct Pattern {
   init(
     _ options: Options, _ dialect: PCREPattern.Dialect = .java, default standard: String = "",
     isRequired: Bool = false
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     let given = try options.text("pattern")
     if given == nil, isRequired {
       try Options.reject(.illegalArgument("pattern is missing for \(options.owner.description)"))
     }
     let source = given ?? standard
-    do throws(SearchFault) {
+    do throws(SearchError) {
       let names = dialect == .java ? try options.text("flags") : nil
       let flags = try Self.letters(names ?? "", Self.javaFlags, "regex")
       self = try Pattern(source, dialect, flags: flags)
@@ -53,7 +53,7 @@ struct Pattern {
   }
 
   /// A pattern for whole terms in Lucene's syntax, with the options of a `regexp` query.
-  init(term source: String, _ options: JSON = .object([])) throws(SearchFault) {
+  init(term source: String, _ options: JSON = .object([])) throws(SearchError) {
     let names = options["flags"]?.text ?? ""
     var enabled = try Self.letters(names.isEmpty ? "ALL" : names, Self.operators, "regexp")
     if let bits = options["flags_value"]?.int {
@@ -66,9 +66,9 @@ struct Pattern {
 
   /// Translates flags such as `MULTILINE|DOTALL`.
   private static func letters(_ names: String, _ table: [String: String], _ kind: String)
-    throws(SearchFault) -> String
+    throws(SearchError) -> String
   {
-    try names.uppercased().split(separator: "|").map { (name) throws(SearchFault) in
+    try names.uppercased().split(separator: "|").map { (name) throws(SearchError) in
       guard let letters = table[String(name)] else {
         throw .illegalArgument("Unknown \(kind) flag [\(name)]")
       }
@@ -76,34 +76,34 @@ struct Pattern {
     }.joined()
   }
 
-  func matches(in text: [UInt8], limit: Int = .max, _ budget: StatementBudget?) throws(SearchFault)
+  func matches(in text: [UInt8], limit: Int = .max, _ budget: StatementBudget?) throws(SearchError)
     -> [PCREPattern.Match]
   {
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       return try compiled.matches(in: text, limit: limit, budget: budget)
     } catch {
-      if case .stopped(let stop) = error { throw PlanRunner.fault(for: stop) }
+      if case .stopped(let stop) = error { throw PlanRunner.searchError(for: stop) }
       throw .illegalArgument("regular expression [\(source)] failed: \(error.message)")
     }
   }
 
   /// Finds matches for an analyzer, and reports failures through its meter.
   func matches(in text: [UInt8], limit: Int = .max, _ meter: AnalysisMeter) -> [PCREPattern.Match] {
-    do throws(SearchFault) {
+    do throws(SearchError) {
       let found = try matches(in: text, limit: limit, meter.budget)
-      return meter.take(found.count * (128 + 48 * compiled.groupCount)) ? found : []
+      return meter.reserve(found.count * (128 + 48 * compiled.groupCount)) ? found : []
     } catch {
       meter.fail(error)
       return []
     }
   }
 
-  func hasMatch(in text: [UInt8], _ budget: StatementBudget?) throws(SearchFault) -> Bool {
+  func hasMatch(in text: [UInt8], _ budget: StatementBudget?) throws(SearchError) -> Bool {
     try !matches(in: text, limit: 1, budget).isEmpty
   }
 
   /// The parts of a text between the matches, as Java's `split` with a limit gives them.
-  func split(_ text: String, _ budget: StatementBudget, countMax: Int = .max) throws(SearchFault)
+  func split(_ text: String, _ budget: StatementBudget, countMax: Int = .max) throws(SearchError)
     -> [String]
   {
     let bytes = Array(text.utf8)

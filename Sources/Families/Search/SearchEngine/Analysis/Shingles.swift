@@ -13,7 +13,7 @@ struct Shingles {
   /// Only shingles of one size, for `search_as_you_type`.
   init(size: Int) { sizes = size...size }
 
-  init(_ options: Options) throws(SearchFault) {
+  init(_ options: Options) throws(SearchError) {
     let least = try options.int("min_shingle_size", from: 2) ?? 2
     let most = try options.int("max_shingle_size", from: 2) ?? 2
     if least > most {
@@ -45,12 +45,12 @@ struct Shingles {
     for (index, word) in words.enumerated() {
       var (shingle, increment, hasWord) = (word, 1, word.type != Self.fillerType)
       if keepsWords, hasWord {
-        meter.add(word.alone, increment: 1, to: &result)
+        meter.add(word.withUnitLength, increment: 1, to: &result)
         increment = 0
       }
       shingle.type = "shingle"
       for (number, next) in words[(index + 1)...].prefix(sizes.upperBound - 1).enumerated() {
-        guard meter.take(separator.count + next.bytes.count) else { return }
+        guard meter.reserve(separator.count + next.bytes.count) else { return }
         shingle.bytes += separator + next.bytes
         shingle.end = next.end
         hasWord = hasWord || next.type != Self.fillerType

@@ -5,7 +5,7 @@ import TextAnalysis
 enum StopLists {
   /// Reads `stopwords`, a list of words and names of lists.
   static func words(_ options: Options, default standard: String, caseOption: String)
-    throws(SearchFault) -> WordSet
+    throws(SearchError) -> WordSet
   {
     try options.unsupported("stopwords_path")
     let items = try options.names("stopwords") ?? [standard]

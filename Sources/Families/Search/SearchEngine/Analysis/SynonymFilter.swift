@@ -22,7 +22,7 @@ struct SynonymFilter {
   private let isGraph: Bool
 
   /// - Parameter analyzer: the stages before this filter, which the rules are analyzed with.
-  init(_ options: Options, isGraph: Bool, after analyzer: Analyzer) throws(SearchFault) {
+  init(_ options: Options, isGraph: Bool, after analyzer: Analyzer) throws(SearchError) {
     self.isGraph = isGraph
     try options.unsupported("synonyms_path", "synonyms_set")
     try options.hint(.flag, "updateable")
@@ -38,8 +38,8 @@ struct SynonymFilter {
     // Rules are parsed again when the database opens, so their limit cannot depend on free memory.
     let meter = AnalysisMeter(
       nil, sizeBytesMax: lines.reduce(64 << 20) { $0 + 4096 * $1.utf8.count })
-    func phrases(_ texts: [String]) throws(SearchFault) -> [Phrase] {
-      try texts.gathered { (text) throws(SearchFault) -> Phrase? in
+    func phrases(_ texts: [String]) throws(SearchError) -> [Phrase] {
+      try texts.typedCompactMap { (text) throws(SearchError) -> Phrase? in
         let tokens = try analyzer.tokens(in: text.trimmed, meter)
         let isPhrase = tokens.enumerated().allSatisfy { $0 == $1.position && !$1.bytes.isEmpty }
         if tokens.isEmpty || !isPhrase {
@@ -63,7 +63,7 @@ struct SynonymFilter {
       let isEquivalence = sides.count == 1 && expands
       let outputs =
         sides.count > 1 ? try phrases(sides[1]) : expands ? inputs : Array(inputs.prefix(1))
-      _ = meter.take(16 * inputs.count * outputs.count)
+      _ = meter.reserve(16 * inputs.count * outputs.count)
       try meter.check()
       for input in inputs {
         add(input, isEquivalence ? outputs.filter { $0 != input } : outputs, isEquivalence)
@@ -71,7 +71,7 @@ struct SynonymFilter {
     }
   }
 
-  private static func failure(_ reason: String) -> SearchFault {
+  private static func failure(_ reason: String) -> SearchError {
     .illegalArgument("failed to build synonyms", cause: .illegalArgument(reason))
   }
 
@@ -138,12 +138,12 @@ struct SynonymFilter {
     let tokens = stream.tokens
     var pending: [Int: [(word: [UInt8], end: Int?, length: Int)]] = [:]
     var (result, index, matchEnd, keepsOriginal) = ([AnalyzedToken](), 0, 0, true)
-    while index < tokens.count || !pending.isEmpty, meter.take(0) {
+    while index < tokens.count || !pending.isEmpty, meter.reserve(0) {
       if index >= matchEnd, index < tokens.count {
         keepsOriginal = true
         if let (rule, count) = match(tokens, at: index) {
           (matchEnd, keepsOriginal) = (index + count, rule.keepsOriginal)
-          for output in rule.outputs where meter.take(96 * output.count) {
+          for output in rule.outputs where meter.reserve(96 * output.count) {
             let isSingle = output.count == 1
             for (number, word) in output.enumerated() {
               pending[index + number, default: []].append(
@@ -175,7 +175,7 @@ struct SynonymFilter {
 
   private func graph(_ stream: inout TokenStream, _ meter: AnalysisMeter) {
     var (result, index, shift) = ([AnalyzedToken](), 0, 0)
-    while index < stream.tokens.count, meter.take(0) {
+    while index < stream.tokens.count, meter.reserve(0) {
       var first = stream.tokens[index]
       first.position += shift
       guard let (rule, count) = match(stream.tokens, at: index) else {
@@ -187,7 +187,7 @@ struct SynonymFilter {
       first.position -= max(0, stream.increment(at: index) - 1)
       let matched = Array(stream.tokens[index..<index + count])
       var paths: [[AnalyzedToken]] = []
-      for output in rule.outputs where meter.take(256 * output.count) {
+      for output in rule.outputs where meter.reserve(256 * output.count) {
         paths.append(
           output.map {
             AnalyzedToken(

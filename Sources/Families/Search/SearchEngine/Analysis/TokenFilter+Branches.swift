@@ -15,7 +15,7 @@ extension TokenFilter {
   static func multiplexer(_ branches: [[TokenFilter]], keepsOriginal: Bool) -> TokenFilter {
     TokenFilter(synonymRole: keepsOriginal ? .skipped : .refused) { stream, meter in
       var result: [AnalyzedToken] = []
-      for token in stream.tokens where meter.take(0) {
+      for token in stream.tokens where meter.reserve(0) {
         var seen: Set<[UInt8]> = []
         for branch in (keepsOriginal ? [[]] : []) + branches {
           for var new in run(branch, on: token, stream.text, meter).tokens
@@ -33,7 +33,7 @@ extension TokenFilter {
   static func conditional(_ filters: [TokenFilter], _ predicate: TokenPredicate) -> TokenFilter {
     TokenFilter(usesKeywords: true) { stream, meter in
       var (result, shift) = ([AnalyzedToken](), 0)
-      for token in stream.tokens where meter.take(0) {
+      for token in stream.tokens where meter.reserve(0) {
         let single = run(
           predicate.accepts(token, meter) ? filters : [], on: token, stream.text, meter)
         for var new in single.tokens {
@@ -51,7 +51,7 @@ extension TokenFilter {
 struct TokenPredicate {
   private let script: Script
 
-  init(_ options: Options) throws(SearchFault) {
+  init(_ options: Options) throws(SearchError) {
     script = try Script(options.required("script"), nil, stepCountMax: 10_000)
   }
 
@@ -61,7 +61,7 @@ struct TokenPredicate {
       "startOffset": .int(token.start), "endOffset": .int(token.end),
       "keyword": .bool(token.isKeyword), "positionLength": .int(token.length),
     ]
-    do throws(SearchFault) { return try script.run(["token": .init(value)]).isTrue } catch {
+    do throws(SearchError) { return try script.run(["token": .init(value)]).isTrue } catch {
       meter.fail(error)
       return false
     }

@@ -27,7 +27,7 @@ struct TokenFilter {
     -> TokenFilter
   {
     var filter = TokenFilter(usesKeywords: skipsKeywords) { stream, meter in
-      for index in stream.tokens.indices where meter.take(stream.tokens[index].bytes.count) {
+      for index in stream.tokens.indices where meter.reserve(stream.tokens[index].bytes.count) {
         if skipsKeywords, stream.tokens[index].isKeyword { continue }
         stream.tokens[index].bytes = change(stream.tokens[index].bytes)
       }
@@ -43,7 +43,7 @@ struct TokenFilter {
   /// A filter that removes tokens and leaves gaps.
   static func keeping(_ isWanted: @escaping (AnalyzedToken, AnalysisMeter) -> Bool) -> TokenFilter {
     TokenFilter { stream, meter in
-      stream.replaceTokens(with: stream.tokens.filter { meter.take(0) && isWanted($0, meter) })
+      stream.replaceTokens(with: stream.tokens.filter { meter.reserve(0) && isWanted($0, meter) })
     }
   }
 
@@ -61,7 +61,7 @@ struct TokenFilter {
   ) -> TokenFilter {
     TokenFilter(synonymRole: synonymRole) { stream, meter in
       var result: [AnalyzedToken] = []
-      for token in stream.tokens where meter.take(8 * token.bytes.count) {
+      for token in stream.tokens where meter.reserve(8 * token.bytes.count) {
         parts(token, meter) { meter.add($0, to: &result) }
       }
       stream.replaceTokens(with: result)

@@ -5,7 +5,7 @@ import TextAnalysis
 enum TokenFilters {
   /// - Parameter isBuiltIn: whether the filter is used by its name, without a definition.
   /// - Returns: nil if there is no such type.
-  static func make(_ type: String, _ options: Options, isBuiltIn: Bool) throws(SearchFault)
+  static func make(_ type: String, _ options: Options, isBuiltIn: Bool) throws(SearchError)
     -> TokenFilter?
   {
     if let change = Normalizations.all[type] { return .each(change) }
@@ -22,7 +22,7 @@ enum TokenFilters {
   }
 
   private static func changing(_ type: String, _ options: Options, _ isBuiltIn: Bool)
-    throws(SearchFault) -> TokenFilter?
+    throws(SearchError) -> TokenFilter?
   {
     switch type {
     case "lowercase": return LetterCase.filter(try options.choice("language", LetterCase.languages))
@@ -86,7 +86,7 @@ enum TokenFilters {
     }
   }
 
-  private static func replacing(_ options: Options) throws(SearchFault) -> TokenFilter {
+  private static func replacing(_ options: Options) throws(SearchError) -> TokenFilter {
     let pattern = try Pattern(options, isRequired: true)
     let limit = try options.flag("all") == false ? 1 : Int.max
     let replacement = try options.text("replacement") ?? ""
@@ -98,7 +98,7 @@ enum TokenFilters {
     }
   }
 
-  private static func selecting(_ type: String, _ options: Options) throws(SearchFault)
+  private static func selecting(_ type: String, _ options: Options) throws(SearchError)
     -> TokenFilter?
   {
     switch type {
@@ -147,7 +147,7 @@ enum TokenFilters {
   static func unique(isPerPosition: Bool) -> TokenFilter {
     TokenFilter { stream, meter in
       var (seen, result) = (Set<[UInt8]>(), [AnalyzedToken]())
-      for (index, token) in stream.tokens.enumerated() where meter.take(32) {
+      for (index, token) in stream.tokens.enumerated() where meter.reserve(32) {
         let increment = stream.increment(at: index)
         if isPerPosition, increment > 0 { seen = [] }
         if seen.insert(token.bytes).inserted { meter.add(token, increment: increment, to: &result) }
@@ -177,7 +177,7 @@ struct WordSet {
   ///   - caseOption: the flag that makes the words case-insensitive.
   ///   - type: the filter's type, if the list is required.
   init(_ options: Options, _ name: String, caseOption: String?, requiredBy type: String? = nil)
-    throws(SearchFault)
+    throws(SearchError)
   {
     try options.unsupported(name + "_path")
     let words = try options.names(name)

@@ -38,7 +38,7 @@ struct Tokenizer {
       var tokens: [AnalyzedToken] = []
       text.withUnsafeBufferPointer { text in
         ranges(text, meter) { range, type in
-          guard meter.take(0) else { return false }
+          guard meter.reserve(0) else { return false }
           let token = AnalyzedToken(
             bytes: Array(text[range]), start: range.lowerBound, end: range.upperBound,
             position: tokens.count, type: type)

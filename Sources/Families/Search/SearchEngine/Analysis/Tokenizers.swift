@@ -4,7 +4,7 @@ import TextAnalysis
 /// Elasticsearch's tokenizers.
 enum Tokenizers {
   /// - Returns: nil if `type` is not a known tokenizer.
-  static func make(_ type: String, _ options: Options) throws(SearchFault) -> Tokenizer? {
+  static func make(_ type: String, _ options: Options) throws(SearchError) -> Tokenizer? {
     switch type {
     case "standard": return standard(lengthMax: try lengthMax(options))
     case "classic": return ClassicTokens.tokenizer(lengthMax: try lengthMax(options))
@@ -38,14 +38,14 @@ enum Tokenizers {
     }
   }
 
-  static func lengthMax(_ options: Options) throws(SearchFault) -> Int {
+  static func lengthMax(_ options: Options) throws(SearchError) -> Int {
     try options.int("max_token_length", from: 1) ?? Tokenizer.lengthMax
   }
 
   static func standard(lengthMax: Int = Tokenizer.lengthMax) -> Tokenizer {
     var tokenizer = Tokenizer.slicing(rule: .words(lengthMax: lengthMax)) { text, meter, add in
       StandardWords.forEach(in: text, lengthMax: lengthMax) { range in
-        if meter.take(0) { _ = add(range, StandardWords.type(of: text[range])) }
+        if meter.reserve(0) { _ = add(range, StandardWords.type(of: text[range])) }
       }
     }
     tokenizer.name = "standard"
@@ -71,7 +71,7 @@ enum Tokenizers {
           _ = add(range, "word")
           return
         }
-        guard meter.take(64 * range.count) else { return }
+        guard meter.reserve(64 * range.count) else { return }
         ThaiWords.forEach(in: Array(text[range])) {
           _ = add(range.lowerBound + $0.lowerBound..<range.lowerBound + $0.upperBound, "word")
         }
@@ -80,8 +80,8 @@ enum Tokenizers {
   }
 
   /// The prefixes of a path, or its suffixes with `reverse`. All have the same position.
-  private static func paths(_ options: Options) throws(SearchFault) -> Tokenizer {
-    func character(_ name: String) throws(SearchFault) -> Unicode.Scalar? {
+  private static func paths(_ options: Options) throws(SearchError) -> Tokenizer {
+    func character(_ name: String) throws(SearchError) -> Unicode.Scalar? {
       guard let text = try options.text(name) else { return nil }
       if text.utf16.count != 1 {
         try Options.reject(.illegalArgument("\(name) must be a one char value"))
@@ -95,7 +95,7 @@ enum Tokenizers {
     )
     try options.hint(.int, "buffer_size")
     return Tokenizer { text, meter in
-      guard !text.isEmpty, meter.take(16 * text.count) else { return [] }
+      guard !text.isEmpty, meter.reserve(16 * text.count) else { return [] }
       let marks = text.characterStarts.map { ($0, text.scalar(at: $0)) }
         .filter { $1.scalar == delimiter }.map { $0..<$1.end }
       // A delimiter belongs to the part after it, or in reverse to the part before it.
@@ -108,7 +108,7 @@ enum Tokenizers {
           isReversed
           ? bounds[index]..<bounds[bounds.count - 1 - skip]
           : bounds[skip]..<bounds[skip + index + 1]
-        guard meter.take(8 * range.count) else { break }
+        guard meter.reserve(8 * range.count) else { break }
         let bytes =
           replacement == delimiter
           ? Array(text[range])
@@ -141,13 +141,13 @@ enum Tokenizers {
     }
   }
 
-  private static func grams(isEdge: Bool, _ options: Options) throws(SearchFault) -> Tokenizer {
+  private static func grams(isEdge: Bool, _ options: Options) throws(SearchError) -> Tokenizer {
     let sizes = try GramSizes(options, isEdge: isEdge)
     let names = try options.names("token_chars") ?? []
     let kept = try CharacterClasses(names, custom: options.text("custom_token_chars") ?? "")
     return .slicing { text, meter, add in
       Tokenizer.forEachRun(in: text, lengthMax: .max, of: { names.isEmpty || kept.contains($0) }) {
-        if meter.take(16 * $0.count) { sizes.forEachRange(in: text[$0]) { add($0, "word") } }
+        if meter.reserve(16 * $0.count) { sizes.forEachRange(in: text[$0]) { add($0, "word") } }
       }
     }
   }
@@ -160,7 +160,7 @@ private struct CharacterClasses {
 
   /// - Parameter custom: the characters of the class `custom`; nil if a name can instead be a
   ///   single character.
-  init(_ names: [String], custom: String?) throws(SearchFault) {
+  init(_ names: [String], custom: String?) throws(SearchError) {
     for name in names {
       if let test = Self.test(custom == nil ? name : name.trimmed.lowercased()) {
         tests.append(test)
@@ -236,7 +236,7 @@ struct GramSizes {
   let max: Int
   let isEdge: Bool
 
-  init(_ options: Options, isEdge: Bool, defaultMax: Int = 2) throws(SearchFault) {
+  init(_ options: Options, isEdge: Bool, defaultMax: Int = 2) throws(SearchError) {
     min = try options.int("min_gram", from: 1) ?? 1
     let max = try options.int("max_gram", from: 1) ?? defaultMax
     if min > max {

@@ -41,8 +41,8 @@ struct WordDelimiter {
   private let protectedWords: WordSet
   private var kinds: [Unicode.Scalar: Kind] = [:]
 
-  init(_ options: Options, isGraph: Bool) throws(SearchFault) {
-    func kind(_ letters: String, _ digits: String, _ standard: Bool) throws(SearchFault) -> Kind {
+  init(_ options: Options, isGraph: Bool) throws(SearchError) {
+    func kind(_ letters: String, _ digits: String, _ standard: Bool) throws(SearchError) -> Kind {
       let first: Kind = try options.flag(letters) ?? standard ? .letter : []
       return first.union(try options.flag(digits) ?? standard ? .digit : [])
     }
@@ -169,7 +169,7 @@ struct WordDelimiter {
 
   private func apply(_ stream: inout TokenStream, _ meter: AnalysisMeter) {
     var (result, increment) = ([AnalyzedToken](), 0)
-    for (index, token) in stream.tokens.enumerated() where meter.take(160 * token.bytes.count) {
+    for (index, token) in stream.tokens.enumerated() where meter.reserve(160 * token.bytes.count) {
       let own = stream.increment(at: index)
       increment += own
       let letters = token.bytes.scalars

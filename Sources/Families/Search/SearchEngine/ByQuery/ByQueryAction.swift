@@ -23,24 +23,24 @@ struct ByQueryAction {
     var options: WriteOptions
   }
 
-  init(_ call: Call, _ request: ByQueryRequest) throws(SearchFault) {
+  init(_ call: Call, _ request: ByQueryRequest) throws(SearchError) {
     (self.call, self.request) = (call, request)
     writer = try DocumentWriter(call)
   }
 
   /// Rejects a destination that is not writable or is also a source.
-  func checkDestination() throws(SearchFault) {
+  func checkDestination() throws(SearchError) {
     guard let name = request.destination.index else { return }
     try writer.checkTarget(name)
     if request.writeOptions.requiresAlias { _ = try writer.target(name, request.writeOptions) }
     let target = call.catalog.writeIndex(ofAlias: name)?.name ?? name
-    let sources = try call.searched(request.indexNames, request.expansion)
+    let sources = try call.searchedIndices(request.indexNames, request.expansion)
     guard sources.contains(where: { $0.index.name == target }) else { return }
     throw .validation("reindex cannot write into an index its reading from [\(target)]")
   }
 
-  func run() throws(SearchFault) -> ByQueryStatus {
-    let indices = try call.searched(request.indexNames, request.expansion)
+  func run() throws(SearchError) -> ByQueryStatus {
+    let indices = try call.searchedIndices(request.indexNames, request.expansion)
     let shardCount = indices.map(\.index.shardCount).min() ?? 1
     let count = request.sliceCount ?? min(shardCount, 20, request.documentCountMax ?? .max)
     try SearchRequest.check(sliceCount: count, indices.first?.index.settings ?? IndexSettings())
@@ -65,22 +65,22 @@ struct ByQueryAction {
     return status
   }
 
-  private func find(in indices: [ResolvedIndex]) throws(SearchFault) -> [Found] {
-    do throws(SearchFault) {
+  private func find(in indices: [ResolvedIndex]) throws(SearchError) -> [Found] {
+    do throws(SearchError) {
       let runner = try SearchRunner(request.search, indices, call.context)
       return try runner.run(countMax: .max).hits.compactMap { hit in
         let target = runner.targets[hit.target]
         let document = target.readers[hit.reader].segment.stored[Int(hit.document)]
         return document.map { (target.index, $0) }
       }
-    } catch { throw error.ofSearch }
+    } catch { throw error.asSearchFailure }
   }
 
   /// Runs one slice.
   /// - Parameter countMax: limits the successful writes. It cuts a batch short before the results
   ///   of that batch are known.
   private func run(_ hits: [Found], countMax: Int, _ touched: inout Set<String>)
-    throws(SearchFault) -> ByQueryStatus
+    throws(SearchError) -> ByQueryStatus
   {
     var status = ByQueryStatus(total: min(hits.count, countMax))
     // A coordinator sends all of its writes at once.
@@ -91,7 +91,7 @@ struct ByQueryAction {
       let batch = hits[start...].prefix(min(size, countMax - status.writeCount))
       for write in try batch.map(prepare) {
         try PlanRunner.poll(call.context.budget)
-        do throws(SearchFault) { try apply(write, &status, &touched) } catch {
+        do throws(SearchError) { try apply(write, &status, &touched) } catch {
           if error.engineError != nil { throw error }
           if error.status == 409 { status.conflicts += 1 }
           guard error.status != 409 || request.abortsOnConflict else { continue }
@@ -106,7 +106,7 @@ struct ByQueryAction {
     return status
   }
 
-  private func prepare(_ hit: Found) throws(SearchFault) -> Write {
+  private func prepare(_ hit: Found) throws(SearchError) -> Write {
     let (index, document) = hit
     try PlanRunner.poll(call.context.budget, taking: 4 * document.source.count)
     var write = Write(
@@ -134,7 +134,7 @@ struct ByQueryAction {
   }
 
   private func apply(_ write: Write, _ status: inout ByQueryStatus, _ touched: inout Set<String>)
-    throws(SearchFault)
+    throws(SearchError)
   {
     switch write.operation {
     case "noop": status.noops += 1
@@ -150,7 +150,7 @@ struct ByQueryAction {
   }
 
   /// A script sees the metadata of the document that was read. Only a reindex may change them.
-  private func run(_ script: Script, on write: inout Write, _ hit: Found) throws(SearchFault) {
+  private func run(_ script: Script, on write: inout Write, _ hit: Found) throws(SearchError) {
     let metadata: [(name: String, value: ScriptValue)] = [
       ("_index", .string(hit.index.name)), ("_id", .string(hit.document.id)),
       ("_version", .int(hit.document.version)),
@@ -184,7 +184,7 @@ struct ByQueryAction {
     }
   }
 
-  private func set(_ name: String, to text: String?, in write: inout Write) throws(SearchFault) {
+  private func set(_ name: String, to text: String?, in write: inout Write) throws(SearchError) {
     switch name {
     case "_index":
       guard let text else { throw .illegalArgument("Can't reindex without a destination index!") }

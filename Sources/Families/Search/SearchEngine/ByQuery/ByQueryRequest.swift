@@ -40,7 +40,7 @@ struct ByQueryRequest {
   let refresh: RefreshPolicy
   let waitsForCompletion: Bool
 
-  init(_ kind: Kind, _ call: Call) throws(SearchFault) {
+  init(_ kind: Kind, _ call: Call) throws(SearchError) {
     let url = call.url
     self.kind = kind
     indexNames = call.arguments["index"] ?? ""
@@ -55,10 +55,10 @@ struct ByQueryRequest {
     requestsPerSecond = try Self.requestsPerSecond(url) ?? -1
   }
 
-  private mutating func readQuery(_ call: Call) throws(SearchFault) {
+  private mutating func readQuery(_ call: Call) throws(SearchError) {
     let url = call.url
     var source = try Options.read(try call.body(), of: .keys(in: nil)) {
-      (body) throws(SearchFault) -> JSON in
+      (body) throws(SearchError) -> JSON in
       try readLimit(body, "max_docs")
       try readConflicts(body)
       if kind == .update { try readScript(body, call) }
@@ -68,7 +68,7 @@ struct ByQueryRequest {
           "[size] in the body is ambiguous: use [max_docs] to limit the number of documents, or "
             + "[scroll_size] to set the batch size")
       }
-      return .object(body.rest())
+      return .object(body.remaining())
     }
     if kind == .update { writeOptions.pipeline = try url.text("pipeline") }
     expansion = try Call.Expansion(url)
@@ -89,9 +89,9 @@ struct ByQueryRequest {
     }
   }
 
-  private mutating func readReindex(_ call: Call) throws(SearchFault) {
+  private mutating func readReindex(_ call: Call) throws(SearchError) {
     guard call.request.hasBody else {
-      throw SearchFault("parse_exception", "request body is required")
+      throw SearchError("parse_exception", "request body is required")
     }
     guard !call.url.has("pipeline") else {
       throw .illegalArgument(
@@ -99,15 +99,15 @@ struct ByQueryRequest {
           + "instead.")
     }
     let source = try Options.read(try call.body(), of: .object("reindex")) {
-      (body) throws(SearchFault) -> JSON? in
+      (body) throws(SearchError) -> JSON? in
       try readLimit(body, "size", "max_docs")
       try readConflicts(body)
       try readScript(body, call)
-      _ = try body.nested("dest") { (dest) throws(SearchFault) in try readDestination(dest) }
-      return try body.nested("source") { (source) throws(SearchFault) -> JSON in
+      _ = try body.nested("dest") { (dest) throws(SearchError) in try readDestination(dest) }
+      return try body.nested("source") { (source) throws(SearchError) -> JSON in
         indexNames = try source.names("index")?.joined(separator: ",") ?? ""
-        if let remote = source.json("remote") { throw Self.refusal(ofRemote: remote) }
-        return .object(source.rest())
+        if let remote = source.json("remote") { throw Self.rejection(ofRemote: remote) }
+        return .object(source.remaining())
       }
     }
     writeOptions.requiresAlias = try call.url.flag("require_alias") ?? false
@@ -120,7 +120,7 @@ struct ByQueryRequest {
     if writeOptions.operation == "create" { try writeOptions.validate(id: nil) }
   }
 
-  private mutating func readDestination(_ options: Options) throws(SearchFault) {
+  private mutating func readDestination(_ options: Options) throws(SearchError) {
     destination.index = try options.text("index")
     destination.routing = try options.text("routing") ?? "keep"
     writeOptions.pipeline = try options.text("pipeline")
@@ -133,7 +133,7 @@ struct ByQueryRequest {
 
   /// Validates the search as a scroll, because Elasticsearch runs it as one.
   private mutating func readSearch(_ json: JSON, _ given: SearchTransport, _ url: Options)
-    throws(SearchFault)
+    throws(SearchError)
   {
     var (source, transport) = (json, given)
     try url.hint(.duration, "scroll")
@@ -156,11 +156,11 @@ struct ByQueryRequest {
       ?? "\(kind)-by-query [\(indexNames)]"
   }
 
-  private mutating func readScript(_ options: Options, _ call: Call) throws(SearchFault) {
+  private mutating func readScript(_ options: Options, _ call: Call) throws(SearchError) {
     if let json = options.json("script") { script = try call.context.script(json) }
   }
 
-  private mutating func readLimit(_ options: Options, _ names: String...) throws(SearchFault) {
+  private mutating func readLimit(_ options: Options, _ names: String...) throws(SearchError) {
     for name in names {
       guard let count = try options.int(name), count != -1 else { continue }
       guard count >= 0 else {
@@ -173,7 +173,7 @@ struct ByQueryRequest {
     }
   }
 
-  private mutating func readConflicts(_ options: Options) throws(SearchFault) {
+  private mutating func readConflicts(_ options: Options) throws(SearchError) {
     guard let text = try options.text("conflicts") else { return }
     guard text == "abort" || text == "proceed" else {
       throw .illegalArgument("conflicts may only be \"proceed\" or \"abort\" but was [\(text)]")
@@ -181,7 +181,7 @@ struct ByQueryRequest {
     abortsOnConflict = text == "abort"
   }
 
-  private mutating func readSlices(_ url: Options) throws(SearchFault) {
+  private mutating func readSlices(_ url: Options) throws(SearchError) {
     let text = try url.text("slices") ?? "1"
     sliceCount = Int(text)
     guard text == "auto" || sliceCount ?? 0 > 0 else {
@@ -196,7 +196,7 @@ struct ByQueryRequest {
     }
   }
 
-  static func requestsPerSecond(_ url: Options) throws(SearchFault) -> Float? {
+  static func requestsPerSecond(_ url: Options) throws(SearchError) -> Float? {
     guard let text = try url.text("requests_per_second") else { return nil }
     guard let rate = Float(text), rate > 0 || rate == -1 else {
       throw .illegalArgument(
@@ -206,7 +206,7 @@ struct ByQueryRequest {
   }
 
   /// No remote host is allowed, as in an Elasticsearch without `reindex.remote.whitelist`.
-  private static func refusal(ofRemote remote: JSON) -> SearchFault {
+  private static func rejection(ofRemote remote: JSON) -> SearchError {
     let host = remote["host"]?.text ?? ""
     guard let address = host.components(separatedBy: "://").dropFirst().first, address.contains(":")
     else {
@@ -216,7 +216,7 @@ struct ByQueryRequest {
     if let text = remote["connect_timeout"]?.text, Duration.milliseconds(text) == nil {
       return .illegalArgument(
         "failed to parse setting [connect_timeout]",
-        cause: SearchFault("number_format_exception", "For input string: \"\(text)\""))
+        cause: SearchError("number_format_exception", "For input string: \"\(text)\""))
     }
     return .illegalArgument("[\(address)] not whitelisted in reindex.remote.whitelist")
   }

@@ -4,9 +4,9 @@ import RegularExpressions
 /// By-query requests and their tasks. A task has finished by the time that its ID is returned.
 extension Router {
   static let byQueryRoutes: [(String, Handler)] = [
-    ("POST /:index/_delete_by_query", { (call) throws(SearchFault) in try run(.delete, call) }),
-    ("POST /:index/_update_by_query", { (call) throws(SearchFault) in try run(.update, call) }),
-    ("POST /_reindex", { (call) throws(SearchFault) in try run(.reindex, call) }),
+    ("POST /:index/_delete_by_query", { (call) throws(SearchError) in try run(.delete, call) }),
+    ("POST /:index/_update_by_query", { (call) throws(SearchError) in try run(.update, call) }),
+    ("POST /_reindex", { (call) throws(SearchError) in try run(.reindex, call) }),
     ("POST /_delete_by_query/:task/_rethrottle", rethrottle),
     ("POST /_update_by_query/:task/_rethrottle", rethrottle),
     ("POST /_reindex/:task/_rethrottle", rethrottle),
@@ -14,7 +14,7 @@ extension Router {
     ("POST /_tasks/:task/_cancel", cancel),
   ]
 
-  private static func run(_ kind: ByQueryRequest.Kind, _ call: Call) throws(SearchFault) -> Response
+  private static func run(_ kind: ByQueryRequest.Kind, _ call: Call) throws(SearchError) -> Response
   {
     let start = call.nanoseconds
     let request = try ByQueryRequest(kind, call)
@@ -27,7 +27,7 @@ extension Router {
     }
     var status = ByQueryStatus()
     let outcome: JSON.Member
-    do throws(SearchFault) {
+    do throws(SearchError) {
       status = try action.run()
       outcome = .init("response", status.response(took: call.milliseconds(since: start)))
     } catch {
@@ -46,7 +46,7 @@ extension Router {
     return Response(status: 200, ["task": .string("\(call.nodeID):\(number)")])
   }
 
-  private static func taskID(_ call: Call) throws(SearchFault) -> (node: String, number: Int) {
+  private static func taskID(_ call: Call) throws(SearchError) -> (node: String, number: Int) {
     let id = call.arguments["task"] ?? ""
     let parts = id.components(separatedBy: ":")
     guard parts.count == 2, let number = Int(parts[1]) else {
@@ -55,7 +55,7 @@ extension Router {
     return (parts[0], number)
   }
 
-  private static func task(_ call: Call) throws(SearchFault) -> Response {
+  private static func task(_ call: Call) throws(SearchError) -> Response {
     try call.url.hint(.flag, "wait_for_completion")
     try call.url.hint(.duration, "timeout")
     let (node, number) = try taskID(call)
@@ -63,21 +63,21 @@ extension Router {
       return Response(status: 200, ["completed": false, "task": task.json(call, isDetailed: true)])
     }
     guard node == call.nodeID, let result = call.engine.tasks[number] else {
-      throw SearchFault(
+      throw SearchError(
         "resource_not_found_exception",
         "task [\(node):\(number)] isn't running and hasn't stored its results", status: 404)
     }
     return Response(status: 200, result)
   }
 
-  private static func rethrottle(_ call: Call) throws(SearchFault) -> Response {
+  private static func rethrottle(_ call: Call) throws(SearchError) -> Response {
     guard try ByQueryRequest.requestsPerSecond(call.url) != nil else {
       throw .illegalArgument("requests_per_second is a required parameter")
     }
     return try notRunning(call, "is missing")
   }
 
-  private static func cancel(_ call: Call) throws(SearchFault) -> Response {
+  private static func cancel(_ call: Call) throws(SearchError) -> Response {
     try call.url.hint(.flag, "wait_for_completion")
     let (node, number) = try taskID(call)
     guard node == call.nodeID, let task = call.engine.runningTasks.first(where: { $0.id == number })
@@ -90,7 +90,7 @@ extension Router {
     return list([task], call, isDetailed: true)
   }
 
-  private static func listTasks(_ call: Call) throws(SearchFault) -> Response {
+  private static func listTasks(_ call: Call) throws(SearchError) -> Response {
     guard call.catalog.access == nil else { throw .unsupported("the task list in a cluster") }
     let actions = globs(try call.url.text("actions"))
     let tasks = call.engine.runningTasks.filter { task in
@@ -107,11 +107,11 @@ extension Router {
     return Response(status: 200, ["nodes": .object(members.isEmpty ? [] : [node])])
   }
 
-  private static func notRunning(_ call: Call, _ reason: String) throws(SearchFault) -> Response {
+  private static func notRunning(_ call: Call, _ reason: String) throws(SearchError) -> Response {
     let (node, number) = try taskID(call)
-    let failure = SearchFault(
+    let failure = SearchError(
       "failed_node_exception", "Failed node [\(node)]",
-      cause: SearchFault("resource_not_found_exception", "task [\(node):\(number)] \(reason)"),
+      cause: SearchError("resource_not_found_exception", "task [\(node):\(number)] \(reason)"),
       details: [.init("node_id", .string(node))])
     return Response(status: 200, ["node_failures": [failure.description], "nodes": .object([])])
   }

@@ -85,7 +85,7 @@ package struct ClusterState: Equatable, Sendable {
   }
 
   /// Spreads the shards of existing indices over the nodes of a new cluster.
-  package mutating func placeExistingShards(nodeCount: Int) {
+  package mutating func allocateExistingShards(nodeCount: Int) {
     var count = 0
     editShards { shard, _, _ in
       shard.inSync = [count % nodeCount]
@@ -146,7 +146,7 @@ extension ClusterState {
     }
   }
 
-  package mutating func readChanges(_ reader: inout RecordReader) throws(RecordFault) {
+  package mutating func readChanges(_ reader: inout RecordReader) throws(RecordError) {
     version = try Self.number(&reader)
     nextCopyID = try Self.number(&reader)
     leaving = try reader.optional(Self.number)
@@ -169,16 +169,16 @@ extension ClusterState {
         index.shards[number].departed = try reader.list(Self.number)
         index.shards[number].copies = try reader.list(Self.copy)
       }
-      guard !index.shards.isEmpty else { throw reader.fault("an index has no shards") }
+      guard !index.shards.isEmpty else { throw reader.makeError("an index has no shards") }
       indices[name] = index
     }
   }
 
-  private static func number(_ reader: inout RecordReader) throws(RecordFault) -> Int {
+  private static func number(_ reader: inout RecordReader) throws(RecordError) -> Int {
     try reader.number()
   }
 
-  private static func copy(_ reader: inout RecordReader) throws(RecordFault) -> ShardRouting.Copy {
+  private static func copy(_ reader: inout RecordReader) throws(RecordError) -> ShardRouting.Copy {
     ShardRouting.Copy(
       node: try reader.number(), id: try reader.number(), isPrimary: try reader.flag(),
       isStarted: try reader.flag(), source: try reader.optional(number))

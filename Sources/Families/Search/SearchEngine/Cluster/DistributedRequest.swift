@@ -17,7 +17,7 @@ package final class DistributedRequest {
     case finished(Response)
     case createIndices([String])
     case write([ShardBatch])
-    case ask([ShardRequest])
+    case fetchReplies([ShardRequest])
   }
 
   package let request: RESTRequest
@@ -31,18 +31,18 @@ package final class DistributedRequest {
   private var results: [ShardBatch.Item?] = []
   private var writtenShards: Set<ShardID> = []
   /// The errors from the master's failed attempts to create indices, keyed by index name.
-  private var creationFaults: [String: SearchFault] = [:]
+  private var creationErrors: [String: SearchError] = [:]
   private var pass = Pass()
   /// A sentinel error that aborts the preparation of a write whose result is not known yet.
-  private let suspension = SearchFault("suspended", "")
+  private let suspension = SearchError("suspended", "")
 
   private struct Pass {
     var writeCount = 0
     var batches: [ShardBatch] = []
     var batchPositions: [ShardID: Int] = [:]
     var missingIndices: [String] = []
-    var questions: [ShardRequest] = []
-    var asked: Set<ShardRequest> = []
+    var shardRequests: [ShardRequest] = []
+    var requested: Set<ShardRequest> = []
     var readers: [String: [SegmentReader]] = [:]
     var unavailable: [ShardID] = []
   }
@@ -58,24 +58,26 @@ package final class DistributedRequest {
 
   /// The messages that the pass needs; nil if its response is final.
   func endPass() -> Step? {
-    let reads = pass.questions.filter { !$0.isMaintenance }
+    let reads = pass.shardRequests.filter { !$0.isMaintenance }
     if !pass.missingIndices.isEmpty || !pass.batches.isEmpty {
-      guard reads.isEmpty else { return .ask(reads) }
+      guard reads.isEmpty else { return .fetchReplies(reads) }
       guard pass.missingIndices.isEmpty else { return .createIndices(pass.missingIndices) }
       hasWritten = true
       writtenShards = Set(pass.batches.map(\.shard))
       return .write(pass.batches.take())
     }
-    let maintenance = pass.questions.filter(\.isMaintenance)
-    if !pass.questions.isEmpty { return .ask(maintenance.isEmpty ? reads : maintenance) }
+    let maintenance = pass.shardRequests.filter(\.isMaintenance)
+    if !pass.shardRequests.isEmpty {
+      return .fetchReplies(maintenance.isEmpty ? reads : maintenance)
+    }
     return nil
   }
 
   /// Whether the pass still needs shard reads, in which case its errors are not final.
-  var isIncomplete: Bool { pass.questions.contains { !$0.isMaintenance } }
+  var isIncomplete: Bool { pass.shardRequests.contains { !$0.isMaintenance } }
 
   /// The error for a request that read from too few shards and cannot report that in `_shards`.
-  var unreportedFailure: SearchFault? {
+  var unreportedFailure: SearchError? {
     guard !pass.unavailable.isEmpty, !request.reportsShards else { return nil }
     return .missingShards(pass.unavailable, isPartial: true)
   }
@@ -94,31 +96,31 @@ package final class DistributedRequest {
   }
 
   package func record(creationOf name: String, failure: ClusterFailure?) {
-    creationFaults[name] = failure?.fault ?? .noIndex(name)
+    creationErrors[name] = failure?.error ?? .noIndex(name)
   }
 
   // MARK: - Writes
 
   /// The result of the request's next write, or a placeholder if it has yet to be sent.
   /// - Parameter prepare: runs the pipelines and enqueues the write.
-  func result(_ prepare: () throws(SearchFault) -> WriteOutcome) throws(SearchFault) -> (
+  func result(_ prepare: () throws(SearchError) -> WriteOutcome) throws(SearchError) -> (
     outcome: WriteOutcome, source: JSON?
   ) {
     defer { pass.writeCount += 1 }
     if !hasWritten {
-      do throws(SearchFault) { results.append(.success((try prepare(), nil))) } catch {
+      do throws(SearchError) { results.append(.success((try prepare(), nil))) } catch {
         results.append(error === suspension ? nil : .failure(error))
       }
     }
     guard pass.writeCount < results.count else {
-      throw SearchFault("illegal_state_exception", "the request changed as it ran", status: 500)
+      throw SearchError("illegal_state_exception", "the request changed as it ran", status: 500)
     }
     if let result = results[pass.writeCount] { return try result.get() }
     return (WriteOutcome(index: "", id: "", version: 0, sequenceNumber: -2, result: "noop"), nil)
   }
 
   /// - Returns: the error that the caller must throw.
-  func enqueue(_ write: ShardWrite, in index: SearchIndex) -> SearchFault {
+  func enqueue(_ write: ShardWrite, in index: SearchIndex) -> SearchError {
     var write = write
     write.slot = pass.writeCount
     let shard = index.shardID(index.shardNumber(of: write.options.routing ?? write.id))
@@ -132,8 +134,8 @@ package final class DistributedRequest {
   }
 
   /// - Returns: the error that the caller must throw.
-  func requireIndex(_ name: String) -> SearchFault {
-    if let fault = creationFaults[name] { return fault }
+  func requireIndex(_ name: String) -> SearchError {
+    if let fault = creationErrors[name] { return fault }
     if !pass.missingIndices.contains(name) { pass.missingIndices.append(name) }
     return suspension
   }
@@ -141,9 +143,9 @@ package final class DistributedRequest {
   // MARK: - Reads
 
   /// - Returns: nil if the request has not been sent to the shard yet.
-  func ask(_ question: ShardRequest) -> [ShardReply]? {
+  func fetchReplies(_ question: ShardRequest) -> [ShardReply]? {
     if let known = replies[question] { return known }
-    if pass.asked.insert(question).inserted { pass.questions.append(question) }
+    if pass.requested.insert(question).inserted { pass.shardRequests.append(question) }
     return nil
   }
 
@@ -151,12 +153,14 @@ package final class DistributedRequest {
   func refresh(_ index: SearchIndex) {
     for shard in (0..<index.shardCount).map(index.shardID)
     where !hasWritten || !request.namesDocuments || writtenShards.contains(shard) {
-      _ = ask(ShardRequest(shard, .refresh))
+      _ = fetchReplies(ShardRequest(shard, .refresh))
     }
   }
 
-  func document(_ question: ShardRequest) throws(SearchFault) -> StoredDocument? {
-    guard let replies = ask(question), case .get(let id, _) = question.kind else { return nil }
+  func document(_ question: ShardRequest) throws(SearchError) -> StoredDocument? {
+    guard let replies = fetchReplies(question), case .get(let id, _) = question.kind else {
+      return nil
+    }
     guard let reply = replies.first else {
       let name = question.shard.index
       throw .noShard("No shard available for [get [\(name)][\(id)]: routing [null]]", index: name)
@@ -181,7 +185,7 @@ package final class DistributedRequest {
     if let known = pass.readers[index.name] { return known }
     var readers: [SegmentReader] = []
     for shard in searchedShards(of: index) {
-      guard let replies = ask(ShardRequest(shard, .query)) else { continue }
+      guard let replies = fetchReplies(ShardRequest(shard, .query)) else { continue }
       if let reply = replies.first { readers += reply.readers } else { pass.unavailable += [shard] }
     }
     pass.readers[index.name] = readers
@@ -193,7 +197,7 @@ package final class DistributedRequest {
   }
 
   /// - Throws: if no shard is available, or if one is missing and partial results are not allowed.
-  func checkShards(of indices: [SearchIndex]) throws(SearchFault) {
+  func checkShards(of indices: [SearchIndex]) throws(SearchError) {
     let shards = indices.flatMap(searchedShards)
     let missing = shards.filter(isUnavailable)
     guard !missing.isEmpty else { return }

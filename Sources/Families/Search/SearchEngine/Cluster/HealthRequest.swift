@@ -9,7 +9,7 @@ struct HealthRequest {
   private let activeShards: String?
   private let nodes: String?
 
-  init(_ call: Call) throws(SearchFault) {
+  init(_ call: Call) throws(SearchError) {
     let url = call.url
     try call.acceptTimeouts()
     try call.acceptLocal()
@@ -26,7 +26,7 @@ struct HealthRequest {
   }
 
   /// Whether the conditions on the status, the active shards and the nodes hold.
-  func isMet(status: ClusterHealth.Status, activeCount: Int, nodeCount: Int) throws(SearchFault)
+  func isMet(status: ClusterHealth.Status, activeCount: Int, nodeCount: Int) throws(SearchError)
     -> Bool
   {
     var conditions = [self.status.map { status.rank <= $0.rank } ?? true]

@@ -19,7 +19,7 @@ package final class NodeCatalog {
     access = ShardAccess(node: node)
     engine.catalog.access = access
     engine.cursors.owner = "-\(incarnation)@\(node)"
-    engine.keptSearches.owner = engine.cursors.owner
+    engine.asyncSearches.owner = engine.cursors.owner
   }
 
   // MARK: - Metadata
@@ -40,7 +40,7 @@ package final class NodeCatalog {
     return bytes
   }
 
-  package func apply(_ changes: [UInt8]) throws(RecordFault) {
+  package func apply(_ changes: [UInt8]) throws(RecordError) {
     try engine.catalog.apply(record: changes)
     for change in try SearchChange.changes(in: changes) {
       switch change {
@@ -56,13 +56,13 @@ package final class NodeCatalog {
   /// A copy on which the master runs a request before it publishes the changes.
   package func draft(_ environment: Environment) throws(EngineError) -> NodeCatalog {
     let draft = try NodeCatalog(node: access.node, incarnation: 0, environment)
-    do throws(RecordFault) { try draft.apply(contents) } catch { throw Self.damaged(error) }
+    do throws(RecordError) { try draft.apply(contents) } catch { throw Self.damaged(error) }
     draft.engine.lifecycleFailures = engine.lifecycleFailures
     draft.engine.lifecycleRunMilliseconds = engine.lifecycleRunMilliseconds
     return draft
   }
 
-  package static func damaged(_ fault: RecordFault) -> EngineError {
+  package static func damaged(_ fault: RecordError) -> EngineError {
     EngineError("corruption", .corruption, "the cluster state is damaged: \(fault.reason)")
   }
 
@@ -87,16 +87,16 @@ package final class NodeCatalog {
     open: (ShardRouting) throws(EngineError) -> ShardStore
   ) throws(EngineError) -> ClusterState {
     let source = try SearchEngine(standalone).catalog
-    do throws(RecordFault) { try apply(Self.metadata(of: source)) } catch {
+    do throws(RecordError) { try apply(Self.metadata(of: source)) } catch {
       throw Self.damaged(error)
     }
     // Existing data may exceed the limit for new indices, as long as its routing table fits.
-    do throws(SearchFault) { try checkShardCount(nodeCount: 100 * nodeCount) } catch {
+    do throws(SearchError) { try checkShardCount(nodeCount: 100 * nodeCount) } catch {
       throw EngineError("unsupported", .unsupported, error.reason)
     }
     var state = ClusterState()
     state.adopt(self)
-    state.placeExistingShards(nodeCount: nodeCount)
+    state.allocateExistingShards(nodeCount: nodeCount)
     var parts: [ShardID: [SearchChange]] = [:]
     for change in source.documentChanges {
       let (name, routing): (String, String)
@@ -111,7 +111,8 @@ package final class NodeCatalog {
     for shard in state.shards {
       let next = source.indices[shard.id.index]?.nextSequenceNumber ?? 0
       let changes = parts[shard.id] ?? []
-      try open(shard).receive(ShardTransfer(base: nil, changes: changes, identity: nil, next: next))
+      try open(shard).receive(
+        ShardTransfer(base: nil, changes: changes, identity: nil, nextSequenceNumber: next))
     }
     return state
   }
@@ -128,21 +129,21 @@ package final class NodeCatalog {
     for (question, replies) in request.replies where !question.isBroadcast {
       if let identity = replies.first?.identity { access.identities[question.shard] = identity }
     }
-    let saved = (engine.cursors, engine.keptSearches, engine.nextTask)
+    let saved = (engine.cursors, engine.asyncSearches, engine.nextTask)
     request.beginPass(view)
     (access.request, engine.requestSearch) = (request, nil)
-    let result = Result { () throws(EngineError) in try engine.answer(request.request) }
+    let result = Result { () throws(EngineError) in try engine.respond(request.request) }
     access.request = nil
     if case .failure(let error) = result, !request.isIncomplete { throw error }
-    func refusal(_ fault: SearchFault) -> DistributedRequest.Step {
+    func refusal(_ fault: SearchError) -> DistributedRequest.Step {
       .finished(ClusterFailure(fault).response(to: request.request))
     }
     var step = request.unreportedFailure.map { refusal($0) } ?? request.endPass()
     if step == nil, !access.changes.isEmpty {
-      do throws(SearchFault) { try checkChanges(view) } catch { step = refusal(error) }
+      do throws(SearchError) { try checkChanges(view) } catch { step = refusal(error) }
     }
     if let step {
-      (engine.cursors, engine.keptSearches, engine.nextTask) = saved
+      (engine.cursors, engine.asyncSearches, engine.nextTask) = saved
       access.changes = []
       return step
     }
@@ -153,7 +154,7 @@ package final class NodeCatalog {
 
   /// Creates the index or data stream that a write names, in a draft.
   package func createIndex(_ name: String, _ view: ClusterView) -> ClusterFailure? {
-    edit(view) { (call) throws(SearchFault) in
+    edit(view) { (call) throws(SearchError) in
       var options = WriteOptions()
       options.operation = "create"
       _ = try DocumentWriter(call).target(name, options)
@@ -164,20 +165,20 @@ package final class NodeCatalog {
   package func addFields(_ additions: JSON, to shard: ShardID, _ view: ClusterView)
     -> ClusterFailure?
   {
-    edit(view) { (call) throws(SearchFault) in
+    edit(view) { (call) throws(SearchError) in
       guard let index = call.catalog.indices[shard.index], index.uuid == shard.uuid else {
         throw .noIndex(shard.index)
       }
       try index.change(mapping: index.mapping.adding(dynamic: additions))
-      call.note(.index(index.name, index.description))
+      call.record(.index(index.name, index.description))
     }
   }
 
-  private func edit(_ view: ClusterView, _ work: (Call) throws(SearchFault) -> Void)
+  private func edit(_ view: ClusterView, _ work: (Call) throws(SearchError) -> Void)
     -> ClusterFailure?
   {
     let call = Call(engine, RESTRequest(method: "PUT", address: "/", body: []), [:])
-    do throws(SearchFault) {
+    do throws(SearchError) {
       try work(call)
       access.changes = call.changes
       try checkChanges(view)
@@ -189,7 +190,7 @@ package final class NodeCatalog {
   }
 
   /// Rejects new settings that a cluster would have to ignore.
-  private func checkChanges(_ view: ClusterView) throws(SearchFault) {
+  private func checkChanges(_ view: ClusterView) throws(SearchError) {
     for change in access.changes {
       switch change {
       case .index(let name, let description):
@@ -206,7 +207,7 @@ package final class NodeCatalog {
     if copyCount > count { try checkShardCount(nodeCount: view.state.members.count) }
   }
 
-  private static func check(_ name: String, _ value: String) throws(SearchFault) {
+  private static func check(_ name: String, _ value: String) throws(SearchError) {
     let unsupported = [
       "index.routing", "index.auto_expand_replicas", "cluster.routing.", "cluster.no_master_block",
       "cluster.blocks.", "cluster.max_shards_per_node",
@@ -231,10 +232,10 @@ package final class NodeCatalog {
     engine.catalog.indices.values.reduce(0) { $0 + $1.shardCount * ($1.replicaCount + 1) }
   }
 
-  private func checkShardCount(nodeCount: Int) throws(SearchFault) {
+  private func checkShardCount(nodeCount: Int) throws(SearchError) {
     let limit = Self.shardCountPerNodeMax * max(1, nodeCount)
     guard copyCount > limit else { return }
-    throw SearchFault(
+    throw SearchError(
       "validation_exception",
       "Validation Failed: 1: this cluster would have [\(copyCount)] total shards, but at most "
         + "[\(limit)] can be open;")
@@ -257,7 +258,7 @@ package final class NodeCatalog {
     return requests
   }
 
-  package func noteLifecycleFailure(_ response: Response, of index: String) {
+  package func recordLifecycleFailure(_ response: Response, of index: String) {
     engine.lifecycleFailures[index] = (try? JSON(parsing: response.body))?["error"] ?? .null
   }
 
@@ -274,7 +275,7 @@ package final class NodeCatalog {
     return try session.request(in: text.span)
   }
 
-  package func why(_ request: DistributedRequest, _ response: Response) -> (any Snapshot)? {
+  package func why(_ request: DistributedRequest, _ response: Response) -> (any ViewModel)? {
     let session = SearchSession(name: "", engine)
     session.remember(request.request, response, request.search)
     access.request = request
@@ -283,14 +284,14 @@ package final class NodeCatalog {
   }
 
   /// A single-node view. A view of an index's data shows the node's first shard of that index.
-  package func snapshot(of topic: String, arguments: [String], shards: [ShardStore])
-    throws(EngineError) -> any Snapshot
+  package func viewModel(of topic: String, arguments: [String], shards: [ShardStore])
+    throws(EngineError) -> any ViewModel
   {
     let indices = engine.catalog.indices
     guard !["search.score", "search.analyze"].contains(topic), !indices.isEmpty else {
       access.request = lastSearch
       defer { access.request = nil }
-      return try engine.snapshot(of: topic, arguments: arguments)
+      return try engine.viewModel(of: topic, arguments: arguments)
     }
     let name = arguments.first
     let last = shards.first { $0.id.uuid == engine.lastIndexUUID } ?? shards.first
@@ -303,6 +304,6 @@ package final class NodeCatalog {
     }
     store.engine.lastSearch = indices[store.id.index]?.shardCount == 1 ? engine.lastSearch : nil
     store.engine.lastFieldName = engine.lastFieldName
-    return try store.engine.snapshot(of: topic, arguments: arguments)
+    return try store.engine.viewModel(of: topic, arguments: arguments)
   }
 }

@@ -7,15 +7,16 @@ package struct ReadPreference {
   private var name = ""
   private var named: [String] = []
 
-  init(_ request: RESTRequest) throws(SearchFault) {
+  init(_ request: RESTRequest) throws(SearchError) {
     try self.init(request.parameters["preference"] ?? "")
   }
 
-  init(_ preference: String) throws(SearchFault) {
+  init(_ preference: String) throws(SearchError) {
     var text = preference[...]
     if text.hasPrefix("_shards:") {
       let list = text.dropFirst("_shards:".count).prefix { $0 != "|" }
-      shards = try list.split(separator: ",").gathered { (word) throws(SearchFault) -> Int? in
+      shards = try list.split(separator: ",").typedCompactMap {
+        (word) throws(SearchError) -> Int? in
         guard let number = Int(word) else {
           throw .illegalArgument("For input string: \"\(word)\"")
         }

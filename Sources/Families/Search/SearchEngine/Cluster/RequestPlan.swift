@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Where a request runs in a cluster, and how long it waits.
 package struct RequestPlan {
-  package enum Venue {
+  package enum ExecutionSite {
     /// Runs on the coordinator, even before it has joined the cluster.
     case node
     /// Runs on the coordinator, which sends messages to shards.
@@ -20,7 +20,7 @@ package struct RequestPlan {
     package let milliseconds: Int
 
     fileprivate init(_ name: String, _ standard: String, of request: RESTRequest)
-      throws(SearchFault)
+      throws(SearchError)
     {
       text = request.parameters[name] ?? standard
       let day = 86_400_000.0
@@ -29,7 +29,7 @@ package struct RequestPlan {
     }
   }
 
-  package let venue: Venue
+  package let site: ExecutionSite
   package let timeout: Timeout
   package let masterTimeout: Timeout
   package let preference: ReadPreference
@@ -38,10 +38,10 @@ package struct RequestPlan {
   /// Whether the request is repeated until its conditions hold.
   package let isHealthCheck: Bool
 
-  private init(_ request: RESTRequest) throws(SearchFault) {
-    venue = request.venue
+  private init(_ request: RESTRequest) throws(SearchError) {
+    site = request.site
     var isShardRequest = false
-    if case .shards = venue { isShardRequest = true }
+    if case .shards = site { isShardRequest = true }
     timeout = try Timeout("timeout", isShardRequest ? "1m" : "30s", of: request)
     masterTimeout = try Timeout("master_timeout", "30s", of: request)
     preference = try ReadPreference(request)
@@ -52,13 +52,13 @@ package struct RequestPlan {
 
   /// - Returns: nil for a request with invalid parameters, after calling `refuse`.
   package static func make(for request: RESTRequest, refuse: (Response) -> Void) -> RequestPlan? {
-    do throws(SearchFault) { return try RequestPlan(request) } catch {
+    do throws(SearchError) { return try RequestPlan(request) } catch {
       refuse(ClusterFailure(error).response(to: request))
       return nil
     }
   }
 
-  static func check(activeShards text: String) throws(SearchFault) {
+  static func check(activeShards text: String) throws(SearchError) {
     guard text != "all", Int(text) ?? -1 < 0 else { return }
     throw .illegalArgument("cannot parse ActiveShardCount[\(text)]")
   }
@@ -82,7 +82,7 @@ extension RESTRequest {
   /// Whether the response can report unavailable shards.
   var reportsShards: Bool { Self.searchEndpoints.contains(endpoint ?? "") }
 
-  fileprivate var venue: RequestPlan.Venue {
+  fileprivate var site: RequestPlan.ExecutionSite {
     if path.isEmpty { return .node }
     if let owner { return .owner(owner) }
     if endpoint.map(Self.shardEndpoints.contains) ?? (path.count > 1) { return .shards }

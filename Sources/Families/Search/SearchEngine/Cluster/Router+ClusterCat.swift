@@ -8,7 +8,7 @@ extension Router {
     ("GET /_cat/master", masterTable), ("GET /_cat/allocation", allocationTable),
   ]
 
-  private static func healthTable(_ call: Call) throws(SearchFault) -> Response {
+  private static func healthTable(_ call: Call) throws(SearchError) -> Response {
     let (state, (epoch, time)) = (clusterView(call).state, clock(call))
     let health = state.health()
     let counts = [
@@ -31,7 +31,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func shardTable(_ call: Call) throws(SearchFault) -> Response {
+  private static func shardTable(_ call: Call) throws(SearchError) -> Response {
     var lines: [[String]] = []
     for index in try routedIndices(call) {
       let copies = Dictionary(grouping: call.catalog.indices[index.name]?.copies ?? [], by: \.shard)
@@ -59,7 +59,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func nodeTable(_ call: Call) throws(SearchFault) -> Response {
+  private static func nodeTable(_ call: Call) throws(SearchError) -> Response {
     let view = clusterView(call)
     let rows = view.state.nodes.map { node -> [String] in
       let (host, port) = view.addresses[node] ?? ("", 0)
@@ -78,7 +78,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func masterTable(_ call: Call) throws(SearchFault) -> Response {
+  private static func masterTable(_ call: Call) throws(SearchError) -> Response {
     let view = clusterView(call)
     let row = view.master.map { node -> [String] in
       let host = view.addresses[node]?.host ?? ""
@@ -92,7 +92,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func allocationTable(_ call: Call) throws(SearchFault) -> Response {
+  private static func allocationTable(_ call: Call) throws(SearchError) -> Response {
     let state = clusterView(call).state
     let copies = call.catalog.indices.sorted { $0.key < $1.key }.flatMap(\.value.copies)
     let shards = state.shards

@@ -15,7 +15,7 @@ extension Router {
     ("POST /_cluster/reroute", refuse), ("GET /_cluster/pending_tasks", refuse),
   ]
 
-  private static func refuse(_ call: Call) throws(SearchFault) -> Response {
+  private static func refuse(_ call: Call) throws(SearchError) -> Response {
     let path = call.request.path
     let name = path.first == "_cluster" ? path.last : path.last { $0.hasPrefix("_") }
     throw .unsupported("[\(name ?? "")] in a cluster")
@@ -24,14 +24,14 @@ extension Router {
   static func clusterView(_ call: Call) -> ClusterView { call.distributed?.view ?? ClusterView() }
 
   /// The routing tables of the indices in the request path, including hidden and closed ones.
-  static func routedIndices(_ call: Call) throws(SearchFault) -> [IndexRouting] {
+  static func routedIndices(_ call: Call) throws(SearchError) -> [IndexRouting] {
     let state = clusterView(call).state
     return try call.namedIndices(or: .init(closed: true, hidden: true)).compactMap {
       state.indices[$0.name]
     }
   }
 
-  private static func clusterHealth(_ call: Call) throws(SearchFault) -> Response {
+  private static func clusterHealth(_ call: Call) throws(SearchError) -> Response {
     let (view, indices) = (clusterView(call), try routedIndices(call))
     let health = view.state.health(of: indices.map(\.name))
     let nodeCount = view.state.members.count
@@ -86,7 +86,7 @@ extension Router {
     node.map { .string(ClusterNames.id(of: $0)) } ?? .null
   }
 
-  private static func clusterState(_ call: Call) throws(SearchFault) -> Response {
+  private static func clusterState(_ call: Call) throws(SearchError) -> Response {
     let view = clusterView(call)
     var json = try wholeState(call)
     var metadata = json["metadata"]?["indices"] ?? .object([])
@@ -135,7 +135,7 @@ extension Router {
     return rows
   }
 
-  private static func statsOfCluster(_ call: Call) throws(SearchFault) -> Response {
+  private static func statsOfCluster(_ call: Call) throws(SearchError) -> Response {
     try call.acceptNodeOptions()
     let state = clusterView(call).state
     let indices = call.catalog.indices.sorted { $0.key < $1.key }.map(\.value)
@@ -150,12 +150,12 @@ extension Router {
       ])
   }
 
-  private static func explainAllocation(_ call: Call) throws(SearchFault) -> Response {
+  private static func explainAllocation(_ call: Call) throws(SearchError) -> Response {
     try call.url.hint(.flag, "include_disk_info", "include_yes_decisions")
     let state = clusterView(call).state
     let (name, number, isPrimary) = try Options.read(
       try call.body(), of: .object("cluster/allocation/explain")
-    ) { (body) throws(SearchFault) in
+    ) { (body) throws(SearchError) in
       try body.unsupported("current_node")
       return (try body.text("index"), try body.int("shard"), try body.flag("primary"))
     }
@@ -175,7 +175,7 @@ extension Router {
           json.set(
             "current_node", ["id": nodeID(node), "name": .string(ClusterNames.name(of: node))])
         } else {
-          let (decision, reason) = obstacle(to: shard, isPrimary: row.isPrimary)
+          let (decision, reason) = unassignedReason(to: shard, isPrimary: row.isPrimary)
           json.set("can_allocate", .string(decision))
           json.set("allocate_explanation", .string("cannot allocate because " + reason))
         }
@@ -186,7 +186,8 @@ extension Router {
       "unable to find any \(name == nil ? "unassigned" : "such") shards to explain")
   }
 
-  private static func obstacle(to shard: ShardRouting, isPrimary: Bool) -> (String, String) {
+  private static func unassignedReason(to shard: ShardRouting, isPrimary: Bool) -> (String, String)
+  {
     if isPrimary, !shard.inSync.isEmpty {
       return (
         "no_valid_shard_copy",

@@ -15,6 +15,8 @@ final class ShardAccess {
   func refresh(_ index: SearchIndex) { request?.refresh(index) }
 
   func broadcast(_ kind: ShardRequest.Kind, to index: SearchIndex) -> [ShardReply] {
-    (0..<index.shardCount).flatMap { request?.ask(ShardRequest(index.shardID($0), kind)) ?? [] }
+    (0..<index.shardCount).flatMap {
+      request?.fetchReplies(ShardRequest(index.shardID($0), kind)) ?? []
+    }
   }
 }

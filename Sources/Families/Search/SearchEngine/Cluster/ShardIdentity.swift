@@ -44,7 +44,7 @@ extension SearchIndex {
   }
 
   /// - Parameter isRealtime: false to read the version that is visible to searches.
-  func document(_ id: String, routing: String?, isRealtime: Bool = true) throws(SearchFault)
+  func document(_ id: String, routing: String?, isRealtime: Bool = true) throws(SearchError)
     -> StoredDocument?
   {
     if let request = access?.request {
@@ -60,7 +60,7 @@ extension SearchIndex {
   }
 
   /// - Parameter reference: the part of a query that names the document.
-  func document(_ id: String, at reference: JSON) throws(SearchFault) -> StoredDocument? {
+  func document(_ id: String, at reference: JSON) throws(SearchError) -> StoredDocument? {
     try document(id, routing: reference["routing"]?.text)
   }
 

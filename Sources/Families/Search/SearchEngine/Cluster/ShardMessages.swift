@@ -78,7 +78,7 @@ struct ShardWrite {
 
 /// The writes of one request to one shard, and their results so far.
 package struct ShardBatch {
-  typealias Item = Result<(outcome: WriteOutcome, source: JSON?), SearchFault>
+  typealias Item = Result<(outcome: WriteOutcome, source: JSON?), SearchError>
 
   package let shard: ShardID
   var writes: [ShardWrite] = []
@@ -88,11 +88,13 @@ package struct ShardBatch {
   package var doneCount: Int { results.count }
 
   /// Marks the next write as failed.
-  package mutating func skip(_ failure: ClusterFailure) { results.append(.failure(failure.fault)) }
+  package mutating func failNext(_ failure: ClusterFailure) {
+    results.append(.failure(failure.error))
+  }
 
   /// Fails all writes that have no result yet.
   package mutating func fail(_ failure: ClusterFailure) {
-    while results.count < writes.count { skip(failure) }
+    while results.count < writes.count { failNext(failure) }
   }
 
   package mutating func setCopies(successful: Int, failed: Int) {
@@ -106,7 +108,7 @@ package struct ShardBatch {
 
 /// The end of a copy's history. Copies with equal positions have the same operations.
 package struct ShardPosition: Equatable {
-  package let next: Int64
+  package let nextSequenceNumber: Int64
   /// The primary term of the last operation.
   let term: Int
 }
@@ -117,7 +119,7 @@ package struct ShardTransfer {
   let base: ShardPosition?
   let changes: [SearchChange]
   let identity: ShardIdentity?
-  let next: Int64
+  let nextSequenceNumber: Int64
 
   package var isWholeShard: Bool { base == nil }
 }

@@ -30,11 +30,11 @@ package final class ShardStore {
   package var asEngine: any Engine { engine }
   /// The number of documents, including those that have not been refreshed yet.
   package var documentCount: Int { index?.documents.count ?? 0 }
-  package var next: Int64 { index?.nextSequenceNumber ?? 0 }
-  package var position: ShardPosition { position(before: next) }
+  package var nextSequenceNumber: Int64 { index?.nextSequenceNumber ?? 0 }
+  package var position: ShardPosition { position(before: nextSequenceNumber) }
 
   private func position(before next: Int64) -> ShardPosition {
-    ShardPosition(next: next, term: identity.term(at: next - 1))
+    ShardPosition(nextSequenceNumber: next, term: identity.term(at: next - 1))
   }
 
   /// Applies the index's current mapping and settings from the catalog.
@@ -53,7 +53,7 @@ package final class ShardStore {
 
   private func store(_ changes: [SearchChange]) throws(EngineError) {
     for change in changes {
-      do throws(SearchFault) { try engine.catalog.apply(change, now: engine.now) } catch {
+      do throws(SearchError) { try engine.catalog.apply(change, now: engine.now) } catch {
         throw EngineError("corruption", .corruption, "shard \(id) failed: \(error.reason)")
       }
     }
@@ -62,7 +62,7 @@ package final class ShardStore {
 
   package func refresh() { index?.refresh(now: engine.now, engine.environment.budget) }
 
-  package func answer(_ request: ShardRequest) -> ShardReply? {
+  package func reply(_ request: ShardRequest) -> ShardReply? {
     guard let index else { return nil }
     if request.isMaintenance { refresh() }
     let range = 0..<index.readers.count
@@ -71,12 +71,12 @@ package final class ShardStore {
     if case .get(let id, true) = request.kind {
       document = index.documents[id]
     } else {
-      engine.catalog.refreshDue(now: engine.now, isAsked: true, engine.environment.budget)
+      engine.catalog.refreshDue(now: engine.now, isOnDemand: true, engine.environment.budget)
     }
     if case .get(let id, false) = request.kind {
       document = try? index.document(id, routing: nil, isRealtime: false)
     }
-    if case .get = request.kind { index.operations.noteGet(isFound: document != nil) }
+    if case .get = request.kind { index.operations.recordGet(isFound: document != nil) }
     var reply = ShardReply(index)
     reply.document = document
     return reply
@@ -92,13 +92,13 @@ package final class ShardStore {
   {
     if identity.lastTerm != term {
       var begun = identity
-      begun.begin(term: term, at: next)
+      begun.begin(term: term, at: nextSequenceNumber)
       try store([describe(begun)])
     }
     let call = Call(engine, RESTRequest(method: "POST", address: "/", body: []), [:])
     let additions = engine.catalog.withEntries(of: catalog.engine.catalog) { () -> JSON? in
       for write in batch.writes.dropFirst(batch.results.count) {
-        do throws(SearchFault) { batch.results.append(.success(try run(write, call))) } catch {
+        do throws(SearchError) { batch.results.append(.success(try run(write, call))) } catch {
           if let additions = error.mappingAdditions { return additions }
           batch.results.append(.failure(error))
         }
@@ -110,7 +110,7 @@ package final class ShardStore {
     return additions
   }
 
-  private func run(_ write: ShardWrite, _ call: Call) throws(SearchFault) -> (
+  private func run(_ write: ShardWrite, _ call: Call) throws(SearchError) -> (
     outcome: WriteOutcome, source: JSON?
   ) {
     let writer = try DocumentWriter(call)
@@ -127,7 +127,7 @@ package final class ShardStore {
 
   /// Discards old operations, but keeps those from sequence number `needed` onward.
   package func trimHistory(keepingFrom needed: Int64) {
-    let keptCount = Int(next - min(needed, next)) + Self.retainedCount
+    let keptCount = Int(nextSequenceNumber - min(needed, nextSequenceNumber)) + Self.retainedCount
     if history.count > 2 * keptCount { history = Array(history.suffix(keptCount)) }
   }
 
@@ -135,13 +135,16 @@ package final class ShardStore {
   ///   date.
   package func transfer(to replica: ShardPosition?) -> ShardTransfer {
     let base = replica ?? position
-    let missingCount = Int(next - base.next)
-    if (0...history.count).contains(missingCount), position(before: base.next) == base {
+    let missingCount = Int(nextSequenceNumber - base.nextSequenceNumber)
+    if (0...history.count).contains(missingCount), position(before: base.nextSequenceNumber) == base
+    {
       return ShardTransfer(
-        base: base, changes: Array(history.suffix(missingCount)), identity: identity, next: next)
+        base: base, changes: Array(history.suffix(missingCount)), identity: identity,
+        nextSequenceNumber: nextSequenceNumber)
     }
     return ShardTransfer(
-      base: nil, changes: engine.catalog.documentChanges, identity: identity, next: next)
+      base: nil, changes: engine.catalog.documentChanges, identity: identity,
+      nextSequenceNumber: nextSequenceNumber)
   }
 
   // MARK: - Replica
@@ -153,7 +156,8 @@ package final class ShardStore {
     let new = transfer.identity ?? identity
     guard let base = transfer.base else {
       history = []
-      try store([.deleted(id.index), describe(new, next: transfer.next)] + transfer.changes)
+      try store(
+        [.deleted(id.index), describe(new, next: transfer.nextSequenceNumber)] + transfer.changes)
       refresh()
       return true
     }
@@ -161,7 +165,7 @@ package final class ShardStore {
     guard !transfer.changes.isEmpty else { return true }
     try store((new.json == identity.json ? [] : [describe(new)]) + transfer.changes)
     history += transfer.changes
-    trimHistory(keepingFrom: next)
+    trimHistory(keepingFrom: nextSequenceNumber)
     return true
   }
 }

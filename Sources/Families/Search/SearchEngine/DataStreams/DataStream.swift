@@ -43,14 +43,14 @@ struct DataStream {
   }
 
   /// - Throws: unless the document has exactly one `@timestamp` value.
-  static func checkTimestamp(of document: JSON) throws(SearchFault) {
+  static func checkTimestamp(of document: JSON) throws(SearchError) {
     guard let value = document.value(at: timestamp), value != .null else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception", "failed to parse",
         cause: .illegalArgument("data stream timestamp field [\(timestamp)] is missing"))
     }
     guard value.list.count == 1 else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception", "failed to parse",
         cause: .illegalArgument(
           "data stream timestamp field [\(timestamp)] encountered multiple values"))

@@ -15,7 +15,7 @@ struct DataStreamMaker {
   }
 
   /// - Returns: nil if no data stream template matches the name.
-  func makeWanted(_ name: String) throws(SearchFault) -> DataStream? {
+  func autoCreate(_ name: String) throws(SearchError) -> DataStream? {
     guard let template = template(for: name) else { return nil }
     let stream = DataStream(name: name, template: template.name)
     try makeIndex(stream.writeIndex, for: name)
@@ -23,27 +23,27 @@ struct DataStreamMaker {
     return stream
   }
 
-  func make(_ name: String) throws(SearchFault) {
+  func make(_ name: String) throws(SearchError) {
     try IndexMaker.check(name: name)
     if call.catalog.dataStream(name) != nil {
-      throw SearchFault(
+      throw SearchError(
         "resource_already_exists_exception", "data_stream [\(name)] already exists")
     }
     if call.catalog.indices[name] != nil || call.catalog.isAlias(name) {
-      throw SearchFault(
+      throw SearchError(
         "illegal_state_exception",
         "data stream [\(name)] conflicts with index or alias of the same name", status: 500)
     }
-    guard try makeWanted(name) != nil else {
+    guard try autoCreate(name) != nil else {
       throw .illegalArgument("no matching index template found for data stream [\(name)]")
     }
   }
 
-  private func save(_ stream: DataStream) throws(SearchFault) {
+  private func save(_ stream: DataStream) throws(SearchError) {
     try call.change(.entry(kind: DataStream.kind, name: stream.name, stream.json))
   }
 
-  private func makeIndex(_ name: String, for stream: String) throws(SearchFault) {
+  private func makeIndex(_ name: String, for stream: String) throws(SearchError) {
     let isDescribed = IndexMaker(call).templates(for: stream).contains {
       $0.mappings?["properties"]?[DataStream.timestamp] != nil
     }
@@ -58,7 +58,7 @@ struct DataStreamMaker {
 
   /// Creates a new write index for a data stream.
   /// - Returns: the name of the new index.
-  func rollOver(_ stream: DataStream) throws(SearchFault) -> String {
+  func rollOver(_ stream: DataStream) throws(SearchError) -> String {
     var stream = stream
     stream.generation += 1
     let name = DataStream.index(of: stream.name, generation: stream.generation)
@@ -69,13 +69,13 @@ struct DataStreamMaker {
   }
 
   /// Removes a backing index from its data stream before the index is deleted.
-  func forget(_ name: String, in stream: DataStream) throws(SearchFault) {
+  func removeIndex(_ name: String, in stream: DataStream) throws(SearchError) {
     var stream = stream
     stream.indices.removeAll { $0 == name }
     try save(stream)
   }
 
-  func delete(_ stream: DataStream) throws(SearchFault) {
+  func delete(_ stream: DataStream) throws(SearchError) {
     for index in stream.indices where call.catalog.indices[index] != nil {
       try call.change(.deleted(index))
     }

@@ -2,19 +2,19 @@ import EngineAPI
 
 /// An error that occurs only in a cluster, in Elasticsearch's wording.
 package struct ClusterFailure {
-  let fault: SearchFault
+  let error: SearchError
 
-  init(_ fault: SearchFault) { self.fault = fault }
+  init(_ error: SearchError) { self.error = error }
 
   private init(_ type: String, _ reason: String, index: String? = nil) {
-    fault = SearchFault(type, reason, status: 503, index: index)
+    error = SearchError(type, reason, status: 503, index: index)
   }
 
   package func response(to request: RESTRequest) -> Response {
-    guard request.method != "HEAD" else { return Response(status: fault.status, body: []) }
+    guard request.method != "HEAD" else { return Response(status: error.status, body: []) }
     let filter = request.parameters["filter_path"].map { ResponseFilter($0) }
-    return filter?.response(status: fault.status, fault.body)
-      ?? Response(status: fault.status, fault.body)
+    return filter?.response(status: error.status, error.body)
+      ?? Response(status: error.status, error.body)
   }
 
   package static var noMaster: Self {
@@ -32,7 +32,7 @@ package struct ClusterFailure {
   package static func noIndex(_ name: String) -> Self { Self(.noIndex(name)) }
 
   package static func mappingNotUpdated(_ shard: ShardID) -> Self {
-    Self(SearchFault("mapper_exception", "\(shard) failed to update the mapping", status: 500))
+    Self(SearchError("mapper_exception", "\(shard) failed to update the mapping", status: 500))
   }
 
   /// - Parameter shortage: nil if the primary is not active.
@@ -50,24 +50,24 @@ package struct ClusterFailure {
   }
 }
 
-extension SearchFault {
+extension SearchError {
   private static let mappingUpdateType = "mapping_update"
 
   /// Signals to a primary that the master must first add a document's new fields.
-  static func mappingUpdate(adding fields: JSON) -> SearchFault {
-    SearchFault(mappingUpdateType, "", details: [.init("fields", fields)])
+  static func mappingUpdate(adding fields: JSON) -> SearchError {
+    SearchError(mappingUpdateType, "", details: [.init("fields", fields)])
   }
 
   var mappingAdditions: JSON? { type == Self.mappingUpdateType ? details.first?.value : nil }
 
-  static func noShard(_ reason: String, index: String) -> SearchFault {
-    SearchFault("no_shard_available_action_exception", reason, status: 503, index: index)
+  static func noShard(_ reason: String, index: String) -> SearchError {
+    SearchError("no_shard_available_action_exception", reason, status: 503, index: index)
   }
 
   /// - Parameter isPartial: whether other shards are available.
-  static func missingShards(_ shards: [ShardID], isPartial: Bool) -> SearchFault {
-    func fault(_ reason: String, cause: SearchFault? = nil) -> SearchFault {
-      SearchFault(
+  static func missingShards(_ shards: [ShardID], isPartial: Bool) -> SearchError {
+    func fault(_ reason: String, cause: SearchError? = nil) -> SearchError {
+      SearchError(
         "search_phase_execution_exception", reason, status: 503, cause: cause,
         details: [.init("phase", "query"), .init("grouped", true), .init("failed_shards", [])])
     }

@@ -45,9 +45,9 @@ extension JSON {
   /// Reads a count option, which Elasticsearch stores in 32 bits.
   /// - Parameter owner: the name of the enclosing object, for error messages.
   func count(
-    _ name: String, _ standard: Int, from least: Int = 0, of owner: String? = nil
-  ) throws(SearchFault) -> Int {
-    guard let value = self[name], value != .null else { return standard }
+    _ name: String, _ defaultValue: Int, from least: Int = 0, of owner: String? = nil
+  ) throws(SearchError) -> Int {
+    guard let value = self[name], value != .null else { return defaultValue }
     guard let count = value.int else {
       throw .illegalArgument("failed to parse [\(name)]: For input string: \"\(value.javaText)\"")
     }
@@ -100,8 +100,8 @@ extension JSON {
   /// Sets a member. An existing member keeps its position.
   mutating func set(_ name: String, _ value: JSON) {
     var members = self.members
-    if let place = members.firstIndex(where: { $0.name == name }) {
-      members[place].value = value
+    if let index = members.firstIndex(where: { $0.name == name }) {
+      members[index].value = value
     } else {
       members.append(Member(name, value))
     }

@@ -1,6 +1,6 @@
 /// Variants of `filter`, `compactMap` and `contains(where:)` that preserve a typed error.
 extension Sequence {
-  func kept<Failure: Error>(_ isKept: (Element) throws(Failure) -> Bool) throws(Failure)
+  func typedFilter<Failure: Error>(_ isKept: (Element) throws(Failure) -> Bool) throws(Failure)
     -> [Element]
   {
     var result: [Element] = []
@@ -8,7 +8,7 @@ extension Sequence {
     return result
   }
 
-  func gathered<Result, Failure: Error>(
+  func typedCompactMap<Result, Failure: Error>(
     _ transform: (Element) throws(Failure) -> Result?
   ) throws(Failure) -> [Result] {
     var result: [Result] = []

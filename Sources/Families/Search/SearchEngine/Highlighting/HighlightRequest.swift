@@ -12,7 +12,7 @@ struct HighlightRequest {
     var fragmentCount = 5
     var noMatchSize = 0
     var isOrderedByScore = false
-    var needsOwnField = true
+    var requiresFieldMatch = true
     var escapesHTML = false
     var query: JSON?
     var offsetMax: Int?
@@ -24,7 +24,7 @@ struct HighlightRequest {
     var keepsPhrases = true
     var matchedFields: [String] = []
 
-    fileprivate mutating func read(_ options: Options) throws(SearchFault) {
+    fileprivate mutating func read(_ options: Options) throws(SearchError) {
       if let type = try options.text("type") {
         guard let known = Kind(rawValue: type) else {
           throw .illegalArgument("unknown highlighter type [\(type)]")
@@ -36,7 +36,7 @@ struct HighlightRequest {
       fragmentCount = try options.int("number_of_fragments", from: 0) ?? fragmentCount
       noMatchSize = try options.int("no_match_size") ?? noMatchSize
       isOrderedByScore = try options.text("order").map { $0 == "score" } ?? isOrderedByScore
-      needsOwnField = try options.flag("require_field_match") ?? needsOwnField
+      requiresFieldMatch = try options.flag("require_field_match") ?? requiresFieldMatch
       query = try options.object("highlight_query") ?? query
       offsetMax =
         try options.int("max_analyzed_offset", from: 1).or(
@@ -56,7 +56,7 @@ struct HighlightRequest {
       try options.unsupported("fragment_offset", "options")
     }
 
-    private mutating func readTags(_ options: Options) throws(SearchFault) {
+    private mutating func readTags(_ options: Options) throws(SearchError) {
       let (before, after) = (try options.texts("pre_tags"), try options.texts("post_tags"))
       guard before == nil || after != nil else {
         throw .parsing("pre_tags are set but post_tags are not set")
@@ -70,7 +70,7 @@ struct HighlightRequest {
 
   private(set) var fields: [(pattern: String, style: Style)] = []
 
-  init(_ options: Options) throws(SearchFault) {
+  init(_ options: Options) throws(SearchError) {
     var standard = Style()
     if try options.choice("tags_schema", ["default", "styled"]) == "styled" {
       standard.tags.before = (1...10).map { "<em class=\"hlt\($0)\">" }
@@ -81,7 +81,7 @@ struct HighlightRequest {
     for member in (options.json("fields")?.list ?? []).flatMap(\.members) {
       var style = standard
       try Options.read(member.value, of: .object("highlight_field")) {
-        (options) throws(SearchFault) in
+        (options) throws(SearchError) in
         try style.read(options)
         style.matchedFields = try options.texts("matched_fields") ?? []
       }

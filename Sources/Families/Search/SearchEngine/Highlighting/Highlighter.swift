@@ -17,7 +17,7 @@ struct Highlighter {
   private var targets: [Target] = []
 
   init(_ request: HighlightRequest, _ traces: QueryTraces, _ compiler: QueryCompiler)
-    throws(SearchFault)
+    throws(SearchError)
   {
     (index, budget) = (compiler.index, compiler.context.budget)
     guard traces.slots.isEmpty else { throw .unsupported("[highlight] with a [percolate] query") }
@@ -28,7 +28,7 @@ struct Highlighter {
         _ = try own.compile(query)
         wanted = own.traces.terms
       }
-      let all = style.needsOwnField ? [] : wanted.sorted { $0.key < $1.key }.flatMap(\.value)
+      let all = style.requiresFieldMatch ? [] : wanted.sorted { $0.key < $1.key }.flatMap(\.value)
       for name in index.mapping.names(matching: pattern) {
         guard let field = index.mapping.field(name), field.type.isText || field.type.isKeyword,
           !field.isPrefixField
@@ -48,13 +48,13 @@ struct Highlighter {
         targets.append(
           Target(
             name: name, field: field, style: style,
-            terms: fields.map { ($0, style.needsOwnField ? wanted[$0.name] ?? [] : all) }))
+            terms: fields.map { ($0, style.requiresFieldMatch ? wanted[$0.name] ?? [] : all) }))
       }
     }
   }
 
-  func highlight(_ source: JSON) throws(SearchFault) -> [JSON.Member] {
-    try targets.gathered { (target) throws(SearchFault) in
+  func highlight(_ source: JSON) throws(SearchError) -> [JSON.Member] {
+    try targets.typedCompactMap { (target) throws(SearchError) in
       let style = target.style
       guard style.noMatchSize > 0 || target.terms.contains(where: { !$0.terms.isEmpty }) else {
         return nil
@@ -62,7 +62,7 @@ struct Highlighter {
       let texts = try index.mapping.sourcePaths(of: target.field)
         .flatMap { HitWriter.values(source, $0[...]) }.compactMap(\.text)
         .filter { $0.utf16.count <= target.field.ignoreAbove }
-        .map { (text) throws(SearchFault) in try marked(text, target) }
+        .map { (text) throws(SearchError) in try marked(text, target) }
       let fragments =
         switch style.kind {
         case .unified:
@@ -74,7 +74,7 @@ struct Highlighter {
     }
   }
 
-  private func marked(_ written: String, _ target: Target) throws(SearchFault) -> MarkedText {
+  private func marked(_ written: String, _ target: Target) throws(SearchError) -> MarkedText {
     let (field, style) = (target.field, target.style)
     let most = index.settings.int("index.highlight.max_analyzed_offset", 1_000_000)
     let hasOffsets =

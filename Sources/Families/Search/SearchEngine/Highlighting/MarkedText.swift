@@ -32,13 +32,13 @@ struct MarkedText {
     }
   }
 
-  mutating func mark(_ terms: [HighlightTerm], _ budget: StatementBudget) throws(SearchFault) {
+  mutating func mark(_ terms: [HighlightTerm], _ budget: StatementBudget) throws(SearchError) {
     var byTerm: [[UInt8]: [Int]] = [:]
     for (index, token) in tokens.enumerated() { byTerm[token.bytes, default: []].append(index) }
     let tokens = tokens
-    func found(_ pattern: TermPattern) throws(SearchFault) -> [Int] {
+    func found(_ pattern: TermPattern) throws(SearchError) -> [Int] {
       try PlanRunner.poll(budget)
-      return try tokens.indices.kept { (index) throws(SearchFault) in
+      return try tokens.indices.typedFilter { (index) throws(SearchError) in
         try pattern.matches(tokens[index].bytes)
       }
     }
@@ -92,13 +92,13 @@ struct MarkedText {
   func fragment(
     _ bounds: Range<Int>, _ ranges: [(range: Range<Int>, tag: Int)], _ style: HighlightRequest.Style
   ) -> String {
-    var (result, place) = ("", bounds.lowerBound)
+    var (result, position) = ("", bounds.lowerBound)
     var rest = ranges[...]
     func copy(upTo end: Int) {
-      let end = max(place, min(end, bounds.upperBound))
-      let text = String(decoding: units[place..<end], as: UTF16.self)
+      let end = max(position, min(end, bounds.upperBound))
+      let text = String(decoding: units[position..<end], as: UTF16.self)
       result += style.escapesHTML ? Self.escaped(text) : text
-      place = end
+      position = end
     }
     while let (range, tag) = rest.popFirst() {
       var end = range.upperBound

@@ -42,37 +42,37 @@ struct TextBoundaries {
     scalars[start...].firstIndex { !isSkipped($0) } ?? scalars.count
   }
 
-  private func holds(_ place: Int, _ test: (Unicode.Scalar) -> Bool) -> Bool {
-    place < scalars.count && test(scalars[place])
+  private func matches(_ position: Int, _ test: (Unicode.Scalar) -> Bool) -> Bool {
+    position < scalars.count && test(scalars[position])
   }
 
   private func endOfSentence(from start: Int) -> Int {
-    var place = start
-    while place < scalars.count {
-      let scalar = scalars[place]
-      place += 1
-      if scalar == "\u{2029}" { return place }
+    var position = start
+    while position < scalars.count {
+      let scalar = scalars[position]
+      position += 1
+      if scalar == "\u{2029}" { return position }
       if scalar.isIn("!?。！？।॥") {
         return skip(
-          skip(place) { $0.isIn("!?。！？.．") || $0.isClosing }, while: \.properties.isWhitespace)
+          skip(position) { $0.isIn("!?。！？.．") || $0.isClosing }, while: \.properties.isWhitespace)
       }
       guard scalar.isIn(".．") else { continue }
-      let spaces = skip(place) { $0.isIn(".．") || $0.isClosing }
+      let spaces = skip(position) { $0.isIn(".．") || $0.isClosing }
       let next = skip(spaces, while: \.properties.isWhitespace)
       // A period ends a sentence before a capital letter, after two spaces, or before a letter with
       // opening punctuation.
-      let isCapital = holds(next) { $0.isLetter && !$0.properties.isLowercase }
+      let isCapital = matches(next) { $0.isLetter && !$0.properties.isLowercase }
       let opening = skip(next) {
         !$0.isLetter && !$0.isDigit && !$0.properties.isWhitespace && !$0.isIn("!?.,)]}")
       }
       if next > spaces && isCapital || next > spaces + 1
-        || opening > next && holds(opening, \.isLetter)
+        || opening > next && matches(opening, \.isLetter)
       {
         return next
       }
-      place = next
+      position = next
     }
-    return place
+    return position
   }
 
   private func endOfWord(from start: Int) -> Int {
@@ -81,23 +81,24 @@ struct TextBoundaries {
     }
     if scalars[start].properties.isWhitespace {
       var end = skip(start, while: isSpace)
-      if holds(end, { $0 == "\r" }) { end += 1 }
-      return holds(end) { $0.isIn("\n\u{C}\u{2028}\u{2029}") } ? end + 1 : end
+      if matches(end, { $0 == "\r" }) { end += 1 }
+      return matches(end) { $0.isIn("\n\u{C}\u{2028}\u{2029}") } ? end + 1 : end
     }
-    var place = scalars[start].isIn("$£€¥#.") && holds(start + 1, \.isDigit) ? start + 1 : start
-    while holds(place, { $0.isLetter || $0.isDigit }) {
-      let isNumber = scalars[place].isDigit
+    var position =
+      scalars[start].isIn("$£€¥#.") && matches(start + 1, \.isDigit) ? start + 1 : start
+    while matches(position, { $0.isLetter || $0.isDigit }) {
+      let isNumber = scalars[position].isDigit
       let isSame: (Unicode.Scalar) -> Bool = isNumber ? { $0.isDigit } : { $0.isLetter }
-      place = skip(place, while: isSame)
-      if holds(place, { $0.isIn(isNumber ? "\"',." : "\"'.-_‐‑–—\u{AD}") }),
-        holds(place + 1, isSame)
+      position = skip(position, while: isSame)
+      if matches(position, { $0.isIn(isNumber ? "\"',." : "\"'.-_‐‑–—\u{AD}") }),
+        matches(position + 1, isSame)
       {
-        place += 1
-      } else if isNumber, holds(place, { $0.isIn("%&¢‰") }) {
-        return place + 1
+        position += 1
+      } else if isNumber, matches(position, { $0.isIn("%&¢‰") }) {
+        return position + 1
       }
     }
-    return place
+    return position
   }
 }
 

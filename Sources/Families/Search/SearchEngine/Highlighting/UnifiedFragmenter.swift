@@ -19,7 +19,7 @@ struct UnifiedFragmenter {
   private let style: HighlightRequest.Style
   private let isWhole: Bool
 
-  init(_ style: HighlightRequest.Style, isKeyword: Bool) throws(SearchFault) {
+  init(_ style: HighlightRequest.Style, isKeyword: Bool) throws(SearchError) {
     guard style.scanner != "chars" else {
       throw .illegalArgument("Invalid boundary scanner type: chars")
     }

@@ -9,7 +9,7 @@ struct VectorFragmenter {
 
   private let style: HighlightRequest.Style
 
-  init(_ style: HighlightRequest.Style) throws(SearchFault) {
+  init(_ style: HighlightRequest.Style) throws(SearchError) {
     guard style.fragmentCount == 0 || style.fragmentSize >= 3 * Self.margin else {
       throw .illegalArgument(
         "fragCharSize(\(style.fragmentSize)) is too small. It must be \(3 * Self.margin) or higher."

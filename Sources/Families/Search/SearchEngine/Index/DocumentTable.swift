@@ -21,15 +21,15 @@ struct DocumentTable {
   /// All document IDs in ascending order.
   var ids: [String] { slots.compactMap(\.document?.id).sorted() }
 
-  subscript(id: String) -> StoredDocument? { slots[place(of: id, Self.hash(id))].document }
+  subscript(id: String) -> StoredDocument? { slots[slotIndex(of: id, Self.hash(id))].document }
 
   /// - Returns: the replaced document with the same ID, if any.
   @discardableResult
   mutating func put(_ document: StoredDocument) -> StoredDocument? {
     let hash = Self.hash(document.id)
-    let place = place(of: document.id, hash)
-    let before = slots[place].document
-    slots[place] = Slot(hash: hash, document: document)
+    let slot = slotIndex(of: document.id, hash)
+    let before = slots[slot].document
+    slots[slot] = Slot(hash: hash, document: document)
     if before == nil { count += 1 }
     if count * 3 > slots.count * 2 { grow() }
     return before
@@ -37,7 +37,7 @@ struct DocumentTable {
 
   /// Removes a document, and shifts displaced entries back to close the gap.
   mutating func remove(_ id: String) -> StoredDocument? {
-    var gap = place(of: id, Self.hash(id))
+    var gap = slotIndex(of: id, Self.hash(id))
     guard let removed = slots[gap].document else { return nil }
     let mask = slots.count - 1
     var next = (gap + 1) & mask
@@ -59,14 +59,13 @@ struct DocumentTable {
   }
 
   /// The slot that holds an ID, or the free slot where it would be inserted.
-  private func place(of id: String, _ hash: Int) -> Int {
+  private func slotIndex(of id: String, _ hash: Int) -> Int {
     let mask = slots.count - 1
-    var place = hash & mask
-    while slots[place].document != nil, slots[place].hash != hash || slots[place].document?.id != id
-    {
-      place = (place + 1) & mask
+    var slot = hash & mask
+    while slots[slot].document != nil, slots[slot].hash != hash || slots[slot].document?.id != id {
+      slot = (slot + 1) & mask
     }
-    return place
+    return slot
   }
 
   private mutating func grow() {
@@ -74,10 +73,10 @@ struct DocumentTable {
     swap(&old, &slots)
     let mask = slots.count - 1
     for index in old.indices where old[index].document != nil {
-      var place = old[index].hash & mask
-      while slots[place].document != nil { place = (place + 1) & mask }
+      var slot = old[index].hash & mask
+      while slots[slot].document != nil { slot = (slot + 1) & mask }
       // Swap instead of copying, to avoid touching the document's reference count.
-      swap(&slots[place], &old[index])
+      swap(&slots[slot], &old[index])
     }
   }
 }

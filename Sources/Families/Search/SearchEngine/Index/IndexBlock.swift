@@ -34,11 +34,11 @@ enum IndexBlock: String, CaseIterable {
 
 extension SearchIndex {
   /// - Throws: `cluster_block_exception` if a block forbids the access.
-  func checkBlocks(for access: IndexBlock.Access) throws(SearchFault) {
+  func checkBlocks(for access: IndexBlock.Access) throws(SearchError) {
     guard !blocks.isEmpty else { return }
     let found = blocks.filter { $0.forbids(access) }
     guard !found.isEmpty else { return }
-    throw SearchFault(
+    throw SearchError(
       "cluster_block_exception",
       "index [\(name)] blocked by: [\(found.map(\.description).joined(separator: ", "))];",
       status: found == [.readOnlyAllowDelete] ? 429 : 403)

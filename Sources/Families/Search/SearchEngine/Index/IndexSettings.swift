@@ -76,7 +76,7 @@ struct IndexSettings {
   func json(isFlat: Bool) -> JSON { isFlat ? flat : nested }
 
   /// Applies `index.auto_expand_replicas` for a single node, which can hold no replica.
-  mutating func expandReplicas() throws(SearchFault) {
+  mutating func expandReplicas() throws(SearchError) {
     guard let text = values["index.auto_expand_replicas"]?.text, text != "false" else { return }
     let bounds = text.split(separator: "-")
     guard bounds.count == 2, let least = Int32(bounds[0]),
@@ -90,7 +90,7 @@ struct IndexSettings {
 
   /// Rejects a wait for more shard copies than the index has.
   /// - Parameter activeShards: a request's `wait_for_active_shards`.
-  func check(activeShards: String?) throws(SearchFault) {
+  func check(activeShards: String?) throws(SearchError) {
     let (setting, replicas) = (
       "index.write.wait_for_active_shards", int("index.number_of_replicas", 1)
     )

@@ -5,7 +5,7 @@ struct OperationCounts {
   var gets = 0
   var missedGets = 0
 
-  mutating func noteGet(isFound: Bool) {
+  mutating func recordGet(isFound: Bool) {
     gets += 1
     if !isFound { missedGets += 1 }
   }

@@ -14,24 +14,25 @@ extension SearchIndex {
     guard hasChanges else { return }
     refreshCount += 1
     activity?.segmentChangeCount += 1
-    for place in pendingDeletions.lazy.compactMap(\.place) {
-      guard let reader = ownReaders.firstIndex(where: { $0.segment.number == place.segment }) else {
+    for location in pendingDeletions.lazy.compactMap(\.location) {
+      guard let reader = localReaders.firstIndex(where: { $0.segment.number == location.segment })
+      else {
         continue
       }
-      ownReaders[reader].delete(place.document)
+      localReaders[reader].delete(location.document)
     }
     pendingDeletions = []
-    ownReaders.removeAll { $0.live.count == 0 }
-    adoptWaiting()
+    localReaders.removeAll { $0.live.count == 0 }
+    flushBuilder()
     mergeIfNeeded(budget)
   }
 
   /// Builds a segment from the buffered documents, omitting replaced and deleted ones.
-  private func adoptWaiting() {
+  private func flushBuilder() {
     guard builder.count > 0 else { return }
     var segment = builder.build(number: nextSegmentNumber)
     builder = SegmentBuilder()
-    hasOlderWaiting = false
+    hasOutdatedBufferedDocuments = false
     if staleCount > 0 {
       (staleCount, staleSizeBytes) = (0, 0)
       var reader = SegmentReader(segment)
@@ -45,13 +46,13 @@ extension SearchIndex {
     adopt(segment)
   }
 
-  func adopt(_ segment: Segment, at place: Int? = nil) {
+  func adopt(_ segment: Segment, at position: Int? = nil) {
     for (number, document) in segment.stored.enumerated() {
-      document?.place = (segment.number, UInt32(number))
+      document?.location = (segment.number, UInt32(number))
     }
     var reader = SegmentReader(segment)
     reader.load(mapping.fielddataFields)
-    ownReaders.insert(reader, at: place ?? ownReaders.count)
+    localReaders.insert(reader, at: position ?? localReaders.count)
   }
 
   /// Merges ten or more adjacent segments up to a size tier (the digit count of their size), which
@@ -59,10 +60,10 @@ extension SearchIndex {
   private func mergeIfNeeded(_ budget: StatementBudget?) {
     var digits = 1
     while digits < 12 {
-      let sizes = ownReaders.map { "\($0.live.count)".count }
+      let sizes = localReaders.map { "\($0.live.count)".count }
       let run = sizes.reversed().prefix { $0 <= digits }
-      if run.count >= Self.mergedCount, run.count(where: { $0 == digits }) > 1 {
-        let range = (ownReaders.count - run.count)..<ownReaders.count
+      if run.count >= Self.mergeFactor, run.count(where: { $0 == digits }) > 1 {
+        let range = (localReaders.count - run.count)..<localReaders.count
         if case .memory? = budget?.poll(taking: mergeSizeBytes(range)) { return }
         merge(range)
         digits = 1
@@ -74,19 +75,20 @@ extension SearchIndex {
 
   /// An estimate of the memory that a merge allocates.
   func mergeSizeBytes(_ range: Range<Int>) -> Int {
-    ownReaders[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
+    localReaders[range].reduce(0) { $0 + 2 * $1.segment.indexSizeBytes + 32 * $1.segment.count }
   }
 
   /// Merges a range of adjacent segments into one.
   func merge(_ range: Range<Int>) {
-    guard range.count > 1 || range.count == 1 && !ownReaders[range.lowerBound].isWhole else {
+    guard range.count > 1 || range.count == 1 && !localReaders[range.lowerBound].hasNoDeletions
+    else {
       return
     }
-    let merged = SegmentMerger(Array(ownReaders[range])).merge(number: nextSegmentNumber)
+    let merged = SegmentMerger(Array(localReaders[range])).merge(number: nextSegmentNumber)
     segmentCount += 1
     mergeCount += 1
     activity?.segmentChangeCount += 1
-    ownReaders.removeSubrange(range)
+    localReaders.removeSubrange(range)
     adopt(merged, at: range.lowerBound)
   }
 
@@ -112,7 +114,7 @@ extension SearchIndex {
   ///
   /// **Source:** Elasticsearch, `index.search.idle.after`. Differs: Elasticsearch considers an
   /// index idle 30 seconds after the last search.
-  var unaskedRefreshMilliseconds: Int64? {
+  var backgroundRefreshMilliseconds: Int64? {
     guard let due = refreshDueMilliseconds, let interval = refreshIntervalMilliseconds else {
       return nil
     }
@@ -123,7 +125,7 @@ extension SearchIndex {
   }
 
   /// Whether the buffer has enough tokens to force a new segment.
-  var isFull: Bool { builder.wordCount >= Self.waitingWordCountMax }
+  var isFull: Bool { builder.wordCount >= Self.bufferedTokenCountMax }
 
   /// The number of deletions that are not yet visible to searches.
   var pendingDeletionCount: Int { pendingDeletions.count }

@@ -10,9 +10,9 @@ import EngineAPI
 /// 1. ``documents`` has each document's newest version, and a document has at most one live copy.
 /// 2. Only ``refresh()`` changes the data that searches see.
 final class SearchIndex {
-  static let mergedCount = 10
+  static let mergeFactor = 10
   /// This many buffered tokens (12 bytes each) force a refresh, even without a search.
-  static let waitingWordCountMax = 8 << 20
+  static let bufferedTokenCountMax = 8 << 20
   /// Replaced versions stay in the builder until a refresh. This many bytes of them force one.
   static let staleSizeBytesMax = 8 << 20
 
@@ -44,8 +44,8 @@ final class SearchIndex {
   /// Set if this is one shard of an index in a cluster.
   var shard: ShardIdentity?
 
-  var ownReaders: [SegmentReader] = []
-  var readers: [SegmentReader] { access?.readers(of: self) ?? ownReaders }
+  var localReaders: [SegmentReader] = []
+  var readers: [SegmentReader] { access?.readers(of: self) ?? localReaders }
   /// Buffers new documents until the next refresh turns them into a segment.
   var builder = SegmentBuilder()
   /// The number of buffered documents that have since been replaced or deleted.
@@ -71,14 +71,14 @@ final class SearchIndex {
   private(set) var unsavedCount = 0
   /// Whether some documents were indexed before their fields were mapped. Reindexing them would
   /// make those fields searchable.
-  private(set) var hasOlderDocuments = false
+  private(set) var hasOutdatedDocuments = false
   /// Whether some documents that predate the mapping are still buffered, and so in no segment file.
-  var hasOlderWaiting = false
+  var hasOutdatedBufferedDocuments = false
 
   init(
     name: String, uuid: String, creationMilliseconds: Int64, settings: IndexSettings,
     mapping: Mapping, aliases: [String: JSON]
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     self.name = name
     self.uuid = uuid
     self.creationMilliseconds = creationMilliseconds
@@ -89,22 +89,22 @@ final class SearchIndex {
     analysis = FieldAnalysis(
       try AnalysisRegistry(settings.nested["index"] ?? .object([]), isStored: true))
     try Self.check(Array(mapping.fields.values), analysis)
-    noteSettings()
+    cacheSettings()
   }
 
   /// Creates a view of the same documents under another mapping, for one search.
-  init(_ other: SearchIndex, seenWith mapping: Mapping) {
+  init(_ other: SearchIndex, viewedWith mapping: Mapping) {
     (name, uuid) = (other.name, other.uuid)
     creationMilliseconds = other.creationMilliseconds
     (settings, aliases, isClosed) = (other.settings, other.aliases, other.isClosed)
     self.mapping = mapping
     analysis = FieldAnalysis(other.analysis.registry)
-    (documents, ownReaders) = (other.documents, other.ownReaders)
+    (documents, localReaders) = (other.documents, other.localReaders)
     access = other.access
   }
 
   /// - Throws: if a field's analyzer cannot be built.
-  static func check(_ fields: [Field], _ analysis: FieldAnalysis) throws(SearchFault) {
+  static func check(_ fields: [Field], _ analysis: FieldAnalysis) throws(SearchError) {
     for field in fields.sorted(by: { $0.name < $1.name }) {
       _ = try analysis.indexAnalyzer(for: field)
       _ = try analysis.searchAnalyzer(for: field)
@@ -124,7 +124,7 @@ final class SearchIndex {
   private(set) var activeShards: String?
 
   /// Caches the settings that every document write reads.
-  private func noteSettings() {
+  private func cacheSettings() {
     isInDataStream = mapping.description["_data_stream_timestamp"]?["enabled"]?.bool ?? false
     requiresRouting = mapping.description["_routing"]?["required"]?.bool ?? false
     activeShards = settings["index.write.wait_for_active_shards"]?.text
@@ -132,7 +132,7 @@ final class SearchIndex {
   }
 
   /// Atomically updates the settings, the mapping, or both.
-  func change(settings: IndexSettings? = nil, mapping: Mapping? = nil) throws(SearchFault) {
+  func change(settings: IndexSettings? = nil, mapping: Mapping? = nil) throws(SearchError) {
     let newSettings = settings ?? self.settings
     var newMapping = mapping ?? self.mapping
     newMapping.settings = settings.map { MappingSettings($0) } ?? self.mapping.settings
@@ -144,14 +144,14 @@ final class SearchIndex {
     let analysis = FieldAnalysis(registry)
     let changed = newMapping.changedFields(since: self.mapping)
     try Self.check(settings == nil ? changed : Array(newMapping.fields.values), analysis)
-    if !documents.isEmpty, newMapping.findsMore(than: self.mapping, in: changed) {
-      hasOlderDocuments = true
-      hasOlderWaiting = builder.count > 0
+    if !documents.isEmpty, newMapping.indexesMore(than: self.mapping, in: changed) {
+      hasOutdatedDocuments = true
+      hasOutdatedBufferedDocuments = builder.count > 0
     }
     (self.settings, self.mapping, self.analysis) = (newSettings, newMapping, analysis)
-    noteSettings()
+    cacheSettings()
     reportChange()
-    for position in ownReaders.indices { ownReaders[position].load(newMapping.fielddataFields) }
+    for position in localReaders.indices { localReaders[position].load(newMapping.fielddataFields) }
   }
 
   /// The index metadata, without the documents.
@@ -180,12 +180,12 @@ final class SearchIndex {
   }
 
   /// Ensures that future sequence numbers are at least `sequenceNumber`.
-  func goOn(from sequenceNumber: Int64) {
+  func advanceSequenceNumber(to sequenceNumber: Int64) {
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber)
   }
 
   /// The part of a write that can fail; it changes nothing.
-  func analyze(_ parts: [ParsedDocument], _ budget: StatementBudget?) throws(SearchFault)
+  func analyze(_ parts: [ParsedDocument], _ budget: StatementBudget?) throws(SearchError)
     -> SegmentBuilder.Analyzed
   {
     try builder.analyze(parts, analysis, budget)
@@ -200,7 +200,7 @@ final class SearchIndex {
     lastDocument = document
     if !deletions.isEmpty { deletions[document.id] = nil }
     nextSequenceNumber = max(nextSequenceNumber, document.sequenceNumber + 1)
-    noteChange(now)
+    recordChange(now)
   }
 
   /// Indexes a stored document while the database opens. The budget never rejects it, but low
@@ -208,7 +208,7 @@ final class SearchIndex {
   func index(
     _ document: StoredDocument, _ parts: [ParsedDocument], _ analysis: FieldAnalysis, now: Int64,
     _ budget: StatementBudget
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     let analyzed = try builder.analyze(parts, analysis, nil)
     builder.add(document, analyzed)
     unsavedCount += 1
@@ -227,19 +227,19 @@ final class SearchIndex {
     for segment in segments {
       segmentCount = max(segmentCount, segment.number / segmentStride + 1)
       adopt(segment)
-      let reader = ownReaders.count - 1
-      for (place, document) in segment.stored.enumerated()
-      where document == nil && segment.roots[place] == place {
-        ownReaders[reader].delete(UInt32(place))
+      let reader = localReaders.count - 1
+      for (number, document) in segment.stored.enumerated()
+      where document == nil && segment.roots[number] == number {
+        localReaders[reader].delete(UInt32(number))
       }
     }
-    ownReaders.removeAll { $0.live.count == 0 }
+    localReaders.removeAll { $0.live.count == 0 }
   }
 
   /// Records that all segments were saved to disk. Buffered documents remain unsaved.
-  func noteSaved() {
+  func markSaved() {
     unsavedCount = builder.rootCount
-    hasOlderDocuments = hasOlderWaiting
+    hasOutdatedDocuments = hasOutdatedBufferedDocuments
   }
 
   func remove(_ id: String, version: Int64, sequenceNumber: Int64, now: Int64) {
@@ -248,10 +248,10 @@ final class SearchIndex {
     deletions[id] = (version, now)
     deletionQueue.append((id, now))
     nextSequenceNumber = max(nextSequenceNumber, sequenceNumber + 1)
-    noteChange(now)
+    recordChange(now)
   }
 
-  private func noteChange(_ now: Int64) {
+  private func recordChange(_ now: Int64) {
     if dirtySinceMilliseconds == nil { dirtySinceMilliseconds = now }
     changedMilliseconds = now
     reportChange()
@@ -278,7 +278,7 @@ final class SearchIndex {
   private func retire(_ document: StoredDocument?) {
     guard let document else { return }
     if document === lastDocument { lastDocument = nil }
-    if document.place != nil {
+    if document.location != nil {
       pendingDeletions.append(document)
     } else if builder.count > 0 {
       staleCount += 1
@@ -287,7 +287,7 @@ final class SearchIndex {
   }
 
   /// The newest versions of the documents that are not yet searchable.
-  var waitingDocuments: [StoredDocument] {
+  var bufferedDocuments: [StoredDocument] {
     builder.stored.compactMap { $0 }.filter { documents[$0.id] === $0 }
   }
 

@@ -12,11 +12,13 @@ struct Setting {
   let name: String
   let form: Form
   /// The default value; nil if `include_defaults` does not show it.
-  let standard: JSON?
+  let defaultValue: JSON?
   let isDynamic: Bool
 
-  private init(_ name: String, _ form: Form, _ standard: JSON? = nil, isDynamic: Bool = true) {
-    (self.name, self.form, self.standard, self.isDynamic) = (name, form, standard, isDynamic)
+  private init(_ name: String, _ form: Form, _ defaultValue: JSON? = nil, isDynamic: Bool = true) {
+    (self.name, self.form, self.defaultValue, self.isDynamic) = (
+      name, form, defaultValue, isDynamic
+    )
   }
 
   private static func limit(_ name: String, _ standard: Int, from least: Int = 0) -> Setting {
@@ -81,7 +83,7 @@ struct Setting {
     Setting("index.allocation.max_retries", .int(from: 0)),
   ]
 
-  static let ofIndex = honored + hints
+  static let indexSettings = honored + hints
 
   /// Groups of ignored settings, whose members are not checked individually.
   private static let indexHintGroups = [
@@ -93,7 +95,7 @@ struct Setting {
   /// Setting groups that are parsed separately and cannot change while the index is open.
   static let definitionGroups = ["index.analysis.", "index.similarity."]
 
-  static let ofCluster: [Setting] = [
+  static let clusterSettings: [Setting] = [
     Setting("action.auto_create_index", .text, "true"),
     Setting("action.destructive_requires_name", .flag, "false"),
     Setting("cluster.indices.close.enable", .flag, "true"),
@@ -115,7 +117,7 @@ struct Setting {
     "indices.id_field_data.", "xpack.monitoring.", "ingest.geoip.",
   ]
 
-  private func check(_ options: Options) throws(SearchFault) {
+  private func check(_ options: Options) throws(SearchError) {
     switch form {
     case .flag: _ = try options.flag(name)
     case .text: _ = try options.text(name)
@@ -134,27 +136,27 @@ struct Setting {
   }
 
   private static func check(_ values: IndexSettings, _ known: [Setting], _ groups: [String])
-    throws(SearchFault)
+    throws(SearchError)
   {
-    try Options.read(values.flat, of: .settings) { (options) throws(SearchFault) in
+    try Options.read(values.flat, of: .settings) { (options) throws(SearchError) in
       for setting in known { try setting.check(options) }
       // Null with a wildcard resets several settings.
-      _ = options.rest { member in
+      _ = options.remaining { member in
         groups.contains(where: member.name.hasPrefix)
           || member.value == .null && member.name.contains("*")
       }
     }
   }
 
-  static func checkIndex(_ settings: IndexSettings) throws(SearchFault) {
-    try check(settings, ofIndex, indexHintGroups + definitionGroups)
+  static func checkIndex(_ settings: IndexSettings) throws(SearchError) {
+    try check(settings, indexSettings, indexHintGroups + definitionGroups)
     _ = try Similarity.all(in: settings)
     if let text = settings["index.write.wait_for_active_shards"]?.text, !Options.isLenient {
       try RequestPlan.check(activeShards: text)
     }
   }
 
-  static func checkCluster(_ settings: IndexSettings) throws(SearchFault) {
+  static func checkCluster(_ settings: IndexSettings) throws(SearchError) {
     for (name, value) in settings.values.sorted(by: { $0.key < $1.key }) {
       if name.hasPrefix("xpack.security.") { throw .unsupported("the security setting [\(name)]") }
       if ["cluster.blocks.", "cluster.remote."].contains(where: name.hasPrefix),
@@ -167,14 +169,14 @@ struct Setting {
     // An earlier release stored any name, so any name can be reset.
     var given = IndexSettings()
     given.merge(settings)
-    try check(given, ofCluster, clusterHintGroups + ["cluster.blocks."])
+    try check(given, clusterSettings, clusterHintGroups + ["cluster.blocks."])
   }
 
   /// The defaults of the settings that have no value.
   static func defaults(_ known: [Setting], except values: IndexSettings) -> IndexSettings {
     var defaults = IndexSettings()
     for setting in known where values[setting.name] == nil {
-      defaults[setting.name] = setting.standard
+      defaults[setting.name] = setting.defaultValue
     }
     return defaults
   }

@@ -10,45 +10,45 @@
 struct DissectPattern {
   private struct Key {
     var name: String
-    var sign: Character?
+    var modifier: Character?
     var order = 0
     var skipsRepeated = false
     /// The delimiter after the key; empty at the end of the pattern.
-    var mark = ""
+    var delimiter = ""
   }
 
   let source: String
   private let separator: String
-  private var lead = ""
+  private var prefix = ""
   private var keys: [Key] = []
 
-  init(_ source: String, separator: String) throws(SearchFault) {
+  init(_ source: String, separator: String) throws(SearchError) {
     self.source = source
     self.separator = separator
     let parts = source.components(separatedBy: "%{")
-    lead = parts[0]
+    prefix = parts[0]
     for part in parts.dropFirst() {
       let sides = part.components(separatedBy: "}")
       guard sides.count > 1 else {
-        throw SearchFault("dissect_exception", "Unable to parse pattern: \(source)")
+        throw SearchError("dissect_exception", "Unable to parse pattern: \(source)")
       }
-      var key = Key(name: sides[0], mark: sides.dropFirst().joined(separator: "}"))
+      var key = Key(name: sides[0], delimiter: sides.dropFirst().joined(separator: "}"))
       if key.name.hasSuffix("->") {
         key.name.removeLast(2)
         key.skipsRepeated = true
       }
       if let sign = key.name.first, "+?*&".contains(sign) {
-        key.sign = sign
+        key.modifier = sign
         key.name.removeFirst()
       }
-      if key.sign == "+", let slash = key.name.lastIndex(of: "/") {
+      if key.modifier == "+", let slash = key.name.lastIndex(of: "/") {
         key.order = Int(key.name[key.name.index(after: slash)...]) ?? 0
         key.name = String(key.name[..<slash])
       }
       keys.append(key)
     }
     guard !keys.isEmpty else {
-      throw SearchFault(
+      throw SearchError(
         "dissect_exception", "Unable to parse pattern: \(source) Reason: Unable to find any keys")
     }
   }
@@ -56,7 +56,7 @@ struct DissectPattern {
   /// The field names that every match produces.
   var names: [String] {
     var names: [String] = []
-    for key in keys where key.sign == nil || key.sign == "+" {
+    for key in keys where key.modifier == nil || key.modifier == "+" {
       if !key.name.isEmpty, !names.contains(key.name) { names.append(key.name) }
     }
     return names
@@ -64,33 +64,35 @@ struct DissectPattern {
 
   /// - Returns: names and values in order of first occurrence; nil if the text does not match.
   func match(_ text: String) -> [(name: String, value: String)]? {
-    guard text.hasPrefix(lead) else { return nil }
-    var rest = text.dropFirst(lead.count)
+    guard text.hasPrefix(prefix) else { return nil }
+    var rest = text.dropFirst(prefix.count)
     var parts: [(name: String, values: [(order: Int, text: String)])] = []
     var names: [String: String] = [:]
     for key in keys {
       let value: Substring
-      if key.mark.isEmpty {
+      if key.delimiter.isEmpty {
         value = rest
         rest = rest[rest.endIndex...]
       } else {
         var end = rest.startIndex
-        while end < rest.endIndex, !rest[end...].hasPrefix(key.mark) {
+        while end < rest.endIndex, !rest[end...].hasPrefix(key.delimiter) {
           end = rest.index(after: end)
         }
         guard end < rest.endIndex else { return nil }
         value = rest[..<end]
-        rest = rest[end...].dropFirst(key.mark.count)
-        while key.skipsRepeated, rest.hasPrefix(key.mark) { rest = rest.dropFirst(key.mark.count) }
+        rest = rest[end...].dropFirst(key.delimiter.count)
+        while key.skipsRepeated, rest.hasPrefix(key.delimiter) {
+          rest = rest.dropFirst(key.delimiter.count)
+        }
       }
-      switch key.sign {
+      switch key.modifier {
       case "?"?: continue
       case "*"?: names[key.name] = String(value)
       case "&"?: if let name = names[key.name] { parts.append((name, [(0, String(value))])) }
       default:
         if key.name.isEmpty { continue }
-        if let place = parts.firstIndex(where: { $0.name == key.name }) {
-          parts[place].values.append((key.order, String(value)))
+        if let index = parts.firstIndex(where: { $0.name == key.name }) {
+          parts[index].values.append((key.order, String(value)))
         } else {
           parts.append((key.name, [(key.order, String(value))]))
         }

@@ -19,7 +19,7 @@ struct EnrichPolicy {
   }
 
   /// - Parameter body: the request body, `{"match": {…}}`.
-  init(_ name: String, body: JSON) throws(SearchFault) {
+  init(_ name: String, body: JSON) throws(SearchError) {
     guard let member = body.members.first else {
       throw .illegalArgument("at least one policy type must be defined")
     }
@@ -33,7 +33,7 @@ struct EnrichPolicy {
     if let other = body.members.dropFirst().first {
       throw .illegalArgument("a policy has only one type, but found [\(other.name)]")
     }
-    try Options.read(member.value, of: .object("policy")) { (options) throws(SearchFault) in
+    try Options.read(member.value, of: .object("policy")) { (options) throws(SearchError) in
       _ = (try options.requiredTexts("indices"), try options.requiredText("match_field"))
       _ = (try options.requiredTexts("enrich_fields"), try options.object("query"))
     }
@@ -41,9 +41,9 @@ struct EnrichPolicy {
   }
 
   /// Builds the enrich index by copying the required fields from the source indices.
-  func execute(_ call: Call) throws(SearchFault) {
+  func execute(_ call: Call) throws(SearchError) {
     let indices = json["indices"]?.names ?? []
-    _ = try call.searched(indices.joined(separator: ","))
+    _ = try call.searchedIndices(indices.joined(separator: ","))
     if call.catalog.indices[indexName] != nil { try call.change(.deleted(indexName)) }
     try IndexMaker(call).make(
       indexName,
@@ -66,14 +66,14 @@ struct EnrichPolicy {
         method: "POST", address: "/_reindex?refresh=true", body: Array(request.serialized().utf8)),
       [:])
     // Log the documents copied so far even if the copy fails, because they are not rolled back.
-    defer { for change in copy.changes { call.note(change) } }
+    defer { for change in copy.changes { call.record(change) } }
     let status = try ByQueryAction(copy, ByQueryRequest(.reindex, copy)).run()
     guard let cause = status.failures.first?["cause"] else { return }
-    throw SearchFault(cause["type"]?.text ?? "", cause["reason"]?.text ?? "", status: status.code)
+    throw SearchError(cause["type"]?.text ?? "", cause["reason"]?.text ?? "", status: status.code)
   }
 
   /// The enrich documents whose match field equals `text`.
-  func values(for text: String, _ catalog: Catalog, countMax: Int) throws(SearchFault) -> [JSON] {
+  func values(for text: String, _ catalog: Catalog, countMax: Int) throws(SearchError) -> [JSON] {
     guard let index = catalog.indices[indexName] else {
       throw .illegalArgument("no enrich index exists for policy with name [\(name)]")
     }
@@ -92,11 +92,11 @@ struct EnrichPolicy {
 }
 
 extension Processor {
-  static let enrichMakers: [String: Maker] = [
+  static let enrichFactories: [String: Factory] = [
     "enrich": enrich
   ]
 
-  private static func enrich(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func enrich(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let name = try options.requiredText("policy_name")
@@ -107,11 +107,11 @@ extension Processor {
     let overrides = try options.flag("override") ?? true
     let countMax = try options.int("max_matches") ?? 1
     guard 1...128 ~= countMax else {
-      throw options.fault("max_matches", "should be between 1 and 128")
+      throw options.invalidValue("max_matches", "should be between 1 and 128")
     }
-    return { (document, pipelines) throws(SearchFault) in
+    return { (document, pipelines) throws(SearchError) in
       if ignoresMissing, !document.has(field) { return }
-      let value = try document.value(at: try document.filled(field))
+      let value = try document.value(at: try document.rendered(field))
       let catalog = pipelines.call.catalog
       guard let policy = catalog.entries[EnrichPolicy.kind]?[name] else {
         throw .illegalArgument("policy [\(name)] does not exist")
@@ -120,7 +120,7 @@ extension Processor {
       let found = try EnrichPolicy(name, policy).values(
         for: value.text ?? "", catalog, countMax: countMax)
       guard let first = found.first else { return }
-      try document.set(try document.filled(target), countMax == 1 ? first : .array(found))
+      try document.set(try document.rendered(target), countMax == 1 ? first : .array(found))
     }
   }
 }

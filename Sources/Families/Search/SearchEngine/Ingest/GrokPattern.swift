@@ -16,10 +16,10 @@ struct GrokPattern {
   private let expression: Pattern
 
   /// - Parameter definitions: the request's custom patterns, keyed by name.
-  init(_ source: String, _ definitions: [String: String] = [:]) throws(SearchFault) {
+  init(_ source: String, _ definitions: [String: String] = [:]) throws(SearchError) {
     var expansion = Expansion(definitions: definitions)
     try expansion.add(Array(source), depth: 0)
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       expression = Pattern(source, compiled: try PCREPattern(expansion.text, .oniguruma))
     } catch {
       throw .illegalArgument("Invalid regex pattern found in: [\(source)]. \(error.message)")
@@ -55,7 +55,7 @@ struct GrokPattern {
   }
 
   /// - Returns: the captured names and values, in order; nil if the text does not match.
-  func match(_ text: String, _ budget: StatementBudget) throws(SearchFault) -> [(
+  func match(_ text: String, _ budget: StatementBudget) throws(SearchError) -> [(
     name: String, value: JSON
   )]? {
     let bytes = Array(text.utf8)
@@ -75,7 +75,7 @@ struct GrokPattern {
   /// Replaces each named capture in the text with the result of `replacement`.
   func replace(
     in text: String, _ budget: StatementBudget, by replacement: (String) -> String
-  ) throws(SearchFault) -> String {
+  ) throws(SearchError) -> String {
     let bytes = Array(text.utf8)
     var (result, end) = ([UInt8](), 0)
     for found in try expression.matches(in: bytes, budget) where found[0]?.isEmpty == false {
@@ -95,32 +95,33 @@ struct GrokPattern {
 
     init(definitions: [String: String]) { self.definitions = definitions }
 
-    mutating func add(_ source: [Character], depth: Int) throws(SearchFault) {
+    mutating func add(_ source: [Character], depth: Int) throws(SearchError) {
       guard depth < 40, text.utf8.count < 1 << 18 else {
         throw .illegalArgument("circular reference in pattern")
       }
-      var place = 0
+      var position = 0
       var isInClass = false
-      while place < source.count {
-        let character = source[place]
-        if character == "\\", place + 1 < source.count {
-          text += String(source[place...place + 1])
-          place += 2
-        } else if !isInClass, character == "%", place + 1 < source.count, source[place + 1] == "{",
-          let end = source[place...].firstIndex(of: "}")
+      while position < source.count {
+        let character = source[position]
+        if character == "\\", position + 1 < source.count {
+          text += String(source[position...position + 1])
+          position += 2
+        } else if !isInClass, character == "%", position + 1 < source.count,
+          source[position + 1] == "{",
+          let end = source[position...].firstIndex(of: "}")
         {
-          try add(reference: String(source[(place + 2)..<end]), depth: depth)
-          place = end + 1
+          try add(reference: String(source[(position + 2)..<end]), depth: depth)
+          position = end + 1
         } else {
           if character == "[" { isInClass = true } else if character == "]" { isInClass = false }
           text.append(character)
-          place += 1
+          position += 1
         }
       }
     }
 
     /// Expands a reference of the form `NAME`, `NAME:field` or `NAME:field:type`.
-    private mutating func add(reference: String, depth: Int) throws(SearchFault) {
+    private mutating func add(reference: String, depth: Int) throws(SearchError) {
       let parts = reference.split(separator: ":", omittingEmptySubsequences: false).map(String.init)
       guard let definition = definitions[parts[0]] ?? GrokLibrary.patterns[parts[0]] else {
         throw .illegalArgument("Unable to find pattern [\(parts[0])] in Grok's pattern dictionary")

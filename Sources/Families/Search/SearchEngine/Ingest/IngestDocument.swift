@@ -34,7 +34,8 @@ struct IngestDocument {
   }
 
   /// Splits a field path into its steps, ignoring a leading `_source.` or `ctx.`.
-  private func place(_ path: String) throws(SearchFault) -> (isMetadata: Bool, steps: [String]) {
+  private func parsePath(_ path: String) throws(SearchError) -> (isMetadata: Bool, steps: [String])
+  {
     var steps = path.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
     guard !path.isEmpty, !steps.contains("") else {
       throw .illegalArgument(
@@ -48,27 +49,27 @@ struct IngestDocument {
     return (Self.metadataNames.contains(steps[0]), steps)
   }
 
-  func value(at path: String) throws(SearchFault) -> JSON {
-    let (isMetadata, steps) = try place(path)
+  func value(at path: String) throws(SearchError) -> JSON {
+    let (isMetadata, steps) = try parsePath(path)
     var current = isMetadata ? metadata : source
     for step in steps { current = try Self.step(into: current, step, path) }
     return current
   }
 
   /// - Throws: if processors have grown the document beyond the size limit.
-  func checkSize() throws(SearchFault) {
+  func checkSize() throws(SearchError) {
     var left = Self.sizeBytesMax
     guard source.fits(into: &left) else { throw Self.tooLarge }
   }
 
-  private static let tooLarge = SearchFault.illegalArgument("the document is larger than 100 MiB")
+  private static let tooLarge = SearchError.illegalArgument("the document is larger than 100 MiB")
 
   /// Removes a top-level member by its literal name, which may contain dots.
-  mutating func removeWhole(_ name: String) { source = source.without(name) }
+  mutating func removeLiteralKey(_ name: String) { source = source.without(name) }
 
   func has(_ path: String) -> Bool { (try? value(at: path)) != nil }
 
-  private static func step(into json: JSON, _ name: String, _ path: String) throws(SearchFault)
+  private static func step(into json: JSON, _ name: String, _ path: String) throws(SearchError)
     -> JSON
   {
     switch json {
@@ -95,28 +96,28 @@ struct IngestDocument {
   }
 
   /// Sets the value at a path, creating intermediate objects as needed.
-  mutating func set(_ path: String, _ value: JSON) throws(SearchFault) {
+  mutating func set(_ path: String, _ value: JSON) throws(SearchError) {
     try change(path) { _ in value }
   }
 
-  mutating func remove(_ path: String) throws(SearchFault) {
+  mutating func remove(_ path: String) throws(SearchError) {
     _ = try value(at: path)
     try change(path) { _ in nil }
   }
 
   /// - Parameter body: maps the current value to the new one. Nil means that there is no value.
-  mutating func change(_ path: String, _ body: (JSON?) throws(SearchFault) -> JSON?)
-    throws(SearchFault)
+  mutating func change(_ path: String, _ body: (JSON?) throws(SearchError) -> JSON?)
+    throws(SearchError)
   {
-    let (isMetadata, steps) = try place(path)
+    let (isMetadata, steps) = try parsePath(path)
     let changed = try Self.changed(isMetadata ? metadata : source, steps[...], path, body)
     if isMetadata { metadata = changed ?? .object([]) } else { source = changed ?? .object([]) }
   }
 
   private static func changed(
     _ json: JSON?, _ steps: ArraySlice<String>, _ path: String,
-    _ body: (JSON?) throws(SearchFault) -> JSON?
-  ) throws(SearchFault) -> JSON? {
+    _ body: (JSON?) throws(SearchError) -> JSON?
+  ) throws(SearchError) -> JSON? {
     guard let name = steps.first else { return try body(json) }
     switch json ?? .object([]) {
     case .object(let members):
@@ -148,34 +149,39 @@ struct IngestDocument {
   }
 
   /// Updates the document from the `ctx` map that a script has modified.
-  mutating func read(_ context: ScriptMap) throws(SearchFault) {
-    var (own, others): ([JSON.Member], [JSON.Member]) = ([], [])
+  mutating func read(_ context: ScriptMap) throws(SearchError) {
+    var (sourceMembers, others): ([JSON.Member], [JSON.Member]) = ([], [])
     for (name, value) in context.entries {
       let member = JSON.Member(ScriptMap.key(named: name).text, try value.json())
-      if Self.metadataNames.contains(name) { others.append(member) } else { own.append(member) }
+      if Self.metadataNames.contains(name) {
+        others.append(member)
+      } else {
+        sourceMembers.append(member)
+      }
     }
-    (source, metadata) = (.object(own), .object(others))
+    (source, metadata) = (.object(sourceMembers), .object(others))
   }
 
   /// Renders the templates, such as `{{field}}`, in a value.
   /// - Parameter escapes: whether `{{field}}` escapes its value as in a JSON string.
-  func filled(_ value: JSON, escapes: Bool = true) throws(SearchFault) -> JSON {
+  func rendered(_ value: JSON, escapes: Bool = true) throws(SearchError) -> JSON {
     switch value {
-    case .string(let text): return .string(try filled(text, escapes: escapes))
+    case .string(let text): return .string(try rendered(text, escapes: escapes))
     case .array(let values):
       return .array(
-        try values.map { (value) throws(SearchFault) in try filled(value, escapes: escapes) })
+        try values.map { (value) throws(SearchError) in try rendered(value, escapes: escapes) })
     case .object(let members):
       return .object(
-        try members.map { (member) throws(SearchFault) in
+        try members.map { (member) throws(SearchError) in
           .init(
-            try filled(member.name, escapes: escapes), try filled(member.value, escapes: escapes))
+            try rendered(member.name, escapes: escapes),
+            try rendered(member.value, escapes: escapes))
         })
     default: return value
     }
   }
 
-  func filled(_ text: String, escapes: Bool = true) throws(SearchFault) -> String {
+  func rendered(_ text: String, escapes: Bool = true) throws(SearchError) -> String {
     guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
     var template = try MustacheTemplate(text)
     (template.escapes, template.sizeBytesMax) = (escapes, Self.sizeBytesMax)

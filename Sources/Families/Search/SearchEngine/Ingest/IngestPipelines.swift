@@ -8,19 +8,19 @@ final class IngestPipelines {
   static let kind = "pipeline"
 
   let call: Call
-  private var known: [String: Definition] = [:]
+  private var cachedDefinitions: [String: Definition] = [:]
   /// The names of the running pipelines, outermost first.
-  private var open: [String] = []
+  private var activeNames: [String] = []
 
   struct Definition {
     var processors: [Processor]
     var onFailure: [Processor]
 
-    init(_ json: JSON, _ budget: StatementBudget) throws(SearchFault) {
+    init(_ json: JSON, _ budget: StatementBudget) throws(SearchError) {
       let owner = Options.Owner.custom("pipeline", type: "parse_exception") {
         "pipeline doesn't support one or more provided configuration parameters [\($0.name)]"
       }
-      let lists = try Options.read(json, of: owner) { (options) throws(SearchFault) in
+      let lists = try Options.read(json, of: owner) { (options) throws(SearchError) in
         // These options are only stored and displayed.
         try options.hint(.text, "description")
         try options.hint(.int, "version")
@@ -29,13 +29,13 @@ final class IngestPipelines {
         return (try options.array("processors"), options.json("on_failure")?.list)
       }
       guard let list = lists.0 else {
-        throw SearchFault(
+        throw SearchError(
           "parse_exception", "[processors] required property is missing",
           details: [.init("property_name", "processors")])
       }
       if lists.1?.isEmpty == true {
         try Options.reject(
-          SearchFault("parse_exception", "pipeline cannot have an empty on_failure option defined"))
+          SearchError("parse_exception", "pipeline cannot have an empty on_failure option defined"))
       }
       processors = try Processor.read(list, budget)
       onFailure = try Processor.read(lists.1 ?? [], budget)
@@ -53,7 +53,7 @@ final class IngestPipelines {
 
   /// Runs the request's pipeline or the default one, then the final pipeline of the document's
   /// resulting index.
-  func run(_ document: inout IngestDocument, _ options: WriteOptions) throws(SearchFault) {
+  func run(_ document: inout IngestDocument, _ options: WriteOptions) throws(SearchError) {
     var index: String { document.metadata["_index"]?.text ?? "" }
     let first = options.pipeline ?? settings(of: index)["index.default_pipeline"]?.text
     if let first, first != "_none" { try run([first], &document) }
@@ -64,7 +64,7 @@ final class IngestPipelines {
     document.isRerouted = false
     try run([last], &document)
     guard index == target else {
-      throw SearchFault(
+      throw SearchError(
         "illegal_state_exception", "final pipeline [\(last)] can't change the target index",
         status: 500)
     }
@@ -87,50 +87,50 @@ final class IngestPipelines {
 
   func has(_ name: String) -> Bool { call.catalog.entries[Self.kind]?[name] != nil }
 
-  func definition(_ name: String) throws(SearchFault) -> Definition {
-    if let definition = known[name] { return definition }
+  func definition(_ name: String) throws(SearchError) -> Definition {
+    if let definition = cachedDefinitions[name] { return definition }
     guard let json = call.catalog.entries[Self.kind]?[name] else {
       throw .illegalArgument("pipeline with id [\(name)] does not exist")
     }
-    let definition = try Options.readingStored { () throws(SearchFault) in
+    let definition = try Options.readingStored { () throws(SearchError) in
       try Definition(json, call.context.budget)
     }
-    known[name] = definition
+    cachedDefinitions[name] = definition
     return definition
   }
 
-  func run(_ names: [String], _ document: inout IngestDocument) throws(SearchFault) {
+  func run(_ names: [String], _ document: inout IngestDocument) throws(SearchError) {
     for name in names where !document.isDropped && !document.isRerouted {
-      guard !open.contains(name) else {
+      guard !activeNames.contains(name) else {
         throw .illegalArgument("Cycle detected for pipeline: \(name)")
       }
-      open.append(name)
-      defer { open.removeLast() }
+      activeNames.append(name)
+      defer { activeNames.removeLast() }
       try run(try definition(name), &document)
     }
   }
 
-  func run(_ definition: Definition, _ document: inout IngestDocument) throws(SearchFault) {
-    do throws(SearchFault) { try run(definition.processors, &document) } catch {
+  func run(_ definition: Definition, _ document: inout IngestDocument) throws(SearchError) {
+    do throws(SearchError) { try run(definition.processors, &document) } catch {
       guard error.engineError == nil, !definition.onFailure.isEmpty else { throw error }
       try handle(error, definition.onFailure, &document)
     }
   }
 
-  func run(_ processors: [Processor], _ document: inout IngestDocument) throws(SearchFault) {
+  func run(_ processors: [Processor], _ document: inout IngestDocument) throws(SearchError) {
     for processor in processors where !document.isDropped && !document.isRerouted {
-      do throws(SearchFault) { try run(processor, &document) } catch {
+      do throws(SearchError) { try run(processor, &document) } catch {
         if error.engineError != nil { throw error }
         if processor.ignoresFailure { continue }
-        guard let handlers = processor.onFailure else { throw Self.named(error, processor) }
-        try handle(Self.named(error, processor), handlers, &document)
+        guard let handlers = processor.onFailure else { throw Self.tagged(error, processor) }
+        try handle(Self.tagged(error, processor), handlers, &document)
       }
     }
   }
 
   /// - Returns: false if the processor's `if` condition is not met.
   @discardableResult
-  func run(_ processor: Processor, _ document: inout IngestDocument) throws(SearchFault) -> Bool {
+  func run(_ processor: Processor, _ document: inout IngestDocument) throws(SearchError) -> Bool {
     if let condition = processor.condition {
       guard try condition.run(["ctx": .map(document.context)]).isTrue else { return false }
     }
@@ -140,24 +140,24 @@ final class IngestPipelines {
   }
 
   /// Tags an error with the processor that raised it, unless an inner processor already has.
-  private static func named(_ error: SearchFault, _ processor: Processor) -> SearchFault {
+  private static func tagged(_ error: SearchError, _ processor: Processor) -> SearchError {
     guard !error.details.contains(where: { $0.name == "processor_type" }) else { return error }
     let tag = processor.tag.map { [JSON.Member("processor_tag", .string($0))] } ?? []
-    return SearchFault(
+    return SearchError(
       error.type, error.reason, status: error.status, cause: error.cause,
       details: error.details + [.init("processor_type", .string(processor.type))] + tag)
   }
 
   private func handle(
-    _ error: SearchFault, _ handlers: [Processor], _ document: inout IngestDocument
-  ) throws(SearchFault) {
+    _ error: SearchError, _ handlers: [Processor], _ document: inout IngestDocument
+  ) throws(SearchError) {
     func detail(_ name: String) -> JSON {
       error.details.first { $0.name == name }?.value ?? .null
     }
     let facts: [(String, JSON)] = [
       ("message", .string(error.reason)), ("processor_type", detail("processor_type")),
       ("processor_tag", detail("processor_tag")),
-      ("pipeline", open.last.map { .string($0) } ?? .null),
+      ("pipeline", activeNames.last.map { .string($0) } ?? .null),
     ]
     for (name, value) in facts { try document.set("_ingest.on_failure_" + name, value) }
     try run(handlers, &document)

@@ -2,13 +2,13 @@ import EngineAPI
 
 /// Processors that set, move and remove fields.
 extension Processor {
-  static let fieldMakers: [String: Maker] = [
+  static let fieldFactories: [String: Factory] = [
     "set": set, "append": append, "remove": remove, "rename": rename, "convert": convert,
     "foreach": forEach, "pipeline": pipeline, "drop": drop, "fail": fail, "script": script,
     "sort": sort, "join": join, "dot_expander": expandDots,
   ]
 
-  private static func set(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func set(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -19,14 +19,14 @@ extension Processor {
     let overrides = try options.flag("override") ?? true
     let ignoresEmpty = try options.flag("ignore_empty_value") ?? false
     let escapes = try escapesValues(options)
-    return { (document, _) throws(SearchFault) in
-      let path = try document.filled(field)
+    return { (document, _) throws(SearchError) in
+      let path = try document.rendered(field)
       if !overrides, let old = try? document.value(at: path), old != .null { return }
       let new: JSON
       if let source {
         new = try document.value(at: source)
       } else {
-        new = try document.filled(value, escapes: escapes)
+        new = try document.rendered(value, escapes: escapes)
       }
       if ignoresEmpty, new == .null || new.stringValue == "" { return }
       try document.set(path, new)
@@ -34,49 +34,49 @@ extension Processor {
   }
 
   /// Whether `media_type` requires templates to escape values.
-  private static func escapesValues(_ options: Options) throws(SearchFault) -> Bool {
+  private static func escapesValues(_ options: Options) throws(SearchError) -> Bool {
     let type = try options.text("media_type")
     if type != "text/plain", type != "application/json" { try options.unsupported("media_type") }
     return type != "text/plain"
   }
 
-  private static func append(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func append(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
     let value = try options.required("value")
     let allowsDuplicates = try options.flag("allow_duplicates") ?? true
     let escapes = try escapesValues(options)
-    return { (document, _) throws(SearchFault) in
-      let added = try document.filled(value, escapes: escapes).list
-      try document.change(document.filled(field)) { old in
+    return { (document, _) throws(SearchError) in
+      let added = try document.rendered(value, escapes: escapes).list
+      try document.change(document.rendered(field)) { old in
         let own = old?.list ?? []
         return .array(own + added.filter { allowsDuplicates || !own.contains($0) })
       }
     }
   }
 
-  private static func remove(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func remove(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let kept = try options.texts("keep")
     let fields = kept == nil ? try options.requiredTexts("field") : []
     let ignoresMissing = try options.flag("ignore_missing") ?? false
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       if let kept {
         for member in document.source.members where !kept.contains(member.name) {
-          document.removeWhole(member.name)
+          document.removeLiteralKey(member.name)
         }
       }
       for field in fields {
-        let path = try document.filled(field)
+        let path = try document.rendered(field)
         if ignoresMissing, !document.has(path) { continue }
         try document.remove(path)
       }
     }
   }
 
-  private static func rename(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func rename(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let (field, target) = (
@@ -84,8 +84,8 @@ extension Processor {
     )
     let ignoresMissing = try options.flag("ignore_missing") ?? false
     let overrides = try options.flag("override") ?? false
-    return { (document, _) throws(SearchFault) in
-      let (path, new) = (try document.filled(field), try document.filled(target))
+    return { (document, _) throws(SearchError) in
+      let (path, new) = (try document.rendered(field), try document.rendered(target))
       guard document.has(path) else {
         if ignoresMissing { return }
         throw .illegalArgument("field [\(path)] doesn't exist")
@@ -99,7 +99,7 @@ extension Processor {
     }
   }
 
-  private static func convert(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func convert(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -108,8 +108,10 @@ extension Processor {
     let ignoresMissing = try options.flag("ignore_missing") ?? false
     guard
       ["integer", "long", "float", "double", "boolean", "string", "ip", "auto"].contains(type)
-    else { throw options.fault("type", "type [\(type)] not supported, cannot convert field.") }
-    return { (document, _) throws(SearchFault) in
+    else {
+      throw options.invalidValue("type", "type [\(type)] not supported, cannot convert field.")
+    }
+    return { (document, _) throws(SearchError) in
       guard let value = try? document.value(at: field), value != .null else {
         if ignoresMissing { return }
         _ = try document.value(at: field)
@@ -119,18 +121,18 @@ extension Processor {
         try document.set(
           target,
           .array(
-            try values.map { (value) throws(SearchFault) in try Self.converted(value, type) }))
+            try values.map { (value) throws(SearchError) in try Self.converted(value, type) }))
       } else {
         try document.set(target, try Self.converted(value, type))
       }
     }
   }
 
-  private static func converted(_ value: JSON, _ type: String) throws(SearchFault) -> JSON {
+  private static func converted(_ value: JSON, _ type: String) throws(SearchError) -> JSON {
     let text = value.text ?? value.javaText
-    let refusal = SearchFault.illegalArgument(
+    let refusal = SearchError.illegalArgument(
       "unable to convert [\(text)] to \(type)",
-      cause: SearchFault("number_format_exception", "For input string: \"\(text)\""))
+      cause: SearchError("number_format_exception", "For input string: \"\(text)\""))
     switch type {
     case "integer":
       guard let number = Int32(text) else { throw refusal }
@@ -161,16 +163,16 @@ extension Processor {
     }
   }
 
-  private static func forEach(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func forEach(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
     let inner = try Processor.read([try options.required("processor")], budget)
     guard inner.count == 1 else {
-      throw options.fault("processor", "Must specify exactly one processor type")
+      throw options.invalidValue("processor", "Must specify exactly one processor type")
     }
     let ignoresMissing = try options.flag("ignore_missing") ?? false
-    return { (document, pipelines) throws(SearchFault) in
+    return { (document, pipelines) throws(SearchError) in
       if ignoresMissing, !document.has(field) { return }
       let value = try document.value(at: field)
       guard case .array(let values) = value else {
@@ -188,13 +190,13 @@ extension Processor {
     }
   }
 
-  private static func pipeline(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func pipeline(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let name = try options.requiredText("name")
     let ignoresMissing = try options.flag("ignore_missing_pipeline") ?? false
-    return { (document, pipelines) throws(SearchFault) in
-      let name = try document.filled(name)
+    return { (document, pipelines) throws(SearchError) in
+      let name = try document.rendered(name)
       if ignoresMissing, !pipelines.has(name) { return }
       try pipelines.run([name], &document)
     }
@@ -204,17 +206,17 @@ extension Processor {
     { document, _ in document.isDropped = true }
   }
 
-  private static func fail(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func fail(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let message = try options.requiredText("message")
-    return { (document, _) throws(SearchFault) in
-      throw SearchFault(
-        "fail_processor_exception", try document.filled(message), status: 500)
+    return { (document, _) throws(SearchError) in
+      throw SearchError(
+        "fail_processor_exception", try document.rendered(message), status: 500)
     }
   }
 
-  private static func script(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func script(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let parts = ["source", "inline", "id", "params", "lang"].compactMap { name in
@@ -223,7 +225,7 @@ extension Processor {
     let json = JSON.object(parts)
     // An inline script is compiled now; a stored script is looked up at run time.
     let known = json["id"] == nil ? try Script(json, budget) : nil
-    return { (document, pipelines) throws(SearchFault) in
+    return { (document, pipelines) throws(SearchError) in
       let context = document.context
       let script: Script
       if let known { script = known } else { script = try pipelines.call.context.script(json) }
@@ -232,13 +234,13 @@ extension Processor {
     }
   }
 
-  private static func sort(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func sort(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
     let target = try options.text("target_field") ?? field
     let isDescending = try options.choice("order", ["asc", "desc"]) == "desc"
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       let value = try document.value(at: field)
       guard case .array(let values) = value else {
         throw .illegalArgument(
@@ -252,13 +254,13 @@ extension Processor {
     }
   }
 
-  private static func join(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func join(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
     let separator = try options.requiredText("separator")
     let target = try options.text("target_field") ?? field
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       let value = try document.value(at: field)
       guard case .array(let values) = value else {
         throw .illegalArgument(
@@ -269,21 +271,21 @@ extension Processor {
     }
   }
 
-  private static func expandDots(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func expandDots(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
     let path = try options.text("path").map { $0 + "." } ?? ""
     let overrides = try options.flag("override") ?? false
     guard field.contains(".") || field == "*" else {
-      throw options.fault("field", "field does not contain a dot and is not a wildcard")
+      throw options.invalidValue("field", "field does not contain a dot and is not a wildcard")
     }
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       let owner = path.isEmpty ? document.source : try document.value(at: String(path.dropLast()))
       for member in owner.members
       where field == "*" ? member.name.contains(".") : member.name == field {
         if path.isEmpty {
-          document.removeWhole(member.name)
+          document.removeLiteralKey(member.name)
         } else {
           try document.change(String(path.dropLast())) { $0?.without(member.name) }
         }

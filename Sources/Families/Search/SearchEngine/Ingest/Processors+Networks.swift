@@ -3,8 +3,8 @@ import EngineAPI
 
 /// Processors for network addresses, fingerprints, redaction and rerouting.
 extension Processor {
-  static let networkMakers: [String: Maker] = [
-    "network_direction": direction, "community_id": community, "uri_parts": addressParts,
+  static let networkFactories: [String: Factory] = [
+    "network_direction": direction, "community_id": communityID, "uri_parts": uriParts,
     "fingerprint": fingerprint, "redact": redact, "reroute": reroute,
   ]
 
@@ -28,7 +28,7 @@ extension Processor {
     }
   }
 
-  private static func address(_ field: String, _ document: IngestDocument) throws(SearchFault)
+  private static func address(_ field: String, _ document: IngestDocument) throws(SearchError)
     -> [UInt8]
   {
     let text = try document.value(at: field).text ?? ""
@@ -38,7 +38,7 @@ extension Processor {
     return bytes
   }
 
-  private static func direction(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func direction(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let source = try options.text("source_ip") ?? "source.ip"
@@ -46,7 +46,7 @@ extension Processor {
     let target = try options.text("target_field") ?? "network.direction"
     let networks = try options.requiredTexts("internal_networks")
     let ignoresMissing = try options.flag("ignore_missing") ?? true
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       if ignoresMissing, !document.has(source) || !document.has(destination) { return }
       let sides = (
         isIn(networks, try address(source, document)),
@@ -66,7 +66,7 @@ extension Processor {
   /// The `community_id` processor: a flow hash that is equal for both directions of a connection.
   ///
   /// **Source:** the Community ID specification, version 1.
-  private static func community(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func communityID(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let fields = [
@@ -80,9 +80,9 @@ extension Processor {
     let seed = try options.int("seed") ?? 0
     let ignoresMissing = try options.flag("ignore_missing") ?? true
     let protocols = ["tcp": 6, "udp": 17, "sctp": 132]
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       if ignoresMissing, !fields.allSatisfy(document.has) { return }
-      func port(_ field: String) throws(SearchFault) -> [UInt8] {
+      func port(_ field: String) throws(SearchError) -> [UInt8] {
         guard let port = try document.value(at: field).int, 1...65_535 ~= port else {
           throw .illegalArgument("invalid port in [\(field)]")
         }
@@ -109,8 +109,8 @@ extension Processor {
     }
   }
 
-  private static func addressParts(_ options: Options, _ budget: StatementBudget)
-    throws(SearchFault) -> Action
+  private static func uriParts(_ options: Options, _ budget: StatementBudget)
+    throws(SearchError) -> Action
   {
     let field = try options.requiredText("field")
     let target = try options.text("target_field") ?? "url"
@@ -120,7 +120,7 @@ extension Processor {
     let pattern = try GrokPattern(
       "^(?:(?<scheme>[A-Za-z][A-Za-z0-9+.-]*):)?(?://(?:(?<user_info>[^@/]*)@)?(?<domain>[^:/?#]*)"
         + "(?::(?<port>[0-9]+))?)?(?<path>[^?#]*)(?:\\?(?<query>[^#]*))?(?:#(?<fragment>.*))?$")
-    return { (document, pipelines) throws(SearchFault) in
+    return { (document, pipelines) throws(SearchError) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
       let found = try pattern.match(text, pipelines.call.context.budget) ?? []
       var parts: [JSON.Member] = keepsOriginal ? [.init("original", .string(text))] : []
@@ -141,11 +141,13 @@ extension Processor {
   }
 
   /// The `fingerprint` processor: a hash of the values of selected fields.
-  private static func fingerprint(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func fingerprint(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let fields = try options.requiredTexts("fields").sorted()
-    guard !fields.isEmpty else { throw options.fault("fields", "must specify at least one field") }
+    guard !fields.isEmpty else {
+      throw options.invalidValue("fields", "must specify at least one field")
+    }
     let target = try options.text("target_field") ?? "fingerprint"
     let salt = Array((try options.text("salt") ?? "").utf8)
     let method = try options.text("method") ?? "SHA-1"
@@ -154,10 +156,10 @@ extension Processor {
       if ["SHA-512", "MurmurHash3"].contains(method) {
         throw .unsupported("the method [\(method)] of [fingerprint]")
       }
-      throw options.fault(
+      throw options.invalidValue(
         "method", "[\(method)] must be one of the supported hash methods [MD5, SHA-1, SHA-256]")
     }
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       var bytes = salt
       for field in fields {
         guard let value = try? document.value(at: field), value != .null else {
@@ -173,20 +175,20 @@ extension Processor {
   }
 
   /// The `redact` processor: replaces grok matches with their names, as in `from <IP>`.
-  private static func redact(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func redact(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
     let own = try options.object("pattern_definitions")?.members ?? []
     let definitions = Dictionary(own.map { ($0.name, $0.value.text ?? "") }) { first, _ in first }
     let patterns = try options.requiredTexts("patterns").map {
-      (text) throws(SearchFault) in try GrokPattern(text, definitions)
+      (text) throws(SearchError) in try GrokPattern(text, definitions)
     }
     let (prefix, suffix) = (try options.text("prefix") ?? "<", try options.text("suffix") ?? ">")
     let ignoresMissing = try options.flag("ignore_missing") ?? true
     try options.hint(.flag, "skip_if_unlicensed")
     if try options.flag("trace_redact") == true { try options.unsupported("trace_redact") }
-    return { (document, pipelines) throws(SearchFault) in
+    return { (document, pipelines) throws(SearchError) in
       guard var text = try Self.text(field, document, ignoresMissing) else { return }
       for pattern in patterns {
         text = try pattern.replace(in: text, pipelines.call.context.budget) { prefix + $0 + suffix }
@@ -196,18 +198,18 @@ extension Processor {
   }
 
   /// The `reroute` processor: sends a document to another index and skips the rest of the pipeline.
-  private static func reroute(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func reroute(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let destination = try options.text("destination")
-    let parts = try ["type", "dataset", "namespace"].map { (name) throws(SearchFault) in
+    let parts = try ["type", "dataset", "namespace"].map { (name) throws(SearchError) in
       try options.texts(name)
     }
     guard destination == nil || parts.allSatisfy({ $0 == nil }) else {
-      throw options.fault(
+      throw options.invalidValue(
         "destination", "can only be set if type, dataset and namespace are not set")
     }
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       document.isRerouted = true
       if let destination { return try document.set("_index", .string(destination)) }
       let old = try document.value(at: "_index").text ?? ""
@@ -218,13 +220,13 @@ extension Processor {
             + "<type>-<dataset>-<namespace>"
         )
       }
-      let new = try parts.enumerated().map { (place, choices) throws(SearchFault) in
-        let standard = ["data_stream.type", "data_stream.dataset", "data_stream.namespace"][place]
-        for choice in choices ?? (place == 0 ? [] : ["{{\(standard)}}"]) {
-          let text = try document.filled(choice)
+      let new = try parts.enumerated().map { (index, choices) throws(SearchError) in
+        let standard = ["data_stream.type", "data_stream.dataset", "data_stream.namespace"][index]
+        for choice in choices ?? (index == 0 ? [] : ["{{\(standard)}}"]) {
+          let text = try document.rendered(choice)
           if !text.isEmpty { return text }
         }
-        return names[place]
+        return names[index]
       }
       try document.set("_index", .string(new.joined(separator: "-")))
     }

@@ -4,7 +4,7 @@ import EngineAPI
 
 /// Processors that parse strings.
 extension Processor {
-  static let parsingMakers: [String: Maker] = [
+  static let parsingFactories: [String: Factory] = [
     "date": date, "date_index_name": dateIndexName, "grok": grok, "dissect": dissect,
     "json": json, "kv": keyValues, "csv": columns,
   ]
@@ -12,30 +12,30 @@ extension Processor {
   // Dates.
 
   /// Parses a date with the first format that matches.
-  private static func moment(_ text: String, _ formats: [String], _ zone: TimeZone)
-    throws(SearchFault)
+  private static func parseDate(_ text: String, _ formats: [String], _ zone: TimeZone)
+    throws(SearchError)
     -> Instant
   {
     for name in formats {
-      let moment: Instant?
+      let instant: Instant?
       switch name {
-      case "ISO8601": moment = Instant(iso: text, in: zone)
-      case "UNIX": moment = try DateFormat("epoch_second").moment(text)
-      case "UNIX_MS": moment = try DateFormat("epoch_millis").moment(text)
-      default: moment = try DateFormat(name).moment(text, in: zone)
+      case "ISO8601": instant = Instant(iso: text, in: zone)
+      case "UNIX": instant = try DateFormat("epoch_second").parse(text)
+      case "UNIX_MS": instant = try DateFormat("epoch_millis").parse(text)
+      default: instant = try DateFormat(name).parse(text, in: zone)
       }
-      if let moment { return moment }
+      if let instant { return instant }
     }
     throw .illegalArgument("unable to parse date [\(text)]")
   }
 
   /// Checks the `locale` option. Only English month and weekday names are supported.
-  private static func checkLocale(_ options: Options) throws(SearchFault) {
+  private static func checkLocale(_ options: Options) throws(SearchError) {
     guard let name = try options.text("locale"), !DateFormat.isEnglish(locale: name) else { return }
     try options.unsupported("locale")
   }
 
-  private static func zone(_ name: String?) throws(SearchFault) -> TimeZone {
+  private static func zone(_ name: String?) throws(SearchError) -> TimeZone {
     guard let name else { return .utc }
     guard let zone = TimeZone(name) else {
       throw .illegalArgument("Unknown time-zone ID: \(name)")
@@ -43,7 +43,7 @@ extension Processor {
     return zone
   }
 
-  private static func date(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func date(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -53,19 +53,19 @@ extension Processor {
     if zoneName?.contains("{{") != true { _ = try zone(zoneName) }
     try checkLocale(options)
     let output = try DateFormat(try options.text("output_format") ?? "yyyy-MM-dd'T'HH:mm:ss.SSSXXX")
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       let value = try document.value(at: field)
       guard let text = value.text else {
         throw .illegalArgument("field [\(field)] is null, cannot process it.")
       }
-      let zone = try zone(zoneName == nil ? nil : try document.filled(zoneName ?? ""))
-      let moment = try Self.moment(text, formats, zone)
-      try document.set(target, .string(output.text(moment, in: zone)))
+      let zone = try zone(zoneName == nil ? nil : try document.rendered(zoneName ?? ""))
+      let instant = try Self.parseDate(text, formats, zone)
+      try document.set(target, .string(output.text(instant, in: zone)))
     }
   }
 
   private static func dateIndexName(_ options: Options, _ budget: StatementBudget)
-    throws(SearchFault) -> Action
+    throws(SearchError) -> Action
   {
     let field = try options.requiredText("field")
     let rounding = try options.requiredText("date_rounding")
@@ -78,19 +78,19 @@ extension Processor {
     try checkLocale(options)
     let output = try DateFormat(try options.text("index_name_format") ?? "yyyy-MM-dd")
     guard let unit = rounding.first.flatMap({ CalendarUnit($0) }) else {
-      throw options.fault("date_rounding", "unknown rounding [\(rounding)]")
+      throw options.invalidValue("date_rounding", "unknown rounding [\(rounding)]")
     }
-    return { (document, _) throws(SearchFault) in
-      let moment = try Self.moment(try document.value(at: field).text ?? "", formats, zone)
-      let start = zone.universal(unit.start(of: zone.local(moment.seconds)))
-      let name = try document.filled(prefix) + output.text(Instant(seconds: start), in: zone)
+    return { (document, _) throws(SearchError) in
+      let instant = try Self.parseDate(try document.value(at: field).text ?? "", formats, zone)
+      let start = zone.universal(unit.start(of: zone.local(instant.seconds)))
+      let name = try document.rendered(prefix) + output.text(Instant(seconds: start), in: zone)
       try document.set("_index", .string(name))
     }
   }
 
   // Patterns.
 
-  private static func grok(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func grok(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -98,17 +98,17 @@ extension Processor {
     let definitions = Dictionary(own.map { ($0.name, $0.value.text ?? "") }) { first, _ in first }
     let patterns = try options.requiredTexts("patterns")
     guard !patterns.isEmpty else {
-      throw options.fault("patterns", "List of patterns must not be empty")
+      throw options.invalidValue("patterns", "List of patterns must not be empty")
     }
     let ignoresMissing = try options.flag("ignore_missing") ?? false
     let traces = try options.flag("trace_match") ?? false
     if try options.choice("ecs_compatibility", ["disabled", "v1"]) == "v1" {
       try options.unsupported("ecs_compatibility")
     }
-    let expressions = try patterns.map { (pattern) throws(SearchFault) in
+    let expressions = try patterns.map { (pattern) throws(SearchError) in
       try GrokPattern(pattern, definitions)
     }
-    return { (document, pipelines) throws(SearchFault) in
+    return { (document, pipelines) throws(SearchError) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
       for (number, expression) in expressions.enumerated() {
         guard let found = try expression.match(text, pipelines.call.context.budget) else {
@@ -122,17 +122,17 @@ extension Processor {
     }
   }
 
-  private static func dissect(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func dissect(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
     let pattern = try DissectPattern(
       try options.requiredText("pattern"), separator: try options.text("append_separator") ?? "")
     let ignoresMissing = try options.flag("ignore_missing") ?? false
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
       guard let found = pattern.match(text) else {
-        throw SearchFault(
+        throw SearchError(
           "dissect_exception",
           "Unable to find match for dissect pattern: \(pattern.source) against source: \(text)")
       }
@@ -142,7 +142,7 @@ extension Processor {
 
   // Structured formats: JSON, key-value pairs and CSV.
 
-  private static func json(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func json(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -155,10 +155,10 @@ extension Processor {
       try options.unsupported(name)
     }
     if isRoot, target != nil {
-      throw options.fault(
+      throw options.invalidValue(
         "target_field", "Cannot set a target field while also setting `add_to_root` to true")
     }
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       let text = try Self.text(field, document, false) ?? ""
       let value: JSON
       do throws(JSON.SyntaxError) { value = try JSON(parsing: text) } catch {
@@ -176,7 +176,7 @@ extension Processor {
     }
   }
 
-  private static func keyValues(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func keyValues(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -191,7 +191,7 @@ extension Processor {
     )
     let strips = try options.flag("strip_brackets") ?? false
     let ignoresMissing = try options.flag("ignore_missing") ?? false
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
       for part in try between.split(text, budget) {
         let sides = try inside.split(part, budget, countMax: 2)
@@ -230,7 +230,7 @@ extension Processor {
     return cells
   }
 
-  private static func columns(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func columns(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -239,12 +239,12 @@ extension Processor {
       try options.text("separator") ?? ",", try options.text("quote") ?? "\""
     )
     guard let separator = separator.first, let quote = quote.first else {
-      throw options.fault("separator", "separator has to be a single character")
+      throw options.invalidValue("separator", "separator has to be a single character")
     }
     let trims = try options.flag("trim") ?? false
     let ignoresMissing = try options.flag("ignore_missing") ?? false
     let empty = options.json("empty_value")
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       guard let text = try Self.text(field, document, ignoresMissing) else { return }
       let cells = Self.cells(of: text, separator: separator, quote: quote, trims: trims)
       for (target, cell) in zip(targets, cells) {

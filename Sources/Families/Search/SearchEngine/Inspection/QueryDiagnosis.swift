@@ -14,7 +14,7 @@ struct QueryDiagnosis {
 
   let search: SearchRecord
   let index: SearchIndex
-  let pending: RefreshSnapshot.Row
+  let pending: RefreshViewModel.Row
 
   var reason: String? {
     guard search.indexCount == 1 else { return nil }

@@ -52,17 +52,18 @@ struct QuerySummary: Equatable {
     }
     hits = search.hits.map { document, score in
       var hit = ScoredDocument(id: document.id, score: Double(score))
-      guard let place = document.place,
-        let segment = index?.readers.first(where: { $0.segment.number == place.segment })?.segment
+      guard let location = document.location,
+        let segment = index?.readers.first(where: { $0.segment.number == location.segment })?
+          .segment
       else { return hit }
-      let parts = Self.parts(of: score, search.terms, place.document, in: segment)
+      let parts = Self.parts(of: score, search.terms, location.document, in: segment)
       hit.shares = parts.map {
         Share(term: name($0.term.bytes, $0.term.field), score: $0.score, frequency: $0.frequency)
       }
       if !namesFields, let term = parts.first?.term, term.norms.values.count > 1,
         let lengths = segment.fields[term.field]?.lengths, !lengths.isEmpty
       {
-        hit.length = Int(lengths[Int(place.document)])
+        hit.length = Int(lengths[Int(location.document)])
       }
       return hit
     }

@@ -31,9 +31,9 @@ extension SearchEngine {
   }
 
   /// Explains the score of a document, or why a search had no hits.
-  func explain(_ search: SearchRecord, id: String?) throws(SearchFault) -> any Snapshot {
-    guard id == nil, search.matchCount == 0 else { return try ScoreSnapshot(search, id, self) }
-    return NoHitsSnapshot(search, index(uuid: search.indexUUID), now: now)
+  func explain(_ search: SearchRecord, id: String?) throws(SearchError) -> any ViewModel {
+    guard id == nil, search.matchCount == 0 else { return try ScoreViewModel(search, id, self) }
+    return NoHitsViewModel(search, index(uuid: search.indexUUID), now: now)
   }
 
   private func index(uuid: String?) -> SearchIndex? {
@@ -80,50 +80,51 @@ extension SearchEngine {
   }
 
   /// Never refreshes an index: a view shows pending changes as pending.
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     switch topic {
     case "search.index", "search.fst":
       let index = try index(named: arguments.first)
       guard let index, let field = try field(named: arguments.dropFirst().first, of: index) else {
-        return EmptyIndexSnapshot(view: topic == "search.fst" ? "fst" : "index", index: index?.name)
+        return EmptyIndexViewModel(
+          view: topic == "search.fst" ? "fst" : "index", index: index?.name)
       }
       let prefix = arguments.count > 2 ? arguments[2] : ""
       guard topic == "search.index" else {
-        return DictionarySnapshot(index, field, beginning: prefix)
+        return DictionaryViewModel(index, field, prefix: prefix)
       }
       guard prefix.isEmpty || field.type.isText || field.type.isKeyword else {
         throw usage("a prefix needs a text or keyword field")
       }
       let search = lastSearch?.indexUUID == index.uuid ? lastSearch : nil
-      return TermsSnapshot(index, field, prefix: prefix, search: search, now: now)
+      return TermsViewModel(index, field, prefix: prefix, search: search, now: now)
     case "search.analyze":
       guard arguments.count > 1 else {
         throw usage(
           "an analyzer and a text are required",
           hint: "\\view search.analyze english The quick foxes")
       }
-      do throws(SearchFault) {
+      do throws(SearchError) {
         let registry =
           if let index = defaultIndex { index.analysis.registry } else { try AnalysisRegistry() }
-        return try AnalysisSnapshot(
+        return try AnalysisViewModel(
           try registry.analyzer(arguments[0]), arguments.dropFirst().joined(separator: " "),
           AnalysisMeter(environment.budget))
       } catch { throw usage(error.reason) }
     case "search.segments":
       guard let index = try index(named: arguments.first) else {
-        return EmptyIndexSnapshot(view: "segments")
+        return EmptyIndexViewModel(view: "segments")
       }
-      return SegmentsSnapshot(index, now: now)
-    case "search.refresh": return RefreshSnapshot(catalog, now: now)
+      return SegmentsViewModel(index, now: now)
+    case "search.refresh": return RefreshViewModel(catalog, now: now)
     case "search.score":
       guard let lastSearch else {
         throw usage("no search has run yet", hint: "GET /_search {\"query\": {\"match\": …}}")
       }
-      do throws(SearchFault) { return try explain(lastSearch, id: arguments.first) } catch {
+      do throws(SearchError) { return try explain(lastSearch, id: arguments.first) } catch {
         throw usage(error.reason)
       }
     case "search.translog", "search.wal":
-      return try log.snapshot(policy: "sync=every request")
+      return try log.viewModel(policy: "sync=every request")
     default: throw EngineError("reference", .reference, "there is no view '\(topic)'")
     }
   }

@@ -21,9 +21,11 @@ struct TermReader {
   /// The number of distinct terms, or a lower bound for a large dictionary.
   var termCount: (count: Int, isExact: Bool) {
     guard parts.reduce(0, { $0 + $1.terms.count }) <= Self.countedTermsMax,
-      parts.reduce(0, { $0 + ($1.reader.isWhole ? 0 : $1.terms.documents.count) }) <= 50_000
+      parts.reduce(0, { $0 + ($1.reader.hasNoDeletions ? 0 : $1.terms.documents.count) }) <= 50_000
     else {
-      return (parts.map(\.terms.count).max() ?? 0, parts.count == 1 && parts[0].reader.isWhole)
+      return (
+        parts.map(\.terms.count).max() ?? 0, parts.count == 1 && parts[0].reader.hasNoDeletions
+      )
     }
     var distinct: Set<ArraySlice<UInt8>> = []
     for (reader, terms) in parts {
@@ -50,15 +52,15 @@ struct TermReader {
   }
 
   /// A term with its first postings; nil if no searchable document has it.
-  mutating func term(_ bytes: [UInt8]) -> TermsSnapshot.Term? {
-    var term = TermsSnapshot.Term(text: field.text(ofTerm: bytes))
+  mutating func term(_ bytes: [UInt8]) -> TermsViewModel.Term? {
+    var term = TermsViewModel.Term(text: field.text(ofTerm: bytes))
     for (reader, terms) in parts {
       guard let number = terms.find(bytes) else { continue }
       let postings = terms.postings(of: number)
       func isLive(_ posting: Int) -> Bool { reader.live[terms.documents[posting]] }
-      if reader.isWhole || postings.count > max(remainingChecks, 16) {
+      if reader.hasNoDeletions || postings.count > max(remainingChecks, 16) {
         term.documentCount += postings.count
-        if !reader.isWhole { term.countsDeleted = true }
+        if !reader.hasNoDeletions { term.countsDeleted = true }
       } else {
         remainingChecks -= postings.count
         term.documentCount += postings.count(where: isLive)
@@ -68,14 +70,14 @@ struct TermReader {
         guard isLive(posting) else { continue }
         let root = reader.segment.roots[Int(terms.documents[posting])]
         term.postings.append(
-          TermsSnapshot.Posting(
+          TermsViewModel.Posting(
             id: reader.segment.stored[Int(root)]?.id ?? "?",
             frequency: terms.frequency(of: posting),
             positions: terms.hasPositions
               ? terms.positions(of: posting).prefix(4).map { Int($0) } : []))
       }
     }
-    term.places = term.postings.map { posting in
+    term.postingsText = term.postings.map { posting in
       let positions = posting.positions.map { "\($0)" }.joined(separator: ", ")
       return positions.isEmpty ? posting.id : "\(posting.id): \(positions)"
     }.joined(separator: "   ")

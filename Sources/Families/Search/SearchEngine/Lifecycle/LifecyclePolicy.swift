@@ -31,16 +31,16 @@ struct LifecyclePolicy {
   ]
 
   /// Unsupported actions, which need a snapshot repository.
-  private static let missingActions = ["searchable_snapshot", "wait_for_snapshot"]
+  private static let unsupportedActions = ["searchable_snapshot", "wait_for_snapshot"]
 
   let name: String
   let phases: [Phase]
 
   /// - Parameter json: the policy in request format, `{"phases": …}`.
-  init(_ name: String, _ json: JSON) throws(SearchFault) {
+  init(_ name: String, _ json: JSON) throws(SearchError) {
     self.name = name
     let members = try Options.read(json, of: .object("lifecycle_policy")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       try options.hint(.object, "_meta")
       return try options.required("phases")
     }
@@ -48,14 +48,14 @@ struct LifecyclePolicy {
     if let unknown = members.members.first(where: { !Self.phaseNames.contains($0.name) }) {
       throw .illegalArgument("Timeseries lifecycle does not support phase [\(unknown.name)]")
     }
-    phases = try Self.phaseNames.gathered { (name) throws(SearchFault) -> Phase? in
-      try members[name].map { (json) throws(SearchFault) in try Self.phase(name, json) }
+    phases = try Self.phaseNames.typedCompactMap { (name) throws(SearchError) -> Phase? in
+      try members[name].map { (json) throws(SearchError) in try Self.phase(name, json) }
     }
   }
 
-  private static func phase(_ name: String, _ json: JSON) throws(SearchFault) -> Phase {
+  private static func phase(_ name: String, _ json: JSON) throws(SearchError) -> Phase {
     let (text, actions) = try Options.read(json, of: .object("phase")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       (try options.text("min_age") ?? "0ms", try options.object("actions") ?? .object([]))
     }
     let age = try Duration.milliseconds(text, of: "min_age")
@@ -63,7 +63,7 @@ struct LifecyclePolicy {
       guard actionNames[name]?.contains(action.name) == true else {
         throw .illegalArgument("invalid action [\(action.name)] defined in phase [\(name)]")
       }
-      if missingActions.contains(action.name) {
+      if unsupportedActions.contains(action.name) {
         throw .unsupported("the action [\(action.name)] of a policy")
       }
       if action.name == "rollover" {
@@ -72,7 +72,7 @@ struct LifecyclePolicy {
         }
         _ = try RolloverConditions(action.value)
       } else {
-        try Options.read(action.value, of: .object(action.name)) { (options) throws(SearchFault) in
+        try Options.read(action.value, of: .object(action.name)) { (options) throws(SearchError) in
           try check(action: action.name, options)
         }
       }
@@ -84,7 +84,7 @@ struct LifecyclePolicy {
   }
 
   /// The actions that move shards have no effect on one node.
-  private static func check(action: String, _ options: Options) throws(SearchFault) {
+  private static func check(action: String, _ options: Options) throws(SearchError) {
     switch action {
     case "forcemerge":
       _ = try options.int("max_num_segments", from: 1)
@@ -106,7 +106,7 @@ struct LifecyclePolicy {
 extension Catalog {
   func lifecyclePolicy(_ name: String) -> LifecyclePolicy? {
     entries[LifecyclePolicy.kind]?[name].flatMap { entry in
-      try? Options.readingStored { () throws(SearchFault) in
+      try? Options.readingStored { () throws(SearchError) in
         try LifecyclePolicy(name, entry["policy"] ?? .null)
       }
     }

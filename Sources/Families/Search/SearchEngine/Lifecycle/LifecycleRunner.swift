@@ -11,11 +11,11 @@ struct LifecycleRunner {
   struct State {
     var policy: LifecyclePolicy
     /// The time from which the index's age is measured.
-    var beginningMilliseconds: Int64
+    var originationMilliseconds: Int64
     /// The current phase; nil until the index is old enough for the first one.
     var phase: LifecyclePolicy.Phase?
     /// Whether the index is waiting to meet a rollover condition.
-    var isFilling: Bool
+    var isAwaitingRollover: Bool
   }
 
   private var catalog: Catalog { engine.catalog }
@@ -32,17 +32,18 @@ struct LifecycleRunner {
       let end = index.rolledOverMilliseconds ?? successor(of: index)?.creationMilliseconds
       guard let end else {
         return State(
-          policy: policy, beginningMilliseconds: beginning, phase: first, isFilling: true)
+          policy: policy, originationMilliseconds: beginning, phase: first, isAwaitingRollover: true
+        )
       }
       beginning = end
     }
     if let origin = index.settings["index.lifecycle.origination_date"]?.int, origin >= 0 {
-      beginning = Instant.nearest(Int64(origin))
+      beginning = Instant.clamped(Int64(origin))
     }
     let age = Double(max(0, engine.now - beginning))
     return State(
-      policy: policy, beginningMilliseconds: beginning,
-      phase: policy.phases.last { $0.ageMinMilliseconds <= age }, isFilling: false)
+      policy: policy, originationMilliseconds: beginning,
+      phase: policy.phases.last { $0.ageMinMilliseconds <= age }, isAwaitingRollover: false)
   }
 
   /// The index that replaced this one in a rollover. Needed for data streams, and for data from
@@ -70,8 +71,9 @@ struct LifecycleRunner {
         Duration.milliseconds($0)
       }
       let ages =
-        state.isFilling ? [rolloverAge ?? .infinity] : state.policy.phases.map(\.ageMinMilliseconds)
-      times += ages.map { Double(state.beginningMilliseconds) + $0 }
+        state.isAwaitingRollover
+        ? [rolloverAge ?? .infinity] : state.policy.phases.map(\.ageMinMilliseconds)
+      times += ages.map { Double(state.originationMilliseconds) + $0 }
     }
     return Int64(
       clampedTo: min(times.filter { $0 > Double(engine.now) }.min() ?? 1e18, 1e18).rounded(.up))
@@ -87,10 +89,10 @@ struct LifecycleRunner {
       engine.lifecycleFailures[name] = nil
       for (method, address, body) in requests(for: index, state) {
         let request = RESTRequest(method: method, address: address, body: body.bytes)
-        let response = try engine.answer(request)
+        let response = try engine.respond(request)
         guard response.status >= 400 else { continue }
-        let answer = try? JSON(parsing: response.body)
-        engine.lifecycleFailures[name] = answer?["error"] ?? .null
+        let responseBody = try? JSON(parsing: response.body)
+        engine.lifecycleFailures[name] = responseBody?["error"] ?? .null
         break
       }
     }
@@ -98,7 +100,7 @@ struct LifecycleRunner {
 
   func requests(for index: SearchIndex, _ state: State) -> [(String, String, JSON)] {
     let path = "/" + PercentText.encoded(index.name)
-    if state.isFilling, let conditions = state.phase?.actions["rollover"] {
+    if state.isAwaitingRollover, let conditions = state.phase?.actions["rollover"] {
       let target =
         catalog.dataStream(ofIndex: index.name)?.name
         ?? index.settings["index.lifecycle.rollover_alias"]?.text ?? index.name

@@ -6,15 +6,15 @@ struct RolloverConditions {
   private var documentCount: Int?
   private var size: (text: String, bytes: Int)?
 
-  init(_ json: JSON?) throws(SearchFault) {
-    try Options.read(json, of: .object("conditions")) { (options) throws(SearchFault) in
+  init(_ json: JSON?) throws(SearchError) {
+    try Options.read(json, of: .object("conditions")) { (options) throws(SearchError) in
       if let text = try options.text("max_age") {
         age = (text, try Duration.milliseconds(text, of: "max_age"))
       }
       documentCount = try options.long("max_docs")
       guard let text = try options.text("max_size") else { return }
       guard let bytes = ByteSize.bytes(of: text) else {
-        throw SearchFault(
+        throw SearchError(
           "parse_exception",
           "failed to parse setting [max_size] with value [\(text)] as a size in bytes: unit is "
             + "missing or unrecognized")

@@ -15,7 +15,7 @@ struct DateFormat: Equatable, Sendable {
     /// ISO 8601, where everything after the year is optional. The strict form has fixed widths.
     case iso(isStrict: Bool)
     case epoch(perSecond: Int64)
-    case letters(DatePattern)
+    case custom(DatePattern)
   }
 
   let source: String
@@ -26,7 +26,7 @@ struct DateFormat: Equatable, Sendable {
     self.patterns = patterns
   }
 
-  init(_ source: String) throws(SearchFault) {
+  init(_ source: String) throws(SearchError) {
     var patterns: [Pattern] = []
     var rest = source[...]
     while true {
@@ -39,7 +39,7 @@ struct DateFormat: Equatable, Sendable {
     self.init(source: source, patterns: patterns)
   }
 
-  private static func pattern(_ name: String) throws(SearchFault) -> Pattern {
+  private static func pattern(_ name: String) throws(SearchError) -> Pattern {
     switch name {
     case "strict_date_optional_time", "date_optional_time", "dateOptionalTime", "iso8601",
       "strict_date_optional_time_nanos":
@@ -51,7 +51,7 @@ struct DateFormat: Equatable, Sendable {
       guard let pattern = DatePattern(named[plain] ?? name) else {
         throw .illegalArgument("Invalid format: [\(name)]: Unknown pattern letter")
       }
-      return .letters(pattern)
+      return .custom(pattern)
     }
   }
 
@@ -77,24 +77,23 @@ struct DateFormat: Equatable, Sendable {
   ///   - zone: the time zone to assume if the text has none.
   ///   - end: whether a missing time of day takes its last value: `2024-02` is the end of February
   ///     1.
-  func moment(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
+  func parse(_ text: String, in zone: TimeZone = .utc, end: Bool = false) -> Instant? {
     // Stored documents may have dates that violate a strict format's field widths.
-    moment(text, in: zone, end: end, checksWidths: true)
-      ?? moment(text, in: zone, end: end, checksWidths: false)
+    parse(text, in: zone, end: end, checksWidths: true)
+      ?? parse(text, in: zone, end: end, checksWidths: false)
   }
 
-  private func moment(_ text: String, in zone: TimeZone, end: Bool, checksWidths: Bool) -> Instant?
-  {
+  private func parse(_ text: String, in zone: TimeZone, end: Bool, checksWidths: Bool) -> Instant? {
     let skipsStrict = checksWidths && !Self.hasFixedWidths(text)
     for pattern in patterns {
-      let moment: Instant? =
+      let instant: Instant? =
         switch pattern {
         case .iso(isStrict: true) where skipsStrict: nil
         case .iso: Instant(iso: text, in: zone, end: end)
         case .epoch(let perSecond): Self.epoch(text, perSecond, end: end)
-        case .letters(let pattern): Instant(text, pattern: pattern, in: zone, end: end)
+        case .custom(let pattern): Instant(text, pattern: pattern, in: zone, end: end)
         }
-      if let moment, moment.isValid { return moment }
+      if let instant, instant.isValid { return instant }
     }
     return nil
   }
@@ -104,11 +103,11 @@ struct DateFormat: Equatable, Sendable {
     guard let whole = parts.first.flatMap({ Int64($0) }), whole.magnitude < 1 << 61 else {
       return nil
     }
-    var moment =
+    var instant =
       perSecond == 1 ? Instant(seconds: whole) : Instant(milliseconds: whole)
     guard parts.count == 2 else {
-      if end { moment.nanoseconds += 1_000_000_000 / perSecond - 1 }
-      return moment
+      if end { instant.nanoseconds += 1_000_000_000 / perSecond - 1 }
+      return instant
     }
     let digits = parts[1].prefix(perSecond == 1 ? 9 : 6)
     guard !digits.isEmpty, parts[1].allSatisfy(\.isNumber), let fraction = Int64(digits) else {
@@ -116,28 +115,28 @@ struct DateFormat: Equatable, Sendable {
     }
     var nanoseconds = fraction
     for _ in digits.count..<(perSecond == 1 ? 9 : 6) { nanoseconds *= 10 }
-    moment.nanoseconds += whole < 0 ? 0 : nanoseconds
-    return moment
+    instant.nanoseconds += whole < 0 ? 0 : nanoseconds
+    return instant
   }
 
   // Formatting.
 
-  func text(_ moment: Instant, in zone: TimeZone = .utc) -> String {
+  func text(_ instant: Instant, in zone: TimeZone = .utc) -> String {
     let pattern: DatePattern?
     switch patterns[0] {
-    case .epoch(1): return "\(moment.seconds)"
+    case .epoch(1): return "\(instant.seconds)"
     case .epoch:
-      let rest = moment.nanoseconds % 1_000_000
-      guard rest != 0 else { return "\(moment.milliseconds)" }
+      let rest = instant.nanoseconds % 1_000_000
+      guard rest != 0 else { return "\(instant.milliseconds)" }
       var bytes: [UInt8] = []
       ASCII.append(Int(rest), digits: 6, to: &bytes)
       while bytes.last == UInt8(ascii: "0") { bytes.removeLast() }
-      return "\(moment.milliseconds)." + String(decoding: bytes, as: UTF8.self)
+      return "\(instant.milliseconds)." + String(decoding: bytes, as: UTF8.self)
     case .iso:
       pattern = source.hasPrefix("strict_date_optional_time_nanos") ? Self.isoNanos : Self.isoMillis
-    case .letters(let letters): pattern = letters
+    case .custom(let letters): pattern = letters
     }
-    return pattern?.text(seconds: moment.seconds, nanosecond: Int(moment.nanoseconds), in: zone)
+    return pattern?.text(seconds: instant.seconds, nanosecond: Int(instant.nanoseconds), in: zone)
       ?? ""
   }
 
@@ -148,7 +147,7 @@ struct DateFormat: Equatable, Sendable {
 extension DateFormat {
   /// Whether a new document may have a date in this form.
   func accepts(_ text: String) -> Bool {
-    moment(text, in: .utc, end: false, checksWidths: true) != nil
+    parse(text, in: .utc, end: false, checksWidths: true) != nil
   }
 
   /// Whether the year has at most four digits, and no part of the date or time has only one.

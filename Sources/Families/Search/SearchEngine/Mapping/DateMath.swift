@@ -3,26 +3,26 @@ import DateTime
 /// Date math expressions, such as `now-1d/d` and `2024-02-01||+1M`.
 enum DateMath {
   /// - Parameter roundsUp: whether `/d`, or a date without a time, means the end of the day.
-  static func moment(
+  static func evaluate(
     _ text: String, _ format: DateFormat, in zone: TimeZone, now: Int64, roundsUp: Bool
-  ) throws(SearchFault) -> Instant {
-    var moment: Instant
+  ) throws(SearchError) -> Instant {
+    var instant: Instant
     var steps: Substring
     if text.hasPrefix("now") {
-      moment = Instant(milliseconds: now)
+      instant = Instant(milliseconds: now)
       steps = text.dropFirst(3)
     } else {
       var end = text.startIndex
       while end < text.endIndex, !text[end...].hasPrefix("||") { end = text.index(after: end) }
       steps = end < text.endIndex ? text[text.index(end, offsetBy: 2)...] : ""
       let date = String(text[..<end])
-      guard let read = format.moment(date, in: zone, end: roundsUp && steps.isEmpty) else {
-        throw SearchFault(
+      guard let read = format.parse(date, in: zone, end: roundsUp && steps.isEmpty) else {
+        throw SearchError(
           "parse_exception",
           "failed to parse date field [\(date)] with format [\(format.source)]",
           cause: .illegalArgument("Text '\(date)' could not be parsed"))
       }
-      moment = read
+      instant = read
     }
     while let sign = steps.first {
       steps.removeFirst()
@@ -31,25 +31,25 @@ enum DateMath {
       guard "+-/".contains(sign), let letter = steps.first, let unit = CalendarUnit(letter),
         sign == "/" ? digits.isEmpty : true
       else {
-        throw SearchFault("parse_exception", "operator not supported for date math [\(text)]")
+        throw SearchError("parse_exception", "operator not supported for date math [\(text)]")
       }
       steps.removeFirst()
       if sign == "/" {
-        let local = zone.local(moment.seconds)
+        let local = zone.local(instant.seconds)
         let start = unit.start(of: local)
-        moment = Instant(seconds: zone.universal(start))
+        instant = Instant(seconds: zone.universal(start))
         if roundsUp, let end = unit.adding(1, to: start) {
-          moment = Instant(milliseconds: zone.universal(end) * 1000 - 1)
+          instant = Instant(milliseconds: zone.universal(end) * 1000 - 1)
         }
       } else {
-        let local = zone.local(moment.seconds)
+        let local = zone.local(instant.seconds)
         guard let count = digits.isEmpty ? 1 : Int(digits),
           let sum = unit.adding(sign == "-" ? -count : count, to: local)
         else { throw .illegalArgument("[\(text)] is beyond all dates") }
-        moment.seconds = zone.universal(sum)
+        instant.seconds = zone.universal(sum)
       }
     }
-    return moment
+    return instant
   }
 }
 
@@ -159,7 +159,7 @@ enum Duration {
   }
 
   /// - Parameter setting: the name of the setting, for the error message.
-  static func milliseconds(_ text: String, of setting: String) throws(SearchFault) -> Double {
+  static func milliseconds(_ text: String, of setting: String) throws(SearchError) -> Double {
     guard let length = milliseconds(text) else {
       throw .illegalArgument(
         "failed to parse setting [\(setting)] with value [\(text)] as a time value: unit is "

@@ -3,12 +3,12 @@ import EngineAPI
 /// Fields with structured values: `flattened` and `join`.
 extension DocumentParser {
   /// Indexes each leaf of a `flattened` object, both in the field itself and under `field.key`.
-  mutating func addLeaves(of value: JSON, to field: Field, path: String) throws(SearchFault) {
+  mutating func addLeaves(of value: JSON, to field: Field, path: String) throws(SearchError) {
     switch value {
     case .object(let members):
       let limit = field.parameters["depth_limit"]?.int ?? 20
-      if !isKept, path.dropFirst(field.name.count).count(where: { $0 == "." }) >= limit {
-        throw MappingReader.fault(
+      if !isStored, path.dropFirst(field.name.count).count(where: { $0 == "." }) >= limit {
+        throw MappingReader.mappingError(
           "The provided [flattened] field [\(field.name)] exceeds the maximum depth limit of "
             + "[\(limit)].")
       }
@@ -22,45 +22,45 @@ extension DocumentParser {
       try addLeaves(of: standard, to: field, path: path)
     default:
       guard path != field.name else {
-        throw SearchFault(
+        throw SearchError(
           "mapper_parsing_exception",
           "Failed to parse object: expecting token of type "
             + "[START_OBJECT] but found [VALUE] for the flattened field [\(field.name)]")
       }
       guard (value.text ?? "").utf16.count <= field.ignoreAbove else { return }
       let term = FieldValue.term(Array((value.text ?? "").utf8))
-      note(term, of: field)
-      note(term, of: try Field(path, .keyword, .object([]), nestedPath: field.nestedPath))
+      record(term, of: field)
+      record(term, of: try Field(path, .keyword, .object([]), nestedPath: field.nestedPath))
     }
   }
 
   /// Indexes a `join` value: `"question"`, or `{"name": "answer", "parent": "1"}`.
-  mutating func addRelation(_ value: JSON, to field: Field) throws(SearchFault) {
+  mutating func addRelation(_ value: JSON, to field: Field) throws(SearchError) {
     guard let name = (value.isObject ? value["name"] : value)?.text else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception", "failed to parse",
         cause: .illegalArgument("null join name in field [\(field.name)]"))
     }
     let relations = JoinRelations(field)
     let parentType = relations.parent(of: name)
     guard parentType != nil || relations.isParent(name) else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception", "failed to parse",
         cause: .illegalArgument("unknown join name [\(name)] for field [\(field.name)]"))
     }
-    note(.term(Array(name.utf8)), of: field)
+    record(.term(Array(name.utf8)), of: field)
     if relations.isParent(name), let own = mapping.field(relations.keyField(of: name)) {
-      note(.term(Array(id.utf8)), of: own)
+      record(.term(Array(id.utf8)), of: own)
     }
     guard let parentType, let keys = mapping.field(relations.keyField(of: parentType)) else {
       return
     }
     guard let parent = value["parent"]?.text else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception", "failed to parse",
         cause: .illegalArgument("[parent] is missing for join field [\(field.name)]"))
     }
-    note(.term(Array(parent.utf8)), of: keys)
+    record(.term(Array(parent.utf8)), of: keys)
   }
 }
 

@@ -26,38 +26,38 @@ struct DocumentParser {
   let id: String
   /// Whether the document is already stored, possibly under older rules. Values that violate the
   /// current rules are then ignored instead of rejected.
-  let isKept: Bool
+  let isStored: Bool
   private var documents: [ParsedDocument] = []
   /// Fields whose values could not be indexed.
   private var ignored: [String] = []
-  private var open: [ParsedDocument] = [ParsedDocument()]
+  private var openDocuments: [ParsedDocument] = [ParsedDocument()]
   private var offsets: [String: Int] = [:]
 
-  private init(_ mapping: Mapping, id: String, isKept: Bool) {
+  private init(_ mapping: Mapping, id: String, isStored: Bool) {
     self.mapping = mapping
     self.id = id
-    self.isKept = isKept
+    self.isStored = isStored
   }
 
   /// - Parameter isStored: true for an already stored document, which is never rejected.
   static func parse(
-    _ source: JSON, id: String, _ mapping: Mapping, isKept: Bool = false
-  ) throws(SearchFault) -> (documents: [ParsedDocument], ignored: [String]) {
-    var parser = DocumentParser(mapping, id: id, isKept: isKept)
+    _ source: JSON, id: String, _ mapping: Mapping, isStored: Bool = false
+  ) throws(SearchError) -> (documents: [ParsedDocument], ignored: [String]) {
+    var parser = DocumentParser(mapping, id: id, isStored: isStored)
     if mapping.objects[""]?.isEnabled != false { try parser.read(source, path: "") }
     for field in mapping.constantFields
-    where !parser.open[0].values.contains(where: { $0.field === field }) {
+    where !parser.openDocuments[0].values.contains(where: { $0.field === field }) {
       try parser.addOne(field.parameters["value"] ?? "", to: field)
     }
-    parser.documents.append(parser.open[0])
+    parser.documents.append(parser.openDocuments[0])
     return (parser.documents, parser.ignored)
   }
 
-  private mutating func read(_ object: JSON, path: String) throws(SearchFault) {
+  private mutating func read(_ object: JSON, path: String) throws(SearchError) {
     for member in object.members {
       let name = path.isEmpty ? member.name : path + "." + member.name
-      do throws(SearchFault) { try readValue(member.value, name) } catch {
-        guard isKept else { throw error }
+      do throws(SearchError) { try readValue(member.value, name) } catch {
+        guard isStored else { throw error }
         ignore(name)
       }
     }
@@ -67,10 +67,10 @@ struct DocumentParser {
     if !ignored.contains(name) { ignored.append(name) }
   }
 
-  private mutating func readValue(_ value: JSON, _ name: String) throws(SearchFault) {
+  private mutating func readValue(_ value: JSON, _ name: String) throws(SearchError) {
     if let field = mapping.field(name) {
       guard mapping.aliases.isEmpty || mapping.aliases[name] == nil else {
-        throw SearchFault(
+        throw SearchError(
           "mapper_parsing_exception", "Cannot write to a field alias [\(name)].")
       }
       return try add(value, to: field)
@@ -81,7 +81,7 @@ struct DocumentParser {
       if case .array = element {
         try readValue(element, name)
       } else if !element.isObject {
-        throw MappingReader.fault(
+        throw MappingReader.mappingError(
           "object mapping for [\(name)] tried to parse field [\(name)] as object, but found a "
             + "concrete value")
       } else if object.isNested {
@@ -93,35 +93,37 @@ struct DocumentParser {
   }
 
   /// Rejects a dotted name whose prefix is a leaf field instead of an object.
-  private func checkParents(of name: String) throws(SearchFault) {
+  private func checkParents(of name: String) throws(SearchError) {
     for dot in name.indices where name[dot] == "." {
       guard let field = mapping.fields[String(name[..<dot])] else { continue }
-      throw MappingReader.fault(
+      throw MappingReader.mappingError(
         "Could not dynamically add mapping for field [\(name)]. Existing mapping for "
           + "[\(field.name)] must be of type object but found [\(field.type.rawValue)].")
     }
   }
 
   private mutating func readNested(_ json: JSON, _ name: String, _ object: Mapping.ObjectField)
-    throws(SearchFault)
+    throws(SearchError)
   {
     let limit = mapping.settings.nestedObjectCountMax
-    guard isKept || documents.count + open.count <= limit else {
-      throw MappingReader.fault(
+    guard isStored || documents.count + openDocuments.count <= limit else {
+      throw MappingReader.mappingError(
         "The number of nested documents has exceeded the allowed limit of [\(limit)]. This limit "
           + "can be set by changing the [index.mapping.nested_objects.limit] index level setting.")
     }
-    open.append(ParsedDocument(nestedPath: name, offset: offsets[name, default: 0]))
+    openDocuments.append(ParsedDocument(nestedPath: name, offset: offsets[name, default: 0]))
     offsets[name, default: 0] += 1
     try read(json, path: name)
-    guard let document = open.popLast() else { return }
+    guard let document = openDocuments.popLast() else { return }
     documents.append(document)
-    if object.isInParent { open[open.count - 1].values += document.values }
-    if object.isInRoot, !object.isInParent || open.count > 1 { open[0].values += document.values }
+    if object.isInParent { openDocuments[openDocuments.count - 1].values += document.values }
+    if object.isInRoot, !object.isInParent || openDocuments.count > 1 {
+      openDocuments[0].values += document.values
+    }
   }
 
   /// Whether a value is a single field value, even if it is an array such as a vector.
-  private func isWhole(_ value: JSON, _ field: Field) -> Bool {
+  private func isSingleValue(_ value: JSON, _ field: Field) -> Bool {
     guard case .array(let elements) = value else { return true }
     switch field.type {
     case .geoPoint: return elements.first?.double != nil
@@ -132,7 +134,7 @@ struct DocumentParser {
 
   /// - Parameter isCopy: true for a value from `copy_to`, which is not copied again.
   private mutating func add(_ value: JSON, to field: Field, isCopy: Bool = false)
-    throws(SearchFault)
+    throws(SearchError)
   {
     if case .null = value { return try addNull(to: field) }
     switch field.type {
@@ -140,7 +142,7 @@ struct DocumentParser {
     case .flattened: return try addLeaves(of: value, to: field, path: field.name)
     default: break
     }
-    guard isWhole(value, field) else {
+    guard isSingleValue(value, field) else {
       for element in value.list { try add(element, to: field, isCopy: isCopy) }
       return
     }
@@ -151,10 +153,10 @@ struct DocumentParser {
     for subfield in field.subfields { try add(value, to: subfield) }
   }
 
-  private mutating func addNull(to field: Field, withSubfields: Bool = true) throws(SearchFault) {
+  private mutating func addNull(to field: Field, withSubfields: Bool = true) throws(SearchError) {
     if let standard = field.parameters["null_value"], standard != .null, field.type != .flattened {
       if field.type == .tokenCount {
-        note(.number(Int64(standard.int ?? 0)), of: field)
+        record(.number(Int64(standard.int ?? 0)), of: field)
       } else {
         try addOne(standard, to: field)
       }
@@ -163,12 +165,13 @@ struct DocumentParser {
   }
 
   /// Adds a value to its document. A `copy_to` from a nested object may target an enclosing one.
-  mutating func note(_ value: FieldValue, of field: Field) {
-    let position = open.lastIndex { $0.nestedPath == field.nestedPath } ?? open.count - 1
-    open[position].values.append((field, value))
+  mutating func record(_ value: FieldValue, of field: Field) {
+    let position =
+      openDocuments.lastIndex { $0.nestedPath == field.nestedPath } ?? openDocuments.count - 1
+    openDocuments[position].values.append((field, value))
   }
 
-  private mutating func addOne(_ value: JSON, to field: Field) throws(SearchFault) {
+  private mutating func addOne(_ value: JSON, to field: Field) throws(SearchError) {
     let ignoresMalformed =
       field.ignoresMalformed ?? (mapping.settings.ignoresMalformed && field.type.canBeMalformed)
     let coerces = field.coerces ?? mapping.settings.coerces
@@ -178,16 +181,18 @@ struct DocumentParser {
       return try addNull(to: field, withSubfields: false)
     }
     let values: [FieldValue]
-    do throws(SearchFault) {
+    do throws(SearchError) {
       // A stored document keeps the values that an earlier release accepted.
-      if !isKept || ignoresMalformed { try ValueReader.check(value, for: field, coerces: coerces) }
+      if !isStored || ignoresMalformed {
+        try ValueReader.check(value, for: field, coerces: coerces)
+      }
       values = try Self.values(of: value, for: field, ignoresMalformed: ignoresMalformed)
     } catch {
-      if isKept || ignoresMalformed {
+      if isStored || ignoresMalformed {
         return ignore(field.name)
       }
       let preview = value.isObject ? value.javaText : value.text ?? value.javaText
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception",
         "failed to parse field [\(field.name)] of type [\(field.type.rawValue)] in document with "
           + "id '\(id)'. Preview of field's value: '\(preview)'", cause: error)
@@ -199,12 +204,12 @@ struct DocumentParser {
         ignore(field.name)
         continue
       }
-      note(value, of: field)
+      record(value, of: field)
     }
   }
 
   private static func values(of value: JSON, for field: Field, ignoresMalformed: Bool)
-    throws(SearchFault) -> [FieldValue]
+    throws(SearchError) -> [FieldValue]
   {
     if ignoresMalformed, field.type == .geoPoint, let point = GeoPoint(value, normalizes: true) {
       return [.number(point.stored)]
@@ -223,7 +228,7 @@ struct DocumentParser {
     }
   }
 
-  private static func completions(_ value: JSON, _ field: Field) throws(SearchFault) -> [FieldValue]
+  private static func completions(_ value: JSON, _ field: Field) throws(SearchError) -> [FieldValue]
   {
     let inputs = value.isObject ? value["input"]?.list ?? [] : value.list
     var contexts: [String: [String]] = [:]

@@ -12,24 +12,24 @@ struct DynamicMapping {
   private var found: [JSON.Member] = []
   private var positions: [String: Int] = [:]
   /// New runtime fields.
-  private var computed = JSON.object([])
+  private var runtimeFields = JSON.object([])
   private var isInCopy = false
   private lazy var templates = (mapping.description["dynamic_templates"]?.list ?? []).compactMap {
-    json in try? Options.readingStored { () throws(SearchFault) in try DynamicTemplate(json) }
+    json in try? Options.readingStored { () throws(SearchError) in try DynamicTemplate(json) }
   }
 
   /// - Returns: the mapping to merge; nil if the document has no new field.
   static func additions(for source: JSON, to mapping: Mapping, _ doubleFields: Set<String>)
-    throws(SearchFault) -> JSON?
+    throws(SearchError) -> JSON?
   {
     // Fast path: most documents have no new fields.
-    if source.members.allSatisfy({ mapping.field($0.name)?.isSettled ?? false }) { return nil }
+    if source.members.allSatisfy({ mapping.field($0.name)?.isFullyMapped ?? false }) { return nil }
     var reader = DynamicMapping(mapping, doubleFields)
     guard let root = mapping.objects[""], root.isEnabled else { return nil }
     try reader.read(source, path: "", root.dynamic)
     var additions = JSON.object([])
     if !reader.found.isEmpty { additions.set("properties", .object(reader.found)) }
-    if !reader.computed.members.isEmpty { additions.set("runtime", reader.computed) }
+    if !reader.runtimeFields.members.isEmpty { additions.set("runtime", reader.runtimeFields) }
     return additions.members.isEmpty ? nil : additions
   }
 
@@ -38,7 +38,7 @@ struct DynamicMapping {
   }
 
   private mutating func read(_ object: JSON, path: String, _ dynamic: Mapping.Dynamic)
-    throws(SearchFault)
+    throws(SearchError)
   {
     for member in object.members {
       let name = path.isEmpty ? member.name : path + "." + member.name
@@ -53,7 +53,7 @@ struct DynamicMapping {
   }
 
   /// Expands `"a.b": 1` to `{"a": {"b": 1}}`.
-  private func expanded(_ member: JSON.Member) throws(SearchFault) -> JSON {
+  private func expanded(_ member: JSON.Member) throws(SearchError) -> JSON {
     let names = member.name.split(separator: ".", omittingEmptySubsequences: false)
     guard !names.contains("") else {
       let reason =
@@ -61,17 +61,17 @@ struct DynamicMapping {
         ? "field name cannot be an empty string"
         : "object field starting or ending with a [.] makes object resolution ambiguous: "
           + "[\(member.name)]"
-      throw MappingReader.fault("failed to parse", cause: .illegalArgument(reason))
+      throw MappingReader.mappingError("failed to parse", cause: .illegalArgument(reason))
     }
     try mapping.settings.checkDepth(of: member.name, isObject: false)
     return names.reversed().reduce(member.value) { .object([.init(String($1), $0)]) }
   }
 
   private mutating func readValue(_ value: JSON, _ name: String, _ dynamic: Mapping.Dynamic)
-    throws(SearchFault)
+    throws(SearchError)
   {
     if let field = mapping.field(name) {
-      if field.type == .constantKeyword, !field.isSettled, let text = value.list.first?.text {
+      if field.type == .constantKeyword, !field.isFullyMapped, let text = value.list.first?.text {
         try add(["type": "constant_keyword", "value": .string(text)], name)
       }
       return try readCopies(of: value, to: field.copiesTo)
@@ -83,9 +83,9 @@ struct DynamicMapping {
       return
     }
     if dynamic == .ignored || mapping.description["runtime"]?[name] != nil { return }
-    if dynamic == .refused { throw Self.refusal(name) }
+    if dynamic == .strict { throw Self.rejection(name) }
     let elements = Self.elements(of: value)
-    if positions[name] == nil, computed[name] == nil, let first = elements.first {
+    if positions[name] == nil, runtimeFields[name] == nil, let first = elements.first {
       try describe(first, name, dynamic)
     }
     let description = positions[name].map { found[$0].value }
@@ -103,7 +103,7 @@ struct DynamicMapping {
   }
 
   /// Maps the `copy_to` targets, which may be new fields. Copies are not copied again.
-  private mutating func readCopies(of value: JSON, to targets: [String]) throws(SearchFault) {
+  private mutating func readCopies(of value: JSON, to targets: [String]) throws(SearchError) {
     for target in targets where mapping.field(target) == nil && positions[target] == nil {
       guard !isInCopy, let root = mapping.objects[""] else { return }
       isInCopy = true
@@ -112,16 +112,16 @@ struct DynamicMapping {
     }
   }
 
-  private static func refusal(_ name: String) -> SearchFault {
+  private static func rejection(_ name: String) -> SearchError {
     let dot = name.lastIndex(of: ".")
     let parent = dot.map { String(name[..<$0]) } ?? "_doc"
     let own = dot.map { String(name[name.index(after: $0)...]) } ?? name
-    return SearchFault(
+    return SearchError(
       "strict_dynamic_mapping_exception",
       "mapping set to strict, dynamic introduction of [\(own)] within [\(parent)] is not allowed")
   }
 
-  private mutating func add(_ description: JSON, _ name: String) throws(SearchFault) {
+  private mutating func add(_ description: JSON, _ name: String) throws(SearchError) {
     guard positions[name] == nil else { return }
     guard found.count < mapping.settings.fieldCountMax else { throw mapping.settings.tooManyFields }
     try mapping.settings.checkDepth(of: name, isObject: false)
@@ -130,10 +130,10 @@ struct DynamicMapping {
   }
 
   private mutating func describe(_ value: JSON, _ name: String, _ dynamic: Mapping.Dynamic)
-    throws(SearchFault)
+    throws(SearchError)
   {
     guard !DocumentParser.metadataNames.contains(name) else {
-      throw MappingReader.fault(
+      throw MappingReader.mappingError(
         "Field [\(name)] is a metadata field and cannot be added inside a document. Use the index "
           + "API request parameters.")
     }
@@ -147,12 +147,12 @@ struct DynamicMapping {
     }
     if description == .null {
       if isRuntime, type == "object" { return }
-      description = isDouble ? ["type": "double"] : Self.standard(type, isRuntime: isRuntime)
+      description = isDouble ? ["type": "double"] : Self.defaultMapping(type, isRuntime: isRuntime)
     }
     if let format, description["type"] == "date", description["format"] == nil {
       description.set("format", .string(format))
     }
-    if isRuntime { return computed.set(name, description) }
+    if isRuntime { return runtimeFields.set(name, description) }
     try add(description, name)
     // The fields that an object's template declares are not dynamic.
     var declared = (description["properties"]?.members ?? []).map { (name, $0) }
@@ -163,7 +163,7 @@ struct DynamicMapping {
     }
   }
 
-  private static func standard(_ type: String, isRuntime: Bool) -> JSON {
+  private static func defaultMapping(_ type: String, isRuntime: Bool) -> JSON {
     switch type {
     case "string" where isRuntime: ["type": "keyword"]
     case "string":
@@ -174,7 +174,7 @@ struct DynamicMapping {
   }
 
   /// A value's type as named in dynamic templates, and for a date the format that parsed it.
-  private func kind(of value: JSON) throws(SearchFault) -> (type: String, format: String?) {
+  private func kind(of value: JSON) throws(SearchError) -> (type: String, format: String?) {
     switch value {
     case .bool: return ("boolean", nil)
     case .number(let digits):
@@ -204,7 +204,7 @@ struct DynamicMapping {
 
 extension Field {
   /// Whether the field's values can never change the mapping.
-  fileprivate var isSettled: Bool {
+  fileprivate var isFullyMapped: Bool {
     copiesTo.isEmpty && (type != .constantKeyword || parameters["value"] != nil)
   }
 }

@@ -9,7 +9,7 @@ import RegularExpressions
 struct DynamicTemplate {
   private static let types = ["object", "string", "long", "double", "boolean", "date", "binary"]
 
-  private var wantedTypes = types
+  private var matchedTypes = types
   /// The patterns of `match`, `unmatch`, `path_match` and `path_unmatch`.
   private var patterns: [(option: String, patterns: [String])] = []
   private var isRegex = false
@@ -18,15 +18,16 @@ struct DynamicTemplate {
   private(set) var isRuntime = false
 
   /// - Parameter json: an element of `dynamic_templates`.
-  init(_ json: JSON) throws(SearchFault) {
+  init(_ json: JSON) throws(SearchError) {
     if json.members.count != 1 {
-      try Options.reject(MappingReader.fault("A dynamic template must be defined with a name"))
+      try Options.reject(
+        MappingReader.mappingError("A dynamic template must be defined with a name"))
     }
     let name = json.members.first?.name ?? ""
     let owner = Options.Owner.custom(name, type: "illegal_argument_exception") {
       "Illegal dynamic template parameter: [\($0.name)]"
     }
-    try Options.read(json.members.first?.value, of: owner) { (options) throws(SearchFault) in
+    try Options.read(json.members.first?.value, of: owner) { (options) throws(SearchError) in
       if let types = try options.texts("match_mapping_type"), !types.contains("*") {
         for type in types where !Self.types.contains(type) {
           try Options.reject(
@@ -34,7 +35,7 @@ struct DynamicTemplate {
               "No field type matched on [\(type)], possible values are "
                 + "[\(Self.types.joined(separator: ", "))]"))
         }
-        wantedTypes = types
+        matchedTypes = types
       }
       for option in ["match", "unmatch", "path_match", "path_unmatch"] {
         if let texts = try options.texts(option) { patterns.append((option, texts)) }
@@ -43,7 +44,7 @@ struct DynamicTemplate {
       let (indexed, runtime) = (try options.object("mapping"), try options.object("runtime"))
       if (indexed == nil) == (runtime == nil) {
         try Options.reject(
-          MappingReader.fault("template [\(name)] must have either mapping or runtime set"))
+          MappingReader.mappingError("template [\(name)] must have either mapping or runtime set"))
       }
       isRuntime = indexed == nil && runtime != nil
       mapping = indexed ?? runtime ?? .object([])
@@ -51,14 +52,14 @@ struct DynamicTemplate {
   }
 
   /// Rejects a template whose mapping is invalid for every type that it matches.
-  func check(with reader: MappingReader) throws(SearchFault) {
+  func check(with reader: MappingReader) throws(SearchError) {
     guard !Options.isLenient else { return }
     for pattern in patterns.flatMap(\.patterns) where isRegex {
       _ = try Pattern(pattern, matchesWhole: true)
     }
-    var first: SearchFault?
-    for type in wantedTypes.sorted(by: { $0 == "string" && $1 != "string" }) {
-      do throws(SearchFault) {
+    var first: SearchError?
+    for type in matchedTypes.sorted(by: { $0 == "string" && $1 != "string" }) {
+      do throws(SearchError) {
         let description = description(of: "dynamic", type: type)
         if isRuntime { return try RuntimeFields.check(["dynamic": description]) }
         _ = try reader.property(MappingReader.normalized(description), name: "dynamic")
@@ -72,8 +73,8 @@ struct DynamicTemplate {
   /// - Parameters:
   ///   - path: the field's full name.
   ///   - type: one of the values of `match_mapping_type`.
-  func matches(_ path: String, type: String) throws(SearchFault) -> Bool {
-    guard wantedTypes.contains(type), !isRuntime || type != "object" else { return false }
+  func matches(_ path: String, type: String) throws(SearchError) -> Bool {
+    guard matchedTypes.contains(type), !isRuntime || type != "object" else { return false }
     for (option, list) in patterns {
       let text = option.hasPrefix("path") ? path : Self.name(path)
       var isMatch = false

@@ -32,7 +32,7 @@ final class Field {
   init(
     _ name: String, _ type: FieldType, _ parameters: JSON, nestedPath: String? = nil,
     shingleSize: Int = 1, isPrefixField: Bool = false
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     self.name = name
     self.type = type
     self.parameters = parameters
@@ -44,7 +44,7 @@ final class Field {
       parameters["doc_values"]?.bool ?? (!type.isText && type != .binary && type != .geoShape)
     isStored = parameters["store"]?.bool ?? false
     format =
-      try parameters["format"]?.text.map { (text) throws(SearchFault) in
+      try parameters["format"]?.text.map { (text) throws(SearchError) in
         try DateFormat(text)
       } ?? .standard
     scalingFactor = parameters["scaling_factor"]?.double ?? 1
@@ -58,7 +58,7 @@ final class Field {
     subfields = try makeSubfields()
   }
 
-  private func makeSubfields() throws(SearchFault) -> [Field] {
+  private func makeSubfields() throws(SearchError) -> [Field] {
     var fields: [Field] = []
     for member in parameters["fields"]?.members ?? [] {
       let name = self.name + "." + member.name
@@ -74,7 +74,7 @@ final class Field {
     guard type == .searchAsYouType, shingleSize == 1, !isPrefixField else { return fields }
     let sizeMax = try parameters.count("max_shingle_size", 3, from: 2)
     guard sizeMax <= 4 else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception",
         "[max_shingle_size] must be at least [2] and at most [4], got [\(sizeMax)]")
     }

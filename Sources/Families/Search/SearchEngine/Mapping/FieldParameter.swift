@@ -13,15 +13,15 @@ struct FieldParameter {
 
   let name: String
   let form: Form
-  let standard: JSON
+  let defaultValue: JSON
   var isUpdatable = false
   /// Whether Loupe supports only the default value and rejects others.
   var isFixed = false
   /// Whether the mapping shows the parameter even if it has its default value.
   var isExplicit = false
 
-  private init(_ name: String, _ form: Form, _ standard: JSON = .null) {
-    (self.name, self.form, self.standard) = (name, form, standard)
+  private init(_ name: String, _ form: Form, _ defaultValue: JSON = .null) {
+    (self.name, self.form, self.defaultValue) = (name, form, defaultValue)
   }
 
   private func with(_ property: WritableKeyPath<FieldParameter, Bool>) -> FieldParameter {
@@ -35,7 +35,7 @@ struct FieldParameter {
   private var explicit: FieldParameter { with(\.isExplicit) }
 
   /// - Returns: the value in its canonical type; nil if it is absent or need not be shown.
-  func read(_ options: Options) throws(SearchFault) -> JSON? {
+  func read(_ options: Options) throws(SearchError) -> JSON? {
     let value: JSON? =
       switch form {
       case .flag: try options.flag(name).map { .bool($0) }
@@ -47,7 +47,7 @@ struct FieldParameter {
       case .array: options.json(name).map { .array($0.list) }
       case .any: options.json(name)
       }
-    guard let value, value != standard else { return isExplicit ? value : nil }
+    guard let value, value != defaultValue else { return isExplicit ? value : nil }
     guard isFixed else { return value }
     try options.unsupported(name)
     return nil

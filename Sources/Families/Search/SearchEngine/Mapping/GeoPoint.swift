@@ -126,9 +126,9 @@ struct GeoBox {
 
   /// Parses a box given by two corners or by its four sides.
   /// - Parameter normalizes: wraps coordinates that are out of range, which are otherwise invalid.
-  init(_ json: JSON, normalizes: Bool = false) throws(SearchFault) {
+  init(_ json: JSON, normalizes: Bool = false) throws(SearchError) {
     var sides: [String: Double] = [:]
-    try Options.read(json, of: .query("geo_bounding_box")) { (options) throws(SearchFault) in
+    try Options.read(json, of: .query("geo_bounding_box")) { (options) throws(SearchError) in
       try options.unsupported("wkt")
       for side in ["top", "left", "bottom", "right"] { sides[side] = try options.double(side) }
       for (vertical, horizontal) in [
@@ -179,7 +179,7 @@ struct GeoBox {
 
 extension Options {
   /// Whether `validation_method` wraps out-of-range coordinates instead of rejecting them.
-  func coercesCoordinates() throws(SearchFault) -> Bool {
+  func coercesCoordinates() throws(SearchError) -> Bool {
     try choice("validation_method", ["strict", "coerce", "ignore_malformed"]) == "coerce"
   }
 }
@@ -192,7 +192,7 @@ enum Distance {
     ("meters", 1), ("", 1),
   ]
 
-  static func metres(_ text: String) -> Double? {
+  static func meters(_ text: String) -> Double? {
     let number = text.prefix { $0.isNumber || $0 == "." }
     let name = text.dropFirst(number.count).trimmed
     guard let value = Double(number), let unit = units.first(where: { $0.name == name }) else {

@@ -38,14 +38,14 @@ extension String {
     guard let first = mark.first else { return [self] }
     if mark.count > 64 { return Self.components(of: text, separatedByLong: mark) }
     var parts: [String] = []
-    var (start, place) = (0, 0)
-    while place + mark.count <= text.count {
-      if text[place] == first, text[place..<place + mark.count].elementsEqual(mark) {
-        parts.append(String(decoding: text[start..<place], as: UTF8.self))
-        place += mark.count
-        start = place
+    var (start, position) = (0, 0)
+    while position + mark.count <= text.count {
+      if text[position] == first, text[position..<position + mark.count].elementsEqual(mark) {
+        parts.append(String(decoding: text[start..<position], as: UTF8.self))
+        position += mark.count
+        start = position
       } else {
-        place += 1
+        position += 1
       }
     }
     return parts + [String(decoding: text[start...], as: UTF8.self)]

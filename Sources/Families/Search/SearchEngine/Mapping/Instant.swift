@@ -28,7 +28,7 @@ struct Instant: Equatable, Comparable, Sendable {
   var isValid: Bool { seconds.magnitude <= Self.secondsMax }
 
   /// Clamps a millisecond timestamp to the supported date range.
-  static func nearest(_ milliseconds: Int64) -> Int64 {
+  static func clamped(_ milliseconds: Int64) -> Int64 {
     min(max(milliseconds, -secondsMax * 1000), secondsMax * 1000)
   }
 

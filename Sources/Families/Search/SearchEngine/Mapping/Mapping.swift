@@ -11,7 +11,7 @@ struct Mapping {
   /// All fields, including multi-fields, keyed by full name.
   private(set) var fields: [String: Field] = [:]
   /// Full names of fields, without multi-fields.
-  private var ownNames: Set<String> = []
+  private var primaryFieldNames: Set<String> = []
   private(set) var objects: [String: ObjectField] = [:]
   /// The target of each field alias.
   private(set) var aliases: [String: String] = [:]
@@ -41,27 +41,27 @@ struct Mapping {
 
   /// The `dynamic` setting: how unmapped fields are handled.
   enum Dynamic: String {
-    case added = "true"
+    case enabled = "true"
     case ignored = "false"
-    case refused = "strict"
+    case strict = "strict"
     case runtime
   }
 
   /// Creates an empty mapping.
-  init(settings: MappingSettings = MappingSettings()) throws(SearchFault) {
+  init(settings: MappingSettings = MappingSettings()) throws(SearchError) {
     (description, self.settings) = (.object([]), settings)
     try rebuild()
   }
 
   /// - Parameter description: the mapping of an existing index, to which no limits apply.
-  init(kept description: JSON) throws(SearchFault) {
+  init(stored description: JSON) throws(SearchError) {
     (self.description, settings) = (MappingReader.normalized(description), MappingSettings())
     try rebuild()
   }
 
   /// Checks another description, and adds it. An index that exceeds a limit gets no new fields.
   /// - Parameter isNew: whether no document has been indexed under this mapping yet.
-  mutating func merge(_ other: JSON, isNew: Bool = false) throws(SearchFault) {
+  mutating func merge(_ other: JSON, isNew: Bool = false) throws(SearchError) {
     var merged = self
     let checked = try MappingReader(settings: settings).read(other)
     merged.description = try MappingMerger(isNew: isNew).mergeRoot(description, checked)
@@ -76,14 +76,14 @@ struct Mapping {
 
   /// The mapping with the fields that ``DynamicMapping`` has found. They may come from stored
   /// templates.
-  func adding(dynamic additions: JSON) throws(SearchFault) -> Mapping {
+  func adding(dynamic additions: JSON) throws(SearchError) -> Mapping {
     var mapping = self
-    try Options.readingStored { () throws(SearchFault) in try mapping.merge(additions) }
+    try Options.readingStored { () throws(SearchError) in try mapping.merge(additions) }
     return mapping
   }
 
   /// - Returns: nil if the mapping has all fields of a document.
-  func grown(by document: JSON, doubleFields: Set<String> = []) throws(SearchFault) -> (
+  func grown(by document: JSON, doubleFields: Set<String> = []) throws(SearchError) -> (
     mapping: Mapping, additions: JSON
   )? {
     let additions = try DynamicMapping.additions(for: document, to: self, doubleFields)
@@ -99,7 +99,7 @@ struct Mapping {
   /// Adds new fields to the tables without building the existing ones again.
   /// - Parameter additions: a checked description of the existing object at the path.
   /// - Returns: false if it does more than add plain fields. The tables must then be rebuilt.
-  private mutating func extend(by additions: JSON, at path: String) throws(SearchFault) -> Bool {
+  private mutating func extend(by additions: JSON, at path: String) throws(SearchError) -> Bool {
     guard let parent = objects[path], additions.members.allSatisfy({ $0.name == "properties" })
     else { return false }
     let listedCount = { (mapping: Mapping) in
@@ -120,13 +120,13 @@ struct Mapping {
     return listedCount(self) == before
   }
 
-  private mutating func rebuild() throws(SearchFault) {
-    (fields, ownNames, objects, aliases) = ([:], [], [:], [:])
+  private mutating func rebuild() throws(SearchError) {
+    (fields, primaryFieldNames, objects, aliases) = ([:], [], [:], [:])
     (queryFields, fielddataFields, constantFields, joinFields) = ([], [], [], [])
     (copyingFields, hasFlattened) = ([], false)
     let root = ObjectField(
       isNested: false, nestedPath: nil,
-      dynamic: description["dynamic"]?.text.flatMap(Dynamic.init(rawValue:)) ?? .added,
+      dynamic: description["dynamic"]?.text.flatMap(Dynamic.init(rawValue:)) ?? .enabled,
       isEnabled: description["enabled"]?.bool ?? true)
     objects[""] = root
     try add(description["properties"]?.members ?? [], below: "", root)
@@ -137,7 +137,7 @@ struct Mapping {
           + "[\(joins.joined(separator: ", "))]")
     }
     for (alias, target) in aliases.sorted(by: { $0.key < $1.key }) where fields[target] == nil {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception",
         "Invalid [path] value [\(target)] for field alias [\(alias)]: an alias must refer to an "
           + "existing field in the mappings.")
@@ -145,7 +145,7 @@ struct Mapping {
   }
 
   private mutating func add(_ members: [JSON.Member], below path: String, _ parent: ObjectField)
-    throws(SearchFault)
+    throws(SearchError)
   {
     for member in members {
       let name = path.isEmpty ? member.name : path + "." + member.name
@@ -171,7 +171,7 @@ struct Mapping {
       let field = try Field(
         name, try MappingReader.type(of: member.value, name), member.value,
         nestedPath: parent.nestedPath)
-      ownNames.insert(name)
+      primaryFieldNames.insert(name)
       if !field.copiesTo.isEmpty { copyingFields.append(name) }
       if field.type == .percolator { queryFields.append(name) }
       if field.type == .constantKeyword, field.parameters["value"] != nil, field.nestedPath == nil {
@@ -205,7 +205,7 @@ struct Mapping {
   }
 
   /// The mapping with runtime fields added. They shadow mapped fields with the same names.
-  func computing(_ computed: [JSON.Member]) throws(SearchFault) -> Mapping {
+  func addingRuntimeFields(_ computed: [JSON.Member]) throws(SearchError) -> Mapping {
     var result = self
     result.description.set(
       "properties", .object((description["properties"]?.members ?? []) + computed))
@@ -224,7 +224,7 @@ struct Mapping {
   /// The path of a field's values in `_source`. A multi-field uses the path of its parent.
   func sourcePath(of field: Field) -> [String] {
     var name = field.name[...]
-    if !ownNames.contains(field.name), let dot = name.lastIndex(of: "."),
+    if !primaryFieldNames.contains(field.name), let dot = name.lastIndex(of: "."),
       let owner = fields[String(name[..<dot])], owner.type != .flattened
     {
       name = name[..<dot]
@@ -239,8 +239,8 @@ struct Mapping {
 
   /// Whether documents indexed under `other` may have values that this mapping would index in
   /// additional ways. A dynamically added field cannot occur in older documents.
-  func findsMore(than other: Mapping, in changed: [Field]) -> Bool {
-    let addsItself = other.objects.values.allSatisfy { $0.dynamic == .added }
+  func indexesMore(than other: Mapping, in changed: [Field]) -> Bool {
+    let addsItself = other.objects.values.allSatisfy { $0.dynamic == .enabled }
     return changed.contains { field in
       if let old = other.fields[field.name] { return old.parameters != field.parameters }
       return !addsItself || other.fields[sourcePath(of: field).joined(separator: ".")] != nil

@@ -6,7 +6,7 @@ struct MappingMerger {
   /// Later definitions then replace earlier ones.
   let isNew: Bool
 
-  func mergeRoot(_ old: JSON, _ new: JSON) throws(SearchFault) -> JSON {
+  func mergeRoot(_ old: JSON, _ new: JSON) throws(SearchError) -> JSON {
     var result = try mergeObject(old, new, path: "")
     if let runtime = new["runtime"] {
       var fields = old["runtime"] ?? .object([])
@@ -34,11 +34,11 @@ struct MappingMerger {
     return result
   }
 
-  private func mergeObject(_ old: JSON, _ new: JSON, path: String) throws(SearchFault) -> JSON {
+  private func mergeObject(_ old: JSON, _ new: JSON, path: String) throws(SearchError) -> JSON {
     var result = old
     for name in ["enabled", "include_in_parent", "include_in_root"]
     where !isNew && new[name] != nil && new[name]?.bool != old[name]?.bool {
-      throw SearchFault(
+      throw SearchError(
         "mapper_exception",
         "the [\(name)] parameter can't be updated for the object mapping "
           + "[\(path.isEmpty ? "_doc" : String(path.dropLast()))]", status: 500)
@@ -65,7 +65,7 @@ struct MappingMerger {
     return result
   }
 
-  private func merge(_ old: JSON?, _ new: JSON, path: String) throws(SearchFault) -> JSON {
+  private func merge(_ old: JSON?, _ new: JSON, path: String) throws(SearchError) -> JSON {
     func isObject(_ type: String) -> Bool { type == "object" || type == "nested" }
     let before = (old ?? new)["type"]?.text ?? "object"
     // An update that adds fields to a nested object need not repeat its type.
@@ -99,22 +99,22 @@ struct MappingMerger {
     return result
   }
 
-  private static func checkUpdate(_ old: JSON, _ new: JSON, path: String) throws(SearchFault) {
+  private static func checkUpdate(_ old: JSON, _ new: JSON, path: String) throws(SearchError) {
     for parameter in FieldParameter.all(of: try MappingReader.type(of: new, path)) {
       let name = parameter.name
       // An earlier release stored parameters as they were given.
-      let was = try Options.readingStored { () throws(SearchFault) in
-        try Options.read(old, of: .component(path), parameter.read) ?? parameter.standard
+      let was = try Options.readingStored { () throws(SearchError) in
+        try Options.read(old, of: .component(path), parameter.read) ?? parameter.defaultValue
       }
       // Norms can be disabled but not re-enabled. A `constant_keyword` value can be set only once.
       let isAllowed = name == "norms" ? was == true : name == "value" && was == .null
       if isAllowed || parameter.isUpdatable && name != "norms" { continue }
-      try requireSame(name, was, new[name] ?? parameter.standard, path)
+      try requireSame(name, was, new[name] ?? parameter.defaultValue, path)
     }
   }
 
   private static func requireSame(_ name: String, _ old: JSON, _ new: JSON, _ path: String)
-    throws(SearchFault)
+    throws(SearchError)
   {
     guard old != new else { return }
     throw .illegalArgument(

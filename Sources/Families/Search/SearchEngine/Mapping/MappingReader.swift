@@ -6,14 +6,14 @@ import EngineAPI
 struct MappingReader {
   let settings: MappingSettings
 
-  static func fault(_ reason: String, cause: SearchFault? = nil) -> SearchFault {
-    SearchFault("mapper_parsing_exception", reason, cause: cause)
+  static func mappingError(_ reason: String, cause: SearchError? = nil) -> SearchError {
+    SearchError("mapper_parsing_exception", reason, cause: cause)
   }
 
-  static func type(of description: JSON, _ name: String) throws(SearchFault) -> FieldType {
+  static func type(of description: JSON, _ name: String) throws(SearchError) -> FieldType {
     let type = description["type"]?.text ?? "object"
     guard let found = FieldType(rawValue: type) else {
-      throw fault("No handler for type [\(type)] declared on field [\(name)]")
+      throw mappingError("No handler for type [\(type)] declared on field [\(name)]")
     }
     return found
   }
@@ -54,7 +54,7 @@ struct MappingReader {
   }
 
   /// Rejects a mapping with too many fields before any work is spent on it.
-  private func checkCount(of description: JSON) throws(SearchFault) {
+  private func checkCount(of description: JSON) throws(SearchError) {
     var open = [description]
     var count = 0
     while let next = open.popLast() {
@@ -65,7 +65,7 @@ struct MappingReader {
     }
   }
 
-  func read(_ description: JSON) throws(SearchFault) -> JSON {
+  func read(_ description: JSON) throws(SearchError) -> JSON {
     if description["_doc"]?.isObject == true {
       throw .illegalArgument(
         "The mapping definition cannot be nested under a type [_doc] unless include_type_name is "
@@ -76,7 +76,7 @@ struct MappingReader {
       "Root mapping definition has unsupported parameters:  [\($0.name) : \($0.value.javaText)]"
     }
     return try Options.read(Self.normalized(description), of: owner) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       var result = try common(options)
       for name in ["date_detection", "numeric_detection"] {
         if let flag = try options.flag(name) { result.set(name, .bool(flag)) }
@@ -99,14 +99,14 @@ struct MappingReader {
     }
   }
 
-  private func readMetadata(_ options: Options, into result: inout JSON) throws(SearchFault) {
+  private func readMetadata(_ options: Options, into result: inout JSON) throws(SearchError) {
     if let meta = try options.object("_meta") { result.set("_meta", meta) }
     for (name, flag) in [
       ("_source", "enabled"), ("_routing", "required"), ("_field_names", "enabled"),
       ("_data_stream_timestamp", "enabled"), ("_size", "enabled"),
     ] {
       let json = try options.nested(name, of: .mapper(field: name, type: name)) {
-        (options) throws(SearchFault) in
+        (options) throws(SearchError) in
         var json = JSON.object([])
         if let value = try options.flag(flag) { json.set(flag, .bool(value)) }
         for list in ["includes", "excludes"] where name == "_source" {
@@ -122,7 +122,7 @@ struct MappingReader {
   }
 
   /// The parameters that the root shares with objects.
-  private func common(_ options: Options) throws(SearchFault) -> JSON {
+  private func common(_ options: Options) throws(SearchError) -> JSON {
     var result = JSON.object([])
     if let dynamic = try options.choice("dynamic", ["true", "false", "strict", "runtime"]) {
       result.set("dynamic", .string(dynamic))
@@ -131,13 +131,13 @@ struct MappingReader {
     return result
   }
 
-  private func properties(_ options: Options, path: String) throws(SearchFault) -> JSON? {
+  private func properties(_ options: Options, path: String) throws(SearchError) -> JSON? {
     guard let list = options.json("properties"), list != [] else { return nil }
     guard list.isObject else {
-      throw SearchFault("parse_exception", "properties must be a map type")
+      throw SearchError("parse_exception", "properties must be a map type")
     }
     return .object(
-      try list.members.map { (member) throws(SearchFault) in
+      try list.members.map { (member) throws(SearchError) in
         guard !member.name.isEmpty else { throw .illegalArgument("name cannot be empty string") }
         try settings.checkLength(of: member.name)
         return .init(member.name, try property(member.value, name: path + member.name))
@@ -145,9 +145,9 @@ struct MappingReader {
   }
 
   /// Reads an object or a field.
-  func property(_ json: JSON, name: String) throws(SearchFault) -> JSON {
+  func property(_ json: JSON, name: String) throws(SearchError) -> JSON {
     guard json.isObject else {
-      throw Self.fault(
+      throw Self.mappingError(
         "Expected map for property [fields] on field [\(name)] but got a class \(json.javaType)")
     }
     let type = json["type"]?.text ?? "object"
@@ -157,13 +157,13 @@ struct MappingReader {
     if json["type"] == nil, json["properties"] == nil, json["enabled"] == nil,
       json["dynamic"] == nil, !json.members.isEmpty
     {
-      try Options.reject(Self.fault("No type specified for field [\(name)]"))
+      try Options.reject(Self.mappingError("No type specified for field [\(name)]"))
     }
     let owner = Options.Owner.custom(name, type: "mapper_parsing_exception") {
       "Mapping definition for [\(name)] has unsupported parameters:  "
         + "[\($0.name) : \($0.value.javaText)]"
     }
-    return try Options.read(json, of: owner) { (options) throws(SearchFault) in
+    return try Options.read(json, of: owner) { (options) throws(SearchError) in
       let isTyped = try options.text("type") != nil
       var result = try common(options)
       for name in ["include_in_parent", "include_in_root"] where type == "nested" {
@@ -176,11 +176,11 @@ struct MappingReader {
     }
   }
 
-  private func field(_ json: JSON, name: String, isSubfield: Bool) throws(SearchFault) -> JSON {
+  private func field(_ json: JSON, name: String, isSubfield: Bool) throws(SearchError) -> JSON {
     let type = try Self.type(of: json, name)
     let own = String(name.split(separator: ".").last ?? "")
     return try Options.read(json, of: .mapper(field: own, type: type.rawValue)) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       var result: JSON = ["type": .string(try options.requiredText("type"))]
       let parameters = FieldParameter.all(of: type)
       for parameter in parameters {
@@ -206,21 +206,21 @@ struct MappingReader {
     }
   }
 
-  private func subfields(_ list: JSON, of name: String) throws(SearchFault) -> JSON {
+  private func subfields(_ list: JSON, of name: String) throws(SearchError) -> JSON {
     guard list.isObject else {
-      throw Self.fault("expected map for property [fields] on field [\(name)]")
+      throw Self.mappingError("expected map for property [fields] on field [\(name)]")
     }
     try settings.checkDepth(of: name, isObject: false)
-    let members = try list.members.map { (member) throws(SearchFault) -> JSON.Member in
+    let members = try list.members.map { (member) throws(SearchError) -> JSON.Member in
       guard let type = member.value["type"]?.text else {
-        throw Self.fault("no type specified for property [\(member.name)]")
+        throw Self.mappingError("no type specified for property [\(member.name)]")
       }
       guard !["object", "nested", "alias"].contains(type) else {
-        throw Self.fault("Type [\(type)] cannot be used in multi field")
+        throw Self.mappingError("Type [\(type)] cannot be used in multi field")
       }
       if member.name.contains(".") {
         try Options.reject(
-          Self.fault(
+          Self.mappingError(
             "Field name [\(member.name)] which is a multi field of [\(name)] cannot contain '.'"))
       }
       let own = try field(member.value, name: name + "." + member.name, isSubfield: true)
@@ -230,13 +230,13 @@ struct MappingReader {
   }
 
   /// Checks the rules that go beyond the type of a single parameter.
-  private func check(_ field: Field, _ options: Options) throws(SearchFault) {
+  private func check(_ field: Field, _ options: Options) throws(SearchError) {
     let parameters = field.parameters
     let required: [FieldType: String] = [
       .scaledFloat: "scaling_factor", .tokenCount: "analyzer", .alias: "path",
     ]
     if let name = required[field.type], parameters[name] == nil {
-      throw Self.fault("Field [\(name)] is required for \(options.owner.description)")
+      throw Self.mappingError("Field [\(name)] is required for \(options.owner.description)")
     }
     guard field.scalingFactor > 0, field.scalingFactor.isFinite else {
       throw .illegalArgument(
@@ -246,21 +246,21 @@ struct MappingReader {
       try options.unsupported("locale")
     }
     if let value = parameters["null_value"] {
-      do throws(SearchFault) { _ = try ValueReader.value(of: value, for: field) } catch {
-        throw Self.fault("Error parsing [null_value] on field [\(field.name)]", cause: error)
+      do throws(SearchError) { _ = try ValueReader.value(of: value, for: field) } catch {
+        throw Self.mappingError("Error parsing [null_value] on field [\(field.name)]", cause: error)
       }
     }
     if let name = parameters["similarity"]?.text, field.type != .denseVector,
       settings.similarities[name] == nil
     {
-      throw Self.fault("Unknown Similarity type [\(name)] for field [\(field.name)]")
+      throw Self.mappingError("Unknown Similarity type [\(name)] for field [\(field.name)]")
     }
     for name in ["fielddata", "index_phrases", "index_prefixes"]
     where parameters[name] != nil && !field.isIndexed {
       throw .illegalArgument("Cannot enable [\(name)] on unindexed field [\(field.name)]")
     }
     for context in parameters["contexts"]?.list ?? [] {
-      try Options.read(context, of: .object("contexts")) { (options) throws(SearchFault) in
+      try Options.read(context, of: .object("contexts")) { (options) throws(SearchError) in
         _ = (try options.requiredText("name"), try options.text("path"))
         guard try options.choice("type", ["category", "geo"]) == "geo" else { return }
         throw .unsupported("a completion context of type [geo]")

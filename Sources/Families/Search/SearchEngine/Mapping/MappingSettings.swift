@@ -24,15 +24,15 @@ struct MappingSettings {
     coerces = settings["index.mapping.coerce"]?.bool ?? true
     ignoresMalformed = settings["index.mapping.ignore_malformed"]?.bool ?? false
     similarities =
-      (try? Options.readingStored { () throws(SearchFault) in try Similarity.all(in: settings) })
+      (try? Options.readingStored { () throws(SearchError) in try Similarity.all(in: settings) })
       ?? [:]
   }
 
-  var tooManyFields: SearchFault {
+  var tooManyFields: SearchError {
     .illegalArgument("Limit of total fields [\(fieldCountMax)] has been exceeded")
   }
 
-  func checkDepth(of name: String, isObject: Bool) throws(SearchFault) {
+  func checkDepth(of name: String, isObject: Bool) throws(SearchError) {
     let dotCount = name.utf8.count { $0 == UInt8(ascii: ".") }
     guard dotCount + (isObject ? 2 : 1) > depthMax else { return }
     let object = isObject ? name[...] : name[..<(name.lastIndex(of: ".") ?? name.endIndex)]
@@ -41,7 +41,7 @@ struct MappingSettings {
         + "[\(object.prefix(200))]")
   }
 
-  func checkLength(of name: String) throws(SearchFault) {
+  func checkLength(of name: String) throws(SearchError) {
     guard name.utf16.count > nameLengthMax else { return }
     throw .illegalArgument(
       "Field name [\(name)] is longer than the limit of [\(nameLengthMax)] characters")
@@ -56,7 +56,7 @@ enum Similarity: Equatable {
   static let standard = bm25(k1: 1.2, b: 0.75)
 
   /// The built-in similarities, and those under `index.similarity`.
-  static func all(in settings: IndexSettings) throws(SearchFault) -> [String: Similarity] {
+  static func all(in settings: IndexSettings) throws(SearchError) -> [String: Similarity] {
     var all: [String: Similarity] = ["BM25": standard, "boolean": boolean]
     guard settings.values.keys.contains(where: { $0.hasPrefix("index.similarity.") }) else {
       return all
@@ -70,7 +70,7 @@ enum Similarity: Equatable {
     return all
   }
 
-  private static func read(_ options: Options) throws(SearchFault) -> Similarity {
+  private static func read(_ options: Options) throws(SearchError) -> Similarity {
     let type = try options.requiredText("type")
     if type == "boolean" { return boolean }
     if type != "BM25", type != "LegacyBM25" {

@@ -2,7 +2,7 @@ import EngineAPI
 
 extension ValueReader {
   /// Validates a value in a new document, by stricter rules than those for reading it.
-  static func check(_ json: JSON, for field: Field, coerces: Bool) throws(SearchFault) {
+  static func check(_ json: JSON, for field: Field, coerces: Bool) throws(SearchError) {
     switch field.type {
     case .constantKeyword:
       guard let value = field.parameters["value"]?.text, json.text != value else { return }
@@ -16,11 +16,11 @@ extension ValueReader {
     case .geoPoint:
       let hasHeight = json.list.count > 2 || json.stringValue?.count { $0 == "," } == 2
       guard hasHeight, field.parameters["ignore_z_value"]?.bool == false else { return }
-      throw SearchFault(
+      throw SearchError(
         "parse_exception",
         "Exception parsing coordinates: found Z value but [ignore_z_value] parameter is [false]")
     case .completion where json.isObject:
-      try Options.read(json, of: .object("completion")) { (options) throws(SearchFault) in
+      try Options.read(json, of: .object("completion")) { (options) throws(SearchError) in
         _ = (try options.texts("input"), try options.int("weight", from: 0))
         _ = try options.object("contexts")
       }
@@ -38,7 +38,7 @@ extension ValueReader {
   }
 
   /// Without `coerce`, a number cannot be a string, and an integer cannot have a fraction.
-  private static func checkNumber(_ json: JSON, _ type: FieldType) throws(SearchFault) {
+  private static func checkNumber(_ json: JSON, _ type: FieldType) throws(SearchError) {
     guard type.isInteger || type.isFloating else { return }
     if json.stringValue != nil { throw .illegalArgument("\(type.rawValue) value passed as String") }
     if type.isInteger, let value = json.double, value != value.rounded() {

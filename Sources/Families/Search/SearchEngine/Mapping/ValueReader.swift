@@ -27,7 +27,7 @@ enum FieldValue {
 /// Converts the JSON in a document or a query to field values.
 enum ValueReader {
   /// - Throws: if the value is invalid for the field.
-  static func value(of json: JSON, for field: Field) throws(SearchFault) -> FieldValue {
+  static func value(of json: JSON, for field: Field) throws(SearchError) -> FieldValue {
     switch field.type {
     case .text, .matchOnlyText, .searchAsYouType, .tokenCount:
       return .text(try text(of: json))
@@ -49,7 +49,7 @@ enum ValueReader {
       return .present
     case .geoPoint:
       guard let point = GeoPoint(json) else {
-        throw SearchFault("parse_exception", "unsupported symbol or value for a geo_point")
+        throw SearchError("parse_exception", "unsupported symbol or value for a geo_point")
       }
       return .number(point.stored)
     default:
@@ -58,41 +58,43 @@ enum ValueReader {
     }
   }
 
-  private static func text(of json: JSON) throws(SearchFault) -> String {
+  private static func text(of json: JSON) throws(SearchError) -> String {
     guard let text = json.text else {
-      throw SearchFault(
+      throw SearchError(
         "illegal_state_exception", "Can't get text on a START_\(json.isObject ? "OBJECT" : "ARRAY")"
       )
     }
     return text
   }
 
-  static func number(of json: JSON, for field: Field) throws(SearchFault) -> Int64 {
+  static func number(of json: JSON, for field: Field) throws(SearchError) -> Int64 {
     switch field.type {
     case .boolean:
-      if case .number = json { throw refusal(json, "only [true] or [false] are allowed") }
-      guard let value = json.bool else { throw refusal(json, "only [true] or [false] are allowed") }
+      if case .number = json { throw rejection(json, "only [true] or [false] are allowed") }
+      guard let value = json.bool else {
+        throw rejection(json, "only [true] or [false] are allowed")
+      }
       return value ? 1 : 0
     case .date, .dateNanos:
-      let moment = try date(json, field, roundsUp: false, now: nil)
-      return try stored(moment, field, json)
+      let instant = try date(json, field, roundsUp: false, now: nil)
+      return try stored(instant, field, json)
     default: break
     }
     guard let text = json.text, json.bool == nil || json.stringValue == "" else {
-      throw refusal(json, "a number is expected")
+      throw rejection(json, "a number is expected")
     }
     if let bounds = field.type.bounds {
       if let value = Int64(text) {
         guard bounds.contains(value) else { throw outOfRange(text, field) }
         return value
       }
-      guard let value = Double(text.trimmed), value.isFinite else { throw noNumber(text) }
+      guard let value = Double(text.trimmed), value.isFinite else { throw notANumber(text) }
       guard value >= Double(bounds.lowerBound), value <= Double(bounds.upperBound) else {
         throw outOfRange(text, field)
       }
       return Int64(clampedTo: value)
     }
-    guard let value = Double(text.trimmed) else { throw noNumber(text) }
+    guard let value = Double(text.trimmed) else { throw notANumber(text) }
     let isFinite =
       field.type == .float
       ? Float(value).isFinite : field.type == .halfFloat ? value.magnitude < 65_520 : value.isFinite
@@ -103,15 +105,15 @@ enum ValueReader {
     return field.stored(value)
   }
 
-  private static func refusal(_ json: JSON, _ reason: String) -> SearchFault {
+  private static func rejection(_ json: JSON, _ reason: String) -> SearchError {
     .illegalArgument("Failed to parse value [\(json.javaText)] as \(reason).")
   }
 
-  private static func noNumber(_ text: String) -> SearchFault {
-    SearchFault("number_format_exception", "For input string: \"\(text)\"")
+  private static func notANumber(_ text: String) -> SearchError {
+    SearchError("number_format_exception", "For input string: \"\(text)\"")
   }
 
-  private static func outOfRange(_ text: String, _ field: Field) -> SearchFault {
+  private static func outOfRange(_ text: String, _ field: Field) -> SearchError {
     field.type == .long
       ? .illegalArgument("Value [\(text)] is out of range for a long")
       : .illegalArgument("Value [\(text)] is out of range for an \(field.type.rawValue)")
@@ -122,24 +124,25 @@ enum ValueReader {
     _ json: JSON, _ field: Field, format: DateFormat? = nil, in zone: TimeZone = .utc,
     roundsUp: Bool,
     now: Int64?
-  ) throws(SearchFault) -> Instant {
+  ) throws(SearchError) -> Instant {
     let format = format ?? field.format
-    guard let text = json.text else { throw refusal(json, "a date") }
+    guard let text = json.text else { throw rejection(json, "a date") }
     if let now {
-      return try DateMath.moment(text, format, in: zone, now: now, roundsUp: roundsUp)
+      return try DateMath.evaluate(text, format, in: zone, now: now, roundsUp: roundsUp)
     }
-    if let moment = format.moment(text, in: zone) { return moment }
+    if let instant = format.parse(text, in: zone) { return instant }
     throw .illegalArgument("failed to parse date field [\(text)] with format [\(format.source)]")
   }
 
-  static func stored(_ moment: Instant, _ field: Field, _ json: JSON) throws(SearchFault) -> Int64 {
-    guard field.type == .dateNanos else { return moment.milliseconds }
-    guard moment.seconds >= 0 else {
+  static func stored(_ instant: Instant, _ field: Field, _ json: JSON) throws(SearchError) -> Int64
+  {
+    guard field.type == .dateNanos else { return instant.milliseconds }
+    guard instant.seconds >= 0 else {
       throw .illegalArgument(
         "date[\(json.text ?? "")] is before the epoch in 1970 and cannot be stored in nanosecond "
           + "resolution")
     }
-    guard let count = moment.nanosecondCount else {
+    guard let count = instant.nanosecondCount else {
       throw .illegalArgument(
         "date[\(json.text ?? "")] is after 2262-04-11T23:47:16.854775807 and cannot be stored in "
           + "nanosecond resolution")
@@ -150,7 +153,7 @@ enum ValueReader {
   // Ranges.
 
   /// Converts a range such as `{"gte": 1, "lt": 5}` to its inclusive bounds.
-  static func range(of json: JSON, for field: Field, now: Int64? = nil) throws(SearchFault)
+  static func range(of json: JSON, for field: Field, now: Int64? = nil) throws(SearchError)
     -> FieldValue
   {
     guard let element = field.type.rangeElement else { return .present }
@@ -158,7 +161,7 @@ enum ValueReader {
       if let text = json.text, let (first, last) = IPAddress.range(of: text) {
         return .termRange(first, last)
       }
-      func bound(_ names: [String], _ standard: UInt8) throws(SearchFault) -> [UInt8] {
+      func bound(_ names: [String], _ standard: UInt8) throws(SearchError) -> [UInt8] {
         guard let text = names.lazy.compactMap({ json[$0]?.text }).first else {
           return [UInt8](repeating: standard, count: 16)
         }
@@ -170,7 +173,7 @@ enum ValueReader {
       return .termRange(try bound(["gte", "gt", "from"], 0), try bound(["lte", "lt", "to"], 0xFF))
     }
     guard json.isObject else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception",
         "error parsing field [\(field.name)], expected an object but got \(field.name)")
     }
@@ -181,8 +184,8 @@ enum ValueReader {
       let roundsUp = member.name == "gt" || member.name == "lte"
       let value: Int64
       if element.isDate {
-        let moment = try date(member.value, single, roundsUp: roundsUp, now: now ?? 0)
-        value = moment.milliseconds
+        let instant = try date(member.value, single, roundsUp: roundsUp, now: now ?? 0)
+        value = instant.milliseconds
       } else {
         value = try number(of: member.value, for: single)
       }
@@ -192,7 +195,7 @@ enum ValueReader {
       case "lte", "to": high = value
       case "lt": high = value == .min ? value : value - 1
       default:
-        throw SearchFault(
+        throw SearchError(
           "mapper_parsing_exception",
           "error parsing field [\(field.name)], with unknown parameter [\(member.name)]")
       }

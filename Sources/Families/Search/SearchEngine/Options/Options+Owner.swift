@@ -40,85 +40,85 @@ extension Options.Owner {
     }
   }
 
-  private func fault(_ reason: String, property: String? = nil, cause: SearchFault? = nil)
-    -> SearchFault
+  private func makeError(_ reason: String, property: String? = nil, cause: SearchError? = nil)
+    -> SearchError
   {
     switch self {
-    case .object: return SearchFault("x_content_parse_exception", reason, cause: cause)
+    case .object: return SearchError("x_content_parse_exception", reason, cause: cause)
     case .query, .keys: return .parsing(reason)
     case .component, .settings, .url: return .illegalArgument(reason, cause: cause)
-    case .mapper: return SearchFault("mapper_parsing_exception", reason, cause: cause)
-    case .custom(_, let type, _): return SearchFault(type, reason, cause: cause)
+    case .mapper: return SearchError("mapper_parsing_exception", reason, cause: cause)
+    case .custom(_, let type, _): return SearchError(type, reason, cause: cause)
     case .processor(let type, let tag):
       var details = property.map { [JSON.Member("property_name", .string($0))] } ?? []
       details.append(.init("processor_type", .string(type)))
       if let tag { details.append(.init("processor_tag", .string(tag))) }
-      return SearchFault("parse_exception", reason, details: details)
+      return SearchError("parse_exception", reason, details: details)
     }
   }
 
   /// - Returns: nil if unknown keys are accepted.
-  func unknown(_ members: [JSON.Member], known: [String]) -> SearchFault? {
+  func unknown(_ members: [JSON.Member], known: [String]) -> SearchError? {
     guard let first = members.first else { return nil }
     let name = first.name
     let nearest = NearestName.find(name, among: known)
     let hint = nearest.map { " did you mean [\($0)]?" }
     switch self {
     case .component: return nil
-    case .object: return fault("\(description) unknown field [\(name)]\(hint ?? "")")
-    case .query: return fault("\(description) does not support [\(name)]")
+    case .object: return makeError("\(description) unknown field [\(name)]\(hint ?? "")")
+    case .query: return makeError("\(description) does not support [\(name)]")
     case .keys(let owner):
-      let place = owner.map { "[\($0)]: " } ?? ""
-      return fault("Unknown key for a \(first.value.tokenName) in \(place)[\(name)].")
-    case .mapper: return fault("unknown parameter [\(name)] on \(description)")
+      let prefix = owner.map { "[\($0)]: " } ?? ""
+      return makeError("Unknown key for a \(first.value.tokenName) in \(prefix)[\(name)].")
+    case .mapper: return makeError("unknown parameter [\(name)] on \(description)")
     case .settings:
       let advice =
         " please check that any required plugins are installed, or check the breaking changes "
         + "documentation for removed settings"
-      return fault("unknown setting [\(name)]\(hint ?? advice)")
+      return makeError("unknown setting [\(name)]\(hint ?? advice)")
     case .url:
       let names = members.map { member in
         "[\(member.name)]"
           + (NearestName.find(member.name, among: known).map { " -> did you mean [\($0)]?" } ?? "")
       }
-      return fault(
+      return makeError(
         "\(description) contains unrecognized parameter\(members.count > 1 ? "s" : ""): "
           + names.joined(separator: ", "))
     case .processor:
-      return fault(
+      return makeError(
         "\(description) doesn't support one or more provided configuration parameters "
           + "[\(members.map(\.name).joined(separator: ", "))]")
-    case .custom(_, _, let message): return fault(message(first))
+    case .custom(_, _, let message): return makeError(message(first))
     }
   }
 
-  func notAnObject(_ json: JSON) -> SearchFault {
+  func notAnObject(_ json: JSON) -> SearchError {
     if case .query = self {
-      return fault("\(description) malformed, no start_object after query name")
+      return makeError("\(description) malformed, no start_object after query name")
     }
-    return fault("\(description) Expected START_OBJECT but was: \(json.tokenName)")
+    return makeError("\(description) Expected START_OBJECT but was: \(json.tokenName)")
   }
 
-  func missing(_ name: String) -> SearchFault {
+  func missing(_ name: String) -> SearchError {
     switch self {
-    case .processor: fault("[\(name)] required property is missing", property: name)
+    case .processor: makeError("[\(name)] required property is missing", property: name)
     case .object: .illegalArgument("Required [\(name)]")
-    default: fault("\(description) requires [\(name)]")
+    default: makeError("\(description) requires [\(name)]")
     }
   }
 
-  func invalid(_ name: String, _ reason: String) -> SearchFault {
+  func invalid(_ name: String, _ reason: String) -> SearchError {
     switch self {
     case .object:
-      fault(
+      makeError(
         "\(description) failed to parse field [\(name)]",
         cause: .illegalArgument("[\(name)] \(reason)"))
     case .query, .keys: .illegalArgument("[\(name)] \(reason)")
-    default: fault("[\(name)] \(reason)", property: name)
+    default: makeError("[\(name)] \(reason)", property: name)
     }
   }
 
-  func malformed(_ name: String, _ json: JSON, _ kind: Options.Kind) -> SearchFault {
+  func malformed(_ name: String, _ json: JSON, _ kind: Options.Kind) -> SearchError {
     if case .processor = self {
       let nouns: [Options.Kind: String] = [
         .flag: "boolean", .int: "number", .double: "number", .texts: "list", .array: "list",
@@ -128,19 +128,19 @@ extension Options.Owner {
         name, "property isn't a \(nouns[kind] ?? "string"), but of type [\(json.javaType)]")
     }
     guard let text = json.text, let cause = unparsable(name, text, kind) else {
-      if case .query = self { return fault("\(description) does not support [\(name)]") }
+      if case .query = self { return makeError("\(description) does not support [\(name)]") }
       if case .keys = self, let fault = unknown([.init(name, json)], known: []) { return fault }
-      return fault("\(description) \(name) doesn't support values of type: \(json.tokenName)")
+      return makeError("\(description) \(name) doesn't support values of type: \(json.tokenName)")
     }
     switch self {
-    case .object: return fault("\(description) failed to parse field [\(name)]", cause: cause)
-    case .mapper: return fault("Failed to parse [\(name)] on \(description)", cause: cause)
+    case .object: return makeError("\(description) failed to parse field [\(name)]", cause: cause)
+    case .mapper: return makeError("Failed to parse [\(name)] on \(description)", cause: cause)
     default: return cause
     }
   }
 
   /// The error for a scalar that is not of a scalar kind; nil if the kind is not a scalar.
-  private func unparsable(_ name: String, _ text: String, _ kind: Options.Kind) -> SearchFault? {
+  private func unparsable(_ name: String, _ text: String, _ kind: Options.Kind) -> SearchError? {
     switch (kind, self) {
     case (.flag, _):
       .illegalArgument("Failed to parse value [\(text)] as only [true] or [false] are allowed.")
@@ -151,7 +151,7 @@ extension Options.Owner {
     case (.int, .settings), (.double, .settings), (.int, .component), (.double, .component):
       .illegalArgument("Failed to parse value [\(text)] for setting [\(name)]")
     case (.int, _), (.double, _):
-      SearchFault("number_format_exception", "For input string: \"\(text)\"")
+      SearchError("number_format_exception", "For input string: \"\(text)\"")
     case (.duration, _):
       .illegalArgument(
         "failed to parse setting [\(name)] with value [\(text)] as a time value: unit is missing "

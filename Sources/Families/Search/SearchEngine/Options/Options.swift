@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Reads the options of a JSON object or a URL, and rejects any that are left unread.
 ///
-///     try Options.read(json, of: .query("prefix")) { (options) throws(SearchFault) in
+///     try Options.read(json, of: .query("prefix")) { (options) throws(SearchError) in
 ///       (try options.requiredText("value"), try options.flag("case_insensitive") ?? false)
 ///     }
 ///
@@ -40,43 +40,43 @@ final class Options {
   ///   - json: an object; nil and `null` are treated as an empty one.
   ///   - body: reads the options. It must not write, because unknown keys are detected afterward.
   static func read<Value>(
-    _ json: JSON?, of owner: Owner, _ body: (Options) throws(SearchFault) -> Value
-  ) throws(SearchFault) -> Value {
+    _ json: JSON?, of owner: Owner, _ body: (Options) throws(SearchError) -> Value
+  ) throws(SearchError) -> Value {
     if let json, !json.isObject, json != .null, !isLenient { throw owner.notAnObject(json) }
     let options = Options(json?.members ?? [], owner)
     let value: Value
-    do throws(SearchFault) { value = try body(options) } catch {
+    do throws(SearchError) { value = try body(options) } catch {
       throw options.misspelling() ?? error
     }
-    try options.refuseUnread()
+    try options.rejectUnread()
     return value
   }
 
   /// Runs code that reads a stored definition (a mapping, an analyzer, a pipeline, a percolator
   /// query). An earlier release may have accepted options that are now rejected. Inside `body`,
   /// such options and values of the wrong type are skipped, as they were then.
-  static func readingStored<Value>(_ body: () throws(SearchFault) -> Value) throws(SearchFault)
+  static func readingStored<Value>(_ body: () throws(SearchError) -> Value) throws(SearchError)
     -> Value
   {
-    try $isStoredDefinition.withValue(true) { () -> Result<Value, SearchFault> in
-      do throws(SearchFault) { return .success(try body()) } catch { return .failure(error) }
+    try $isStoredDefinition.withValue(true) { () -> Result<Value, SearchError> in
+      do throws(SearchError) { return .success(try body()) } catch { return .failure(error) }
     }.get()
   }
 
   /// Throws, unless a stored definition is being read.
-  static func reject(_ fault: @autoclosure () -> SearchFault) throws(SearchFault) {
+  static func reject(_ fault: @autoclosure () -> SearchError) throws(SearchError) {
     if !isLenient { throw fault() }
   }
 
   /// Rejects the keys that have not been read so far.
-  func refuseUnread() throws(SearchFault) {
+  func rejectUnread() throws(SearchError) {
     guard isConsumed.contains(false), !Self.isLenient else { return }
     if let fault = owner.unknown(unread, known: knownNames) { throw fault }
   }
 
   /// The error for an unread key that looks like a misspelling of an absent one. It is more helpful
   /// than the error about the absent key.
-  private func misspelling() -> SearchFault? {
+  private func misspelling() -> SearchError? {
     guard !Self.isLenient, case .object = owner else { return nil }
     let absent = knownNames.filter { !has($0) }
     let member = unread.first { member in
@@ -109,7 +109,7 @@ final class Options {
   }
 
   /// Consumes the remaining keys, for objects with user-chosen names (fields, aggregations).
-  func rest(where isTaken: (JSON.Member) -> Bool = { _ in true }) -> [JSON.Member] {
+  func remaining(where isTaken: (JSON.Member) -> Bool = { _ in true }) -> [JSON.Member] {
     members.indices.compactMap { index in
       guard !isConsumed[index], isTaken(members[index]) else { return nil }
       isConsumed[index] = true
@@ -119,7 +119,7 @@ final class Options {
 
   /// Reads a value with a custom conversion.
   /// - Parameter convert: returns nil for a malformed value.
-  func value<Value>(_ name: String, _ kind: Kind, _ convert: (JSON) -> Value?) throws(SearchFault)
+  func value<Value>(_ name: String, _ kind: Kind, _ convert: (JSON) -> Value?) throws(SearchError)
     -> Value?
   {
     guard let json = json(name) else { return nil }
@@ -130,7 +130,7 @@ final class Options {
 
   /// Accepts options that cannot change a result on one node, such as cache and memory hints.
   /// Each must be listed in the manual.
-  func hint(_ kind: Kind, _ names: String...) throws(SearchFault) {
+  func hint(_ kind: Kind, _ names: String...) throws(SearchError) {
     for name in names {
       switch kind {
       case .text: _ = try text(name)
@@ -146,12 +146,12 @@ final class Options {
   }
 
   /// Rejects options that Elasticsearch supports and Loupe does not, with status 501.
-  func unsupported(_ names: String...) throws(SearchFault) {
+  func unsupported(_ names: String...) throws(SearchError) {
     for name in names where json(name) != nil {
       try Self.reject(.unsupported("[\(name)] in \(owner.description)"))
     }
   }
 
   /// The error for a value that has the right type but is not allowed.
-  func fault(_ name: String, _ reason: String) -> SearchFault { owner.invalid(name, reason) }
+  func invalidValue(_ name: String, _ reason: String) -> SearchError { owner.invalid(name, reason) }
 }

@@ -6,10 +6,10 @@ import Storage
 extension Catalog: LoggedStore {
   static let format = CheckpointFormat(name: "snapshot", magic: "LOUPESE1")
 
-  func apply(record: [UInt8]) throws(RecordFault) {
+  func apply(record: [UInt8]) throws(RecordError) {
     for change in try SearchChange.changes(in: record) {
-      do throws(SearchFault) { try apply(change, now: opening?.now ?? 0) } catch {
-        throw RecordFault(offset: 0, reason: "\(change.words): \(error.reason)")
+      do throws(SearchError) { try apply(change, now: recoveredDocuments?.now ?? 0) } catch {
+        throw RecordError(offset: 0, reason: "\(change.summary): \(error.reason)")
       }
     }
   }
@@ -22,9 +22,9 @@ extension Catalog: LoggedStore {
 
   var contents: String { counted(indices.values.reduce(0) { $0 + $1.documents.count }, "document") }
 
-  static func words(of record: [UInt8]) -> String {
+  static func recordSummary(of record: [UInt8]) -> String {
     let changes = (try? SearchChange.changes(in: record)) ?? []
     let more = changes.count > 1 ? ", and \(changes.count - 1) more" : ""
-    return (changes.first?.words ?? "?") + more
+    return (changes.first?.summary ?? "?") + more
   }
 }

@@ -7,20 +7,20 @@ final class Catalog {
   /// Templates, scripts, pipelines and settings, by kind and name.
   private(set) var entries: [String: [String: JSON]] = [:]
   /// During recovery, the documents read from the log that have not been indexed yet.
-  private(set) var opening: OpeningDocuments?
+  private(set) var recoveredDocuments: RecoveredDocuments?
   /// The number of documents in the newest ``SegmentFile``, including those deleted since.
   private var savedCount = 0
   /// The UUIDs of all indices recorded on disk, including deleted ones. A new index that reused one
   /// would be mistaken for the old index.
-  private(set) var takenUUIDs: Set<String> = []
+  private(set) var usedUUIDs: Set<String> = []
 
   private(set) var aliasTable = AliasTable()
   /// The pattern lookup tables for the kinds `template` and `index_template`.
   private var templateTables: [String: TemplateTable] = [:]
   let activity = IndexActivity()
   /// The schedules for refreshes that a request triggers, and for background refreshes.
-  private var askedRefreshes = RefreshSchedule()
-  private var unaskedRefreshes = RefreshSchedule()
+  private var onDemandRefreshes = RefreshSchedule()
+  private var backgroundRefreshes = RefreshSchedule()
 
   /// Set in a cluster node's catalog.
   var access: ShardAccess?
@@ -38,13 +38,13 @@ final class Catalog {
     -> (Catalog, SnapshotLog)
   {
     let catalog = Catalog()
-    let opening = OpeningDocuments(now: now)
-    catalog.opening = opening
-    defer { catalog.opening = nil }
+    let opening = RecoveredDocuments(now: now)
+    catalog.recoveredDocuments = opening
+    defer { catalog.recoveredDocuments = nil }
     let log = try SnapshotLog(
       format, of: catalog, on: disk, subject: "search", segmentSizeBytesMax: 64 << 20)
-    do throws(SearchFault) {
-      catalog.takenUUIDs.formUnion(try opening.finish(catalog.sorted, on: disk, budget))
+    do throws(SearchError) {
+      catalog.usedUUIDs.formUnion(try opening.finish(catalog.sorted, on: disk, budget))
     } catch { throw .damaged(file: "log", offset: 0, reason: error.reason) }
     catalog.savedCount = catalog.indices.values.reduce(0) {
       $0 + $1.readers.reduce(0) { $0 + $1.segment.count }
@@ -54,26 +54,26 @@ final class Catalog {
 
   /// Applies a change, either from a request or during log replay.
   func apply(_ change: SearchChange, now: Int64, _ budget: StatementBudget? = nil)
-    throws(SearchFault)
+    throws(SearchError)
   {
     switch change {
     case .index(let name, let description):
-      try Options.readingStored { () throws(SearchFault) in try apply(name, description) }
+      try Options.readingStored { () throws(SearchError) in try apply(name, description) }
     case .fields(let name, let additions):
       guard let index = indices[name] else { throw .noIndex(name) }
       try index.change(mapping: index.mapping.adding(dynamic: additions))
-      opening?.endRun(of: name)
+      recoveredDocuments?.endRun(of: name)
     case .deleted(let name):
       removeIndex(name)
-      opening?.endRun(of: name)
+      recoveredDocuments?.endRun(of: name)
     case .document(let index, let id, let routing, let version, let sequenceNumber, let source):
       guard let target = indices[index] else { throw .noIndex(index) }
       let document = StoredDocument(
         id: id, source: source, routing: routing, version: version, sequenceNumber: sequenceNumber,
         ignored: [])
-      if let opening { return opening.add(document, to: target) }
+      if let recoveredDocuments { return recoveredDocuments.add(document, to: target) }
       guard let json = try? JSON(parsing: source) else { throw .parsing("no JSON") }
-      let parsed = try DocumentParser.parse(json, id: id, target.mapping, isKept: true)
+      let parsed = try DocumentParser.parse(json, id: id, target.mapping, isStored: true)
       document.ignored = parsed.ignored
       target.put(document, try target.analyze(parsed.documents, budget), now: now)
     case .removed(let index, let id, let version, let sequenceNumber):
@@ -91,10 +91,10 @@ final class Catalog {
     }
   }
 
-  private func apply(_ name: String, _ description: JSON) throws(SearchFault) {
+  private func apply(_ name: String, _ description: JSON) throws(SearchError) {
     let settings = IndexSettings(description["settings"] ?? .object([]))
-    let mapping = try Mapping(kept: description["mappings"] ?? .object([]))
-    takenUUIDs.insert(description["uuid"]?.text ?? "")
+    let mapping = try Mapping(stored: description["mappings"] ?? .object([]))
+    usedUUIDs.insert(description["uuid"]?.text ?? "")
     var aliases: [String: JSON] = [:]
     for member in description["aliases"]?.members ?? [] { aliases[member.name] = member.value }
     if let index = indices[name], index.uuid == description["uuid"]?.text {
@@ -113,16 +113,16 @@ final class Catalog {
     indices[name]?.shard = description["shard"].map { ShardIdentity($0) }
     indices[name]?.isClosed = description["closed"]?.bool ?? false
     indices[name]?.rolledOverMilliseconds = description["rolled_over"]?.int.map { Int64($0) }
-    indices[name]?.goOn(from: Int64(description["next"]?.int ?? 0))
-    opening?.endRun(of: name)
+    indices[name]?.advanceSequenceNumber(to: Int64(description["next"]?.int ?? 0))
+    recoveredDocuments?.endRun(of: name)
   }
 
   private func removeIndex(_ name: String) {
     guard let index = indices.removeValue(forKey: name) else { return }
     aliasTable.update(index, from: index.aliases, to: [:])
     index.activity = nil
-    askedRefreshes.set(name, due: nil)
-    unaskedRefreshes.set(name, due: nil)
+    onDemandRefreshes.set(name, due: nil)
+    backgroundRefreshes.set(name, due: nil)
   }
 
   /// The only way to change the aliases of an index in the catalog.
@@ -152,18 +152,18 @@ final class Catalog {
   /// Writes a ``SegmentFile`` if reopening would otherwise be slow, or would change which documents
   /// match.
   /// - Parameter threshold: the document count below which reindexing is considered fast enough.
-  func saveSegments(on disk: any Disk, least: Int = 20_000) throws(StorageError) {
+  func saveSegments(on disk: any Disk, threshold: Int = 20_000) throws(StorageError) {
     let indices = sorted
     let count = indices.reduce(0) { $0 + $1.readers.reduce(0) { $0 + $1.segment.count } }
     let newCount = indices.reduce(0) { $0 + $1.unsavedCount }
     // The file is outdated if most of its documents have since been deleted.
-    let isOutdated = savedCount > max(2 * count, least)
+    let isOutdated = savedCount > max(2 * count, threshold)
     guard
-      newCount >= max(count / 4, least) || isOutdated
-        || indices.contains(where: \.hasOlderDocuments)
+      newCount >= max(count / 4, threshold) || isOutdated
+        || indices.contains(where: \.hasOutdatedDocuments)
     else { return }
     try SegmentFile.write(indices, on: disk)
-    for index in indices { index.noteSaved() }
+    for index in indices { index.markSaved() }
     savedCount = count
   }
 
@@ -171,25 +171,26 @@ final class Catalog {
   /// - Parameter isOnDemand: whether a request is about to read, as opposed to a background poll.
   /// - Returns: the names of the refreshed indices.
   @discardableResult
-  func refreshDue(now: Int64, isAsked: Bool, _ budget: StatementBudget) -> [String] {
+  func refreshDue(now: Int64, isOnDemand: Bool, _ budget: StatementBudget) -> [String] {
     updateSchedules()
-    let due = isAsked ? askedRefreshes.removeDue(now: now) : unaskedRefreshes.removeDue(now: now)
+    let due =
+      isOnDemand ? onDemandRefreshes.removeDue(now: now) : backgroundRefreshes.removeDue(now: now)
     for name in due { indices[name]?.refresh(now: now, budget) }
     return due
   }
 
   /// The time of the next background refresh.
-  var unaskedRefreshMilliseconds: Int64? {
+  var backgroundRefreshMilliseconds: Int64? {
     updateSchedules()
-    return unaskedRefreshes.firstMilliseconds
+    return backgroundRefreshes.firstMilliseconds
   }
 
   private func updateSchedules() {
     while let name = activity.changedNames.popLast() {
       guard let index = indices[name] else { continue }
       index.isReported = false
-      askedRefreshes.set(name, due: index.refreshDueMilliseconds)
-      unaskedRefreshes.set(name, due: index.unaskedRefreshMilliseconds)
+      onDemandRefreshes.set(name, due: index.refreshDueMilliseconds)
+      backgroundRefreshes.set(name, due: index.backgroundRefreshMilliseconds)
     }
   }
 
@@ -223,7 +224,7 @@ final class Catalog {
           try body(.init(stored, in: name))
         }
       }
-      for document in index.waitingDocuments { try body(.init(document, in: name)) }
+      for document in index.bufferedDocuments { try body(.init(document, in: name)) }
     }
   }
 }

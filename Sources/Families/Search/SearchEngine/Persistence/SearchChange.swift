@@ -62,12 +62,12 @@ enum SearchChange {
     }
   }
 
-  static func changes(in payload: [UInt8]) throws(RecordFault) -> [SearchChange] {
+  static func changes(in payload: [UInt8]) throws(RecordError) -> [SearchChange] {
     var changes: [SearchChange] = []
-    var fault: RecordFault?
+    var fault: RecordError?
     payload.withUnsafeBytes { bytes in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) {
+      do throws(RecordError) {
         while !reader.isAtEnd { changes.append(try SearchChange(&reader)) }
       } catch { fault = error }
     }
@@ -75,10 +75,10 @@ enum SearchChange {
     return changes
   }
 
-  private init(_ reader: inout RecordReader) throws(RecordFault) {
-    func json(_ reader: inout RecordReader) throws(RecordFault) -> JSON {
+  private init(_ reader: inout RecordReader) throws(RecordError) {
+    func json(_ reader: inout RecordReader) throws(RecordError) -> JSON {
       let text = try reader.array()
-      guard let value = try? JSON(parsing: text) else { throw reader.fault("no JSON") }
+      guard let value = try? JSON(parsing: text) else { throw reader.makeError("no JSON") }
       return value
     }
     switch try reader.byte() {
@@ -87,7 +87,7 @@ enum SearchChange {
     case 3:
       self = .document(
         index: try reader.text(), id: try reader.text(),
-        routing: try reader.optional { (reader) throws(RecordFault) in try reader.text() },
+        routing: try reader.optional { (reader) throws(RecordError) in try reader.text() },
         version: try reader.signed(), sequenceNumber: try reader.signed(),
         source: try reader.array())
     case 4:
@@ -96,12 +96,12 @@ enum SearchChange {
         sequenceNumber: try reader.signed())
     case 5: self = .entry(kind: try reader.text(), name: try reader.text(), try json(&reader))
     case 6: self = .fields(index: try reader.text(), try json(&reader))
-    default: throw reader.fault("unknown kind of change")
+    default: throw reader.makeError("unknown kind of change")
     }
   }
 
   /// A short description of the change.
-  var words: String {
+  var summary: String {
     switch self {
     case .index(let name, _), .fields(let name, _): "index \(name)"
     case .deleted(let name): "delete index \(name)"

@@ -14,7 +14,7 @@ enum SegmentFile {
 
   /// One saved segment: its header and its fields.
   struct Entry {
-    var head: SegmentHead
+    var head: SegmentHeader
     var fields: [String: FieldIndex] = [:]
   }
 
@@ -46,8 +46,8 @@ enum SegmentFile {
     let indices = Dictionary(indices.map { ($0.uuid, $0) }) { first, _ in first }
     do throws(StorageError) {
       _ = try format.loadNewest(on: disk) { body in
-        do throws(RecordFault) {
-          try RecordReader.read(body) { (reader) throws(RecordFault) in
+        do throws(RecordError) {
+          try RecordReader.read(body) { (reader) throws(RecordError) in
             try read(&reader, &index, indices, &entries, &uuids)
           }
         } catch {
@@ -63,7 +63,7 @@ enum SegmentFile {
   private static func read(
     _ reader: inout RecordReader, _ index: inout SearchIndex?, _ indices: [String: SearchIndex],
     _ entries: inout [String: [Entry]], _ uuids: inout Set<String>
-  ) throws(RecordFault) {
+  ) throws(RecordError) {
     let kind = try reader.byte()
     while !reader.isAtEnd {
       switch kind {
@@ -72,18 +72,18 @@ enum SegmentFile {
         uuids.insert(uuid)
         index = indices[uuid]
       case 2:
-        let head = try SegmentHead(&reader)
+        let head = try SegmentHeader(&reader)
         if let index { entries[index.uuid, default: []].append(Entry(head: head)) }
       case 3:
         // Skip the fields of a deleted index, which has no mapping to decode them with.
         guard let index else { return }
-        let place = (entries[index.uuid]?.count ?? 0) - 1
-        guard place >= 0, let head = entries[index.uuid]?[place].head else {
-          throw reader.fault("a field without a segment")
+        let last = (entries[index.uuid]?.count ?? 0) - 1
+        guard last >= 0, let head = entries[index.uuid]?[last].head else {
+          throw reader.makeError("a field without a segment")
         }
         let field = try FieldIndex(&reader, documentCount: head.count, index.mapping)
-        entries[index.uuid]?[place].fields[field.field.name] = field
-      default: throw reader.fault("unknown kind of chunk")
+        entries[index.uuid]?[last].fields[field.field.name] = field
+      default: throw reader.makeError("unknown kind of chunk")
       }
     }
   }

@@ -76,10 +76,10 @@ indirect enum IntervalSource {
 
   /// Equivalent alternative rules, with `any_of` hoisted to the top. A filter is applied to each,
   /// since a shorter alternative would otherwise hide a longer one that passes the filter.
-  func alternatives() throws(SearchFault) -> [IntervalSource] {
+  func alternatives() throws(SearchError) -> [IntervalSource] {
     switch self {
     case .any(let parts) where parts.contains { $0.widthMin > 1 }:
-      return try parts.map { (part) throws(SearchFault) in try part.alternatives() }.flatMap { $0 }
+      return try parts.map { (part) throws(SearchError) in try part.alternatives() }.flatMap { $0 }
     case .all(let parts, let isOrdered):
       var lists: [[IntervalSource]] = [[]]
       for part in parts {

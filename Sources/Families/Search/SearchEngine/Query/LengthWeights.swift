@@ -36,8 +36,8 @@ struct LengthWeights {
   }
 
   /// The score that a term approaches as its frequency grows.
-  func weight(_ boost: Float, _ rarity: Float) -> Float {
-    isBoolean ? boost : boost * rarity * (k1 + 1)
+  func weight(_ boost: Float, _ idf: Float) -> Float {
+    isBoolean ? boost : boost * idf * (k1 + 1)
   }
 
   /// The length of a field in each document, as a ``LengthNorm``.
@@ -55,7 +55,7 @@ struct LengthWeights {
     return frequency / (frequency + norm)
   }
 
-  static func rarity(documentCount: Int, frequency: Int) -> Float {
+  static func idf(documentCount: Int, frequency: Int) -> Float {
     let (all, own) = (Double(documentCount), Double(frequency))
     return Float(Math.log(1 + (all - own + 0.5) / (own + 0.5)))
   }
@@ -64,10 +64,10 @@ struct LengthWeights {
 /// The lengths of a field in a segment, where synonyms and n-grams at one position count once. The
 /// first search that needs them computes them from the postings.
 final class PositionNorms {
-  private var known: [UInt8]?
+  private var cached: [UInt8]?
 
   func norms(of field: FieldIndex) -> [UInt8] {
-    if let known { return known }
+    if let cached { return cached }
     let terms = field.terms
     guard terms.hasPositions else { return field.norms }
     // A counting sort groups the positions by document.
@@ -87,7 +87,7 @@ final class PositionNorms {
     let norms = field.lengths.indices.map {
       LengthNorm.byte(UInt32(positions[starts[$0]..<ends[$0]].sorted().unique.count))
     }
-    known = norms
+    cached = norms
     return norms
   }
 }

@@ -29,27 +29,29 @@ struct LevenshteinAutomaton {
   let count: Int
   private let word: [UInt8]
   private let distanceMax: Int
-  private let beginning: [UInt8]
+  private let requiredPrefix: [UInt8]
   /// For each character, a bit mask of its positions in the word.
-  private var places: [Unicode.Scalar: Bits] = [:]
-  private var asciiPlaces = [Bits](repeating: 0, count: 128)
+  private var positionMasks: [Unicode.Scalar: Bits] = [:]
+  private var asciiPositionMasks = [Bits](repeating: 0, count: 128)
   private let mask: Bits
-  private let allowsSwaps: Bool
+  private let allowsTranspositions: Bool
 
   /// - Parameters:
   ///   - distance: the maximum number of edits, from 0 to 2.
   ///   - prefixLength: the number of leading characters that must match exactly.
-  init(_ word: [UInt8], within distance: Int, prefixLength: Int = 0, allowsSwaps: Bool = true) {
-    self.allowsSwaps = allowsSwaps
+  init(
+    _ word: [UInt8], within distance: Int, prefixLength: Int = 0, allowsTranspositions: Bool = true
+  ) {
+    self.allowsTranspositions = allowsTranspositions
     let scalars = Array(String(decoding: word, as: UTF8.self).unicodeScalars)
     self.word = word
     count = scalars.count
     distanceMax = scalars.count > Self.lengthMax ? 0 : min(max(0, distance), 2)
-    beginning = Array(String(String.UnicodeScalarView(scalars.prefix(prefixLength))).utf8)
+    requiredPrefix = Array(String(String.UnicodeScalarView(scalars.prefix(prefixLength))).utf8)
     mask = (1 << Bits(min(count, Self.lengthMax) + 1)) - 1
-    for (place, scalar) in scalars.prefix(Self.lengthMax).enumerated() {
-      places[scalar, default: 0] |= 1 << Bits(place)
-      if scalar.value < 0x80 { asciiPlaces[Int(scalar.value)] |= 1 << Bits(place) }
+    for (position, scalar) in scalars.prefix(Self.lengthMax).enumerated() {
+      positionMasks[scalar, default: 0] |= 1 << Bits(position)
+      if scalar.value < 0x80 { asciiPositionMasks[Int(scalar.value)] |= 1 << Bits(position) }
     }
   }
 
@@ -62,7 +64,7 @@ struct LevenshteinAutomaton {
     // The transitions: match, insertion, substitution, deletion and transposition.
     let one =
       ((b & character) << 1 | a | a << 1 | none << 1 | (state.swapping.0 & character) << 2) & mask
-    let later = allowsSwaps ? character >> 1 : 0
+    let later = allowsTranspositions ? character >> 1 : 0
     // Fast path: most words allow only one edit.
     if distanceMax < 2 {
       return State(reached: (none & mask, one, 0), swapping: (a & later, 0), end: end)
@@ -92,16 +94,16 @@ struct LevenshteinAutomaton {
   private func step(_ state: State, _ term: ArraySlice<UInt8>) -> State {
     let start = term.startIndex + state.end
     let byte = term[start]
-    if byte < 0x80 { return next(state, asciiPlaces[Int(byte)], end: state.end + 1) }
+    if byte < 0x80 { return next(state, asciiPositionMasks[Int(byte)], end: state.end + 1) }
     let length = min(byte >= 0xF0 ? 4 : byte >= 0xE0 ? 3 : 2, term.endIndex - start)
     let scalar = String(decoding: term[start..<start + length], as: UTF8.self).unicodeScalars.first
-    return next(state, scalar.flatMap { places[$0] } ?? 0, end: state.end + length)
+    return next(state, scalar.flatMap { positionMasks[$0] } ?? 0, end: state.end + length)
   }
 
   /// - Returns: nil if the edit distance exceeds the maximum.
   func distance(to term: [UInt8]) -> Int? {
     if distanceMax == 0 { return term == word ? 0 : nil }
-    guard term.starts(with: beginning) else { return nil }
+    guard term.starts(with: requiredPrefix) else { return nil }
     var state = start
     while state.end < term.count, !isDead(state) { state = step(state, term[...]) }
     return state.end == term.count ? distance(state) : nil
@@ -111,7 +113,7 @@ struct LevenshteinAutomaton {
   func terms(in terms: TermIndex) -> [(term: Int, distance: Int)] {
     if distanceMax == 0 { return terms.find(word).map { [($0, 0)] } ?? [] }
     var found: [(term: Int, distance: Int)] = []
-    let range = terms.terms(withPrefix: beginning)
+    let range = terms.terms(withPrefix: requiredPrefix)
     var states = [start]
     var term = range.lowerBound
     while term < range.upperBound {

@@ -22,7 +22,7 @@ struct MatchUnion {
 
   init(_ parts: [Matches], atLeast minimum: Int, _ mode: Matches.Union) {
     (self.parts, self.minimum, self.mode) = (parts, minimum, mode)
-    hasScores = parts.contains { !$0.scores.isEmpty || $0.sameScore != 0 }
+    hasScores = parts.contains { !$0.scores.isEmpty || $0.constantScore != 0 }
     cursors = [Int](repeating: 0, count: parts.count)
     sums = [Float](repeating: 0, count: hasScores ? Self.size : 0)
     if case .best = mode, hasScores { bests = sums }
@@ -39,7 +39,7 @@ struct MatchUnion {
       for index in parts.indices { add(index, base) }
       documents.withUnsafeMutableBufferPointer { documents in
         scores.withUnsafeMutableBufferPointer { scores in
-          take(base, documents, scores, &count)
+          flush(base, documents, scores, &count)
         }
       }
     }
@@ -61,45 +61,45 @@ struct MatchUnion {
     let start = cursors[index]
     // Use an inclusive bound, because the last window may end at `UInt32.max`.
     let last = base + UInt32(Self.size - 1)
-    var place = start
+    var position = start
     part.documents.withUnsafeBufferPointer { documents in
       found.withUnsafeMutableBufferPointer { found in
-        while place < documents.count, documents[place] <= last {
-          let local = Int(documents[place] - base)
+        while position < documents.count, documents[position] <= last {
+          let local = Int(documents[position] - base)
           found[local >> 6] |= 1 << UInt64(local & 63)
-          place += 1
+          position += 1
         }
       }
       if !counts.isEmpty {
-        for index in start..<place { counts[Int(documents[index] - base)] &+= 1 }
+        for index in start..<position { counts[Int(documents[index] - base)] &+= 1 }
       }
       guard hasScores else { return }
       sums.withUnsafeMutableBufferPointer { sums in
         if part.scores.isEmpty {
-          for index in start..<place { sums[Int(documents[index] - base)] += part.sameScore }
+          for index in start..<position { sums[Int(documents[index] - base)] += part.constantScore }
         } else {
           part.scores.withUnsafeBufferPointer { scores in
-            for index in start..<place { sums[Int(documents[index] - base)] += scores[index] }
+            for index in start..<position { sums[Int(documents[index] - base)] += scores[index] }
           }
         }
       }
       if !bests.isEmpty {
-        for index in start..<place {
+        for index in start..<position {
           let local = Int(documents[index] - base)
           bests[local] = max(bests[local], part.score(at: index))
         }
       }
     }
-    cursors[index] = place
+    cursors[index] = position
   }
 
   /// Appends the window's matches to the output, and clears the window.
-  private mutating func take(
+  private mutating func flush(
     _ base: UInt32, _ documents: UnsafeMutableBufferPointer<UInt32>,
     _ scores: UnsafeMutableBufferPointer<Float>, _ count: inout Int
   ) {
     if case .sum = mode, counts.isEmpty, hasScores {
-      return takeSums(base, documents, scores, &count)
+      return flushSums(base, documents, scores, &count)
     }
     for word in found.indices where found[word] != 0 {
       var rest = found[word]
@@ -124,7 +124,7 @@ struct MatchUnion {
   }
 
   /// Fast path for the common case: every match is emitted with the sum of its scores.
-  private mutating func takeSums(
+  private mutating func flushSums(
     _ base: UInt32, _ documents: UnsafeMutableBufferPointer<UInt32>,
     _ scores: UnsafeMutableBufferPointer<Float>, _ count: inout Int
   ) {

@@ -3,27 +3,27 @@ struct Matches {
   private(set) var documents: [UInt32]
   /// The score of each document; empty if all have `constantScore`.
   private(set) var scores: [Float]
-  private(set) var sameScore: Float
+  private(set) var constantScore: Float
 
   init(_ documents: [UInt32] = [], score: Float = 0) {
-    (self.documents, scores, sameScore) = (documents, [], score)
+    (self.documents, scores, constantScore) = (documents, [], score)
   }
 
   init(_ documents: [UInt32], scores: [Float]) {
-    (self.documents, self.scores, sameScore) = (documents, scores, 0)
+    (self.documents, self.scores, constantScore) = (documents, scores, 0)
   }
 
   var count: Int { documents.count }
 
   /// The highest score; nil if there are no documents.
-  var maximumScore: Float? { scores.isEmpty ? (count > 0 ? sameScore : nil) : scores.max() }
+  var maximumScore: Float? { scores.isEmpty ? (count > 0 ? constantScore : nil) : scores.max() }
 
-  func score(at place: Int) -> Float { scores.isEmpty ? sameScore : scores[place] }
+  func score(at position: Int) -> Float { scores.isEmpty ? constantScore : scores[position] }
 
   /// The score of a document; nil if it does not match.
   func score(of document: UInt32) -> Float? {
-    let place = documents.lowerBound(document)
-    return place < documents.count && documents[place] == document ? score(at: place) : nil
+    let position = documents.lowerBound(document)
+    return position < documents.count && documents[position] == document ? score(at: position) : nil
   }
 
   func mapScores(_ change: (UInt32, Float) -> Float) -> Matches {
@@ -31,10 +31,10 @@ struct Matches {
   }
 
   func filter(_ isKept: (UInt32) -> Bool) -> Matches {
-    var result = Matches([], score: sameScore)
-    for place in documents.indices where isKept(documents[place]) {
-      result.documents.append(documents[place])
-      if !scores.isEmpty { result.scores.append(scores[place]) }
+    var result = Matches([], score: constantScore)
+    for position in documents.indices where isKept(documents[position]) {
+      result.documents.append(documents[position])
+      if !scores.isEmpty { result.scores.append(scores[position]) }
     }
     return result
   }
@@ -44,34 +44,34 @@ struct Matches {
     let (small, large) = count <= other.count ? (self, other) : (other, self)
     var result = Matches()
     let hasScores = !scores.isEmpty || addsScores && !other.scores.isEmpty
-    var place = 0
+    var position = 0
     // Use binary search if the sizes are very different, and a linear merge otherwise.
-    let leaps = large.count / 16 > small.count
+    let usesBinarySearch = large.count / 16 > small.count
     for (index, document) in small.documents.enumerated() {
-      if leaps {
-        place = large.documents.lowerBound(document, from: place)
+      if usesBinarySearch {
+        position = large.documents.lowerBound(document, from: position)
       } else {
-        while place < large.count, large.documents[place] < document { place += 1 }
+        while position < large.count, large.documents[position] < document { position += 1 }
       }
-      guard place < large.count else { break }
-      guard large.documents[place] == document else { continue }
+      guard position < large.count else { break }
+      guard large.documents[position] == document else { continue }
       result.documents.append(document)
       guard hasScores else { continue }
       let isSwapped = count > other.count
-      let own = isSwapped ? large.score(at: place) : small.score(at: index)
-      let others = isSwapped ? small.score(at: index) : large.score(at: place)
+      let own = isSwapped ? large.score(at: position) : small.score(at: index)
+      let others = isSwapped ? small.score(at: index) : large.score(at: position)
       result.scores.append(addsScores ? own + others : own)
     }
-    result.sameScore = addsScores ? sameScore + other.sameScore : sameScore
+    result.constantScore = addsScores ? constantScore + other.constantScore : constantScore
     return result
   }
 
   func subtracting(_ other: Matches) -> Matches {
     guard other.count > 0 else { return self }
-    var place = 0
+    var position = 0
     return filter { document in
-      while place < other.count, other.documents[place] < document { place += 1 }
-      return place == other.count || other.documents[place] != document
+      while position < other.count, other.documents[position] < document { position += 1 }
+      return position == other.count || other.documents[position] != document
     }
   }
 

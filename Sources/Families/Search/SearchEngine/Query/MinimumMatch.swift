@@ -12,7 +12,7 @@ struct MinimumMatch {
   private var rules: [Rule] = []
 
   /// - Returns: nil if the options have no `minimum_should_match`.
-  init?(_ options: Options) throws(SearchFault) {
+  init?(_ options: Options) throws(SearchError) {
     guard let text = try options.text("minimum_should_match") else { return nil }
     let words = text.split(separator: "<", omittingEmptySubsequences: false).map(\.trimmed)
     for part in words.joined(separator: "<").split(separator: " ") {
@@ -23,7 +23,7 @@ struct MinimumMatch {
         let above = sides.count == 2 ? Int(sides[0]) : -1
       else {
         try Options.reject(
-          SearchFault("number_format_exception", "For input string: \"\(part)\""))
+          SearchError("number_format_exception", "For input string: \"\(part)\""))
         return nil
       }
       rules.append(Rule(above: above, number: Int(number), isPercentage: isPercentage))

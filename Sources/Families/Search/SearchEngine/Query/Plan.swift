@@ -7,18 +7,18 @@ indirect enum Plan {
   case term(ScoredTerm)
   case phrase(ScoredPhrase)
   /// Any other query that computes its scores from postings: synonyms, spans and intervals.
-  case leaf(description: String, (SegmentReader) throws(SearchFault) -> Matches)
+  case leaf(description: String, (SegmentReader) throws(SearchError) -> Matches)
   /// The documents that satisfy a predicate, all with the same score.
-  case filter(score: Float, (SegmentReader) throws(SearchFault) -> [UInt32])
+  case filter(score: Float, (SegmentReader) throws(SearchError) -> [UInt32])
   case bool(BooleanPlan)
   case best([Plan], others: Float)
   case constant(Plan, score: Float)
   case boosting(Plan, negative: Plan, factor: Float)
   /// Recomputes the scores of a query's matches.
-  case scored(Plan, (SegmentReader, UInt32, Float) throws(SearchFault) -> Float, least: Float?)
+  case scored(Plan, (SegmentReader, UInt32, Float) throws(SearchError) -> Float, least: Float?)
   case nested(path: String, Plan, NestedScore, factor: Float)
   /// Precomputed matches, keyed by segment number.
-  case known([Int: Matches])
+  case precomputed([Int: Matches])
 
   struct BooleanPlan {
     var must: [Plan] = []

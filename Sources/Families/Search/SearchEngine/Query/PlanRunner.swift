@@ -21,22 +21,22 @@ struct PlanRunner {
   }
 
   /// Whether a query matches a document.
-  func contains(_ plan: Plan, _ document: UInt32) throws(SearchFault) -> Bool {
+  func contains(_ plan: Plan, _ document: UInt32) throws(SearchError) -> Bool {
     try unscored.run(plan).score(of: document) != nil
   }
 
   /// The live root documents that match a plan.
-  func roots(_ plan: Plan) throws(SearchFault) -> Matches {
+  func roots(_ plan: Plan) throws(SearchError) -> Matches {
     if case .all(let score) = plan {
       try Self.poll(budget)
       return Matches(reader.liveRoots, score: score)
     }
     let matches = try run(plan)
-    if reader.isWhole, segment.nested.isEmpty { return matches }
+    if reader.hasNoDeletions, segment.nested.isEmpty { return matches }
     return matches.filter { reader.live[$0] && segment.roots[Int($0)] == $0 }
   }
 
-  func run(_ plan: Plan) throws(SearchFault) -> Matches {
+  func run(_ plan: Plan) throws(SearchError) -> Matches {
     try Self.poll(budget)
     switch plan {
     case .all(let score): return Matches(Array(0..<UInt32(segment.count)), score: score)
@@ -52,9 +52,9 @@ struct PlanRunner {
     case .constant(let plan, let score):
       return Matches(try unscored.run(plan).documents, score: score)
     case .boosting(let plan, let negative, let factor):
-      let disliked = try unscored.run(negative)
+      let negativeMatches = try unscored.run(negative)
       return try run(plan).mapScores { document, score in
-        disliked.score(of: document) == nil ? score : score * factor
+        negativeMatches.score(of: document) == nil ? score : score * factor
       }
     case .scored(let plan, let change, let least):
       var inner = self
@@ -62,50 +62,50 @@ struct PlanRunner {
       let matches = inScope(try inner.run(plan))
       if !needsScores, least == nil { return matches }
       var scores: [Float] = []
-      for place in 0..<matches.count {
-        scores.append(try change(reader, matches.documents[place], matches.score(at: place)))
+      for position in 0..<matches.count {
+        scores.append(try change(reader, matches.documents[position], matches.score(at: position)))
       }
       let result = Matches(matches.documents, scores: scores)
       guard let least else { return result }
-      var place = 0
+      var position = 0
       return result.filter { _ in
-        place += 1
-        return scores[place - 1] >= least
+        position += 1
+        return scores[position - 1] >= least
       }
     case .nested(let path, let plan, let mode, let factor):
       var inner = self
       inner.scope = path
       return nested(path, try inner.run(plan), mode, factor)
-    case .known(let matches): return matches[segment.number] ?? Matches()
+    case .precomputed(let matches): return matches[segment.number] ?? Matches()
     }
   }
 
   /// Keeps only the live documents in the current scope. Score functions must not run on deleted
   /// documents, or on objects of other paths, which have different fields.
   private func inScope(_ matches: Matches) -> Matches {
-    if reader.isWhole, segment.nested.isEmpty { return matches }
+    if reader.hasNoDeletions, segment.nested.isEmpty { return matches }
     return matches.filter { reader.live[$0] && segment.nested[$0]?.path == scope }
   }
 
   static func poll(
     _ budget: StatementBudget, taking sizeBytes: Int = StatementBudget.batchSizeBytes
-  ) throws(SearchFault) {
-    if let stop = budget.poll(taking: sizeBytes) { throw fault(for: stop) }
+  ) throws(SearchError) {
+    if let stop = budget.poll(taking: sizeBytes) { throw searchError(for: stop) }
   }
 
-  static func fault(for stop: StatementBudget.Stop) -> SearchFault {
+  static func searchError(for stop: StatementBudget.Stop) -> SearchError {
     switch stop {
-    case .interrupted: SearchFault(.interrupted())
+    case .interrupted: SearchError(.interrupted())
     case .memory(let wanted, let free):
-      SearchFault(
+      SearchError(
         "circuit_breaking_exception",
         "[parent] Data too large: \(wanted) bytes are needed, but only \(max(0, free)) are free",
         status: 429)
     }
   }
 
-  private func all(_ plans: [Plan]) throws(SearchFault) -> [Matches] {
-    try plans.map { (plan) throws(SearchFault) in try run(plan) }
+  private func all(_ plans: [Plan]) throws(SearchError) -> [Matches] {
+    try plans.map { (plan) throws(SearchError) in try run(plan) }
   }
 
   private func run(_ term: ScoredTerm) -> Matches {
@@ -118,7 +118,7 @@ struct PlanRunner {
       ? Matches(documents, scores: term.scores(of: postings, in: field)) : Matches(documents)
   }
 
-  private func run(_ plan: Plan.BooleanPlan) throws(SearchFault) -> Matches {
+  private func run(_ plan: Plan.BooleanPlan) throws(SearchError) -> Matches {
     var found: Matches?
     for part in plan.must {
       let matches = try run(part)
@@ -131,12 +131,14 @@ struct PlanRunner {
       if found?.count == 0 { return Matches() }
     }
     if !plan.should.isEmpty || plan.minimum > 0 {
-      let wished = Matches.union(
+      let shouldMatches = Matches.union(
         try all(plan.should), atLeast: max(1, plan.minimum), documentCount: segment.count)
       if plan.minimum > 0 || found == nil {
-        found = found?.intersection(wished, addsScores: true) ?? wished
+        found = found?.intersection(shouldMatches, addsScores: true) ?? shouldMatches
       } else if let necessary = found {
-        found = necessary.mapScores { document, score in score + (wished.score(of: document) ?? 0) }
+        found = necessary.mapScores { document, score in
+          score + (shouldMatches.score(of: document) ?? 0)
+        }
       }
     }
     var result = found ?? Matches(Array(0..<UInt32(segment.count)))
@@ -153,9 +155,11 @@ struct PlanRunner {
     var documents: [UInt32] = []
     var scores: [Float] = []
     var count: Float = 0
-    for place in 0..<objects.count {
-      guard let parent = segment.parent(of: objects.documents[place], in: scope) else { continue }
-      let score = objects.score(at: place) * factor
+    for position in 0..<objects.count {
+      guard let parent = segment.parent(of: objects.documents[position], in: scope) else {
+        continue
+      }
+      let score = objects.score(at: position) * factor
       if documents.last == parent {
         count += 1
         let last = scores[scores.count - 1]

@@ -18,8 +18,8 @@ struct PositionRun {
 
   var count: Int { range.count }
 
-  func positions(at place: Int) -> ArraySlice<UInt32> {
-    positions[Int(starts[place])..<Int(starts[place + 1])]
+  func positions(at position: Int) -> ArraySlice<UInt32> {
+    positions[Int(starts[position])..<Int(starts[position + 1])]
   }
 
   init() {}
@@ -65,15 +65,15 @@ struct PositionRun {
     documents.withUnsafeBufferPointer { documents in
       other.documents.withUnsafeBufferPointer { others in
         var (own, their) = (range.lowerBound, other.range.lowerBound)
-        let leaps = other.count / 16 > count
+        let gallops = other.count / 16 > count
         while own < range.upperBound, their < other.range.upperBound {
           let (a, b) = (documents[own], others[their])
           if a == b {
             result.add(a, self, own, other, their, distance)
             own += 1
             their += 1
-          } else if leaps, b < a {
-            their = Self.leap(others, from: their, to: a, end: other.range.upperBound)
+          } else if gallops, b < a {
+            their = Self.gallop(others, from: their, to: a, end: other.range.upperBound)
           } else {
             // The comparison is unpredictable, so advance without branching.
             own += Int(counting: a < b)
@@ -88,7 +88,7 @@ struct PositionRun {
   }
 
   /// Galloping search for the first index from `start` whose document is at least `document`.
-  private static func leap(
+  private static func gallop(
     _ documents: UnsafeBufferPointer<UInt32>, from start: Int, to document: UInt32, end: Int
   ) -> Int {
     var (low, step) = (start, 1)
@@ -110,13 +110,13 @@ struct PositionRun {
     _ document: UInt32, _ a: PositionRun, _ own: Int, _ b: PositionRun, _ their: Int,
     _ distance: Int
   ) {
-    var (place, other) = (Int(a.starts[own]), Int(b.starts[their]))
+    var (position, other) = (Int(a.starts[own]), Int(b.starts[their]))
     let (end, otherEnd) = (Int(a.starts[own + 1]), Int(b.starts[their + 1]))
     let start = positions.count
-    while place < end, other < otherEnd {
-      let (x, y) = (Int(a.positions[place]) + distance, Int(b.positions[other]))
-      if x == y { positions.append(a.positions[place]) }
-      place += Int(counting: x <= y)
+    while position < end, other < otherEnd {
+      let (x, y) = (Int(a.positions[position]) + distance, Int(b.positions[other]))
+      if x == y { positions.append(a.positions[position]) }
+      position += Int(counting: x <= y)
       other += Int(counting: y <= x)
     }
     guard positions.count > start else { return }

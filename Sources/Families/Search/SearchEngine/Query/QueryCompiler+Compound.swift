@@ -2,19 +2,19 @@ import EngineAPI
 
 /// Queries that combine other queries.
 extension QueryCompiler {
-  func matchAll(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func matchAll(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     .all(score: boost)
   }
 
-  func matchNone(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan { .nothing }
+  func matchNone(_ options: Options, _ boost: Float) throws(SearchError) -> Plan { .nothing }
 
-  func bool(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func bool(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     var plan = Plan.BooleanPlan()
     plan.must = try compileAll(options.json("must"), boost: boost)
     plan.filter = try compileAll(options.json("filter"))
     plan.should = try compileAll(options.json("should"), boost: boost)
     let innerHits = traces.innerHits
-    plan.not = try withoutHighlights { () throws(SearchFault) in
+    plan.not = try withoutHighlights { () throws(SearchError) in
       try compileAll(options.json("must_not") ?? options.json("mustNot"))
     }
     traces.innerHits = innerHits
@@ -28,15 +28,15 @@ extension QueryCompiler {
     return minimum?.applied(to: .bool(plan)) ?? .bool(plan)
   }
 
-  func constantScore(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func constantScore(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let filter = try options.object("filter") else {
-      try options.refuseUnread()
+      try options.rejectUnread()
       throw .parsing("[constant_score] requires a 'filter' element")
     }
     return .constant(try compile(filter), score: boost)
   }
 
-  func bestOf(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func disMax(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let queries = options.json("queries") else {
       throw .parsing("[dis_max] requires 'queries' field with at least one clause")
     }
@@ -44,15 +44,15 @@ extension QueryCompiler {
     return .best(of: try compileAll(queries, boost: boost), others: share) ?? .nothing
   }
 
-  func tieBreaker(_ options: Options) throws(SearchFault) -> Float? {
+  func tieBreaker(_ options: Options) throws(SearchError) -> Float? {
     let share = try options.float("tie_breaker")
     if let share, !(0...1 ~= share) {
-      try Options.reject(queryFault(.illegalArgument("tieBreakerMultiplier must be in [0, 1]")))
+      try Options.reject(queryError(.illegalArgument("tieBreakerMultiplier must be in [0, 1]")))
     }
     return share
   }
 
-  func boosting(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func boosting(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let positive = try options.object("positive"),
       let negative = try options.object("negative"),
       let factor = try options.float("negative_boost"), factor >= 0
@@ -62,18 +62,18 @@ extension QueryCompiler {
     }
     return .boosting(
       try compile(positive, boost: boost),
-      negative: try withoutHighlights { () throws(SearchFault) in try compile(negative) },
+      negative: try withoutHighlights { () throws(SearchError) in try compile(negative) },
       factor: factor)
   }
 
-  func wrapper(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func wrapper(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let text = try options.text("query"), let bytes = Base64.bytes(of: text),
       let query = try? JSON(parsing: bytes)
     else { throw .parsing("[wrapper] query malformed") }
     return try compile(query, boost: boost)
   }
 
-  func nested(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func nested(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     try checkExpensive("[joining] queries")
     guard let path = try options.text("path"), let query = try options.object("query") else {
       throw .illegalArgument("[nested] requires '\(options.has("path") ? "query" : "path")' field")
@@ -87,13 +87,13 @@ extension QueryCompiler {
         mapping.objects[path] == nil
         ? "failed to find nested object under path [\(path)]"
         : "nested object under path [\(path)] is not of nested type"
-      throw queryFault(SearchFault("illegal_state_exception", "[nested] " + reason))
+      throw queryError(SearchError("illegal_state_exception", "[nested] " + reason))
     }
     let outer = scope
     scope = path
     defer { scope = outer }
     let plan = try withInnerHits(request, named: path, .nested(path: path)) {
-      () throws(SearchFault) in try compile(query, boost: boost)
+      () throws(SearchError) in try compile(query, boost: boost)
     }
     return .nested(path: path, plan, mode, factor: 1)
   }
@@ -101,8 +101,8 @@ extension QueryCompiler {
   /// Compiles the inner query of a join, and records its inner hits if they are requested.
   func withInnerHits(
     _ request: InnerHitsRequest?, named standardName: String, _ relation: InnerHits.Relation,
-    _ body: () throws(SearchFault) -> Plan
-  ) throws(SearchFault) -> Plan {
+    _ body: () throws(SearchError) -> Plan
+  ) throws(SearchError) -> Plan {
     let outer = traces
     traces = QueryTraces()
     let plan = try body()

@@ -4,7 +4,7 @@ import Geo
 
 /// Queries with custom scoring.
 extension QueryCompiler {
-  private typealias ScoreFunction = (SegmentReader, UInt32, Float) throws(SearchFault) -> Double
+  private typealias ScoreFunction = (SegmentReader, UInt32, Float) throws(SearchError) -> Double
 
   private struct WeightedFunction {
     var filter: SegmentFilter?
@@ -44,7 +44,7 @@ extension QueryCompiler {
     }
   }
 
-  func scriptFilter(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func scriptFilter(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     try checkExpensive("[script] queries")
     guard let json = options.json("script") else {
       throw .parsing("script must be provided with a [script] filter")
@@ -52,13 +52,13 @@ extension QueryCompiler {
     let script = try context.script(json)
     let found = Plan.scored(
       .all(score: 0),
-      { [mapping] (reader, document, _) throws(SearchFault) in
+      { [mapping] (reader, document, _) throws(SearchError) in
         try script.run(DocumentValues.variables(reader.segment, document, mapping)).isTrue ? 0 : -1
       }, least: 0)
     return .constant(found, score: boost)
   }
 
-  func scriptScore(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func scriptScore(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     try checkExpensive("[script score] queries")
     guard let query = try options.object("query"), let source = options.json("script") else {
       throw .illegalArgument("Required [\(options.has("query") ? "script" : "query")]")
@@ -66,14 +66,14 @@ extension QueryCompiler {
     let score = try scripted(source)
     return .scored(
       try compile(query),
-      { (reader, document, old) throws(SearchFault) in
+      { (reader, document, old) throws(SearchError) in
         Float(try score(reader, document, old)) * boost
       }, least: try options.float("min_score"))
   }
 
-  private func scripted(_ json: JSON) throws(SearchFault) -> ScoreFunction {
+  private func scripted(_ json: JSON) throws(SearchError) -> ScoreFunction {
     let script = try context.script(json)
-    return { [mapping] (reader, document, score) throws(SearchFault) in
+    return { [mapping] (reader, document, score) throws(SearchError) in
       var variables = DocumentValues.variables(reader.segment, document, mapping)
       variables["_score"] = .double(Double(score))
       guard let value = try script.run(variables).number, value >= 0 else {
@@ -86,7 +86,7 @@ extension QueryCompiler {
   // Score functions.
 
   /// As in Elasticsearch, the boost applies to the inner query and not to the functions.
-  func functionScore(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func functionScore(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let query = try compile(try options.object("query") ?? ["match_all": .object([])], boost: boost)
     let functions = try functions(options)
     var mode = try options.choice("score_mode", Combination.self) ?? .multiply
@@ -95,7 +95,7 @@ extension QueryCompiler {
     let most = try options.double("max_boost") ?? .infinity
     return .scored(
       query,
-      { [mode] (reader, document, old) throws(SearchFault) in
+      { [mode] (reader, document, old) throws(SearchError) in
         guard !functions.isEmpty else { return old }
         var values: [(value: Double, weight: Double)] = []
         for function in functions where mode != .first || values.isEmpty {
@@ -106,7 +106,7 @@ extension QueryCompiler {
         let factor = mode.combined(values)
         let score = Float(boostMode.combined(Double(old), factor > most ? most : factor))
         guard score >= 0 else {
-          throw SearchFault(
+          throw SearchError(
             "exception",
             "function score query returned an invalid score: \(JavaNumber.text(score)) for doc: "
               + "\(document)", status: 500)
@@ -115,7 +115,7 @@ extension QueryCompiler {
       }, least: try options.float("min_score"))
   }
 
-  private func functions(_ options: Options) throws(SearchFault) -> [WeightedFunction] {
+  private func functions(_ options: Options) throws(SearchError) -> [WeightedFunction] {
     let single = try function(options, filter: nil)
     guard let list = options.json("functions")?.list else { return single.map { [$0] } ?? [] }
     if single != nil {
@@ -124,15 +124,15 @@ extension QueryCompiler {
           "failed to parse [function_score] query. [you can either define [functions] array or a "
             + "single function, not both]"))
     }
-    return try list.gathered { (json) throws(SearchFault) in
-      try Options.read(json, of: .query("function_score")) { (options) throws(SearchFault) in
-        let filter = try withoutHighlights { () throws(SearchFault) in
-          try options.object("filter").map { (json) throws(SearchFault) in
+    return try list.typedCompactMap { (json) throws(SearchError) in
+      try Options.read(json, of: .query("function_score")) { (options) throws(SearchError) in
+        let filter = try withoutHighlights { () throws(SearchError) in
+          try options.object("filter").map { (json) throws(SearchError) in
             SegmentFilter(try compile(json), context.budget, in: scope)
           }
         }
         if let function = try function(options, filter: filter) { return function }
-        try options.refuseUnread()
+        try options.rejectUnread()
         try Options.reject(
           .parsing(
             "failed to parse [function_score] query. an entry in functions list is missing a "
@@ -142,12 +142,12 @@ extension QueryCompiler {
     }
   }
 
-  private func function(_ options: Options, filter: SegmentFilter?) throws(SearchFault)
+  private func function(_ options: Options, filter: SegmentFilter?) throws(SearchError)
     -> WeightedFunction?
   {
     let kinds = ["script_score", "random_score", "field_value_factor", "gauss", "exp", "linear"]
-    let scores = try kinds.gathered { (kind) throws(SearchFault) in
-      try options.nested(kind, of: .query(kind)) { (options) throws(SearchFault) in
+    let scores = try kinds.typedCompactMap { (kind) throws(SearchError) in
+      try options.nested(kind, of: .query(kind)) { (options) throws(SearchError) in
         switch kind {
         case "script_score": try scripted(try options.required("script"))
         case "random_score": try randomScore(options)
@@ -172,13 +172,13 @@ extension QueryCompiler {
   }
 
   /// Documents with the same value in `field` get the same score.
-  private func randomScore(_ options: Options) throws(SearchFault) -> ScoreFunction {
+  private func randomScore(_ options: Options) throws(SearchError) -> ScoreFunction {
     let text = try options.text("seed") ?? "\(context.now)"
     let seed = Int64(text).map(UInt64.init(bitPattern:)) ?? StableHash.hash(text)
     let name = try options.text("field") ?? "_id"
     let field = mapping.field(name)
     guard field != nil || ["_id", "_seq_no"].contains(name) else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "Field [\(name)] is not mapped on [\(index.name)] and cannot be used as a source of "
             + "random numbers."))
@@ -198,26 +198,26 @@ extension QueryCompiler {
     "reciprocal": { 1 / $0 },
   ]
 
-  private func valueFactor(_ options: Options) throws(SearchFault) -> ScoreFunction {
+  private func valueFactor(_ options: Options) throws(SearchError) -> ScoreFunction {
     let name = try options.requiredText("field")
     let (factor, missing) = (try options.double("factor") ?? 1, try options.double("missing"))
     let modifier = Self.modifiers[
       try options.choice("modifier", Self.modifiers.keys.sorted()) ?? ""]
     let field = mapping.field(name)
     guard field.map(\.type.isNumeric) ?? (missing != nil) else {
-      throw queryFault(
-        SearchFault(
+      throw queryError(
+        SearchError(
           "exception",
           field == nil
             ? "Unable to find a field mapper for field [\(name)]. No 'missing' value defined."
             : "field [\(name)] is not numeric"))
     }
-    return { (reader, document, _) throws(SearchFault) in
+    return { (reader, document, _) throws(SearchError) in
       let own = field.flatMap {
         reader.segment.fields[$0.name]?.numbers?[document].first.map($0.double)
       }
       guard let value = own ?? missing else {
-        throw SearchFault("exception", "Missing value for field [\(name)]", status: 500)
+        throw SearchError("exception", "Missing value for field [\(name)]", status: 500)
       }
       let result = modifier?(value * factor) ?? value * factor
       guard !(result < 0) else {
@@ -230,23 +230,23 @@ extension QueryCompiler {
   }
 
   /// The distances of a document's values from an origin: a number, milliseconds or meters.
-  private func distances(_ field: Field, origin: JSON?, roundsUp: Bool = false) throws(SearchFault)
+  private func distances(_ field: Field, origin: JSON?, roundsUp: Bool = false) throws(SearchError)
     -> (SegmentReader, UInt32) -> [Double]
   {
     let measure: (Int64) -> Double
     if field.type == .geoPoint, let point = origin.flatMap({ GeoPoint($0) }) {
       measure = { GeoPoint(stored: $0).distance(to: point) }
     } else if field.type.isDate {
-      let moment = try ValueReader.date(
+      let instant = try ValueReader.date(
         origin ?? "now", field, roundsUp: roundsUp, now: context.now)
       let isNanos = field.type == .dateNanos
-      let center = Double(isNanos ? moment.nanosecondCount ?? 0 : moment.milliseconds)
+      let center = Double(isNanos ? instant.nanosecondCount ?? 0 : instant.milliseconds)
       measure = { (Double($0) - center).magnitude * (isNanos ? 1e-6 : 1) }
     } else if field.type.isNumeric, let center = origin?.double {
       measure = { (field.double(of: $0) - center).magnitude }
     } else {
-      throw queryFault(
-        SearchFault("parse_exception", "a valid [origin] must be set for field [\(field.name)]"))
+      throw queryError(
+        SearchError("parse_exception", "a valid [origin] must be set for field [\(field.name)]"))
     }
     return { reader, document in
       reader.segment.fields[field.name]?.numbers?[document].map(measure) ?? []
@@ -254,20 +254,20 @@ extension QueryCompiler {
   }
 
   /// A distance in the unit that ``distances(_:origin:roundsUp:)`` has for the field.
-  private func distance(_ options: Options, _ name: String, _ field: Field) throws(SearchFault)
+  private func distance(_ options: Options, _ name: String, _ field: Field) throws(SearchError)
     -> Double?
   {
     guard let text = try options.text(name) else { return nil }
     let length =
       field.type == .geoPoint
-      ? Distance.metres(text) : field.type.isDate ? Duration.milliseconds(text) : Double(text)
+      ? Distance.meters(text) : field.type.isDate ? Duration.milliseconds(text) : Double(text)
     guard let length, length >= 0 else {
-      throw queryFault(.illegalArgument("failed to parse [\(name)] with value [\(text)]"))
+      throw queryError(.illegalArgument("failed to parse [\(name)] with value [\(text)]"))
     }
     return length
   }
 
-  private func decay(_ kind: String, _ outer: Options) throws(SearchFault) -> ScoreFunction {
+  private func decay(_ kind: String, _ outer: Options) throws(SearchError) -> ScoreFunction {
     let mode = try outer.choice("multi_value_mode", SortKey.Mode.self) ?? .min
     let (name, json) = try Self.field(in: outer, kind)
     guard let field = mapping.field(name) else { throw .parsing("unknown field [\(name)]") }
@@ -279,14 +279,14 @@ extension QueryCompiler {
     let owner = Options.Owner.custom(kind, type: "parse_exception") {
       "parameter [\($0.name)] not supported!"
     }
-    return try Options.read(json, of: owner) { (options) throws(SearchFault) in
+    return try Options.read(json, of: owner) { (options) throws(SearchError) in
       guard let scale = try distance(options, "scale", field), scale > 0 else {
-        throw queryFault(.illegalArgument("function_score : scale must be > 0.0."))
+        throw queryError(.illegalArgument("function_score : scale must be > 0.0."))
       }
       let offset = try distance(options, "offset", field) ?? 0
       let rate = try options.double("decay") ?? 0.5
       guard rate > 0, rate < 1 else {
-        throw queryFault(.illegalArgument("function_score : decay must be in the range [0..1]."))
+        throw queryError(.illegalArgument("function_score : decay must be in the range [0..1]."))
       }
       let distances = try distances(field, origin: options.json("origin"))
       return { reader, document, _ in
@@ -300,18 +300,18 @@ extension QueryCompiler {
     }
   }
 
-  func distanceFeature(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func distanceFeature(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let (name, origin) = (try options.requiredText("field"), try options.required("origin"))
     _ = try options.requiredText("pivot")
     guard let field = mapping.field(name) else { return .nothing }
     guard field.type.isDate || field.type == .geoPoint || field.type.isNumeric else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "Illegal data type of [\(field.type.rawValue)]! [distance_feature] query can only be run "
             + "on a date, date_nanos or geo_point field type!"))
     }
     guard let pivot = try distance(options, "pivot", field), pivot > 0 else {
-      throw queryFault(.illegalArgument("pivotDistance must be > 0"))
+      throw queryError(.illegalArgument("pivotDistance must be > 0"))
     }
     let distances = try distances(field, origin: origin, roundsUp: true)
     return .scored(

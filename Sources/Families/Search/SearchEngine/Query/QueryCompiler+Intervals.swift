@@ -4,7 +4,7 @@ import EngineAPI
 extension QueryCompiler {
   /// Holds the first error of a filter script, which runs in a non-throwing context.
   private final class ScriptFailure {
-    var fault: SearchFault?
+    var firstError: SearchError?
   }
 
   private struct IntervalScope {
@@ -14,41 +14,41 @@ extension QueryCompiler {
   }
 
   /// The score rises from 0 toward the boost with the number of matches; closer ones count more.
-  func intervals(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func intervals(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let mapped = mapping.field(name)
     let scope = IntervalScope(field: try mapped.orMake(Field(name, .text, .object([]))))
     let source = try rule(options, scope)
     guard mapped != nil else { return .nothing }
     // Like Elasticsearch, highlight the terms wherever they occur, even outside the matches.
     for group in source.groups(includesExcluded: false) {
-      want(.span(.terms(group)), in: group.field, boost: boost)
+      addHighlightTerm(.span(.terms(group)), in: group.field, boost: boost)
     }
     let (groups, widthMin) = (source.groups(includesExcluded: true), source.widthMin)
     let budget = context.budget
-    return .leaf(description: "intervals(\(name))") { (reader) throws(SearchFault) in
+    return .leaf(description: "intervals(\(name))") { (reader) throws(SearchError) in
       let matches = try TermGroup.matches(of: groups, in: reader.segment, budget) { _, positions in
         let frequency = source.intervals(positions).reduce(0) {
           $0 + 1 / Float(max(1, $1.width - widthMin + 1))
         }
         return frequency > 0 ? boost * frequency / (frequency + 1) : nil
       }
-      if let fault = scope.failure.fault { throw fault }
+      if let fault = scope.failure.firstError { throw fault }
       return matches
     }
   }
 
-  private func rule(_ json: JSON, _ scope: IntervalScope) throws(SearchFault) -> IntervalSource {
+  private func rule(_ json: JSON, _ scope: IntervalScope) throws(SearchError) -> IntervalSource {
     var scope = scope
     scope.depth += 1
     guard scope.depth <= 100 else { throw .illegalArgument("The query is nested deeper than 100") }
-    return try Options.read(json, of: .query("intervals")) { (options) throws(SearchFault) in
+    return try Options.read(json, of: .query("intervals")) { (options) throws(SearchError) in
       try rule(options, scope)
     }
   }
 
-  private func rule(_ outer: Options, _ scope: IntervalScope) throws(SearchFault) -> IntervalSource
+  private func rule(_ outer: Options, _ scope: IntervalScope) throws(SearchError) -> IntervalSource
   {
-    let rules = outer.rest()
+    let rules = outer.remaining()
     guard let rule = rules.first else {
       throw .parsing("Missing intervals from interval query definition")
     }
@@ -56,12 +56,12 @@ extension QueryCompiler {
       throw .parsing(
         "Only one interval rule can be specified, found [\(rule.name)] and [\(rules[1].name)]")
     }
-    return try Options.read(rule.value, of: .object(rule.name)) { (options) throws(SearchFault) in
+    return try Options.read(rule.value, of: .object(rule.name)) { (options) throws(SearchError) in
       switch rule.name {
       case "match":
         return try filtered(try limited(try text(options, scope), options), options, scope)
       case "all_of", "any_of":
-        let parts = try options.required("intervals").list.map { (json) throws(SearchFault) in
+        let parts = try options.required("intervals").list.map { (json) throws(SearchError) in
           try self.rule(json, scope)
         }
         guard rule.name == "all_of" else { return try filtered(.any(parts), options, scope) }
@@ -80,33 +80,33 @@ extension QueryCompiler {
     parts.count == 1 ? parts[0] : .all(parts, isOrdered: isOrdered)
   }
 
-  private func field(_ options: Options, _ scope: IntervalScope) throws(SearchFault) -> Field {
+  private func field(_ options: Options, _ scope: IntervalScope) throws(SearchError) -> Field {
     let name = try options.text("use_field")
     guard let field = name == nil ? scope.field : name.flatMap(mapping.field) else {
-      throw queryFault(.illegalArgument("No field found for [\(name ?? "")] in mapping"))
+      throw queryError(.illegalArgument("No field found for [\(name ?? "")] in mapping"))
     }
     guard field.type.isText else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "Can only use interval queries on text fields - not on [\(field.name)] which is of type "
             + "[\(field.type.rawValue)]"))
     }
     guard field.hasPositions else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "Cannot create intervals over field [\(field.name)] with no positions indexed"))
     }
     return field
   }
 
-  private func text(_ options: Options, _ scope: IntervalScope) throws(SearchFault)
+  private func text(_ options: Options, _ scope: IntervalScope) throws(SearchError)
     -> IntervalSource
   {
     let field = try field(options, scope)
     let analyzer = try analyzer(options).or(index.analysis.searchAnalyzer(for: field))
     let tokens = try analyzer?.tokens(in: try options.requiredText("query"), context.budget) ?? []
     var end = tokens.first?.position ?? 0
-    let parts = try TokenGraph(tokens).parts.map { (part) throws(SearchFault) -> IntervalSource in
+    let parts = try TokenGraph(tokens).parts.map { (part) throws(SearchError) -> IntervalSource in
       defer { end = part.end }
       let paths = part.paths.map { path -> IntervalSource in
         let words = path.map { IntervalSource.terms(TermGroup(field.name, [$0.bytes])) }
@@ -120,7 +120,7 @@ extension QueryCompiler {
   }
 
   private func expansion(_ kind: String, _ options: Options, _ scope: IntervalScope)
-    throws(SearchFault) -> IntervalSource
+    throws(SearchError) -> IntervalSource
   {
     let (field, analyzer) = (try field(options, scope), try analyzer(options))
     let pattern: TermPattern
@@ -131,7 +131,7 @@ extension QueryCompiler {
     } else {
       var fuzziness = try Fuzziness(try options.text("fuzziness"))
       fuzziness.prefixLength = try options.int("prefix_length", from: 0) ?? 0
-      fuzziness.allowsSwaps = try options.flag("transpositions") ?? true
+      fuzziness.allowsTranspositions = try options.flag("transpositions") ?? true
       let text = try normalized(try options.requiredText("term"), field, analyzer: analyzer)
       pattern = fuzziness.pattern(for: Array(text.utf8))
     }
@@ -139,7 +139,7 @@ extension QueryCompiler {
       TermGroup(field.name, try terms(matching: pattern, in: field.name), pattern: pattern))
   }
 
-  private func limited(_ source: IntervalSource, _ options: Options) throws(SearchFault)
+  private func limited(_ source: IntervalSource, _ options: Options) throws(SearchError)
     -> IntervalSource
   {
     guard let most = try options.int("max_gaps", from: -1), most >= 0 else { return source }
@@ -147,7 +147,7 @@ extension QueryCompiler {
   }
 
   private func each(_ source: IntervalSource, _ wrap: (IntervalSource) -> IntervalSource)
-    throws(SearchFault) -> IntervalSource
+    throws(SearchError) -> IntervalSource
   {
     let parts = try source.alternatives().map(wrap)
     clauseCount += parts.count - 1
@@ -156,9 +156,9 @@ extension QueryCompiler {
   }
 
   private func filtered(_ source: IntervalSource, _ outer: Options, _ scope: IntervalScope)
-    throws(SearchFault) -> IntervalSource
+    throws(SearchError) -> IntervalSource
   {
-    try outer.nested("filter") { (options) throws(SearchFault) in
+    try outer.nested("filter") { (options) throws(SearchError) in
       var source = source
       for relation in IntervalSource.Relation.allCases {
         guard let json = options.json(relation.rawValue) else { continue }
@@ -177,11 +177,11 @@ extension QueryCompiler {
         let value: JSON = [
           "start": .int(interval.start), "end": .int(interval.end), "gaps": .int(interval.gapCount),
         ]
-        guard scope.failure.fault == nil else { return false }
-        do throws(SearchFault) {
+        guard scope.failure.firstError == nil else { return false }
+        do throws(SearchError) {
           return try script.run(["interval": ScriptValue(value)]).isTrue
         } catch {
-          scope.failure.fault = error
+          scope.failure.firstError = error
           return false
         }
       }

@@ -5,24 +5,24 @@ import EngineAPI
 ///     has_child: {answer, "fox"} ─► answers ─► ids of questions ─► questions
 extension QueryCompiler {
   /// - Returns: nil if the index has no join field and `ignore_unmapped` is set.
-  private func relations(_ kind: String, _ options: Options) throws(SearchFault) -> JoinRelations? {
+  private func relations(_ kind: String, _ options: Options) throws(SearchError) -> JoinRelations? {
     try checkExpensive("[joining] queries")
     let ignoresUnmapped = try options.flag("ignore_unmapped") ?? false
     guard let field = mapping.fields.values.first(where: { $0.type == .join }) else {
       if ignoresUnmapped { return nil }
-      throw shardFault("[\(kind)] no join field has been configured")
+      throw shardError("[\(kind)] no join field has been configured")
     }
     return JoinRelations(field)
   }
 
   /// The plan for a relation name that the join field does not define.
-  private func unmapped(_ options: Options, _ reason: String) throws(SearchFault) -> Plan {
-    guard try options.flag("ignore_unmapped") == true else { throw shardFault(reason) }
+  private func unmapped(_ options: Options, _ reason: String) throws(SearchError) -> Plan {
+    guard try options.flag("ignore_unmapped") == true else { throw shardError(reason) }
     return .nothing
   }
 
-  private func typed(_ types: [String], _ relations: JoinRelations) throws(SearchFault) -> Plan {
-    try withoutHighlights { () throws(SearchFault) in
+  private func typed(_ types: [String], _ relations: JoinRelations) throws(SearchError) -> Plan {
+    try withoutHighlights { () throws(SearchError) in
       try compile(
         ["terms": .object([.init(relations.field.name, .array(types.map { .string($0) }))])])
     }
@@ -32,16 +32,16 @@ extension QueryCompiler {
   private func joined(
     _ query: JSON, type: String, keyField: String, _ request: InnerHitsRequest?,
     _ relations: JoinRelations
-  ) throws(SearchFault) -> Plan {
-    try withoutHighlights { () throws(SearchFault) in
+  ) throws(SearchError) -> Plan {
+    try withoutHighlights { () throws(SearchError) in
       try withInnerHits(request, named: type, .joined(keyField: keyField)) {
-        () throws(SearchFault) in
+        () throws(SearchError) in
         .bool(.init(must: [try compile(query)], filter: [try typed([type], relations)]))
       }
     }
   }
 
-  func hasChild(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func hasChild(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let (type, query) = (try options.requiredText("type"), try options.required("query"))
     let mode = try options.choice("score_mode", Plan.NestedScore.self) ?? Plan.NestedScore.none
     let least = try options.int("min_children", from: 0) ?? 1
@@ -70,7 +70,7 @@ extension QueryCompiler {
     return try documents(scores, key, typed([parent], relations))
   }
 
-  func hasParent(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func hasParent(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let (type, query) = (try options.requiredText("parent_type"), try options.required("query"))
     let isScored = try options.flag("score") ?? false
     let request = try InnerHitsRequest(options.object("inner_hits"), context)
@@ -87,7 +87,7 @@ extension QueryCompiler {
       typed(relations.children(of: type), relations))
   }
 
-  func parentID(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func parentID(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let (type, id) = (try options.requiredText("type"), try options.requiredText("id"))
     guard let relations = try relations("parent_id", options) else { return .nothing }
     guard let parent = relations.parent(of: type) else {
@@ -98,7 +98,7 @@ extension QueryCompiler {
   }
 
   /// The scores of a query's matches, grouped by join key.
-  private func keys(_ name: String, of query: Plan) throws(SearchFault)
+  private func keys(_ name: String, of query: Plan) throws(SearchError)
     -> [[UInt8]: [Float]]
   {
     var found: [[UInt8]: [Float]] = [:]
@@ -107,9 +107,9 @@ extension QueryCompiler {
         continue
       }
       let matches = try PlanRunner(reader: reader, budget: context.budget).roots(query)
-      for place in 0..<matches.count {
-        for ordinal in ordinals[matches.documents[place]] {
-          found[Array(column.terms[Int(ordinal)]), default: []].append(matches.score(at: place))
+      for position in 0..<matches.count {
+        for ordinal in ordinals[matches.documents[position]] {
+          found[Array(column.terms[Int(ordinal)]), default: []].append(matches.score(at: position))
         }
       }
     }
@@ -118,7 +118,7 @@ extension QueryCompiler {
 
   /// The documents of a type whose join keys are in `scores`, with those scores.
   private func documents(_ scores: [[UInt8]: Float], _ name: String, _ type: Plan)
-    throws(SearchFault) -> Plan
+    throws(SearchError) -> Plan
   {
     var matches: [Int: Matches] = [:]
     for reader in readers {
@@ -133,6 +133,6 @@ extension QueryCompiler {
       }
       matches[reader.segment.number] = Matches(own.map(\.0), scores: own.map(\.1))
     }
-    return .known(matches)
+    return .precomputed(matches)
   }
 }

@@ -15,7 +15,7 @@ extension QueryCompiler {
     var flags = JSON.object([])
   }
 
-  func patternQuery(_ kind: PatternQuery.Kind, _ options: Options) throws(SearchFault)
+  func patternQuery(_ kind: PatternQuery.Kind, _ options: Options) throws(SearchError)
     -> PatternQuery
   {
     var query = PatternQuery(
@@ -28,22 +28,22 @@ extension QueryCompiler {
     return query
   }
 
-  func prefix(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
-    try multiple(try patternQuery(.prefix, options), in: name, boost: boost)
+  func prefix(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
+    try multiTerm(try patternQuery(.prefix, options), in: name, boost: boost)
   }
 
-  func wildcard(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
-    try multiple(try patternQuery(.wildcard, options), in: name, boost: boost)
+  func wildcard(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
+    try multiTerm(try patternQuery(.wildcard, options), in: name, boost: boost)
   }
 
-  func regexp(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
-    try multiple(try patternQuery(.regexp, options), in: name, boost: boost)
+  func regexp(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
+    try multiTerm(try patternQuery(.regexp, options), in: name, boost: boost)
   }
 
-  func multiple(_ query: PatternQuery, in name: String, boost: Float) throws(SearchFault) -> Plan {
+  func multiTerm(_ query: PatternQuery, in name: String, boost: Float) throws(SearchError) -> Plan {
     if name == "_index" {
       let pattern = try pattern(query, for: try Field(name, .keyword, .object([])))
-      let matches = try ([index.name] + index.aliases.keys).hasAny { (name) throws(SearchFault) in
+      let matches = try ([index.name] + index.aliases.keys).hasAny { (name) throws(SearchError) in
         try pattern.matches(Array(name.utf8))
       }
       return matches ? .all(score: boost) : .nothing
@@ -56,13 +56,13 @@ extension QueryCompiler {
       !query.ignoresCase, 1...20 ~= query.text.count,
       let prefixes = mapping.field(base + "._index_prefix")
     {
-      want(.pattern(.prefix(query.text)), in: field.name, boost: boost)
+      addHighlightTerm(.pattern(.prefix(query.text)), in: field.name, boost: boost)
       return .constant(try term(.string(query.text), in: prefixes.name, boost: 1), score: boost)
     }
-    return try multiple(try pattern(query, for: field), in: field, query.rewrite, boost: boost)
+    return try multiTerm(try pattern(query, for: field), in: field, query.rewrite, boost: boost)
   }
 
-  func pattern(_ query: PatternQuery, for field: Field) throws(SearchFault) -> TermPattern {
+  func pattern(_ query: PatternQuery, for field: Field) throws(SearchError) -> TermPattern {
     var text = query.text
     if field.type.isKeyword {
       text = query.kind == .prefix ? try normalized(text, field) : try normalized(glob: text, field)
@@ -82,7 +82,7 @@ extension QueryCompiler {
       try checkExpensive("[regexp] queries")
       let limit = index.settings.int("index.max_regex_length", 1000)
       guard query.text.utf16.count <= limit else {
-        throw queryFault(
+        throw queryError(
           .illegalArgument(
             "The length of regex [\(query.text.utf16.count)] used in the Regexp Query request has "
               + "exceeded the allowed maximum of [\(limit)]. This maximum can be set by changing "
@@ -90,22 +90,22 @@ extension QueryCompiler {
       }
       var flags = query.flags
       flags.set("case_insensitive", .bool(query.ignoresCase))
-      do throws(SearchFault) {
+      do throws(SearchError) {
         return .regexp(try Pattern(term: text, flags), context.budget)
-      } catch { throw queryFault(error) }
+      } catch { throw queryError(error) }
     }
   }
 
   /// Documents with a term that matches a pattern.
-  func multiple(
+  func multiTerm(
     _ pattern: TermPattern, in field: Field, _ rewrite: TermRewrite? = nil, boost: Float
   )
-    throws(SearchFault) -> Plan
+    throws(SearchError) -> Plan
   {
-    want(.pattern(pattern), in: field.name, boost: boost)
+    addHighlightTerm(.pattern(pattern), in: field.name, boost: boost)
     if case .constant = rewrite ?? .constant {
       let budget = context.budget
-      return filter(boost) { (reader) throws(SearchFault) in
+      return filter(boost) { (reader) throws(SearchError) in
         guard let terms = reader.segment.fields[field.name]?.terms else { return [] }
         return terms.documents(
           of: try pattern.numbers(in: terms, budget), documentCount: reader.segment.count)
@@ -119,7 +119,7 @@ extension QueryCompiler {
   private func rewritten(
     _ terms: [(bytes: [UInt8], share: Float)], in field: Field, _ rewrite: TermRewrite,
     _ boost: Float
-  ) throws(SearchFault) -> Plan {
+  ) throws(SearchError) -> Plan {
     let terms = terms.prefix(rewrite.termCountMax ?? .max)
     guard terms.count <= Self.clauseCountMax else { throw Self.tooManyClauses }
     var blended: Int?
@@ -135,13 +135,13 @@ extension QueryCompiler {
   }
 
   /// - Returns: nil if the field is not mapped.
-  func stringField(_ name: String, _ kind: String) throws(SearchFault) -> Field? {
+  func stringField(_ name: String, _ kind: String) throws(SearchError) -> Field? {
     guard let field = mapping.field(name) else {
       guard name == "_id" else { return nil }
-      throw shardFault("Can only use \(kind) queries on keyword and text fields - not on [_id]")
+      throw shardError("Can only use \(kind) queries on keyword and text fields - not on [_id]")
     }
     guard field.type.isText || field.type.isKeyword else {
-      throw shardFault(
+      throw shardError(
         "Can only use \(kind) queries on keyword, text and wildcard fields - not on "
           + "[\(name)] which is of type [\(field.type.rawValue)]")
     }
@@ -151,31 +151,31 @@ extension QueryCompiler {
 
   // Fuzzy queries.
 
-  func fuzzyQuery(_ options: Options) throws(SearchFault) -> (text: String, fuzziness: Fuzziness) {
+  func fuzzyQuery(_ options: Options) throws(SearchError) -> (text: String, fuzziness: Fuzziness) {
     var fuzziness = try Fuzziness(try options.text("fuzziness"))
     fuzziness.prefixLength = try options.int("prefix_length", from: 0) ?? 0
     fuzziness.expansionCountMax = try options.int("max_expansions", from: 1) ?? 50
-    fuzziness.allowsSwaps = try options.flag("transpositions") ?? true
+    fuzziness.allowsTranspositions = try options.flag("transpositions") ?? true
     fuzziness.rewrite = try TermRewrite(options)
     return (try Self.scalar(options, "value", "term", "fuzzy").text ?? "", fuzziness)
   }
 
-  func fuzzy(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func fuzzy(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let (text, fuzziness) = try fuzzyQuery(options)
     return try fuzzy(text, in: name, fuzziness, boost: boost)
   }
 
   func fuzzy(_ text: String, in name: String, _ fuzziness: Fuzziness, boost: Float)
-    throws(SearchFault) -> Plan
+    throws(SearchError) -> Plan
   {
     guard let field = try stringField(name, "fuzzy") else { return .nothing }
     try checkExpensive("[fuzzy] queries")
     let word = Array((field.type.isKeyword ? try normalized(text, field) : text).utf8)
     let rewrite = fuzziness.rewrite ?? .topBlended(fuzziness.expansionCountMax)
     if case .constant = rewrite {
-      return try multiple(fuzziness.pattern(for: word), in: field, boost: boost)
+      return try multiTerm(fuzziness.pattern(for: word), in: field, boost: boost)
     }
-    want(.pattern(fuzziness.pattern(for: word)), in: field.name, boost: boost)
+    addHighlightTerm(.pattern(fuzziness.pattern(for: word)), in: field.name, boost: boost)
     let automaton = fuzziness.automaton(for: word)
     let near = terms(near: automaton, in: field.name).map { term, distance in
       (bytes: term, share: automaton.similarity(to: term, at: distance))
@@ -195,7 +195,7 @@ extension QueryCompiler {
   ]
 
   /// Normalizes text like the field's terms, without tokenizing or stemming it.
-  func normalized(_ text: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchFault)
+  func normalized(_ text: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchError)
     -> String
   {
     guard let own = try analyzer.or(index.analysis.searchAnalyzer(for: field)) else { return text }
@@ -213,7 +213,7 @@ extension QueryCompiler {
   }
 
   /// Normalizes a pattern, leaving its wildcards and escaped characters unchanged.
-  func normalized(glob: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchFault)
+  func normalized(glob: String, _ field: Field, analyzer: Analyzer? = nil) throws(SearchError)
     -> String
   {
     var result = ""

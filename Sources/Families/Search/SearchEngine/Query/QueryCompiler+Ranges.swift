@@ -15,7 +15,7 @@ struct RangeBounds {
 }
 
 extension Options {
-  func timeZone(_ name: String) throws(SearchFault) -> TimeZone? {
+  func timeZone(_ name: String) throws(SearchError) -> TimeZone? {
     guard let text = try text(name) else { return nil }
     if let zone = TimeZone(text) { return zone }
     try Self.reject(.illegalArgument("Unknown time-zone ID: \(text)"))
@@ -25,11 +25,11 @@ extension Options {
 
 /// Queries for the values between two bounds.
 extension QueryCompiler {
-  func range(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func range(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     var bounds = RangeBounds()
     // Of two bounds on the same side, the later one wins.
     let keys = ["gt", "gte", "from", "lt", "lte", "to"]
-    for member in options.rest(where: { keys.contains($0.name) }) {
+    for member in options.remaining(where: { keys.contains($0.name) }) {
       let value = member.value == .null ? nil : member.value
       guard value == nil || value?.text != nil else {
         throw .parsing("[range] query does not support [\(member.name)]")
@@ -48,14 +48,14 @@ extension QueryCompiler {
     return try range(bounds, in: name, boost: boost)
   }
 
-  func range(_ bounds: RangeBounds, in name: String, boost: Float) throws(SearchFault) -> Plan {
+  func range(_ bounds: RangeBounds, in name: String, boost: Float) throws(SearchError) -> Plan {
     if bounds.low == nil, bounds.high == nil { return try exists(name, boost: boost) }
     if name == "_seq_no" {
       let range = try numberRange(bounds, try Field(name, .long, .object([])))
       return stored(boost) { range?.contains($0.sequenceNumber) ?? false }
     }
     if ["_id", "_index"].contains(name) {
-      throw queryFault(
+      throw queryError(
         .illegalArgument("Field [\(name)] of type [\(name)] does not support range queries"))
     }
     guard let field = mapping.field(name) else { return .nothing }
@@ -67,7 +67,7 @@ extension QueryCompiler {
       } ?? .nothing
     }
     guard field.type.isText || field.type.isKeyword || field.type == .ip else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "Field [\(name)] of type [\(field.type.rawValue)] does not support range queries"))
     }
@@ -77,17 +77,17 @@ extension QueryCompiler {
     let pattern = TermPattern { term in
       !term.lexicographicallyPrecedes(low) && high.map(term.lexicographicallyPrecedes) != false
     }
-    want(.pattern(pattern), in: field.name, boost: boost)
+    addHighlightTerm(.pattern(pattern), in: field.name, boost: boost)
     return termRange(field, from: low, to: high, includesEnd: false, boost)
   }
 
-  private func term(_ bound: JSON?, _ field: Field) throws(SearchFault) -> [UInt8]? {
+  private func term(_ bound: JSON?, _ field: Field) throws(SearchError) -> [UInt8]? {
     guard let text = bound?.text else { return nil }
     guard field.type == .ip || field.type == .ipRange else {
       return Array((field.type.isKeyword ? try normalized(text, field) : text).utf8)
     }
     guard let bytes = IPAddress.bytes(of: text) else {
-      throw queryFault(.illegalArgument("'\(text)' is not an IP string literal."))
+      throw queryError(.illegalArgument("'\(text)' is not an IP string literal."))
     }
     return bytes
   }
@@ -105,32 +105,32 @@ extension QueryCompiler {
   }
 
   /// The stored values inside the bounds; nil if there are none.
-  private func numberRange(_ bounds: RangeBounds, _ field: Field) throws(SearchFault)
+  private func numberRange(_ bounds: RangeBounds, _ field: Field) throws(SearchError)
     -> ClosedRange<Int64>?
   {
-    do throws(SearchFault) {
+    do throws(SearchError) {
       let low = try bound(bounds, field, isUpper: false)
       guard let high = try bound(bounds, field, isUpper: true), let low, low <= high else {
         return nil
       }
       return low...high
-    } catch { throw error.type == "parse_exception" ? error : queryFault(error) }
+    } catch { throw error.type == "parse_exception" ? error : queryError(error) }
   }
 
   /// The inclusive upper or lower bound as a stored value; nil if no value satisfies it.
-  private func bound(_ bounds: RangeBounds, _ field: Field, isUpper: Bool) throws(SearchFault)
+  private func bound(_ bounds: RangeBounds, _ field: Field, isUpper: Bool) throws(SearchError)
     -> Int64?
   {
     let includes = isUpper ? bounds.includesHigh : bounds.includesLow
     guard let value = isUpper ? bounds.high : bounds.low else { return isUpper ? .max : .min }
     if field.type.isDate {
       // With a rounded date, `gt` excludes the whole day and `lte` includes it.
-      let moment = try ValueReader.date(
+      let instant = try ValueReader.date(
         value, field, format: bounds.format, in: bounds.zone, roundsUp: isUpper == includes,
         now: context.now)
       let stored =
         field.type == .dateNanos
-        ? moment.nanosecondCount ?? (moment.seconds > 0 ? .max : .min) : moment.milliseconds
+        ? instant.nanosecondCount ?? (instant.seconds > 0 ? .max : .min) : instant.milliseconds
       return Self.step(stored, isUpper: isUpper, includes: includes)
     }
     if field.type.isInteger, let exact = value.double, exact.isFinite {
@@ -161,20 +161,20 @@ extension QueryCompiler {
 
   func numbers(_ field: Field, _ low: Int64, _ high: Int64, _ boost: Float) -> Plan {
     let budget = context.budget
-    return filter(boost) { (reader) throws(SearchFault) in
+    return filter(boost) { (reader) throws(SearchError) in
       try reader.segment.fields[field.name]?.numberIndex(budget)?.documents(in: low...high) ?? []
     }
   }
 
   /// Compares the ranges that a field holds with the range of a query.
   private func rangeField(_ field: Field, _ bounds: RangeBounds, _ boost: Float)
-    throws(SearchFault) -> Plan
+    throws(SearchError) -> Plan
   {
     if let low = bounds.low, let high = bounds.high, field.type.rangeElement != .date,
       let from = low.double, let to = high.double, from > to
     {
       try Options.reject(
-        queryFault(
+        queryError(
           .illegalArgument(
             "Range query `from` value (\(low.javaText)) is greater than `to` value "
               + "(\(high.javaText))")))
@@ -185,11 +185,11 @@ extension QueryCompiler {
       else { return .nothing }
       wanted = .range(range.lowerBound, range.upperBound)
     } else {
-      func address(_ bound: JSON?, includes: Bool, end: UInt8) throws(SearchFault) -> [UInt8]? {
+      func address(_ bound: JSON?, includes: Bool, end: UInt8) throws(SearchError) -> [UInt8]? {
         guard var bytes = try term(bound, field) else { return Array(repeating: end, count: 16) }
         if includes { return bytes }
         guard let last = bytes.lastIndex(where: { $0 != ~end }) else { return nil }
-        for place in last..<16 { bytes[place] &+= end == 0 ? 1 : 0xFF }
+        for byteIndex in last..<16 { bytes[byteIndex] &+= end == 0 ? 1 : 0xFF }
         return bytes
       }
       guard let first = try address(bounds.low, includes: bounds.includesLow, end: 0),

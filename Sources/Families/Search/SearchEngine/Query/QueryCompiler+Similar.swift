@@ -17,7 +17,7 @@ extension QueryCompiler {
     /// The boost of the best term; 0 gives all terms the same boost.
     let boost: Float
 
-    init(_ options: Options) throws(SearchFault) {
+    init(_ options: Options) throws(SearchError) {
       frequencyMin = try options.int("min_term_freq") ?? 2
       documentCounts = (
         try options.int("min_doc_freq") ?? 5, try options.int("max_doc_freq") ?? .max
@@ -42,7 +42,7 @@ extension QueryCompiler {
     var ids: [String] = []
   }
 
-  func moreLikeThis(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func moreLikeThis(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let like = options.json("like") ?? options.json("like_text") else {
       throw .parsing("more_like_this requires 'like' to be specified")
     }
@@ -75,15 +75,15 @@ extension QueryCompiler {
       .init(should: plans, not: includesItself ? [] : [identifiers(liked.ids, 0)], minimum: 1))
   }
 
-  private func similarFields(_ options: Options) throws(SearchFault) -> [Field] {
+  private func similarFields(_ options: Options) throws(SearchError) -> [Field] {
     let named = try options.texts("fields")
     let failsOnOthers = try options.flag("fail_on_unsupported_field") ?? true
-    return try weighted(defaultFields(named ?? [])).gathered { (name) throws(SearchFault) in
+    return try weighted(defaultFields(named ?? [])).typedCompactMap { (name) throws(SearchError) in
       guard let field = mapping.field(name.name) else { return nil }
       if field.type.isText || field.type.isKeyword { return field }
       if failsOnOthers, named?.contains(name.name) == true {
         try Options.reject(
-          queryFault(
+          queryError(
             .illegalArgument("more_like_this only supports text/keyword fields: [\(name.name)]")))
       }
       return nil
@@ -113,18 +113,18 @@ extension QueryCompiler {
     return chosen.compactMap { term, weight in
       // Lucene scales by the first term that leaves its queue, which is the weakest.
       let own = selector.boost > 0 ? selector.boost * weight / (chosen.last?.weight ?? 1) : 1
-      want(.term(term.bytes), in: term.field, boost: boost * own)
+      addHighlightTerm(.term(term.bytes), in: term.field, boost: boost * own)
       return mapping.field(term.field).map { scored(term.bytes, in: $0, boost: boost * own) }
     }
   }
 
   private func sample(_ items: [JSON], _ fields: [Field], _ analyzer: Analyzer?)
-    throws(SearchFault) -> Sample
+    throws(SearchError) -> Sample
   {
     func count(
       _ text: String, _ field: Field, _ analyzer: Analyzer?, in counts: inout [FieldTerm: Int]
     )
-      throws(SearchFault)
+      throws(SearchError)
     {
       for term in try analyzer?.tokens(in: text, context.budget).map(\.bytes) ?? [Array(text.utf8)]
       {
@@ -151,10 +151,10 @@ extension QueryCompiler {
   }
 
   /// Resolves an inline or indexed document, and the fields to use from it.
-  private func document(_ item: JSON, _ ids: inout [String]) throws(SearchFault) -> (
+  private func document(_ item: JSON, _ ids: inout [String]) throws(SearchError) -> (
     JSON, [String]?
   ) {
-    try Options.read(item, of: .query("more_like_this")) { (options) throws(SearchFault) in
+    try Options.read(item, of: .query("more_like_this")) { (options) throws(SearchError) in
       try options.hint(.text, "_type")
       try options.unsupported("per_field_analyzer", "version", "version_type")
       let (name, fields) = (try options.text("_index") ?? index.name, try options.texts("fields"))

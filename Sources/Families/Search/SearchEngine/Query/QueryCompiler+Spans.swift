@@ -14,17 +14,17 @@ extension QueryCompiler {
     var name: String?
   }
 
-  func spanQuery(_ kind: String, _ body: JSON, _ boost: Float) throws(SearchFault) -> Plan {
+  func spanQuery(_ kind: String, _ body: JSON, _ boost: Float) throws(SearchError) -> Plan {
     let span = try span(kind, body)
     let plan = try plan(span.query, boost: boost * span.boost)
     if let name = span.name { traces.named.append((name, plan, scope)) }
     return plan
   }
 
-  private func plan(_ query: SpanQuery, boost: Float) throws(SearchFault) -> Plan {
+  private func plan(_ query: SpanQuery, boost: Float) throws(SearchError) -> Plan {
     let groups = query.groups(includesExcluded: true)
     guard groups.allSatisfy({ $0.field == groups[0].field }) else {
-      throw queryFault(.illegalArgument("Clauses must have same field."))
+      throw queryError(.illegalArgument("Clauses must have same field."))
     }
     guard let field = groups.first.flatMap({ mapping.field($0.field) }) else { return .nothing }
     // A single term needs no positions.
@@ -36,16 +36,16 @@ extension QueryCompiler {
   }
 
   /// Scores with BM25, using the combined IDF of the terms. Closer matches count more.
-  func plan(_ query: SpanQuery, in field: Field, boost: Float) throws(SearchFault) -> Plan {
+  func plan(_ query: SpanQuery, in field: Field, boost: Float) throws(SearchError) -> Plan {
     try checkPositions(field, "SpanQuery")
-    want(.span(query), in: field.name, boost: boost)
+    addHighlightTerm(.span(query), in: field.name, boost: boost)
     let terms = query.groups(includesExcluded: false).flatMap(\.terms)
       .sorted { $0.lexicographicallyPrecedes($1) }.unique
     let norms = weights(of: field).norms
-    let weight = norms.weight(boost, terms.reduce(0) { $0 + rarity(of: $1, in: field) })
+    let weight = norms.weight(boost, terms.reduce(0) { $0 + idf(of: $1, in: field) })
     let (groups, budget) = (query.groups(includesExcluded: true), context.budget)
     let words = terms.prefix(8).map { String(decoding: $0, as: UTF8.self) }.joined(separator: " ")
-    return .leaf(description: "spans(\(field.name):\(words))") { (reader) throws(SearchFault) in
+    return .leaf(description: "spans(\(field.name):\(words))") { (reader) throws(SearchError) in
       guard let lengths = reader.segment.fields[field.name].map(norms.lengths) else {
         return Matches()
       }
@@ -56,10 +56,10 @@ extension QueryCompiler {
     }
   }
 
-  private func span(_ kind: String, _ body: JSON) throws(SearchFault) -> LabeledSpan {
-    try Options.read(body, of: .query(kind)) { (options) throws(SearchFault) in
+  private func span(_ kind: String, _ body: JSON) throws(SearchError) -> LabeledSpan {
+    try Options.read(body, of: .query(kind)) { (options) throws(SearchError) in
       var span = LabeledSpan(query: .any([]))
-      func label(_ options: Options) throws(SearchFault) {
+      func label(_ options: Options) throws(SearchError) {
         span.boost *= max(0, try options.float("boost") ?? 1)
         span.name = try options.text("_name") ?? span.name
       }
@@ -68,7 +68,7 @@ extension QueryCompiler {
         span.query = try compoundSpan(kind, options)
         return span
       }
-      try fieldOptions(options, kind) { (name, options) throws(SearchFault) in
+      try fieldOptions(options, kind) { (name, options) throws(SearchError) in
         try label(options)
         let text = try Self.scalar(options, "value", "term").text ?? ""
         span.query = .terms(TermGroup(mapping.field(name)?.name ?? name, [Array(text.utf8)]))
@@ -78,19 +78,19 @@ extension QueryCompiler {
   }
 
   private func fieldOptions<Value>(
-    _ outer: Options, _ kind: String, _ read: (String, Options) throws(SearchFault) -> Value
-  ) throws(SearchFault) -> Value {
+    _ outer: Options, _ kind: String, _ read: (String, Options) throws(SearchError) -> Value
+  ) throws(SearchError) -> Value {
     let (name, value) = try Self.field(in: outer, kind)
     return try Options.read(try Self.expanded(value, kind, shorthand: "value"), of: .query(kind)) {
-      (options) throws(SearchFault) in try read(name, options)
+      (options) throws(SearchError) in try read(name, options)
     }
   }
 
-  private func innerSpan(_ json: JSON?, _ name: String, of owner: String) throws(SearchFault)
+  private func innerSpan(_ json: JSON?, _ name: String, of owner: String) throws(SearchError)
     -> SpanQuery
   {
     guard let json else { throw .parsing("\(owner) must have [\(name)] span query clause") }
-    return try clause(json) { (kind, body) throws(SearchFault) in
+    return try clause(json) { (kind, body) throws(SearchError) in
       guard Self.spanKinds.contains(kind) else {
         throw .parsing("\(owner) [\(name)] must be of type span query")
       }
@@ -106,18 +106,18 @@ extension QueryCompiler {
     }
   }
 
-  private func clauses(_ options: Options, of kind: String, allowsGaps: Bool) throws(SearchFault)
+  private func clauses(_ options: Options, of kind: String, allowsGaps: Bool) throws(SearchError)
     -> [SpanQuery]
   {
     var gapFields: [String] = []
-    let parts = try (options.json("clauses")?.list ?? []).map { (json) throws(SearchFault) in
+    let parts = try (options.json("clauses")?.list ?? []).map { (json) throws(SearchError) in
       guard kind == "span_near", let gap = json["span_gap"], json.members.count == 1 else {
         return try innerSpan(json, "clauses", of: kind)
       }
       guard allowsGaps else {
-        throw queryFault(.illegalArgument("Gaps can only be added to ordered near queries"))
+        throw queryError(.illegalArgument("Gaps can only be added to ordered near queries"))
       }
-      return try Options.read(gap, of: .query("span_gap")) { (options) throws(SearchFault) in
+      return try Options.read(gap, of: .query("span_gap")) { (options) throws(SearchError) in
         guard let name = gap.members.first?.name, let width = try options.int(name, from: 0) else {
           throw .parsing("[span_gap] requires a field and a width")
         }
@@ -128,13 +128,13 @@ extension QueryCompiler {
     if let field = SpanQuery.any(parts).groups(includesExcluded: true).first?.field,
       gapFields.contains(where: { $0 != field })
     {
-      try Options.reject(queryFault(.illegalArgument("[span_near] clauses must have same field")))
+      try Options.reject(queryError(.illegalArgument("[span_near] clauses must have same field")))
     }
     return parts
   }
 
-  private func compoundSpan(_ kind: String, _ options: Options) throws(SearchFault) -> SpanQuery {
-    func inner(_ name: String) throws(SearchFault) -> SpanQuery {
+  private func compoundSpan(_ kind: String, _ options: Options) throws(SearchError) -> SpanQuery {
+    func inner(_ name: String) throws(SearchError) -> SpanQuery {
       try innerSpan(options.json(name), name, of: kind)
     }
     switch kind {
@@ -169,13 +169,13 @@ extension QueryCompiler {
   }
 
   /// The terms of the query inside `span_multi`.
-  private func expansion(_ kind: String, _ body: JSON) throws(SearchFault) -> TermGroup {
+  private func expansion(_ kind: String, _ body: JSON) throws(SearchError) -> TermGroup {
     guard kind != "range" else { throw .unsupported("[span_multi] over [range]") }
     guard kind == "fuzzy" || PatternQuery.Kind(rawValue: kind) != nil else {
       throw .parsing("[span_multi] [match] must be of type multi term query")
     }
-    return try Options.read(body, of: .query(kind)) { (outer) throws(SearchFault) in
-      try fieldOptions(outer, kind) { (name, options) throws(SearchFault) in
+    return try Options.read(body, of: .query(kind)) { (outer) throws(SearchError) in
+      try fieldOptions(outer, kind) { (name, options) throws(SearchError) in
         if try options.float("boost") ?? 1 != 1 { try options.unsupported("boost") }
         let field = try stringField(name, kind).orMake(Field(name, .keyword, .object([])))
         let (pattern, rewrite): (TermPattern, TermRewrite?)

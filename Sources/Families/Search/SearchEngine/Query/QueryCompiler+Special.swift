@@ -3,7 +3,7 @@ import EngineAPI
 /// The `pinned`, `rank_feature` and `percolate` queries.
 extension QueryCompiler {
   /// Ranks the given documents first, in order, followed by the matches of the organic query.
-  func pinned(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func pinned(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     try options.unsupported("docs")
     guard let organic = try options.object("organic"), let ids = try options.texts("ids") else {
       throw .parsing("[pinned] requires [ids] and [organic]")
@@ -13,8 +13,8 @@ extension QueryCompiler {
     }
     // Pinned scores start above those of any other query.
     let lowest: UInt32 = 0x7F00_0000
-    let first = ids.enumerated().map { place, id in
-      identifiers([id], Float(bitPattern: lowest + UInt32(ids.count - place)))
+    let first = ids.enumerated().map { position, id in
+      identifiers([id], Float(bitPattern: lowest + UInt32(ids.count - position)))
     }
     return .best(first + [try compile(organic, boost: boost)], others: 0)
   }
@@ -22,7 +22,7 @@ extension QueryCompiler {
   // Rank features.
 
   /// **Source:** Lucene's FeatureField, which keeps nine significant bits of a value.
-  func rankFeature(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func rankFeature(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let name = try options.text("field") else {
       throw .parsing("[rank_feature] query malformed, missing required field [field]")
     }
@@ -31,7 +31,7 @@ extension QueryCompiler {
       return .nothing
     }
     guard field.type == .rankFeature else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "[rank_feature] query only works on [rank_feature] fields and features of "
             + "[rank_features] fields, not [\(field.type.rawValue)]"))
@@ -51,7 +51,7 @@ extension QueryCompiler {
   }
 
   private func featureScore(_ options: Options, _ isInverted: Bool, average: () -> Float)
-    throws(SearchFault) -> (Float) -> Float
+    throws(SearchError) -> (Float) -> Float
   {
     let names = ["saturation", "log", "sigmoid", "linear"].filter(options.has)
     guard names.count < 2 else {
@@ -60,15 +60,15 @@ extension QueryCompiler {
     }
     let name = names.first ?? "saturation"
     return try Options.read(options.json(name), of: .object(name)) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       try featureScore(name, options, isInverted, average)
     }
   }
 
   private func featureScore(
     _ kind: String, _ options: Options, _ isInverted: Bool, _ average: () -> Float
-  ) throws(SearchFault) -> (Float) -> Float {
-    func option(_ name: String) throws(SearchFault) -> Float {
+  ) throws(SearchError) -> (Float) -> Float {
+    func option(_ name: String) throws(SearchError) -> Float {
       guard let value = try options.float(name), value > 0 else {
         throw .illegalArgument("[\(name)] must be greater than 0")
       }
@@ -117,35 +117,35 @@ extension QueryCompiler {
   // Percolation.
 
   /// Finds the stored queries that match the given documents.
-  func percolate(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func percolate(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let name = try options.text("field") else {
       throw .illegalArgument("[percolate] query is missing required [field] parameter")
     }
     guard let field = mapping.field(name) else {
-      throw shardFault("field [\(name)] does not exist")
+      throw shardError("field [\(name)] does not exist")
     }
     guard field.type == .percolator else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "expected field [\(field.name)] to be of type [percolator], but is of type "
             + "[\(field.type.rawValue)]"))
     }
     // The in-memory index can contain `percolate` queries too, which would recurse forever.
     guard index.uuid != StoredQuery.memoryUUID else { throw StoredQuery.unsupported("percolate") }
-    let memory = try memory(of: try percolated(options))
+    let memory = try memoryIndex(of: try percolated(options))
     let context = context
     /// The slots and scores of the documents that a stored query matches.
-    func hits(_ reader: SegmentReader, _ document: UInt32) throws(SearchFault) -> [(Int, Float)] {
+    func hits(_ reader: SegmentReader, _ document: UInt32) throws(SearchError) -> [(Int, Float)] {
       let source = reader.segment.stored[Int(document)]?.source ?? []
       guard let query = (try? JSON(parsing: source))?.value(at: field.name) else { return [] }
-      do throws(SearchFault) {
+      do throws(SearchError) {
         let plan = try QueryCompiler(memory, memory.readers, context).compile(stored: query)
-        return try memory.readers.map { (reader) throws(SearchFault) in
+        return try memory.readers.map { (reader) throws(SearchError) in
           let matches = try PlanRunner(reader: reader, budget: context.budget).roots(plan)
-          return matches.documents.enumerated().map { place, document in
+          return matches.documents.enumerated().map { position, document in
             (
               Int(reader.segment.stored[Int(document)]?.sequenceNumber ?? 0),
-              matches.score(at: place)
+              matches.score(at: position)
             )
           }
         }.flatMap { $0 }
@@ -157,15 +157,15 @@ extension QueryCompiler {
     }
     let suffix = try options.text("name") ?? name
     traces.slots.append(
-      (suffix, { (reader, document) throws(SearchFault) in try hits(reader, document).map(\.0) }))
+      (suffix, { (reader, document) throws(SearchError) in try hits(reader, document).map(\.0) }))
     return .scored(
       try exists(field.name, boost: 0),
-      { (reader, document, _) throws(SearchFault) in
+      { (reader, document, _) throws(SearchError) in
         try hits(reader, document).map { $0.1 * boost }.max() ?? -1
       }, least: 0)
   }
 
-  private func percolated(_ options: Options) throws(SearchFault) -> [JSON] {
+  private func percolated(_ options: Options) throws(SearchError) -> [JSON] {
     try options.hint(.text, "document_type", "type", "preference")
     try options.unsupported("version")
     let given = try options.object("document").map { [$0] }.or(options.array("documents")) ?? []
@@ -176,7 +176,7 @@ extension QueryCompiler {
     let name = try options.text("index") ?? index.name
     guard let source = try context.source(of: id, in: name, routing: try options.text("routing"))
     else {
-      throw SearchFault(
+      throw SearchError(
         "resource_not_found_exception", "indexed document [\(name)/\(id)] couldn't be found",
         status: 404)
     }
@@ -184,7 +184,7 @@ extension QueryCompiler {
   }
 
   /// Builds an in-memory index of just these documents, with this index's mapping.
-  private func memory(of documents: [JSON]) throws(SearchFault) -> SearchIndex {
+  private func memoryIndex(of documents: [JSON]) throws(SearchError) -> SearchIndex {
     let memory = try SearchIndex(
       name: index.name, uuid: StoredQuery.memoryUUID, creationMilliseconds: 0,
       settings: index.settings,

@@ -11,7 +11,7 @@ extension QueryCompiler {
     var allowsLeadingWildcard: Bool
   }
 
-  func queryString(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func queryString(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard var text = try options.text("query") else {
       throw .parsing("[query_string] must be provided with a [query]")
     }
@@ -21,13 +21,13 @@ extension QueryCompiler {
     let (scope, minimum) = (try stringScope(options), try MinimumMatch(options))
     guard !text.allSatisfy(\.isWhitespace) else { return .nothing }
     guard let node = QueryStringParser.parse(text) else {
-      throw shardFault("Failed to parse query [\(text)]")
+      throw shardError("Failed to parse query [\(text)]")
     }
     guard let plan = try compile(node, scope, boost) else { return .nothing }
     return minimum?.applied(to: plan) ?? plan
   }
 
-  private func stringScope(_ options: Options) throws(SearchFault) -> StringScope {
+  private func stringScope(_ options: Options) throws(SearchError) -> StringScope {
     let (named, field) = (try options.array("fields") ?? [], try options.text("default_field"))
     if !named.isEmpty, field != nil {
       throw .validation("cannot use [fields] parameter in conjunction with [default_field]")
@@ -52,7 +52,7 @@ extension QueryCompiler {
   }
 
   private func compile(_ node: QueryStringParser.Node, _ scope: StringScope, _ boost: Float)
-    throws(SearchFault) -> Plan?
+    throws(SearchError) -> Plan?
   {
     let search = scope.search
     switch node {
@@ -80,7 +80,7 @@ extension QueryCompiler {
         return field == "*" ? .all(score: boost) : try exists(field, boost: boost)
       }
       guard scope.allowsLeadingWildcard || !(text.hasPrefix("*") || text.hasPrefix("?")) else {
-        throw shardFault("'*' or '?' not allowed as first character in WildcardQuery")
+        throw shardError("'*' or '?' not allowed as first character in WildcardQuery")
       }
       return try search.pattern(.wildcard, text, boost)
     case .regexp(let text): return try search.pattern(.regexp, text, boost)
@@ -105,7 +105,7 @@ extension QueryCompiler {
   }
 
   private func group(_ clauses: [QueryStringParser.Clause], _ scope: StringScope, _ boost: Float)
-    throws(SearchFault) -> Plan?
+    throws(SearchError) -> Plan?
   {
     enum Role { case must, should, not }
     let needsAll = scope.search.query.needsAll

@@ -3,34 +3,34 @@ import EngineAPI
 /// The `match` family of queries.
 extension QueryCompiler {
   /// With `lenient`, a value that does not fit a field matches nothing instead of failing.
-  static func lenient(_ isLenient: Bool, _ body: () throws(SearchFault) -> Plan?)
-    throws(SearchFault) -> Plan?
+  static func lenient(_ isLenient: Bool, _ body: () throws(SearchError) -> Plan?)
+    throws(SearchError) -> Plan?
   {
-    do throws(SearchFault) { return try body() } catch {
+    do throws(SearchError) { return try body() } catch {
       guard isLenient, error.engineError == nil, error.status == 400 else { throw error }
       return .nothing
     }
   }
 
-  func checkPositions(_ field: Field, _ queryName: String) throws(SearchFault) {
+  func checkPositions(_ field: Field, _ queryName: String) throws(SearchError) {
     guard field.hasPositions else {
-      throw queryFault(
-        SearchFault(
+      throw queryError(
+        SearchError(
           "illegal_state_exception",
           "field:[\(field.name)] was indexed without position data; cannot run \(queryName)"))
     }
   }
 
-  func analyzer(_ options: Options, _ name: String = "analyzer") throws(SearchFault) -> Analyzer? {
+  func analyzer(_ options: Options, _ name: String = "analyzer") throws(SearchError) -> Analyzer? {
     guard let text = try options.text(name) else { return nil }
-    do throws(SearchFault) { return try index.analysis.registry.analyzer(text) } catch {
+    do throws(SearchError) { return try index.analysis.registry.analyzer(text) } catch {
       let kind = options.owner.description.prefix { $0 != " " }
-      throw shardFault("\(kind) \(name) [\(text)] not found")
+      throw shardError("\(kind) \(name) [\(text)] not found")
     }
   }
 
   /// - Returns: nil if the whole text is one term.
-  func analyzer(for field: Field, _ query: TextQuery) throws(SearchFault) -> Analyzer? {
+  func analyzer(for field: Field, _ query: TextQuery) throws(SearchError) -> Analyzer? {
     if let analyzer = query.analyzer { return analyzer }
     if query.kind == .phrase || query.kind == .phraseWithPrefix,
       let name = field.parameters["search_quote_analyzer"]?.text
@@ -47,7 +47,7 @@ extension QueryCompiler {
   /// Searches for a text in several fields.
   /// - Returns: nil if analysis leaves no tokens for any of them.
   func text(_ text: String, in names: [WeightedField], _ query: TextQuery, boost: Float)
-    throws(SearchFault) -> Plan?
+    throws(SearchError) -> Plan?
   {
     var plans: [Plan] = []
     var groups: [(analyzer: Analyzer?, fields: [(field: Field, boost: Float)])] = []
@@ -60,13 +60,13 @@ extension QueryCompiler {
       }
       isAnyMapped = true
       let analyzer = try analyzer(for: field, query)
-      let place =
+      let position =
         query.blendsFields ? groups.firstIndex { $0.analyzer?.name == analyzer?.name } : nil
-      if place == nil { groups.append((analyzer, [])) }
-      groups[place ?? groups.count - 1].fields.append((field, boost * name.weight))
+      if position == nil { groups.append((analyzer, [])) }
+      groups[position ?? groups.count - 1].fields.append((field, boost * name.weight))
     }
     for (analyzer, fields) in groups {
-      let plan = try Self.lenient(query.isLenient) { () throws(SearchFault) in
+      let plan = try Self.lenient(query.isLenient) { () throws(SearchError) in
         for (field, _) in fields { try checkIndexed(field) }
         return try TextPlanner(compiler: self, fields: fields, query: query).plan(text, analyzer)
       }
@@ -78,19 +78,19 @@ extension QueryCompiler {
   /// Reads `query`, `analyzer` and `zero_terms_query`, and makes the plan.
   private func match(
     _ fields: [WeightedField], _ options: Options, _ query: TextQuery, _ boost: Float
-  ) throws(SearchFault) -> Plan {
+  ) throws(SearchError) -> Plan {
     var query = query
     query.analyzer = try analyzer(options)
     let matchesAll = try options.choice("zero_terms_query", ["none", "all"]) == "all"
     guard let text = try options.text("query") else {
-      try options.refuseUnread()
+      try options.rejectUnread()
       throw .parsing("No text specified for text query")
     }
     return try self.text(text, in: fields, query, boost: boost)
       ?? (matchesAll ? .all(score: boost) : .nothing)
   }
 
-  func match(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func match(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     var query = TextQuery(isLenient: try options.flag("lenient") ?? false)
     try options.unsupported("cutoff_frequency")
     try query.readTermOptions(options)
@@ -98,12 +98,12 @@ extension QueryCompiler {
     return try match([.init(name: name)], options, query, boost)
   }
 
-  func matchPhrase(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func matchPhrase(_ name: String, _ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let query = TextQuery(kind: .phrase, slop: try options.int("slop", from: 0) ?? 0)
     return try match([.init(name: name)], options, query, boost)
   }
 
-  func matchPhrasePrefix(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault)
+  func matchPhrasePrefix(_ name: String, _ options: Options, _ boost: Float) throws(SearchError)
     -> Plan
   {
     let query = TextQuery(
@@ -112,7 +112,7 @@ extension QueryCompiler {
     return try match([.init(name: name)], options, query, boost)
   }
 
-  func matchBoolPrefix(_ name: String, _ options: Options, _ boost: Float) throws(SearchFault)
+  func matchBoolPrefix(_ name: String, _ options: Options, _ boost: Float) throws(SearchError)
     -> Plan
   {
     var query = TextQuery(kind: .wordsWithPrefix)
@@ -120,7 +120,7 @@ extension QueryCompiler {
     return try match([.init(name: name)], options, query, boost)
   }
 
-  func multiMatch(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func multiMatch(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     let combination = try combination(options)
     if combination == .boolPrefix {
       for option in ["slop", "cutoff_frequency"] where options.has(option) {
@@ -141,11 +141,11 @@ extension QueryCompiler {
     return try match(try weighted(names), options, query, boost)
   }
 
-  func combination(_ options: Options) throws(SearchFault) -> TextQuery.Combination {
+  func combination(_ options: Options) throws(SearchError) -> TextQuery.Combination {
     let type = try options.text("type") ?? "best_fields"
     if let combination = TextQuery.Combination(rawValue: type) { return combination }
     try Options.reject(
-      SearchFault(
+      SearchError(
         "parse_exception", "failed to parse [multi_match] query type [\(type)]. unknown type."))
     return .best
   }
@@ -157,23 +157,23 @@ extension QueryCompiler {
 
   /// Resolves `title^3` and `name.*`. A field that is named twice gets the product of its weights.
   /// - Parameter suffix: selects the field with this suffix instead, where there is one.
-  func weighted(_ names: [String], suffix: String? = nil) throws(SearchFault) -> [WeightedField] {
+  func weighted(_ names: [String], suffix: String? = nil) throws(SearchError) -> [WeightedField] {
     var fields: [WeightedField] = []
-    var places: [String: Int] = [:]
+    var positions: [String: Int] = [:]
     for name in names {
       let parts = name.split(separator: "^", maxSplits: 1, omittingEmptySubsequences: false)
       guard let weight = parts.count > 1 ? Float(parts[1]) : 1, weight >= 0, weight.isFinite else {
-        throw SearchFault("number_format_exception", "For input string: \"\(parts[1])\"")
+        throw SearchError("number_format_exception", "For input string: \"\(parts[1])\"")
       }
       let pattern = String(parts[0])
       let found =
         pattern.contains("*") ? mapping.names(matching: pattern).filter(isSearchable) : [pattern]
       for name in found {
         let own = (suffix.flatMap { mapping.field(name + $0) } ?? mapping.field(name))?.name ?? name
-        if let place = places[own] {
-          fields[place].weight *= weight
+        if let position = positions[own] {
+          fields[position].weight *= weight
         } else {
-          places[own] = fields.count
+          positions[own] = fields.count
           fields.append(WeightedField(name: own, weight: weight))
         }
       }

@@ -28,12 +28,12 @@ final class QueryCompiler {
 
   var mapping: Mapping { index.mapping }
 
-  func want(_ target: HighlightTerm.Target, in field: String, boost: Float) {
+  func addHighlightTerm(_ target: HighlightTerm.Target, in field: String, boost: Float) {
     traces.terms[field, default: []].append(HighlightTerm(target: target, boost: boost))
   }
 
   /// Compiles a part whose terms are not highlighted, such as `must_not`.
-  func withoutHighlights<Value>(_ body: () throws(SearchFault) -> Value) throws(SearchFault)
+  func withoutHighlights<Value>(_ body: () throws(SearchError) -> Value) throws(SearchError)
     -> Value
   {
     let before = traces.terms
@@ -41,15 +41,15 @@ final class QueryCompiler {
     return try body()
   }
 
-  private typealias Maker =
-    @Sendable (QueryCompiler) -> (Options, Float) throws(SearchFault) -> Plan
-  private typealias FieldMaker =
-    @Sendable (QueryCompiler) -> (String, Options, Float) throws(SearchFault) -> Plan
+  private typealias Factory =
+    @Sendable (QueryCompiler) -> (Options, Float) throws(SearchError) -> Plan
+  private typealias FieldFactory =
+    @Sendable (QueryCompiler) -> (String, Options, Float) throws(SearchError) -> Plan
 
-  private static let makers: [String: Maker] = [
+  private static let factories: [String: Factory] = [
     "match_all": QueryCompiler.matchAll, "match_none": QueryCompiler.matchNone,
     "bool": QueryCompiler.bool, "constant_score": QueryCompiler.constantScore,
-    "dis_max": QueryCompiler.bestOf, "boosting": QueryCompiler.boosting,
+    "dis_max": QueryCompiler.disMax, "boosting": QueryCompiler.boosting,
     "terms": QueryCompiler.terms, "exists": QueryCompiler.exists, "ids": QueryCompiler.ids,
     "multi_match": QueryCompiler.multiMatch, "query_string": QueryCompiler.queryString,
     "simple_query_string": QueryCompiler.simpleQueryString,
@@ -65,7 +65,7 @@ final class QueryCompiler {
   ]
 
   /// Queries of the form `{"FIELD": {options}}`, with the option that `{"FIELD": value}` sets.
-  private static let fieldMakers: [String: (shorthand: String?, make: FieldMaker)] = [
+  private static let fieldFactories: [String: (shorthand: String?, make: FieldFactory)] = [
     "term": ("value", QueryCompiler.term), "terms_set": (nil, QueryCompiler.termsSet),
     "range": (nil, QueryCompiler.range), "prefix": ("value", QueryCompiler.prefix),
     "wildcard": ("value", QueryCompiler.wildcard), "regexp": ("value", QueryCompiler.regexp),
@@ -76,30 +76,30 @@ final class QueryCompiler {
     "intervals": (nil, QueryCompiler.intervals),
   ]
 
-  private static let missing: Set<String> = [
+  private static let unsupportedKinds: Set<String> = [
     "field_masking_span", "span_field_masking", "shape", "geo_polygon", "geo_grid",
     "combined_fields", "sparse_vector", "text_expansion", "semantic", "weighted_tokens", "rule",
     "common", "type",
   ]
 
-  static var names: [String] { (Array(makers.keys) + fieldMakers.keys + spanKinds).sorted() }
+  static var names: [String] { (Array(factories.keys) + fieldFactories.keys + spanKinds).sorted() }
 
   /// - Parameter boost: the combined boost of all enclosing queries.
-  func compile(_ json: JSON, boost: Float = 1) throws(SearchFault) -> Plan {
-    try clause(json) { (kind, body) throws(SearchFault) in
-      if let maker = Self.makers[kind] {
-        return try Options.read(body, of: .query(kind)) { (options) throws(SearchFault) in
+  func compile(_ json: JSON, boost: Float = 1) throws(SearchError) -> Plan {
+    try clause(json) { (kind, body) throws(SearchError) in
+      if let maker = Self.factories[kind] {
+        return try Options.read(body, of: .query(kind)) { (options) throws(SearchError) in
           try labeled(options, boost, maker(self))
         }
       }
-      guard let maker = Self.fieldMakers[kind] else { return try spanQuery(kind, body, boost) }
-      return try Options.read(body, of: .query(kind)) { (outer) throws(SearchFault) in
+      guard let maker = Self.fieldFactories[kind] else { return try spanQuery(kind, body, boost) }
+      return try Options.read(body, of: .query(kind)) { (outer) throws(SearchError) in
         // A field may itself be named `boost`.
-        let (name, value) = try Self.field(in: outer, kind, isAlone: body.members.count == 1)
+        let (name, value) = try Self.field(in: outer, kind, isOnlyKey: body.members.count == 1)
         let json = try Self.expanded(value, kind, shorthand: maker.shorthand)
-        return try labeled(outer, boost) { (_, boost) throws(SearchFault) in
-          try Options.read(json, of: .query(kind)) { (options) throws(SearchFault) in
-            try labeled(options, boost) { (options, boost) throws(SearchFault) in
+        return try labeled(outer, boost) { (_, boost) throws(SearchError) in
+          try Options.read(json, of: .query(kind)) { (options) throws(SearchError) in
+            try labeled(options, boost) { (options, boost) throws(SearchError) in
               try maker.make(self)(name, options, boost)
             }
           }
@@ -109,13 +109,13 @@ final class QueryCompiler {
   }
 
   /// Compiles an alias filter or a percolator query, which an earlier release may have accepted.
-  func compile(stored json: JSON) throws(SearchFault) -> Plan {
-    try Options.readingStored { () throws(SearchFault) in try compile(json) }
+  func compile(stored json: JSON) throws(SearchError) -> Plan {
+    try Options.readingStored { () throws(SearchError) in try compile(json) }
   }
 
   /// Checks the form `{"KIND": body}` and the limits on the size of a query.
-  func clause<Value>(_ json: JSON, _ read: (String, JSON) throws(SearchFault) -> Value)
-    throws(SearchFault) -> Value
+  func clause<Value>(_ json: JSON, _ read: (String, JSON) throws(SearchError) -> Value)
+    throws(SearchError) -> Value
   {
     guard json.isObject else {
       throw .parsing("[_na] query malformed, must start with start_object")
@@ -124,9 +124,11 @@ final class QueryCompiler {
       throw .illegalArgument("query malformed, empty clause found")
     }
     let kind = member.name
-    guard Self.makers[kind] != nil || Self.fieldMakers[kind] != nil || Self.spanKinds.contains(kind)
+    guard
+      Self.factories[kind] != nil || Self.fieldFactories[kind] != nil
+        || Self.spanKinds.contains(kind)
     else {
-      if Self.missing.contains(kind) { throw .unsupported("the query [\(kind)]") }
+      if Self.unsupportedKinds.contains(kind) { throw .unsupported("the query [\(kind)]") }
       let nearest = NearestName.find(kind, among: Self.names)
       throw .parsing("unknown query [\(kind)]" + (nearest.map { " did you mean [\($0)]?" } ?? ""))
     }
@@ -141,14 +143,14 @@ final class QueryCompiler {
     return try read(kind, member.value)
   }
 
-  static var tooManyClauses: SearchFault {
-    SearchFault("too_many_clauses", "maxClauseCount is set to \(clauseCountMax)")
+  static var tooManyClauses: SearchError {
+    SearchError("too_many_clauses", "maxClauseCount is set to \(clauseCountMax)")
   }
 
   /// Reads `boost` and `_name`, which every query has.
   func labeled(
-    _ options: Options, _ boost: Float, _ make: (Options, Float) throws(SearchFault) -> Plan
-  ) throws(SearchFault) -> Plan {
+    _ options: Options, _ boost: Float, _ make: (Options, Float) throws(SearchError) -> Plan
+  ) throws(SearchError) -> Plan {
     let own = try options.float("boost") ?? 1
     guard own.isFinite else { throw .illegalArgument("[boost] must be finite, got \(own)") }
     guard own >= 0 else {
@@ -162,15 +164,16 @@ final class QueryCompiler {
     return plan
   }
 
-  func compileAll(_ json: JSON?, boost: Float = 1) throws(SearchFault) -> [Plan] {
-    try (json?.list ?? []).map { (part) throws(SearchFault) in try compile(part, boost: boost) }
+  func compileAll(_ json: JSON?, boost: Float = 1) throws(SearchError) -> [Plan] {
+    try (json?.list ?? []).map { (part) throws(SearchError) in try compile(part, boost: boost) }
   }
 
   /// Extracts a query's field and value: its only key that is not an option.
-  static func field(in options: Options, _ kind: String, isAlone: Bool = false) throws(SearchFault)
+  static func field(in options: Options, _ kind: String, isOnlyKey: Bool = false)
+    throws(SearchError)
     -> (name: String, value: JSON)
   {
-    let members = options.rest { isAlone || $0.name != "boost" && $0.name != "_name" }
+    let members = options.remaining { isOnlyKey || $0.name != "boost" && $0.name != "_name" }
     guard let member = members.first, !member.name.isEmpty else {
       throw .illegalArgument("field name is null or empty")
     }
@@ -183,7 +186,7 @@ final class QueryCompiler {
   }
 
   /// Turns the short form of a query's options into the long one.
-  static func expanded(_ value: JSON, _ kind: String, shorthand: String?) throws(SearchFault)
+  static func expanded(_ value: JSON, _ kind: String, shorthand: String?) throws(SearchError)
     -> JSON
   {
     guard !value.isObject, let shorthand else { return value }
@@ -193,13 +196,13 @@ final class QueryCompiler {
 
   /// A filter that gives all of its matches the same score.
   func filter(
-    _ score: Float, _ find: @escaping (SegmentReader) throws(SearchFault) -> [UInt32]
+    _ score: Float, _ find: @escaping (SegmentReader) throws(SearchError) -> [UInt32]
   ) -> Plan { .filter(score: score, find) }
 
   /// - Throws: if `search.allow_expensive_queries` is false.
-  func checkExpensive(_ what: String, _ more: String = "") throws(SearchFault) {
+  func checkExpensive(_ what: String, _ more: String = "") throws(SearchError) {
     guard context.allowsExpensiveQueries else {
-      throw SearchFault(
+      throw SearchError(
         "exception",
         "\(what) cannot be executed when 'search.allow_expensive_queries' is set to false."
           + more)
@@ -207,16 +210,16 @@ final class QueryCompiler {
   }
 
   /// An error that depends on the index, as opposed to one in the syntax of the request.
-  func shardFault(_ reason: String, cause: SearchFault? = nil) -> SearchFault {
-    SearchFault("query_shard_exception", reason, index: index.name, cause: cause)
+  func shardError(_ reason: String, cause: SearchError? = nil) -> SearchError {
+    SearchError("query_shard_exception", reason, index: index.name, cause: cause)
   }
 
-  func queryFault(_ cause: SearchFault) -> SearchFault {
+  func queryError(_ cause: SearchError) -> SearchError {
     guard cause.type != "query_shard_exception" else { return cause }
-    return shardFault("failed to create query: \(cause.reason)", cause: cause)
+    return shardError("failed to create query: \(cause.reason)", cause: cause)
   }
 }
 
 extension Options {
-  func float(_ name: String) throws(SearchFault) -> Float? { try double(name).map { Float($0) } }
+  func float(_ name: String) throws(SearchError) -> Float? { try double(name).map { Float($0) } }
 }

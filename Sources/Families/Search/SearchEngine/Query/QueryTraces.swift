@@ -8,7 +8,7 @@ struct QueryTraces {
   var named: [(name: String, plan: Plan, scope: String?)] = []
   var innerHits: [InnerHits] = []
   /// For each `percolate` query: its name in `fields`, and the slots that a stored query matches.
-  var slots: [(name: String, find: (SegmentReader, UInt32) throws(SearchFault) -> [Int])] = []
+  var slots: [(name: String, find: (SegmentReader, UInt32) throws(SearchError) -> [Int])] = []
 }
 
 /// A part of a query that the highlighter looks for in a text.

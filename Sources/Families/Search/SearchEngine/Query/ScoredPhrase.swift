@@ -1,14 +1,14 @@
 /// A phrase query: terms at adjacent positions, or nearby ones with slop.
 struct ScoredPhrase {
   /// One position of the phrase, with the terms that may occur there.
-  struct Place {
+  struct Slot {
     var terms: [[UInt8]]
     /// The position relative to the first word.
     var offset: Int
   }
 
   var field: String
-  var places: [Place]
+  var slots: [Slot]
   /// The maximum number of position moves allowed in a match.
   var slop: Int
   var weight: Float
@@ -16,7 +16,7 @@ struct ScoredPhrase {
 
   func matches(in segment: Segment) -> Matches {
     guard let field = segment.fields[field] else { return Matches() }
-    let runs = places.map { PositionRun(of: $0.terms, in: field.terms) }
+    let runs = slots.map { PositionRun(of: $0.terms, in: field.terms) }
     guard runs.allSatisfy({ $0.count > 0 }) else { return Matches() }
     // Start with the rarest word, which leaves the fewest candidates.
     let order = runs.indices.sorted { (runs[$0].count, $0) < (runs[$1].count, $1) }
@@ -28,23 +28,23 @@ struct ScoredPhrase {
       scores.append(weight * norms.saturation(frequency, lengths, document))
     }
     if slop > 0 {
-      loose(runs, order, add)
+      matchSloppy(runs, order, add)
     } else {
       let first = order[0]
       let found = order.dropFirst().reduce(runs[first]) { found, next in
         found.count == 0
           ? found
-          : found.joined(runs[next], distance: places[next].offset - places[first].offset)
+          : found.joined(runs[next], distance: slots[next].offset - slots[first].offset)
       }
-      for place in found.range {
-        add(found.documents[place], Float(found.positions(at: place).count))
+      for position in found.range {
+        add(found.documents[position], Float(found.positions(at: position).count))
       }
     }
     return Matches(documents, scores: scores)
   }
 
   /// Matches a sloppy phrase in the documents that contain all of its words.
-  private func loose(
+  private func matchSloppy(
     _ runs: [PositionRun], _ order: [Int], _ add: (UInt32, Float) -> Void
   ) {
     var cursors = runs.map(\.range.lowerBound)
@@ -60,9 +60,9 @@ struct ScoredPhrase {
         guard run.documents[cursors[index]] == document else { continue search }
       }
       let positions = runs.indices.map { index in
-        runs[index].positions(at: cursors[index]).map { Int($0) - places[index].offset }
+        runs[index].positions(at: cursors[index]).map { Int($0) - slots[index].offset }
       }
-      var window = Window(positions, places.map(\.offset), repeats)
+      var window = Window(positions, slots.map(\.offset), repeats)
       let frequency = window.frequency(slop: slop)
       if frequency > 0 { add(document, frequency) }
     }
@@ -71,11 +71,11 @@ struct ScoredPhrase {
   /// For each slot, the other slots that share one of its terms.
   private var repeats: [[Int]] {
     var users: [[UInt8]: [Int]] = [:]
-    for (index, place) in places.enumerated() {
-      for term in place.terms { users[term, default: []].append(index) }
+    for (index, slot) in slots.enumerated() {
+      for term in slot.terms { users[term, default: []].append(index) }
     }
-    return places.indices.map { index in
-      places[index].terms.flatMap { users[$0] ?? [] }.filter { $0 != index }.sorted().unique
+    return slots.indices.map { index in
+      slots[index].terms.flatMap { users[$0] ?? [] }.filter { $0 != index }.sorted().unique
     }
   }
 

@@ -36,14 +36,14 @@ final class SearchContext {
     min(clusterSetting("search.max_buckets")?.int ?? 65_535, 10_000_000)
   }
 
-  func addBuckets(_ count: Int) throws(SearchFault) {
+  func addBuckets(_ count: Int) throws(SearchError) {
     bucketCount += count
     try checkBucketLimit(bucketCount)
     try PlanRunner.poll(budget, taking: count * Self.bucketSizeBytes)
   }
 
   /// - Throws: if `count` exceeds the bucket limit or the available memory.
-  func checkBuckets(_ count: Int) throws(SearchFault) {
+  func checkBuckets(_ count: Int) throws(SearchError) {
     try checkBucketLimit(count)
     // Callers pass a growing count, so check memory only at intervals.
     let isDue = count > admittedBucketCount
@@ -51,9 +51,9 @@ final class SearchContext {
     if isDue { admittedBucketCount = count + count / 8 }
   }
 
-  private func checkBucketLimit(_ count: Int) throws(SearchFault) {
+  private func checkBucketLimit(_ count: Int) throws(SearchError) {
     guard count <= bucketCountMax else {
-      throw SearchFault(
+      throw SearchError(
         "too_many_buckets_exception",
         "Trying to create too many buckets. Must be less than or equal to: [\(bucketCountMax)] but "
           + "was [\(count)]. This limit can be set by changing the [search.max_buckets] "
@@ -62,12 +62,12 @@ final class SearchContext {
 
   }
 
-  func script(_ json: JSON) throws(SearchFault) -> Script {
+  func script(_ json: JSON) throws(SearchError) -> Script {
     try Script(json, budget) { self.catalog.entries["script"]?[$0] }
   }
 
   /// The source of the document that a query refers to; nil if it does not exist.
-  func source(of id: String, in name: String, routing: String?) throws(SearchFault) -> JSON? {
+  func source(of id: String, in name: String, routing: String?) throws(SearchError) -> JSON? {
     let aliased = catalog.owners(ofAlias: name)
     guard let index = catalog.indices[name] ?? (aliased.count == 1 ? aliased.first : nil) else {
       throw .noIndex(name)

@@ -12,16 +12,16 @@ final class SegmentFilter {
     (self.plan, self.budget, self.scope) = (plan, budget, scope)
   }
 
-  func contains(_ document: UInt32, in reader: SegmentReader) throws(SearchFault) -> Bool {
+  func contains(_ document: UInt32, in reader: SegmentReader) throws(SearchError) -> Bool {
     try contains(document, reader.segment.number) { reader }
   }
 
-  func contains(_ document: UInt32, in segment: Segment) throws(SearchFault) -> Bool {
+  func contains(_ document: UInt32, in segment: Segment) throws(SearchError) -> Bool {
     try contains(document, segment.number) { SegmentReader(segment) }
   }
 
   private func contains(_ document: UInt32, _ segment: Int, _ reader: () -> SegmentReader)
-    throws(SearchFault) -> Bool
+    throws(SearchError) -> Bool
   {
     if let known = found[segment] { return known.score(of: document) != nil }
     var runner = PlanRunner(reader: reader(), budget: budget)

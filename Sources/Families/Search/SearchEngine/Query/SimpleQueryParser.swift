@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension QueryCompiler {
-  func simpleQueryString(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func simpleQueryString(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     guard let text = try options.text("query") else {
       throw .parsing("[simple_query_string] query text missing")
     }
@@ -48,7 +48,7 @@ private struct SimpleQueryParser {
 
     init(rawValue: Int) { self.rawValue = rawValue }
 
-    init(_ options: Options) throws(SearchFault) {
+    init(_ options: Options) throws(SearchError) {
       let text = try options.text("flags") ?? ""
       self.init(rawValue: text.isEmpty ? -1 : Int(text) ?? 0)
       for name in text.uppercased().split(separator: "|") where Int(text) == nil {
@@ -78,19 +78,19 @@ private struct SimpleQueryParser {
       if nextNeedsAll == nil, !clauses.isEmpty { nextNeedsAll = needsAll }
     }
 
-    mutating func add(_ clause: Plan, needsAllByDefault: Bool) throws(SearchFault) {
+    mutating func add(_ clause: Plan, needsAllByDefault: Bool) throws(SearchError) {
       let next = nextNeedsAll ?? needsAllByDefault
       if next != needsAll, clauses.count > 1, let plan {
         clauses = [plan]
         nestingDepth += 1
       }
-      guard nestingDepth <= 100 else { throw SimpleQueryParser.tooDeep }
+      guard nestingDepth <= 100 else { throw SimpleQueryParser.nestingError }
       clauses.append(clause)
       (needsAll, nextNeedsAll) = (next, nil)
     }
   }
 
-  private static var tooDeep: SearchFault {
+  private static var nestingError: SearchError {
     .illegalArgument("The query is nested deeper than 100")
   }
 
@@ -116,8 +116,8 @@ private struct SimpleQueryParser {
     return flag.flatMap { flags.contains($0) ? $0 : nil }
   }
 
-  func group(_ text: Text, depth: Int = 0) throws(SearchFault) -> Plan? {
-    guard depth <= 20 else { throw Self.tooDeep }
+  func group(_ text: Text, depth: Int = 0) throws(SearchError) -> Plan? {
+    guard depth <= 20 else { throw Self.nestingError }
     var (rest, chain, isNegated) = (text, Chain(), false)
     while let next = rest.first {
       if next == "-", flags.contains(.not) {
@@ -149,26 +149,26 @@ private struct SimpleQueryParser {
 
   /// Reads through the closing quote or parenthesis.
   /// - Returns: nil, having read nothing, if there is none.
-  private func enclosed(_ rest: inout Text, isPhrase: Bool) throws(SearchFault) -> Text? {
+  private func enclosed(_ rest: inout Text, isPhrase: Bool) throws(SearchError) -> Text? {
     try PlanRunner.poll(search.compiler.context.budget, taking: rest.count)
-    var (place, depth) = (rest.startIndex, 1)
-    while place < rest.endIndex {
-      switch rest[place] {
-      case "\\" where flags.contains(.escape): place += 1
+    var (position, depth) = (rest.startIndex, 1)
+    while position < rest.endIndex {
+      switch rest[position] {
+      case "\\" where flags.contains(.escape): position += 1
       case "(" where !isPhrase: depth += 1
       case isPhrase ? "\"" : ")": depth -= 1
       default: break
       }
       if depth == 0 {
-        defer { rest = rest[(place + 1)...] }
-        return rest[..<place]
+        defer { rest = rest[(position + 1)...] }
+        return rest[..<position]
       }
-      place += 1
+      position += 1
     }
     return nil
   }
 
-  private func phrase(_ text: Text, _ rest: inout Text) throws(SearchFault) -> Plan? {
+  private func phrase(_ text: Text, _ rest: inout Text) throws(SearchError) -> Plan? {
     var (words, inner) = ("", text)
     while let next = inner.popFirst() {
       let isEscape = next == "\\" && flags.contains(.escape)
@@ -178,7 +178,7 @@ private struct SimpleQueryParser {
     return words.isEmpty ? nil : try search.phrase(words, slop: slop, boost)
   }
 
-  private func word(_ rest: inout Text) throws(SearchFault) -> Plan? {
+  private func word(_ rest: inout Text) throws(SearchError) -> Plan? {
     var (word, isPrefix) = ("", false)
     while let next = rest.first, separator(next) == nil {
       if next == "~", !word.isEmpty, flags.contains(.fuzzy) {

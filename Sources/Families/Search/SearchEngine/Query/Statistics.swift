@@ -7,13 +7,13 @@ extension QueryCompiler {
       }
       let postings = terms.postings(of: number)
       return sum
-        + (reader.isWhole
+        + (reader.hasNoDeletions
           ? postings.count : postings.count(where: { reader.live[terms.documents[$0]] }))
     }
   }
 
   /// The number of documents with terms in a field, and their total number of terms.
-  func extent(of field: Field) -> (documentCount: Int, termCount: Int) {
+  func statistics(of field: Field) -> (documentCount: Int, termCount: Int) {
     var (count, total) = (0, 0)
     for reader in readers {
       guard let index = reader.segment.fields[field.name] else { continue }
@@ -32,14 +32,14 @@ extension QueryCompiler {
   /// The number of documents that have a field, and its length normalization.
   func weights(of field: Field) -> (documentCount: Int, norms: LengthWeights) {
     if let known = fieldWeights[field.name] { return known }
-    let (count, total) = extent(of: field)
+    let (count, total) = statistics(of: field)
     let average = count == 0 ? 1 : Float(total) / Float(count)
     let weights = (count, LengthWeights(field, in: index, averageLength: average))
     fieldWeights[field.name] = weights
     return weights
   }
 
-  private func noteLookup(of bytes: [UInt8], in field: Field, frequency: Int, of count: Int) {
+  private func recordLookup(of bytes: [UInt8], in field: Field, frequency: Int, of count: Int) {
     guard lookups.count < SearchRecord.termCountMax else { return }
     lookups.append(
       .init(field: field.name, bytes: bytes, documentFrequency: frequency, documentCount: count))
@@ -47,17 +47,17 @@ extension QueryCompiler {
 
   /// The inverse document frequency of a term; 0 if no document has it.
   /// - Parameter frequency: replaces the term's own document frequency.
-  func rarity(of bytes: [UInt8], in field: Field, frequency: Int? = nil) -> Float {
+  func idf(of bytes: [UInt8], in field: Field, frequency: Int? = nil) -> Float {
     let count = weights(of: field).documentCount
     let own = frequency ?? self.frequency(of: bytes, in: field.name)
-    noteLookup(of: bytes, in: field, frequency: own, of: count)
-    return own > 0 ? LengthWeights.rarity(documentCount: max(count, own), frequency: own) : 0
+    recordLookup(of: bytes, in: field, frequency: own, of: count)
+    return own > 0 ? LengthWeights.idf(documentCount: max(count, own), frequency: own) : 0
   }
 
   /// The scored plan for a term. The caller decides whether it is highlighted.
   func scored(_ bytes: [UInt8], in field: Field, boost: Float, frequency: Int? = nil) -> Plan {
     let norms = weights(of: field).norms
-    let rarity = rarity(of: bytes, in: field, frequency: frequency)
+    let rarity = idf(of: bytes, in: field, frequency: frequency)
     guard rarity > 0 else { return .nothing }
     return .term(
       ScoredTerm(
@@ -70,13 +70,13 @@ extension QueryCompiler {
       guard let index = reader.segment.fields[field.name], let numbers = index.numbers else {
         return sum
       }
-      if reader.isWhole, numbers.isSingle {
+      if reader.hasNoDeletions, numbers.isSingleValued {
         return sum + numbers.values.count(where: { $0 == value })
       }
       return sum + index.documents.count(where: { reader.live[$0] && numbers[$0].contains(value) })
     }
     let (count, norms) = weights(of: field)
-    let rarity = LengthWeights.rarity(documentCount: count, frequency: frequency)
+    let rarity = LengthWeights.idf(documentCount: count, frequency: frequency)
     return norms.weight(boost, rarity) * norms.saturation(1, [], 0)
   }
 
@@ -84,7 +84,7 @@ extension QueryCompiler {
   /// the IDF.
   func scored(synonyms: [[UInt8]], in field: Field, boost: Float) -> Plan {
     let norms = weights(of: field).norms
-    let rarities = synonyms.map { rarity(of: $0, in: field) }
+    let rarities = synonyms.map { idf(of: $0, in: field) }
     guard let rarity = rarities.filter({ $0 > 0 }).min() else { return .nothing }
     let weight = norms.weight(boost, rarity)
     let words = synonyms.map { "\(field.name):\(String(decoding: $0, as: UTF8.self))" }
@@ -100,12 +100,12 @@ extension QueryCompiler {
     }
   }
 
-  func scored(_ places: [ScoredPhrase.Place], in field: Field, slop: Int, boost: Float) -> Plan {
+  func scored(_ slots: [ScoredPhrase.Slot], in field: Field, slop: Int, boost: Float) -> Plan {
     let norms = weights(of: field).norms
-    let rarity = places.flatMap(\.terms).reduce(0) { $0 + self.rarity(of: $1, in: field) }
+    let rarity = slots.flatMap(\.terms).reduce(0) { $0 + self.idf(of: $1, in: field) }
     return .phrase(
       ScoredPhrase(
-        field: field.name, places: places, slop: slop, weight: norms.weight(boost, rarity),
+        field: field.name, slots: slots, slop: slop, weight: norms.weight(boost, rarity),
         norms: norms))
   }
 
@@ -125,7 +125,7 @@ extension QueryCompiler {
 
   /// The first terms of all segments that match a pattern, each once, in order.
   func terms(matching pattern: TermPattern, in field: String, countMax: Int = .max)
-    throws(SearchFault) -> [[UInt8]]
+    throws(SearchError) -> [[UInt8]]
   {
     var found: Set<[UInt8]> = []
     for reader in readers {
@@ -140,6 +140,6 @@ extension QueryCompiler {
 
 extension SegmentReader {
   fileprivate func liveCount(of documents: [UInt32]) -> Int {
-    isWhole ? documents.count : documents.count(where: { live[$0] })
+    hasNoDeletions ? documents.count : documents.count(where: { live[$0] })
   }
 }

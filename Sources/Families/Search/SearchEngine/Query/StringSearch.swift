@@ -19,7 +19,7 @@ struct StringSearch {
   private let quoteSuffix: String?
 
   /// Reads the options that both queries have.
-  init(_ compiler: QueryCompiler, _ names: [String], _ options: Options) throws(SearchFault) {
+  init(_ compiler: QueryCompiler, _ names: [String], _ options: Options) throws(SearchError) {
     self.compiler = compiler
     self.names = compiler.defaultFields(names)
     fields = try compiler.weighted(self.names)
@@ -32,11 +32,11 @@ struct StringSearch {
     fuzziness = try Fuzziness()
     fuzziness.prefixLength = try options.int("fuzzy_prefix_length", from: 0) ?? 0
     fuzziness.expansionCountMax = try options.int("fuzzy_max_expansions", from: 1) ?? 50
-    fuzziness.allowsSwaps = try options.flag("fuzzy_transpositions") ?? true
+    fuzziness.allowsTranspositions = try options.flag("fuzzy_transpositions") ?? true
   }
 
   /// A copy of this search, restricted to the fields that match a pattern in the query text.
-  func searching(_ pattern: String) throws(SearchFault) -> StringSearch {
+  func searching(_ pattern: String) throws(SearchError) -> StringSearch {
     var search = self
     search.names = [pattern]
     search.fields =
@@ -44,14 +44,14 @@ struct StringSearch {
     return search
   }
 
-  func words(_ text: String, _ boost: Float) throws(SearchFault) -> Plan? {
+  func words(_ text: String, _ boost: Float) throws(SearchError) -> Plan? {
     if zone != nil, fields.count == 1, compiler.mapping.field(fields[0].name)?.type.isDate == true {
       return try range(RangeBounds(low: .string(text), high: .string(text)), boost)
     }
     return try compiler.text(text, in: fields, query, boost: boost)
   }
 
-  func phrase(_ text: String, slop: Int, _ boost: Float) throws(SearchFault) -> Plan? {
+  func phrase(_ text: String, slop: Int, _ boost: Float) throws(SearchError) -> Plan? {
     var query = query
     query.combine(by: .phrase, tieBreaker: phraseTieBreaker ?? query.tieBreaker)
     (query.slop, query.analyzer) = (slop, quoteAnalyzer ?? query.analyzer)
@@ -59,12 +59,12 @@ struct StringSearch {
     return try compiler.text(text, in: fields, query, boost: boost)
   }
 
-  private func eachField(_ boost: Float, _ make: (Field, Float) throws(SearchFault) -> Plan?)
-    throws(SearchFault) -> Plan?
+  private func eachField(_ boost: Float, _ make: (Field, Float) throws(SearchError) -> Plan?)
+    throws(SearchError) -> Plan?
   {
     guard !fields.isEmpty else { return .nothing }
-    let plans = try fields.gathered { (name) throws(SearchFault) in
-      try QueryCompiler.lenient(query.isLenient) { () throws(SearchFault) in
+    let plans = try fields.typedCompactMap { (name) throws(SearchError) in
+      try QueryCompiler.lenient(query.isLenient) { () throws(SearchError) in
         // Metadata fields, such as `_index`, are not in the mapping.
         let field = try compiler.mapping.field(name.name).orMake(
           Field(name.name, .keyword, .object([])))
@@ -74,15 +74,15 @@ struct StringSearch {
     return .best(of: plans, others: query.tieBreaker)
   }
 
-  private func normalized(_ text: String, _ field: Field) throws(SearchFault) -> String {
+  private func normalized(_ text: String, _ field: Field) throws(SearchError) -> String {
     guard field.type.isText else { return text }
     return try compiler.normalized(text, field, analyzer: query.analyzer)
   }
 
   func pattern(_ kind: QueryCompiler.PatternQuery.Kind, _ text: String, _ boost: Float)
-    throws(SearchFault) -> Plan?
+    throws(SearchError) -> Plan?
   {
-    try eachField(boost) { (field, boost) throws(SearchFault) in
+    try eachField(boost) { (field, boost) throws(SearchError) in
       if kind == .prefix, analyzesPrefixes, field.type.isText {
         return try analyzedPrefix(text, field, boost)
       }
@@ -90,25 +90,27 @@ struct StringSearch {
         kind == .prefix || !field.type.isText
         ? try normalized(text, field)
         : try compiler.normalized(glob: text, field, analyzer: query.analyzer)
-      return try compiler.multiple(
+      return try compiler.multiTerm(
         .init(kind: kind, text: text, rewrite: rewrite), in: field.name, boost: boost)
     }
   }
 
   /// The last token of the text is a prefix, and the others are terms.
-  private func analyzedPrefix(_ text: String, _ field: Field, _ boost: Float) throws(SearchFault)
+  private func analyzedPrefix(_ text: String, _ field: Field, _ boost: Float) throws(SearchError)
     -> Plan?
   {
     let analyzer = try compiler.analyzer(for: field, query)
     let tokens = try analyzer?.tokens(in: text, compiler.context.budget) ?? []
-    let parts = try TokenGraph(tokens.map(\.alone)).parts
+    let parts = try TokenGraph(tokens.map(\.withUnitLength)).parts
     guard let last = parts.last else { return nil }
     var plans = parts.dropLast().map { part -> Plan in
-      for term in part.terms { compiler.want(.term(term), in: field.name, boost: boost) }
+      for term in part.terms {
+        compiler.addHighlightTerm(.term(term), in: field.name, boost: boost)
+      }
       return compiler.scored(synonyms: part.terms, in: field, boost: boost)
     }
-    let prefixes = try last.terms.map { (term) throws(SearchFault) in
-      try compiler.multiple(TermPattern(startingWith: term, nil), in: field, rewrite, boost: boost)
+    let prefixes = try last.terms.map { (term) throws(SearchError) in
+      try compiler.multiTerm(TermPattern(startingWith: term, nil), in: field, rewrite, boost: boost)
     }
     if plans.isEmpty, prefixes.count == 1 { return prefixes[0] }
     plans.append(.best(prefixes, others: 1))
@@ -116,16 +118,16 @@ struct StringSearch {
   }
 
   /// - Parameter distance: nil for the query's `fuzziness`.
-  func fuzzy(_ text: String, distance: String?, _ boost: Float) throws(SearchFault) -> Plan? {
+  func fuzzy(_ text: String, distance: String?, _ boost: Float) throws(SearchError) -> Plan? {
     var fuzziness = fuzziness
     if let distance { try fuzziness.setDistance(distance) }
-    return try eachField(boost) { (field, boost) throws(SearchFault) in
+    return try eachField(boost) { (field, boost) throws(SearchError) in
       try compiler.fuzzy(try normalized(text, field), in: field.name, fuzziness, boost: boost)
     }
   }
 
-  func range(_ bounds: RangeBounds, _ boost: Float) throws(SearchFault) -> Plan? {
-    try eachField(boost) { (field, boost) throws(SearchFault) in
+  func range(_ bounds: RangeBounds, _ boost: Float) throws(SearchError) -> Plan? {
+    try eachField(boost) { (field, boost) throws(SearchError) in
       var own = bounds
       own.zone = zone ?? .utc
       if let low = bounds.low?.text { own.low = .string(try normalized(low, field)) }

@@ -48,7 +48,7 @@ struct TermDisjunction {
   var count: Int {
     var found = DocumentBits(noneOf: reader.segment.count)
     for term in terms { for document in term.documents { found.insert(document) } }
-    return reader.isWhole ? found.count : found.documents.count { reader.live[$0] }
+    return reader.hasNoDeletions ? found.count : found.documents.count { reader.live[$0] }
   }
 
   /// A subset of the matches that includes the best `count`.

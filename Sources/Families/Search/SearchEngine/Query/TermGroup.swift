@@ -19,7 +19,7 @@ final class TermGroup {
   static func matches(
     of groups: [TermGroup], in segment: Segment, _ budget: StatementBudget,
     _ score: (UInt32, Positions) -> Float?
-  ) throws(SearchFault) -> Matches {
+  ) throws(SearchError) -> Matches {
     var runs: [ObjectIdentifier: PositionRun] = [:]
     var candidates = DocumentBits(noneOf: segment.count)
     for group in groups where runs[ObjectIdentifier(group)] == nil {
@@ -34,10 +34,10 @@ final class TermGroup {
       try PlanRunner.poll(budget, taking: 256 * groups.count)
       let found = score(document) { group in
         guard let run = runs[ObjectIdentifier(group)] else { return [] }
-        let place = run.documents.lowerBound(
+        let position = run.documents.lowerBound(
           document, from: run.range.lowerBound, to: run.range.upperBound)
-        guard run.range.contains(place), run.documents[place] == document else { return [] }
-        return run.positions(at: place).map { Int($0) }
+        guard run.range.contains(position), run.documents[position] == document else { return [] }
+        return run.positions(at: position).map { Int($0) }
       }
       guard let found else { continue }
       documents.append(document)

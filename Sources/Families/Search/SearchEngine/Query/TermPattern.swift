@@ -4,7 +4,7 @@ import TextAnalysis
 
 /// Selects the terms of a query such as `prefix`, `wildcard` or `regexp`.
 struct TermPattern {
-  typealias Test = ([UInt8]) throws(SearchFault) -> Bool
+  typealias Test = ([UInt8]) throws(SearchError) -> Bool
 
   /// Every matching term starts with these bytes, so only a range of the dictionary is read.
   private let prefix: [UInt8]
@@ -34,19 +34,19 @@ struct TermPattern {
   static func lowercased(_ bytes: some Sequence<UInt8>) -> [UInt8] { bytes.map(ASCII.lowercased) }
 
   static func regexp(_ pattern: Pattern, _ budget: StatementBudget) -> TermPattern {
-    TermPattern { (term) throws(SearchFault) in try pattern.hasMatch(in: term, budget) }
+    TermPattern { (term) throws(SearchError) in try pattern.hasMatch(in: term, budget) }
   }
 
-  func matches(_ term: [UInt8]) throws(SearchFault) -> Bool {
+  func matches(_ term: [UInt8]) throws(SearchError) -> Bool {
     guard term.starts(with: prefix) else { return false }
     return try test?(term) ?? true
   }
 
   /// The numbers of the matching terms, in order.
-  func numbers(in terms: TermIndex, _ budget: StatementBudget) throws(SearchFault) -> [Int] {
+  func numbers(in terms: TermIndex, _ budget: StatementBudget) throws(SearchError) -> [Int] {
     let range = terms.terms(withPrefix: prefix)
     guard let test else { return Array(range) }
-    return try range.kept { (term) throws(SearchFault) in
+    return try range.typedFilter { (term) throws(SearchError) in
       if term % 4096 == 0 { try PlanRunner.poll(budget) }
       return try test(Array(terms[term]))
     }
@@ -65,7 +65,7 @@ enum TermRewrite {
   /// The sum of the scores of the first terms, all using the highest document frequency among them.
   case topBlended(Int)
 
-  init?(_ options: Options, _ name: String = "rewrite") throws(SearchFault) {
+  init?(_ options: Options, _ name: String = "rewrite") throws(SearchError) {
     guard let text = try options.text(name) else { return nil }
     let stem = text.prefix { !$0.isNumber }
     switch (stem, Int32(text.dropFirst(stem.count)).map(Int.init)) {
@@ -97,13 +97,13 @@ struct Fuzziness {
   private var bounds = (3, 6)
   var prefixLength = 0
   var expansionCountMax = 50
-  var allowsSwaps = true
+  var allowsTranspositions = true
   var rewrite: TermRewrite?
 
   /// - Parameter text: the value of `fuzziness`; nil for `AUTO`.
-  init(_ text: String? = nil) throws(SearchFault) { try setDistance(text ?? "AUTO") }
+  init(_ text: String? = nil) throws(SearchError) { try setDistance(text ?? "AUTO") }
 
-  mutating func setDistance(_ text: String) throws(SearchFault) {
+  mutating func setDistance(_ text: String) throws(SearchError) {
     let parts = text.dropFirst(5).split(separator: ",").compactMap { Int($0) }
     if text.uppercased() == "AUTO" {
       fixed = nil
@@ -124,7 +124,7 @@ struct Fuzziness {
     let length = String(decoding: word, as: UTF8.self).unicodeScalars.count
     return LevenshteinAutomaton(
       word, within: distance(forLength: length),
-      prefixLength: prefixLength, allowsSwaps: allowsSwaps)
+      prefixLength: prefixLength, allowsTranspositions: allowsTranspositions)
   }
 
   func pattern(for word: [UInt8]) -> TermPattern {

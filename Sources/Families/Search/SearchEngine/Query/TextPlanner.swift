@@ -11,7 +11,7 @@ struct TextPlanner {
   let query: TextQuery
 
   /// - Returns: nil if the text has no tokens.
-  func plan(_ text: String, _ analyzer: Analyzer?) throws(SearchFault) -> Plan? {
+  func plan(_ text: String, _ analyzer: Analyzer?) throws(SearchError) -> Plan? {
     let whole = AnalyzedToken(bytes: Array(text.utf8), start: 0, end: text.utf8.count, position: 0)
     let graph = try TokenGraph(try analyzer?.tokens(in: text, compiler.context.budget) ?? [whole])
     guard let first = graph.parts.first else { return nil }
@@ -22,7 +22,7 @@ struct TextPlanner {
     case .words, .wordsWithPrefix:
       // A word that is followed by anything, even a space, is complete.
       let isOpen = graph.hasSidePath || graph.parts.last?.paths.last?.last?.end == text.utf8.count
-      let plans = try graph.parts.indices.map { (index) throws(SearchFault) in
+      let plans = try graph.parts.indices.map { (index) throws(SearchError) in
         let isPrefix = query.kind == .wordsWithPrefix && isOpen && index == graph.parts.count - 1
         return try plan(graph.parts[index], isPrefix: isPrefix)
       }
@@ -32,27 +32,27 @@ struct TextPlanner {
     case .phrase where graph.hasSidePath && query.slop > 0:
       return .bool(
         .init(
-          should: try graph.phrases().map { (places) throws(SearchFault) in
-            try phrase(places, slop: query.slop, hasPrefix: false)
+          should: try graph.phrases().map { (slots) throws(SearchError) in
+            try phrase(slots, slop: query.slop, hasPrefix: false)
           }))
     case .phrase, .phraseWithPrefix:
       let hasPrefix = query.kind == .phraseWithPrefix
       guard graph.hasSidePath else {
-        return try phrase(graph.places, slop: query.slop, hasPrefix: hasPrefix)
+        return try phrase(graph.slots, slop: query.slop, hasPrefix: hasPrefix)
       }
-      return try eachField { (field, boost) throws(SearchFault) in
+      return try eachField { (field, boost) throws(SearchError) in
         try compiler.plan(try span(graph, field, hasPrefix: hasPrefix), in: field, boost: boost)
       }
     }
   }
 
-  private func plan(_ part: TokenGraph.Part, isPrefix: Bool) throws(SearchFault) -> Plan {
+  private func plan(_ part: TokenGraph.Part, isPrefix: Bool) throws(SearchError) -> Plan {
     guard part.hasSidePath else { return try terms(part.terms, isPrefix: isPrefix) }
-    let plans = try part.paths.map { (path) throws(SearchFault) -> Plan in
+    let plans = try part.paths.map { (path) throws(SearchError) -> Plan in
       if query.synonymsArePhrases, path.count > 1 || isPrefix {
-        return try phrase(TokenGraph.places(path), slop: 0, hasPrefix: isPrefix)
+        return try phrase(TokenGraph.slots(path), slop: 0, hasPrefix: isPrefix)
       }
-      let words = try path.indices.map { (index) throws(SearchFault) in
+      let words = try path.indices.map { (index) throws(SearchError) in
         try terms([path[index].bytes], isPrefix: isPrefix && index == path.count - 1)
       }
       return words.count == 1 ? words[0] : .bool(.init(must: words))
@@ -60,11 +60,11 @@ struct TextPlanner {
     return plans.count == 1 ? plans[0] : .bool(.init(should: plans))
   }
 
-  private func eachField(_ make: (Field, Float) throws(SearchFault) -> Plan) throws(SearchFault)
+  private func eachField(_ make: (Field, Float) throws(SearchError) -> Plan) throws(SearchError)
     -> Plan
   {
-    let plans = try fields.map { (field, boost) throws(SearchFault) in
-      try QueryCompiler.lenient(query.isLenient) { () throws(SearchFault) in try make(field, boost)
+    let plans = try fields.map { (field, boost) throws(SearchError) in
+      try QueryCompiler.lenient(query.isLenient) { () throws(SearchError) in try make(field, boost)
       }
         ?? .nothing
     }
@@ -72,16 +72,17 @@ struct TextPlanner {
   }
 
   /// The plan for the alternative terms at one position.
-  private func terms(_ terms: [[UInt8]], isPrefix: Bool = false) throws(SearchFault) -> Plan {
+  private func terms(_ terms: [[UInt8]], isPrefix: Bool = false) throws(SearchError) -> Plan {
     guard fields.count == 1 else { return try blended(terms) }
-    return try eachField { (field, boost) throws(SearchFault) in
+    return try eachField { (field, boost) throws(SearchError) in
       let text = String(decoding: terms[0], as: UTF8.self)
       if terms.count > 1, field.type.isText || field.type.isKeyword {
-        for term in terms { compiler.want(.term(term), in: field.name, boost: boost) }
+        for term in terms { compiler.addHighlightTerm(.term(term), in: field.name, boost: boost) }
         return compiler.scored(synonyms: terms, in: field, boost: boost)
       }
       if isPrefix, field.type.isText || field.type.isKeyword {
-        return try compiler.multiple(.init(kind: .prefix, text: text), in: field.name, boost: boost)
+        return try compiler.multiTerm(
+          .init(kind: .prefix, text: text), in: field.name, boost: boost)
       }
       if let fuzziness = query.fuzziness {
         return try compiler.fuzzy(text, in: field.name, fuzziness, boost: boost)
@@ -92,26 +93,26 @@ struct TextPlanner {
 
   /// Scores terms in several fields as if each were as common as in the field that has it most.
   /// That field gets a small advantage.
-  private func blended(_ terms: [[UInt8]]) throws(SearchFault) -> Plan {
+  private func blended(_ terms: [[UInt8]]) throws(SearchError) -> Plan {
     var plans: [Plan] = []
     var found: [(term: [UInt8], field: Field, boost: Float, frequency: Int)] = []
     for (field, boost) in fields {
       for term in terms {
         guard field.type.isText || field.type.isKeyword else {
-          let plan = try QueryCompiler.lenient(query.isLenient) { () throws(SearchFault) in
+          let plan = try QueryCompiler.lenient(query.isLenient) { () throws(SearchError) in
             try compiler.term(
               .string(String(decoding: term, as: UTF8.self)), in: field.name, boost: boost)
           }
           plans.append(plan ?? .nothing)
           continue
         }
-        compiler.want(.term(term), in: field.name, boost: boost)
+        compiler.addHighlightTerm(.term(term), in: field.name, boost: boost)
         let frequency = compiler.frequency(of: term, in: field.name)
         if frequency > 0 { found.append((term, field, boost, frequency)) }
       }
     }
     let ranks = Set(found.map(\.frequency)).sorted(by: >)
-    let termCountMin = found.map { compiler.extent(of: $0.field).termCount }.min() ?? 0
+    let termCountMin = found.map { compiler.statistics(of: $0.field).termCount }.min() ?? 0
     let blended = found.map { term, field, boost, frequency in
       let raised = ranks[0] + (ranks.firstIndex(of: frequency) ?? 0)
       let limit = min(termCountMin, compiler.weights(of: field).documentCount)
@@ -121,38 +122,38 @@ struct TextPlanner {
     return .best(of: plans, others: query.tieBreaker) ?? .nothing
   }
 
-  private func phrase(_ places: [ScoredPhrase.Place], slop: Int, hasPrefix: Bool)
-    throws(SearchFault) -> Plan
+  private func phrase(_ slots: [ScoredPhrase.Slot], slop: Int, hasPrefix: Bool)
+    throws(SearchError) -> Plan
   {
-    try eachField { (field, boost) throws(SearchFault) in
+    try eachField { (field, boost) throws(SearchError) in
       guard field.type.isText || !hasPrefix else {
-        throw compiler.queryFault(
+        throw compiler.queryError(
           .illegalArgument(
             "Can only use phrase prefix queries on text fields - not on [\(field.name)] which is "
               + "of type [\(field.type.rawValue)]"))
       }
-      if places.count > 1 { try compiler.checkPositions(field, "PhraseQuery") }
-      var places = places
-      var groups = places.map { TermGroup(field.name, $0.terms) }
-      if hasPrefix, let last = places.indices.last {
-        groups[last] = try expansions(of: places[last].terms, field, query.expansionCountMax)
-        places[last].terms = groups[last].terms
+      if slots.count > 1 { try compiler.checkPositions(field, "PhraseQuery") }
+      var slots = slots
+      var groups = slots.map { TermGroup(field.name, $0.terms) }
+      if hasPrefix, let last = slots.indices.last {
+        groups[last] = try expansions(of: slots[last].terms, field, query.expansionCountMax)
+        slots[last].terms = groups[last].terms
       }
       // The highlighter lets the holes of stop words be anywhere in the phrase.
-      let holeCount = (places.last?.offset ?? 0) + 1 - places.count
+      let holeCount = (slots.last?.offset ?? 0) + 1 - slots.count
       let span = SpanQuery.near(
         groups.map { .terms($0) }, slop: slop + holeCount, isOrdered: slop == 0)
-      compiler.want(.span(span), in: field.name, boost: boost)
-      guard places.count == 1 else {
-        return compiler.scored(places, in: field, slop: slop, boost: boost)
+      compiler.addHighlightTerm(.span(span), in: field.name, boost: boost)
+      guard slots.count == 1 else {
+        return compiler.scored(slots, in: field, slop: slop, boost: boost)
       }
-      let plans = places[0].terms.map { compiler.scored($0, in: field, boost: boost) }
+      let plans = slots[0].terms.map { compiler.scored($0, in: field, boost: boost) }
       return .best(of: plans, others: 1) ?? .nothing
     }
   }
 
   private func expansions(of prefixes: [[UInt8]], _ field: Field, _ countMax: Int)
-    throws(SearchFault) -> TermGroup
+    throws(SearchError) -> TermGroup
   {
     var found: [[UInt8]] = []
     for prefix in prefixes where found.count < countMax {
@@ -166,11 +167,11 @@ struct TextPlanner {
   }
 
   /// An exact phrase with multi-word synonyms.
-  private func span(_ graph: TokenGraph, _ field: Field, hasPrefix: Bool) throws(SearchFault)
+  private func span(_ graph: TokenGraph, _ field: Field, hasPrefix: Bool) throws(SearchError)
     -> SpanQuery
   {
-    let clauses = try graph.parts.indices.map { (index) throws(SearchFault) -> SpanQuery in
-      let paths = try graph.parts[index].paths.map { (path) throws(SearchFault) -> SpanQuery in
+    let clauses = try graph.parts.indices.map { (index) throws(SearchError) -> SpanQuery in
+      let paths = try graph.parts[index].paths.map { (path) throws(SearchError) -> SpanQuery in
         var groups = path.map { TermGroup(field.name, [$0.bytes]) }
         if hasPrefix, index == graph.parts.count - 1, let last = path.last {
           groups[path.count - 1] = try expansions(of: [last.bytes], field, query.expansionCountMax)

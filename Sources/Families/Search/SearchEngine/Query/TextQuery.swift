@@ -52,7 +52,7 @@ struct TextQuery {
     self.tieBreaker = tieBreaker ?? combination.tieBreaker
   }
 
-  mutating func readOperator(_ options: Options, _ name: String) throws(SearchFault) {
+  mutating func readOperator(_ options: Options, _ name: String) throws(SearchError) {
     let word = try options.text(name)?.uppercased() ?? "OR"
     guard word == "OR" || word == "AND" else {
       throw .illegalArgument("No enum constant org.elasticsearch.index.query.Operator.\(word)")
@@ -61,7 +61,7 @@ struct TextQuery {
   }
 
   /// The options that `match`, `match_bool_prefix` and `multi_match` share.
-  mutating func readTermOptions(_ options: Options) throws(SearchFault) {
+  mutating func readTermOptions(_ options: Options) throws(SearchError) {
     try readOperator(options, "operator")
     minimum = try MinimumMatch(options)
     expansionCountMax = try options.int("max_expansions", from: 1) ?? 50
@@ -69,12 +69,12 @@ struct TextQuery {
     var fuzziness = try Fuzziness(distance)
     fuzziness.prefixLength = try options.int("prefix_length", from: 0) ?? 0
     fuzziness.expansionCountMax = expansionCountMax
-    fuzziness.allowsSwaps = try options.flag("fuzzy_transpositions") ?? true
+    fuzziness.allowsTranspositions = try options.flag("fuzzy_transpositions") ?? true
     fuzziness.rewrite = try TermRewrite(options, "fuzzy_rewrite")
     if distance != nil { self.fuzziness = fuzziness }
   }
 
-  mutating func readSynonymOption(_ options: Options) throws(SearchFault) {
+  mutating func readSynonymOption(_ options: Options) throws(SearchError) {
     synonymsArePhrases = try options.flag("auto_generate_synonyms_phrase_query") ?? true
   }
 }

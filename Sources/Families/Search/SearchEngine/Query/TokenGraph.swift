@@ -18,24 +18,24 @@ struct TokenGraph {
 
   var hasSidePath: Bool { parts.contains(where: \.hasSidePath) }
 
-  init(_ tokens: [AnalyzedToken]) throws(SearchFault) {
+  init(_ tokens: [AnalyzedToken]) throws(SearchError) {
     // Shingles are indexed at the position of their first word, so they are not side paths.
     let isFlat = tokens.contains { $0.type == "shingle" }
-    let tokens = isFlat ? tokens.map(\.alone) : tokens
-    var place = 0
-    while place < tokens.count {
-      let start = tokens[place].position
-      var (end, next) = (start + 1, place)
+    let tokens = isFlat ? tokens.map(\.withUnitLength) : tokens
+    var index = 0
+    while index < tokens.count {
+      let start = tokens[index].position
+      var (end, next) = (start + 1, index)
       while next < tokens.count, tokens[next].position < end {
         end = max(end, tokens[next].position + tokens[next].length)
         next += 1
       }
-      parts.append(Part(position: start, end: end, paths: try Self.paths(tokens[place..<next])))
-      place = next
+      parts.append(Part(position: start, end: end, paths: try Self.paths(tokens[index..<next])))
+      index = next
     }
   }
 
-  private static func paths(_ tokens: ArraySlice<AnalyzedToken>) throws(SearchFault)
+  private static func paths(_ tokens: ArraySlice<AnalyzedToken>) throws(SearchError)
     -> [[AnalyzedToken]]
   {
     var complete: [[AnalyzedToken]] = []
@@ -57,8 +57,8 @@ struct TokenGraph {
   }
 
   /// Every path through the whole graph, with consecutive positions except for the holes.
-  func phrases() throws(SearchFault) -> [[ScoredPhrase.Place]] {
-    var phrases: [[ScoredPhrase.Place]] = [[]]
+  func phrases() throws(SearchError) -> [[ScoredPhrase.Slot]] {
+    var phrases: [[ScoredPhrase.Slot]] = [[]]
     var end = parts.first?.position ?? 0
     for part in parts {
       guard phrases.count * part.paths.count <= QueryCompiler.clauseCountMax else {
@@ -66,19 +66,19 @@ struct TokenGraph {
       }
       let hole = part.position - end
       phrases = phrases.flatMap { phrase in
-        part.paths.map { phrase + Self.places($0, from: (phrase.last?.offset ?? -1) + 1 + hole) }
+        part.paths.map { phrase + Self.slots($0, from: (phrase.last?.offset ?? -1) + 1 + hole) }
       }
       end = part.end
     }
     return phrases
   }
 
-  static func places(_ path: [AnalyzedToken], from start: Int = 0) -> [ScoredPhrase.Place] {
+  static func slots(_ path: [AnalyzedToken], from start: Int = 0) -> [ScoredPhrase.Slot] {
     path.enumerated().map { .init(terms: [$1.bytes], offset: start + $0) }
   }
 
   /// The phrase of a graph without side paths.
-  var places: [ScoredPhrase.Place] {
+  var slots: [ScoredPhrase.Slot] {
     parts.map { .init(terms: $0.terms, offset: $0.position - parts[0].position) }
   }
 }

@@ -21,16 +21,16 @@ struct BulkLines {
   }
 
   private let text: [UInt8]
-  private var place = 0
+  private var position = 0
 
   init(_ text: [UInt8]) { self.text = text }
 
   /// The next line, without its line break; nil at the end.
   private mutating func next() -> Range<Int>? {
-    guard place < text.count else { return nil }
-    let start = place
+    guard position < text.count else { return nil }
+    let start = position
     let end = text.withUnsafeBytes { ByteSearch.firstIndex(of: 0x0A, in: $0, from: start) }
-    place = (end ?? text.count) + 1
+    position = (end ?? text.count) + 1
     return start..<(end ?? text.count)
   }
 
@@ -40,31 +40,32 @@ struct BulkLines {
   }
 
   /// Fast path that extracts the ID from the common `{"index": {"_id": "1"}}` without a full parse.
-  private func usualID(_ line: Range<Int>) -> String? {
+  private func simpleActionID(_ line: Range<Int>) -> String? {
     text.withUnsafeBufferPointer { text in
-      var place = line.lowerBound
+      var position = line.lowerBound
       func skip(_ sign: Unicode.Scalar) -> Bool {
-        while place < line.upperBound, text[place] == 0x20 { place += 1 }
-        guard place < line.upperBound, text[place] == UInt8(ascii: sign) else { return false }
-        place += 1
+        while position < line.upperBound, text[position] == 0x20 { position += 1 }
+        guard position < line.upperBound, text[position] == UInt8(ascii: sign) else { return false }
+        position += 1
         return true
       }
       /// Scans an ASCII string that has no escapes.
       func word() -> Range<Int>? {
         guard skip("\"") else { return nil }
-        let start = place
-        while place < line.upperBound, text[place] != UInt8(ascii: "\"") {
-          guard text[place] >= 0x20, text[place] < 0x80, text[place] != UInt8(ascii: "\\") else {
+        let start = position
+        while position < line.upperBound, text[position] != UInt8(ascii: "\"") {
+          guard text[position] >= 0x20, text[position] < 0x80, text[position] != UInt8(ascii: "\\")
+          else {
             return nil
           }
-          place += 1
+          position += 1
         }
-        place += 1
-        return place <= line.upperBound ? start..<place - 1 : nil
+        position += 1
+        return position <= line.upperBound ? start..<position - 1 : nil
       }
       guard skip("{"), let name = word(), text[name].elementsEqual("index".utf8), skip(":"),
         skip("{"), let key = word(), text[key].elementsEqual("_id".utf8), skip(":"),
-        let id = word(), skip("}"), skip("}"), place == line.upperBound
+        let id = word(), skip("}"), skip("}"), position == line.upperBound
       else { return nil }
       return String(decoding: text[id], as: UTF8.self)
     }
@@ -74,15 +75,15 @@ struct BulkLines {
   /// - Parameters:
   ///   - defaults: an index action with the options of the URL.
   ///   - source: the URL's `_source` filter for updates.
-  mutating func actions(_ standard: Action, source: JSON?) throws(SearchFault) -> [Action] {
+  mutating func actions(_ defaults: Action, source: JSON?) throws(SearchError) -> [Action] {
     var actions: [Action] = []
     // The number of non-blank lines so far.
     var number = 0
     while let line = next() {
       if isBlank(line) { continue }
       number += 1
-      var (action, filter) = (standard, source)
-      action.id = usualID(line)
+      var (action, filter) = (defaults, source)
+      action.id = simpleActionID(line)
       if action.id == nil { try read(line, number, into: &action, &filter) }
       if action.name != "delete" {
         guard let range = next() else {
@@ -109,8 +110,8 @@ struct BulkLines {
 
   private func read(
     _ line: Range<Int>, _ number: Int, into action: inout Action, _ source: inout JSON?
-  ) throws(SearchFault) {
-    func malformed(_ expected: String, _ found: String) -> SearchFault {
+  ) throws(SearchError) {
+    func malformed(_ expected: String, _ found: String) -> SearchError {
       .illegalArgument(
         "Malformed action/metadata line [\(number)], expected \(expected) but found [\(found)]")
     }
@@ -129,7 +130,7 @@ struct BulkLines {
     let owner = Options.Owner.custom(member.name, type: "illegal_argument_exception") {
       "Action/metadata line [\(number)] contains an unknown parameter [\($0.name)]"
     }
-    try Options.read(member.value, of: owner) { (options) throws(SearchFault) in
+    try Options.read(member.value, of: owner) { (options) throws(SearchError) in
       action.index = try options.text("_index") ?? action.index
       action.id = try options.text("_id")
       try options.hint(.text, "_type")
@@ -153,7 +154,7 @@ struct BulkLines {
 
   /// Parses a file in any supported format: `_bulk` lines, one document per line, exported hits, or
   /// one array.
-  mutating func items() throws(SearchFault) -> [Item] {
+  mutating func items() throws(SearchError) -> [Item] {
     if text.first(where: { !ASCII.isSpace($0) }) == UInt8(ascii: "[") {
       return try Self.parsed(text, line: 1).list.map(Self.document)
     }
@@ -208,7 +209,7 @@ struct BulkLines {
     }
   }
 
-  private static func parsed(_ text: [UInt8], line: Int) throws(SearchFault) -> JSON {
+  private static func parsed(_ text: [UInt8], line: Int) throws(SearchError) -> JSON {
     do throws(JSON.SyntaxError) { return try ConsoleText.parse(text).json } catch {
       throw .parsing("line \(line) is not valid JSON: \(error.message)")
     }

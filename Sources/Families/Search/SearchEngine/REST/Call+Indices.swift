@@ -21,15 +21,15 @@ extension Call {
     }
 
     /// - Parameter defaults: the values for options that are absent.
-    init(_ options: Options, or standard: Expansion = Expansion()) throws(SearchFault) {
-      self = standard
+    init(_ options: Options, or defaults: Expansion = Expansion()) throws(SearchError) {
+      self = defaults
       ignoresMissing = try options.flag("ignore_unavailable") ?? ignoresMissing
       allowsNone = try options.flag("allow_no_indices") ?? allowsNone
       try options.hint(.flag, "ignore_throttled")
       try readWildcards(options)
     }
 
-    mutating func readWildcards(_ options: Options) throws(SearchFault) {
+    mutating func readWildcards(_ options: Options) throws(SearchError) {
       guard let words = try options.names("expand_wildcards") else { return }
       for word in words where !["open", "closed", "hidden", "none", "all"].contains(word) {
         throw .illegalArgument("No valid expand wildcard value [\(word)]")
@@ -42,14 +42,14 @@ extension Call {
   }
 
   /// The indices that the path names, under the URL's wildcard options.
-  func namedIndices(or standard: Expansion = Expansion()) throws(SearchFault) -> [SearchIndex] {
-    try indices(arguments["index"], try Expansion(url, or: standard)).map(\.index)
+  func namedIndices(or defaults: Expansion = Expansion()) throws(SearchError) -> [SearchIndex] {
+    try indices(arguments["index"], try Expansion(url, or: defaults)).map(\.index)
   }
 
   /// - Parameter text: comma-separated names and patterns; nil for all indices.
-  func indices(_ text: String?, _ expansion: Expansion) throws(SearchFault) -> [ResolvedIndex] {
+  func indices(_ text: String?, _ expansion: Expansion) throws(SearchError) -> [ResolvedIndex] {
     let parts =
-      try JSON.string(text ?? "_all").names.map { (name) throws(SearchFault) in
+      try JSON.string(text ?? "_all").names.map { (name) throws(SearchError) in
         try DateMathName.resolved(name, now: now)
       }
     var names: [String] = []
@@ -127,7 +127,7 @@ extension Call {
     }.map(\.name).sorted()
   }
 
-  private func named(_ name: String, _ expansion: Expansion) throws(SearchFault) -> [(
+  private func named(_ name: String, _ expansion: Expansion) throws(SearchError) -> [(
     String, JSON?
   )] {
     if catalog.indices[name] != nil { return [(name, nil)] }
@@ -141,7 +141,7 @@ extension Call {
     if !owners.isEmpty { return owners.map { ($0.name, $0.aliases[name]) } }
     if let stream = catalog.dataStream(name) { return stream.indices.map { ($0, nil) } }
     if name.hasPrefix("_") {
-      throw SearchFault(
+      throw SearchError(
         "invalid_index_name_exception",
         "Invalid index name [\(name)], must not start with '_'.", index: name)
     }
@@ -151,10 +151,10 @@ extension Call {
 
   /// Resolves the open indices that a search reads.
   /// - Parameter overrides: the options of one search in a multi-search; nil to use the URL's.
-  func searched(_ text: String?, _ own: Expansion? = nil) throws(SearchFault)
+  func searchedIndices(_ text: String?, _ overrides: Expansion? = nil) throws(SearchError)
     -> [ResolvedIndex]
   {
-    let expansion = try own.orMake(Expansion(url))
+    let expansion = try overrides.orMake(Expansion(url))
     let found = try indices(text, expansion)
     for resolved in found where resolved.index.isClosed {
       if expansion.ignoresMissing { continue }
@@ -165,7 +165,7 @@ extension Call {
   }
 
   /// Resolves a name to exactly one open index, for a single-document operation.
-  func single(_ name: String) throws(SearchFault) -> SearchIndex {
+  func singleIndex(_ name: String) throws(SearchError) -> SearchIndex {
     let found = try indices(name, Expansion(closed: true))
     guard let first = found.first else { throw .noIndex(name) }
     guard found.count == 1 else {

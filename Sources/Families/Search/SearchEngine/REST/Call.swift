@@ -32,7 +32,7 @@ final class Call {
   /// The elapsed time for a response's `took`.
   func milliseconds(since start: UInt64) -> JSON { .int((nanoseconds &- start) / 1_000_000) }
 
-  func body() throws(SearchFault) -> JSON {
+  func body() throws(SearchError) -> JSON {
     isBodyRead = true
     return try request.json() ?? .object([])
   }
@@ -44,7 +44,7 @@ final class Call {
   }
 
   /// Runs a handler, and rejects the URL parameters that it did not read.
-  func run(_ handler: Router.Handler) throws(SearchFault) -> Response {
+  func run(_ handler: Router.Handler) throws(SearchError) -> Response {
     try url.hint(.flag, "pretty", "human", "error_trace")
     // The engine applies these before and after the handler.
     for name in ["filter_path", "source", "source_content_type"] { _ = url.json(name) }
@@ -52,13 +52,13 @@ final class Call {
       throw .unsupported("the response format [\(format)]")
     }
     let response = try handler(self)
-    try url.refuseUnread()
+    try url.rejectUnread()
     return response
   }
 
   /// Rejects unread URL parameters and an unread body. This runs before every change.
-  func finishReading() throws(SearchFault) {
-    try url.refuseUnread()
+  func finishReading() throws(SearchError) {
+    try url.rejectUnread()
     guard !isBodyRead, request.hasBody, try body() != .object([]) else { return }
     throw .illegalArgument(
       "request [\(request.method) /\(request.path.joined(separator: "/"))] does not support "
@@ -67,31 +67,31 @@ final class Call {
 
   /// Accepts the timeouts of a request to the master. A single node never waits for one, and a
   /// cluster applies them in its ``RequestPlan``.
-  func acceptTimeouts() throws(SearchFault) {
+  func acceptTimeouts() throws(SearchError) {
     try url.hint(.duration, "timeout", "master_timeout", "cluster_manager_timeout")
   }
 
   /// Accepts the options of a request about nodes, whose response has no settings.
-  func acceptNodeOptions() throws(SearchFault) {
+  func acceptNodeOptions() throws(SearchError) {
     try url.hint(.duration, "timeout")
     try url.hint(.flag, "flat_settings")
   }
 
   /// Accepts the options of a request that reads metadata.
-  func acceptLocal() throws(SearchFault) {
+  func acceptLocal() throws(SearchError) {
     try url.hint(.flag, "local")
     try url.hint(.duration, "master_timeout", "cluster_manager_timeout")
   }
 
   /// Applies a change to the catalog, and records it for the log.
-  func change(_ change: SearchChange) throws(SearchFault) {
+  func change(_ change: SearchChange) throws(SearchError) {
     try finishReading()
     try catalog.apply(change, now: now, context.budget)
     changes.append(change)
   }
 
   /// Changes the metadata of an index, and records it for the log.
-  func edit(_ index: SearchIndex, _ work: () throws(SearchFault) -> Void) throws(SearchFault) {
+  func edit(_ index: SearchIndex, _ work: () throws(SearchError) -> Void) throws(SearchError) {
     try finishReading()
     try work()
     changes.append(.index(index.name, index.description))
@@ -103,5 +103,5 @@ final class Call {
   }
 
   /// Records a change for the log that has already been applied.
-  func note(_ change: SearchChange) { changes.append(change) }
+  func record(_ change: SearchChange) { changes.append(change) }
 }

@@ -18,18 +18,18 @@ struct CatTable {
   struct Column {
     var name: String
     var aliases: [String]
-    var meaning: String
+    var description: String
     var isHidden: Bool
     /// Whether the column's cells are byte counts.
     var isSize: Bool
 
     init(
-      _ name: String, _ aliases: String, _ meaning: String, isHidden: Bool = false,
+      _ name: String, _ aliases: String, _ description: String, isHidden: Bool = false,
       isSize: Bool = false
     ) {
       self.name = name
       self.aliases = aliases.split(separator: ",").map(String.init)
-      self.meaning = meaning
+      self.description = description
       (self.isHidden, self.isSize) = (isHidden, isSize)
     }
   }
@@ -37,7 +37,7 @@ struct CatTable {
   var columns: [Column]
   var rows: [[String]]
 
-  func response(_ call: Call) throws(SearchFault) -> Response {
+  func response(_ call: Call) throws(SearchError) -> Response {
     func text(_ lines: [String]) -> Response {
       Response(
         status: 200, contentType: "text/plain", body: Array(lines.map { $0 + "\n" }.joined().utf8))
@@ -61,31 +61,33 @@ struct CatTable {
     if try url.flag("help") == true {
       return text(
         Self.aligned(
-          columns.map { [$0.name, "| " + $0.aliases.joined(separator: ","), "| " + $0.meaning] }))
+          columns.map {
+            [$0.name, "| " + $0.aliases.joined(separator: ","), "| " + $0.description]
+          }))
     }
     if try url.text("format") == "json" {
       let list = rows.map { row in
         JSON.object(
-          wanted.map { .init($0.name, row[$0.place].isEmpty ? .null : .string(row[$0.place])) })
+          wanted.map { .init($0.name, row[$0.index].isEmpty ? .null : .string(row[$0.index])) })
       }
       return Response(status: 200, .array(list))
     }
-    return text(Self.aligned(head + rows.map { row in wanted.map { row[$0.place] } }))
+    return text(Self.aligned(head + rows.map { row in wanted.map { row[$0.index] } }))
   }
 
   /// - Parameter keys: column names, each with an optional `:asc` or `:desc`.
-  private func sorted(by keys: [String]) throws(SearchFault) -> [[String]] {
+  private func sorted(by keys: [String]) throws(SearchError) -> [[String]] {
     var rows = rows
     for key in keys.reversed() {
       let isDescending = key.hasSuffix(":desc")
       let name = String(key.dropLast(isDescending ? 5 : key.hasSuffix(":asc") ? 4 : 0))
-      guard let place = place(of: name) else {
-        throw SearchFault(
+      guard let columnIndex = indexOfColumn(of: name) else {
+        throw SearchError(
           "unsupported_operation_exception", "Unable to sort by unknown sort key `\(name)`",
           status: 500)
       }
       let order = rows.indices.sorted { a, b in
-        let (x, y) = (rows[a][place], rows[b][place])
+        let (x, y) = (rows[a][columnIndex], rows[b][columnIndex])
         if x == y { return a < b }
         let isBefore = Int(x).flatMap { x in Int(y).map { x < $0 } } ?? (x < y)
         return isBefore != isDescending
@@ -96,18 +98,18 @@ struct CatTable {
   }
 
   /// As in Elasticsearch, an unknown column name selects nothing.
-  private func selected(_ names: [String]?, showsTime: Bool) -> [(name: String, place: Int)] {
-    let all = columns.indices.map { (name: columns[$0].name, place: $0) }
+  private func selected(_ names: [String]?, showsTime: Bool) -> [(name: String, index: Int)] {
+    let all = columns.indices.map { (name: columns[$0].name, index: $0) }
       .filter { showsTime || $0.name != "epoch" && $0.name != "timestamp" }
-    guard let names else { return all.filter { !columns[$0.place].isHidden } }
-    return names.flatMap { name -> [(name: String, place: Int)] in
-      guard name.contains("*") else { return place(of: name).map { [(name, $0)] } ?? [] }
+    guard let names else { return all.filter { !columns[$0.index].isHidden } }
+    return names.flatMap { name -> [(name: String, index: Int)] in
+      guard name.contains("*") else { return indexOfColumn(of: name).map { [(name, $0)] } ?? [] }
       let glob = Glob(name)
       return all.filter { glob.matches($0.name) }
     }
   }
 
-  private func place(of name: String) -> Int? {
+  private func indexOfColumn(of name: String) -> Int? {
     columns.firstIndex { $0.name == name || $0.aliases.contains(name) }
   }
 

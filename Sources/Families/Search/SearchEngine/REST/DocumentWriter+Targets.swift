@@ -5,7 +5,7 @@ import RegularExpressions
 extension DocumentWriter {
   /// Resolves and validates the index to write to.
   /// - Parameter options: receives the routing of an alias.
-  func target(_ name: String, _ options: inout WriteOptions, id: String?) throws(SearchFault)
+  func target(_ name: String, _ options: inout WriteOptions, id: String?) throws(SearchError)
     -> SearchIndex
   {
     let index = try target(name, options)
@@ -18,11 +18,11 @@ extension DocumentWriter {
   }
 
   /// A single node has only primaries, so waiting for more copies would time out.
-  private func checkCopies(of index: SearchIndex, _ options: WriteOptions) throws(SearchFault) {
+  private func checkCopies(of index: SearchIndex, _ options: WriteOptions) throws(SearchError) {
     guard let text = options.activeShards ?? index.activeShards else { return }
     let wanted = Int(text) ?? index.replicaCount + 1
     guard wanted > 1 else { return }
-    throw SearchFault(
+    throw SearchError(
       "unavailable_shards_exception",
       "[\(index.name)][0] Not enough active copies to meet shard count of [\(text.uppercased())] "
         + "(have 1, needed \(wanted)). Timeout: [\(options.timeout)], request: [BulkShardRequest "
@@ -30,12 +30,12 @@ extension DocumentWriter {
   }
 
   /// The index that a name resolves to. A missing index is created, unless that is forbidden.
-  func target(_ given: String, _ options: WriteOptions) throws(SearchFault) -> SearchIndex {
+  func target(_ given: String, _ options: WriteOptions) throws(SearchError) -> SearchIndex {
     let name = try DateMathName.resolved(given, now: call.now)
     if !options.requiresAlias, let index = call.catalog.indices[name] { return try checked(index) }
     let owners = call.catalog.owners(ofAlias: name)
     if options.requiresAlias, owners.isEmpty {
-      throw SearchFault(
+      throw SearchError(
         "index_not_found_exception",
         "no such index [\(name)] and [require_alias] request flag is [true] and [\(name)] is not "
           + "an alias", status: 404, index: name)
@@ -55,7 +55,7 @@ extension DocumentWriter {
     if call.catalog.indices.values.first?.shard != nil {
       throw .unsupported("an update that moves a document to another index in a cluster")
     }
-    if stream == nil { stream = try DataStreamMaker(call).makeWanted(name) }
+    if stream == nil { stream = try DataStreamMaker(call).autoCreate(name) }
     if let stream {
       guard options.operation == "create" else {
         throw .illegalArgument(
@@ -64,32 +64,32 @@ extension DocumentWriter {
       guard let index = call.catalog.indices[stream.writeIndex] else { throw .noIndex(name) }
       return try checked(index)
     }
-    try checkAutomatic(name)
+    try checkAutoCreate(name)
     try IndexMaker(call).make(given)
     guard let index = call.catalog.indices[name] else { throw .noIndex(name) }
     return index
   }
 
   /// - Throws: if the index is closed or has a write block.
-  private func checked(_ index: SearchIndex) throws(SearchFault) -> SearchIndex {
+  private func checked(_ index: SearchIndex) throws(SearchError) -> SearchIndex {
     guard !index.isClosed else { throw .closed(index.name) }
     try index.checkBlocks(for: .write)
     return index
   }
 
   /// Checks that the write target exists or can be created automatically.
-  func checkTarget(_ name: String) throws(SearchFault) {
+  func checkTarget(_ name: String) throws(SearchError) {
     let isThere =
       call.catalog.indices[name] != nil || call.catalog.dataStream(name) != nil
       || call.catalog.isAlias(name)
-    if !isThere { try checkAutomatic(name) }
+    if !isThere { try checkAutoCreate(name) }
   }
 
-  private func checkAutomatic(_ name: String) throws(SearchFault) {
+  private func checkAutoCreate(_ name: String) throws(SearchError) {
     guard let rule = call.context.clusterSetting("action.auto_create_index")?.text, rule != "true"
     else { return }
     guard rule != "false" else {
-      throw SearchFault(
+      throw SearchError(
         "index_not_found_exception",
         "no such index [\(name)] and [action.auto_create_index] is [false]", status: 404,
         index: name)
@@ -102,7 +102,7 @@ extension DocumentWriter {
         break
       }
     }
-    throw SearchFault(
+    throw SearchError(
       "index_not_found_exception",
       "no such index [\(name)] and [action.auto_create_index] ([\(rule)]) doesn't match",
       status: 404,
@@ -126,7 +126,7 @@ extension Catalog {
 
 extension SearchIndex {
   /// The routing of a request for one document, or the `index_routing` of the alias that it names.
-  func routing(_ given: String?, through alias: String) throws(SearchFault) -> String? {
+  func routing(_ given: String?, through alias: String) throws(SearchError) -> String? {
     guard let own = aliases[alias]?["index_routing"]?.text else { return given }
     guard given ?? own == own else {
       throw .illegalArgument(
@@ -136,9 +136,9 @@ extension SearchIndex {
     return own
   }
 
-  func checkRouting(_ routing: String?, id: String?) throws(SearchFault) {
+  func checkRouting(_ routing: String?, id: String?) throws(SearchError) {
     guard requiresRouting, routing == nil else { return }
-    throw SearchFault(
+    throw SearchError(
       "routing_missing_exception", "routing is required for [\(name)]/[_doc]/[\(id ?? "null")]",
       index: name)
   }

@@ -4,11 +4,11 @@ import EngineAPI
 extension DocumentWriter {
   /// - Returns: the outcome, and the new document if the request includes it in the response.
   func update(_ update: UpdateRequest, id: String, in name: String, _ options: WriteOptions)
-    throws(SearchFault) -> (WriteOutcome, JSON?)
+    throws(SearchError) -> (WriteOutcome, JSON?)
   {
     var options = options
     if let request = call.distributed {
-      let result = try request.result { () throws(SearchFault) in
+      let result = try request.result { () throws(SearchError) in
         let index = try target(name, &options, id: id)
         throw request.enqueue(ShardWrite(.update(update), id, options), in: index)
       }
@@ -21,7 +21,7 @@ extension DocumentWriter {
     }
     _ = try version(id, current, index, options)
     guard let old = index.mapping.visibleSource(of: current) else {
-      throw SearchFault(
+      throw SearchError(
         "document_source_missing_exception", "[_doc][\(id)]: document source missing",
         index: index.name)
     }
@@ -45,14 +45,14 @@ extension DocumentWriter {
         sequenceNumber: current.sequenceNumber, result: "noop",
         primaryTerm: index.primaryTerm(of: current))
     }
-    return (outcome, shown(new, update, outcome))
+    return (outcome, returnedSource(new, update, outcome))
   }
 
   private func upsert(
     _ update: UpdateRequest, id: String, in index: SearchIndex, _ options: WriteOptions
-  ) throws(SearchFault) -> (WriteOutcome, JSON?) {
+  ) throws(SearchError) -> (WriteOutcome, JSON?) {
     guard var document = update.isDocumentUpsert ? update.document : update.upsert else {
-      throw SearchFault(
+      throw SearchError(
         "document_missing_exception", "[_doc][\(id)]: document missing", status: 404,
         index: index.name)
     }
@@ -69,10 +69,12 @@ extension DocumentWriter {
     var options = options
     options.operation = "create"
     let outcome = try put(document, id: id, in: index.name, options)
-    return (outcome, shown(document, update, outcome))
+    return (outcome, returnedSource(document, update, outcome))
   }
 
-  private func shown(_ source: JSON, _ update: UpdateRequest, _ outcome: WriteOutcome) -> JSON? {
+  private func returnedSource(_ source: JSON, _ update: UpdateRequest, _ outcome: WriteOutcome)
+    -> JSON?
+  {
     let filter = SourceFilter(update.source ?? false)
     guard !filter.isOff else { return nil }
     return [
@@ -84,14 +86,14 @@ extension DocumentWriter {
   private func scripted(
     _ script: JSON, _ source: JSON, _ id: String, _ current: StoredDocument?, _ index: SearchIndex,
     operation: String
-  ) throws(SearchFault) -> (source: JSON, operation: String) {
+  ) throws(SearchError) -> (source: JSON, operation: String) {
     let map = ScriptMap([
       ("_source", ScriptValue(source)), ("_index", .string(index.name)), ("_id", .string(id)),
       ("_version", current.map { .int($0.version) } ?? .null),
       ("_routing", current?.routing.map { .string($0) } ?? .null), ("op", .string(operation)),
       ("_now", .int(call.now)),
     ])
-    do throws(SearchFault) {
+    do throws(SearchError) {
       try call.context.script(script).run(["ctx": .map(map)])
     } catch {
       throw .illegalArgument("failed to execute script", cause: error)

@@ -7,7 +7,7 @@ struct DocumentWriter {
   private let pipelines: IngestPipelines
 
   /// Rejects the request if it has options that were not read.
-  init(_ call: Call) throws(SearchFault) {
+  init(_ call: Call) throws(SearchError) {
     try call.finishReading()
     self.call = call
     pipelines = IngestPipelines(call)
@@ -19,7 +19,7 @@ struct DocumentWriter {
   /// - Throws: `version_conflict_engine_exception` if the document is not at the expected version.
   func version(
     _ id: String, _ current: StoredDocument?, _ index: SearchIndex, _ options: WriteOptions
-  ) throws(SearchFault) -> Int64 {
+  ) throws(SearchError) -> Int64 {
     if let wanted = options.sequenceNumber {
       guard let current else {
         throw .conflict(
@@ -60,38 +60,38 @@ struct DocumentWriter {
 
   /// - Parameter source: the raw JSON from the request.
   func put(_ source: [UInt8], id: String?, in name: String, _ options: WriteOptions)
-    throws(SearchFault) -> WriteOutcome
+    throws(SearchError) -> WriteOutcome
   {
     let parsed: (json: JSON, bytes: [UInt8])
     do throws(JSON.SyntaxError) { parsed = try ConsoleText.parse(source) } catch {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception", "failed to parse",
-        cause: SearchFault("json_parse_exception", error.message))
+        cause: SearchError("json_parse_exception", error.message))
     }
     return try put(parsed.json, parsed.bytes, id: id, in: name, options)
   }
 
   func put(
     _ json: JSON, _ source: [UInt8]? = nil, id: String?, in name: String, _ options: WriteOptions
-  ) throws(SearchFault) -> WriteOutcome {
+  ) throws(SearchError) -> WriteOutcome {
     guard let request = call.distributed else {
       return try ingest(json, source, id: id, in: name, options)
     }
-    return try request.result { () throws(SearchFault) in
+    return try request.result { () throws(SearchError) in
       try ingest(json, source, id: id, in: name, options)
     }.outcome
   }
 
   private func ingest(
     _ json: JSON, _ source: [UInt8]?, id: String?, in name: String, _ options: WriteOptions
-  ) throws(SearchFault) -> WriteOutcome {
+  ) throws(SearchError) -> WriteOutcome {
     guard id?.isEmpty != true else {
       throw .illegalArgument("if _id is specified it must not be empty")
     }
     guard json.isObject else {
-      throw SearchFault(
+      throw SearchError(
         "mapper_parsing_exception", "failed to parse",
-        cause: SearchFault(
+        cause: SearchError(
           "not_x_content_exception",
           "Compressor detection can only be called on some xcontent bytes or compressed xcontent "
             + "bytes"))
@@ -108,7 +108,7 @@ struct DocumentWriter {
   /// Runs a document through its pipelines and stores the result.
   private func put(
     _ json: JSON, id: String?, in name: String, throughPipelines options: WriteOptions
-  ) throws(SearchFault) -> WriteOutcome {
+  ) throws(SearchError) -> WriteOutcome {
     var document = IngestDocument(
       json, index: name, id: id, routing: options.routing, version: options.version,
       now: call.now)
@@ -130,7 +130,7 @@ struct DocumentWriter {
 
   func write(
     _ json: JSON, _ source: [UInt8]?, id: String?, in name: String, _ options: WriteOptions
-  ) throws(SearchFault) -> WriteOutcome {
+  ) throws(SearchError) -> WriteOutcome {
     var options = options
     let index = try target(name, &options, id: id)
     if let request = call.distributed {
@@ -161,7 +161,7 @@ struct DocumentWriter {
     if let grown {
       if index.shard != nil { throw .mappingUpdate(adding: grown.additions) }
       try index.change(mapping: grown.mapping)
-      call.note(.fields(index: index.name, grown.additions))
+      call.record(.fields(index: index.name, grown.additions))
     }
     var bytes = source ?? []
     if source == nil { json.write(to: &bytes) }
@@ -170,7 +170,7 @@ struct DocumentWriter {
       sequenceNumber: index.nextSequenceNumber, ignored: parsed.ignored)
     index.put(document, analyzed, now: call.now)
     call.engine.lastIndexUUID = index.uuid
-    call.note(SearchChange(document, in: index.name))
+    call.record(SearchChange(document, in: index.name))
     return WriteOutcome(
       index: index.name, id: id, version: version, sequenceNumber: document.sequenceNumber,
       result: current == nil ? "created" : "updated", previous: current,
@@ -189,13 +189,13 @@ struct DocumentWriter {
     }
   }
 
-  func delete(_ id: String, in name: String, _ options: WriteOptions) throws(SearchFault)
+  func delete(_ id: String, in name: String, _ options: WriteOptions) throws(SearchError)
     -> WriteOutcome
   {
     var options = options
     options.operation = "delete"
     if let request = call.distributed {
-      return try request.result { () throws(SearchFault) in
+      return try request.result { () throws(SearchError) in
         let index = try target(name, &options, id: id)
         throw request.enqueue(ShardWrite(.delete, id, options), in: index)
       }.outcome

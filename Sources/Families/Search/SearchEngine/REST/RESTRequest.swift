@@ -22,7 +22,7 @@ package struct RESTRequest: Request {
   /// - Parameters:
   ///   - text: a console request or a curl command.
   ///   - files: the files that the curl command uploads.
-  init(_ text: [UInt8], _ files: [AttachedFiles.File] = []) throws(SearchFault) {
+  init(_ text: [UInt8], _ files: [AttachedFiles.File] = []) throws(SearchError) {
     let start = text.withUnsafeBufferPointer {
       min(ConsoleText.skipBlanks(in: $0, from: 0), $0.count)
     }
@@ -38,7 +38,7 @@ package struct RESTRequest: Request {
     let blank = line.firstIndex(where: \.isWhitespace) ?? line.endIndex
     method = line[..<blank].uppercased()
     guard Self.methods.contains(method) else {
-      throw SearchFault("usage", Self.unknownMethod, status: 400)
+      throw SearchError("usage", Self.unknownMethod, status: 400)
     }
     body = ConsoleText.plain(Array(text[head.upperBound...]))
     (path, parameters) = Self.parts(of: line[blank...].trimmed)
@@ -105,13 +105,13 @@ package struct RESTRequest: Request {
   var hasBody: Bool { body.contains { !ASCII.isSpace($0) } }
 
   /// - Returns: nil if the request has no body.
-  func json() throws(SearchFault) -> JSON? {
+  func json() throws(SearchError) -> JSON? {
     guard hasBody else { return nil }
     do throws(JSON.SyntaxError) { return try ConsoleText.parse(body).json } catch {
-      throw SearchFault(
+      throw SearchError(
         "parse_exception",
         "request body is not valid JSON: \(error.message) at byte \(error.offset)",
-        cause: SearchFault("json_parse_exception", error.message))
+        cause: SearchError("json_parse_exception", error.message))
     }
   }
 }

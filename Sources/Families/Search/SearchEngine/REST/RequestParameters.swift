@@ -21,8 +21,8 @@ struct RequestParameters {
   }
 
   /// Reads a Boolean parameter. A name without a value is true.
-  func flag(_ name: String, _ standard: Bool = false) -> Bool {
-    guard let value = values[name] else { return standard }
+  func flag(_ name: String, _ defaultValue: Bool = false) -> Bool {
+    guard let value = values[name] else { return defaultValue }
     return value != "false"
   }
 }

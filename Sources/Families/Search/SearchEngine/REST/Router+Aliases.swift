@@ -12,7 +12,7 @@ extension Router {
     ("POST /_aliases", change),
   ]
 
-  private static func get(_ call: Call) throws(SearchFault) -> Response {
+  private static func get(_ call: Call) throws(SearchError) -> Response {
     try call.acceptLocal()
     let indices = try call.namedIndices(or: .init(closed: true, hidden: true))
       .sorted { $0.name < $1.name }
@@ -74,8 +74,8 @@ extension Router {
     var mustExist: Bool?
 
     /// - Parameter path: the index and the alias that the URL names.
-    init(_ kind: String, _ options: Options, path: [String: String] = [:]) throws(SearchFault) {
-      func names(_ one: String, _ several: String, _ standard: String?) throws(SearchFault)
+    init(_ kind: String, _ options: Options, path: [String: String] = [:]) throws(SearchError) {
+      func names(_ one: String, _ several: String, _ standard: String?) throws(SearchError)
         -> [String]
       {
         let (single, list) = (try options.names(one), try options.texts(several))
@@ -99,30 +99,30 @@ extension Router {
     }
   }
 
-  private static func put(_ call: Call) throws(SearchFault) -> Response {
+  private static func put(_ call: Call) throws(SearchError) -> Response {
     let action = try Options.read(try call.body(), of: .object("alias")) {
-      (options) throws(SearchFault) in try AliasAction("add", options, path: call.arguments)
+      (options) throws(SearchError) in try AliasAction("add", options, path: call.arguments)
     }
     return try apply([action], call)
   }
 
-  private static func delete(_ call: Call) throws(SearchFault) -> Response {
-    let action = try Options.read(nil, of: .object("alias")) { (options) throws(SearchFault) in
+  private static func delete(_ call: Call) throws(SearchError) -> Response {
+    let action = try Options.read(nil, of: .object("alias")) { (options) throws(SearchError) in
       try AliasAction("remove", options, path: call.arguments)
     }
     return try apply([action], call)
   }
 
-  private static func change(_ call: Call) throws(SearchFault) -> Response {
+  private static func change(_ call: Call) throws(SearchError) -> Response {
     let list = try Options.read(try call.body(), of: .object("aliases")) {
-      (options) throws(SearchFault) in options.json("actions")?.list ?? []
+      (options) throws(SearchError) in options.json("actions")?.list ?? []
     }
     guard !list.isEmpty else { throw .illegalArgument("No action specified") }
-    let actions = try list.map { (json) throws(SearchFault) in
+    let actions = try list.map { (json) throws(SearchError) in
       let found = try Options.read(json, of: .object("alias_action")) {
-        (options) throws(SearchFault) in
-        try ["add", "remove", "remove_index"].gathered { (kind) throws(SearchFault) in
-          try options.nested(kind) { (options) throws(SearchFault) in try AliasAction(kind, options)
+        (options) throws(SearchError) in
+        try ["add", "remove", "remove_index"].typedCompactMap { (kind) throws(SearchError) in
+          try options.nested(kind) { (options) throws(SearchError) in try AliasAction(kind, options)
           }
         }
       }
@@ -134,19 +134,19 @@ extension Router {
     return try apply(actions, call)
   }
 
-  private static func missing(_ names: [String]) -> SearchFault {
-    SearchFault(
+  private static func missing(_ names: [String]) -> SearchError {
+    SearchError(
       "aliases_not_found_exception", "aliases [\(names.joined(separator: ","))] missing",
       status: 404)
   }
 
   /// Applies all actions, or none.
-  private static func apply(_ actions: [AliasAction], _ call: Call) throws(SearchFault) -> Response
+  private static func apply(_ actions: [AliasAction], _ call: Call) throws(SearchError) -> Response
   {
     try call.acceptTimeouts()
     var expansion = Call.Expansion(closed: true)
     (expansion.allowsNone, expansion.includesAliases) = (false, false)
-    let targets = try actions.map { (action) throws(SearchFault) in
+    let targets = try actions.map { (action) throws(SearchError) in
       try call.indices(action.indices.joined(separator: ","), expansion).map(\.index)
     }
     let removed = Set(
@@ -187,6 +187,6 @@ extension Router {
       try call.edit(index) { call.catalog.setAliases(aliases, of: index) }
     }
     for name in removed.sorted() { try call.change(.deleted(name)) }
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 }

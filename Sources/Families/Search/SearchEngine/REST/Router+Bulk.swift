@@ -7,7 +7,7 @@ extension Router {
   ]
 
   /// Builds the bulk response as the actions run.
-  private struct BulkAnswer {
+  private struct BulkResponse {
     /// Whether `filter_path` keeps `items`. If not, they are not built.
     let isShown: Bool
     let refresh: RefreshPolicy
@@ -56,40 +56,40 @@ extension Router {
   }
 
   /// Handles `_bulk`, which runs many writes in one request.
-  private static func bulk(_ call: Call) throws(SearchFault) -> Response {
+  private static func bulk(_ call: Call) throws(SearchError) -> Response {
     let beginning = call.nanoseconds
     let text = call.content()
-    var standard = BulkLines.Action(
+    var defaults = BulkLines.Action(
       name: "index", index: call.arguments["index"] ?? "", options: try WriteOptions(url: call.url))
-    try standard.options.readDestination(call.url)
+    try defaults.options.readDestination(call.url)
     try call.url.hint(.text, "type")
     let refresh = try RefreshPolicy(call.url)
     var lines = BulkLines(text)
-    let actions = try lines.actions(standard, source: try call.url.sourceFilter())
+    let actions = try lines.actions(defaults, source: try call.url.sourceFilter())
     guard !actions.isEmpty else { throw .validation("no requests added") }
-    var answer = BulkAnswer(isShown: call.isShown("items"), refresh)
+    var bulkResponse = BulkResponse(isShown: call.isShown("items"), refresh)
     let writer = try DocumentWriter(call)
     var shards: [String: Int] = [:]
     for (number, action) in actions.enumerated() {
       if number % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
-      do throws(SearchFault) {
+      do throws(SearchError) {
         let (outcome, source) = try run(action, text, writer)
-        if answer.isShown, shards[outcome.index] == nil {
+        if bulkResponse.isShown, shards[outcome.index] == nil {
           shards[outcome.index] = (call.catalog.indices[outcome.index]?.replicaCount ?? 0) + 1
         }
         guard source != nil || outcome.result == "noop" || call.distributed != nil else {
-          answer.add(action.name, outcome, shards: shards[outcome.index] ?? 1)
+          bulkResponse.add(action.name, outcome, shards: shards[outcome.index] ?? 1)
           continue
         }
-        answer.touched.insert(outcome.index)
-        var item = written(outcome, call, refresh)
+        bulkResponse.touched.insert(outcome.index)
+        var item = writeResponse(outcome, call, refresh)
         if let source { item.set("get", source) }
         item.set("status", .int(outcome.status))
-        answer.add(action.name, item)
+        bulkResponse.add(action.name, item)
       } catch {
         if error.engineError != nil { throw error }
-        answer.hasErrors = true
-        answer.add(
+        bulkResponse.hasErrors = true
+        bulkResponse.add(
           action.name,
           [
             "_index": .string(action.index),
@@ -99,16 +99,16 @@ extension Router {
           ])
       }
     }
-    refresh.apply(to: answer.touched, call)
+    refresh.apply(to: bulkResponse.touched, call)
     let took = call.milliseconds(since: beginning).serialized()
-    var body = Array("{\"took\":\(took),\"errors\":\(answer.hasErrors),\"items\":[".utf8)
-    body += answer.items
+    var body = Array("{\"took\":\(took),\"errors\":\(bulkResponse.hasErrors),\"items\":[".utf8)
+    body += bulkResponse.items
     body += "]}".utf8
     return Response(status: 200, body: body)
   }
 
   private static func run(_ action: BulkLines.Action, _ text: [UInt8], _ writer: DocumentWriter)
-    throws(SearchFault) -> (WriteOutcome, source: JSON?)
+    throws(SearchError) -> (WriteOutcome, source: JSON?)
   {
     let (id, name, options) = (action.id, action.index, action.options)
     switch action.content {

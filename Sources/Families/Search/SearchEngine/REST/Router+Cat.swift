@@ -26,8 +26,8 @@ extension Router {
     return ("\(call.now / 1000)", String(text.dropFirst(11).prefix(8)))
   }
 
-  private static func catCount(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try call.searched(call.arguments["index"])
+  private static func catCount(_ call: Call) throws(SearchError) -> Response {
+    let indices = try call.searchedIndices(call.arguments["index"])
     let (epoch, time) = clock(call)
     let count = indices.reduce(0) { $0 + $1.index.visibleCount }
     return try CatTable(
@@ -39,7 +39,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func catIndices(_ call: Call) throws(SearchFault) -> Response {
+  private static func catIndices(_ call: Call) throws(SearchError) -> Response {
     let indices = try call.namedIndices(or: .init(closed: true))
     let wanted = try call.url.choice("health", ["green", "yellow", "red"])
     try call.url.hint(.flag, "pri", "include_unloaded_segments")
@@ -77,7 +77,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func catAliases(_ call: Call) throws(SearchFault) -> Response {
+  private static func catAliases(_ call: Call) throws(SearchError) -> Response {
     let globs = (call.arguments["name"] ?? "*").split(separator: ",").map { Glob(String($0)) }
     let expansion = try Call.Expansion(call.url, or: .init(hidden: true))
     var rows: [[String]] = []
@@ -105,7 +105,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func catHealth(_ call: Call) throws(SearchFault) -> Response {
+  private static func catHealth(_ call: Call) throws(SearchError) -> Response {
     let (epoch, time) = clock(call)
     let indices = call.catalog.indices.values
     let shards = indices.reduce(0) { $0 + $1.shardCount }
@@ -127,8 +127,8 @@ extension Router {
     ).response(call)
   }
 
-  private static func catShards(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try call.searched(call.arguments["index"]).map(\.index)
+  private static func catShards(_ call: Call) throws(SearchError) -> Response {
+    let indices = try call.searchedIndices(call.arguments["index"]).map(\.index)
     let rows = indices.flatMap { index in
       (0..<index.shardCount).map { shard in
         [
@@ -146,7 +146,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func catNodes(_ call: Call) throws(SearchFault) -> Response {
+  private static func catNodes(_ call: Call) throws(SearchError) -> Response {
     try CatTable(
       columns: [
         .init("node.role", "r,role", "roles"), .init("master", "m", "*:current master"),
@@ -155,8 +155,8 @@ extension Router {
     ).response(call)
   }
 
-  private static func catSegments(_ call: Call) throws(SearchFault) -> Response {
-    let rows = try call.searched(call.arguments["index"]).flatMap { resolved in
+  private static func catSegments(_ call: Call) throws(SearchError) -> Response {
+    let rows = try call.searchedIndices(call.arguments["index"]).flatMap { resolved in
       resolved.index.copies.flatMap { copy in
         copy.readers.map { reader -> [String] in
           [
@@ -178,7 +178,7 @@ extension Router {
     ).response(call)
   }
 
-  private static func catTemplates(_ call: Call) throws(SearchFault) -> Response {
+  private static func catTemplates(_ call: Call) throws(SearchError) -> Response {
     let (entries, globs) = (call.catalog.entries, globs(call.arguments["name"]))
     func list(_ json: JSON?) -> String { "[" + (json?.names ?? []).joined(separator: ", ") + "]" }
     var rows: [[String]] = []

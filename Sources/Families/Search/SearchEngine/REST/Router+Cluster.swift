@@ -29,7 +29,7 @@ extension Router {
       ])
   }
 
-  private static func health(_ call: Call) throws(SearchFault) -> Response {
+  private static func health(_ call: Call) throws(SearchError) -> Response {
     let request = try HealthRequest(call)
     let indices = try call.namedIndices(or: .init(closed: true, hidden: true))
     func members(_ indices: [SearchIndex]) -> [JSON.Member] {
@@ -49,13 +49,13 @@ extension Router {
       nodeCount: 1)
     let active = own[1].value.double ?? 0
     let total = active + (own[5].value.double ?? 0)
-    var answer: [JSON.Member] = [
+    var topLevelMembers: [JSON.Member] = [
       .init("cluster_name", .string(ClusterNames.cluster)), own[0],
       .init("timed_out", .bool(isLate)),
       .init("number_of_nodes", 1), .init("number_of_data_nodes", 1),
     ]
-    answer += own.dropFirst()
-    answer += [
+    topLevelMembers += own.dropFirst()
+    topLevelMembers += [
       .init("delayed_unassigned_shards", 0), .init("number_of_pending_tasks", 0),
       .init("number_of_in_flight_fetch", 0), .init("task_max_waiting_in_queue_millis", 0),
       .init("active_shards_percent_as_number", .double(total == 0 ? 100 : 100 * active / total)),
@@ -76,9 +76,9 @@ extension Router {
         }
         return JSON.Member(index.name, .object(inner))
       }
-      answer.append(.init("indices", .object(parts)))
+      topLevelMembers.append(.init("indices", .object(parts)))
     }
-    return Response(status: isLate ? 408 : 200, .object(answer))
+    return Response(status: isLate ? 408 : 200, .object(topLevelMembers))
   }
 
   // Cluster settings.
@@ -94,7 +94,7 @@ extension Router {
     return own
   }
 
-  private static func settings(_ call: Call) throws(SearchFault) -> Response {
+  private static func settings(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let isFlat = try call.url.flag("flat_settings") ?? false
     var (json, all) = (JSON.object([]), IndexSettings())
@@ -103,18 +103,19 @@ extension Router {
       all.merge(clusterSettings(lifetime, call))
     }
     if try call.url.flag("include_defaults") == true {
-      json.set("defaults", Setting.defaults(Setting.ofCluster, except: all).json(isFlat: isFlat))
+      json.set(
+        "defaults", Setting.defaults(Setting.clusterSettings, except: all).json(isFlat: isFlat))
     }
     return Response(status: 200, json)
   }
 
-  private static func changeSettings(_ call: Call) throws(SearchFault) -> Response {
+  private static func changeSettings(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let isFlat = try call.url.flag("flat_settings") ?? false
     let updates = try Options.read(try call.body(), of: .object("cluster_update_settings_request"))
     {
-      (body) throws(SearchFault) in
-      try lifetimes.map { (name) throws(SearchFault) in
+      (body) throws(SearchError) in
+      try lifetimes.map { (name) throws(SearchError) in
         IndexSettings(try body.object(name) ?? .null, prefix: "")
       }
     }
@@ -122,7 +123,7 @@ extension Router {
       throw .validation("no settings to update")
     }
     for update in updates { try Setting.checkCluster(update) }
-    var json = done
+    var json = acknowledged
     for (lifetime, update) in zip(lifetimes, updates) {
       let old = clusterSettings(lifetime, call)
       var (new, given) = (old, IndexSettings())
@@ -138,9 +139,9 @@ extension Router {
   }
 
   /// Handles `_scripts/painless/_execute`, which runs a script for testing.
-  private static func executeScript(_ call: Call) throws(SearchFault) -> Response {
+  private static func executeScript(_ call: Call) throws(SearchError) -> Response {
     let script = try Options.read(try call.body(), of: .object("painless_execute_request")) {
-      (body) throws(SearchFault) in
+      (body) throws(SearchError) in
       if let context = try body.text("context"), context != "painless_test" {
         throw .unsupported("the context [\(context)] of scripts")
       }
@@ -151,12 +152,12 @@ extension Router {
     return Response(status: 200, ["result": .string(result.text)])
   }
 
-  private static func state(_ call: Call) throws(SearchFault) -> Response {
+  private static func state(_ call: Call) throws(SearchError) -> Response {
     try selectedState(try wholeState(call), call)
   }
 
   /// The cluster state of the indices that the path names.
-  static func wholeState(_ call: Call) throws(SearchFault) -> JSON {
+  static func wholeState(_ call: Call) throws(SearchError) -> JSON {
     try call.acceptLocal()
     try call.url.unsupported("wait_for_metadata_version", "wait_for_timeout")
     let isFlat = try call.url.flag("flat_settings") ?? false
@@ -181,7 +182,7 @@ extension Router {
   }
 
   /// The sections of a cluster state that the path names.
-  static func selectedState(_ state: JSON, _ call: Call) throws(SearchFault) -> Response {
+  static func selectedState(_ state: JSON, _ call: Call) throws(SearchError) -> Response {
     let names = JSON.string(call.arguments["metric"] ?? "_all").names
     guard !names.contains("_all") else { return Response(status: 200, state) }
     if let name = names.first(where: { state[$0] == nil }) {
@@ -192,7 +193,7 @@ extension Router {
       .object(state.members.filter { $0.name.hasPrefix("cluster_") || names.contains($0.name) }))
   }
 
-  private static func clusterStats(_ call: Call) throws(SearchFault) -> Response {
+  private static func clusterStats(_ call: Call) throws(SearchError) -> Response {
     try call.acceptNodeOptions()
     let indices = Array(call.catalog.indices.values)
     return Response(
@@ -207,18 +208,18 @@ extension Router {
       ])
   }
 
-  private static func noTasks(_ call: Call) throws(SearchFault) -> Response {
+  private static func noTasks(_ call: Call) throws(SearchError) -> Response {
     try call.acceptLocal()
     return Response(status: 200, ["tasks": []])
   }
 
   // Stored scripts.
 
-  private static func putScript(_ call: Call) throws(SearchFault) -> Response {
+  private static func putScript(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     try call.url.hint(.text, "context")
     let script = try Options.read(try call.body(), of: .object("stored script")) {
-      (body) throws(SearchFault) in try body.required("script")
+      (body) throws(SearchError) in try body.required("script")
     }
     if script["lang"]?.text == "mustache" {
       let source = script["source"] ?? .null
@@ -227,21 +228,21 @@ extension Router {
       _ = try Script(script, call.context.budget)
     }
     try call.change(.entry(kind: "script", name: call.arguments["id"] ?? "", script))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func deleteScript(_ call: Call) throws(SearchFault) -> Response {
+  private static func deleteScript(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let id = call.arguments["id"] ?? ""
     guard call.catalog.entries["script"]?[id] != nil else {
-      throw SearchFault(
+      throw SearchError(
         "resource_not_found_exception", "stored script [\(id)] does not exist", status: 404)
     }
     try call.change(.entry(kind: "script", name: id, .null))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func storedScript(_ call: Call) throws(SearchFault) -> Response {
+  private static func storedScript(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let id = call.arguments["id"] ?? ""
     let script = call.catalog.entries["script"]?[id]

@@ -10,18 +10,18 @@ extension Router {
   ]
 
   /// Handles `_clone`, `_shrink` and `_split`.
-  private static func clone(_ call: Call) throws(SearchFault) -> Response {
+  private static func clone(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let copies = try call.url.activeShards()
     if try call.url.flag("copy_settings") == false {
       throw .illegalArgument("parameter [copy_settings] can not be explicitly set to [false]")
     }
     let own = try Options.read(try call.body(), of: .object("resize_request")) {
-      (body) throws(SearchFault) in try IndexMaker.Definition(body, takesMappings: false)
+      (body) throws(SearchError) in try IndexMaker.Definition(body, takesMappings: false)
     }
-    let source = try call.single(call.arguments["index"] ?? "")
+    let source = try call.singleIndex(call.arguments["index"] ?? "")
     guard source.blocks.contains(.write) || source.blocks.contains(.readOnly) else {
-      throw SearchFault(
+      throw SearchError(
         "illegal_state_exception",
         "index \(source.name) must be read-only to resize index. use \"index.blocks.write=true\"",
         status: 500)
@@ -62,7 +62,7 @@ extension Router {
 
   private static func shardCount(
     after operation: String, of source: SearchIndex, _ settings: IndexSettings
-  ) throws(SearchFault) -> Int {
+  ) throws(SearchError) -> Int {
     let (old, given) = (source.shardCount, settings["index.number_of_shards"]?.int)
     switch operation {
     case "_shrink":
@@ -86,7 +86,7 @@ extension Router {
       let routingCount = source.settings.int(
         "index.number_of_routing_shards", Murmur3.routingCount(for: old))
       guard old == 1 || routingCount % new == 0 else {
-        throw SearchFault(
+        throw SearchError(
           "illegal_state_exception",
           "the number of routing shards [\(routingCount)] must be a multiple of the target shards "
             + "[\(new)]", status: 500)
@@ -103,13 +103,13 @@ extension Router {
   }
 
   /// Handles `_rollover`, which replaces a write index that has become too large or too old.
-  private static func rollOver(_ call: Call) throws(SearchFault) -> Response {
+  private static func rollOver(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     try acceptTypeless(call)
     let (alias, copies) = (call.arguments["index"] ?? "", try call.url.activeShards())
     let isDry = try call.url.flag("dry_run") ?? false
     let (wanted, definition) = try Options.read(try call.body(), of: .object("rollover")) {
-      (body) throws(SearchFault) in
+      (body) throws(SearchError) in
       (try RolloverConditions(body.json("conditions")), try IndexMaker.Definition(body))
     }
     let stream = call.catalog.dataStream(alias)
@@ -147,9 +147,11 @@ extension Router {
       ])
   }
 
-  private static func writeIndex(of target: String, _ call: Call) throws(SearchFault) -> SearchIndex
+  private static func writeIndex(of target: String, _ call: Call) throws(SearchError) -> SearchIndex
   {
-    if let stream = call.catalog.dataStream(target) { return try call.single(stream.writeIndex) }
+    if let stream = call.catalog.dataStream(target) {
+      return try call.singleIndex(stream.writeIndex)
+    }
     if let index = call.catalog.writeIndex(ofAlias: target) { return index }
     guard call.catalog.indices[target] == nil else {
       throw .illegalArgument(
@@ -161,7 +163,7 @@ extension Router {
   }
 
   /// The name in the request, or else `logs-000002` after `logs-000001`. Date math is preserved.
-  private static func nextName(after old: SearchIndex, _ call: Call) throws(SearchFault) -> String {
+  private static func nextName(after old: SearchIndex, _ call: Call) throws(SearchError) -> String {
     if let target = call.arguments["target"] { return target }
     let name = old.settings["index.provided_name"]?.text ?? old.name
     let end = name.hasSuffix(">") ? ">" : ""
@@ -175,7 +177,7 @@ extension Router {
 
   private static func replace(
     _ old: SearchIndex, by new: (name: String, description: JSON), for alias: String, _ call: Call
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     var (description, own) = (new.description, old.aliases[alias] ?? .object([]))
     var aliases = description["aliases"] ?? .object([])
     aliases.set(alias, own)
@@ -191,7 +193,7 @@ extension Router {
     }
   }
 
-  private static func resolve(_ call: Call) throws(SearchFault) -> Response {
+  private static func resolve(_ call: Call) throws(SearchError) -> Response {
     let globs = globs(call.arguments["name"])
     func isMeant(_ name: String) -> Bool { globs.contains { $0.matches(name) } }
     var expansion = Call.Expansion()

@@ -9,13 +9,13 @@ extension Router {
     ("GET /_data_stream/:name/_stats", streamStatistics),
   ]
 
-  private static func createStream(_ call: Call) throws(SearchFault) -> Response {
+  private static func createStream(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     try DataStreamMaker(call).make(call.arguments["name"] ?? "")
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func meantStreams(_ call: Call) throws(SearchFault) -> [DataStream] {
+  private static func matchingStreams(_ call: Call) throws(SearchError) -> [DataStream] {
     try call.acceptTimeouts()
     // A data stream is never closed or hidden.
     var expansion = Call.Expansion()
@@ -28,8 +28,8 @@ extension Router {
     return call.catalog.dataStreams.filter { stream in globs.contains { $0.matches(stream.name) } }
   }
 
-  private static func streams(_ call: Call) throws(SearchFault) -> Response {
-    let list = try meantStreams(call).map { stream -> JSON in
+  private static func streams(_ call: Call) throws(SearchError) -> Response {
+    let list = try matchingStreams(call).map { stream -> JSON in
       let indices = stream.indices.compactMap { call.catalog.indices[$0] }
       let isGreen = indices.allSatisfy { $0.replicaCount == 0 }
       return [
@@ -43,13 +43,13 @@ extension Router {
     return Response(status: 200, ["data_streams": .array(list)])
   }
 
-  private static func deleteStreams(_ call: Call) throws(SearchFault) -> Response {
-    for stream in try meantStreams(call) { try DataStreamMaker(call).delete(stream) }
-    return Response(status: 200, done)
+  private static func deleteStreams(_ call: Call) throws(SearchError) -> Response {
+    for stream in try matchingStreams(call) { try DataStreamMaker(call).delete(stream) }
+    return Response(status: 200, acknowledged)
   }
 
-  private static func streamStatistics(_ call: Call) throws(SearchFault) -> Response {
-    let streams = try meantStreams(call)
+  private static func streamStatistics(_ call: Call) throws(SearchError) -> Response {
+    let streams = try matchingStreams(call)
     var total = 0
     let list = streams.map { stream -> JSON in
       let indices = stream.indices.compactMap { call.catalog.indices[$0] }

@@ -2,11 +2,11 @@ import EngineAPI
 
 extension Router {
   static let documentRoutes: [(String, Handler)] = [
-    ("PUT,POST /:index/_doc/:id", { (call) throws(SearchFault) in try put(call, operation: nil) }),
-    ("POST /:index/_doc", { (call) throws(SearchFault) in try put(call, operation: nil) }),
+    ("PUT,POST /:index/_doc/:id", { (call) throws(SearchError) in try put(call, operation: nil) }),
+    ("POST /:index/_doc", { (call) throws(SearchError) in try put(call, operation: nil) }),
     (
       "PUT,POST /:index/_create/:id",
-      { (call) throws(SearchFault) in try put(call, operation: "create") }
+      { (call) throws(SearchError) in try put(call, operation: "create") }
     ),
     ("GET /:index/_doc/:id", getDocument), ("GET /:index/_source/:id", getSource),
     ("DELETE /:index/_doc/:id", delete), ("POST /:index/_update/:id", update),
@@ -15,11 +15,11 @@ extension Router {
 
   /// The legacy routes with a mapping type in the path.
   static let typedRoutes: [(String, Handler)] = [
-    ("PUT,POST /:index/:type/:id", { (call) throws(SearchFault) in try put(call, operation: nil) }),
-    ("POST /:index/:type", { (call) throws(SearchFault) in try put(call, operation: nil) }),
+    ("PUT,POST /:index/:type/:id", { (call) throws(SearchError) in try put(call, operation: nil) }),
+    ("POST /:index/:type", { (call) throws(SearchError) in try put(call, operation: nil) }),
     (
       "PUT,POST /:index/:type/:id/_create",
-      { (call) throws(SearchFault) in try put(call, operation: "create") }
+      { (call) throws(SearchError) in try put(call, operation: "create") }
     ),
     ("GET /:index/_doc/:id/_source", getSource), ("GET /:index/:type/:id", getDocument),
     ("GET /:index/:type/:id/_source", getSource),
@@ -27,7 +27,8 @@ extension Router {
   ]
 
   /// The response body of a single-document write.
-  static func written(_ outcome: WriteOutcome, _ call: Call, _ refresh: RefreshPolicy) -> JSON {
+  static func writeResponse(_ outcome: WriteOutcome, _ call: Call, _ refresh: RefreshPolicy) -> JSON
+  {
     var members: [JSON.Member] = [
       .init("_index", .string(outcome.index)),
       .init("_type", .string(call.arguments["type"] ?? "_doc")),
@@ -52,7 +53,7 @@ extension Router {
     return .object(members)
   }
 
-  private static func put(_ call: Call, operation: String?) throws(SearchFault) -> Response {
+  private static func put(_ call: Call, operation: String?) throws(SearchError) -> Response {
     let (url, id) = (call.url, call.arguments["id"])
     var options = try WriteOptions(url: url)
     // A document with a generated ID is always new.
@@ -65,17 +66,17 @@ extension Router {
     try options.readConditions(url)
     let refresh = try RefreshPolicy(url)
     guard call.request.hasBody else {
-      throw SearchFault("parse_exception", "request body is required")
+      throw SearchError("parse_exception", "request body is required")
     }
     try options.validate(id: id)
     let source = call.content()
     let outcome = try DocumentWriter(call).put(
       source, id: id, in: call.arguments["index"] ?? "", options)
     refresh.apply(to: [outcome.index], call)
-    return Response(status: outcome.status, written(outcome, call, refresh))
+    return Response(status: outcome.status, writeResponse(outcome, call, refresh))
   }
 
-  private static func delete(_ call: Call) throws(SearchFault) -> Response {
+  private static func delete(_ call: Call) throws(SearchError) -> Response {
     let (url, id) = (call.url, call.arguments["id"] ?? "")
     var options = try WriteOptions(url: url)
     options.operation = "delete"
@@ -85,10 +86,10 @@ extension Router {
     try options.validate(id: id)
     let outcome = try DocumentWriter(call).delete(id, in: call.arguments["index"] ?? "", options)
     refresh.apply(to: [outcome.index], call)
-    return Response(status: outcome.status, written(outcome, call, refresh))
+    return Response(status: outcome.status, writeResponse(outcome, call, refresh))
   }
 
-  private static func update(_ call: Call) throws(SearchFault) -> Response {
+  private static func update(_ call: Call) throws(SearchError) -> Response {
     let (url, id) = (call.url, call.arguments["id"] ?? "")
     var options = try WriteOptions(url: url)
     try options.readDestination(url, pipelines: false)
@@ -103,8 +104,8 @@ extension Router {
     let (outcome, source) = try DocumentWriter(call).update(
       update, id: id, in: call.arguments["index"] ?? "", options)
     refresh.apply(to: [outcome.index], call)
-    var answer = written(outcome, call, refresh)
-    if let source { answer.set("get", source) }
-    return Response(status: outcome.status, answer)
+    var json = writeResponse(outcome, call, refresh)
+    if let source { json.set("get", source) }
+    return Response(status: outcome.status, json)
   }
 }

@@ -7,24 +7,24 @@ extension Router {
     ("PUT,POST /_enrich/policy/:name/_execute", executePolicy),
   ]
 
-  private static func policy(_ call: Call) throws(SearchFault) -> EnrichPolicy {
+  private static func policy(_ call: Call) throws(SearchError) -> EnrichPolicy {
     let name = call.arguments["name"] ?? ""
     guard let json = call.catalog.entries[EnrichPolicy.kind]?[name] else {
-      throw SearchFault(
+      throw SearchError(
         "resource_not_found_exception", "policy [\(name)] not found", status: 404)
     }
     return EnrichPolicy(name, json)
   }
 
-  private static func putPolicy(_ call: Call) throws(SearchFault) -> Response {
+  private static func putPolicy(_ call: Call) throws(SearchError) -> Response {
     let name = call.arguments["name"] ?? ""
     try IndexMaker.check(name: name)
     let policy = try EnrichPolicy(name, body: try call.body())
     guard call.catalog.entries[EnrichPolicy.kind]?[name] == nil else {
-      throw SearchFault("resource_already_exists_exception", "policy [\(name)] already exists")
+      throw SearchError("resource_already_exists_exception", "policy [\(name)] already exists")
     }
     try call.change(.entry(kind: EnrichPolicy.kind, name: name, policy.json))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
   private static func policies(_ call: Call) -> Response {
@@ -41,16 +41,16 @@ extension Router {
       ])
   }
 
-  private static func deletePolicy(_ call: Call) throws(SearchFault) -> Response {
+  private static func deletePolicy(_ call: Call) throws(SearchError) -> Response {
     let policy = try policy(call)
     try call.change(.entry(kind: EnrichPolicy.kind, name: policy.name, .null))
     if call.catalog.indices[policy.indexName] != nil {
       try call.change(.deleted(policy.indexName))
     }
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func executePolicy(_ call: Call) throws(SearchFault) -> Response {
+  private static func executePolicy(_ call: Call) throws(SearchError) -> Response {
     if try call.url.flag("wait_for_completion") == false {
       try call.url.unsupported("wait_for_completion")
     }

@@ -12,7 +12,7 @@ extension Router {
     var refreshes = false
     var isRealtime = true
 
-    init(_ call: Call) throws(SearchFault) {
+    init(_ call: Call) throws(SearchError) {
       let url = call.url
       (index, id) = (call.arguments["index"], call.arguments["id"])
       routing = try url.text("routing")
@@ -23,7 +23,7 @@ extension Router {
       try url.hint(.text, "preference")
     }
 
-    mutating func readVersion(_ options: Options) throws(SearchFault) {
+    mutating func readVersion(_ options: Options) throws(SearchError) {
       version = try options.long("version")
       // All version types compare for equality on a read.
       if let name = try options.text("version_type") {
@@ -31,7 +31,7 @@ extension Router {
       }
     }
 
-    mutating func readStoredFields(_ options: Options) throws(SearchFault) {
+    mutating func readStoredFields(_ options: Options) throws(SearchError) {
       guard !options.has("fields") else {
         throw .illegalArgument(
           "the parameter [fields] is no longer supported, please use [stored_fields] to retrieve "
@@ -40,16 +40,16 @@ extension Router {
       storedFields = try options.names("stored_fields") ?? storedFields
     }
 
-    func find(_ call: Call) throws(SearchFault) -> (SearchIndex, StoredDocument?) {
+    func find(_ call: Call) throws(SearchError) -> (SearchIndex, StoredDocument?) {
       let (name, id) = (self.index ?? "", id ?? "")
-      let index = try call.single(name)
+      let index = try call.singleIndex(name)
       let routing = try index.routing(routing, through: name)
       try index.checkRouting(routing, id: id)
       try index.checkBlocks(for: .read)
       if refreshes { index.refresh(now: call.now, call.context.budget) }
       let found = try index.document(id, routing: routing, isRealtime: isRealtime)
         .flatMap { index.isOnShard($0, of: routing) ? $0 : nil }
-      index.operations.noteGet(isFound: found != nil)
+      index.operations.recordGet(isFound: found != nil)
       guard let document = found else { return (index, nil) }
       if let version, version != document.version {
         throw .conflict(
@@ -60,7 +60,7 @@ extension Router {
       return (index, document)
     }
 
-    func response(_ call: Call) throws(SearchFault) -> JSON {
+    func response(_ call: Call) throws(SearchError) -> JSON {
       let (index, found) = try find(call)
       var members: [JSON.Member] = [
         .init("_index", .string(index.name)),
@@ -91,16 +91,16 @@ extension Router {
     }
   }
 
-  static func getDocument(_ call: Call) throws(SearchFault) -> Response {
+  static func getDocument(_ call: Call) throws(SearchError) -> Response {
     var request = try GetRequest(call)
     try request.readVersion(call.url)
     try request.readStoredFields(call.url)
     try call.finishReading()
-    let answer = try request.response(call)
-    return Response(status: answer["found"]?.bool == true ? 200 : 404, answer)
+    let json = try request.response(call)
+    return Response(status: json["found"]?.bool == true ? 200 : 404, json)
   }
 
-  static func getSource(_ call: Call) throws(SearchFault) -> Response {
+  static func getSource(_ call: Call) throws(SearchError) -> Response {
     var request = try GetRequest(call)
     try request.readVersion(call.url)
     try call.finishReading()
@@ -108,7 +108,7 @@ extension Router {
     guard !filter.isOff else { throw .validation("fetching source can not be disabled") }
     let (index, document) = try request.find(call)
     guard let source = document.flatMap(index.mapping.visibleSource) else {
-      throw SearchFault(
+      throw SearchError(
         "resource_not_found_exception",
         "\(document == nil ? "Document" : "Source") not found [\(index.name)]/[_doc]/"
           + "[\(request.id ?? "")]", status: 404)
@@ -116,25 +116,25 @@ extension Router {
     return Response(status: 200, filter.apply(to: source))
   }
 
-  static func getDocuments(_ call: Call) throws(SearchFault) -> Response {
-    var standard = try GetRequest(call)
-    try standard.readStoredFields(call.url)
+  static func getDocuments(_ call: Call) throws(SearchError) -> Response {
+    var defaults = try GetRequest(call)
+    try defaults.readStoredFields(call.url)
     let owner = Options.Owner.custom("mget", type: "parsing_exception") {
       "unknown key [\($0.name)] for a \($0.value.tokenName), expected [docs] or [ids]"
     }
-    let items = try Options.read(try call.body(), of: owner) { (body) throws(SearchFault) in
+    let items = try Options.read(try call.body(), of: owner) { (body) throws(SearchError) in
       try (body.array("docs") ?? []) + (body.texts("ids") ?? []).map { ["_id": .string($0)] }
     }
-    let requests = try items.map { (item) throws(SearchFault) in try request(item, standard) }
+    let requests = try items.map { (item) throws(SearchError) in try request(item, defaults) }
     try call.finishReading()
     guard !requests.isEmpty else { throw .validation("no documents to get") }
     for (number, request) in requests.enumerated() {
       if request.index == nil { throw .validation("index is missing for doc \(number)") }
       if request.id == nil { throw .validation("id is missing for doc \(number)") }
     }
-    let documents = try requests.map { (request) throws(SearchFault) -> JSON in
+    let documents = try requests.map { (request) throws(SearchError) -> JSON in
       try PlanRunner.poll(call.context.budget)
-      do throws(SearchFault) { return try request.response(call) } catch {
+      do throws(SearchError) { return try request.response(call) } catch {
         if error.engineError != nil { throw error }
         return [
           "_index": .string(request.index ?? ""), "_type": "_doc", "_id": .string(request.id ?? ""),
@@ -145,14 +145,14 @@ extension Router {
     return Response(status: 200, ["docs": .array(documents)])
   }
 
-  private static func request(_ item: JSON, _ standard: GetRequest) throws(SearchFault)
+  private static func request(_ item: JSON, _ defaults: GetRequest) throws(SearchError)
     -> GetRequest
   {
     let owner = Options.Owner.custom("docs", type: "parse_exception") {
       "failed to parse multi get request. unknown field [\($0.name)]"
     }
-    return try Options.read(item, of: owner) { (item) throws(SearchFault) in
-      var request = standard
+    return try Options.read(item, of: owner) { (item) throws(SearchError) in
+      var request = defaults
       request.index = try item.text("_index") ?? request.index
       request.id = try item.text("_id")
       try item.hint(.text, "_type")

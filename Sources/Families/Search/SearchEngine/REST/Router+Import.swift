@@ -3,13 +3,13 @@ import EngineAPI
 extension Router {
   /// Handles the request that `\import` sends. It writes all documents of a file, or else none and
   /// reports which one failed.
-  static func importDocuments(_ call: Call) throws(SearchFault) -> Response {
+  static func importDocuments(_ call: Call) throws(SearchError) -> Response {
     let name = call.arguments["index"] ?? ""
     let items: [BulkLines.Item]
-    do throws(SearchFault) {
+    do throws(SearchError) {
       var lines = BulkLines(call.content())
       items = try lines.items()
-    } catch { throw importFault(error, error.reason) }
+    } catch { throw importError(error, error.reason) }
     let descriptions = call.catalog.indices.mapValues(\.description)
     let isStream = call.catalog.dataStream(name) != nil
     var options = try WriteOptions(url: call.url)
@@ -30,10 +30,10 @@ extension Router {
     let isNewIndex = try call.url.flag("new_index") ?? false
     let writer = try DocumentWriter(call)
     var outcomes: [WriteOutcome] = []
-    var failure: (error: SearchFault, number: Int)?
+    var failure: (error: SearchError, number: Int)?
     // A cluster sends all writes to its shards at once, and cannot roll them back.
     for (offset, item) in items.enumerated() where failure == nil || call.distributed != nil {
-      do throws(SearchFault) {
+      do throws(SearchError) {
         if offset % 1024 == 0 { try PlanRunner.poll(call.context.budget) }
         outcomes.append(try write(item, to: name, writer, options, isStream: isStream))
       } catch {
@@ -49,7 +49,7 @@ extension Router {
         cause +=
           "; the cluster keeps the \(outcomes.count) of \(items.count) documents that it accepted"
       }
-      throw importFault(error, "document \(number): " + error.reason + cause)
+      throw importError(error, "document \(number): " + error.reason + cause)
     }
     for name in Set(outcomes.map(\.index)).sorted() {
       call.catalog.indices[name]?.refresh(now: call.now, call.context.budget)
@@ -78,7 +78,7 @@ extension Router {
   private static func write(
     _ item: BulkLines.Item, to name: String, _ writer: DocumentWriter, _ options: WriteOptions,
     isStream: Bool
-  ) throws(SearchFault) -> WriteOutcome {
+  ) throws(SearchError) -> WriteOutcome {
     var options = options
     options.operation = isStream ? "create" : "index"
     switch item {
@@ -96,7 +96,7 @@ extension Router {
   /// - Parameter descriptions: the metadata of all indices before the first write.
   private static func rollBack(
     _ outcomes: [WriteOutcome], to descriptions: [String: JSON], _ call: Call
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     // The first index of a new data stream is kept, empty, because the stream refers to it.
     for (name, index) in call.catalog.indices.sorted(by: { $0.key < $1.key })
     where descriptions[name] == nil && !index.isInDataStream {
@@ -113,7 +113,7 @@ extension Router {
         } ?? .removed(index: index.name, id: id, version: version, sequenceNumber: next)
       // Apply the change without a budget, because exceeding it may have caused the rollback.
       try call.catalog.apply(change, now: call.now)
-      call.note(change)
+      call.record(change)
     }
     for name in Set(outcomes.map(\.index)).sorted() {
       guard var description = call.catalog.indices[name]?.description,
@@ -126,7 +126,7 @@ extension Router {
 
   /// An error that aborts the import. An ordinary error response would count as a successful
   /// import.
-  private static func importFault(_ error: SearchFault, _ words: String) -> SearchFault {
-    SearchFault(EngineError(error.type, .usage, words))
+  private static func importError(_ error: SearchError, _ words: String) -> SearchError {
+    SearchError(EngineError(error.type, .usage, words))
   }
 }

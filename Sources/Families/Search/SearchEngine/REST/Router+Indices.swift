@@ -14,20 +14,20 @@ extension Router {
     ("GET /_mapping/field/:fields", fieldMapping),
     ("GET /:index/_mapping/field/:fields", fieldMapping),
     ("PUT,POST /:index/_mapping", changeMapping), ("PUT,POST /:index/_mappings", changeMapping),
-    ("PUT,POST /_mapping", { (_) throws(SearchFault) in throw .validation("index is missing") }),
-    ("PUT,POST /:index/_mapping/:name", refuseType),
-    ("PUT,POST /:index/:name/_mapping", refuseType),
+    ("PUT,POST /_mapping", { (_) throws(SearchError) in throw .validation("index is missing") }),
+    ("PUT,POST /:index/_mapping/:name", rejectType),
+    ("PUT,POST /:index/:name/_mapping", rejectType),
   ]
 
-  static let done: JSON = ["acknowledged": true]
+  static let acknowledged: JSON = ["acknowledged": true]
 
   /// Mappings have no types, so `include_type_name` must be false.
-  static func acceptTypeless(_ call: Call) throws(SearchFault) {
+  static func acceptTypeless(_ call: Call) throws(SearchError) {
     guard try call.url.flag("include_type_name") == true else { return }
     try call.url.unsupported("include_type_name")
   }
 
-  private static func refuseType(_ call: Call) throws(SearchFault) -> Response {
+  private static func rejectType(_ call: Call) throws(SearchError) -> Response {
     try acceptTypeless(call)
     throw .illegalArgument(
       "Types cannot be provided in put mapping requests, unless the include_type_name parameter "
@@ -40,14 +40,14 @@ extension Router {
     return .bool(Int(wanted) ?? 1 + (call.catalog.indices[name]?.replicaCount ?? 0) <= 1)
   }
 
-  private static func create(_ call: Call) throws(SearchFault) -> Response {
+  private static func create(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     try acceptTypeless(call)
     let copies = try call.url.activeShards()
     let owner = Options.Owner.custom("create index", type: "parse_exception") {
       "unknown key [\($0.name)] for create index"
     }
-    var definition = try Options.read(try call.body(), of: owner) { (body) throws(SearchFault) in
+    var definition = try Options.read(try call.body(), of: owner) { (body) throws(SearchError) in
       try IndexMaker.Definition(body)
     }
     definition.activeShards = copies
@@ -61,7 +61,7 @@ extension Router {
   }
 
   /// The indices whose metadata a request reads.
-  private static func described(_ call: Call) throws(SearchFault) -> [SearchIndex] {
+  private static func indicesToRead(_ call: Call) throws(SearchError) -> [SearchIndex] {
     try call.acceptLocal()
     let indices = try call.namedIndices()
     for index in indices { try index.checkBlocks(for: .readMetadata) }
@@ -69,17 +69,17 @@ extension Router {
   }
 
   /// The indices whose metadata a request changes.
-  private static func changed(_ call: Call, or standard: Call.Expansion) throws(SearchFault)
+  private static func indicesToChange(_ call: Call, or standard: Call.Expansion) throws(SearchError)
     -> [SearchIndex]
   {
     try call.acceptTimeouts()
     return try call.namedIndices(or: standard)
   }
 
-  private static func describe(_ call: Call) throws(SearchFault) -> Response {
+  private static func describe(_ call: Call) throws(SearchError) -> Response {
     try acceptTypeless(call)
     let view = try SettingsView(call)
-    let indices = try described(call)
+    let indices = try indicesToRead(call)
     let members = indices.map { index in
       var json: JSON = [
         "aliases": index.description["aliases"] ?? .null, "mappings": index.mapping.description,
@@ -94,7 +94,7 @@ extension Router {
   }
 
   /// Applies `action.destructive_requires_name`.
-  private static func requireNames(_ call: Call) throws(SearchFault) {
+  private static func requireNames(_ call: Call) throws(SearchError) {
     guard call.catalog.clusterSetting("action.destructive_requires_name")?.bool == true,
       JSON.string(call.arguments["index"] ?? "").names.contains(where: {
         $0 == "_all" || $0.contains("*")
@@ -103,11 +103,11 @@ extension Router {
     throw .illegalArgument("Wildcard expressions or all indices are not allowed")
   }
 
-  private static func delete(_ call: Call) throws(SearchFault) -> Response {
+  private static func delete(_ call: Call) throws(SearchError) -> Response {
     try requireNames(call)
     var standard = Call.Expansion(closed: true)
     standard.includesAliases = false
-    let indices = try changed(call, or: standard)
+    let indices = try indicesToChange(call, or: standard)
     for index in indices {
       try index.checkBlocks(for: .deleteIndex)
       if let stream = call.catalog.dataStream(ofIndex: index.name), stream.writeIndex == index.name
@@ -119,22 +119,22 @@ extension Router {
     }
     for name in indices.map(\.name) {
       if let stream = call.catalog.dataStream(ofIndex: name) {
-        try DataStreamMaker(call).forget(name, in: stream)
+        try DataStreamMaker(call).removeIndex(name, in: stream)
       }
       try call.change(.deleted(name))
     }
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func close(_ call: Call) throws(SearchFault) -> Response {
+  private static func close(_ call: Call) throws(SearchError) -> Response {
     if call.catalog.clusterSetting("cluster.indices.close.enable")?.bool == false {
-      throw SearchFault(
+      throw SearchError(
         "illegal_state_exception",
         "closing indices is disabled - set [cluster.indices.close.enable: true] to enable it",
         status: 500)
     }
     _ = try call.url.activeShards()
-    let closed = try switchIndices(call, isClosed: true).map {
+    let closed = try setIndexState(call, isClosed: true).map {
       JSON.Member($0.name, ["closed": true])
     }
     return Response(
@@ -146,20 +146,22 @@ extension Router {
     )
   }
 
-  private static func open(_ call: Call) throws(SearchFault) -> Response {
+  private static func open(_ call: Call) throws(SearchError) -> Response {
     let copies = try call.url.activeShards()
-    let areActive = try switchIndices(call, isClosed: false).allSatisfy {
+    let areActive = try setIndexState(call, isClosed: false).allSatisfy {
       hasCopies(copies, of: $0.name, call) == true
     }
     return Response(status: 200, ["acknowledged": true, "shards_acknowledged": .bool(areActive)])
   }
 
   /// - Returns: the indices whose state changed.
-  private static func switchIndices(_ call: Call, isClosed: Bool) throws(SearchFault)
+  private static func setIndexState(_ call: Call, isClosed: Bool) throws(SearchError)
     -> [SearchIndex]
   {
     try requireNames(call)
-    let indices = try changed(call, or: .init(closed: true)).filter { $0.isClosed != isClosed }
+    let indices = try indicesToChange(call, or: .init(closed: true)).filter {
+      $0.isClosed != isClosed
+    }
     for index in indices { try index.checkBlocks(for: .writeMetadata) }
     for index in indices {
       try call.edit(index) {
@@ -170,7 +172,7 @@ extension Router {
     return indices
   }
 
-  private static func addBlock(_ call: Call) throws(SearchFault) -> Response {
+  private static func addBlock(_ call: Call) throws(SearchError) -> Response {
     let name = call.arguments["block"] ?? ""
     guard let block = IndexBlock(rawValue: name) else {
       throw .illegalArgument("No block found with name \(name)")
@@ -179,11 +181,11 @@ extension Router {
       throw .validation("read_only_allow_delete block is for internal use only")
     }
     try requireNames(call)
-    let indices = try changed(call, or: .init()).filter { !$0.blocks.contains(block) }
+    let indices = try indicesToChange(call, or: .init()).filter { !$0.blocks.contains(block) }
     for index in indices {
       var settings = index.settings
       settings[block.setting] = "true"
-      try call.edit(index) { () throws(SearchFault) in try index.change(settings: settings) }
+      try call.edit(index) { () throws(SearchError) in try index.change(settings: settings) }
     }
     return Response(
       status: 200,
@@ -201,7 +203,7 @@ extension Router {
     let showsDefaults: Bool
     let globs: [Glob]
 
-    init(_ call: Call) throws(SearchFault) {
+    init(_ call: Call) throws(SearchError) {
       isFlat = try call.url.flag("flat_settings") ?? false
       showsDefaults = try call.url.flag("include_defaults") ?? false
       globs = Router.globs(call.arguments["name"])
@@ -218,7 +220,8 @@ extension Router {
       let own = JSON.Member("settings", shown(index.settings))
       guard showsDefaults else { return own.value.members.isEmpty ? [] : [own] }
       return [
-        own, .init("defaults", shown(Setting.defaults(Setting.ofIndex, except: index.settings))),
+        own,
+        .init("defaults", shown(Setting.defaults(Setting.indexSettings, except: index.settings))),
       ]
     }
   }
@@ -228,41 +231,41 @@ extension Router {
     JSON.string(names ?? "*").names.map { Glob($0 == "_all" ? "*" : $0) }
   }
 
-  private static func settings(_ call: Call) throws(SearchFault) -> Response {
+  private static func settings(_ call: Call) throws(SearchError) -> Response {
     let view = try SettingsView(call)
-    let members = try described(call).map {
+    let members = try indicesToRead(call).map {
       JSON.Member($0.name, .object(view.members(of: $0)))
     }
     return Response(status: 200, .object(members.filter { !$0.value.members.isEmpty }))
   }
 
-  private static func changeSettings(_ call: Call) throws(SearchFault) -> Response {
+  private static func changeSettings(_ call: Call) throws(SearchError) -> Response {
     let body = try call.body()
     let given = IndexSettings(body.members.count == 1 ? body["settings"] ?? body : body)
     let preserves = try call.url.flag("preserve_existing") ?? false
     try call.url.hint(.flag, "flat_settings")
     guard !given.values.isEmpty else { throw .validation("no settings to update") }
-    let indices = try changed(call, or: .init(closed: true))
+    let indices = try indicesToChange(call, or: .init(closed: true))
     var checked = given
     for (name, value) in given.values where value == .null {
       // An earlier release stored names that are now unknown, and these can be reset.
       if indices.contains(where: { $0.settings[name] != nil }) { checked[name] = nil }
     }
     try Setting.checkIndex(checked)
-    let updates = try indices.map { (index) throws(SearchFault) in
+    let updates = try indices.map { (index) throws(SearchError) in
       (index, try settings(of: index, updatedBy: given, preserves: preserves))
     }
     for (index, settings) in updates {
-      try call.edit(index) { () throws(SearchFault) in
-        try Options.readingStored { () throws(SearchFault) in try index.change(settings: settings) }
+      try call.edit(index) { () throws(SearchError) in
+        try Options.readingStored { () throws(SearchError) in try index.change(settings: settings) }
       }
     }
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
   private static func settings(
     of index: SearchIndex, updatedBy given: IndexSettings, preserves: Bool
-  ) throws(SearchFault) -> IndexSettings {
+  ) throws(SearchError) -> IndexSettings {
     let names = given.values.keys.sorted()
     // A block can always be lifted.
     if !names.allSatisfy({ $0.hasPrefix("index.blocks.") }) {
@@ -282,7 +285,7 @@ extension Router {
     }
     let statics = names.filter { name in
       Setting.definitionGroups.contains(where: name.hasPrefix)
-        || Setting.ofIndex.contains { $0.name == name && !$0.isDynamic }
+        || Setting.indexSettings.contains { $0.name == name && !$0.isDynamic }
     }
     guard index.isClosed || statics.isEmpty else {
       throw .illegalArgument(
@@ -302,23 +305,23 @@ extension Router {
 
   // Mappings.
 
-  private static func mapping(_ call: Call) throws(SearchFault) -> Response {
+  private static func mapping(_ call: Call) throws(SearchError) -> Response {
     try acceptTypeless(call)
     return Response(
       status: 200,
-      .object(try described(call).map { .init($0.name, ["mappings": $0.mapping.description]) }))
+      .object(try indicesToRead(call).map { .init($0.name, ["mappings": $0.mapping.description]) }))
   }
 
-  private static func changeMapping(_ call: Call) throws(SearchFault) -> Response {
+  private static func changeMapping(_ call: Call) throws(SearchError) -> Response {
     try acceptTypeless(call)
     guard call.request.hasBody else {
-      throw SearchFault("parse_exception", "request body is required")
+      throw SearchError("parse_exception", "request body is required")
     }
     let body = try call.body()
-    if body["_doc"] != nil { return try refuseType(call) }
+    if body["_doc"] != nil { return try rejectType(call) }
     var standard = Call.Expansion(closed: true)
     standard.allowsNone = false
-    var indices = try changed(call, or: standard)
+    var indices = try indicesToChange(call, or: standard)
     if try call.url.flag("write_index_only") == true {
       let names = JSON.string(call.arguments["index"] ?? "").names.map { name in
         call.catalog.dataStream(name)?.writeIndex ?? call.catalog.writeIndex(ofAlias: name)?.name
@@ -326,7 +329,7 @@ extension Router {
       }
       indices = try call.indices(names.joined(separator: ","), standard).map(\.index)
     }
-    let updates = try indices.map { (index) throws(SearchFault) in
+    let updates = try indices.map { (index) throws(SearchError) in
       try index.checkBlocks(for: .writeMetadata)
       var mapping = index.mapping
       try mapping.merge(body)
@@ -335,16 +338,16 @@ extension Router {
       return (index, mapping)
     }
     for (index, mapping) in updates {
-      try call.edit(index) { () throws(SearchFault) in try index.change(mapping: mapping) }
+      try call.edit(index) { () throws(SearchError) in try index.change(mapping: mapping) }
     }
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func fieldMapping(_ call: Call) throws(SearchFault) -> Response {
+  private static func fieldMapping(_ call: Call) throws(SearchError) -> Response {
     try acceptTypeless(call)
     let globs = globs(call.arguments["fields"])
     let showsDefaults = try call.url.flag("include_defaults") ?? false
-    let members = try described(call).map { index in
+    let members = try indicesToRead(call).map { index in
       var fields = index.mapping.aliases.map {
         ($0.key, ["type": "alias", "path": .string($0.value)] as JSON)
       }
@@ -352,8 +355,8 @@ extension Router {
       {
         var json = field.parameters
         for parameter in showsDefaults ? FieldParameter.all(of: field.type) : []
-        where json[parameter.name] == nil && parameter.standard != .null {
-          json.set(parameter.name, parameter.standard)
+        where json[parameter.name] == nil && parameter.defaultValue != .null {
+          json.set(parameter.name, parameter.defaultValue)
         }
         fields.append((field.name, json))
       }

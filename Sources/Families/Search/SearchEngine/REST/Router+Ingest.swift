@@ -10,43 +10,43 @@ extension Router {
     ("GET /_ingest/processor/grok", grokPatterns),
   ]
 
-  private static func putPipeline(_ call: Call) throws(SearchFault) -> Response {
+  private static func putPipeline(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let body = try call.body()
     _ = try IngestPipelines.Definition(body, call.context.budget)
     try call.change(
       .entry(kind: IngestPipelines.kind, name: call.arguments["id"] ?? "", body))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func meantPipelines(_ call: Call) -> [(key: String, value: JSON)] {
+  private static func matchingPipelines(_ call: Call) -> [(key: String, value: JSON)] {
     let globs = (call.arguments["id"] ?? "*").split(separator: ",").map { Glob(String($0)) }
     return (call.catalog.entries[IngestPipelines.kind] ?? [:])
       .filter { entry in globs.contains { $0.matches(entry.key) } }.sorted { $0.key < $1.key }
   }
 
-  private static func pipelines(_ call: Call) throws(SearchFault) -> Response {
+  private static func pipelines(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
-    let found = meantPipelines(call)
+    let found = matchingPipelines(call)
     let isMissing = found.isEmpty && call.arguments["id"].map { !$0.contains("*") } ?? false
     return Response(
       status: isMissing ? 404 : 200, .object(found.map { .init($0.key, $0.value) }))
   }
 
-  private static func deletePipelines(_ call: Call) throws(SearchFault) -> Response {
+  private static func deletePipelines(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
-    let (id, found) = (call.arguments["id"] ?? "", meantPipelines(call))
+    let (id, found) = (call.arguments["id"] ?? "", matchingPipelines(call))
     guard !found.isEmpty || id == "*" else {
-      throw SearchFault(
+      throw SearchError(
         "resource_not_found_exception", "pipeline [\(id)] is missing", status: 404)
     }
     for (name, _) in found {
       try call.change(.entry(kind: IngestPipelines.kind, name: name, .null))
     }
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func grokPatterns(_ call: Call) throws(SearchFault) -> Response {
+  private static func grokPatterns(_ call: Call) throws(SearchError) -> Response {
     // The patterns are always sorted.
     try call.url.hint(.flag, "s")
     let members = GrokLibrary.patterns.sorted { $0.key < $1.key }.map {
@@ -58,9 +58,9 @@ extension Router {
   // Pipeline simulation.
 
   /// Handles `_simulate`, which runs documents through a pipeline without storing them.
-  private static func simulate(_ call: Call) throws(SearchFault) -> Response {
+  private static func simulate(_ call: Call) throws(SearchError) -> Response {
     let (given, documents) = try Options.read(try call.body(), of: .object("simulate")) {
-      (body) throws(SearchFault) in (try body.object("pipeline"), try body.array("docs") ?? [])
+      (body) throws(SearchError) in (try body.object("pipeline"), try body.array("docs") ?? [])
     }
     let pipelines = IngestPipelines(call)
     let definition: IngestPipelines.Definition
@@ -72,7 +72,7 @@ extension Router {
       }
       definition = try pipelines.definition(id)
     } else {
-      throw SearchFault(
+      throw SearchError(
         "parse_exception", "[pipeline] required property is missing",
         details: [.init("property_name", "pipeline")])
     }
@@ -80,25 +80,25 @@ extension Router {
       throw .illegalArgument("must specify at least one document in [docs]")
     }
     let isVerbose = try call.url.flag("verbose") ?? false
-    let results = try documents.map { (json) throws(SearchFault) -> JSON in
-      var document = try Options.read(json, of: .object("docs")) { (options) throws(SearchFault) in
+    let results = try documents.map { (json) throws(SearchError) -> JSON in
+      var document = try Options.read(json, of: .object("docs")) { (options) throws(SearchError) in
         try simulatedDocument(options, now: call.now)
       }
       if isVerbose { return try steps(definition.processors, &document, pipelines) }
-      do throws(SearchFault) { try pipelines.run(definition, &document) } catch {
+      do throws(SearchError) { try pipelines.run(definition, &document) } catch {
         if error.engineError != nil { throw error }
         return ["error": error.body["error"] ?? .null]
       }
-      return document.isDropped ? .null : shown(document)
+      return document.isDropped ? .null : documentJSON(document)
     }
     return Response(status: 200, ["docs": .array(results)])
   }
 
-  private static func simulatedDocument(_ options: Options, now: Int64) throws(SearchFault)
+  private static func simulatedDocument(_ options: Options, now: Int64) throws(SearchError)
     -> IngestDocument
   {
     guard let source = try options.object("_source") else {
-      throw SearchFault(
+      throw SearchError(
         "parse_exception", "[_source] required property is missing",
         details: [.init("property_name", "_source")])
     }
@@ -116,7 +116,7 @@ extension Router {
     return document
   }
 
-  private static func shown(_ document: IngestDocument) -> JSON {
+  private static func documentJSON(_ document: IngestDocument) -> JSON {
     let metadata = document.metadata.members.map { member in
       JSON.Member(member.name, member.value.text.map { .string($0) } ?? member.value)
     }
@@ -132,12 +132,12 @@ extension Router {
   /// The result after each processor, for a verbose simulation.
   private static func steps(
     _ processors: [Processor], _ document: inout IngestDocument, _ pipelines: IngestPipelines
-  ) throws(SearchFault) -> JSON {
+  ) throws(SearchError) -> JSON {
     var results: [JSON] = []
     for processor in processors where !document.isDropped {
       var members: [JSON.Member] = [.init("processor_type", .string(processor.type))]
       var isEnd = false
-      do throws(SearchFault) {
+      do throws(SearchError) {
         let isRun = try pipelines.run(processor, &document)
         let status = document.isDropped ? "dropped" : isRun ? "success" : "skipped"
         members.append(.init("status", .string(status)))
@@ -153,7 +153,7 @@ extension Router {
       }
       if let text = processor.description { members.append(.init("description", .string(text))) }
       if let tag = processor.tag { members.append(.init("tag", .string(tag))) }
-      if !document.isDropped, !isEnd { members += shown(document).members }
+      if !document.isDropped, !isEnd { members += documentJSON(document).members }
       results.append(.object(members))
       if isEnd { break }
     }

@@ -14,7 +14,7 @@ extension Router {
     let filter: JSON?
     let isColumnar: Bool
 
-    init(_ body: Options) throws(SearchFault) {
+    init(_ body: Options) throws(SearchError) {
       text = try body.text("query") ?? ""
       (parameters, filter) = (body.json("params")?.list ?? [], try body.object("filter"))
       isColumnar = try body.flag("columnar") ?? false
@@ -26,9 +26,9 @@ extension Router {
   }
 
   /// ES|QL.
-  private static func query(_ call: Call) throws(SearchFault) -> Response {
+  private static func query(_ call: Call) throws(SearchError) -> Response {
     let request = try Options.read(try call.body(), of: .object("esql/query")) {
-      (body) throws(SearchFault) in
+      (body) throws(SearchError) in
       if let locale = try body.text("locale"), !DateFormat.isEnglish(locale: locale) {
         try body.unsupported("locale")
       }
@@ -48,9 +48,9 @@ extension Router {
     }
   }
 
-  private static func sql(_ call: Call) throws(SearchFault) -> Response {
+  private static func sql(_ call: Call) throws(SearchError) -> Response {
     let (request, countMax) = try Options.read(try call.body(), of: .object("sql/query")) {
-      (body) throws(SearchFault) in
+      (body) throws(SearchError) in
       if body.has("cursor") { throw .unsupported("[cursor] in [_sql]") }
       if try body.flag("field_multi_value_leniency") == true {
         try body.unsupported("field_multi_value_leniency")
@@ -83,7 +83,7 @@ extension Router {
   private static func response(
     _ table: ESQLTable, _ request: TableRequest, _ call: Call,
     _ json: (_ columns: JSON, _ values: JSON) -> JSON
-  ) throws(SearchFault) -> Response {
+  ) throws(SearchError) -> Response {
     let columns = JSON.array(
       table.columns.map { ["name": .string($0.name), "type": .string($0.type.rawValue)] })
     switch try call.url.text("format") ?? "json" {
@@ -92,11 +92,11 @@ extension Router {
         guard table.columns[column].type == .source else { return row[column].json }
         return (try? JSON(parsing: row[column].text)) ?? .null
       }
-      let places = table.columns.indices
+      let columnIndexes = table.columns.indices
       let values =
         request.isColumnar
-        ? places.map { column in JSON.array(table.rows.map { cell($0, column) }) }
-        : table.rows.map { row in JSON.array(places.map { cell(row, $0) }) }
+        ? columnIndexes.map { column in JSON.array(table.rows.map { cell($0, column) }) }
+        : table.rows.map { row in JSON.array(columnIndexes.map { cell(row, $0) }) }
       return Response(status: 200, json(columns, .array(values)))
     case "txt": return Self.text(of: table)
     case "csv": return lines(of: table, ",")

@@ -5,10 +5,10 @@ extension Router {
   static let lifecycleRoutes: [(String, Handler)] = [
     ("PUT /_ilm/policy/:name", putPolicy), ("GET /_ilm/policy", policies),
     ("GET /_ilm/policy/:name", policies), ("DELETE /_ilm/policy/:name", deletePolicy),
-    ("GET /:index/_ilm/explain", explainLifecycle), ("POST /:index/_ilm/remove", leavePolicy),
+    ("GET /:index/_ilm/explain", explainLifecycle), ("POST /:index/_ilm/remove", removePolicy),
     ("POST /:index/_ilm/retry", retryLifecycle),
-    ("POST /_ilm/start", { (call) throws(SearchFault) in try switchLifecycles(call, isOn: true) }),
-    ("POST /_ilm/stop", { (call) throws(SearchFault) in try switchLifecycles(call, isOn: false) }),
+    ("POST /_ilm/start", { (call) throws(SearchError) in try setLifecycleMode(call, isOn: true) }),
+    ("POST /_ilm/stop", { (call) throws(SearchError) in try setLifecycleMode(call, isOn: false) }),
     (
       "GET /_ilm/status",
       { (call) in
@@ -19,15 +19,15 @@ extension Router {
     ),
     (
       "POST /_ilm/move/:index",
-      { (_) throws(SearchFault) in throw .unsupported("[_ilm/move]") }
+      { (_) throws(SearchError) in throw .unsupported("[_ilm/move]") }
     ),
   ]
 
-  private static func putPolicy(_ call: Call) throws(SearchFault) -> Response {
+  private static func putPolicy(_ call: Call) throws(SearchError) -> Response {
     let name = call.arguments["name"] ?? ""
     try call.acceptTimeouts()
     let body = try Options.read(try call.body(), of: .object("put_lifecycle_request")) {
-      (options) throws(SearchFault) in try options.required("policy")
+      (options) throws(SearchError) in try options.required("policy")
     }
     let policy = try LifecyclePolicy(name, body)
     let version = call.catalog.entries[LifecyclePolicy.kind]?[name]?["version"]?.int ?? 0
@@ -35,15 +35,15 @@ extension Router {
       .entry(
         kind: LifecyclePolicy.kind, name: name,
         ["version": .int(version + 1), "modified": .int(call.now), "policy": policy.json]))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func missingPolicy(_ name: String) -> SearchFault {
-    SearchFault(
+  private static func missingPolicy(_ name: String) -> SearchError {
+    SearchError(
       "resource_not_found_exception", "Lifecycle policy not found: \(name)", status: 404)
   }
 
-  private static func policies(_ call: Call) throws(SearchFault) -> Response {
+  private static func policies(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let known = call.catalog.entries[LifecyclePolicy.kind] ?? [:]
     let wanted = call.arguments["name"].map { JSON.string($0).names }
@@ -69,7 +69,7 @@ extension Router {
         }))
   }
 
-  private static func deletePolicy(_ call: Call) throws(SearchFault) -> Response {
+  private static func deletePolicy(_ call: Call) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     let name = call.arguments["name"] ?? ""
     guard call.catalog.entries[LifecyclePolicy.kind]?[name] != nil else {
@@ -83,19 +83,19 @@ extension Router {
           + "[\(users.joined(separator: ", "))]")
     }
     try call.change(.entry(kind: LifecyclePolicy.kind, name: name, .null))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func switchLifecycles(_ call: Call, isOn: Bool) throws(SearchFault) -> Response {
+  private static func setLifecycleMode(_ call: Call, isOn: Bool) throws(SearchError) -> Response {
     try call.acceptTimeouts()
     try call.change(
       .entry(kind: "lifecycle_mode", name: "stopped", isOn ? .null : .bool(true)))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
   // Indices.
 
-  private static func explainLifecycle(_ call: Call) throws(SearchFault) -> Response {
+  private static func explainLifecycle(_ call: Call) throws(SearchError) -> Response {
     try call.acceptLocal()
     let isManagedOnly = try call.url.flag("only_managed") ?? false
     let isErrorsOnly = try call.url.flag("only_errors") ?? false
@@ -127,10 +127,10 @@ extension Router {
       return .object(members)
     }
     let failure = call.engine.lifecycleFailures[index.name]
-    let beginning = state.beginningMilliseconds
+    let beginning = state.originationMilliseconds
     let reached = beginning + Int64(clampedTo: state.phase?.ageMinMilliseconds ?? 0)
-    let action = state.isFilling ? "rollover" : "complete"
-    let step = state.isFilling ? "check-rollover-ready" : "complete"
+    let action = state.isAwaitingRollover ? "rollover" : "complete"
+    let step = state.isAwaitingRollover ? "check-rollover-ready" : "complete"
     members += [
       .init("lifecycle_date_millis", .int(beginning)),
       .init("age", .string(Duration.text(ofMilliseconds: call.now - beginning))),
@@ -156,20 +156,20 @@ extension Router {
     return .object(members)
   }
 
-  private static func leavePolicy(_ call: Call) throws(SearchFault) -> Response {
+  private static func removePolicy(_ call: Call) throws(SearchError) -> Response {
     for index in try call.namedIndices(or: .init(closed: true)) {
       var settings = index.settings
       for name in settings.values.keys where name.hasPrefix("index.lifecycle.") {
         settings[name] = nil
       }
-      try call.edit(index) { () throws(SearchFault) in
+      try call.edit(index) { () throws(SearchError) in
         try index.change(settings: settings)
       }
     }
     return Response(status: 200, ["has_failures": false, "failed_indexes": []])
   }
 
-  private static func retryLifecycle(_ call: Call) throws(SearchFault) -> Response {
+  private static func retryLifecycle(_ call: Call) throws(SearchError) -> Response {
     for index in try call.namedIndices(or: .init(closed: true)) {
       let name = index.name
       guard call.engine.lifecycleFailures[name] != nil else {
@@ -180,6 +180,6 @@ extension Router {
       call.engine.lifecycleFailures[name] = nil
     }
     call.engine.lifecycleRunMilliseconds = 0
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 }

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Index maintenance and statistics endpoints.
 extension Router {
-  static let upkeepRoutes: [(String, Handler)] = [
+  static let maintenanceRoutes: [(String, Handler)] = [
     ("GET,POST /_refresh", refreshAll), ("GET,POST /:index/_refresh", refreshAll),
     ("GET,POST /_flush", flush), ("GET,POST /:index/_flush", flush),
     ("POST /_forcemerge", merge), ("POST /:index/_forcemerge", merge),
@@ -21,7 +21,7 @@ extension Router {
     return ["total": .int(count), "successful": .int(own), "failed": 0]
   }
 
-  private static func openIndices(_ call: Call) throws(SearchFault) -> [SearchIndex] {
+  private static func openIndices(_ call: Call) throws(SearchError) -> [SearchIndex] {
     let expansion = try Call.Expansion(call.url)
     let indices = try call.indices(call.arguments["index"], expansion).map(\.index)
     if !expansion.ignoresMissing, let closed = indices.first(where: \.isClosed) {
@@ -31,14 +31,14 @@ extension Router {
     return indices.filter { !$0.isClosed }
   }
 
-  private static func refreshAll(_ call: Call) throws(SearchFault) -> Response {
+  private static func refreshAll(_ call: Call) throws(SearchError) -> Response {
     let indices = try openIndices(call)
     for index in indices { index.refresh(now: call.now, call.context.budget) }
     return Response(status: 200, ["_shards": shards(indices, .refresh)])
   }
 
   /// Handles `_flush`, which has nothing to sync because every write is already durable.
-  private static func flush(_ call: Call) throws(SearchFault) -> Response {
+  private static func flush(_ call: Call) throws(SearchError) -> Response {
     let (forces, waits) = (try call.url.flag("force"), try call.url.flag("wait_if_ongoing"))
     if forces == true, waits == false {
       throw .validation("wait_if_ongoing must be true for a force flush")
@@ -47,13 +47,13 @@ extension Router {
   }
 
   /// Handles `_cache/clear`, which does nothing because Loupe has no caches.
-  private static func clearCache(_ call: Call) throws(SearchFault) -> Response {
+  private static func clearCache(_ call: Call) throws(SearchError) -> Response {
     try call.url.hint(.flag, "query", "request", "fielddata")
     try call.url.hint(.text, "fields")
     return Response(status: 200, ["_shards": shards(try openIndices(call))])
   }
 
-  private static func merge(_ call: Call) throws(SearchFault) -> Response {
+  private static func merge(_ call: Call) throws(SearchError) -> Response {
     let countMax = try call.url.int("max_num_segments", from: -1) ?? -1
     let expungesOnly = try call.url.flag("only_expunge_deletes") ?? false
     try call.url.hint(.flag, "flush")
@@ -97,7 +97,7 @@ extension Router {
 
   /// Reads the sections that `/_stats/METRIC` names.
   /// - Returns: nil for all.
-  private static func statsSections(_ call: Call) throws(SearchFault) -> [String]? {
+  private static func statsSections(_ call: Call) throws(SearchError) -> [String]? {
     guard let names = call.arguments["metric"].map({ JSON.string($0).names }), names != ["_all"]
     else { return nil }
     let missing = ["flush", "warmer", "completion", "translog", "recovery"]
@@ -112,7 +112,7 @@ extension Router {
     return sections
   }
 
-  private static func stats(_ call: Call) throws(SearchFault) -> Response {
+  private static func stats(_ call: Call) throws(SearchError) -> Response {
     let sections = try statsSections(call)
     let level = try call.url.choice("level", ["cluster", "indices", "shards"]) ?? "indices"
     try call.url.unsupported("fields", "completion_fields", "fielddata_fields", "groups", "types")
@@ -146,7 +146,7 @@ extension Router {
         .map { .init("\($0.key)", .array($0.value.map(json))) })
   }
 
-  private static func segments(_ call: Call) throws(SearchFault) -> Response {
+  private static func segments(_ call: Call) throws(SearchError) -> Response {
     try call.url.hint(.flag, "verbose")
     let indices = try openIndices(call)
     func json(_ copy: ShardReply) -> JSON {
@@ -172,7 +172,7 @@ extension Router {
     return Response(status: 200, ["_shards": shards(indices), "indices": .object(members)])
   }
 
-  private static func recovery(_ call: Call) throws(SearchFault) -> Response {
+  private static func recovery(_ call: Call) throws(SearchError) -> Response {
     try call.url.hint(.flag, "detailed")
     let indices = try call.namedIndices(or: .init(closed: true))
     // Recovery finishes before the first request, so none is ever active.

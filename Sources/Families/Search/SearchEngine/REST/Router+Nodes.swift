@@ -28,7 +28,7 @@ extension Router {
     "thread_pool", "transport", "indices", "aggregations",
   ]
 
-  static func nodesInfo(_ call: Call) throws(SearchFault) -> Response {
+  static func nodesInfo(_ call: Call) throws(SearchError) -> Response {
     try call.acceptNodeOptions()
     let words = JSON.string(call.arguments["nodes"] ?? "_all").names
     let metrics = JSON.string(call.arguments["metric"] ?? "").names

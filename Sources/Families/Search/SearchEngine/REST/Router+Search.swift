@@ -4,13 +4,13 @@ import RegularExpressions
 extension Router {
   static let searchRoutes: [(String, Handler)] = [
     ("GET,POST /_search", search), ("GET,POST /:index/_search", search),
-    ("GET,POST /_msearch", searchSeveral), ("GET,POST /:index/_msearch", searchSeveral),
-    ("GET,POST /_msearch/template", searchSeveral),
-    ("GET,POST /:index/_msearch/template", searchSeveral),
+    ("GET,POST /_msearch", multiSearch), ("GET,POST /:index/_msearch", multiSearch),
+    ("GET,POST /_msearch/template", multiSearch),
+    ("GET,POST /:index/_msearch/template", multiSearch),
     ("GET,POST /_count", count), ("GET,POST /:index/_count", count),
     ("GET,POST /_search/scroll", scroll), ("GET,POST /_search/scroll/:scroll_id", scroll),
     ("DELETE /_search/scroll", clearScroll), ("DELETE /_search/scroll/:scroll_id", clearScroll),
-    ("POST /:index/_pit", openView), ("DELETE /_pit", closeView),
+    ("POST /:index/_pit", openPointInTime), ("DELETE /_pit", closePointInTime),
     ("GET,POST /:index/_explain/:id", explain),
     ("GET,POST /_validate/query", validate), ("GET,POST /:index/_validate/query", validate),
     ("GET,POST /_field_caps", fieldCapabilities),
@@ -18,21 +18,21 @@ extension Router {
     ("GET,POST /_analyze", analyze), ("GET,POST /:index/_analyze", analyze),
   ]
 
-  private static func search(_ call: Call) throws(SearchFault) -> Response {
+  private static func search(_ call: Call) throws(SearchError) -> Response {
     try search(try call.body(), call)
   }
 
-  static func search(_ body: JSON, _ call: Call) throws(SearchFault) -> Response {
+  static func search(_ body: JSON, _ call: Call) throws(SearchError) -> Response {
     let request = try SearchRequest(body, SearchTransport(search: call.url))
-    let indices = try call.searched(call.arguments["index"])
+    let indices = try call.searchedIndices(call.arguments["index"])
     try call.finishReading()
-    do throws(SearchFault) {
+    do throws(SearchError) {
       return Response(status: 200, body: try SearchAction(call).run(request, in: indices).bytes)
-    } catch { throw error.ofSearch }
+    } catch { throw error.asSearchFailure }
   }
 
   /// Handles `_msearch` and `_msearch/template`.
-  private static func searchSeveral(_ call: Call) throws(SearchFault) -> Response {
+  private static func multiSearch(_ call: Call) throws(SearchError) -> Response {
     let beginning = call.nanoseconds
     var shared = SearchTransport()
     try shared.readRouting(call.url)
@@ -52,28 +52,29 @@ extension Router {
     let owner = Options.Owner.custom("msearch", type: "illegal_argument_exception") {
       "key [\($0.name)] is not supported in the metadata section"
     }
-    let responses = try stride(from: 0, to: lines.count, by: 2).map { (place) throws(SearchFault) in
-      guard let head = lines[place].isEmpty ? .null : try? JSON(parsing: lines[place]),
-        var body = try? JSON(parsing: lines[place + 1])
+    let responses = try stride(from: 0, to: lines.count, by: 2).map {
+      (lineIndex) throws(SearchError) in
+      guard let head = lines[lineIndex].isEmpty ? .null : try? JSON(parsing: lines[lineIndex]),
+        var body = try? JSON(parsing: lines[lineIndex + 1])
       else {
-        throw SearchFault("json_parse_exception", "search \(place / 2 + 1) is not valid JSON")
+        throw SearchError("json_parse_exception", "search \(lineIndex / 2 + 1) is not valid JSON")
       }
       var transport = shared
-      let (names, own) = try Options.read(head, of: owner) { (options) throws(SearchFault) in
+      let (names, own) = try Options.read(head, of: owner) { (options) throws(SearchError) in
         try transport.readRouting(options)
         let names = try options.names("index").or(options.names("indices"))
         return (names?.joined(separator: ","), try Call.Expansion(options, or: expansion))
       }
-      do throws(SearchFault) {
+      do throws(SearchError) {
         if call.request.path.last == "template" { body = try rendered(template: body, call) }
-        var answer = try SearchAction(call).run(
+        var json = try SearchAction(call).run(
           try SearchRequest(body, transport),
-          in: try call.searched(names ?? call.arguments["index"], own))
-        answer.set("status", 200)
-        return answer
+          in: try call.searchedIndices(names ?? call.arguments["index"], own))
+        json.set("status", 200)
+        return json
       } catch {
         if error.engineError != nil { throw error }
-        return error.ofSearch.body
+        return error.asSearchFailure.body
       }
     }
     return Response(
@@ -82,49 +83,49 @@ extension Router {
 
   /// The request of an endpoint that takes only a query, in its body or as `q`.
   private static func queryRequest(_ call: Call, _ transport: SearchTransport = .init())
-    throws(SearchFault) -> SearchRequest
+    throws(SearchError) -> SearchRequest
   {
     var transport = transport
     try transport.readQuery(call.url)
     let owner = Options.Owner.custom("request", type: "parsing_exception") {
       "request does not support [\($0.name)]"
     }
-    let query = try Options.read(try call.body(), of: owner) { (options) throws(SearchFault) in
+    let query = try Options.read(try call.body(), of: owner) { (options) throws(SearchError) in
       try options.object("query")
     }
     return try SearchRequest(query.map { ["query": $0] }, transport)
   }
 
-  private static func count(_ call: Call) throws(SearchFault) -> Response {
+  private static func count(_ call: Call) throws(SearchError) -> Response {
     var transport = SearchTransport()
     try transport.readRouting(call.url)
     transport.set("size", 0)
     for name in ["min_score", "terminate_after"] { transport.set(name, call.url.json(name)) }
     let request = try queryRequest(call, transport)
-    let indices = try call.searched(call.arguments["index"])
+    let indices = try call.searchedIndices(call.arguments["index"])
     try call.distributed?.checkShards(of: indices.map(\.index))
-    do throws(SearchFault) {
+    do throws(SearchError) {
       let runner = try SearchRunner(request, indices, call.context)
       _ = try runner.run(countMax: 0)
       call.engine.requestSearch = SearchRecord(
         target: call.arguments["index"], runner, page: [Hit](), isSorted: false)
-      var answer = JSON.object([])
-      if request.collectedMax != nil {
-        answer.set("terminated_early", .bool(runner.hasTerminatedEarly))
+      var json = JSON.object([])
+      if request.terminateAfter != nil {
+        json.set("terminated_early", .bool(runner.hasTerminatedEarly))
       }
-      answer.set("count", .int(runner.totalCount))
-      answer.set("_shards", SearchAction.shards(indices, transport))
-      return Response(status: 200, answer)
-    } catch { throw error.ofSearch }
+      json.set("count", .int(runner.totalCount))
+      json.set("_shards", SearchAction.shards(indices, transport))
+      return Response(status: 200, json)
+    } catch { throw error.asSearchFailure }
   }
 
   // Scrolls and points in time.
 
-  private static func scroll(_ call: Call) throws(SearchFault) -> Response {
+  private static func scroll(_ call: Call) throws(SearchError) -> Response {
     let (named, keepAlive) = (try call.url.text("scroll_id"), try call.url.text("scroll"))
     let showsNumber = try call.url.flag("rest_total_hits_as_int") ?? false
     let own = try Options.read(try call.body(), of: .object("scroll")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       (id: try options.text("scroll_id"), keepAlive: try options.text("scroll"))
     }
     guard let id = own.id ?? call.arguments["scroll_id"] ?? named else {
@@ -133,15 +134,15 @@ extension Router {
     try call.finishReading()
     return Response(
       status: 200,
-      try SearchAction(call).goOn(
+      try SearchAction(call).continueScroll(
         id, keepAlive: own.keepAlive ?? keepAlive, showsTotalAsNumber: showsNumber))
   }
 
-  private static func clearScroll(_ call: Call) throws(SearchFault) -> Response {
+  private static func clearScroll(_ call: Call) throws(SearchError) -> Response {
     let named =
       try call.url.names("scroll_id") ?? call.arguments["scroll_id"].map { JSON.string($0).names }
     let ids = try Options.read(try call.body(), of: .object("clear_scroll")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       try options.texts("scroll_id")
     }
     try call.finishReading()
@@ -160,8 +161,8 @@ extension Router {
       ["succeeded": .bool(true), "num_freed": .int(count)])
   }
 
-  private static func openView(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try call.searched(call.arguments["index"])
+  private static func openPointInTime(_ call: Call) throws(SearchError) -> Response {
+    let indices = try call.searchedIndices(call.arguments["index"])
     let length = try call.url.milliseconds("keep_alive") ?? 60_000
     try call.url.hint(.text, "preference")
     try call.url.hint(.flag, "allow_partial_search_results")
@@ -170,22 +171,22 @@ extension Router {
     let id = call.engine.cursors.add(
       Cursor(
         request: try SearchRequest(nil), indices: indices,
-        views: indices.map(\.index.readers), expiresMilliseconds: call.now + Int64(length)))
+        readers: indices.map(\.index.readers), expiresMilliseconds: call.now + Int64(length)))
     return Response(status: 200, ["id": .string(id)])
   }
 
-  private static func closeView(_ call: Call) throws(SearchFault) -> Response {
+  private static func closePointInTime(_ call: Call) throws(SearchError) -> Response {
     let ids = try Options.read(try call.body(), of: .object("close_point_in_time")) {
-      (options) throws(SearchFault) in try options.texts("id") ?? []
+      (options) throws(SearchError) in try options.texts("id") ?? []
     }
     return closeCursors(ids, call)
   }
 
   // Query inspection.
 
-  private static func explain(_ call: Call) throws(SearchFault) -> Response {
+  private static func explain(_ call: Call) throws(SearchError) -> Response {
     let (name, id) = (call.arguments["index"] ?? "", call.arguments["id"] ?? "")
-    let index = try call.single(name)
+    let index = try call.singleIndex(name)
     let request = try queryRequest(call)
     let source = try call.url.sourceFilter().map { SourceFilter($0) }
     try call.url.hint(.text, "routing", "preference")
@@ -212,13 +213,13 @@ extension Router {
     return Response(status: 404, .object(members + [.init("matched", false)]))
   }
 
-  private static func validate(_ call: Call) throws(SearchFault) -> Response {
-    let indices = try call.searched(call.arguments["index"])
+  private static func validate(_ call: Call) throws(SearchError) -> Response {
+    let indices = try call.searchedIndices(call.arguments["index"])
     let wantsWords = try call.url.flag("explain") == true
     try call.url.hint(.flag, "all_shards")
     if try call.url.flag("rewrite") == true { try call.url.unsupported("rewrite") }
-    var answer: [JSON.Member] = [.init("_shards", SearchAction.shards(indices))]
-    do throws(SearchFault) {
+    var members: [JSON.Member] = [.init("_shards", SearchAction.shards(indices))]
+    do throws(SearchError) {
       let request = try queryRequest(call)
       var explanations: [JSON] = []
       for resolved in indices {
@@ -230,36 +231,36 @@ extension Router {
             "index": .string(resolved.index.name), "valid": true, "explanation": .string(words),
           ])
       }
-      answer.append(.init("valid", true))
-      if wantsWords { answer.append(.init("explanations", .array(explanations))) }
+      members.append(.init("valid", true))
+      if wantsWords { members.append(.init("explanations", .array(explanations))) }
     } catch {
       if error.engineError != nil { throw error }
-      answer.append(.init("valid", false))
+      members.append(.init("valid", false))
       if wantsWords {
         let isUnknown = error.reason.hasPrefix("unknown query")
         let text =
           "org.elasticsearch.common.ParsingException: \(error.reason)"
           + (isUnknown ? "; NamedObjectNotFoundException: unknown field" : "")
-        answer.append(.init("error", .string(text)))
+        members.append(.init("error", .string(text)))
       }
     }
-    return Response(status: 200, .object(answer))
+    return Response(status: 200, .object(members))
   }
 
-  private static func fieldCapabilities(_ call: Call) throws(SearchFault) -> Response {
+  private static func fieldCapabilities(_ call: Call) throws(SearchError) -> Response {
     let (named, filter) = try Options.read(try call.body(), of: .object("field_caps_request")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       (try options.names("fields"), try options.object("index_filter"))
     }
     let patterns = try call.url.names("fields") ?? named ?? []
     let includesUnmapped = try call.url.flag("include_unmapped") ?? false
     guard !patterns.isEmpty else { throw .validation("no fields specified") }
-    var indices = try call.searched(call.arguments["index"])
+    var indices = try call.searchedIndices(call.arguments["index"])
     if let filter {
-      indices = try indices.kept { (resolved) throws(SearchFault) in
+      indices = try indices.typedFilter { (resolved) throws(SearchError) in
         let compiler = QueryCompiler(resolved.index, resolved.index.readers, call.context)
         let plan = try compiler.compile(filter)
-        return try resolved.index.readers.hasAny { (reader) throws(SearchFault) in
+        return try resolved.index.readers.hasAny { (reader) throws(SearchError) in
           try PlanRunner(reader: reader, budget: call.context.budget).roots(plan).count > 0
         }
       }
@@ -316,10 +317,10 @@ extension Router {
 
   // Handles `_analyze`, which shows how text is tokenized.
 
-  private static func analyze(_ call: Call) throws(SearchFault) -> Response {
+  private static func analyze(_ call: Call) throws(SearchError) -> Response {
     let body = try call.body()
-    let index = try call.arguments["index"].map { (name) throws(SearchFault) in
-      try call.single(name)
+    let index = try call.arguments["index"].map { (name) throws(SearchError) in
+      try call.singleIndex(name)
     }
     let texts = try (body["text"]?.list.compactMap(\.text) ?? []) + (call.url.texts("text") ?? [])
     guard !texts.isEmpty else { throw .validation("text is missing") }

@@ -23,13 +23,13 @@ extension Router {
   }
 
   /// Checks the body of a template. Most of its options are used when an index is created.
-  private static func checkTemplate(_ body: JSON, _ call: Call) throws(SearchFault) {
+  private static func checkTemplate(_ body: JSON, _ call: Call) throws(SearchError) {
     let kind = kind(call)
     let legacy = Options.Owner.custom(kind, type: "parse_exception") {
       "unknown key [\($0.name)] in the template "
     }
     let own = try Options.read(body, of: kind == "template" ? legacy : .object(kind)) {
-      (options) throws(SearchFault) -> IndexMaker.Definition? in
+      (options) throws(SearchError) -> IndexMaker.Definition? in
       _ = try options.long("version")
       if kind != "component_template", try options.texts("index_patterns")?.isEmpty != false {
         throw kind == "template"
@@ -47,7 +47,7 @@ extension Router {
       } else {
         _ = try options.required("template")
       }
-      return try options.nested("template") { (options) throws(SearchFault) in
+      return try options.nested("template") { (options) throws(SearchError) in
         try IndexMaker.Definition(options)
       }
     }
@@ -56,19 +56,19 @@ extension Router {
     let name = call.arguments["name"] ?? ""
     for pattern in patterns(body)
     where pattern.hasPrefix("_") || pattern.contains(where: ##" "\<|>/?#"##.contains) {
-      throw SearchFault(
+      throw SearchError(
         "invalid_index_template_exception",
         "index_template [\(name)] invalid, cause [index_pattern [\(pattern)] must not start with "
           + ##"'_' or contain the following characters [ , ", \, <, |, >, /, ?, #]]"##)
     }
     guard missing.isEmpty else {
-      throw SearchFault(
+      throw SearchError(
         "invalid_index_template_exception",
         "index_template [\(name)] invalid, cause [index template [\(name)] specifies component "
           + "templates [\(missing.joined(separator: ", "))] that do not exist]")
     }
     let inherited = IndexMaker(call).parts(of: body.without("template"))
-    let outline = try IndexMaker.Outline(inherited + [own].compactMap { $0 })
+    let outline = try IndexMaker.MergedDefinition(inherited + [own].compactMap { $0 })
     if let own { try AnalysisRegistry.check(template: own.settings, among: outline.settings) }
   }
 
@@ -91,7 +91,7 @@ extension Router {
     }.sorted { $0.key < $1.key }
   }
 
-  private static func putTemplate(_ call: Call) throws(SearchFault) -> Response {
+  private static func putTemplate(_ call: Call) throws(SearchError) -> Response {
     let (kind, name) = (kind(call), call.arguments["name"] ?? "")
     try call.acceptTimeouts()
     try acceptTypeless(call)
@@ -117,10 +117,10 @@ extension Router {
           + "creation, please use a different priority")
     }
     try call.change(.entry(kind: kind, name: name, body))
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
-  private static func deleteTemplates(_ call: Call) throws(SearchFault) -> Response {
+  private static func deleteTemplates(_ call: Call) throws(SearchError) -> Response {
     let (kind, name) = (kind(call), call.arguments["name"] ?? "")
     try call.acceptTimeouts()
     let globs = globs(name)
@@ -129,8 +129,8 @@ extension Router {
     }
     guard !found.isEmpty || name == "*" else {
       throw kind == "component_template"
-        ? SearchFault("resource_not_found_exception", name, status: 404)
-        : SearchFault(
+        ? SearchError("resource_not_found_exception", name, status: 404)
+        : SearchError(
           "index_template_missing_exception", "index_template [\(name)] missing", status: 404)
     }
     let users =
@@ -147,17 +147,19 @@ extension Router {
           + "[\(users.joined(separator: ", "))]")
     }
     for name in found { try call.change(.entry(kind: kind, name: name, .null)) }
-    return Response(status: 200, done)
+    return Response(status: 200, acknowledged)
   }
 
   /// A stored template with its settings, aliases and patterns in their canonical form.
-  private static func shown(_ template: JSON, kind: String, isFlat: Bool) -> JSON {
+  private static func normalized(_ template: JSON, kind: String, isFlat: Bool) -> JSON {
     var inner = kind == "template" ? template : template["template"] ?? .null
     if inner["settings"] != nil || kind == "template" {
       inner.set("settings", IndexSettings(inner["settings"] ?? .null).json(isFlat: isFlat))
     }
     if inner["aliases"] != nil || kind == "template" {
-      let aliases = try? IndexMaker.Outline([.init(stored: ["aliases": inner["aliases"] ?? .null])])
+      let aliases = try? IndexMaker.MergedDefinition([
+        .init(stored: ["aliases": inner["aliases"] ?? .null])
+      ])
       inner.set("aliases", aliases?.aliasList ?? .object([]))
     }
     var json = template
@@ -174,7 +176,7 @@ extension Router {
     return json
   }
 
-  private static func templates(_ call: Call) throws(SearchFault) -> Response {
+  private static func templates(_ call: Call) throws(SearchError) -> Response {
     let (kind, name) = (kind(call), call.arguments["name"])
     try call.acceptLocal()
     try acceptTypeless(call)
@@ -182,11 +184,11 @@ extension Router {
     let globs = globs(name)
     let found = (call.catalog.entries[kind] ?? [:]).sorted { $0.key < $1.key }
       .filter { entry in globs.contains { $0.matches(entry.key) } }
-      .map { JSON.Member($0.key, shown($0.value, kind: kind, isFlat: isFlat)) }
+      .map { JSON.Member($0.key, normalized($0.value, kind: kind, isFlat: isFlat)) }
     let status = name != nil && found.isEmpty ? 404 : 200
     if kind == "template" { return Response(status: status, .object(found)) }
     if status == 404, let name, !name.contains("*") {
-      throw SearchFault(
+      throw SearchError(
         "resource_not_found_exception", "\(kind.dropLast(9)) template matching [\(name)] not found",
         status: 404)
     }
@@ -197,7 +199,7 @@ extension Router {
   // Template simulation.
 
   /// - Returns: the template in the body, if there is one.
-  private static func proposed(_ call: Call) throws(SearchFault) -> JSON? {
+  private static func proposed(_ call: Call) throws(SearchError) -> JSON? {
     try call.acceptTimeouts()
     try call.url.hint(.text, "cause")
     try call.url.hint(.flag, "create")
@@ -208,9 +210,9 @@ extension Router {
   }
 
   private static func simulated(_ template: JSON, named name: String?, _ call: Call)
-    throws(SearchFault) -> Response
+    throws(SearchError) -> Response
   {
-    let outline = try IndexMaker.Outline(IndexMaker(call).parts(of: template))
+    let outline = try IndexMaker.MergedDefinition(IndexMaker(call).parts(of: template))
     let others =
       overlapping(template, kind: "template", call)
       + overlapping(template, kind: "index_template", call).filter { $0.key != name }
@@ -225,10 +227,10 @@ extension Router {
     return Response(status: 200, ["template": json, "overlapping": .array(list)])
   }
 
-  private static func simulateIndex(_ call: Call) throws(SearchFault) -> Response {
+  private static func simulateIndex(_ call: Call) throws(SearchError) -> Response {
     let name = call.arguments["index"] ?? ""
     let best = IndexMaker(call).composableTemplate(for: name)
-    if let own = try proposed(call), IndexMaker.fits(own, name),
+    if let own = try proposed(call), IndexMaker.matches(own, name),
       own["priority"]?.int ?? 0 >= best?.template["priority"]?.int ?? 0
     {
       return try simulated(own, named: nil, call)
@@ -237,7 +239,7 @@ extension Router {
     return try simulated(best.template, named: best.name, call)
   }
 
-  private static func simulateTemplate(_ call: Call) throws(SearchFault) -> Response {
+  private static func simulateTemplate(_ call: Call) throws(SearchError) -> Response {
     let name = call.arguments["name"]
     let stored = name.flatMap { call.catalog.entries["index_template"]?[$0] }
     guard let template = try proposed(call) ?? stored else {

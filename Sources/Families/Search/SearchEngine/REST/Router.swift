@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Finds the handler for a request by its method and path.
 struct Router: Sendable {
-  typealias Handler = @Sendable (Call) throws(SearchFault) -> Response
+  typealias Handler = @Sendable (Call) throws(SearchError) -> Response
 
   private struct Route: Sendable {
     var methods: [String]
@@ -14,10 +14,10 @@ struct Router: Sendable {
   private var routes: [Int: [Route]] = [:]
 
   static let shared = Router(
-    documentRoutes + bulkRoutes + searchRoutes + indexRoutes + upkeepRoutes + copyRoutes
+    documentRoutes + bulkRoutes + searchRoutes + indexRoutes + maintenanceRoutes + copyRoutes
       + aliasRoutes + byQueryRoutes + clusterRoutes + catRoutes + templateRoutes + dataStreamRoutes
       + lifecycleRoutes + ingestRoutes + enrichRoutes + searchTemplateRoutes + languageRoutes
-      + judgingRoutes + typedRoutes)
+      + evaluationRoutes + typedRoutes)
 
   /// The routes that take precedence on a node of a cluster.
   static let clustered = Router(clusterStatusRoutes + clusterCatRoutes)

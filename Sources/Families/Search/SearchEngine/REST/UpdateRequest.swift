@@ -17,8 +17,8 @@ struct UpdateRequest {
   ///   - isDocumentUpsert: the URL's `doc_as_upsert`.
   init(
     _ body: JSON, _ options: inout WriteOptions, source: JSON? = nil, isDocumentUpsert: Bool = false
-  ) throws(SearchFault) {
-    try Options.read(body, of: .object("UpdateRequest")) { (body) throws(SearchFault) in
+  ) throws(SearchError) {
+    try Options.read(body, of: .object("UpdateRequest")) { (body) throws(SearchError) in
       document = try body.object("doc")
       upsert = try body.object("upsert")
       script = body.json("script")
@@ -45,7 +45,7 @@ struct UpdateRequest {
   }
 
   /// Checks `retry_on_conflict`. Updates run one at a time here, so they never need a retry.
-  static func acceptRetries(_ options: Options, _ write: WriteOptions) throws(SearchFault) {
+  static func acceptRetries(_ options: Options, _ write: WriteOptions) throws(SearchError) {
     guard try options.int("retry_on_conflict") ?? 0 > 0, write.sequenceNumber != nil else { return }
     throw .validation("compare and write operations can not be retried")
   }

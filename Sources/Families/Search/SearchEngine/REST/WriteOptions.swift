@@ -5,7 +5,7 @@ struct WriteOptions {
   enum VersionType: String {
     case `internal`, external, externalOrEqual = "external_gte"
 
-    init(name: String) throws(SearchFault) {
+    init(name: String) throws(SearchError) {
       let name = name.lowercased()
       guard let type = Self(rawValue: name == "external_gt" ? "external" : name) else {
         throw .illegalArgument("No version type match [\(name)]")
@@ -31,31 +31,31 @@ struct WriteOptions {
   init() {}
 
   /// Reads the URL parameters that all writes have.
-  init(url: Options) throws(SearchFault) {
+  init(url: Options) throws(SearchError) {
     activeShards = try url.activeShards()
     if try url.milliseconds("timeout") != nil { timeout = try url.requiredText("timeout") }
   }
 
   /// Reads where a document goes, from a URL or the action line of a bulk request.
-  mutating func readDestination(_ options: Options, pipelines: Bool = true) throws(SearchFault) {
+  mutating func readDestination(_ options: Options, pipelines: Bool = true) throws(SearchError) {
     routing = try options.text("routing").map { $0.isEmpty ? nil : $0 } ?? routing
     requiresAlias = try options.flag("require_alias") ?? requiresAlias
     if pipelines { pipeline = try options.text("pipeline") ?? pipeline }
   }
 
   /// Reads the conditions of optimistic concurrency control.
-  mutating func readConditions(_ options: Options) throws(SearchFault) {
+  mutating func readConditions(_ options: Options) throws(SearchError) {
     version = try options.long("version").map { Int64($0) }
     try readVersionType(options)
     sequenceNumber = try options.long("if_seq_no").map { Int64($0) }
     primaryTerm = try options.long("if_primary_term").map { Int64($0) }
   }
 
-  mutating func readVersionType(_ options: Options) throws(SearchFault) {
+  mutating func readVersionType(_ options: Options) throws(SearchError) {
     if let name = try options.text("version_type") { versionType = try VersionType(name: name) }
   }
 
-  mutating func readOperation(_ options: Options) throws(SearchFault) {
+  mutating func readOperation(_ options: Options) throws(SearchError) {
     guard let name = try options.text("op_type") else { return }
     guard ["index", "create"].contains(name.lowercased()) else {
       throw .illegalArgument("opType must be 'create' or 'index', found: [\(name)]")
@@ -64,7 +64,7 @@ struct WriteOptions {
   }
 
   /// Rejects conditions that are incomplete or contradict each other.
-  func validate(id: String?) throws(SearchFault) {
+  func validate(id: String?) throws(SearchError) {
     if let sequenceNumber, sequenceNumber < 0 {
       throw .illegalArgument("sequence numbers must be non negative. got [\(sequenceNumber)].")
     }
@@ -120,7 +120,7 @@ struct WriteOptions {
 enum RefreshPolicy {
   case none, immediate, waitFor
 
-  init(_ url: Options) throws(SearchFault) {
+  init(_ url: Options) throws(SearchError) {
     switch try url.text("refresh") {
     case nil, "false": self = .none
     case "", "true": self = .immediate
@@ -138,14 +138,14 @@ enum RefreshPolicy {
 
 extension Options {
   /// `wait_for_active_shards`: `all` or a number.
-  func activeShards() throws(SearchFault) -> String? {
+  func activeShards() throws(SearchError) -> String? {
     guard let text = try text("wait_for_active_shards") else { return nil }
     try RequestPlan.check(activeShards: text)
     return text
   }
 
   /// The URL parameters that filter `_source`, in the form that a body has for them.
-  func sourceFilter() throws(SearchFault) -> JSON? {
+  func sourceFilter() throws(SearchError) -> JSON? {
     let own = try text("_source")
     let includes = try text(has("_source_include") ? "_source_include" : "_source_includes")
     let excludes = try text(has("_source_exclude") ? "_source_exclude" : "_source_excludes")

@@ -19,10 +19,10 @@ final class Script {
   init(
     _ json: JSON, _ budget: StatementBudget?, stepCountMax: Int = 1_000_000,
     stored: (String) -> JSON? = { _ in nil }
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     (self.budget, self.stepCountMax) = (budget, stepCountMax)
     if json.isObject {
-      try Options.read(json, of: .object("script")) { (options) throws(SearchFault) in
+      try Options.read(json, of: .object("script")) { (options) throws(SearchError) in
         for name in ["source", "inline", "id", "lang"] { _ = try options.text(name) }
         _ = try options.object("params")
         try options.hint(.object, "options")
@@ -31,7 +31,7 @@ final class Script {
     var json = json
     if let id = json["id"]?.text {
       guard let found = stored(id) else {
-        throw SearchFault(
+        throw SearchError(
           "resource_not_found_exception", "unable to find script [\(id)] in cluster state",
           status: 404)
       }
@@ -66,7 +66,7 @@ final class Script {
   func run(
     _ variables: [String: ScriptValue], parameters more: ScriptMap? = nil,
     emitting emitted: ScriptList? = nil
-  ) throws(SearchFault) -> ScriptValue {
+  ) throws(SearchError) -> ScriptValue {
     // A short run takes too few steps to trigger a budget check, but there may be millions of runs.
     runCount += 1
     if runCount % 64 == 0, let budget { try PlanRunner.poll(budget, taking: 1 << 14) }

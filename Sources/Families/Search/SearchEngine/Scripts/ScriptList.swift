@@ -31,7 +31,7 @@ final class ScriptList {
   private var window: (list: ScriptList, range: Range<Int>, version: Int)?
   let kind: Kind
   /// The map that this collection is a view of.
-  var viewed: ScriptMap?
+  var backingMap: ScriptMap?
   private var bucketCount = 16
 
   init(_ values: [ScriptValue] = []) { (kind, self.values) = (.list, values) }
@@ -49,7 +49,7 @@ final class ScriptList {
   init(_ kind: Kind, of map: ScriptMap) {
     values = []
     self.kind = kind
-    viewed = map
+    backingMap = map
     update()
   }
 
@@ -71,7 +71,9 @@ final class ScriptList {
   func detach() -> ScriptList? { window.take()?.list }
 
   deinit {
-    guard viewed != nil || window != nil || values.contains(where: \.isContainer) else { return }
+    guard backingMap != nil || window != nil || values.contains(where: \.isContainer) else {
+      return
+    }
     var release = ScriptRelease()
     release.take(from: self)
     release.run()
@@ -89,11 +91,11 @@ final class ScriptList {
       values = Array(list.values[range.clamped(to: list.values.indices)])
       window = (list, range, list.version)
     }
-    guard let viewed, kind != .entry else { return }
-    values = viewed.entries.map { name, value in
+    guard let backingMap, kind != .entry else { return }
+    values = backingMap.entries.map { name, value in
       guard kind == .entries else { return kind == .keys ? ScriptMap.key(named: name) : value }
       let entry = ScriptList(.entry, values: [ScriptMap.key(named: name), value])
-      entry.viewed = viewed
+      entry.backingMap = backingMap
       return .list(entry)
     }
   }
@@ -110,7 +112,7 @@ final class ScriptList {
   }
 
   /// - Parameter poll: called before a comparison that may take long.
-  func firstIndex(of value: ScriptValue, _ poll: () throws(SearchFault) -> Void) throws(SearchFault)
+  func firstIndex(of value: ScriptValue, _ poll: () throws(SearchError) -> Void) throws(SearchError)
     -> Int?
   {
     var start = 0
@@ -129,7 +131,7 @@ final class ScriptList {
 
   /// - Returns: false if a set has the value already.
   @discardableResult
-  func add(_ value: ScriptValue, _ poll: () throws(SearchFault) -> Void) throws(SearchFault) -> Bool
+  func add(_ value: ScriptValue, _ poll: () throws(SearchError) -> Void) throws(SearchError) -> Bool
   {
     switch kind {
     case .keys, .values, .entries, .stream, .optional, .entry, .iterator:
@@ -162,7 +164,7 @@ final class ScriptList {
 
   func remove(at index: Int) {
     values.remove(at: index)
-    viewed?.entries.remove(at: index)
+    backingMap?.entries.remove(at: index)
   }
 
   /// - Returns: nil for values that have no common order.

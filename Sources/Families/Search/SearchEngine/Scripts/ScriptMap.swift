@@ -7,18 +7,18 @@ final class ScriptMap {
 
   private var storage: [(name: String, value: ScriptValue)]
   /// The position of each key; nil while lookups scan the entries.
-  private var places: [String: Int]?
+  private var positions: [String: Int]?
   private var scanCount = 0
   /// Whether the map is a `TreeMap` with sorted keys. Other maps keep insertion order.
   var isSorted = false
   /// Loads a missing entry on demand, because scripts read only a few fields of a document.
-  private let find: ((String) -> ScriptValue?)?
+  private let loader: ((String) -> ScriptValue?)?
 
   init(
-    _ entries: [(name: String, value: ScriptValue)] = [], find: ((String) -> ScriptValue?)? = nil
+    _ entries: [(name: String, value: ScriptValue)] = [], loader: ((String) -> ScriptValue?)? = nil
   ) {
     storage = entries
-    self.find = find
+    self.loader = loader
   }
 
   /// The name of a number or a boolean, which a leading NUL distinguishes from a string key.
@@ -33,7 +33,7 @@ final class ScriptMap {
 
   var entries: [(name: String, value: ScriptValue)] {
     get { storage }
-    set { (storage, places, scanCount) = (newValue, nil, 0) }
+    set { (storage, positions, scanCount) = (newValue, nil, 0) }
   }
 
   deinit {
@@ -45,45 +45,49 @@ final class ScriptMap {
 
   /// The value of a key, or `null`. In `doc`, a field without values is an empty list.
   func value(_ name: String) -> ScriptValue {
-    self[name] ?? (find == nil ? .null : .list(ScriptList()))
+    self[name] ?? (loader == nil ? .null : .list(ScriptList()))
   }
 
   subscript(name: String) -> ScriptValue? {
     get {
-      if let place = place(of: name) { return storage[place].value }
-      guard let found = find?(name) else { return nil }
+      if let index = position(of: name) { return storage[index].value }
+      guard let found = loader?(name) else { return nil }
       insert(name, found, at: storage.count)
       return found
     }
     set {
-      switch (place(of: name), newValue) {
-      case (let place?, let value?): storage[place].value = value
+      switch (position(of: name), newValue) {
+      case (let index?, let value?): storage[index].value = value
       case (nil, let value?):
         let next =
           isSorted
           ? storage.firstIndex { name.utf16.lexicographicallyPrecedes($0.name.utf16) } : nil
         insert(name, value, at: next ?? storage.count)
-      case (let place?, nil):
-        storage.remove(at: place)
-        (places, scanCount) = (nil, 0)
+      case (let index?, nil):
+        storage.remove(at: index)
+        (positions, scanCount) = (nil, 0)
       case (nil, nil): break
       }
     }
   }
 
-  private func place(of name: String) -> Int? {
-    if places == nil, storage.count > 16 {
+  private func position(of name: String) -> Int? {
+    if positions == nil, storage.count > 16 {
       scanCount += 1
       if scanCount > Self.scanCountMax {
-        places = Dictionary(zip(storage.map(\.name), 0...)) { first, _ in first }
+        positions = Dictionary(zip(storage.map(\.name), 0...)) { first, _ in first }
       }
     }
-    guard let places else { return storage.firstIndex { $0.name == name } }
-    return places[name]
+    guard let positions else { return storage.firstIndex { $0.name == name } }
+    return positions[name]
   }
 
-  private func insert(_ name: String, _ value: ScriptValue, at place: Int) {
-    if place == storage.count { places?[name] = place } else { (places, scanCount) = (nil, 0) }
-    storage.insert((name, value), at: place)
+  private func insert(_ name: String, _ value: ScriptValue, at index: Int) {
+    if index == storage.count {
+      positions?[name] = index
+    } else {
+      (positions, scanCount) = (nil, 0)
+    }
+    storage.insert((name, value), at: index)
   }
 }

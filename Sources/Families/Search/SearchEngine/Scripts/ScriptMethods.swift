@@ -20,7 +20,7 @@ enum ScriptMethods {
     switch (type, name, arguments.count) {
     case ("Math", _, _):
       let numbers = arguments.compactMap(\.number)
-      return numbers.count == arguments.count ? mathematics(name, numbers) : nil
+      return numbers.count == arguments.count ? mathFunction(name, numbers) : nil
     case ("MovingFunctions", _, _): return MovingFunctions.call(name, arguments)
     case ("Integer", "parseInt", 1...2), ("Long", "parseLong", 1...2),
       ("Integer", "valueOf", 1...2), ("Long", "valueOf", 1...2):
@@ -48,7 +48,7 @@ enum ScriptMethods {
     }
   }
 
-  private static func mathematics(_ name: String, _ numbers: [Double]) -> ScriptValue? {
+  private static func mathFunction(_ name: String, _ numbers: [Double]) -> ScriptValue? {
     guard let x = numbers.first, let y = numbers.last else { return nil }
     switch (name, numbers.count) {
     case ("abs", 1): return .double(x.magnitude)

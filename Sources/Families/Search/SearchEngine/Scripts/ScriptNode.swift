@@ -12,13 +12,13 @@ indirect enum ScriptNode {
   /// `=~` and `==~`.
   case match(ScriptNode, Pattern)
   case isInstance(ScriptNode, String)
-  case choice(ScriptNode, ScriptNode, ScriptNode)
+  case ternary(ScriptNode, ScriptNode, ScriptNode)
   /// An assignment, with its compound operator (empty for plain `=`) and the variable's numeric
   /// type.
   case assign(ScriptNode, String, ScriptNode, type: String?)
   case cast(String, ScriptNode)
   /// `i++` or `i--`, which evaluates to the old value.
-  case step(ScriptNode, String)
+  case postIncrement(ScriptNode, String)
   case construct(String, ScriptNode?)
   /// `new int[3]`, with the initial value of its elements.
   case array(count: ScriptNode, ScriptValue)
@@ -28,12 +28,12 @@ indirect enum ScriptNode {
   case condition(ScriptNode, ScriptNode, ScriptNode?)
   case loop(start: ScriptNode?, condition: ScriptNode?, step: ScriptNode?, ScriptNode)
   /// `do … while`
-  case repeated(ScriptNode, condition: ScriptNode)
-  case each(String, type: String?, ScriptNode, ScriptNode)
-  case answer(ScriptNode?)
-  case leave(isWhole: Bool)
-  case attempt(ScriptNode, [(type: String, name: String, body: ScriptNode)])
-  case raise(ScriptNode)
+  case doWhile(ScriptNode, condition: ScriptNode)
+  case forEach(String, type: String?, ScriptNode, ScriptNode)
+  case returnStatement(ScriptNode?)
+  case loopExit(isWhole: Bool)
+  case tryCatch(ScriptNode, [(type: String, name: String, body: ScriptNode)])
+  case throwStatement(ScriptNode)
 }
 
 /// A function that a script declares, or a lambda.

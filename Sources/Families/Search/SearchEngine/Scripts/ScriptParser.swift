@@ -3,17 +3,17 @@ import EngineAPI
 /// Parses Painless. Types are not checked: a numeric variable's type only converts its values.
 struct ScriptParser {
   enum Token: Equatable {
-    case name(String), number(String), text(String), sign(String), end
+    case name(String), number(String), text(String), symbol(String), end
     case pattern(String, flags: String)
 
     var isName: Bool { if case .name = self { true } else { false } }
   }
 
   private var tokens: [Token]
-  var place = 0
+  var position = 0
   var depth = 0
   /// The number of chained operators in the current statement, which limits the expression depth.
-  private var linkCount = 0
+  private var operatorCount = 0
   /// The declared types of numeric variables.
   var numericTypes: [String: String] = [:]
   /// The declared functions, keyed by name and arity: `twice/1`.
@@ -31,50 +31,52 @@ struct ScriptParser {
     "SortedMap", "ZonedDateTime", "Instant", "LocalDate", "LocalDateTime",
   ])
 
-  init(_ source: String) throws(SearchFault) {
+  init(_ source: String) throws(SearchError) {
     self.source = source
     var scanner = ScriptScanner(source)
     tokens = []
     while let token = try scanner.next() { tokens.append(token) }
   }
 
-  static func fault(_ source: String, _ reason: String) -> SearchFault {
-    SearchFault(
+  static func compileError(_ source: String, _ reason: String) -> SearchError {
+    SearchError(
       "script_exception", "compile error", cause: .illegalArgument(reason),
       details: [.init("script", .string(source)), .init("lang", "painless")])
   }
 
-  func fault(_ reason: String) -> SearchFault { Self.fault(source, reason) }
+  func compileError(_ reason: String) -> SearchError { Self.compileError(source, reason) }
 
   /// Counts a chained operator against the limit, because evaluating expressions is recursive.
-  mutating func link() throws(SearchFault) {
-    linkCount += 1
-    guard linkCount <= 500 else { throw fault("a statement with more than 500 operators") }
+  mutating func countOperator() throws(SearchError) {
+    operatorCount += 1
+    guard operatorCount <= 500 else {
+      throw compileError("a statement with more than 500 operators")
+    }
   }
 
   func token(at index: Int) -> Token { index < tokens.count ? tokens[index] : .end }
 
-  var peek: Token { token(at: place) }
+  var peek: Token { token(at: position) }
 
   mutating func skip(_ sign: String) -> Bool {
-    guard peek == .sign(sign) else { return false }
-    place += 1
+    guard peek == .symbol(sign) else { return false }
+    position += 1
     return true
   }
 
   private mutating func skip(word: String) -> Bool {
     guard peek == .name(word) else { return false }
-    place += 1
+    position += 1
     return true
   }
 
-  mutating func expect(_ sign: String) throws(SearchFault) {
-    guard skip(sign) else { throw fault("unexpected token, expected '\(sign)'") }
+  mutating func expect(_ sign: String) throws(SearchError) {
+    guard skip(sign) else { throw compileError("unexpected token, expected '\(sign)'") }
   }
 
-  mutating func name() throws(SearchFault) -> String {
-    guard case .name(let name) = peek else { throw fault("expected a name") }
-    place += 1
+  mutating func name() throws(SearchError) -> String {
+    guard case .name(let name) = peek else { throw compileError("expected a name") }
+    position += 1
     return name
   }
 
@@ -86,32 +88,32 @@ struct ScriptParser {
       Self.types.contains(type) || type.first?.isUppercase == true
     else { return nil }
     var next = start + 1
-    if token(at: next) == .sign("."), token(at: next + 1) == .name("Entry") { next += 2 }
-    if token(at: next) == .sign("<") {
+    if token(at: next) == .symbol("."), token(at: next + 1) == .name("Entry") { next += 2 }
+    if token(at: next) == .symbol("<") {
       var open = 0
       repeat {
-        if case .sign(let sign) = token(at: next), sign != "," {
+        if case .symbol(let sign) = token(at: next), sign != "," {
           guard ["<", ">", ">>"].contains(sign) else { return nil }
           open += sign == "<" ? 1 : -sign.count
         }
         next += 1
       } while open > 0 && next < min(tokens.count, start + 32)
     }
-    while token(at: next) == .sign("["), token(at: next + 1) == .sign("]") { next += 2 }
+    while token(at: next) == .symbol("["), token(at: next + 1) == .symbol("]") { next += 2 }
     return next
   }
 
   /// Skips a type if a name follows it.
   private mutating func declaredType() -> String? {
-    guard case .name(let type) = peek, let end = typeEnd(from: place), token(at: end).isName,
+    guard case .name(let type) = peek, let end = typeEnd(from: position), token(at: end).isName,
       token(at: end) != .name("instanceof"), token(at: end) != .name("in")
     else { return nil }
-    defer { place = end }
-    return end == place + 1 ? type : "def"
+    defer { position = end }
+    return end == position + 1 ? type : "def"
   }
 
   /// Reads the name of a new variable.
-  mutating func declare(_ type: String?) throws(SearchFault) -> String {
+  mutating func declare(_ type: String?) throws(SearchError) -> String {
     let name = try name()
     numericTypes[name] = type.flatMap(Self.numeric)
     return name
@@ -127,7 +129,7 @@ struct ScriptParser {
   }
 
   /// The parameters after an opening parenthesis.
-  mutating func parameters() throws(SearchFault) -> [(name: String, type: String?)] {
+  mutating func parameters() throws(SearchError) -> [(name: String, type: String?)] {
     var parameters: [(name: String, type: String?)] = []
     if skip(")") { return parameters }
     repeat {
@@ -140,8 +142,8 @@ struct ScriptParser {
 
   // Statements.
 
-  mutating func script() throws(SearchFault) -> ScriptNode {
-    while let end = typeEnd(from: place), token(at: end + 1) == .sign("("),
+  mutating func script() throws(SearchError) -> ScriptNode {
+    while let end = typeEnd(from: position), token(at: end + 1) == .symbol("("),
       let type = declaredType()
     {
       let name = try name()
@@ -159,25 +161,25 @@ struct ScriptParser {
     return .block(statements)
   }
 
-  private mutating func parenthesized() throws(SearchFault) -> ScriptNode {
+  private mutating func parenthesized() throws(SearchError) -> ScriptNode {
     try expect("(")
     let node = try expression()
     try expect(")")
     return node
   }
 
-  mutating func statement() throws(SearchFault) -> ScriptNode {
+  mutating func statement() throws(SearchError) -> ScriptNode {
     depth += 1
     defer { depth -= 1 }
-    guard depth < 60 else { throw fault("nested deeper than 60") }
+    guard depth < 60 else { throw compileError("nested deeper than 60") }
     // The statements of a lambda count toward the statement around it.
-    let outerLinkCount = linkCount
-    defer { linkCount = outerLinkCount }
+    let outerLinkCount = operatorCount
+    defer { operatorCount = outerLinkCount }
     if skip(";") { return .block([]) }
     if skip("{") {
       var statements: [ScriptNode] = []
       while !skip("}") {
-        guard peek != .end else { throw fault("unexpected end of script") }
+        guard peek != .end else { throw compileError("unexpected end of script") }
         if !skip(";") { statements.append(try statement()) }
       }
       return .block(statements)
@@ -193,21 +195,21 @@ struct ScriptParser {
     }
     if skip(word: "do") {
       let body = try statement()
-      guard skip(word: "while") else { throw fault("unexpected token, expected 'while'") }
-      return .repeated(body, condition: try parenthesized())
+      guard skip(word: "while") else { throw compileError("unexpected token, expected 'while'") }
+      return .doWhile(body, condition: try parenthesized())
     }
-    if skip(word: "try") { return try attempt() }
-    if skip(word: "throw") { return .raise(try expression()) }
+    if skip(word: "try") { return try tryStatement() }
+    if skip(word: "throw") { return .throwStatement(try expression()) }
     if skip(word: "return") {
-      return .answer(
-        peek == .sign(";") || peek == .end || peek == .sign("}") ? nil : try expression())
+      return .returnStatement(
+        peek == .symbol(";") || peek == .end || peek == .symbol("}") ? nil : try expression())
     }
-    if skip(word: "break") { return .leave(isWhole: true) }
-    if skip(word: "continue") { return .leave(isWhole: false) }
-    return try simple()
+    if skip(word: "break") { return .loopExit(isWhole: true) }
+    if skip(word: "continue") { return .loopExit(isWhole: false) }
+    return try simpleStatement()
   }
 
-  private mutating func attempt() throws(SearchFault) -> ScriptNode {
+  private mutating func tryStatement() throws(SearchError) -> ScriptNode {
     let body = try statement()
     var handlers: [(type: String, name: String, body: ScriptNode)] = []
     while skip(word: "catch") {
@@ -216,12 +218,12 @@ struct ScriptParser {
       try expect(")")
       handlers.append((type, name, try statement()))
     }
-    guard !handlers.isEmpty else { throw fault("unexpected token, expected 'catch'") }
-    return .attempt(body, handlers)
+    guard !handlers.isEmpty else { throw compileError("unexpected token, expected 'catch'") }
+    return .tryCatch(body, handlers)
   }
 
   /// Parses variable declarations or an expression statement.
-  private mutating func simple() throws(SearchFault) -> ScriptNode {
+  private mutating func simpleStatement() throws(SearchError) -> ScriptNode {
     guard let type = declaredType() else { return try expression() }
     var declarations: [ScriptNode] = []
     repeat {
@@ -232,23 +234,23 @@ struct ScriptParser {
     return .block(declarations)
   }
 
-  private mutating func loop() throws(SearchFault) -> ScriptNode {
+  private mutating func loop() throws(SearchError) -> ScriptNode {
     try expect("(")
-    let before = place
+    let before = position
     let type = declaredType()
-    if peek.isName, [.name("in"), .sign(":")].contains(token(at: place + 1)) {
+    if peek.isName, [.name("in"), .symbol(":")].contains(token(at: position + 1)) {
       let name = try declare(type)
-      place += 1
+      position += 1
       let values = try expression()
       try expect(")")
-      return .each(name, type: numericTypes[name], values, try statement())
+      return .forEach(name, type: numericTypes[name], values, try statement())
     }
-    place = before
-    let start = peek == .sign(";") ? nil : try simple()
+    position = before
+    let start = peek == .symbol(";") ? nil : try simpleStatement()
     try expect(";")
-    let condition = peek == .sign(";") ? nil : try expression()
+    let condition = peek == .symbol(";") ? nil : try expression()
     try expect(";")
-    let step = peek == .sign(")") ? nil : try expression()
+    let step = peek == .symbol(")") ? nil : try expression()
     try expect(")")
     return .loop(start: start, condition: condition, step: step, try statement())
   }

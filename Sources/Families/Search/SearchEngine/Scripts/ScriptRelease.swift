@@ -8,8 +8,8 @@ struct ScriptRelease {
     if let whole = list.detach() { lists.append(whole) }
     for value in list.values { add(value) }
     list.values = []
-    if let map = list.viewed { maps.append(map) }
-    list.viewed = nil
+    if let map = list.backingMap { maps.append(map) }
+    list.backingMap = nil
   }
 
   mutating func take(from map: ScriptMap) {

@@ -22,10 +22,10 @@ extension ScriptRunner {
     .joined()
   }
 
-  mutating func attempt(
+  mutating func runTryCatch(
     _ body: ScriptNode, _ handlers: [(type: String, name: String, body: ScriptNode)]
-  ) throws(SearchFault) -> ScriptValue {
-    do throws(SearchFault) { return try run(body) } catch {
+  ) throws(SearchError) -> ScriptValue {
+    do throws(SearchError) { return try run(body) } catch {
       guard error.type == "script_exception", error.engineError == nil, let cause = error.cause,
         cause.type != Failure.limit.rawValue
       else { throw error }
@@ -41,7 +41,7 @@ extension ScriptRunner {
     }
   }
 
-  mutating func callFunction(_ name: String, _ values: [ScriptValue]) throws(SearchFault)
+  mutating func callFunction(_ name: String, _ values: [ScriptValue]) throws(SearchError)
     -> ScriptValue
   {
     if let function = functions["\(name)/\(values.count)"] {
@@ -63,14 +63,15 @@ extension ScriptRunner {
       return .double(powers[0] / (powers[0] + powers[1]))
     }
     if let value = try vectorFunction(name, values) { return value }
-    throw fault("Unknown call [\(name)] with [\(values.count)] arguments.")
+    throw runtimeError("Unknown call [\(name)] with [\(values.count)] arguments.")
   }
 
   private mutating func call(_ function: ScriptFunction, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue
+    throws(SearchError) -> ScriptValue
   {
     guard function.parameters.count == arguments.count else {
-      throw fault("Incorrect number of parameters for a lambda: expected [\(arguments.count)]")
+      throw runtimeError(
+        "Incorrect number of parameters for a lambda: expected [\(arguments.count)]")
     }
     let hidden = function.parameters.map { variables[$0.name] }
     for ((name, type), value) in zip(function.parameters, arguments) {
@@ -80,17 +81,17 @@ extension ScriptRunner {
       for (parameter, value) in zip(function.parameters, hidden) {
         variables[parameter.name] = value
       }
-      leaving = .none
+      controlFlow = .none
     }
     let result = try run(function.body)
     return function.resultType.map(result.cast) ?? result
   }
 
   /// Calls a lambda, a method reference or a comparator.
-  mutating func invoke(_ function: ScriptValue, _ arguments: ScriptValue...) throws(SearchFault)
+  mutating func invoke(_ function: ScriptValue, _ arguments: ScriptValue...) throws(SearchError)
     -> ScriptValue
   {
-    try take()
+    try charge()
     switch function {
     case .object(.lambda(let lambda)): return try call(lambda, arguments)
     case .object(.reference("this", let name)): return try callFunction(name, arguments)
@@ -109,28 +110,29 @@ extension ScriptRunner {
         if order != 0 { return .int(Int64(isDescending ? -order : order)) }
       }
       return .int(0)
-    default: throw fault("expected a lambda or a method reference", .classCast)
+    default: throw runtimeError("expected a lambda or a method reference", .classCast)
     }
   }
 
   /// - Parameter comparator: `null` for the natural order.
   mutating func compare(_ a: ScriptValue, _ b: ScriptValue, by comparator: ScriptValue)
-    throws(SearchFault) -> Int
+    throws(SearchError) -> Int
   {
     try poll()
     let order =
       comparator.isNull
       ? ScriptValue.compare(a, b)
       : try invoke(comparator, a, b).number.map { $0 < 0 ? -1 : $0 > 0 ? 1 : 0 }
-    guard let order else { throw fault("the values cannot be compared", .classCast) }
+    guard let order else { throw runtimeError("the values cannot be compared", .classCast) }
     return order
   }
 
   mutating func callMethod(_ name: String, on target: ScriptValue, _ values: [ScriptValue])
-    throws(SearchFault) -> ScriptValue
+    throws(SearchError) -> ScriptValue
   {
     guard !target.isNull else {
-      throw fault("cannot access method/field [\(name)] from a null def reference", .nullPointer)
+      throw runtimeError(
+        "cannot access method/field [\(name)] from a null def reference", .nullPointer)
     }
     if name == "equals", values.count == 1 { return .bool(target == values[0]) }
     if name == "toString", values.isEmpty { return .string(try text(of: target)) }
@@ -152,11 +154,11 @@ extension ScriptRunner {
     }
     if let result { return result }
     let excerpt = try text(of: target).prefix(200)
-    throw fault("dynamic method [\(name)/\(values.count)] not found on [\(excerpt)]")
+    throw runtimeError("dynamic method [\(name)/\(values.count)] not found on [\(excerpt)]")
   }
 
   private mutating func call(_ name: String, on object: ScriptObject, _ values: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     switch (object, name, values.count) {
     case (.time(let time), _, _): return time.call(name, values)
@@ -183,7 +185,7 @@ extension ScriptRunner {
   }
 
   mutating func callStatic(_ name: String, ofClass type: String, _ values: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     let first = values.first ?? .null
     switch (type, name, values.count) {
@@ -216,14 +218,14 @@ extension ScriptRunner {
         return nil
       }
       if ScriptTime.classes.contains(type) {
-        throw fault("Text '\(first.text)' could not be parsed", .dateTimeParse)
+        throw runtimeError("Text '\(first.text)' could not be parsed", .dateTimeParse)
       }
-      throw fault("For input string: \"\(first.text)\"", .numberFormat)
+      throw runtimeError("For input string: \"\(first.text)\"", .numberFormat)
     }
   }
 
   /// Reads a field, or calls the getter that the field name abbreviates.
-  mutating func member(_ name: String, of owner: ScriptValue) throws(SearchFault) -> ScriptValue {
+  mutating func member(_ name: String, of owner: ScriptValue) throws(SearchError) -> ScriptValue {
     switch (owner, name) {
     case (.map(let map), _): return map.value(name)
     case (.list, "length"): return try callMethod("size", on: owner, [])
@@ -236,7 +238,7 @@ extension ScriptRunner {
   }
 
   /// A static field. The constants of enums, such as `ChronoUnit.DAYS`, are their names.
-  func constant(_ name: String, ofClass type: String) throws(SearchFault) -> ScriptValue {
+  func constant(_ name: String, ofClass type: String) throws(SearchError) -> ScriptValue {
     if ScriptTime.classes.contains(type) { return .string(name) }
     switch (type, name) {
     case ("Double", "NaN"): return .double(.nan)
@@ -251,12 +253,12 @@ extension ScriptRunner {
     case ("Boolean", "TRUE"), ("Boolean", "FALSE"): return .bool(name == "TRUE")
     case ("Math", "PI"): return .double(.pi)
     case ("Math", "E"): return .double(2.718281828459045)
-    default: throw fault("cannot resolve symbol [\(type).\(name)]")
+    default: throw runtimeError("cannot resolve symbol [\(type).\(name)]")
     }
   }
 
   /// The methods of `doc['field']`.
-  func call(_ name: String, onValues list: ScriptList, _ values: [ScriptValue]) throws(SearchFault)
+  func call(_ name: String, onValues list: ScriptList, _ values: [ScriptValue]) throws(SearchError)
     -> ScriptValue?
   {
     if name == "getValues", values.isEmpty { return .list(list) }
@@ -264,7 +266,7 @@ extension ScriptRunner {
       return nil
     }
     guard let first = list.values.first else {
-      throw fault(
+      throw runtimeError(
         "A document doesn't have a value for a field! Use doc[<field>].size()==0 to check if a "
           + "document is missing a field!", .illegalState)
     }

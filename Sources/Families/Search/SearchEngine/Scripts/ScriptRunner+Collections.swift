@@ -13,7 +13,7 @@ extension ScriptRunner {
   static let constructible = maps.union(builders).union(collections.keys)
 
   /// `new HashSet(list)` is a shallow copy. A number is an initial capacity.
-  mutating func construct(_ type: String, _ argument: ScriptValue?) throws(SearchFault)
+  mutating func construct(_ type: String, _ argument: ScriptValue?) throws(SearchError)
     -> ScriptValue
   {
     if type.hasSuffix("Exception") {
@@ -21,7 +21,7 @@ extension ScriptRunner {
     }
     var argument = argument
     if case .int(let capacity)? = argument, !type.hasPrefix("Tree"), type != "LinkedList" {
-      guard capacity >= 0 else { throw fault("Illegal Capacity: \(capacity)") }
+      guard capacity >= 0 else { throw runtimeError("Illegal Capacity: \(capacity)") }
       argument = nil
     }
     if Self.builders.contains(type) {
@@ -29,7 +29,7 @@ extension ScriptRunner {
       case nil: return .builder(ScriptText(""))
       case .string(let text)?: return .builder(ScriptText(text))
       case .builder(let other)?: return .builder(ScriptText(other.text))
-      default: throw fault("[new \(type)] takes a string")
+      default: throw runtimeError("[new \(type)] takes a string")
       }
     }
     guard let kind = Self.collections[type] else {
@@ -45,13 +45,13 @@ extension ScriptRunner {
     return .list(list)
   }
 
-  func elements(_ value: ScriptValue, _ name: String) throws(SearchFault) -> [ScriptValue] {
-    guard case .list(let list) = value else { throw fault("[\(name)] takes a collection") }
+  func elements(_ value: ScriptValue, _ name: String) throws(SearchError) -> [ScriptValue] {
+    guard case .list(let list) = value else { throw runtimeError("[\(name)] takes a collection") }
     list.update()
     return list.values
   }
 
-  private mutating func addAll(_ elements: [ScriptValue], to list: ScriptList) throws(SearchFault)
+  private mutating func addAll(_ elements: [ScriptValue], to list: ScriptList) throws(SearchError)
     -> Bool
   {
     let count = list.values.count
@@ -64,25 +64,25 @@ extension ScriptRunner {
   }
 
   @discardableResult
-  private func add(_ value: ScriptValue, to list: ScriptList) throws(SearchFault) -> Bool {
-    do throws(SearchFault) { return try list.add(value, poll) } catch {
-      throw error.type == "illegal_argument_exception" ? fault(error.reason) : error
+  private func add(_ value: ScriptValue, to list: ScriptList) throws(SearchError) -> Bool {
+    do throws(SearchError) { return try list.add(value, poll) } catch {
+      throw error.type == "illegal_argument_exception" ? runtimeError(error.reason) : error
     }
   }
 
   /// Charges the budget for new elements, and for growing the array if necessary.
-  private mutating func reserve(_ count: Int, in list: ScriptList) throws(SearchFault) {
+  private mutating func reserve(_ count: Int, in list: ScriptList) throws(SearchError) {
     let total = list.values.count + count
-    try take(
+    try charge(
       sizeBytes: (total > list.values.capacity ? 2 * total : count)
         * MemoryLayout<ScriptValue>.stride)
   }
 
   private mutating func putAll(_ value: ScriptValue, into map: ScriptMap, _ name: String)
-    throws(SearchFault)
+    throws(SearchError)
   {
-    guard case .map(let other) = value else { throw fault("[\(name)] takes a map") }
-    try take(sizeBytes: other.entries.count * 64)
+    guard case .map(let other) = value else { throw runtimeError("[\(name)] takes a map") }
+    try charge(sizeBytes: other.entries.count * 64)
     guard map.isSorted || !map.entries.isEmpty else { return map.entries = other.entries }
     for entry in other.entries {
       try poll()
@@ -91,29 +91,32 @@ extension ScriptRunner {
   }
 
   /// The name under which a map stores a key.
-  func key(_ value: ScriptValue, in map: ScriptMap) throws(SearchFault) -> String {
+  func key(_ value: ScriptValue, in map: ScriptMap) throws(SearchError) -> String {
     if case .string(let text) = value.plain { return text }
-    guard !map.isSorted else { throw fault("only strings are supported as keys of a TreeMap") }
+    guard !map.isSorted else {
+      throw runtimeError("only strings are supported as keys of a TreeMap")
+    }
     if let name = ScriptMap.name(of: value) { return name }
     return try text(of: value)
   }
 
   /// - Parameter end: the last position that is allowed, plus one.
   private func position(_ value: ScriptValue, in list: ScriptList, below end: Int)
-    throws(SearchFault) -> Int
+    throws(SearchError) -> Int
   {
     guard list.kind == .list, let index = value.integer else {
-      throw fault("only a list can be indexed, and the index must be an integer")
+      throw runtimeError("only a list can be indexed, and the index must be an integer")
     }
     guard 0..<Int64(end) ~= index else {
-      throw fault("Index \(index) out of bounds for length \(list.values.count)", .indexOutOfBounds)
+      throw runtimeError(
+        "Index \(index) out of bounds for length \(list.values.count)", .indexOutOfBounds)
     }
     return Int(index)
   }
 
   /// - Returns: nil if there is no such method.
   mutating func call(_ name: String, on list: ScriptList, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     if list.kind == .stream { return try iterate(name, list, arguments) }
     guard list.isCollection else { return try call(name, onWrapper: list, arguments) }
@@ -142,11 +145,11 @@ extension ScriptRunner {
       return list.values[index]
     case ("subList", 2):
       let end = try position(arguments[1], in: list, below: count + 1)
-      try take(sizeBytes: end * MemoryLayout<ScriptValue>.stride)
+      try charge(sizeBytes: end * MemoryLayout<ScriptValue>.stride)
       return .list(ScriptList(try position(first, in: list, below: end + 1)..<end, of: list))
     case ("clear", 0):
       list.values = []
-      list.viewed?.entries = []
+      list.backingMap?.entries = []
       return .null
     case ("remove", 1):
       if case .int = first, list.kind == .list {
@@ -160,7 +163,7 @@ extension ScriptRunner {
   }
 
   mutating func call(_ name: String, on map: ScriptMap, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     if name == "putAll", arguments.count == 1 {
       try putAll(arguments[0], into: map, name)
@@ -172,7 +175,7 @@ extension ScriptRunner {
       return result
     }
     let key =
-      try arguments.first.map { (value) throws(SearchFault) in try self.key(value, in: map) } ?? ""
+      try arguments.first.map { (value) throws(SearchError) in try self.key(value, in: map) } ?? ""
     switch (name, arguments.count) {
     case ("size", 0): return .int(Int64(map.entries.count))
     case ("isEmpty", 0): return .bool(map.entries.isEmpty)
@@ -196,7 +199,7 @@ extension ScriptRunner {
       map[key] = nil
       return .bool(true)
     case ("keySet", 0), ("values", 0), ("entrySet", 0):
-      try take(sizeBytes: map.entries.count * MemoryLayout<ScriptValue>.stride)
+      try charge(sizeBytes: map.entries.count * MemoryLayout<ScriptValue>.stride)
       return .list(
         ScriptList(name == "keySet" ? .keys : name == "values" ? .values : .entries, of: map))
     case (_, 0):
@@ -208,13 +211,13 @@ extension ScriptRunner {
   }
 
   mutating func call(_ name: String, on builder: ScriptText, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     switch (name, arguments.count) {
     case ("length", 0): return .int(Int64(builder.text.utf16.count))
     case ("append", 1):
       let added = try text(of: arguments[0])
-      try take(sizeBytes: added.utf8.count)
+      try charge(sizeBytes: added.utf8.count)
       try poll(taking: 2 * builder.text.utf8.count)
       builder.text += added
       return .builder(builder)

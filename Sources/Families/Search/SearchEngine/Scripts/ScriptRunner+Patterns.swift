@@ -6,7 +6,7 @@ final class ScriptPatterns {
   fileprivate var dissections: [String: DissectPattern] = [:]
   private var expressions: [String: Pattern] = [:]
 
-  func pattern(_ source: String, _ flags: String, matchesWhole: Bool = false) throws(SearchFault)
+  func pattern(_ source: String, _ flags: String, matchesWhole: Bool = false) throws(SearchError)
     -> Pattern
   {
     let key = "\(matchesWhole) \(flags) \(source)"
@@ -21,7 +21,7 @@ extension ScriptRunner {
   /// Evaluates `grok('%{IP:client}').extract(text)?.client`, or the same with `dissect`.
   /// - Returns: nil for any other call.
   mutating func extraction(_ owner: ScriptNode, _ name: String, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     guard name == "extract", case .call(nil, let kind, let nodes, _) = owner,
       let node = nodes.first,
@@ -29,7 +29,7 @@ extension ScriptRunner {
     else { return nil }
     let source = try run(node).text
     let text = arguments.first?.text ?? ""
-    try take(sizeBytes: text.utf8.count)
+    try charge(sizeBytes: text.utf8.count)
     guard kind == "grok" else {
       let pattern: DissectPattern
       if let known = patterns.dissections[source] {

@@ -1,7 +1,7 @@
 /// Methods that take lambdas. Streams are evaluated eagerly, one operation at a time.
 extension ScriptRunner {
   private mutating func mapped(_ values: [ScriptValue], _ function: ScriptValue)
-    throws(SearchFault) -> [ScriptValue]
+    throws(SearchError) -> [ScriptValue]
   {
     var results: [ScriptValue] = []
     for value in values { results.append(try invoke(function, value)) }
@@ -10,7 +10,7 @@ extension ScriptRunner {
 
   /// The index of the first value for which a predicate is `wanted`.
   private mutating func search(_ values: [ScriptValue], _ predicate: ScriptValue, for wanted: Bool)
-    throws(SearchFault) -> Int?
+    throws(SearchError) -> Int?
   {
     for index in values.indices where try invoke(predicate, values[index]).isTrue == wanted {
       return index
@@ -19,12 +19,12 @@ extension ScriptRunner {
   }
 
   private mutating func sorted(_ values: [ScriptValue], by comparator: ScriptValue)
-    throws(SearchFault) -> [ScriptValue]
+    throws(SearchError) -> [ScriptValue]
   {
-    var failure: SearchFault?
+    var failure: SearchError?
     let result = values.sorted { a, b in
       guard failure == nil else { return false }
-      do throws(SearchFault) { return try compare(a, b, by: comparator) < 0 } catch {
+      do throws(SearchError) { return try compare(a, b, by: comparator) < 0 } catch {
         failure = error
         return false
       }
@@ -34,7 +34,7 @@ extension ScriptRunner {
   }
 
   private mutating func extreme(_ values: [ScriptValue], by comparator: ScriptValue, isMax: Bool)
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     guard var best = values.first else { return nil }
     for value in values.dropFirst() {
@@ -45,14 +45,14 @@ extension ScriptRunner {
   }
 
   /// - Parameter marks: the separator, and optionally a prefix and a suffix.
-  mutating func joined(_ values: [ScriptValue], _ marks: [String]) throws(SearchFault)
+  mutating func joined(_ values: [ScriptValue], _ marks: [String]) throws(SearchError)
     -> ScriptValue
   {
     let separator = marks.first ?? ""
     var parts: [String] = []
     for value in values {
       parts.append(try text(of: value))
-      try take(sizeBytes: separator.utf8.count + parts[parts.count - 1].utf8.count)
+      try charge(sizeBytes: separator.utf8.count + parts[parts.count - 1].utf8.count)
     }
     try poll(taking: 2 * parts.reduce(0) { $0 + separator.utf8.count + $1.utf8.count })
     let text = parts.joined(separator: separator)
@@ -69,10 +69,10 @@ extension ScriptRunner {
 
   /// Methods that collections and streams share, or that have two names.
   mutating func iterate(_ name: String, _ list: ScriptList, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     let (values, first) = (list.values, arguments.first ?? .null)
-    try take(sizeBytes: values.count * MemoryLayout<ScriptValue>.stride)
+    try charge(sizeBytes: values.count * MemoryLayout<ScriptValue>.stride)
     switch (name, arguments.count) {
     case ("stream", 0), ("boxed", 0): return Self.wrap(.stream, values)
     case ("toArray", 0), ("asList", 0): return Self.wrap(.list, values)
@@ -107,7 +107,7 @@ extension ScriptRunner {
 
   private mutating func collect(
     _ values: [ScriptValue], _ kind: String, _ marks: [String], _ functions: [ScriptObject]
-  ) throws(SearchFault) -> ScriptValue {
+  ) throws(SearchError) -> ScriptValue {
     if kind == "joining" { return try joined(values, marks) }
     guard let keyFunction = functions.first else {
       return try construct(kind == "toSet" ? "HashSet" : "ArrayList", Self.wrap(.list, values))
@@ -117,7 +117,7 @@ extension ScriptRunner {
       let key = try key(invoke(.object(keyFunction), value), in: map)
       if kind == "toMap" {
         guard map[key] == nil else {
-          throw fault("Duplicate key \(ScriptMap.key(named: key).text)", .illegalState)
+          throw runtimeError("Duplicate key \(ScriptMap.key(named: key).text)", .illegalState)
         }
         map[key] = try invoke(.object(functions[1]), value)
       } else if case .list(let group)? = map[key] {
@@ -130,7 +130,7 @@ extension ScriptRunner {
   }
 
   private mutating func stream(_ name: String, _ values: [ScriptValue], _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     let first = arguments.first ?? .null
     switch (name, arguments.count) {
@@ -141,14 +141,15 @@ extension ScriptRunner {
       var all: [ScriptValue] = []
       for part in try mapped(values, first) {
         let elements = try elements(part, name)
-        try take(sizeBytes: elements.count * MemoryLayout<ScriptValue>.stride)
+        try charge(sizeBytes: elements.count * MemoryLayout<ScriptValue>.stride)
         all += elements
       }
       return Self.wrap(.stream, all)
     case ("distinct", 0):
       let seen = ScriptList(.hashSet, expectedCount: values.count)
       return Self.wrap(
-        .stream, try values.kept { (value) throws(SearchFault) in try seen.add(value, poll) })
+        .stream, try values.typedFilter { (value) throws(SearchError) in try seen.add(value, poll) }
+      )
     case ("sorted", 0...1): return Self.wrap(.stream, try sorted(values, by: first))
     case ("limit", 1), ("skip", 1):
       guard let count = first.integer, count >= 0 else { return nil }
@@ -173,7 +174,7 @@ extension ScriptRunner {
   }
 
   private mutating func modify(_ name: String, _ list: ScriptList, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     guard arguments.count == 1 else { return nil }
     let (values, first) = (list.values, arguments[0])
@@ -182,7 +183,7 @@ extension ScriptRunner {
     case "replaceAll" where list.kind == .list: list.values = try mapped(values, first)
     case "containsAll":
       return .bool(
-        try !elements(first, name).hasAny { (value) throws(SearchFault) in
+        try !elements(first, name).hasAny { (value) throws(SearchError) in
           try list.firstIndex(of: value, poll) == nil
         })
     case "removeIf", "removeAll", "retainAll":
@@ -197,10 +198,12 @@ extension ScriptRunner {
       }
       list.update()
       guard list.values.count == values.count else {
-        throw fault("the collection was modified", .illegalState)
+        throw runtimeError("the collection was modified", .illegalState)
       }
       list.values = zip(list.values, removes).filter { !$1 }.map(\.0)
-      if let map = list.viewed { map.entries = zip(map.entries, removes).filter { !$1 }.map(\.0) }
+      if let map = list.backingMap {
+        map.entries = zip(map.entries, removes).filter { !$1 }.map(\.0)
+      }
       return .bool(removes.contains(true))
     default: return nil
     }
@@ -208,7 +211,7 @@ extension ScriptRunner {
   }
 
   /// The static methods of `Collections`.
-  mutating func collections(_ name: String, _ arguments: [ScriptValue]) throws(SearchFault)
+  mutating func collections(_ name: String, _ arguments: [ScriptValue]) throws(SearchError)
     -> ScriptValue?
   {
     switch (name, arguments.count) {
@@ -219,7 +222,7 @@ extension ScriptRunner {
     }
     guard case .list(let list)? = arguments.first else { return nil }
     list.update()
-    try take(sizeBytes: list.values.count * MemoryLayout<ScriptValue>.stride)
+    try charge(sizeBytes: list.values.count * MemoryLayout<ScriptValue>.stride)
     let second = arguments.count > 1 ? arguments[1] : .null
     switch (name, arguments.count) {
     case ("sort", 1...2): return try modify(name, list, [second])
@@ -229,7 +232,7 @@ extension ScriptRunner {
     case ("frequency", 2): return .int(Int64(list.values.count { $0 == second }))
     case ("min", 1...2), ("max", 1...2):
       guard let best = try extreme(list.values, by: second, isMax: name == "max") else {
-        throw fault("the collection is empty", .noSuchElement)
+        throw runtimeError("the collection is empty", .noSuchElement)
       }
       return best
     default: return nil
@@ -238,7 +241,7 @@ extension ScriptRunner {
 
   /// The methods of optionals, map entries and iterators.
   mutating func call(_ name: String, onWrapper list: ScriptList, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     let first = arguments.first ?? .null
     switch (list.kind, name, arguments.count) {
@@ -248,13 +251,15 @@ extension ScriptRunner {
       return Self.optional(try mapped(list.values, first).first { !$0.isNull })
     case (.optional, "ifPresent", 1): return try iterate("forEach", list, arguments)
     case (.optional, _, 0) where name == "get" || name.hasPrefix("getAs"):
-      guard let value = list.values.first else { throw fault("No value present", .noSuchElement) }
+      guard let value = list.values.first else {
+        throw runtimeError("No value present", .noSuchElement)
+      }
       return value
     case (.entry, "getKey", 0): return list.values[0]
     case (.entry, "getValue", 0): return list.values[1]
     case (.entry, "setValue", 1):
       defer { list.values[1] = first }
-      if let map = list.viewed { map[try key(list.values[0], in: map)] = first }
+      if let map = list.backingMap { map[try key(list.values[0], in: map)] = first }
       return list.values[1]
     case (.iterator, _, 0):
       guard case .list(let source) = list.values[0], let next = list.values[1].integer.map(Int.init)
@@ -262,9 +267,9 @@ extension ScriptRunner {
       if name == "hasNext" { return .bool(next < source.values.count) }
       guard name == "next" || name == "remove" else { return nil }
       let index = name == "next" ? next : next - 1
-      guard source.values.indices.contains(index), index < source.viewed?.entries.count ?? .max
+      guard source.values.indices.contains(index), index < source.backingMap?.entries.count ?? .max
       else {
-        throw fault("the iterator has no such element", .noSuchElement)
+        throw runtimeError("the iterator has no such element", .noSuchElement)
       }
       list.values[1] = .int(Int64(name == "next" ? index + 1 : index))
       if name == "next" { return source.values[index] }
@@ -276,7 +281,7 @@ extension ScriptRunner {
 
   /// The methods of maps that take lambdas.
   mutating func iterate(_ name: String, _ map: ScriptMap, _ key: String, _ arguments: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     let old = map[key] ?? .null
     var new = old

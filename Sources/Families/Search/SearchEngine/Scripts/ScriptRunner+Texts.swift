@@ -4,7 +4,7 @@ import RegularExpressions
 /// The methods of strings, regular expressions and `String.format`.
 extension ScriptRunner {
   mutating func call(_ name: String, onText text: String, _ values: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     if case .object(.pattern(let source, let flags))? = values.first, values.count == 2,
       name == "replaceAll" || name == "replaceFirst"
@@ -17,16 +17,16 @@ extension ScriptRunner {
         let matcher = ScriptMatcher(source, flags, bytes)
         matcher.current = match
         let replacement = try self.text(of: invoke(values[1], matcher.value))
-        try take(sizeBytes: replacement.utf8.count + whole.lowerBound - end)
+        try charge(sizeBytes: replacement.utf8.count + whole.lowerBound - end)
         result += bytes[end..<whole.lowerBound] + replacement.utf8
         end = whole.upperBound
       }
       return .string(String(decoding: result + bytes[end...], as: UTF8.self))
     }
-    let plain = try values.map { (value) throws(SearchFault) -> ScriptValue in
+    let plain = try values.map { (value) throws(SearchError) -> ScriptValue in
       value.isContainer ? .string(try self.text(of: value)) : value.plainNumber
     }
-    try take(sizeBytes: ScriptMethods.size(of: name, on: text, plain))
+    try charge(sizeBytes: ScriptMethods.size(of: name, on: text, plain))
     // Parts of a string take more memory than the string.
     if ["split", "splitOnToken", "indexOf", "lastIndexOf", "replace", "toCharArray"].contains(name)
     {
@@ -36,15 +36,15 @@ extension ScriptRunner {
     guard name == "substring" || name == "charAt", plain.allSatisfy({ $0.integer != nil }) else {
       return nil
     }
-    throw fault("index out of bounds for length \(text.utf16.count)", .indexOutOfBounds)
+    throw runtimeError("index out of bounds for length \(text.utf16.count)", .indexOutOfBounds)
   }
 
   /// The methods of a pattern.
   mutating func call(_ name: String, _ source: String, _ flags: String, on subject: ScriptValue)
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     guard case .string(let text) = subject else { return nil }
-    try take(sizeBytes: text.utf8.count)
+    try charge(sizeBytes: text.utf8.count)
     if name == "matcher" { return ScriptMatcher(source, flags, Array(text.utf8)).value }
     guard name == "split" else { return nil }
     try poll(taking: 64 * text.utf8.count)
@@ -55,24 +55,24 @@ extension ScriptRunner {
   }
 
   mutating func call(_ name: String, on matcher: ScriptMatcher, _ values: [ScriptValue])
-    throws(SearchFault) -> ScriptValue?
+    throws(SearchError) -> ScriptValue?
   {
     let pattern = try patterns.pattern(
       matcher.source, matcher.flags, matchesWhole: name == "matches")
     switch (name, values.count) {
     case ("matches", 0), ("find", 0):
       if name == "matches" || matcher.remaining == nil {
-        try take(sizeBytes: matcher.text.count)
+        try charge(sizeBytes: matcher.text.count)
         matcher.remaining = try pattern.matches(in: matcher.text, budget)[...]
       }
       matcher.current = matcher.remaining?.popFirst()
       return .bool(matcher.current != nil)
     case ("group", 0...1), ("namedGroup", 1):
-      guard let match = matcher.current else { throw fault("No match found", .illegalState) }
+      guard let match = matcher.current else { throw runtimeError("No match found", .illegalState) }
       let named = pattern.compiled.groupNames.first { $0.name == values.first?.text }?.index
       guard let index = values.isEmpty ? 0 : values[0].integer.map(Int.init) ?? named,
         match.indices.contains(index)
-      else { throw fault("No group \(values.first?.text ?? "")", .indexOutOfBounds) }
+      else { throw runtimeError("No group \(values.first?.text ?? "")", .indexOutOfBounds) }
       return match[index].map { .string(String(decoding: matcher.text[$0], as: UTF8.self)) }
         ?? .null
     case ("replaceAll", 1), ("replaceFirst", 1):
@@ -81,15 +81,15 @@ extension ScriptRunner {
         pattern, values[0].text, in: FilteredText(matcher.text),
         limit: name == "replaceAll" ? .max : 1, sizeBytesMax: 64 << 20, meter)
       try meter.check()
-      guard let result else { throw fault("the text becomes larger than 64 MiB", .limit) }
-      try take(sizeBytes: result.bytes.count)
+      guard let result else { throw runtimeError("the text becomes larger than 64 MiB", .limit) }
+      try charge(sizeBytes: result.bytes.count)
       return .string(String(decoding: result.bytes, as: UTF8.self))
     default: return nil
     }
   }
 
   /// The conversions `s`, `b`, `d`, `x`, `f`, `n` and `%`, with flags, width and precision.
-  mutating func formatted(_ template: String, _ values: [ScriptValue]) throws(SearchFault)
+  mutating func formatted(_ template: String, _ values: [ScriptValue]) throws(SearchError)
     -> ScriptValue
   {
     var (rest, values, result) = (template[...], values[...], "")
@@ -108,13 +108,14 @@ extension ScriptRunner {
       guard let value = conversion == "%" || conversion == "n" ? .null : values.popFirst(),
         var text = try converted(value, conversion, flags.contains(","), numbers.dropFirst().first)
       else {
-        throw fault("the format [%\(flags)\(sizes)\(conversion)] is not supported for its argument")
+        throw runtimeError(
+          "the format [%\(flags)\(sizes)\(conversion)] is not supported for its argument")
       }
       if flags.contains("+"), !text.hasPrefix("-") { text = "+" + text }
       let padding = String(
         repeating: flags.contains("0") ? "0" : " ", count: max(0, numbers[0] - text.count))
       let sign = flags.contains("0") ? text.prefix { $0 == "-" || $0 == "+" } : ""
-      try take(sizeBytes: text.utf8.count + padding.count)
+      try charge(sizeBytes: text.utf8.count + padding.count)
       result +=
         flags.contains("-") ? text + padding : String(sign) + padding + text.dropFirst(sign.count)
     }
@@ -124,7 +125,7 @@ extension ScriptRunner {
   private func converted(
     _ value: ScriptValue, _ conversion: Character, _ isGrouped: Bool, _ precision: Int?
   )
-    throws(SearchFault) -> String?
+    throws(SearchError) -> String?
   {
     let whole = isGrouped ? "#,##0" : "0"
     switch (conversion, value) {

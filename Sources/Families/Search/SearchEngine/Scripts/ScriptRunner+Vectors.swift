@@ -2,27 +2,27 @@ extension ScriptRunner {
   /// Vector functions that compare a query vector with a document's, as in
   /// `cosineSimilarity(params.vector, 'embedding') + 1.0`.
   /// - Returns: nil if there is no such function.
-  mutating func vectorFunction(_ name: String, _ arguments: [ScriptValue]) throws(SearchFault)
+  mutating func vectorFunction(_ name: String, _ arguments: [ScriptValue]) throws(SearchError)
     -> ScriptValue?
   {
     guard ["cosineSimilarity", "dotProduct", "l1norm", "l2norm"].contains(name) else { return nil }
     guard arguments.count == 2, case .list(let first) = arguments[0] else {
-      throw fault("[\(name)] takes a vector and a field")
+      throw runtimeError("[\(name)] takes a vector and a field")
     }
     var other = arguments[1]
     if case .string(let field) = other, case .map(let document)? = variables["doc"] {
       other = document[field] ?? .null
     }
     guard case .list(let second) = other, !second.values.isEmpty else {
-      throw fault("A document doesn't have a value for a vector field!")
+      throw runtimeError("A document doesn't have a value for a vector field!")
     }
     let (a, b) = (first.values.compactMap(\.number), second.values.compactMap(\.number))
     guard a.count == b.count else {
-      throw fault(
+      throw runtimeError(
         "The query vector has a different number of dimensions [\(a.count)] than the document "
           + "vectors [\(b.count)].")
     }
-    try take(sizeBytes: a.count * 8)
+    try charge(sizeBytes: a.count * 8)
     var (dot, sizeA, sizeB, distance, squares) = (0.0, 0.0, 0.0, 0.0, 0.0)
     for (x, y) in zip(a, b) {
       dot += x * y

@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The interpreter for a script's statements.
 struct ScriptRunner {
-  enum Leaving { case none, answer, loop, round }
+  enum ControlFlow { case none, returning, breaking, continuing }
 
   let source: String
   var variables: [String: ScriptValue]
@@ -11,7 +11,7 @@ struct ScriptRunner {
   let emitted: ScriptList?
   let budget: StatementBudget?
   private let stepCountMax: Int
-  var leaving = Leaving.none
+  var controlFlow = ControlFlow.none
   private var steps = 0
   private var depth = 0
 
@@ -27,65 +27,66 @@ struct ScriptRunner {
     self.stepCountMax = stepCountMax
   }
 
-  func fault(_ reason: String, _ failure: Failure = .illegalArgument) -> SearchFault {
-    fault(SearchFault(failure.rawValue, reason))
+  func runtimeError(_ reason: String, _ failure: Failure = .illegalArgument) -> SearchError {
+    runtimeError(SearchError(failure.rawValue, reason))
   }
 
-  private func fault(_ cause: SearchFault) -> SearchFault {
-    SearchFault(
+  private func runtimeError(_ cause: SearchError) -> SearchError {
+    SearchError(
       "script_exception", "runtime error", cause: cause,
       details: [.init("script", .string(source)), .init("lang", "painless")])
   }
 
   /// Counts a step against the limit, plus extra steps for large allocations, which bounds both run
   /// time and memory.
-  mutating func take(sizeBytes: Int = 0) throws(SearchFault) {
+  mutating func charge(sizeBytes: Int = 0) throws(SearchError) {
     steps += 1 + sizeBytes / 256
     guard steps < stepCountMax else {
-      throw fault(
+      throw runtimeError(
         "The maximum number of statements that can be executed in a loop has been reached.", .limit)
     }
     try poll(taking: 64 + 2 * sizeBytes)
   }
 
-  func poll(taking sizeBytes: Int) throws(SearchFault) {
+  func poll(taking sizeBytes: Int) throws(SearchError) {
     if let budget { try PlanRunner.poll(budget, taking: sizeBytes) }
   }
 
-  func poll() throws(SearchFault) { try poll(taking: 0) }
+  func poll() throws(SearchError) { try poll(taking: 0) }
 
   /// Converts a value to a string, which for a collection may be far larger than the collection.
-  func text(of value: ScriptValue) throws(SearchFault) -> String {
+  func text(of value: ScriptValue) throws(SearchError) -> String {
     value.isContainer ? try value.json(budget).javaText : value.text
   }
 
   /// Without a `return`, the result is the value of the last statement.
-  mutating func run(_ node: ScriptNode) throws(SearchFault) -> ScriptValue {
-    try take()
+  mutating func run(_ node: ScriptNode) throws(SearchError) -> ScriptValue {
+    try charge()
     depth += 1
     defer { depth -= 1 }
-    guard depth < 700 else { throw fault("calls are nested too deeply", .limit) }
+    guard depth < 700 else { throw runtimeError("calls are nested too deeply", .limit) }
     switch node {
     case .value(let value): return value
     case .block(let statements):
       var last = ScriptValue.null
       for statement in statements {
         last = try run(statement)
-        if leaving != .none { break }
+        if controlFlow != .none { break }
       }
       return last
     case .binary(let sign, let left, let right): return try binary(sign, left, right)
-    case .declare, .condition, .loop, .repeated, .each, .answer, .leave, .attempt, .raise:
+    case .declare, .condition, .loop, .doWhile, .forEach, .returnStatement, .loopExit, .tryCatch,
+      .throwStatement:
       return try execute(node)
     default: return try evaluate(node)
     }
   }
 
-  private mutating func run(optional node: ScriptNode?) throws(SearchFault) -> ScriptValue {
+  private mutating func run(optional node: ScriptNode?) throws(SearchError) -> ScriptValue {
     if let node { try run(node) } else { .null }
   }
 
-  private mutating func execute(_ node: ScriptNode) throws(SearchFault) -> ScriptValue {
+  private mutating func execute(_ node: ScriptNode) throws(SearchError) -> ScriptValue {
     switch node {
     case .declare(let name, let value):
       let value = try run(optional: value)
@@ -97,51 +98,51 @@ struct ScriptRunner {
       _ = try run(optional: start)
       while try truth(run(condition ?? .value(.bool(true)))) {
         let value = try run(body)
-        if leaving == .answer { return value }
-        if leaves() { break }
+        if controlFlow == .returning { return value }
+        if shouldBreak() { break }
         _ = try run(optional: step)
       }
-    case .repeated(let body, let condition):
+    case .doWhile(let body, let condition):
       repeat {
         let value = try run(body)
-        if leaving == .answer { return value }
-        if leaves() { break }
+        if controlFlow == .returning { return value }
+        if shouldBreak() { break }
       } while try truth(run(condition))
-    case .each(let name, let type, let values, let body):
+    case .forEach(let name, let type, let values, let body):
       for value in try elements(of: try run(values)) {
         variables[name] = type.map(value.cast) ?? value
-        let answer = try run(body)
-        if leaving == .answer { return answer }
-        if leaves() { break }
+        let result = try run(body)
+        if controlFlow == .returning { return result }
+        if shouldBreak() { break }
       }
-    case .answer(let value):
+    case .returnStatement(let value):
       let value = try run(optional: value)
-      leaving = .answer
+      controlFlow = .returning
       return value
-    case .leave(let isWhole): leaving = isWhole ? .loop : .round
-    case .attempt(let body, let handlers): return try attempt(body, handlers)
-    case .raise(let node):
+    case .loopExit(let isWhole): controlFlow = isWhole ? .breaking : .continuing
+    case .tryCatch(let body, let handlers): return try runTryCatch(body, handlers)
+    case .throwStatement(let node):
       guard case .object(.exception(let type, let message)) = try run(node) else {
-        throw fault("only an exception can be thrown", .classCast)
+        throw runtimeError("only an exception can be thrown", .classCast)
       }
-      throw fault(SearchFault(type, message ?? ""))
+      throw runtimeError(SearchError(type, message ?? ""))
     default: break
     }
     return .null
   }
 
-  private mutating func leaves() -> Bool {
-    defer { leaving = .none }
-    return leaving == .loop
+  private mutating func shouldBreak() -> Bool {
+    defer { controlFlow = .none }
+    return controlFlow == .breaking
   }
 
-  private func elements(of value: ScriptValue) throws(SearchFault) -> [ScriptValue] {
+  private func elements(of value: ScriptValue) throws(SearchError) -> [ScriptValue] {
     switch value {
     case .list(let list):
       list.update()
       return list.values
     case .map(let map): return map.entries.map { ScriptMap.key(named: $0.name) }
-    default: throw fault("Cannot iterate over [\(value.text)]")
+    default: throw runtimeError("Cannot iterate over [\(value.text)]")
     }
   }
 
@@ -153,13 +154,15 @@ struct ScriptRunner {
     return name
   }
 
-  private mutating func evaluate(_ node: ScriptNode) throws(SearchFault) -> ScriptValue {
+  private mutating func evaluate(_ node: ScriptNode) throws(SearchError) -> ScriptValue {
     switch node {
     case .variable(let name):
-      guard let value = variables[name] else { throw fault("cannot resolve symbol [\(name)]") }
+      guard let value = variables[name] else {
+        throw runtimeError("cannot resolve symbol [\(name)]")
+      }
       return value
     case .list(let nodes):
-      return .list(ScriptList(try nodes.map { (node) throws(SearchFault) in try run(node) }))
+      return .list(ScriptList(try nodes.map { (node) throws(SearchError) in try run(node) }))
     case .map(let entries):
       let map = ScriptMap()
       for (name, value) in entries { map[try key(try run(name), in: map)] = try run(value) }
@@ -175,18 +178,19 @@ struct ScriptRunner {
     case .isInstance(let subject, let type):
       let value = try run(subject)
       return .bool(type == "Object" || type == "def" ? !value.isNull : value.classes.contains(type))
-    case .choice(let condition, let yes, let no): return try run(truth(run(condition)) ? yes : no)
+    case .ternary(let condition, let yes, let no): return try run(truth(run(condition)) ? yes : no)
     case .assign(let target, let sign, let value, let type):
       return try assign(target, sign, value, as: type).new
-    case .step(let target, let sign): return try assign(target, sign, .value(.int(1)), as: nil).old
+    case .postIncrement(let target, let sign):
+      return try assign(target, sign, .value(.int(1)), as: nil).old
     case .cast(let type, let operand): return try run(operand).cast(to: type)
     case .construct(let type, let argument):
-      return try construct(type, try argument.map { (node) throws(SearchFault) in try run(node) })
+      return try construct(type, try argument.map { (node) throws(SearchError) in try run(node) })
     case .array(let count, let value):
       guard let count = try run(count).integer, 0...Int64(Int32.max) ~= count else {
-        throw fault("the size of an array must be an int that is not negative")
+        throw runtimeError("the size of an array must be an int that is not negative")
       }
-      try take(sizeBytes: Int(count) * MemoryLayout<ScriptValue>.stride)
+      try charge(sizeBytes: Int(count) * MemoryLayout<ScriptValue>.stride)
       return .list(ScriptList(Array(repeating: value, count: Int(count))))
     case .call(let owner, let name, let arguments, let isSafe):
       return try call(owner, name, arguments, isSafe: isSafe)
@@ -197,35 +201,35 @@ struct ScriptRunner {
   private mutating func call(
     _ owner: ScriptNode?, _ name: String, _ arguments: [ScriptNode], isSafe: Bool
   )
-    throws(SearchFault) -> ScriptValue
+    throws(SearchError) -> ScriptValue
   {
     var target: ScriptValue?
     if let owner, className(owner) == nil, name != "extract" { target = try run(owner) }
     if isSafe, target?.isNull == true { return .null }
-    let values = try arguments.map { (node) throws(SearchFault) in try run(node) }
+    let values = try arguments.map { (node) throws(SearchError) in try run(node) }
     if let target { return try callMethod(name, on: target, values) }
     guard let owner else { return try callFunction(name, values) }
     if let found = try extraction(owner, name, values) { return found }
     let type = className(owner) ?? ""
     guard let result = try callStatic(name, ofClass: type, values) else {
-      throw fault("static method [\(type), \(name)/\(values.count)] not found")
+      throw runtimeError("static method [\(type), \(name)/\(values.count)] not found")
     }
     return result
   }
 
   /// A negative index counts from the end.
-  private func position(_ index: ScriptValue, in list: ScriptList) throws(SearchFault) -> Int {
+  private func position(_ index: ScriptValue, in list: ScriptList) throws(SearchError) -> Int {
     guard list.kind == .list, let number = index.integer.map(Int.init) else {
-      throw fault("Attempting to address a non-array-like type")
+      throw runtimeError("Attempting to address a non-array-like type")
     }
     let count = list.values.count
     guard -count..<count ~= number else {
-      throw fault("Index \(number) out of bounds for length \(count)", .indexOutOfBounds)
+      throw runtimeError("Index \(number) out of bounds for length \(count)", .indexOutOfBounds)
     }
     return number < 0 ? number + count : number
   }
 
-  private func element(of owner: ScriptValue, _ index: ScriptValue) throws(SearchFault)
+  private func element(of owner: ScriptValue, _ index: ScriptValue) throws(SearchError)
     -> ScriptValue
   {
     switch owner {
@@ -234,7 +238,7 @@ struct ScriptRunner {
       list.update()
       return list.values[try position(index, in: list)]
     default:
-      throw fault(
+      throw runtimeError(
         "Attempting to address a non-array-like type",
         owner.isNull ? .nullPointer : .illegalArgument)
     }
@@ -242,7 +246,7 @@ struct ScriptRunner {
 
   /// The value of an assignment. A compound one keeps the type of an integer.
   private mutating func combine(_ old: ScriptValue, _ sign: String, _ value: ScriptNode)
-    throws(SearchFault) -> ScriptValue
+    throws(SearchError) -> ScriptValue
   {
     guard !sign.isEmpty else { return try run(value) }
     let new = try arithmetic(sign, old, try run(value))
@@ -255,7 +259,7 @@ struct ScriptRunner {
   private mutating func assign(
     _ target: ScriptNode, _ sign: String, _ value: ScriptNode, as type: String?
   )
-    throws(SearchFault) -> (old: ScriptValue, new: ScriptValue)
+    throws(SearchError) -> (old: ScriptValue, new: ScriptValue)
   {
     let (owner, index): (ScriptValue, ScriptValue)
     switch target {
@@ -267,7 +271,7 @@ struct ScriptRunner {
       return (old, new)
     case .member(let node, let name, _): (owner, index) = (try run(node), .string(name))
     case .index(let node, let position): (owner, index) = (try run(node), try run(position))
-    default: throw fault("invalid assignment")
+    default: throw runtimeError("invalid assignment")
     }
     let old = sign.isEmpty ? .null : try element(of: owner, index)
     let new = try combine(old, sign, value)
@@ -278,7 +282,7 @@ struct ScriptRunner {
       let position = try position(index, in: list)
       list.values[position] = new
     default:
-      throw fault(
+      throw runtimeError(
         "cannot set [\(try text(of: index))]", owner.isNull ? .nullPointer : .illegalArgument)
     }
     return (old, new)

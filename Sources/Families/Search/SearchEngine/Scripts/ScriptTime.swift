@@ -9,7 +9,7 @@ struct ScriptTime {
 
   var kind: Kind
   /// A local date or time is stored as if it were in UTC.
-  var moment: Instant
+  var instant: Instant
   var zone = TimeZone.utc
   /// Whether the value came from doc values, in which case `dayOfWeek` is a number.
   var isDocumentValue = false
@@ -29,16 +29,16 @@ struct ScriptTime {
   private static let days = (1...7).map { Calendar.dayNames[$0 % 7].uppercased() }
 
   private var local: Instant {
-    Instant(seconds: zone.local(moment.seconds), nanoseconds: moment.nanoseconds)
+    Instant(seconds: zone.local(instant.seconds), nanoseconds: instant.nanoseconds)
   }
   private var fields: LocalDateTime {
-    LocalDateTime(local.seconds, nanosecond: Int(moment.nanoseconds))
+    LocalDateTime(local.seconds, nanosecond: Int(instant.nanoseconds))
   }
 
-  private static func value(_ kind: Kind, _ moment: Instant, _ zone: TimeZone = .utc)
+  private static func value(_ kind: Kind, _ instant: Instant, _ zone: TimeZone = .utc)
     -> ScriptValue?
   {
-    moment.isValid ? .object(.time(ScriptTime(kind: kind, moment: moment, zone: zone))) : nil
+    instant.isValid ? .object(.time(ScriptTime(kind: kind, instant: instant, zone: zone))) : nil
   }
 
   private static func value(_ kind: Kind, local: Instant, _ zone: TimeZone) -> ScriptValue? {
@@ -54,10 +54,10 @@ struct ScriptTime {
 
   private func text(hasSeconds: Bool, hasRegion: Bool) -> String {
     func format(_ pattern: String) -> String {
-      (try? DateFormat(pattern))?.text(moment, in: zone) ?? ""
+      (try? DateFormat(pattern))?.text(instant, in: zone) ?? ""
     }
     guard kind != .date else { return format("uuuu-MM-dd") }
-    let nanoseconds = moment.nanoseconds
+    let nanoseconds = instant.nanoseconds
     var text = format("uuuu-MM-dd'T'HH:mm")
     if hasSeconds || fields.second > 0 || nanoseconds > 0 { text += format(":ss") }
     if nanoseconds > 0 {
@@ -87,8 +87,8 @@ struct ScriptTime {
     case "Minute", "MinuteOfHour": number = time.minute
     case "Second", "SecondOfMinute": number = time.second
     case "Nano": number = time.nanosecond
-    case "Millis": return .long(moment.milliseconds)
-    case "EpochSecond": return .long(moment.seconds)
+    case "Millis": return .long(instant.milliseconds)
+    case "EpochSecond": return .long(instant.seconds)
     default: return nil
     }
     return .int(Int64(number))
@@ -99,22 +99,23 @@ struct ScriptTime {
     let first = arguments.first ?? .null
     switch (name, arguments.count) {
     case (_, 0) where name.hasPrefix("get"): return part(String(name.dropFirst(3)))
-    case ("toInstant", 0) where kind == .zoned: return Self.value(.instant, moment)
-    case ("toZonedDateTime", 0): return Self.value(.zoned, moment, zone)
+    case ("toInstant", 0) where kind == .zoned: return Self.value(.instant, instant)
+    case ("toZonedDateTime", 0): return Self.value(.zoned, instant, zone)
     case ("toLocalDate", 0): return Self.value(.date, local: local, .utc)
     case ("toLocalDateTime", 0), ("atStartOfDay", 0): return Self.value(.dateTime, local)
-    case ("toEpochMilli", 0): return .long(moment.milliseconds)
-    case ("toEpochSecond", 0): return .long(moment.seconds)
-    case ("toEpochDay", 0): return .long(moment.seconds / 86_400)
+    case ("toEpochMilli", 0): return .long(instant.milliseconds)
+    case ("toEpochSecond", 0): return .long(instant.seconds)
+    case ("toEpochDay", 0): return .long(instant.seconds / 86_400)
     case ("atZone", 1), ("withZoneSameInstant", 1), ("atStartOfDay", 1), ("toInstant", 1):
       guard let zone = TimeZone(first.text) else { return nil }
-      if kind == .zoned || kind == .instant { return Self.value(.zoned, moment, zone) }
-      let zoned = Self.value(.zoned, local: moment, zone)
+      if kind == .zoned || kind == .instant { return Self.value(.zoned, instant, zone) }
+      let zoned = Self.value(.zoned, local: instant, zone)
       return name == "toInstant" ? zoned?.time?.call(name, []) : zoned
     case ("isBefore", 1), ("isAfter", 1), ("isEqual", 1):
-      guard let other = first.time?.moment else { return nil }
+      guard let other = first.time?.instant else { return nil }
       return .bool(
-        name == "isEqual" ? moment == other : name == "isBefore" ? moment < other : other < moment)
+        name == "isEqual"
+          ? instant == other : name == "isBefore" ? instant < other : other < instant)
     case ("truncatedTo", 1):
       guard let length = Self.milliseconds[first.text], length <= 86_400_000 else { return nil }
       let start = Calendar.floorDivide(local.milliseconds, length).quotient * length
@@ -139,7 +140,7 @@ struct ScriptTime {
     case "ISO_LOCAL_DATE_TIME": time.kind = .dateTime
     case "ISO_INSTANT": time.zone = .utc
     case "ISO_OFFSET_DATE_TIME", "ISO_ZONED_DATE_TIME", "ISO_DATE_TIME": break
-    default: return (try? DateFormat(pattern)).map { .string($0.text(moment, in: zone)) }
+    default: return (try? DateFormat(pattern)).map { .string($0.text(instant, in: zone)) }
     }
     return .string(time.text(hasSeconds: true, hasRegion: pattern != "ISO_OFFSET_DATE_TIME"))
   }
@@ -151,14 +152,14 @@ struct ScriptTime {
     ]
     if let unit = units[unit] {
       return unit.adding(Int(count), to: local.seconds).flatMap {
-        Self.value(kind, local: Instant(seconds: $0, nanoseconds: moment.nanoseconds), zone)
+        Self.value(kind, local: Instant(seconds: $0, nanoseconds: instant.nanoseconds), zone)
       }
     }
     guard let length = Self.milliseconds[unit], count.magnitude < (1 << 60) / UInt64(length) else {
       return nil
     }
-    let shifted = Instant(milliseconds: moment.milliseconds + count * length)
-    let nanoseconds = shifted.nanoseconds + moment.nanoseconds % 1_000_000
+    let shifted = Instant(milliseconds: instant.milliseconds + count * length)
+    let nanoseconds = shifted.nanoseconds + instant.nanoseconds % 1_000_000
     return Self.value(kind, Instant(seconds: shifted.seconds, nanoseconds: nanoseconds), zone)
   }
 
@@ -177,13 +178,13 @@ struct ScriptTime {
       !isISO
         || (zone != nil) == (kind == .zoned || kind == .instant)
           && text.contains("T") == (kind != .date),
-      let moment = isISO ? Instant(iso: text) : (try? DateFormat(pattern ?? ""))?.moment(text)
+      let instant = isISO ? Instant(iso: text) : (try? DateFormat(pattern ?? ""))?.parse(text)
     else { return nil }
     if kind == .zoned || kind == .instant {
-      return value(kind, moment, kind == .zoned ? zone ?? .utc : .utc)
+      return value(kind, instant, kind == .zoned ? zone ?? .utc : .utc)
     }
     return value(
-      kind, local: ScriptTime(kind: kind, moment: moment, zone: zone ?? .utc).local, .utc)
+      kind, local: ScriptTime(kind: kind, instant: instant, zone: zone ?? .utc).local, .utc)
   }
 
   /// Calls a static method.
@@ -201,7 +202,7 @@ struct ScriptTime {
     case ("Instant", "ofEpochMilli", 1), ("Instant", "ofEpochSecond", 1):
       guard let number = first.number else { return nil }
       let milliseconds = Int64(clampedTo: number * (name == "ofEpochMilli" ? 1 : 1000))
-      return value(.instant, Instant(milliseconds: Instant.nearest(milliseconds)))
+      return value(.instant, Instant(milliseconds: Instant.clamped(milliseconds)))
     case ("LocalDate", "of", 3), ("LocalDateTime", "of", 5...7), ("ZonedDateTime", "of", 8):
       let numbers = arguments.prefix(7).map { Int($0.integer ?? -1) } + [0, 0, 0, 0]
       let limits = [0...9999, 1...12, 1...31, 0...23, 0...59, 0...59, 0...999_999_999]
@@ -235,7 +236,7 @@ struct ScriptTime {
     {
       b.zone = a.zone
       if let length = milliseconds[text] {
-        let (start, end) = length >= 86_400_000 ? (a.local, b.local) : (a.moment, b.moment)
+        let (start, end) = length >= 86_400_000 ? (a.local, b.local) : (a.instant, b.instant)
         return .long((end.milliseconds &- start.milliseconds) / length)
       }
       guard text == "MONTHS" || text == "YEARS" else { return nil }
@@ -267,7 +268,7 @@ struct ScriptTime {
 extension ScriptValue {
   var time: ScriptTime? {
     switch self {
-    case .date(let moment): ScriptTime(kind: .zoned, moment: moment, isDocumentValue: true)
+    case .date(let instant): ScriptTime(kind: .zoned, instant: instant, isDocumentValue: true)
     case .object(.time(let time)): time
     default: nil
     }

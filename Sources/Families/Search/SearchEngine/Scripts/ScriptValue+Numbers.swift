@@ -24,7 +24,7 @@ extension ScriptValue {
     case .long(let value): .int(value)
     case .char: .string(text)
     case .object(.time(let time)) where time.kind == .zoned || time.kind == .instant:
-      .date(time.moment)
+      .date(time.instant)
     default: self
     }
   }
@@ -85,7 +85,7 @@ extension ScriptValue {
     func sign<Value: Comparable>(_ x: Value, _ y: Value) -> Int { x < y ? -1 : y < x ? 1 : 0 }
     if let x = a.integer, let y = b.integer { return sign(x, y) }
     if let x = a.time, let y = b.time {
-      return x.moment < y.moment ? -1 : y.moment < x.moment ? 1 : 0
+      return x.instant < y.instant ? -1 : y.instant < x.instant ? 1 : 0
     }
     if case .string(let x) = a, case .string(let y) = b {
       return zip(x.utf16, y.utf16).first { $0 != $1 }.map { Int($0) - Int($1) }
@@ -98,7 +98,7 @@ extension ScriptValue {
 
 /// Operators.
 extension ScriptRunner {
-  func unary(_ sign: String, _ value: ScriptValue) throws(SearchFault) -> ScriptValue {
+  func unary(_ sign: String, _ value: ScriptValue) throws(SearchError) -> ScriptValue {
     if sign == "-" || sign == "~", let number = value.integer {
       return .integer(sign == "-" ? 0 &- number : ~number, isLong: value.isLong)
     }
@@ -106,18 +106,18 @@ extension ScriptRunner {
     case ("!", .bool(let flag)): return .bool(!flag)
     case ("-", .double(let number)): return .double(-number)
     case ("+", _): return value
-    default: throw fault("Cannot apply [\(sign)] operation to [\(value.text)]", .classCast)
+    default: throw runtimeError("Cannot apply [\(sign)] operation to [\(value.text)]", .classCast)
     }
   }
 
-  private func inapplicable(_ sign: String, _ a: ScriptValue, _ b: ScriptValue) -> SearchFault {
-    fault(
+  private func inapplicable(_ sign: String, _ a: ScriptValue, _ b: ScriptValue) -> SearchError {
+    runtimeError(
       "Cannot apply [\(sign)] operation to [\(a.text.prefix(200))] and [\(b.text.prefix(200))]",
       a.isNull || b.isNull ? .nullPointer : .classCast)
   }
 
   mutating func binary(_ sign: String, _ left: ScriptNode, _ right: ScriptNode)
-    throws(SearchFault) -> ScriptValue
+    throws(SearchError) -> ScriptValue
   {
     let first = try run(left)
     switch sign {
@@ -143,9 +143,9 @@ extension ScriptRunner {
   }
 
   /// The `expression` language has only numbers, so a number is accepted as a condition.
-  func truth(_ value: ScriptValue) throws(SearchFault) -> Bool {
+  func truth(_ value: ScriptValue) throws(SearchError) -> Bool {
     guard let number = value.number else {
-      throw fault(
+      throw runtimeError(
         "cannot cast [\(value.text.prefix(200))] to boolean",
         value.isNull ? .nullPointer : .classCast)
     }
@@ -153,11 +153,11 @@ extension ScriptRunner {
   }
 
   mutating func arithmetic(_ sign: String, _ a: ScriptValue, _ b: ScriptValue)
-    throws(SearchFault) -> ScriptValue
+    throws(SearchError) -> ScriptValue
   {
     if sign == "+", a.isString || b.isString {
       let (first, second) = (try text(of: a), try text(of: b))
-      try take(sizeBytes: first.utf8.count + second.utf8.count)
+      try charge(sizeBytes: first.utf8.count + second.utf8.count)
       return .string(first + second)
     }
     if let x = a.integer, let y = b.integer {
@@ -179,7 +179,7 @@ extension ScriptRunner {
     }
   }
 
-  private func integers(_ sign: String, _ x: Int64, _ y: Int64, isLong: Bool) throws(SearchFault)
+  private func integers(_ sign: String, _ x: Int64, _ y: Int64, isLong: Bool) throws(SearchError)
     -> Int64
   {
     let distance = y & (isLong ? 63 : 31)
@@ -195,7 +195,7 @@ extension ScriptRunner {
     case ">>>":
       return Int64(bitPattern: UInt64(bitPattern: isLong ? x : x & 0xFFFF_FFFF) >> UInt64(distance))
     default:
-      guard y != 0 else { throw fault("/ by zero", .arithmetic) }
+      guard y != 0 else { throw runtimeError("/ by zero", .arithmetic) }
       return sign == "/"
         ? x.dividedReportingOverflow(by: y).partialValue
         : x.remainderReportingOverflow(dividingBy: y).partialValue

@@ -45,7 +45,7 @@ enum ScriptValue {
 
   /// - Throws: if the value contains itself, or is too large once shared parts are expanded.
   /// - Parameter budget: is charged for the memory of the serialized result.
-  func json(_ budget: StatementBudget? = nil) throws(SearchFault) -> JSON {
+  func json(_ budget: StatementBudget? = nil) throws(SearchError) -> JSON {
     var left = Self.partCountMax
     let json = try json(depth: 0, &left)
     if let budget { try PlanRunner.poll(budget, taking: 512 * (Self.partCountMax - left)) }
@@ -55,7 +55,7 @@ enum ScriptValue {
   /// A long string counts as one part for every 256 bytes.
   private static let partCountMax = 1_000_000
 
-  private func json(depth: Int, _ left: inout Int) throws(SearchFault) -> JSON {
+  private func json(depth: Int, _ left: inout Int) throws(SearchError) -> JSON {
     left -= 1
     if case .string(let text) = self { left -= text.utf8.count / 256 }
     guard depth < 200, left > 0 else {
@@ -70,12 +70,12 @@ enum ScriptValue {
       return ["lat": .double(latitude), "lon": .double(longitude)]
     case .object(.time(let time)):
       let isLocal = time.kind == .date || time.kind == .dateTime
-      return .string(isLocal ? time.text : DateFormat.standard.text(time.moment, in: time.zone))
+      return .string(isLocal ? time.text : DateFormat.standard.text(time.instant, in: time.zone))
     case .object: throw .illegalArgument("cannot write this kind of object as JSON")
     case .double(let value): return .double(value)
     case .large(let digits): return .number(digits)
     case .string, .char: return .string(text)
-    case .date(let moment): return .string(DateFormat.standard.text(moment))
+    case .date(let instant): return .string(DateFormat.standard.text(instant))
     case .list(let list):
       list.update()
       if list.kind == .entry {
@@ -87,12 +87,12 @@ enum ScriptValue {
         throw .illegalArgument("cannot write a stream, an optional or an iterator as JSON")
       }
       return .array(
-        try list.values.map { (value) throws(SearchFault) in
+        try list.values.map { (value) throws(SearchError) in
           try value.json(depth: depth + 1, &left)
         })
     case .map(let map):
       return .object(
-        try map.entries.map { (entry) throws(SearchFault) in
+        try map.entries.map { (entry) throws(SearchError) in
           left -= entry.name.utf8.count / 256
           return .init(
             ScriptMap.key(named: entry.name).text, try entry.value.json(depth: depth + 1, &left))
@@ -149,7 +149,7 @@ enum ScriptValue {
     left -= 1
     guard depth < 200, left > 0 else { return false }
     if let x = a.integer, let y = b.integer { return x == y }
-    if let x = a.time, let y = b.time { return x.moment == y.moment && x.zone == y.zone }
+    if let x = a.time, let y = b.time { return x.instant == y.instant && x.zone == y.zone }
     switch (a, b) {
     case (.null, .null): return true
     case (.string(let x), .string(let y)), (.large(let x), .large(let y)): return x == y

@@ -15,8 +15,8 @@ struct AnalyzeAction {
     )
   }
 
-  func run(_ body: JSON, _ texts: [String]) throws(SearchFault) -> JSON {
-    try Options.read(body, of: .object("analyze_request")) { (options) throws(SearchFault) in
+  func run(_ body: JSON, _ texts: [String]) throws(SearchError) -> JSON {
+    try Options.read(body, of: .object("analyze_request")) { (options) throws(SearchError) in
       try AnalyzeRequest(options, texts, registry, index, tokenCountMax: tokenCountMax, budget)
     }.run()
   }
@@ -35,7 +35,7 @@ private struct AnalyzeRequest {
   init(
     _ options: Options, _ texts: [String], _ registry: AnalysisRegistry, _ index: SearchIndex?,
     tokenCountMax: Int, _ budget: StatementBudget
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     _ = try options.texts("text")
     (self.texts, self.tokenCountMax) = (texts, tokenCountMax)
     explains = try options.flag("explain") ?? false
@@ -48,7 +48,7 @@ private struct AnalyzeRequest {
 
   private static func analyzer(
     _ options: Options, _ registry: AnalysisRegistry, _ index: SearchIndex?
-  ) throws(SearchFault)
+  ) throws(SearchError)
     -> Analyzer
   {
     let (name, normalizer) = (try options.text("analyzer"), try options.text("normalizer"))
@@ -56,7 +56,7 @@ private struct AnalyzeRequest {
     let (filters, characters) = (
       try options.array("filter") ?? [], try options.array("char_filter") ?? []
     )
-    try options.refuseUnread()
+    try options.rejectUnread()
     if tokenizer != nil || !filters.isEmpty || !characters.isEmpty {
       if name != nil { throw .validation("cannot define extra components on a named analyzer") }
       if normalizer != nil {
@@ -76,12 +76,12 @@ private struct AnalyzeRequest {
       return try registry.normalizer(normalizer)
     }
     if let name { return try registry.analyzer(name) }
-    guard let field else { return try registry.standard(forSearch: false) }
+    guard let field else { return try registry.defaultAnalyzer(forSearch: false) }
     guard let index else {
       throw .illegalArgument("analysis based on a specific field requires an index")
     }
     guard let known = index.mapping.field(field) else {
-      return try registry.standard(forSearch: false)
+      return try registry.defaultAnalyzer(forSearch: false)
     }
     guard known.type.isText || known.type.isKeyword else {
       throw .illegalArgument(
@@ -97,7 +97,7 @@ private struct AnalyzeRequest {
     var position = 0
   }
 
-  func run() throws(SearchFault) -> JSON {
+  func run() throws(SearchError) -> JSON {
     let isDetailed = explains && analyzer.isCustom
     var stages = [Stage](repeating: Stage(), count: isDetailed ? analyzer.filters.count + 1 : 1)
     var filteredTexts = [[JSON]](repeating: [], count: analyzer.characterFilters.count)
@@ -144,16 +144,16 @@ private struct AnalyzeRequest {
     ]
   }
 
-  private func check(_ count: Int) throws(SearchFault) {
+  private func check(_ count: Int) throws(SearchError) {
     guard count <= tokenCountMax else {
-      throw SearchFault(
+      throw SearchError(
         "illegal_state_exception",
         "The number of tokens produced by calling _analyze has exceeded the allowed maximum of "
           + "[\(tokenCountMax)]. This limit can be set by changing the "
           + "[index.analyze.max_token_count] index level setting.", status: 500)
     }
     // Each token becomes an object of the response.
-    _ = meter.take(count > 10_000 ? 1024 * count : 0)
+    _ = meter.reserve(count > 10_000 ? 1024 * count : 0)
     try meter.check()
   }
 

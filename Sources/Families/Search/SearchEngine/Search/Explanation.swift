@@ -14,7 +14,7 @@ struct Explanation: Equatable {
   }
 
   static func of(_ plan: Plan, _ document: UInt32, _ reader: SegmentReader, _ runner: PlanRunner)
-    throws(SearchFault) -> Explanation
+    throws(SearchError) -> Explanation
   {
     let score = try runner.run(plan).score(of: document)
     guard let score else { return Explanation(value: 0, description: "no matching clause") }
@@ -22,19 +22,19 @@ struct Explanation: Equatable {
     case .all: return Explanation(value: score, description: "*:*")
     case .term(let term): return explain(term, score, document, reader)
     case .phrase(let phrase):
-      let words = phrase.places.map { String(decoding: $0.terms[0], as: UTF8.self) }
+      let words = phrase.slots.map { String(decoding: $0.terms[0], as: UTF8.self) }
       return Explanation(
         value: score,
         description: "weight(\(phrase.field):\"\(words.joined(separator: " "))\" in \(document))")
     case .leaf(let description, _):
       return Explanation(value: score, description: "weight(\(description) in \(document))")
     case .bool(let plan):
-      let parts = try (plan.must + plan.should).gathered { (part) throws(SearchFault) in
+      let parts = try (plan.must + plan.should).typedCompactMap { (part) throws(SearchError) in
         try runner.contains(part, document) ? try of(part, document, reader, runner) : nil
       }
       return Explanation(value: score, description: "sum of:", details: parts)
     case .best(let plans, let share):
-      let parts = try plans.gathered { (part) throws(SearchFault) in
+      let parts = try plans.typedCompactMap { (part) throws(SearchError) in
         try runner.contains(part, document) ? try of(part, document, reader, runner) : nil
       }
       let description =
@@ -45,7 +45,7 @@ struct Explanation: Equatable {
         value: score, description: "Score based on child documents, \(mode.rawValue) of them")
     case .scored: return Explanation(value: score, description: "function score")
     case .boosting: return Explanation(value: score, description: "boosting query")
-    case .known: return Explanation(value: score, description: "precomputed score")
+    case .precomputed: return Explanation(value: score, description: "precomputed score")
     case .nothing, .filter, .constant:
       return Explanation(value: score, description: "ConstantScore")
     }

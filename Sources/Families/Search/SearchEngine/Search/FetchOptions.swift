@@ -31,7 +31,7 @@ struct FetchOptions {
 
   init() {}
 
-  init(_ options: Options) throws(SearchFault) {
+  init(_ options: Options) throws(SearchError) {
     showsVersion = try options.flag("version") ?? false
     showsSequenceNumber = try options.flag("seq_no_primary_term") ?? false
     isExplained = try options.flag("explain") ?? false
@@ -41,8 +41,8 @@ struct FetchOptions {
     fields = try Self.requests(options, "fields")
     highlight = try options.nested("highlight", HighlightRequest.init)
     scripts = try (options.object("script_fields")?.members ?? []).map {
-      (member) throws(SearchFault) in
-      try Options.read(member.value, of: .keys(in: nil)) { (options) throws(SearchFault) in
+      (member) throws(SearchError) in
+      try Options.read(member.value, of: .keys(in: nil)) { (options) throws(SearchError) in
         ScriptField(
           name: member.name, script: try options.required("script"),
           ignoresFailure: try options.flag("ignore_failure") ?? false)
@@ -65,12 +65,12 @@ struct FetchOptions {
     (storedFields, showsMetadata) = ([], false)
   }
 
-  private static func requests(_ options: Options, _ name: String) throws(SearchFault)
+  private static func requests(_ options: Options, _ name: String) throws(SearchError)
     -> [FieldRequest]
   {
-    try (options.json(name)?.list ?? []).map { (item) throws(SearchFault) in
+    try (options.json(name)?.list ?? []).map { (item) throws(SearchError) in
       if let pattern = item.text { return FieldRequest(pattern: pattern) }
-      return try Options.read(item, of: .object(name)) { (options) throws(SearchFault) in
+      return try Options.read(item, of: .object(name)) { (options) throws(SearchError) in
         if try options.flag("include_unmapped") == true {
           try options.unsupported("include_unmapped")
         }
@@ -87,7 +87,7 @@ struct FetchOptions {
       || highlight != nil
   }
 
-  func check(_ index: IndexSettings) throws(SearchFault) {
+  func check(_ index: IndexSettings) throws(SearchError) {
     for (name, count, setting, most) in [
       ("docvalue_fields", docValues.count, "index.max_docvalue_fields_search", 100),
       ("script_fields", scripts.count, "index.max_script_fields", 32),
@@ -109,10 +109,10 @@ struct InnerHitsRequest {
   let fetch: FetchOptions
 
   /// - Returns: nil if `json` is nil.
-  init?(_ json: JSON?, _ context: SearchContext) throws(SearchFault) {
+  init?(_ json: JSON?, _ context: SearchContext) throws(SearchError) {
     guard let json else { return nil }
     (name, from, size, keys, fetch) = try Options.read(json, of: .object("inner_hits")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       // The enclosing query decides what an unmapped path means.
       try options.hint(.flag, "ignore_unmapped")
       return (
@@ -124,7 +124,7 @@ struct InnerHitsRequest {
     }
   }
 
-  func check(_ index: IndexSettings) throws(SearchFault) {
+  func check(_ index: IndexSettings) throws(SearchError) {
     let limit = index.int("index.max_inner_result_window", 100)
     guard from + size <= limit else {
       throw .illegalArgument(

@@ -8,21 +8,21 @@ struct FieldFetcher {
   private let scripts: [Script]
   private let budget: StatementBudget
 
-  init(_ options: FetchOptions, _ context: SearchContext) throws(SearchFault) {
+  init(_ options: FetchOptions, _ context: SearchContext) throws(SearchError) {
     (self.options, budget) = (options, context.budget)
     scripts = try options.scripts.map(\.script).map(context.script)
   }
 
   func fields(of document: UInt32, in segment: Segment, _ index: SearchIndex, source: JSON)
-    throws(SearchFault) -> [JSON.Member]
+    throws(SearchError) -> [JSON.Member]
   {
     var result: [JSON.Member] = []
     func add(_ name: String, _ values: [JSON], replaces: Bool) {
       guard !values.isEmpty else { return }
-      guard let place = result.firstIndex(where: { $0.name == name }) else {
+      guard let position = result.firstIndex(where: { $0.name == name }) else {
         return result.append(.init(name, .array(values)))
       }
-      result[place].value = .array((replaces ? [] : result[place].value.list) + values)
+      result[position].value = .array((replaces ? [] : result[position].value.list) + values)
     }
     let (mapping, path) = (index.mapping, segment.nested[document]?.path)
     func matching(_ pattern: String) -> [(String, Field)] {
@@ -71,13 +71,13 @@ struct FieldFetcher {
   private func scriptFields(
     _ segment: Segment, _ document: UInt32, _ source: JSON, _ mapping: Mapping
   )
-    throws(SearchFault) -> [JSON.Member]
+    throws(SearchError) -> [JSON.Member]
   {
-    try zip(options.scripts, scripts).gathered { (field, script) throws(SearchFault) in
+    try zip(options.scripts, scripts).typedCompactMap { (field, script) throws(SearchError) in
       var variables = DocumentValues.variables(segment, document, mapping)
       let whole = ScriptValue(source)
       variables["_source"] = whole
-      do throws(SearchFault) {
+      do throws(SearchError) {
         let json = try script.run(variables, parameters: ScriptMap([("_source", whole)])).json()
         return json == []
           ? nil : JSON.Member(field.name, json == .null ? [.null] : .array(json.list))
@@ -89,7 +89,7 @@ struct FieldFetcher {
   }
 
   private func docValues(_ field: Field, _ segment: Segment, _ document: UInt32, _ format: String?)
-    throws(SearchFault) -> [JSON]
+    throws(SearchError) -> [JSON]
   {
     let dates = field.type.isDate ? try format.map(DateFormat.init) : nil
     let values = DocumentValues.values(field.name, segment, document, format: dates)
@@ -106,7 +106,7 @@ struct FieldFetcher {
 
   /// A field's indexed values, read from the source and formatted for the field's type.
   private func values(of field: Field, in source: JSON, _ index: SearchIndex, format: String?)
-    throws(SearchFault) -> [JSON]
+    throws(SearchError) -> [JSON]
   {
     let contents = index.mapping.sourcePaths(of: field).flatMap {
       HitWriter.contents(source, $0[...])
@@ -124,7 +124,7 @@ struct FieldFetcher {
     }
     let dates = field.type == .geoShape ? nil : try format.map(DateFormat.init)
     let written = contents.flatMap { $0 == .null ? [$0] : HitWriter.values($0, []) }
-    return try written.gathered { (json) throws(SearchFault) in
+    return try written.typedCompactMap { (json) throws(SearchError) in
       guard let json = json == .null ? field.parameters["null_value"] : json, json != .null else {
         return nil
       }
@@ -134,7 +134,7 @@ struct FieldFetcher {
 
   /// - Returns: nil for a value that the field has ignored.
   private func value(_ json: JSON, of field: Field, _ index: SearchIndex, _ dates: DateFormat?)
-    throws(SearchFault) -> JSON?
+    throws(SearchError) -> JSON?
   {
     if field.type == .tokenCount, let text = json.text {
       return .int(try index.analysis.indexAnalyzer(for: field)?.tokens(in: text, budget).count ?? 0)
@@ -146,7 +146,7 @@ struct FieldFetcher {
     if let element = field.type.rangeElement, json.isObject {
       let single = try Field(field.name, element, field.parameters)
       return .object(
-        try json.members.map { (member) throws(SearchFault) in
+        try json.members.map { (member) throws(SearchError) in
           .init(member.name, try value(member.value, of: single, index, dates) ?? member.value)
         })
     }

@@ -21,7 +21,7 @@ struct HitCollector {
   /// Adds a segment's matches. Segments must be added in order.
   /// - Parameter reader: the position of the segment among those of the index.
   func add(_ matches: Matches, in segment: Segment, reader: Int, to top: inout TopHits)
-    throws(SearchFault)
+    throws(SearchError)
   {
     guard !keys.isEmpty else { return addByScore(matches, reader, to: &top) }
     if try addInOrder(matches, segment, reader, to: &top) { return }
@@ -64,14 +64,14 @@ struct HitCollector {
   /// - Returns: false if there is no such order, or it would save nothing.
   private func addInOrder(
     _ matches: Matches, _ segment: Segment, _ reader: Int, to top: inout TopHits
-  ) throws(SearchFault) -> Bool {
+  ) throws(SearchError) -> Bool {
     guard !hasScript, matches.count > top.countMax else { return false }
     let leading = sorters.prefix { $0.orderKey != nil || $0.key.isScore && matches.scores.isEmpty }
     let fixed = leading.filter { !$0.key.isScore }
     guard !fixed.isEmpty else { return false }
     let order = try segment.orders.value(
       for: fixed.compactMap(\.orderKey), matchCount: matches.count
-    ) { () throws(SearchFault) in try SegmentOrder(fixed, segment) }
+    ) { () throws(SearchError) in try SegmentOrder(fixed, segment) }
     guard let order else { return false }
     // Whether one hit precedes another, whatever the values of the remaining keys are.
     func surelyPrecedes(_ a: Hit, _ b: Hit) -> Bool {
@@ -81,10 +81,10 @@ struct HitCollector {
     var (start, end) = (0, segment.count)
     while let after, start < end {
       let middle = (start + end) / 2
-      let own = try hit(order.documents[middle], matches.sameScore, segment, reader)
+      let own = try hit(order.documents[middle], matches.constantScore, segment, reader)
       if surelyPrecedes(own, after) { start = middle + 1 } else { end = middle }
     }
-    try order.forEach(of: matches.documents, from: start) { (document) throws(SearchFault) in
+    try order.forEach(of: matches.documents, from: start) { (document) throws(SearchError) in
       let own = try hit(document, matches.score(of: document) ?? 0, segment, reader)
       if let worst = top.worst, surelyPrecedes(worst, own) { return false }
       if isAfter(own) { top.add(own) }
@@ -94,10 +94,10 @@ struct HitCollector {
   }
 
   private func hit(_ document: UInt32, _ score: Float, _ segment: Segment, _ reader: Int)
-    throws(SearchFault) -> Hit
+    throws(SearchError) -> Hit
   {
     context.examinedCount += 1
-    let values = try sorters.map { (sorter) throws(SearchFault) in
+    let values = try sorters.map { (sorter) throws(SearchError) in
       try sorter.value(segment, document, score: score)
     }
     return Hit(target: target, reader: reader, document: document, score: score, sort: values)

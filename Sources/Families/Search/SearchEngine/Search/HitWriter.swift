@@ -3,7 +3,7 @@ import EngineAPI
 /// The fetch phase: turns hits into their JSON.
 final class HitWriter {
   /// Identifies one part of a query in one segment.
-  private struct Place: Hashable {
+  private struct CacheKey: Hashable {
     var part: Int
     var target: Int
     var reader: Int
@@ -18,20 +18,20 @@ final class HitWriter {
   /// Whether the hits are those that the search has collapsed and rescored.
   private let isTopLevel: Bool
   private var highlighters: [Int: Highlighter] = [:]
-  private var namedMatches: [Place: Matches] = [:]
-  private var innerMatches: [Place: Matches] = [:]
-  private var innerWriters: [Place: HitWriter] = [:]
+  private var namedMatches: [CacheKey: Matches] = [:]
+  private var innerMatches: [CacheKey: Matches] = [:]
+  private var innerWriters: [CacheKey: HitWriter] = [:]
 
   init(
     _ runner: SearchRunner, _ options: FetchOptions, sortedBy keys: [SortKey],
     inner: InnerHits? = nil, isTopLevel: Bool = false
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     (self.runner, self.options, self.keys) = (runner, options, keys)
     (self.inner, self.isTopLevel) = (inner, isTopLevel)
     fields = try FieldFetcher(options, runner.context)
   }
 
-  func write(_ hit: Hit) throws(SearchFault) -> JSON {
+  func write(_ hit: Hit) throws(SearchError) -> JSON {
     let target = runner.targets[hit.target]
     let segment = target.readers[hit.reader].segment
     guard let document = segment.stored[Int(segment.roots[Int(hit.document)])] else { return .null }
@@ -82,7 +82,7 @@ final class HitWriter {
       result += [.init("_type", "_doc"), .init("_id", .string(document.id))]
     }
     if segment.roots[Int(hit.document)] != hit.document {
-      result.append(.init("_nested", segment.address(of: hit.document)))
+      result.append(.init("_nested", segment.nestedIdentity(of: hit.document)))
     }
     if options.showsVersion { result.append(.init("_version", .int(document.version))) }
     if options.showsSequenceNumber {
@@ -100,7 +100,7 @@ final class HitWriter {
   }
 
   /// The fields that `collapse` and `percolate` add to a hit.
-  private func addedFields(_ hit: Hit, _ traces: QueryTraces) throws(SearchFault) -> [JSON.Member] {
+  private func addedFields(_ hit: Hit, _ traces: QueryTraces) throws(SearchError) -> [JSON.Member] {
     var result: [JSON.Member] = []
     if isTopLevel, let name = runner.request.collapse?.field,
       !(options.docValues + options.fields).contains(where: { $0.pattern == name })
@@ -125,13 +125,14 @@ final class HitWriter {
     runner.targets[hit.target].readers[hit.reader].segment.nested[hit.document]?.path
   }
 
-  private func matchedNames(_ hit: Hit, _ traces: QueryTraces) throws(SearchFault) -> JSON? {
+  private func matchedNames(_ hit: Hit, _ traces: QueryTraces) throws(SearchError) -> JSON? {
     var found: [JSON.Member] = []
     for (index, (name, plan, scope)) in traces.named.enumerated() where scope == path(of: hit) {
-      let place = Place(part: index, target: hit.target, reader: hit.reader)
+      let cacheKey = CacheKey(part: index, target: hit.target, reader: hit.reader)
       let matches =
-        try namedMatches[place].orMake(planRunner(hit.target, hit.reader, scope: scope).run(plan))
-      namedMatches[place] = matches
+        try namedMatches[cacheKey].orMake(
+          planRunner(hit.target, hit.reader, scope: scope).run(plan))
+      namedMatches[cacheKey] = matches
       if let score = matches.score(of: hit.document), !found.contains(where: { $0.name == name }) {
         found.append(.init(name, .float(score)))
       }
@@ -140,7 +141,7 @@ final class HitWriter {
     return options.showsNamedScores ? .object(found) : .array(found.map { .string($0.name) })
   }
 
-  private func explanation(_ hit: Hit) throws(SearchFault) -> [JSON.Member] {
+  private func explanation(_ hit: Hit) throws(SearchError) -> [JSON.Member] {
     let target = runner.targets[hit.target]
     let planRunner = planRunner(hit.target, hit.reader, scope: path(of: hit))
     let reader = planRunner.reader
@@ -162,22 +163,24 @@ final class HitWriter {
 
   // Inner hits.
 
-  private func innerHits(of hit: Hit, _ definitions: [InnerHits]) throws(SearchFault) -> JSON {
+  private func innerHits(of hit: Hit, _ definitions: [InnerHits]) throws(SearchError) -> JSON {
     let target = runner.targets[hit.target]
     var members: [JSON.Member] = []
     for (part, definition) in definitions.enumerated() {
-      let (request, place) = (definition.request, Place(part: part, target: hit.target, reader: 0))
+      let (request, cacheKey) = (
+        definition.request, CacheKey(part: part, target: hit.target, reader: 0)
+      )
       let writer =
-        try innerWriters[place].orMake(
+        try innerWriters[cacheKey].orMake(
           HitWriter(runner, request.fetch, sortedBy: request.keys, inner: definition))
-      innerWriters[place] = writer
-      let sorters = try request.keys.map { (key) throws(SearchFault) in
+      innerWriters[cacheKey] = writer
+      let sorters = try request.keys.map { (key) throws(SearchError) in
         try SortReader(key, target.index)
       }
       var hits = try related(to: hit, definition, part: part)
       for index in hits.indices {
         let own = hits[index]
-        hits[index].sort = try sorters.map { (sorter) throws(SearchFault) in
+        hits[index].sort = try sorters.map { (sorter) throws(SearchError) in
           try sorter.value(target.readers[own.reader].segment, own.document, score: own.score)
         }
       }
@@ -194,18 +197,18 @@ final class HitWriter {
   }
 
   /// The objects, children or parents of a hit that match an inner query.
-  private func related(to hit: Hit, _ definition: InnerHits, part: Int) throws(SearchFault) -> [Hit]
+  private func related(to hit: Hit, _ definition: InnerHits, part: Int) throws(SearchError) -> [Hit]
   {
     let readers = runner.targets[hit.target].readers
     let segment = readers[hit.reader].segment
-    func matching(_ documents: [UInt32], in reader: Int, scope: String?) throws(SearchFault)
+    func matching(_ documents: [UInt32], in reader: Int, scope: String?) throws(SearchError)
       -> [Hit]
     {
-      let place = Place(part: part, target: hit.target, reader: reader)
+      let cacheKey = CacheKey(part: part, target: hit.target, reader: reader)
       let matches =
-        try innerMatches[place].orMake(
+        try innerMatches[cacheKey].orMake(
           planRunner(hit.target, reader, scope: scope).run(definition.plan))
-      innerMatches[place] = matches
+      innerMatches[cacheKey] = matches
       return documents.filter { readers[reader].live[$0] }.compactMap { document in
         matches.score(of: document).map {
           Hit(target: hit.target, reader: reader, document: document, score: $0)
@@ -219,7 +222,7 @@ final class HitWriter {
       guard let key = DocumentValues.values(name, segment, hit.document).first?.text else {
         return []
       }
-      return try readers.indices.gathered { (reader) throws(SearchFault) -> [Hit]? in
+      return try readers.indices.typedCompactMap { (reader) throws(SearchError) -> [Hit]? in
         guard let terms = readers[reader].segment.fields[name]?.terms,
           let number = terms.find(Array(key.utf8))
         else { return nil }

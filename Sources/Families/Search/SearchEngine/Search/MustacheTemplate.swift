@@ -20,7 +20,7 @@ struct MustacheTemplate {
   /// Resolves a name that is not in any section or parameter.
   var outerValue: (String) -> JSON? = { _ in nil }
 
-  init(_ source: String) throws(SearchFault) {
+  init(_ source: String) throws(SearchError) {
     var open: [(name: String, isInverted: Bool, parts: [Part])] = []
     var texts = source.components(separatedBy: "{{")[...]
     if let first = texts.popFirst() { parts.append(.text(first)) }
@@ -28,20 +28,20 @@ struct MustacheTemplate {
       // `{{{name}}}` has an extra brace at each end.
       let isTriple = text.hasPrefix("{")
       let sides = text.components(separatedBy: isTriple ? "}}}" : "}}")
-      guard sides.count > 1 else { throw Self.fault("Improperly closed variable", source) }
+      guard sides.count > 1 else { throw Self.compileError("Improperly closed variable", source) }
       let rest = sides.dropFirst().joined(separator: isTriple ? "}}}" : "}}")
       let tag = sides[0].drop { $0 == "{" }.trimmed
       let name = tag.dropFirst().trimmed
       switch tag.first {
       case "#", "^":
-        guard open.count < 50 else { throw Self.fault("sections deeper than 50", source) }
+        guard open.count < 50 else { throw Self.compileError("sections deeper than 50", source) }
         open.append((name, tag.first == "^", parts))
         parts = []
       case "/":
         guard let (opened, isInverted, before) = open.popLast(),
           opened == name || opened.hasPrefix(name + " ")
         else {
-          throw Self.fault("Failed to close '\(open.last?.name ?? name)' tag", source)
+          throw Self.compileError("Failed to close '\(open.last?.name ?? name)' tag", source)
         }
         parts = before + [.section(name, parts, isInverted: isInverted)]
       case "!": break
@@ -52,14 +52,16 @@ struct MustacheTemplate {
       }
       parts.append(.text(rest))
     }
-    if let last = open.last { throw Self.fault("Failed to close '\(last.name)' tag", source) }
+    if let last = open.last {
+      throw Self.compileError("Failed to close '\(last.name)' tag", source)
+    }
   }
 
-  private static func fault(_ reason: String, _ source: String) -> SearchFault {
-    SearchFault(
+  private static func compileError(_ reason: String, _ source: String) -> SearchError {
+    SearchError(
       "general_script_exception",
       "Failed to compile inline script [\(source)] using lang "
-        + "[mustache]", cause: SearchFault("mustache_exception", reason))
+        + "[mustache]", cause: SearchError("mustache_exception", reason))
   }
 
   /// The rendered output so far, with a limit on its size and on the work done.
@@ -70,11 +72,11 @@ struct MustacheTemplate {
 
     init(sizeBytesMax: Int) { self.sizeBytesMax = sizeBytesMax }
 
-    mutating func add(_ part: String) throws(SearchFault) {
+    mutating func add(_ part: String) throws(SearchError) {
       // Charge a fixed overhead, because empty parts also take time.
       usedBytes += part.utf8.count + 16
       guard usedBytes < sizeBytesMax else {
-        throw SearchFault(
+        throw SearchError(
           "general_script_exception",
           "the rendered template is larger than \(sizeBytesMax >> 20) MiB")
       }
@@ -82,7 +84,7 @@ struct MustacheTemplate {
     }
   }
 
-  func text(_ values: JSON?) throws(SearchFault) -> String {
+  func text(_ values: JSON?) throws(SearchError) -> String {
     var output = Output(sizeBytesMax: sizeBytesMax)
     try write(parts, values.map { [$0] } ?? [], to: &output)
     return output.text
@@ -94,7 +96,7 @@ struct MustacheTemplate {
   }
 
   private func write(_ parts: [Part], _ scopes: [JSON], to output: inout Output)
-    throws(SearchFault)
+    throws(SearchError)
   {
     for part in parts {
       switch part {
@@ -116,7 +118,7 @@ struct MustacheTemplate {
   private func write(
     section found: JSON?, _ inner: [Part], _ isInverted: Bool, _ scopes: [JSON],
     to output: inout Output
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     let isOff =
       found == nil || found == .null || found == false || found == "" || found?.list.isEmpty == true
     if isInverted != isOff { return }
@@ -131,7 +133,7 @@ struct MustacheTemplate {
   /// delimiter=';'}}names{{/join delimiter=';'}}` or `{{#url}}{{host}}/{{page}}{{/url}}`.
   /// - Returns: nil if the section is not one of these functions.
   private func function(_ name: String, _ inner: [Part], _ scopes: [JSON])
-    throws(SearchFault) -> String?
+    throws(SearchError) -> String?
   {
     let words = name.split(separator: " ", maxSplits: 1)
     guard let first = words.first, ["toJson", "join", "url"].contains(first) else { return nil }
@@ -167,12 +169,12 @@ extension Router {
   ]
 
   /// Renders a search template with its parameters into a search request.
-  static func rendered(template body: JSON, _ call: Call) throws(SearchFault) -> JSON {
-    try Options.read(body, of: .object("search_template")) { (options) throws(SearchFault) in
+  static func rendered(template body: JSON, _ call: Call) throws(SearchError) -> JSON {
+    try Options.read(body, of: .object("search_template")) { (options) throws(SearchError) in
       var source = options.json("source") ?? options.json("inline")
       if let id = try call.arguments["id"].or(options.text("id")) {
         guard let stored = call.catalog.entries["script"]?[id] else {
-          throw SearchFault(
+          throw SearchError(
             "resource_not_found_exception", "unable to find script [\(id)] in cluster state",
             status: 404)
         }
@@ -187,21 +189,21 @@ extension Router {
     }
   }
 
-  private static func searchTemplate(_ call: Call) throws(SearchFault) -> Response {
+  private static func searchTemplate(_ call: Call) throws(SearchError) -> Response {
     try search(try rendered(template: call.body(), call), call)
   }
 
-  private static func renderTemplate(_ call: Call) throws(SearchFault) -> Response {
+  private static func renderTemplate(_ call: Call) throws(SearchError) -> Response {
     Response(status: 200, ["template_output": try rendered(template: call.body(), call)])
   }
 }
 
 extension MustacheTemplate {
   /// - Parameter source: the template as a string, or as JSON.
-  static func render(_ source: JSON, _ parameters: JSON) throws(SearchFault) -> JSON {
+  static func render(_ source: JSON, _ parameters: JSON) throws(SearchError) -> JSON {
     let text = try MustacheTemplate(source.stringValue ?? source.serialized()).text(parameters)
     do throws(JSON.SyntaxError) { return try JSON(parsing: Array(text.utf8)) } catch {
-      throw SearchFault(
+      throw SearchError(
         "json_parse_exception", "the rendered template is not valid JSON: \(error.message): \(text)"
       )
     }

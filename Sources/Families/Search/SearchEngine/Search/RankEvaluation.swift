@@ -6,7 +6,7 @@ struct RankEvaluation {
   private struct Outcome {
     /// The rating of each hit, in rank order; nil for an unrated document.
     var ratings: [Int?]
-    var judged: [Int]
+    var allRatings: [Int]
   }
 
   private let name: String
@@ -16,7 +16,7 @@ struct RankEvaluation {
   private let count: Int
   private let threshold: Int
 
-  init(_ json: JSON) throws(SearchFault) {
+  init(_ json: JSON) throws(SearchError) {
     guard let metric = json.members.first else { throw .parsing("Required [metric]") }
     let name = metric.name
     self.name = name
@@ -30,7 +30,7 @@ struct RankEvaluation {
     }
     (count, threshold, isAdjusted, relevanceMax) = try Options.read(metric.value, of: .object(name))
     {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       let isGraded = name == "dcg" || name == "expected_reciprocal_rank"
       let flag = ["precision": "ignore_unlabeled", "dcg": "normalize"][name]
       try options.unsupported("unknown_doc_rating")
@@ -41,30 +41,30 @@ struct RankEvaluation {
     }
   }
 
-  func run(_ requests: [JSON], _ indices: [ResolvedIndex], _ call: Call) throws(SearchFault) -> JSON
+  func run(_ requests: [JSON], _ indices: [ResolvedIndex], _ call: Call) throws(SearchError) -> JSON
   {
     var details: [JSON.Member] = []
     var scores: [Double] = []
     for request in requests {
-      try Options.read(request, of: .object("request")) { (options) throws(SearchFault) in
+      try Options.read(request, of: .object("request")) { (options) throws(SearchError) in
         try options.unsupported("template_id", "params", "summary_fields")
         _ = (try options.text("id"), try options.object("request"), try options.array("ratings"))
       }
       var body = request["request"] ?? .object([])
       body.set("size", .int(count))
-      let answer = try SearchAction(call).run(
+      let response = try SearchAction(call).run(
         try SearchRequest(body), in: indices)
-      let hits = answer["hits"]?["hits"]?.list ?? []
+      let hits = response["hits"]?["hits"]?.list ?? []
       var judged: [String: Int] = [:]
       for rating in request["ratings"]?.list ?? [] {
         judged[Self.key(rating)] = try Options.read(rating, of: .object("rated_document")) {
-          (options) throws(SearchFault) in
+          (options) throws(SearchError) in
           _ = (try options.text("_index"), try options.requiredText("_id"))
           return try options.int("rating") ?? 0
         }
       }
       let outcome = Outcome(
-        ratings: hits.map { judged[Self.key($0)] }, judged: Array(judged.values))
+        ratings: hits.map { judged[Self.key($0)] }, allRatings: Array(judged.values))
       let (score, facts) = try measure(outcome)
       scores.append(score)
       let shown = hits.map { hit -> JSON in
@@ -94,7 +94,7 @@ struct RankEvaluation {
     (json["_index"]?.text ?? "") + "/" + (json["_id"]?.text ?? "")
   }
 
-  private func measure(_ outcome: Outcome) throws(SearchFault) -> (Double, JSON) {
+  private func measure(_ outcome: Outcome) throws(SearchError) -> (Double, JSON) {
     let relevant = outcome.ratings.map { ($0 ?? 0) >= threshold && $0 != nil }
     let found = relevant.count { $0 }
     switch name {
@@ -105,7 +105,7 @@ struct RankEvaluation {
         ["relevant_docs_retrieved": .int(found), "docs_retrieved": .int(shown)]
       )
     case "recall":
-      let all = outcome.judged.count { $0 >= threshold }
+      let all = outcome.allRatings.count { $0 >= threshold }
       return (
         all == 0 ? 0 : Double(found) / Double(all),
         ["relevant_docs_retrieved": .int(found), "relevant_docs": .int(all)]
@@ -124,8 +124,8 @@ struct RankEvaluation {
   private func gain(_ outcome: Outcome) -> (Double, JSON) {
     func sum(_ ratings: [Int]) -> Double {
       Aggregator.sum(
-        ratings.enumerated().map { place, rating in
-          (Math.pow(2, Double(rating)) - 1) / (Math.log(Double(place + 2)) / Math.log(2))
+        ratings.enumerated().map { rank, rating in
+          (Math.pow(2, Double(rating)) - 1) / (Math.log(Double(rank + 2)) / Math.log(2))
         })
     }
     let own = sum(outcome.ratings.map { $0 ?? 0 })
@@ -133,7 +133,7 @@ struct RankEvaluation {
     guard isAdjusted else {
       return (own, ["dcg": .double(own), "unrated_docs": unknown])
     }
-    let ideal = sum(Array(outcome.judged.sorted(by: >).prefix(count)))
+    let ideal = sum(Array(outcome.allRatings.sorted(by: >).prefix(count)))
     let share = ideal == 0 ? 0 : own / ideal
     return (
       share,
@@ -147,14 +147,14 @@ struct RankEvaluation {
   /// Expected reciprocal rank (ERR).
   ///
   /// **Source:** Chapelle et al., "Expected Reciprocal Rank for Graded Relevance".
-  private func expectedRank(_ outcome: Outcome) throws(SearchFault) -> (Double, JSON) {
+  private func expectedRank(_ outcome: Outcome) throws(SearchError) -> (Double, JSON) {
     guard let most = relevanceMax, most > 0 else {
       throw .illegalArgument("Required [maximum_relevance]")
     }
     var (left, score) = (1.0, 0.0)
-    for (place, rating) in outcome.ratings.enumerated() {
+    for (rank, rating) in outcome.ratings.enumerated() {
       let satisfies = (Math.pow(2, Double(rating ?? 0)) - 1) / Math.pow(2, Double(most))
-      score += left * satisfies / Double(place + 1)
+      score += left * satisfies / Double(rank + 1)
       left *= 1 - satisfies
     }
     return (score, ["unrated_docs": .int(outcome.ratings.count { $0 == nil })])

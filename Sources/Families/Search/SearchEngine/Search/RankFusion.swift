@@ -12,11 +12,11 @@ struct RankFusion {
   private let windowSize: Int
 
   /// - Parameter json: the options `rank_constant` and `rank_window_size`.
-  init(_ queries: [JSON], _ json: JSON, size: Int) throws(SearchFault) {
+  init(_ queries: [JSON], _ json: JSON, size: Int) throws(SearchError) {
     self.queries = queries
     let name = json["window_size"] == nil ? "rank_window_size" : "window_size"
     (constant, windowSize) = try Options.read(json, of: .object("rrf")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       (
         try options.int("rank_constant", from: 1) ?? 60,
         try options.int(name, from: 1) ?? max(10, size)
@@ -39,32 +39,33 @@ struct RankFusion {
   }
 
   /// The request options that apply to each of the fused searches.
-  private static let shared = [
+  private static let sharedOptions = [
     "runtime_mappings", "post_filter", "slice", "indices_boost", "min_score",
   ]
 
   /// - Parameter body: the body of the whole search request.
   func hits(
     _ body: JSON, _ indices: [ResolvedIndex], _ context: SearchContext, views: [[SegmentReader]]
-  ) throws(SearchFault) -> [Hit] {
-    struct Place: Hashable {
+  ) throws(SearchError) -> [Hit] {
+    struct DocumentAddress: Hashable {
       var target: Int
       var reader: Int
       var document: UInt32
     }
-    var fused: [Place: Hit] = [:]
+    var fused: [DocumentAddress: Hit] = [:]
     for query in queries {
       var own: JSON = ["query": query, "size": .int(windowSize)]
-      for name in Self.shared { if let value = body[name] { own.set(name, value) } }
+      for name in Self.sharedOptions { if let value = body[name] { own.set(name, value) } }
       let request = try SearchRequest(own)
       let runner = try SearchRunner(request, indices, context, views: views)
       let (hits, _) = try runner.run(countMax: windowSize)
       for (index, hit) in hits.prefix(windowSize).enumerated() {
-        let place = Place(target: hit.target, reader: hit.reader, document: hit.document)
-        var own = fused[place] ?? hit
-        if fused[place] == nil { own.score = 0 }
+        let address = DocumentAddress(
+          target: hit.target, reader: hit.reader, document: hit.document)
+        var own = fused[address] ?? hit
+        if fused[address] == nil { own.score = 0 }
         own.score += 1 / Float(constant + index + 1)
-        fused[place] = own
+        fused[address] = own
       }
     }
     return fused.values.sorted {

@@ -9,21 +9,21 @@ struct Rescorer {
   private let weights: (first: Float, second: Float)
   private let mode: Mode
 
-  init(_ json: JSON) throws(SearchFault) {
+  init(_ json: JSON) throws(SearchError) {
     let owner = Options.Owner.custom("rescore", type: "parsing_exception") {
       "rescore doesn't support [\($0.name)]"
     }
     (windowSize, (query, weights, mode)) = try Options.read(json, of: owner) {
-      (outer) throws(SearchFault) in
+      (outer) throws(SearchError) in
       let size = try outer.int("window_size", from: 0) ?? 10
-      let parts = try outer.nested("query") { (options) throws(SearchFault) in
+      let parts = try outer.nested("query") { (options) throws(SearchError) in
         (
           try options.required("rescore_query"),
           (try options.float("query_weight") ?? 1, try options.float("rescore_query_weight") ?? 1),
           try options.choice("score_mode", Mode.self) ?? .total
         )
       }
-      try outer.refuseUnread()
+      try outer.rejectUnread()
       guard let parts else { throw .parsing("missing rescore type") }
       return (size, parts)
     }

@@ -25,17 +25,18 @@ struct RuntimeFields {
 
   /// - Parameter own: the request's runtime fields, which override those in the mapping.
   /// - Returns: nil if there are none.
-  init?(_ index: SearchIndex, _ own: JSON?, _ context: SearchContext) throws(SearchFault) {
+  init?(_ index: SearchIndex, _ own: JSON?, _ context: SearchContext) throws(SearchError) {
     var definitions = index.mapping.description["runtime"] ?? .object([])
     for member in own?.members ?? [] { definitions.set(member.name, member.value) }
     guard !definitions.members.isEmpty else { return nil }
     try Self.check(definitions)
-    let mapping = try index.mapping.computing(definitions.members.flatMap(Self.descriptions))
-    sources = try definitions.members.map { (member) throws(SearchFault) in
+    let mapping = try index.mapping.addingRuntimeFields(
+      definitions.members.flatMap(Self.descriptions))
+    sources = try definitions.members.map { (member) throws(SearchError) in
       let isComposite = member.value["type"]?.text == "composite"
       return Source(
         name: member.name,
-        script: try member.value["script"].map { (json) throws(SearchFault) in
+        script: try member.value["script"].map { (json) throws(SearchError) in
           try context.script(json)
         },
         fields: Self.descriptions(member).compactMap { description in
@@ -48,12 +49,12 @@ struct RuntimeFields {
     budget = context.budget
   }
 
-  static func check(_ definitions: JSON) throws(SearchFault) {
+  static func check(_ definitions: JSON) throws(SearchError) {
     // A null definition removes the field.
     for member in definitions.members where member.value != .null {
       let type = member.value["type"]?.text
       guard let type, types.contains(type) else {
-        throw SearchFault(
+        throw SearchError(
           "mapper_parsing_exception",
           type.map { "No handler for type [\($0)] declared on runtime field [\(member.name)]" }
             ?? "No type specified for runtime field [\(member.name)]")
@@ -77,23 +78,24 @@ struct RuntimeFields {
   }
 
   /// Returns the index and its segment readers with the runtime fields added.
-  func view(of index: SearchIndex, _ readers: [SegmentReader]) throws(SearchFault)
+  func view(of index: SearchIndex, _ readers: [SegmentReader]) throws(SearchError)
     -> (SearchIndex, [SegmentReader])
   {
-    let view = SearchIndex(index, seenWith: mapping)
+    let view = SearchIndex(index, viewedWith: mapping)
     var readers = readers
-    for place in readers.indices {
+    for readerIndex in readers.indices {
       // A runtime field may read the fields computed before it.
       for source in sources {
-        readers[place].replace(
-          source.fields.map(\.field.name), with: try columns(of: source, readers[place], view))
+        readers[readerIndex].replace(
+          source.fields.map(\.field.name), with: try columns(of: source, readers[readerIndex], view)
+        )
       }
     }
     return (view, readers)
   }
 
   private func columns(of source: Source, _ reader: SegmentReader, _ index: SearchIndex)
-    throws(SearchFault) -> [String: FieldIndex]
+    throws(SearchError) -> [String: FieldIndex]
   {
     var builder = SegmentBuilder()
     var parts: [ParsedDocument] = []
@@ -118,7 +120,7 @@ struct RuntimeFields {
 
   private func values(
     of source: Source, _ segment: Segment, _ number: UInt32, _ document: StoredDocument
-  ) throws(SearchFault) -> [(field: Field, value: FieldValue)] {
+  ) throws(SearchError) -> [(field: Field, value: FieldValue)] {
     guard let script = source.script else {
       let whole = (try? JSON(parsing: document.source)) ?? .object([])
       let path = source.name.split(separator: ".").map(String.init)
@@ -149,10 +151,10 @@ struct RuntimeFields {
     return values
   }
 
-  private static func read(_ value: ScriptValue, _ field: Field) throws(SearchFault) -> FieldValue {
+  private static func read(_ value: ScriptValue, _ field: Field) throws(SearchError) -> FieldValue {
     switch value {
-    case .date(let moment) where field.type == .date: .number(moment.milliseconds)
-    case .int(let milliseconds) where field.type == .date: .number(Instant.nearest(milliseconds))
+    case .date(let date) where field.type == .date: .number(date.milliseconds)
+    case .int(let milliseconds) where field.type == .date: .number(Instant.clamped(milliseconds))
     default: try ValueReader.value(of: try value.json(), for: field)
     }
   }

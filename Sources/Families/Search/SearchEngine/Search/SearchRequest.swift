@@ -27,9 +27,9 @@ struct SearchRequest {
   private(set) var after: [JSON]?
   private(set) var scoreMin: Float?
   /// `track_total_hits`: the maximum number of hits to count; nil for all, -1 for none.
-  private(set) var countedMax: Int? = 10_000
+  private(set) var trackedHitsMax: Int? = 10_000
   /// `terminate_after`: how many documents each shard collects; nil for all.
-  private(set) var collectedMax: Int?
+  private(set) var terminateAfter: Int?
   private(set) var indexBoosts: [(pattern: String, boost: Float)] = []
   private(set) var rescorers: [Rescorer] = []
   private(set) var collapse: Collapse?
@@ -45,14 +45,14 @@ struct SearchRequest {
   /// The options that can be given only in the URL.
   private(set) var transport = SearchTransport()
 
-  init(_ json: JSON?, _ transport: SearchTransport = SearchTransport()) throws(SearchFault) {
+  init(_ json: JSON?, _ transport: SearchTransport = SearchTransport()) throws(SearchError) {
     body = json ?? .object([])
     self.transport = transport
     guard body.isObject else { throw .parsing("Expected [START_OBJECT] but found a value") }
     for member in transport.overrides { body.set(member.name, member.value) }
-    let (plain, queries, fusionOptions) = try Retriever.plain(body)
+    let (plain, queries, fusionOptions) = try Retriever.rewrite(body)
     body = plain
-    try Options.read(plain, of: .keys(in: nil)) { (options) throws(SearchFault) in
+    try Options.read(plain, of: .keys(in: nil)) { (options) throws(SearchError) in
       try readMatching(options)
       try readOrder(options)
       try readTotal(options)
@@ -72,7 +72,7 @@ struct SearchRequest {
     (self.fusion, query) = (fusion, fusion.union)
   }
 
-  private mutating func readMatching(_ options: Options) throws(SearchFault) {
+  private mutating func readMatching(_ options: Options) throws(SearchError) {
     query = try options.object("query") ?? query
     postFilter = try options.object("post_filter")
     scoreMin = try options.float("min_score")
@@ -83,11 +83,11 @@ struct SearchRequest {
     _ = try options.nested("ext") { _ in }
     let most = try options.int("terminate_after") ?? 0
     guard most >= 0 else { throw .illegalArgument("terminateAfter must be > 0") }
-    collectedMax = most > 0 ? most : nil
-    pointInTime = try options.nested("pit") { (options) throws(SearchFault) in
+    terminateAfter = most > 0 ? most : nil
+    pointInTime = try options.nested("pit") { (options) throws(SearchError) in
       (try options.requiredText("id"), try options.milliseconds("keep_alive"))
     }
-    slice = try options.nested("slice") { (options) throws(SearchFault) in
+    slice = try options.nested("slice") { (options) throws(SearchError) in
       let slice = Slice(
         id: try options.int("id") ?? -1, count: try options.int("max") ?? -1,
         field: try options.text("field"))
@@ -98,7 +98,7 @@ struct SearchRequest {
     }
   }
 
-  private mutating func readOrder(_ options: Options) throws(SearchFault) {
+  private mutating func readOrder(_ options: Options) throws(SearchError) {
     (from, size) = (try options.int("from") ?? 0, try options.int("size") ?? 10)
     guard from >= 0 else {
       throw .illegalArgument("[from] parameter cannot be negative but was [\(from)]")
@@ -110,7 +110,7 @@ struct SearchRequest {
     after = try options.array("search_after")
     rescorers = try (options.json("rescore")?.list ?? []).map(Rescorer.init)
     try readIndexBoosts(options)
-    collapse = try options.nested("collapse") { (options) throws(SearchFault) in
+    collapse = try options.nested("collapse") { (options) throws(SearchError) in
       try options.hint(.int, "max_concurrent_group_searches")
       return Collapse(
         field: try options.requiredText("field"), innerHits: options.json("inner_hits")?.list ?? [])
@@ -118,13 +118,14 @@ struct SearchRequest {
   }
 
   /// One object, or an array of objects with one index each.
-  private mutating func readIndexBoosts(_ outer: Options) throws(SearchFault) {
+  private mutating func readIndexBoosts(_ outer: Options) throws(SearchError) {
     guard let json = outer.json("indices_boost") else { return }
     for item in json.list {
-      try Options.read(item, of: .keys(in: "indices_boost")) { (options) throws(SearchFault) in
+      try Options.read(item, of: .keys(in: "indices_boost")) { (options) throws(SearchError) in
         for name in item.members.prefix(json.isObject ? .max : 1).map(\.name) {
           guard let boost = try options.float(name), boost >= 0 else {
-            throw options.fault(name, "in [indices_boost] must be a number that is not negative")
+            throw options.invalidValue(
+              name, "in [indices_boost] must be a number that is not negative")
           }
           indexBoosts.append((name, boost))
         }
@@ -132,9 +133,9 @@ struct SearchRequest {
     }
   }
 
-  private mutating func readTotal(_ options: Options) throws(SearchFault) {
+  private mutating func readTotal(_ options: Options) throws(SearchError) {
     guard let json = options.json("track_total_hits") else {
-      if transport.showsTotalAsNumber || isScroll { countedMax = nil }
+      if transport.showsTotalAsNumber || isScroll { trackedHitsMax = nil }
       return
     }
     let limit =
@@ -143,8 +144,8 @@ struct SearchRequest {
       throw .illegalArgument(
         "[track_total_hits] parameter must be positive or equals to -1, got \(limit)")
     }
-    countedMax = limit == Int32.max ? nil : limit
-    if transport.showsTotalAsNumber, countedMax != nil, limit != -1 {
+    trackedHitsMax = limit == Int32.max ? nil : limit
+    if transport.showsTotalAsNumber, trackedHitsMax != nil, limit != -1 {
       throw .illegalArgument(
         "[rest_total_hits_as_int] cannot be used if the tracking of total hits is not accurate, "
           + "got \(limit)")
@@ -158,7 +159,7 @@ struct SearchRequest {
     (aggregations, suggest, transport.showsTotalAsNumber) = (nil, nil, showsTotalAsNumber)
   }
 
-  private func checkCombinations() throws(SearchFault) {
+  private func checkCombinations() throws(SearchError) {
     if after != nil, from > 0 {
       throw .illegalArgument("`from` parameter must be set to 0 when `search_after` is used.")
     }
@@ -169,7 +170,7 @@ struct SearchRequest {
     let problems = [
       (size == 0, "[size] cannot be [0] in a scroll context"),
       (from > 0, "using [from] is not allowed in a scroll context"),
-      (countedMax != nil, "disabling [track_total_hits] is not allowed in a scroll context"),
+      (trackedHitsMax != nil, "disabling [track_total_hits] is not allowed in a scroll context"),
       (!rescorers.isEmpty, "using [rescore] is not allowed in a scroll context"),
       (pointInTime != nil, "using [point in time] is not allowed in a scroll context"),
       (transport.usesCache, "[request_cache] cannot be used in a scroll context"),
@@ -180,7 +181,7 @@ struct SearchRequest {
   }
 
   /// - Throws: if the request exceeds a limit of the index, such as `index.max_result_window`.
-  func check(_ index: IndexSettings) throws(SearchFault) {
+  func check(_ index: IndexSettings) throws(SearchError) {
     let window = index.int("index.max_result_window", 10_000)
     if isScroll, size > window {
       throw .illegalArgument(
@@ -206,7 +207,7 @@ struct SearchRequest {
     try fetch.check(index)
   }
 
-  static func check(sliceCount count: Int, _ index: IndexSettings) throws(SearchFault) {
+  static func check(sliceCount count: Int, _ index: IndexSettings) throws(SearchError) {
     let limit = min(index.int("index.max_slices_per_scroll", 1024), 1 << 16)
     guard count > limit else { return }
     throw .illegalArgument(

@@ -19,7 +19,7 @@ final class SearchRunner {
   private let after: [[SortValue]]?
 
   /// Caches each query's matches per segment for aggregations; see ``matches(of:in:)``.
-  var known: [KnownMatches.Key: KnownMatches] = [:]
+  var cachedMatches: [CachedMatches.Key: CachedMatches] = [:]
   private(set) var totalCount = 0
   /// Whether ``totalCount`` is a lower bound, which is then above the request's `track_total_hits`.
   private(set) var isCountPartial = false
@@ -31,37 +31,37 @@ final class SearchRunner {
   init(
     _ request: SearchRequest, _ indices: [ResolvedIndex], _ context: SearchContext,
     views: [[SegmentReader]]? = nil
-  ) throws(SearchFault) {
+  ) throws(SearchError) {
     self.request = request
     self.context = context
-    let targets = try indices.indices.map { (number) throws(SearchFault) in
+    let targets = try indices.indices.map { (number) throws(SearchError) in
       try Self.target(indices[number], views?[number], request, context)
     }
     self.targets = targets
-    if indices.isEmpty { try Self.checkAlone(request, context) }
-    func compile(_ json: JSON, _ target: SearchTarget) throws(SearchFault) -> Plan {
-      try target.compiler.withoutHighlights { () throws(SearchFault) in
+    if indices.isEmpty { try Self.validateWithoutIndex(request, context) }
+    func compile(_ json: JSON, _ target: SearchTarget) throws(SearchError) -> Plan {
+      try target.compiler.withoutHighlights { () throws(SearchError) in
         try target.compiler.compile(json)
       }
     }
-    postFilters = try targets.map { (target) throws(SearchFault) in
-      try request.postFilter.map { (json) throws(SearchFault) in try compile(json, target) }
+    postFilters = try targets.map { (target) throws(SearchError) in
+      try request.postFilter.map { (json) throws(SearchError) in try compile(json, target) }
     }
-    rescorePlans = try targets.map { (target) throws(SearchFault) in
-      try request.rescorers.map { (rescorer) throws(SearchFault) in
+    rescorePlans = try targets.map { (target) throws(SearchError) in
+      try request.rescorers.map { (rescorer) throws(SearchError) in
         try compile(rescorer.query, target)
       }
     }
     let all = try SortKey.keys(request.sort ?? [], context)
     let keys = request.after == nil ? all.droppingDefault : all
-    let sorters = try targets.map { (target) throws(SearchFault) in
-      try keys.map { (key) throws(SearchFault) in try SortReader(key, target.index) }
+    let sorters = try targets.map { (target) throws(SearchError) in
+      try keys.map { (key) throws(SearchError) in try SortReader(key, target.index) }
     }
     (self.keys, self.sorters) = (keys, sorters)
     try Self.checkOrder(request, keys)
-    after = try request.after.map { (values) throws(SearchFault) in
-      try sorters.map { (readers) throws(SearchFault) in
-        try zip(readers, values).map { (reader, json) throws(SearchFault) in
+    after = try request.after.map { (values) throws(SearchError) in
+      try sorters.map { (readers) throws(SearchError) in
+        try zip(readers, values).map { (reader, json) throws(SearchError) in
           try reader.value(after: json)
         }
       }
@@ -71,7 +71,7 @@ final class SearchRunner {
   private static func target(
     _ resolved: ResolvedIndex, _ view: [SegmentReader]?, _ request: SearchRequest,
     _ context: SearchContext
-  ) throws(SearchFault) -> SearchTarget {
+  ) throws(SearchError) -> SearchTarget {
     var (index, readers) = (resolved.index, view ?? resolved.index.readers)
     try request.check(index.settings)
     if let computed = try RuntimeFields(index, request.runtimeFields, context) {
@@ -99,13 +99,13 @@ final class SearchRunner {
   }
 
   /// A request is checked even if there is no index to search.
-  private static func checkAlone(_ request: SearchRequest, _ context: SearchContext)
-    throws(SearchFault)
+  private static func validateWithoutIndex(_ request: SearchRequest, _ context: SearchContext)
+    throws(SearchError)
   {
     let empty = try SearchIndex(
       name: "_na_", uuid: "_na_", creationMilliseconds: 0, settings: IndexSettings(),
       mapping: try Mapping(), aliases: [:])
-    do throws(SearchFault) {
+    do throws(SearchError) {
       _ = try QueryCompiler(empty, [], context).compile(request.query)
     } catch {
       // A `query_shard_exception` depends on a mapping, so it is ignored when there is no index.
@@ -116,7 +116,7 @@ final class SearchRunner {
   private static func checkOrder(
     _ request: SearchRequest, _ keys: [SortKey]
   )
-    throws(SearchFault)
+    throws(SearchError)
   {
     guard keys.isEmpty || request.rescorers.isEmpty else {
       throw .illegalArgument("Cannot use [sort] option in conjunction with [rescore].")
@@ -139,7 +139,7 @@ final class SearchRunner {
 
   /// - Parameter last: the last hit of a scroll's previous page.
   /// - Returns: the top hits, in order, and all matches for aggregations.
-  func run(countMax: Int, after last: Hit? = nil) throws(SearchFault) -> (
+  func run(countMax: Int, after last: Hit? = nil) throws(SearchError) -> (
     hits: [Hit], found: [FoundDocuments]
   ) {
     let windows = request.rescorers.map(\.windowSize)
@@ -148,10 +148,10 @@ final class SearchRunner {
     let bestCount = max(countMax, windows.max() ?? 0)
     for (number, target) in targets.enumerated() {
       var collectedCounts: [Int: Int] = [:]
-      for (place, reader) in target.readers.enumerated() {
+      for (readerIndex, reader) in target.readers.enumerated() {
         if countMax > 0, last == nil, let best = try bestMatches(bestCount, of: number, in: reader)
         {
-          candidates.append((number, place, best))
+          candidates.append((number, readerIndex, best))
           continue
         }
         var runner = PlanRunner(reader: reader, budget: context.budget)
@@ -161,7 +161,7 @@ final class SearchRunner {
         if let filter = postFilters[number] {
           matches = matches.intersection(try runner.run(filter), addsScores: false)
         }
-        if let most = request.collectedMax {
+        if let most = request.terminateAfter {
           (all, matches) = terminated(all, matches, after: most, &collectedCounts) {
             target.shard(of: $0, in: reader.segment)
           }
@@ -176,7 +176,7 @@ final class SearchRunner {
         if keys.isEmpty || request.fetch.tracksScores, let best = matches.maximumScore {
           maximumScore = max(maximumScore ?? best, best)
         }
-        candidates.append((number, place, matches))
+        candidates.append((number, readerIndex, matches))
       }
     }
     if let name = request.collapse?.field {
@@ -190,16 +190,16 @@ final class SearchRunner {
   /// Counts the matches in a segment, and scores only those that may be among the best.
   /// - Returns: nil if the request needs all matches, or skipping some would save nothing.
   private func bestMatches(_ count: Int, of target: Int, in reader: SegmentReader)
-    throws(SearchFault) -> Matches?
+    throws(SearchError) -> Matches?
   {
     guard keys.isEmpty, request.aggregations == nil, request.collapse == nil,
-      request.scoreMin == nil, request.slice == nil, request.collectedMax == nil,
+      request.scoreMin == nil, request.slice == nil, request.terminateAfter == nil,
       postFilters[target] == nil, targets[target].shards == nil,
       let query = TermDisjunction(targets[target].plan, in: reader),
       let matches = query.candidates(forBest: count)
     else { return nil }
     try PlanRunner.poll(context.budget)
-    let isPartial = request.countedMax.map { totalCount + query.countMin > max($0, 0) } ?? false
+    let isPartial = request.trackedHitsMax.map { totalCount + query.countMin > max($0, 0) } ?? false
     totalCount += isPartial ? query.countMin : query.count
     isCountPartial = isCountPartial || isPartial
     maximumScore = [maximumScore, matches.maximumScore].compactMap { $0 }.max()
@@ -207,7 +207,7 @@ final class SearchRunner {
   }
 
   private func topHits(_ candidates: [SegmentMatches], countMax: Int, after last: Hit? = nil)
-    throws(SearchFault) -> [Hit]
+    throws(SearchError) -> [Hit]
   {
     var top = TopHits(countMax, by: keys)
     for (target, reader, matches) in candidates {
@@ -253,7 +253,7 @@ final class SearchRunner {
     return (kept, hits.intersection(kept, addsScores: false))
   }
 
-  private func rescore(_ hits: inout [Hit], _ number: Int) throws(SearchFault) {
+  private func rescore(_ hits: inout [Hit], _ number: Int) throws(SearchError) {
     let rescorer = request.rescorers[number]
     var known: [[Int]: Matches] = [:]
     for (index, hit) in hits.enumerated() {
@@ -275,7 +275,7 @@ final class SearchRunner {
 
   // Field collapsing: keeps one hit per value of a field.
 
-  private static func check(collapsing name: String, _ mapping: Mapping) throws(SearchFault) {
+  private static func check(collapsing name: String, _ mapping: Mapping) throws(SearchError) {
     guard let field = mapping.field(name) else {
       throw .illegalArgument("no mapping found for `\(name)` in order to collapse on")
     }
@@ -299,7 +299,7 @@ final class SearchRunner {
 
   /// The first hit of each group, for at least `countMin` groups if there are that many.
   private func groupLeaders(_ candidates: [SegmentMatches], by name: String, countMin: Int)
-    throws(SearchFault) -> [Hit]
+    throws(SearchError) -> [Hit]
   {
     // A hit with several values is an error, however far down the list it is.
     let hasSeveral = candidates.contains { target, reader, matches in
@@ -317,12 +317,12 @@ final class SearchRunner {
     }
   }
 
-  private func collapsed(_ hits: [Hit], _ name: String) throws(SearchFault) -> [Hit] {
+  private func collapsed(_ hits: [Hit], _ name: String) throws(SearchError) -> [Hit] {
     var seen: Set<String?> = []
-    return try hits.kept { (hit) throws(SearchFault) in
+    return try hits.typedFilter { (hit) throws(SearchError) in
       let values = groupValues(hit, name)
       guard values.count <= 1 else {
-        throw SearchFault(
+        throw SearchError(
           "illegal_state_exception",
           "failed to collapse \(hit.document), the collapse field must be single valued",
           status: 500)

@@ -20,7 +20,7 @@ struct SearchTransport {
   init() {}
 
   /// The parameters of `_search`.
-  init(search url: Options) throws(SearchFault) {
+  init(search url: Options) throws(SearchError) {
     try readQuery(url)
     try readRouting(url)
     try readResponseOptions(url)
@@ -61,7 +61,7 @@ struct SearchTransport {
   }
 
   /// `q` and the parameters that go with it.
-  mutating func readQuery(_ url: Options) throws(SearchFault) {
+  mutating func readQuery(_ url: Options) throws(SearchError) {
     var options: [JSON.Member] = []
     for (name, key) in [
       ("df", "default_field"), ("default_operator", "default_operator"), ("analyzer", "analyzer"),
@@ -76,7 +76,7 @@ struct SearchTransport {
   }
 
   /// Which shards are searched, and how.
-  mutating func readRouting(_ options: Options) throws(SearchFault) {
+  mutating func readRouting(_ options: Options) throws(SearchError) {
     routings = try options.names("routing") ?? routings
     if let text = try options.text("preference") { shards = try ReadPreference(text).shards }
     usesCache = try options.flag("request_cache") ?? false
@@ -93,7 +93,7 @@ struct SearchTransport {
   }
 
   /// The parameters that `_msearch` applies to all of its searches.
-  mutating func readResponseOptions(_ url: Options) throws(SearchFault) {
+  mutating func readResponseOptions(_ url: Options) throws(SearchError) {
     hasTypedNames = try url.flag("typed_keys") ?? false
     showsTotalAsNumber = try url.flag("rest_total_hits_as_int") ?? false
     unfilteredShardCountMax = try url.int("pre_filter_shard_size")

@@ -20,7 +20,7 @@ struct SegmentOrder {
   /// The position of each document in ``documents``.
   private let ranks: [UInt32]
 
-  init(_ sorters: [SortReader], _ segment: Segment) throws(SearchFault) {
+  init(_ sorters: [SortReader], _ segment: Segment) throws(SearchError) {
     var documents = Array(0..<UInt32(segment.count))
     var ranks = documents
     for sorter in sorters.reversed() {
@@ -36,8 +36,8 @@ struct SegmentOrder {
   ///   - matches: the documents to visit, in index order.
   ///   - start: the position in ``documents`` to start at.
   func forEach(
-    of matches: [UInt32], from start: Int, while body: (UInt32) throws(SearchFault) -> Bool
-  ) throws(SearchFault) {
+    of matches: [UInt32], from start: Int, while body: (UInt32) throws(SearchError) -> Bool
+  ) throws(SearchError) {
     let (count, isAll) = (documents.count, matches.count == documents.count)
     // Matches can be rare at this end of the order, so the search for them is limited to the time
     // that sorting them by rank takes.

@@ -47,7 +47,7 @@ struct SortKey {
   let context: SearchContext
 
   /// Parses `"name"`, `{"name": "desc"}`, `{"name": {"order": "desc"}}`, or an array of these.
-  static func keys(_ json: JSON, _ context: SearchContext) throws(SearchFault) -> [SortKey] {
+  static func keys(_ json: JSON, _ context: SearchContext) throws(SearchError) -> [SortKey] {
     var keys: [SortKey] = []
     for item in json.list {
       if let name = item.text {
@@ -70,11 +70,11 @@ struct SortKey {
   }
 
   private static func key(_ name: String, _ json: JSON, _ context: SearchContext)
-    throws(SearchFault) -> SortKey
+    throws(SearchError) -> SortKey
   {
     let isSpecial = ["_score", "_geo_distance", "_script"].contains(name)
     return try Options.read(json, of: .object(isSpecial ? name : "field_sort")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       let order = try options.text("order")?.lowercased() ?? (name == "_score" ? "desc" : "asc")
       guard order == "asc" || order == "desc" else {
         throw .illegalArgument("Unknown SortOrder [\(order)]")
@@ -100,10 +100,10 @@ struct SortKey {
     }
   }
 
-  private static func levels(_ outer: Options, depth: Int = 0) throws(SearchFault) -> [NestedLevel]
+  private static func levels(_ outer: Options, depth: Int = 0) throws(SearchError) -> [NestedLevel]
   {
     guard depth < 50 else { throw .illegalArgument("The sort is nested deeper than 50") }
-    return try outer.nested("nested") { (options) throws(SearchFault) in
+    return try outer.nested("nested") { (options) throws(SearchError) in
       let level = NestedLevel(
         path: try options.requiredText("path"), filter: try options.object("filter"),
         countMax: try options.int("max_children", from: 0) ?? .max)
@@ -111,7 +111,7 @@ struct SortKey {
     } ?? []
   }
 
-  private mutating func readField(_ name: String, _ options: Options) throws(SearchFault) {
+  private mutating func readField(_ name: String, _ options: Options) throws(SearchError) {
     subject = name == "_doc" || name == "_shard_doc" ? .position : .field(name)
     missing = try options.text("missing").map { .string($0) }
     if let type = try options.text("unmapped_type") {
@@ -125,12 +125,12 @@ struct SortKey {
     format = try options.text("format").map(DateFormat.init)
   }
 
-  private mutating func readDistance(_ options: Options) throws(SearchFault) {
+  private mutating func readDistance(_ options: Options) throws(SearchError) {
     guard mode != .sum else {
       throw .illegalArgument("sort_mode [sum] isn't supported for sorting by geo distance")
     }
     let unit = try options.text("unit") ?? "m"
-    guard let meters = Distance.metres("1" + unit) else {
+    guard let meters = Distance.meters("1" + unit) else {
       throw .illegalArgument("No distance unit match [\(unit)]")
     }
     let isPlane = try options.choice("distance_type", ["arc", "plane"]) == "plane"
@@ -138,9 +138,9 @@ struct SortKey {
     let coerces = try options.coercesCoordinates()
     let (name, json) = try QueryCompiler.field(in: options, "_geo_distance")
     let points = try (GeoPoint(json, normalizes: true) == nil ? json.list : [json]).map {
-      (json) throws(SearchFault) in
+      (json) throws(SearchError) in
       guard let point = GeoPoint(json, normalizes: coerces) else {
-        throw SearchFault("parse_exception", "[\(json.serialized())] is not a valid point")
+        throw SearchError("parse_exception", "[\(json.serialized())] is not a valid point")
       }
       return point
     }
@@ -160,7 +160,7 @@ struct SortKey {
     return .string(
       format.text(
         type == .date
-          ? Instant(milliseconds: Instant.nearest(time)) : Instant(nanosecondCount: time)))
+          ? Instant(milliseconds: Instant.clamped(time)) : Instant(nanosecondCount: time)))
   }
 }
 

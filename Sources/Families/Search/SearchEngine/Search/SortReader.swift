@@ -11,19 +11,19 @@ struct SortReader {
   /// The sort value of a document without a value in the field.
   private var missing: SortValue
 
-  init(_ key: SortKey, _ index: SearchIndex) throws(SearchFault) {
+  init(_ key: SortKey, _ index: SearchIndex) throws(SearchError) {
     (self.key, self.index) = (key, index)
     let compiler = QueryCompiler(index, index.readers, key.context)
     missing = .missing(isFirst: key.missing == "_first")
     field = try Self.field(key, compiler)
     let isUnmapped = field.map { index.mapping.field($0.name) == nil } ?? false
-    filters = try key.nested.map { (level) throws(SearchFault) in
+    filters = try key.nested.map { (level) throws(SearchError) in
       guard index.mapping.objects[level.path]?.isNested == true || isUnmapped else {
-        throw compiler.shardFault(
+        throw compiler.shardError(
           "[nested] failed to find nested object under path [\(level.path)]")
       }
       compiler.scope = level.path
-      return try level.filter.map { (json) throws(SearchFault) in
+      return try level.filter.map { (json) throws(SearchError) in
         SegmentFilter(try compiler.compile(json), key.context.budget, in: level.path)
       }
     }
@@ -38,7 +38,7 @@ struct SortReader {
     }
   }
 
-  private static func field(_ key: SortKey, _ compiler: QueryCompiler) throws(SearchFault) -> Field?
+  private static func field(_ key: SortKey, _ compiler: QueryCompiler) throws(SearchError) -> Field?
   {
     let name: String
     switch key.subject {
@@ -47,12 +47,12 @@ struct SortReader {
     }
     guard
       let field = try compiler.mapping.field(name).or(
-        key.unmappedType.map({ (type) throws(SearchFault) in try Field(name, type, .object([])) }))
+        key.unmappedType.map({ (type) throws(SearchError) in try Field(name, type, .object([])) }))
     else {
       if case .distance = key.subject {
         throw .illegalArgument("failed to find mapper for [\(name)] for geo distance based sort")
       }
-      throw compiler.shardFault("No mapping found for [\(name)] in order to sort on")
+      throw compiler.shardError("No mapping found for [\(name)] in order to sort on")
     }
     try check(field)
     if case .distance = key.subject {
@@ -69,10 +69,10 @@ struct SortReader {
       throw .illegalArgument("Sorting by range field [\(name)] is not supported")
     }
     if !field.type.isNumeric, [.sum, .avg, .median].contains(key.mode) {
-      throw compiler.shardFault("we only support AVG, MEDIAN and SUM on number based fields")
+      throw compiler.shardError("we only support AVG, MEDIAN and SUM on number based fields")
     }
     if !field.type.isNumeric, key.numericType != nil {
-      throw compiler.shardFault(
+      throw compiler.shardError(
         "[numeric_type] option cannot be set on a non-numeric field, got \(field.type.rawValue)")
     }
     if !field.type.isDate, key.format != nil {
@@ -83,7 +83,7 @@ struct SortReader {
   }
 
   /// - Throws: if the field has neither doc values nor fielddata.
-  static func check(_ field: Field) throws(SearchFault) {
+  static func check(_ field: Field) throws(SearchError) {
     guard !field.isAggregatable else { return }
     if field.type.isText {
       throw .illegalArgument(
@@ -101,7 +101,7 @@ struct SortReader {
   private var mode: SortKey.Mode { key.mode ?? (key.isDescending ? .max : .min) }
   private var isFloating: Bool { (key.numericType ?? field?.type)?.isFloating ?? false }
 
-  func value(_ segment: Segment, _ document: UInt32, score: Float) throws(SearchFault) -> SortValue
+  func value(_ segment: Segment, _ document: UInt32, score: Float) throws(SearchError) -> SortValue
   {
     let stored = segment.stored[Int(document)]
     switch key.subject {
@@ -112,7 +112,7 @@ struct SortReader {
     case .field("_index"): return .text(Array(index.name.utf8))
     case .field("_seq_no"): return .int(stored?.sequenceNumber ?? 0)
     case .script(let script, let isNumber):
-      let values = try sources(segment, document).map { (document) throws(SearchFault) in
+      let values = try sources(segment, document).map { (document) throws(SearchError) in
         var variables = DocumentValues.variables(segment, document, index.mapping)
         variables["_score"] = .double(Double(score))
         return try script.run(variables)
@@ -127,9 +127,9 @@ struct SortReader {
       let column = field.flatMap { segment.fields[$0.name]?.numbers }
       let distances = try sources(segment, document).flatMap { column?[$0] ?? [] }.flatMap {
         stored in
-        let place = GeoPoint(stored: stored)
+        let point = GeoPoint(stored: stored)
         return points.map {
-          (isPlane ? $0.planeDistance(to: place) : $0.distance(to: place)) / unit
+          (isPlane ? $0.planeDistance(to: point) : $0.distance(to: point)) / unit
         }
       }
       return .double(mode.reduce(distances) ?? .infinity)
@@ -138,19 +138,19 @@ struct SortReader {
   }
 
   /// The documents that provide the values: the hit, or those of its objects that pass the filters.
-  private func sources(_ segment: Segment, _ document: UInt32) throws(SearchFault) -> [UInt32] {
+  private func sources(_ segment: Segment, _ document: UInt32) throws(SearchError) -> [UInt32] {
     var documents = [document]
     for (level, filter) in zip(key.nested, filters)
     where segment.nested[document]?.path != level.path {
-      let objects = try documents.flatMap { segment.objects(of: $0, at: level.path) }.kept {
-        (object) throws(SearchFault) in try filter?.contains(object, in: segment) ?? true
+      let objects = try documents.flatMap { segment.objects(of: $0, at: level.path) }.typedFilter {
+        (object) throws(SearchError) in try filter?.contains(object, in: segment) ?? true
       }
       documents = Array(objects.prefix(level.countMax))
     }
     return documents
   }
 
-  private func fieldValue(_ segment: Segment, _ document: UInt32) throws(SearchFault) -> SortValue {
+  private func fieldValue(_ segment: Segment, _ document: UInt32) throws(SearchError) -> SortValue {
     guard let field, let index = segment.fields[field.name] else { return missing }
     if key.nested.isEmpty, let numbers = index.numbers, mode == .min || mode == .max {
       return picked(numbers, document).map { typed($0, field) } ?? missing
@@ -195,7 +195,7 @@ struct SortReader {
   }
 
   /// Converts a `search_after` value to this key's sort value type.
-  func value(after json: JSON) throws(SearchFault) -> SortValue {
+  func value(after json: JSON) throws(SearchError) -> SortValue {
     if json == .null { return .missing(isFirst: key.missing == "_first") }
     switch key.subject {
     case .field("_id"), .field("_index"), .script(_, isNumber: false):
@@ -208,7 +208,7 @@ struct SortReader {
     }
   }
 
-  private func parse(_ json: JSON, _ field: Field, readsDates: Bool) throws(SearchFault)
+  private func parse(_ json: JSON, _ field: Field, readsDates: Bool) throws(SearchError)
     -> SortValue
   {
     guard let text = json.text else { throw unparsable(json) }
@@ -221,16 +221,16 @@ struct SortReader {
     if field.type.isDate,
       Int64(text) == nil || readsDates && key.format != nil && json.stringValue != nil
     {
-      let moment = try ValueReader.date(
+      let date = try ValueReader.date(
         json, field, format: key.format, roundsUp: false, now: key.context.now)
       let isNanos = (key.numericType ?? field.type) == .dateNanos
-      return .int(isNanos ? moment.nanosecondCount ?? .max : moment.milliseconds)
+      return .int(isNanos ? date.nanosecondCount ?? .max : date.milliseconds)
     }
     guard let number = json.double, !number.isNaN else { throw unparsable(json) }
     return isFloating ? floating(number) : .int(Int64(text) ?? Int64(clampedTo: number))
   }
 
-  private func unparsable(_ json: JSON) -> SearchFault {
+  private func unparsable(_ json: JSON) -> SearchError {
     .illegalArgument(
       "Failed to parse the sort value [\(json.javaText)] for field [\(field?.name ?? "")].")
   }
@@ -253,7 +253,7 @@ extension SortReader {
 
   /// For each document, an integer that is lower if the document comes earlier by this key.
   /// Requires an ``orderKey``.
-  func sortableValues(_ segment: Segment) throws(SearchFault) -> [Int64] {
+  func sortableValues(_ segment: Segment) throws(SearchError) -> [Int64] {
     let (documents, flip) = (0..<UInt32(segment.count), Int64(key.isDescending ? -1 : 0))
     guard let field, let index = segment.fields[field.name] else { return try ranks(segment) }
     if let numbers = index.numbers, field.type.isNumeric, mode == .min || mode == .max {
@@ -280,9 +280,9 @@ extension SortReader {
   }
 
   /// The dense rank of each document, by comparing the values.
-  private func ranks(_ segment: Segment) throws(SearchFault) -> [Int64] {
+  private func ranks(_ segment: Segment) throws(SearchError) -> [Int64] {
     try PlanRunner.poll(key.context.budget, taking: 64 * segment.count)
-    let values = try (0..<UInt32(segment.count)).map { (document) throws(SearchFault) in
+    let values = try (0..<UInt32(segment.count)).map { (document) throws(SearchError) in
       try value(segment, document, score: 0)
     }
     func precedes(_ a: Int, _ b: Int) -> Bool {

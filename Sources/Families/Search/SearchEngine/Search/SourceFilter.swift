@@ -23,10 +23,10 @@ struct SourceFilter {
   }
 
   /// The `_source` option of a search.
-  init?(_ options: Options) throws(SearchFault) {
+  init?(_ options: Options) throws(SearchError) {
     guard let json = options.json("_source") else { return nil }
     if json.isObject {
-      try Options.read(json, of: .keys(in: nil)) { (options) throws(SearchFault) in
+      try Options.read(json, of: .keys(in: nil)) { (options) throws(SearchError) in
         for name in ["includes", "include", "excludes", "exclude"] { _ = try options.texts(name) }
       }
     } else {

@@ -19,7 +19,7 @@ struct TermVectors {
       "realtime": true, "payloads": true,
     ]
 
-    func reading(_ options: Options) throws(SearchFault) -> Request {
+    func reading(_ options: Options) throws(SearchError) -> Request {
       var request = self
       try options.unsupported("filter", "per_field_analyzer", "version", "version_type")
       try options.hint(.text, "preference", "_type")
@@ -34,25 +34,25 @@ struct TermVectors {
       return request
     }
 
-    func reading(_ json: JSON?) throws(SearchFault) -> Request {
-      try Options.read(json, of: .object("termvectors")) { (options) throws(SearchFault) in
+    func reading(_ json: JSON?) throws(SearchError) -> Request {
+      try Options.read(json, of: .object("termvectors")) { (options) throws(SearchError) in
         try reading(options)
       }
     }
   }
 
-  init(_ options: Request, _ call: Call) throws(SearchFault) {
-    index = try call.single(options.index ?? call.arguments["index"] ?? "")
+  init(_ options: Request, _ call: Call) throws(SearchError) {
+    index = try call.singleIndex(options.index ?? call.arguments["index"] ?? "")
     (self.options, budget) = (options, call.context.budget)
   }
 
   private func flag(_ name: String) -> Bool { options.flags[name] == true }
 
-  func json(took: JSON) throws(SearchFault) -> JSON {
+  func json(took: JSON) throws(SearchError) -> JSON {
     let (id, routing) = (options.id, options.routing)
     var document: StoredDocument?
     if let id { document = try index.document(id, routing: routing) }
-    if !flag("realtime"), document?.place == nil { document = nil }
+    if !flag("realtime"), document?.location == nil { document = nil }
     var members: [JSON.Member] = [.init("_index", .string(index.name)), .init("_type", "_doc")]
     if let id { members.append(.init("_id", .string(id))) }
     let given = options.document
@@ -76,7 +76,7 @@ struct TermVectors {
     return .object(members + [.init("term_vectors", .object(vectors))])
   }
 
-  private func vector(of field: Field, _ source: JSON) throws(SearchFault) -> JSON? {
+  private func vector(of field: Field, _ source: JSON) throws(SearchError) -> JSON? {
     let texts = HitWriter.values(source, index.mapping.sourcePath(of: field)[...])
       .compactMap(\.text)
     guard !texts.isEmpty else { return nil }
@@ -111,10 +111,11 @@ struct TermVectors {
     }
     var json = JSON.object([])
     if flag("field_statistics") { json.set("field_statistics", statistics(of: field)) }
-    let terms = tokens.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { term, places in
+    let terms = tokens.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map {
+      term, occurrences in
       var members = flag("term_statistics") ? statistics(of: term, in: field) : []
-      members.append(.init("term_freq", .int(places.count)))
-      if places[0] != .object([]) { members.append(.init("tokens", .array(places))) }
+      members.append(.init("term_freq", .int(occurrences.count)))
+      if occurrences[0] != .object([]) { members.append(.init("tokens", .array(occurrences))) }
       return JSON.Member(String(decoding: term, as: UTF8.self), .object(members))
     }
     json.set("terms", .object(terms))

@@ -8,10 +8,10 @@ extension FieldIndex {
     bytes.append(list: lengths) { $0.append(number: $1) }
     bytes.append(optional: numbers) { bytes, column in
       var last: Int64 = 0
-      bytes.append(flag: column.isSingle)
+      bytes.append(flag: column.isSingleValued)
       for document in 0..<UInt32(column.starts.count - 1) {
         let values = column[document]
-        if !column.isSingle { bytes.append(count: values.count) }
+        if !column.isSingleValued { bytes.append(count: values.count) }
         for value in values {
           bytes.append(number: value &- last)
           last = value
@@ -21,8 +21,8 @@ extension FieldIndex {
     bytes.append(flag: ordinals != nil)
     terms.append(to: &bytes)
     bytes.append(documents: vectors?.documents ?? [])
-    for place in 0..<(vectors?.count ?? 0) {
-      let vector = vectors?.vector(at: place) ?? []
+    for vectorIndex in 0..<(vectors?.count ?? 0) {
+      let vector = vectors?.vector(at: vectorIndex) ?? []
       bytes.append(count: vector.count)
       for value in vector { bytes.append(littleEndian: value.bitPattern) }
     }
@@ -40,17 +40,19 @@ extension FieldIndex {
   /// - Parameters:
   ///   - documentCount: the number of documents in the segment.
   ///   - mapping: the index's mapping, which contains every field that has been indexed.
-  init(_ reader: inout RecordReader, documentCount: Int, _ mapping: Mapping) throws(RecordFault) {
+  init(_ reader: inout RecordReader, documentCount: Int, _ mapping: Mapping) throws(RecordError) {
     let name = try reader.text()
-    guard let field = mapping.field(name) else { throw reader.fault("no field is called \(name)") }
+    guard let field = mapping.field(name) else {
+      throw reader.makeError("no field is called \(name)")
+    }
     self.init(field: field)
     documents = try reader.documents(below: documentCount)
-    lengths = try reader.list { (reader) throws(RecordFault) in try reader.number() }
+    lengths = try reader.list { (reader) throws(RecordError) in try reader.number() }
     guard lengths.isEmpty || lengths.count == documentCount else {
-      throw reader.fault("lengths of other documents")
+      throw reader.makeError("lengths of other documents")
     }
     norms = lengths.map(LengthNorm.byte)
-    numbers = try reader.optional { (reader) throws(RecordFault) in
+    numbers = try reader.optional { (reader) throws(RecordError) in
       try Self.numbers(&reader, documentCount)
     }
     let hasOrdinals = try reader.flag()
@@ -63,12 +65,12 @@ extension FieldIndex {
       for _ in 0..<count { vectors[document]?.append(Float(bitPattern: try reader.fixed32())) }
     }
     self.vectors = VectorIndex(vectors, field)
-    completions = try reader.list { (reader) throws(RecordFault) in
+    completions = try reader.list { (reader) throws(RecordError) in
       let document = UInt32(try reader.count(upTo: documentCount - 1))
       let (input, weight) = (try reader.text(), try reader.number(Int.self))
       var contexts: [String: [String]] = [:]
       for _ in 0..<(try reader.count()) {
-        contexts[try reader.text()] = try reader.list { (reader) throws(RecordFault) in
+        contexts[try reader.text()] = try reader.list { (reader) throws(RecordError) in
           try reader.text()
         }
       }
@@ -77,7 +79,7 @@ extension FieldIndex {
   }
 
   private static func numbers(_ reader: inout RecordReader, _ documentCount: Int)
-    throws(RecordFault) -> ValueColumn<Int64>
+    throws(RecordError) -> ValueColumn<Int64>
   {
     let isSingle = try reader.flag()
     var pairs: [(document: UInt32, value: Int64)] = []
@@ -95,7 +97,7 @@ extension FieldIndex {
 
 extension RecordReader {
   /// Reads a 32-bit little-endian integer.
-  fileprivate mutating func fixed32() throws(RecordFault) -> UInt32 {
+  fileprivate mutating func fixed32() throws(RecordError) -> UInt32 {
     var value: UInt32 = 0
     for shift in 0..<4 { value |= UInt32(try byte()) << UInt32(8 * shift) }
     return value

@@ -35,7 +35,7 @@ struct NumberIndex {
     }
     starts.append(UInt32(order.count))
     self.ordinals = ValueColumn(ordinals, replacing: column)
-    guard !column.isSingle else {
+    guard !column.isSingleValued else {
       (documents, hasSeveralValues) = (order, false)
       return
     }
@@ -53,7 +53,7 @@ struct NumberIndex {
     let first = values.lowerBound(range.lowerBound)
     let end = values.partitionPoint { $0 <= range.upperBound }
     let postings = Int(starts[first])..<Int(starts[end])
-    guard ordinals.isSingle, end - first > 1, postings.count > documents.count / 4 else {
+    guard ordinals.isSingleValued, end - first > 1, postings.count > documents.count / 4 else {
       let found = Array(documents[postings])
       return end - first == 1 ? found.unique : found.ascending(below: ordinals.documentCount)
     }
@@ -73,16 +73,16 @@ struct NumberIndex {
 
 /// Holds a field's ``NumberIndex`` once a search has needed it.
 final class LazyNumberIndex {
-  fileprivate var known: NumberIndex?
+  fileprivate var cached: NumberIndex?
 }
 
 extension FieldIndex {
   /// Returns the number index, building it on first use; nil if the field has no numbers in this
   /// segment.
-  func numberIndex(_ budget: StatementBudget) throws(SearchFault) -> NumberIndex? {
-    guard let numbers, lazyNumberIndex.known == nil else { return lazyNumberIndex.known }
+  func numberIndex(_ budget: StatementBudget) throws(SearchError) -> NumberIndex? {
+    guard let numbers, lazyNumberIndex.cached == nil else { return lazyNumberIndex.cached }
     try PlanRunner.poll(budget, taking: 32 * numbers.values.count)
-    lazyNumberIndex.known = NumberIndex(numbers)
-    return lazyNumberIndex.known
+    lazyNumberIndex.cached = NumberIndex(numbers)
+    return lazyNumberIndex.cached
   }
 }

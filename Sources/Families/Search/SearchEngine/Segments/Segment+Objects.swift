@@ -37,22 +37,22 @@ extension Segment {
   /// Returns an object's `_nested` identity, from the outermost array inward: `{"field": "c",
   /// "offset": 0, "_nested": {"field": "r", "offset": 1}}`
   /// - Parameter inner: the identity of a child object, appended as `_nested`.
-  func address(of object: UInt32, inner: JSON? = nil) -> JSON {
+  func nestedIdentity(of object: UInt32, inner: JSON? = nil) -> JSON {
     guard let own = nested[object]?.path else { return .null }
     let root = roots[Int(object)]
-    let parent = (object..<root).first { place in
-      nested[place].map { own.hasPrefix($0.path + ".") } ?? false
+    let parent = (object..<root).first { candidate in
+      nested[candidate].map { own.hasPrefix($0.path + ".") } ?? false
     }
     let around = parent.flatMap { nested[$0]?.path }
     var offset = 0
-    var place = object
-    while place > 0, roots[Int(place) - 1] == root, nested[place - 1]?.path != around {
-      place -= 1
-      if nested[place]?.path == own { offset += 1 }
+    var sibling = object
+    while sibling > 0, roots[Int(sibling) - 1] == root, nested[sibling - 1]?.path != around {
+      sibling -= 1
+      if nested[sibling]?.path == own { offset += 1 }
     }
     let name = own.dropFirst(around.map { $0.count + 1 } ?? 0)
     var address: JSON = ["field": .string(String(name)), "offset": .int(offset)]
     if let inner { address.set("_nested", inner) }
-    return parent.map { self.address(of: $0, inner: address) } ?? address
+    return parent.map { self.nestedIdentity(of: $0, inner: address) } ?? address
   }
 }

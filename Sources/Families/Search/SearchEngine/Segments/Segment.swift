@@ -10,7 +10,7 @@ final class StoredDocument {
   /// The fields whose values could not be indexed (`_ignored`). Set at indexing time.
   var ignored: [String]
   /// The document's segment number and its number within that segment; nil until a refresh.
-  var place: (segment: Int, document: UInt32)?
+  var location: (segment: Int, document: UInt32)?
 
   init(
     id: String, source: [UInt8], routing: String?, version: Int64, sequenceNumber: Int64,
@@ -151,7 +151,7 @@ struct SegmentReader {
     }
   }
 
-  var isWhole: Bool { live.count == segment.count }
+  var hasNoDeletions: Bool { live.count == segment.count }
 
   /// The documents that are neither deleted nor nested objects, in order.
   var liveRoots: [UInt32] {
@@ -166,17 +166,17 @@ struct SegmentReader {
     guard live[document] else { return }
     rootCount -= 1
     cache = Cache()
-    var place = document
+    var current = document
     repeat {
-      live.remove(place)
+      live.remove(current)
       for (name, field) in segment.fields where !field.lengths.isEmpty {
-        guard field.lengths[Int(place)] > 0 else { continue }
+        guard field.lengths[Int(current)] > 0 else { continue }
         lengths[name]?.documentCount -= 1
-        lengths[name]?.total -= Int(field.lengths[Int(place)])
+        lengths[name]?.total -= Int(field.lengths[Int(current)])
       }
-      guard place > 0 else { break }
-      place -= 1
-    } while segment.roots[Int(place)] == document
+      guard current > 0 else { break }
+      current -= 1
+    } while segment.roots[Int(current)] == document
   }
 }
 
@@ -188,7 +188,7 @@ extension Array where Element: Comparable {
   }
 
   func binaryContains(_ value: Element) -> Bool {
-    let place = lowerBound(value)
-    return place < count && self[place] == value
+    let index = lowerBound(value)
+    return index < count && self[index] == value
   }
 }

@@ -101,7 +101,7 @@ struct SegmentBuilder {
   ///   Nil for a stored document.
   mutating func analyze(
     _ parts: [ParsedDocument], _ analysis: FieldAnalysis, _ budget: StatementBudget?
-  ) throws(SearchFault) -> Analyzed {
+  ) throws(SearchError) -> Analyzed {
     // A local avoids reference counting on the property for each token, and is freed after an
     // error.
     var run = WordRun()
@@ -127,7 +127,7 @@ struct SegmentBuilder {
     }
     sizeBytes += 96 * (run.ends.count + analyzed.values.count) + 3 * run.bytes.count
     let isDue = buildSizeBytes > admittedSizeBytes
-    _ = meter.take(sizeBytes + (isDue || sizeBytes > 1 << 20 ? 3 * buildSizeBytes : 0))
+    _ = meter.reserve(sizeBytes + (isDue || sizeBytes > 1 << 20 ? 3 * buildSizeBytes : 0))
     try meter.check()
     if isDue, budget != nil { admittedSizeBytes = buildSizeBytes + buildSizeBytes / 4 }
     swap(&run, &words)
@@ -138,7 +138,7 @@ struct SegmentBuilder {
   /// - Returns: the number of positions that they span.
   private static func read(
     _ value: FieldValue, _ analyzer: Analyzer?, into run: inout WordRun, _ meter: AnalysisMeter
-  ) throws(SearchFault) -> Int {
+  ) throws(SearchError) -> Int {
     guard let analyzer else { return 0 }
     switch value {
     case .text(let text):

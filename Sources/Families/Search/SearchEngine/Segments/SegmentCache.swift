@@ -13,8 +13,8 @@ final class SegmentCache<Key: Equatable, Value> {
   init(documentCount: Int) { self.documentCount = documentCount }
 
   /// - Returns: nil if the structure is not worth building yet, or `build` returns nil.
-  func value(for key: Key, matchCount: Int, build: () throws(SearchFault) -> Value?)
-    throws(SearchFault) -> Value?
+  func value(for key: Key, matchCount: Int, build: () throws(SearchError) -> Value?)
+    throws(SearchError) -> Value?
   {
     var entry: Entry = (key, 0, nil)
     if let index = entries.lastIndex(where: { $0.key == key }) { entry = entries.remove(at: index) }

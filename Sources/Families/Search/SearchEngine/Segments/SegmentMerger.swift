@@ -32,8 +32,8 @@ struct SegmentMerger {
         stored.append(reader.segment.stored[document])
         roots.append(numbers[Int(reader.segment.roots[document])])
       }
-      for (document, place) in reader.segment.nested where numbers[Int(document)] != .max {
-        nested[numbers[Int(document)]] = place
+      for (document, object) in reader.segment.nested where numbers[Int(document)] != .max {
+        nested[numbers[Int(document)]] = object
       }
     }
     let names = Set(readers.flatMap { $0.segment.fields.keys }).sorted()

@@ -37,19 +37,19 @@ extension TermIndex {
         Varint.append(distance, to: &output)
         continue
       }
-      let places = positions(of: posting)
-      Varint.append(distance << 1 | (places.count == 1 ? 1 : 0), to: &output)
-      if places.count != 1 { output.append(count: places.count) }
-      var lastPlace: UInt32 = 0
-      for place in places {
-        Varint.append(signed: Int64(place) - Int64(lastPlace), to: &output)
-        lastPlace = place
+      let termPositions = positions(of: posting)
+      Varint.append(distance << 1 | (termPositions.count == 1 ? 1 : 0), to: &output)
+      if termPositions.count != 1 { output.append(count: termPositions.count) }
+      var lastPosition: UInt32 = 0
+      for position in termPositions {
+        Varint.append(signed: Int64(position) - Int64(lastPosition), to: &output)
+        lastPosition = position
       }
     }
   }
 
   /// - Parameter documentCount: the number of documents in the segment.
-  init(_ reader: inout RecordReader, documentCount: Int) throws(RecordFault) {
+  init(_ reader: inout RecordReader, documentCount: Int) throws(RecordError) {
     let count = try reader.count()
     let hasPositions = try reader.flag()
     var parts = Parts()
@@ -73,22 +73,22 @@ extension TermIndex {
   private static func read(
     _ reader: inout RecordReader, into parts: inout Parts, _ documentCount: Int,
     _ hasPositions: Bool
-  ) throws(RecordFault) {
+  ) throws(RecordError) {
     var next: UInt64 = 0
     for _ in 0..<(try reader.count()) {
       let number = try reader.varint()
       next &+= hasPositions ? number >> 1 : number
       guard next < UInt64(documentCount) else {
-        throw reader.fault("no document has this number")
+        throw reader.makeError("no document has this number")
       }
       parts.documents.append(UInt32(next))
       next += 1
       guard hasPositions else { continue }
       parts.positionStarts.append(UInt32(truncatingIfNeeded: parts.positions.count))
-      var place: Int64 = 0
+      var position: Int64 = 0
       for _ in 0..<(number & 1 == 1 ? 1 : try reader.count()) {
-        place &+= try reader.signed()
-        parts.positions.append(UInt32(truncatingIfNeeded: place))
+        position &+= try reader.signed()
+        parts.positions.append(UInt32(truncatingIfNeeded: position))
       }
     }
     parts.postingStarts.append(UInt32(truncatingIfNeeded: parts.documents.count))

@@ -9,7 +9,7 @@ struct TermIndex: Sendable {
   private(set) var bytes: [UInt8] = []
   private(set) var starts: [UInt32] = [0]
   /// The first eight bytes of each term as an integer, which decides most comparisons.
-  private var beginnings: [UInt64] = []
+  private var prefixKeys: [UInt64] = []
   /// The offset of each term's postings, plus a final end offset.
   private(set) var postingStarts: [UInt32] = [0]
   private(set) var documents: [UInt32] = []
@@ -36,8 +36,8 @@ struct TermIndex: Sendable {
     (bytes, starts) = (parts.bytes, parts.starts)
     (postingStarts, documents) = (parts.postingStarts, parts.documents)
     (positionStarts, positions) = (parts.positionStarts, parts.positions)
-    beginnings = (0..<count).map { term in
-      self[term].withUnsafeBytes { TermTable.beginning(of: $0) }
+    prefixKeys = (0..<count).map { term in
+      self[term].withUnsafeBytes { TermTable.prefixKey(of: $0) }
     }
   }
 
@@ -47,24 +47,24 @@ struct TermIndex: Sendable {
     var ranks = [UInt32](repeating: 0, count: terms.count)
     bytes.reserveCapacity(terms.bytes.count)
     starts.reserveCapacity(terms.count + 1)
-    beginnings.reserveCapacity(terms.count)
+    prefixKeys.reserveCapacity(terms.count)
     for (rank, number) in order.enumerated() {
       ranks[Int(number)] = UInt32(rank)
       append(terms[Int(number)])
     }
     // Counting sort by term. It is stable, so each term's tokens keep their order.
-    var places = [UInt32](repeating: 0, count: terms.count + 1)
-    for token in tokens.parts.joined() { places[Int(ranks[Int(token.term)]) + 1] += 1 }
-    for rank in 0..<terms.count { places[rank + 1] += places[rank] }
-    let ends = places
+    var offsets = [UInt32](repeating: 0, count: terms.count + 1)
+    for token in tokens.parts.joined() { offsets[Int(ranks[Int(token.term)]) + 1] += 1 }
+    for rank in 0..<terms.count { offsets[rank + 1] += offsets[rank] }
+    let ends = offsets
     documents = [UInt32](repeating: 0, count: tokens.count)
     positions = [UInt32](repeating: 0, count: hasPositions ? tokens.count : 0)
     for part in tokens.parts {
       for token in part {
         let rank = Int(ranks[Int(token.term)])
-        documents[Int(places[rank])] = token.document
-        if hasPositions { positions[Int(places[rank])] = token.position }
-        places[rank] += 1
+        documents[Int(offsets[rank])] = token.document
+        if hasPositions { positions[Int(offsets[rank])] = token.position }
+        offsets[rank] += 1
       }
     }
     makePostings(ends, hasPositions)
@@ -78,11 +78,11 @@ struct TermIndex: Sendable {
     var count = 0
     for rank in 0..<(ends.count - 1) {
       var last = UInt32.max
-      for place in Int(ends[rank])..<Int(ends[rank + 1]) where documents[place] != last {
-        last = documents[place]
+      for tokenIndex in Int(ends[rank])..<Int(ends[rank + 1]) where documents[tokenIndex] != last {
+        last = documents[tokenIndex]
         documents[count] = last
         count += 1
-        if hasPositions { positionStarts.append(UInt32(place)) }
+        if hasPositions { positionStarts.append(UInt32(tokenIndex)) }
       }
       postingStarts.append(UInt32(count))
     }
@@ -97,7 +97,7 @@ struct TermIndex: Sendable {
     var numbers: [UInt32]
 
     /// The constant offset from old to new document numbers; nil if any document is dropped.
-    var distance: UInt32? {
+    var documentOffset: UInt32? {
       guard let first = numbers.first, let last = numbers.last, first != .max, last != .max,
         Int(last) - Int(first) == numbers.count - 1
       else { return nil }
@@ -112,22 +112,23 @@ struct TermIndex: Sendable {
       positionStarts.reserveCapacity(documents.capacity + 1)
       positions.reserveCapacity(parts.reduce(0) { $0 + $1.terms.positions.count })
     }
-    let distances = parts.map(\.distance)
-    var places = [Int](repeating: 0, count: parts.count)
-    while let term = Self.least(parts, places) {
+    let distances = parts.map(\.documentOffset)
+    var cursors = [Int](repeating: 0, count: parts.count)
+    while let term = Self.smallestTerm(parts, cursors) {
       let before = documents.count
       for index in parts.indices {
-        let place = places[index]
-        guard place < parts[index].terms.count, parts[index].terms[place].elementsEqual(term) else {
+        let cursor = cursors[index]
+        guard cursor < parts[index].terms.count, parts[index].terms[cursor].elementsEqual(term)
+        else {
           continue
         }
-        let postings = parts[index].terms.postings(of: place)
+        let postings = parts[index].terms.postings(of: cursor)
         if let distance = distances[index] {
           append(postings, of: parts[index].terms, movedBy: distance, hasPositions)
         } else {
           append(postings, of: parts[index], hasPositions)
         }
-        places[index] += 1
+        cursors[index] += 1
       }
       guard documents.count > before else { continue }
       append(term)
@@ -139,13 +140,13 @@ struct TermIndex: Sendable {
   private mutating func append(_ term: ArraySlice<UInt8>) {
     bytes += term
     starts.append(UInt32(bytes.count))
-    beginnings.append(term.withUnsafeBytes { TermTable.beginning(of: $0) })
+    prefixKeys.append(term.withUnsafeBytes { TermTable.prefixKey(of: $0) })
   }
 
-  private static func least(_ parts: [Part], _ places: [Int]) -> ArraySlice<UInt8>? {
+  private static func smallestTerm(_ parts: [Part], _ cursors: [Int]) -> ArraySlice<UInt8>? {
     var least: ArraySlice<UInt8>?
-    for index in parts.indices where places[index] < parts[index].terms.count {
-      let term = parts[index].terms[places[index]]
+    for index in parts.indices where cursors[index] < parts[index].terms.count {
+      let term = parts[index].terms[cursors[index]]
       if least.map({ term.lexicographicallyPrecedes($0) }) ?? true { least = term }
     }
     return least
@@ -175,8 +176,8 @@ struct TermIndex: Sendable {
       guard hasPositions else { continue }
       positionStarts.append(UInt32(positions.count))
       let start = Int(part.terms.positionStarts[posting])
-      for place in start..<Int(part.terms.positionStarts[posting + 1]) {
-        positions.append(part.terms.positions[place])
+      for positionIndex in start..<Int(part.terms.positionStarts[posting + 1]) {
+        positions.append(part.terms.positions[positionIndex])
       }
     }
   }
@@ -191,11 +192,11 @@ struct TermIndex: Sendable {
 
   /// Returns the ordinal of the first term that is not less than `wanted`.
   func lowerBound(_ wanted: [UInt8]) -> Int {
-    let beginning = wanted.withUnsafeBytes { TermTable.beginning(of: $0) }
+    let beginning = wanted.withUnsafeBytes { TermTable.prefixKey(of: $0) }
     var (low, high) = (0, count)
     while low < high {
       let middle = (low + high) / 2
-      let own = beginnings[middle]
+      let own = prefixKeys[middle]
       let isBefore = own == beginning ? isTerm(middle, before: wanted) : own < beginning
       if isBefore { low = middle + 1 } else { high = middle }
     }
@@ -212,8 +213,8 @@ struct TermIndex: Sendable {
   }
 
   func find(_ term: [UInt8]) -> Int? {
-    let place = lowerBound(term)
-    return place < count && self[place].elementsEqual(term) ? place : nil
+    let ordinal = lowerBound(term)
+    return ordinal < count && self[ordinal].elementsEqual(term) ? ordinal : nil
   }
 
   func terms(withPrefix prefix: [UInt8]) -> Range<Int> {
@@ -234,11 +235,11 @@ struct TermIndex: Sendable {
   func end(ofPrefix length: Int, from term: Int) -> Int {
     let start = Int(starts[term])
     let shift = UInt64(64 - 8 * min(length, 8))
-    let beginning = beginnings[term] >> shift
+    let beginning = prefixKeys[term] >> shift
     func begins(_ other: Int) -> Bool {
       // A shorter term with the same zero-padded bytes sorts before `term`, so it cannot occur
       // here.
-      guard beginnings[other] >> shift == beginning else { return false }
+      guard prefixKeys[other] >> shift == beginning else { return false }
       guard length > 8 else { return true }
       let own = Int(starts[other])
       guard Int(starts[other + 1]) - own >= length else { return false }

@@ -8,7 +8,7 @@ import EngineAPI
 struct TermTable {
   private struct Slot {
     /// The first eight bytes of the term as an order-preserving integer.
-    var beginning: UInt64 = 0
+    var prefixKey: UInt64 = 0
     /// Packs 24 bits of the hash and 8 bits of the length above the term number plus one. 0 marks
     /// an empty slot.
     var entry: UInt64 = 0
@@ -29,26 +29,26 @@ struct TermTable {
   /// Prefetches a term's slot into the CPU cache.
   func prefetch(_ term: UnsafeRawBufferPointer) {
     let slot =
-      Int(truncatingIfNeeded: Self.hash(term, Self.beginning(of: term))) & (slots.count - 1)
+      Int(truncatingIfNeeded: Self.hash(term, Self.prefixKey(of: term))) & (slots.count - 1)
     slots.withUnsafeBufferPointer { prefetch_memory($0.baseAddress?.advanced(by: slot)) }
   }
 
   mutating func number(of term: UnsafeRawBufferPointer) -> UInt32 {
-    let beginning = Self.beginning(of: term)
+    let beginning = Self.prefixKey(of: term)
     let hash = Self.hash(term, beginning)
-    let mark = Self.mark(hash, term.count)
+    let mark = Self.tag(hash, term.count)
     let mask = slots.count - 1
     var slot = Int(truncatingIfNeeded: hash) & mask
     while slots[slot].entry != 0 {
       let entry = slots[slot].entry
-      if slots[slot].beginning == beginning, entry >> 32 == mark {
+      if slots[slot].prefixKey == beginning, entry >> 32 == mark {
         let number = UInt32(truncatingIfNeeded: entry) &- 1
         if term.count <= 8 || equals(number, term) { return number }
       }
       slot = (slot + 1) & mask
     }
     let number = UInt32(count)
-    slots[slot] = Slot(beginning: beginning, entry: mark << 32 | UInt64(number + 1))
+    slots[slot] = Slot(prefixKey: beginning, entry: mark << 32 | UInt64(number + 1))
     bytes.append(contentsOf: term)
     starts.append(UInt32(bytes.count))
     if count * 2 > slots.count { grow() }
@@ -57,7 +57,7 @@ struct TermTable {
 
   /// Returns a term's first eight bytes as an order-preserving integer.
   @inline(__always)
-  static func beginning(of term: UnsafeRawBufferPointer) -> UInt64 {
+  static func prefixKey(of term: UnsafeRawBufferPointer) -> UInt64 {
     if term.count >= 8 { return UInt64(bigEndian: term.loadUnaligned(as: UInt64.self)) }
     var value: UInt64 = 0
     for byte in term { value = value << 8 | UInt64(byte) }
@@ -73,7 +73,7 @@ struct TermTable {
   }
 
   @inline(__always)
-  private static func mark(_ hash: UInt64, _ length: Int) -> UInt64 {
+  private static func tag(_ hash: UInt64, _ length: Int) -> UInt64 {
     ((hash >> 40) << 8) | UInt64(min(length, 255))
   }
 
@@ -93,7 +93,7 @@ struct TermTable {
         let number = Int(UInt32(truncatingIfNeeded: entry.entry)) - 1
         let term = UnsafeRawBufferPointer(
           rebasing: bytes[Int(starts[number])..<Int(starts[number + 1])])
-        var slot = Int(truncatingIfNeeded: Self.hash(term, entry.beginning)) & mask
+        var slot = Int(truncatingIfNeeded: Self.hash(term, entry.prefixKey)) & mask
         while slots[slot].entry != 0 { slot = (slot + 1) & mask }
         slots[slot] = entry
       }
@@ -110,7 +110,7 @@ struct TermTable {
     var entries: [(beginning: UInt64, number: UInt32)] = []
     entries.reserveCapacity(count)
     for slot in slots where slot.entry != 0 {
-      entries.append((slot.beginning, UInt32(truncatingIfNeeded: slot.entry) - 1))
+      entries.append((slot.prefixKey, UInt32(truncatingIfNeeded: slot.entry) - 1))
     }
     entries.sort { a, b in
       a.beginning != b.beginning

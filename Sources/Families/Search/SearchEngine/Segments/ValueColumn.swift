@@ -6,7 +6,7 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
   private(set) var values: [Value] = []
   /// Whether every document has exactly one value, so that a document number indexes ``values``
   /// directly.
-  private(set) var isSingle = true
+  private(set) var isSingleValued = true
 
   var documentCount: Int { starts.count - 1 }
 
@@ -18,27 +18,27 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
   }
 
   func hasSeveralValues(in documents: [UInt32]) -> Bool {
-    !isSingle && documents.contains { positions(of: $0).count > 1 }
+    !isSingleValued && documents.contains { positions(of: $0).count > 1 }
   }
 
   /// A column with one value for each value of another one.
   init<Other>(_ values: [Value], replacing other: ValueColumn<Other>) {
-    (starts, self.values, isSingle) = (other.starts, values, other.isSingle)
+    (starts, self.values, isSingleValued) = (other.starts, values, other.isSingleValued)
   }
 
   /// - Parameter pairs: sorted by document number.
   init(_ pairs: [(document: UInt32, value: Value)], documentCount: Int, keepsOrder: Bool = false) {
     values.reserveCapacity(pairs.count)
     starts.reserveCapacity(documentCount + 1)
-    var place = 0
+    var pairIndex = 0
     for document in 0..<UInt32(documentCount) {
       let start = values.count
-      while place < pairs.count, pairs[place].document == document {
-        values.append(pairs[place].value)
-        place += 1
+      while pairIndex < pairs.count, pairs[pairIndex].document == document {
+        values.append(pairs[pairIndex].value)
+        pairIndex += 1
       }
       if values.count - start > 1, !keepsOrder { values[start...].sort() }
-      if values.count != start + 1 { isSingle = false }
+      if values.count != start + 1 { isSingleValued = false }
       starts.append(UInt32(values.count))
     }
   }
@@ -48,7 +48,7 @@ struct ValueColumn<Value: Comparable & Sendable>: Sendable {
   @inline(__always)
   func forEach(of documents: [UInt32], missing: Value?, _ body: (UInt32, Value) -> Void) {
     values.withUnsafeBufferPointer { values in
-      if isSingle {
+      if isSingleValued {
         for document in documents { body(document, values[Int(document)]) }
         return
       }

@@ -7,33 +7,33 @@ extension QueryCompiler {
   ///
   /// Shapes are not indexed. Each query parses them from `_source`, which is adequate for a few
   /// thousand documents.
-  func geoShape(_ outer: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func geoShape(_ outer: Options, _ boost: Float) throws(SearchError) -> Plan {
     let ignoresUnmapped = try outer.flag("ignore_unmapped") ?? false
     let (name, json) = try Self.field(in: outer, "geo_shape")
     let (shape, relation) = try Options.read(json, of: .query("geo_shape")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       // The strategies belong to prefix trees. Elasticsearch ignores them for other fields too.
       _ = try options.choice("strategy", ["recursive", "term"])
       let relations = ["intersects", "disjoint", "within", "contains"]
-      return (try wantedShape(options), try options.choice("relation", relations) ?? "intersects")
+      return (try queryShape(options), try options.choice("relation", relations) ?? "intersects")
     }
     guard let field = mapping.field(name) else {
       if ignoresUnmapped { return .nothing }
-      throw queryFault(.illegalArgument("failed to find type for field [\(name)]"))
+      throw queryError(.illegalArgument("failed to find type for field [\(name)]"))
     }
     guard field.type == .geoShape || field.type == .geoPoint else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "Field [\(field.name)] is of unsupported type [\(field.type.rawValue)] for "
             + "[geo_shape] query"))
     }
     let (path, budget) = (mapping.sourcePath(of: field), context.budget)
-    return filter(boost) { (reader) throws(SearchFault) in
+    return filter(boost) { (reader) throws(SearchError) in
       guard let index = reader.segment.fields[field.name] else { return [] }
-      var place = 0
-      return try index.documents.kept { (document) throws(SearchFault) in
-        if place % 256 == 0 { try PlanRunner.poll(budget) }
-        place += 1
+      var checkedCount = 0
+      return try index.documents.typedFilter { (document) throws(SearchError) in
+        if checkedCount % 256 == 0 { try PlanRunner.poll(budget) }
+        checkedCount += 1
         let own = Self.shapes(of: document, field, index, reader.segment, path)
         switch relation {
         case "disjoint": return !own.contains { $0.intersects(shape) }
@@ -46,10 +46,10 @@ extension QueryCompiler {
   }
 
   /// Returns the query shape: an inline `shape`, or an `indexed_shape` stored in a document.
-  private func wantedShape(_ options: Options) throws(SearchFault) -> GeoShape {
+  private func queryShape(_ options: Options) throws(SearchError) -> GeoShape {
     if let json = options.json("shape") { return try GeoShape(json) }
     let json = try options.nested("indexed_shape", of: .query("geo_shape")) {
-      (options) throws(SearchFault) in
+      (options) throws(SearchError) in
       try options.hint(.text, "type")
       let (id, name) = (try options.requiredText("id"), try options.text("index") ?? "shapes")
       let source = try context.source(of: id, in: name, routing: try options.text("routing"))
@@ -62,17 +62,17 @@ extension QueryCompiler {
     return try GeoShape(json)
   }
 
-  func geoDistance(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func geoDistance(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     // Like Elasticsearch, always use the great-circle distance, regardless of `distance_type`.
     _ = try options.choice("distance_type", ["arc", "plane"])
     guard let text = try options.text("distance") else {
       throw .parsing("geo_distance requires 'distance' to be specified")
     }
     let unit = try options.text("unit") ?? ""
-    guard let radius = Distance.metres(Double(text) == nil ? text : text + unit), radius > 0 else {
+    guard let radius = Distance.meters(Double(text) == nil ? text : text + unit), radius > 0 else {
       throw .illegalArgument("distance must be a length greater than zero, but was [\(text)]")
     }
-    return try points("geo_distance", options, boost) { (json, coerces) throws(SearchFault) in
+    return try points("geo_distance", options, boost) { (json, coerces) throws(SearchError) in
       guard let center = GeoPoint(json, normalizes: coerces) else {
         throw .parsing(
           "failed to parse [geo_distance] query: [\(json.serialized())] is not a point")
@@ -81,27 +81,27 @@ extension QueryCompiler {
     }
   }
 
-  func geoBox(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func geoBox(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     _ = try options.choice("type", ["memory", "indexed"])
-    return try points("geo_bounding_box", options, boost) { (json, coerces) throws(SearchFault) in
+    return try points("geo_bounding_box", options, boost) { (json, coerces) throws(SearchError) in
       try GeoBox(json, normalizes: coerces).contains
     }
   }
 
   private func points(
     _ kind: String, _ options: Options, _ boost: Float,
-    _ region: (JSON, _ coerces: Bool) throws(SearchFault) -> (GeoPoint) -> Bool
-  ) throws(SearchFault) -> Plan {
+    _ region: (JSON, _ coerces: Bool) throws(SearchError) -> (GeoPoint) -> Bool
+  ) throws(SearchError) -> Plan {
     let coerces = try options.coercesCoordinates()
     let ignoresUnmapped = try options.flag("ignore_unmapped") ?? false
     let (name, json) = try Self.field(in: options, kind)
     let isInside = try region(json, coerces)
     guard let field = mapping.field(name) else {
       if ignoresUnmapped { return .nothing }
-      throw shardFault("failed to find geo field [\(name)]")
+      throw shardError("failed to find geo field [\(name)]")
     }
     guard field.type == .geoPoint else {
-      throw shardFault("field [\(name)] is not a geo_point field")
+      throw shardError("field [\(name)] is not a geo_point field")
     }
     return filter(boost) { reader in
       guard let index = reader.segment.fields[field.name] else { return [] }
@@ -129,12 +129,12 @@ extension QueryCompiler {
 }
 
 extension Processor {
-  static let shapeMakers: [String: Maker] = [
+  static let shapeMakers: [String: Factory] = [
     "circle": circle
   ]
 
   /// The `circle` processor: approximates a circle with a polygon, within `error_distance`.
-  private static func circle(_ options: Options, _ budget: StatementBudget) throws(SearchFault)
+  private static func circle(_ options: Options, _ budget: StatementBudget) throws(SearchError)
     -> Action
   {
     let field = try options.requiredText("field")
@@ -142,17 +142,17 @@ extension Processor {
     let type = try options.requiredText("shape_type")
     let ignoresMissing = try options.flag("ignore_missing") ?? false
     guard type == "geo_shape" || type == "shape" else {
-      throw options.fault("shape_type", "illegal [shape_type] value [\(type)]")
+      throw options.invalidValue("shape_type", "illegal [shape_type] value [\(type)]")
     }
     guard let distance = try options.required("error_distance").double, distance > 0 else {
-      throw options.fault("error_distance", "error_distance must be above 0")
+      throw options.invalidValue("error_distance", "error_distance must be above 0")
     }
-    return { (document, _) throws(SearchFault) in
+    return { (document, _) throws(SearchError) in
       if ignoresMissing, !document.has(field) { return }
       let json = try document.value(at: field)
       guard json["type"]?.text?.lowercased() == "circle", let center = json["coordinates"]?.list,
         center.count >= 2, let x = center[0].double, let y = center[1].double,
-        let radius = json["radius"]?.text.flatMap(Distance.metres), radius > 0
+        let radius = json["radius"]?.text.flatMap(Distance.meters), radius > 0
       else { throw .illegalArgument("invalid circle definition in [\(field)]") }
       // Half the angle that an edge spans, from the small-angle approximation of the cosine.
       let half = (2 * min(distance / radius, 0.5)).squareRoot()

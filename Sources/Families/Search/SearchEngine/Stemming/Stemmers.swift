@@ -6,7 +6,7 @@ enum Stemmers {
   typealias Stem = ([UInt8]) -> [UInt8]
 
   /// - Returns: nil if `type` is not a stemming filter.
-  static func filter(_ type: String, _ options: Options) throws(SearchFault) -> TokenFilter? {
+  static func filter(_ type: String, _ options: Options) throws(SearchError) -> TokenFilter? {
     switch type {
     case "stemmer", "snowball":
       let (language, name) = (try options.text("language"), try options.text("name"))
@@ -52,7 +52,7 @@ enum Stemmers {
   ]
 
   /// A stemmer by its name in the `stemmer` filter.
-  static func filter(_ name: String) throws(SearchFault) -> TokenFilter {
+  static func filter(_ name: String) throws(SearchError) -> TokenFilter {
     if name == "possessive_english" { return .each(PorterStemmer.withoutPossessive) }
     if let light = LightStemmer.all[name] { return .each(skipsKeywords: true, light.stem) }
     if let stem = LanguageStemmers.named(name) { return .each(skipsKeywords: true, stem) }
@@ -75,7 +75,7 @@ enum Stemmers {
   }
 
   /// Rules such as `mice, mouse => mouse`. Their results are keywords.
-  static func overriding(_ rules: [String]) throws(SearchFault) -> TokenFilter {
+  static func overriding(_ rules: [String]) throws(SearchError) -> TokenFilter {
     var stems: [[UInt8]: [UInt8]] = [:]
     for rule in rules {
       let sides = rule.components(separatedBy: "=>").map {
@@ -97,7 +97,7 @@ enum Stemmers {
     }
   }
 
-  private static func keywordMarker(_ options: Options) throws(SearchFault) -> TokenFilter {
+  private static func keywordMarker(_ options: Options) throws(SearchError) -> TokenFilter {
     let words = try WordSet(options, "keywords", caseOption: "ignore_case")
     let source = try options.text("keywords_pattern")
     if options.has("keywords") == (source != nil) {

@@ -9,7 +9,7 @@ struct CompletionSuggester {
     var isPrefix = false
   }
 
-  private struct Found {
+  private struct Match {
     var hit: Hit
     var text: String
     var contexts: [JSON.Member]
@@ -22,19 +22,19 @@ struct CompletionSuggester {
   private let fuzzy: (fuzziness: Fuzziness, lengthMin: Int)?
   private var contexts: [Context] = []
 
-  init(_ name: String, _ runner: SearchRunner, _ options: Options) throws(SearchFault) {
+  init(_ name: String, _ runner: SearchRunner, _ options: Options) throws(SearchError) {
     (self.name, self.runner) = (name, runner)
     skipsDuplicates = try options.flag("skip_duplicates") ?? false
     analyzerName = try options.text("analyzer")
     try options.unsupported("regex")
     let json = options.json("fuzzy").flatMap { $0.bool.map { $0 ? JSON.object([]) : nil } ?? $0 }
-    fuzzy = try json.map { (json) throws(SearchFault) in
-      try Options.read(json, of: .object("fuzzy")) { (options) throws(SearchFault) in
+    fuzzy = try json.map { (json) throws(SearchError) in
+      try Options.read(json, of: .object("fuzzy")) { (options) throws(SearchError) in
         var fuzziness = try Fuzziness(try options.text("fuzziness") ?? "1")
         // Elasticsearch resolves AUTO before it sees the prefix, as for a word of five letters.
         fuzziness.fixed = fuzziness.distance(forLength: 5)
         fuzziness.prefixLength = try options.int("prefix_length", from: 0) ?? 1
-        fuzziness.allowsSwaps = try options.flag("transpositions") ?? true
+        fuzziness.allowsTranspositions = try options.flag("transpositions") ?? true
         // Edits always count characters, not bytes.
         try options.hint(.flag, "unicode_aware")
         try options.hint(.int, "max_determinized_states")
@@ -45,7 +45,7 @@ struct CompletionSuggester {
       for item in member.value.list {
         let json = item.text == nil ? item : ["context": item]
         contexts.append(
-          try Options.read(json, of: .object("category")) { (options) throws(SearchFault) in
+          try Options.read(json, of: .object("category")) { (options) throws(SearchError) in
             try options.unsupported("lat", "lon", "precision", "neighbours")
             return Context(
               name: member.name, value: try options.requiredText("context"),
@@ -56,8 +56,8 @@ struct CompletionSuggester {
     }
   }
 
-  func completions(of text: String, countMax: Int) throws(SearchFault) -> [JSON] {
-    var found = try runner.targets.indices.map { (target) throws(SearchFault) in
+  func completions(of text: String, countMax: Int) throws(SearchError) -> [JSON] {
+    var found = try runner.targets.indices.map { (target) throws(SearchError) in
       try matches(of: text, in: target)
     }.flatMap { $0 }
     found.sort { $0.hit.score == $1.hit.score ? $0.text < $1.text : $0.hit.score > $1.hit.score }
@@ -68,14 +68,14 @@ struct CompletionSuggester {
         && (texts.insert($0.text).inserted || !skipsDuplicates)
     }
     let writer = try HitWriter(runner, runner.request.fetch, sortedBy: [])
-    return try shown.prefix(countMax).map { (item) throws(SearchFault) in
+    return try shown.prefix(countMax).map { (item) throws(SearchError) in
       let contexts = item.contexts.isEmpty ? [] : [JSON.Member("contexts", .object(item.contexts))]
       return .object(
         [.init("text", .string(item.text))] + (try writer.write(item.hit).members) + contexts)
     }
   }
 
-  private func matches(of text: String, in number: Int) throws(SearchFault) -> [Found] {
+  private func matches(of text: String, in number: Int) throws(SearchError) -> [Match] {
     let target = runner.targets[number]
     guard let field = target.index.mapping.field(name) else { return [] }
     guard field.type == .completion else {
@@ -84,14 +84,14 @@ struct CompletionSuggester {
     try check(field)
     let (registry, own) = (target.index.analysis.registry, field.analyzerName ?? "simple")
     let separator = field.parameters["preserve_separators"]?.bool == false ? "" : "\u{1F}"
-    func key(_ text: String, _ analyzer: Analyzer) throws(SearchFault) -> String {
+    func key(_ text: String, _ analyzer: Analyzer) throws(SearchError) -> String {
       try analyzer.tokens(in: text, runner.context.budget).map(\.text).joined(separator: separator)
     }
     let wanted = try key(
       text, try registry.analyzer(analyzerName ?? field.searchAnalyzerName ?? own))
     let (analyzer, boost) = (try registry.analyzer(own), booster(wanted))
-    var found: [Found] = []
-    for (place, reader) in target.readers.enumerated() where !wanted.isEmpty {
+    var found: [Match] = []
+    for (readerIndex, reader) in target.readers.enumerated() where !wanted.isEmpty {
       for (document, value) in reader.segment.fields[field.name]?.completions ?? []
       where reader.live[document] {
         let root = reader.segment.roots[Int(document)]
@@ -103,8 +103,8 @@ struct CompletionSuggester {
         let score = factor == 0 ? weight : weight == 0 ? factor : weight * factor
         let names = Set(matched.map(\.name)).sorted()
         found.append(
-          Found(
-            hit: Hit(target: number, reader: place, document: root, score: score),
+          Match(
+            hit: Hit(target: number, reader: readerIndex, document: root, score: score),
             text: value.input,
             contexts: names.map { name in
               .init(name, .array(matched.filter { $0.name == name }.map { .string($0.value) }))
@@ -114,7 +114,7 @@ struct CompletionSuggester {
     return found
   }
 
-  private func check(_ field: Field) throws(SearchFault) {
+  private func check(_ field: Field) throws(SearchError) {
     let definitions = field.parameters["contexts"]?.list ?? []
     if !definitions.isEmpty, contexts.isEmpty {
       throw .illegalArgument("Missing mandatory contexts in context query")

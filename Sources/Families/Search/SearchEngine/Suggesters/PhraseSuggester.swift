@@ -19,8 +19,8 @@ struct PhraseSuggester {
     var source: TermSource
     var checker: SpellChecker
     var size = 5
-    var before: Analyzer?
-    var after: Analyzer?
+    var preFilter: Analyzer?
+    var postFilter: Analyzer?
   }
 
   private enum Smoothing {
@@ -44,15 +44,15 @@ struct PhraseSuggester {
   private let totals: (tokens: Double, terms: Double)
 
   /// Returns the `collate` template, given as a query or as a script object that contains one.
-  private static func template(_ json: JSON) throws(SearchFault) -> JSON {
+  private static func template(_ json: JSON) throws(SearchError) -> JSON {
     guard json["source"] != nil || json["inline"] != nil else { return json }
-    return try Options.read(json, of: .object("script")) { (options) throws(SearchFault) in
+    return try Options.read(json, of: .object("script")) { (options) throws(SearchError) in
       _ = try options.choice("lang", ["mustache"])
       return try options.required(options.has("source") ? "source" : "inline")
     }
   }
 
-  init(_ source: TermSource, _ options: Options) throws(SearchFault) {
+  init(_ source: TermSource, _ options: Options) throws(SearchError) {
     self.source = source
     let index = source.targets[0].index
     let shingles = source.analyzer?.filters.lazy.compactMap { filter -> Int? in
@@ -68,10 +68,10 @@ struct PhraseSuggester {
     tokenCountMax = min(100, try options.int("token_limit", from: 1) ?? 10)
     if try options.flag("force_unigrams") == false { try options.unsupported("force_unigrams") }
     smoothing = try options.nested("smoothing", Self.smoothing) ?? .backoff(discount: 0.4)
-    tags = try options.nested("highlight") { (options) throws(SearchFault) in
+    tags = try options.nested("highlight") { (options) throws(SearchError) in
       (try options.requiredText("pre_tag"), try options.requiredText("post_tag"))
     }
-    collation = try options.nested("collate") { (options) throws(SearchFault) in
+    collation = try options.nested("collate") { (options) throws(SearchError) in
       (
         try Self.template(options.required("query")), try options.object("params") ?? .object([]),
         try options.flag("prune") ?? false
@@ -79,33 +79,33 @@ struct PhraseSuggester {
     }
     let standard: JSON = ["field": .string(source.field.name)]
     generators = try (options.json("direct_generator") ?? standard).list.map {
-      (json) throws(SearchFault) in
-      try Options.read(json, of: .object("direct_generator")) { (options) throws(SearchFault) in
+      (json) throws(SearchError) in
+      try Options.read(json, of: .object("direct_generator")) { (options) throws(SearchError) in
         Generator(
           source: try TermSource(options.requiredText("field"), source.targets),
           checker: try SpellChecker(options), size: try options.int("size", from: 1) ?? 5,
-          before: try options.text("pre_filter").map(index.analysis.registry.analyzer),
-          after: try options.text("post_filter").map(index.analysis.registry.analyzer))
+          preFilter: try options.text("pre_filter").map(index.analysis.registry.analyzer),
+          postFilter: try options.text("post_filter").map(index.analysis.registry.analyzer))
       }
     }
     let dictionaries = source.targets.flatMap(\.readers).compactMap {
       $0.segment.fields[source.field.name]?.terms
     }
     totals = (
-      Double(source.targets.reduce(0) { $0 + $1.compiler.extent(of: source.field).termCount }),
+      Double(source.targets.reduce(0) { $0 + $1.compiler.statistics(of: source.field).termCount }),
       Double(dictionaries.count == 1 ? dictionaries[0].count : source.documentCount)
     )
   }
 
-  private static func smoothing(_ outer: Options) throws(SearchFault) -> Smoothing {
-    let backoff = try outer.nested("stupid_backoff") { (options) throws(SearchFault) in
+  private static func smoothing(_ outer: Options) throws(SearchError) -> Smoothing {
+    let backoff = try outer.nested("stupid_backoff") { (options) throws(SearchError) in
       Smoothing.backoff(discount: try options.double("discount") ?? 0.4)
     }
-    let laplace = try outer.nested("laplace") { (options) throws(SearchFault) in
+    let laplace = try outer.nested("laplace") { (options) throws(SearchError) in
       Smoothing.laplace(alpha: try options.double("alpha") ?? 0.5)
     }
-    let linear = try outer.nested("linear") { (options) throws(SearchFault) in
-      let weights = try ["unigram", "bigram", "trigram"].map { (name) throws(SearchFault) in
+    let linear = try outer.nested("linear") { (options) throws(SearchError) in
+      let weights = try ["unigram", "bigram", "trigram"].map { (name) throws(SearchError) in
         try options.double(name + "_lambda") ?? 0
       }
       guard (weights.reduce(0, +) - 1).magnitude <= 0.001 else {
@@ -116,10 +116,10 @@ struct PhraseSuggester {
     return backoff ?? laplace ?? linear ?? .backoff(discount: 0.4)
   }
 
-  func corrections(of text: String, countMax: Int) throws(SearchFault) -> [JSON] {
+  func corrections(of text: String, countMax: Int) throws(SearchError) -> [JSON] {
     let words = try source.tokens(in: text).filter { $0.type != "shingle" && $0.type != "SYNONYM" }
     guard !words.isEmpty, words.count < tokenCountMax else { return [] }
-    let choices = try words.map { (word) throws(SearchFault) in try candidates(for: word.bytes) }
+    let choices = try words.map { (word) throws(SearchError) in try candidates(for: word.bytes) }
     var typed: [Candidate] = []
     var typedScore = 0.0
     for choice in choices {
@@ -130,7 +130,7 @@ struct PhraseSuggester {
     let errorCount =
       errorCountMax >= 1 ? errorCountMax : (errorCountMax * Double(words.count)).rounded()
     var best: [(path: [Candidate], score: Double)] = []
-    func extend(_ path: [Candidate], _ sum: Double, errorsLeft: Double) throws(SearchFault) {
+    func extend(_ path: [Candidate], _ sum: Double, errorsLeft: Double) throws(SearchError) {
       guard path.count < choices.count else {
         guard Math.exp(sum) > least else { return }
         best.insert((path, Math.exp(sum)), at: best.partitionPoint { $0.score >= Math.exp(sum) })
@@ -144,14 +144,14 @@ struct PhraseSuggester {
       }
     }
     try extend([], 0, errorsLeft: max(1, errorCount))
-    return try best.gathered { (path, score) throws(SearchFault) in try option(path, score) }
+    return try best.typedCompactMap { (path, score) throws(SearchError) in try option(path, score) }
   }
 
   /// Returns the typed word followed by its corrections.
-  private func candidates(for word: [UInt8]) throws(SearchFault) -> [Candidate] {
+  private func candidates(for word: [UInt8]) throws(SearchError) -> [Candidate] {
     let count = Double(generators.first?.source.occurrenceCount(of: word) ?? 0)
     var result = [Candidate(term: word, likelihood: typedLikelihood, count: count, isTyped: true)]
-    func filtered(_ term: [UInt8], _ analyzer: Analyzer?) throws(SearchFault) -> [[UInt8]] {
+    func filtered(_ term: [UInt8], _ analyzer: Analyzer?) throws(SearchError) -> [[UInt8]] {
       try analyzer?.tokens(in: String(decoding: term, as: UTF8.self), source.budget).map(\.bytes)
         ?? [term]
     }
@@ -162,12 +162,12 @@ struct PhraseSuggester {
         let least = (frequency * Math.log10(frequency) * 2 / Math.log10(5) + 1).rounded()
         generator.checker.frequencyMin = max(generator.checker.frequencyMin, Float(least))
       }
-      let own = try filtered(word, generator.before).last ?? word
+      let own = try filtered(word, generator.preFilter).last ?? word
       for found in try generator.checker.corrections(
         of: own, in: generator.source, countMax: generator.size)
       {
         let count = Double(generator.source.occurrenceCount(of: found.term))
-        for term in try filtered(found.term, generator.after)
+        for term in try filtered(found.term, generator.postFilter)
         where !result.contains(where: { $0.term == term }) {
           result.append(Candidate(term: term, likelihood: Double(found.score), count: count))
         }
@@ -205,7 +205,7 @@ struct PhraseSuggester {
     }
   }
 
-  private func option(_ path: [Candidate], _ score: Double) throws(SearchFault) -> JSON? {
+  private func option(_ path: [Candidate], _ score: Double) throws(SearchError) -> JSON? {
     let words = path.map { String(decoding: $0.term, as: UTF8.self) }
     let space = String(decoding: separator, as: UTF8.self)
     var option: JSON = ["text": .string(words.joined(separator: space))]
@@ -224,10 +224,10 @@ struct PhraseSuggester {
     parameters.set("suggestion", .string(words.joined(separator: space)))
     let template = collation.query
     let query = try MustacheTemplate.render(template, parameters)
-    let matches = try source.targets.hasAny { (target) throws(SearchFault) in
+    let matches = try source.targets.hasAny { (target) throws(SearchError) in
       let plan = try QueryCompiler(target.index, target.readers, target.compiler.context).compile(
         query)
-      return try target.readers.hasAny { (reader) throws(SearchFault) in
+      return try target.readers.hasAny { (reader) throws(SearchError) in
         try PlanRunner(reader: reader, budget: source.budget).roots(plan).count > 0
       }
     }

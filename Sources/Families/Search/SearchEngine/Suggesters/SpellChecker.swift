@@ -21,7 +21,7 @@ struct SpellChecker {
   private let lengthMin: Int
 
   /// - Parameter options: the options of a `term` suggester or a `direct_generator`.
-  init(_ options: Options) throws(SearchFault) {
+  init(_ options: Options) throws(SearchError) {
     mode = try options.choice("suggest_mode", Mode.self) ?? .missing
     sortsByFrequency = try options.choice("sort", ["score", "frequency"]) == "frequency"
     let measures = ["internal", "damerau_levenshtein", "levenshtein", "jaro_winkler", "ngram"]
@@ -39,7 +39,7 @@ struct SpellChecker {
     lengthMin = try options.int("min_word_length", from: 1) ?? 4
   }
 
-  func corrections(of word: [UInt8], in source: TermSource, countMax: Int) throws(SearchFault)
+  func corrections(of word: [UInt8], in source: TermSource, countMax: Int) throws(SearchError)
     -> [Correction]
   {
     try PlanRunner.poll(source.budget)

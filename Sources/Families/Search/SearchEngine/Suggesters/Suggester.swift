@@ -5,26 +5,26 @@ struct Suggester {
   let runner: SearchRunner
   let hasTypedNames: Bool
 
-  func run(_ json: JSON) throws(SearchFault) -> JSON {
-    try Options.read(json, of: .object("suggest")) { (outer) throws(SearchFault) in
+  func run(_ json: JSON) throws(SearchError) -> JSON {
+    try Options.read(json, of: .object("suggest")) { (outer) throws(SearchError) in
       let standard = try outer.text("text")
       return .object(
-        try outer.rest().map { (member) throws(SearchFault) in
+        try outer.remaining().map { (member) throws(SearchError) in
           try Options.read(member.value, of: .object(member.name)) {
-            (options) throws(SearchFault) in
+            (options) throws(SearchError) in
             try suggestion(member.name, options, standard)
           }
         })
     }
   }
 
-  private func suggestion(_ name: String, _ outer: Options, _ standard: String?) throws(SearchFault)
+  private func suggestion(_ name: String, _ outer: Options, _ standard: String?) throws(SearchError)
     -> JSON.Member
   {
     try outer.unsupported("regex")
     let (own, prefix) = (try outer.text("text"), try outer.text("prefix"))
     guard let kind = ["term", "phrase", "completion"].first(where: outer.has) else {
-      try outer.refuseUnread()
+      try outer.rejectUnread()
       throw .illegalArgument("suggestion [\(name)] needs a type: term, phrase or completion")
     }
     guard let text = prefix ?? own ?? standard else {
@@ -33,9 +33,9 @@ struct Suggester {
     let owner = Options.Owner.custom(kind, type: "parsing_exception") {
       "suggester[\(kind)] doesn't support field [\($0.name)]"
     }
-    let entries = try outer.nested(kind, of: owner) { (options) throws(SearchFault) -> [JSON] in
+    let entries = try outer.nested(kind, of: owner) { (options) throws(SearchError) -> [JSON] in
       guard let field = try options.text("field") else {
-        throw SearchFault("parse_exception", "the required field option is missing")
+        throw SearchError("parse_exception", "the required field option is missing")
       }
       // Candidates come from whole indices, not from each shard.
       try options.hint(.int, "shard_size")
@@ -45,7 +45,7 @@ struct Suggester {
         guard runner.targets.isEmpty else {
           throw .illegalArgument("no mapping found for field [\(field)]")
         }
-        _ = options.rest()
+        _ = options.remaining()
         return []
       }
       switch kind {
@@ -71,10 +71,10 @@ struct Suggester {
   }
 
   private func terms(_ text: String, _ source: TermSource, _ options: Options, _ size: Int)
-    throws(SearchFault) -> [JSON]
+    throws(SearchError) -> [JSON]
   {
     let checker = try SpellChecker(options)
-    return try source.tokens(in: text).map { (token) throws(SearchFault) in
+    return try source.tokens(in: text).map { (token) throws(SearchError) in
       let found = try checker.corrections(of: token.bytes, in: source, countMax: size)
       return Self.entry(
         text, token,
@@ -95,7 +95,7 @@ struct TermSource {
   private(set) var analyzer: Analyzer?
 
   /// - Parameter targets: at least one, each with the field.
-  init(_ name: String, _ targets: [SearchTarget], _ options: Options? = nil) throws(SearchFault) {
+  init(_ name: String, _ targets: [SearchTarget], _ options: Options? = nil) throws(SearchError) {
     guard let first = targets.first, let field = first.index.mapping.field(name) else {
       throw .illegalArgument("no mapping found for field [\(name)]")
     }
@@ -107,7 +107,7 @@ struct TermSource {
   var budget: StatementBudget { targets[0].compiler.context.budget }
   var documentCount: Int { targets.flatMap(\.readers).reduce(0) { $0 + $1.live.count } }
 
-  func tokens(in text: String) throws(SearchFault) -> [AnalyzedToken] {
+  func tokens(in text: String) throws(SearchError) -> [AnalyzedToken] {
     try analyzer?.tokens(in: text, budget) ?? [
       AnalyzedToken(bytes: Array(text.utf8), start: 0, end: text.utf8.count, position: 0)
     ]

@@ -2,7 +2,7 @@ import EngineAPI
 
 extension QueryCompiler {
   /// Compiles `knn`, which finds the documents whose vectors are nearest to the query vector.
-  func nearest(_ options: Options, _ boost: Float) throws(SearchFault) -> Plan {
+  func nearest(_ options: Options, _ boost: Float) throws(SearchError) -> Plan {
     try options.unsupported("query_vector_builder", "inner_hits")
     // Vectors are never quantized, so there is nothing to rescore.
     try options.hint(.object, "rescore_vector")
@@ -19,15 +19,15 @@ extension QueryCompiler {
       throw .illegalArgument("[num_candidates] cannot exceed [10000]")
     }
     guard let field = mapping.field(name) else {
-      throw queryFault(.illegalArgument("field [\(name)] does not exist in the mapping"))
+      throw queryError(.illegalArgument("field [\(name)] does not exist in the mapping"))
     }
     guard field.type == .denseVector else {
-      throw queryFault(
+      throw queryError(
         .illegalArgument("[knn] queries are only supported on [dense_vector] fields"))
     }
     let vector = list.compactMap(\.double).map { Float($0) }
     if let length = field.parameters["dims"]?.int, length != vector.count {
-      throw queryFault(
+      throw queryError(
         .illegalArgument(
           "the query vector has a different dimension [\(vector.count)] than the index vectors "
             + "[\(length)]"))
@@ -40,7 +40,7 @@ extension QueryCompiler {
     for reader in readers {
       guard let index = reader.segment.fields[field.name]?.vectors else { continue }
       let near = try index.nearest(
-        to: vector, count: candidateCount, among: try wantedDocuments(filters, reader),
+        to: vector, count: candidateCount, among: try eligibleDocuments(filters, reader),
         context.budget)
       for (document, closeness) in near where closeness >= least ?? -.infinity {
         found.append((reader.segment.number, document, closeness))
@@ -52,7 +52,7 @@ extension QueryCompiler {
       let score = field.vectorSimilarity.score(closeness) * boost
       matches[segment, default: []].append((document, score))
     }
-    return .known(
+    return .precomputed(
       matches.mapValues { list in
         let sorted = list.sorted { $0.document < $1.document }
         return Matches(sorted.map(\.document), scores: sorted.map(\.score))
@@ -61,10 +61,10 @@ extension QueryCompiler {
 
   /// Returns the live documents that pass all filters. A nested object passes if its root document
   /// does.
-  private func wantedDocuments(_ filters: [Plan], _ reader: SegmentReader) throws(SearchFault)
+  private func eligibleDocuments(_ filters: [Plan], _ reader: SegmentReader) throws(SearchError)
     -> DocumentBits
   {
-    guard !filters.isEmpty || !reader.isWhole else { return reader.live }
+    guard !filters.isEmpty || !reader.hasNoDeletions else { return reader.live }
     var wanted = DocumentBits(noneOf: reader.segment.count)
     let runner = PlanRunner(reader: reader, budget: context.budget)
     let found = try runner.run(

@@ -11,7 +11,7 @@ final class VectorIndex {
   /// `i`.
   let documents: [UInt32]
   private var vectors: VectorSet
-  private var graph = HNSWIndex(linkCountMax: 16, choiceCount: 100)
+  private var graph = HNSWIndex(linkCountMax: 16, candidateCount: 100)
 
   /// - Returns: nil if there are no vectors.
   init?(_ byDocument: [UInt32: [Float]], _ field: Field) {
@@ -24,11 +24,11 @@ final class VectorIndex {
 
   var count: Int { documents.count }
 
-  func vector(at place: Int) -> ArraySlice<Float> { vectors[place] }
+  func vector(at index: Int) -> ArraySlice<Float> { vectors[index] }
 
   subscript(document: UInt32) -> ArraySlice<Float>? {
-    let place = documents.lowerBound(document)
-    return place < count && documents[place] == document ? vectors[place] : nil
+    let index = documents.lowerBound(document)
+    return index < count && documents[index] == document ? vectors[index] : nil
   }
 
   /// Returns the nearest documents, closest first.
@@ -38,7 +38,7 @@ final class VectorIndex {
   ///   - wanted: the documents that are eligible as results.
   func nearest(
     to vector: [Float], count: Int, among wanted: DocumentBits, _ budget: StatementBudget
-  ) throws(SearchFault) -> [(document: UInt32, closeness: Float)] {
+  ) throws(SearchError) -> [(document: UInt32, closeness: Float)] {
     let target = VectorSet.Target(vector)
     if min(self.count, wanted.count) > HNSWIndex.exhaustiveCountMax {
       while graph.count < self.count {
@@ -55,8 +55,8 @@ final class VectorIndex {
     }
     try PlanRunner.poll(budget, taking: max(1024, self.count * 16))
     var all: [(document: UInt32, closeness: Float)] = []
-    for place in documents.indices where wanted[documents[place]] {
-      all.append((documents[place], vectors.closeness(place, to: target)))
+    for index in documents.indices where wanted[documents[index]] {
+      all.append((documents[index], vectors.closeness(index, to: target)))
     }
     all.sort { ($1.closeness, $0.document) < ($0.closeness, $1.document) }
     return Array(all.prefix(count))

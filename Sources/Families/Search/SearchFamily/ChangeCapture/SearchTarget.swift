@@ -34,8 +34,8 @@ struct SearchTarget: ChangeTarget {
 
   func hasData(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Bool {
     _ = try databases.run("POST /\(index(shape))/_refresh", in: family)
-    let answer = try databases.run("GET /\(index(shape))/_count", in: family)
-    guard case .response(let response) = answer, response.status == 200 else { return false }
+    let outcome = try databases.run("GET /\(index(shape))/_count", in: family)
+    guard case .response(let response) = outcome, response.status == 200 else { return false }
     return (try? JSON(parsing: response.body))?["count"] != .number("0")
   }
 
@@ -66,15 +66,15 @@ struct SearchTarget: ChangeTarget {
     }.joined()
   }
 
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
-    let answer = try databases.run("GET /flow-positions/_doc/\(index(shape))", in: family)
-    guard case .response(let response) = answer, response.status == 200,
+  func storedOffset(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
+    let outcome = try databases.run("GET /flow-positions/_doc/\(index(shape))", in: family)
+    guard case .response(let response) = outcome, response.status == 200,
       case .number(let digits)? = (try? JSON(parsing: response.body))?["_source"]?["place"]
     else { return nil }
     return Int(digits)
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
-    .text("PUT /flow-positions/_doc/\(index(shape))\n{\"place\": \(place)}")
+  func saving(offset: Int, _ shape: FlowShape) -> RawStatement {
+    .text("PUT /flow-positions/_doc/\(index(shape))\n{\"place\": \(offset)}")
   }
 }

@@ -26,7 +26,7 @@ final class Coordination {
 
   func start() {
     guard let plan = RequestPlan.make(for: request.request, refuse: finish) else { return }
-    switch plan.venue {
+    switch plan.site {
     case .node: run(plan)
     case .owner(let owner) where owner != node.id && node.state.members[owner] != nil:
       forward(to: owner, plan)
@@ -49,7 +49,7 @@ final class Coordination {
   }
 
   private func readState(_ plan: RequestPlan) {
-    node.askMaster(
+    node.callMaster(
       "cluster:monitor/state", deadline: max(deadline(plan.masterTimeout), network.now),
       handle: { (_, respond: @escaping (Bool?) -> Void) in respond(true) },
       done: { [self] reply in if reply == nil { fail(.masterNotDiscovered) } else { run(plan) } })
@@ -63,7 +63,7 @@ final class Coordination {
     interrupt.setDeferred(wasDeferred)
     guard case .success(.finished(let response)) = step, plan.isHealthCheck, response.status == 408,
       network.now < deadline(plan.timeout)
-    else { return take(step, plan) { [self] in run(plan) } }
+    else { return performStep(step, plan) { [self] in run(plan) } }
     let version = node.state.version + 1
     node.wait(forVersion: version, atMost: deadline(plan.timeout) - network.now) { [self] _ in
       // Elasticsearch's master applies a new state after the other nodes.
@@ -75,12 +75,12 @@ final class Coordination {
 
   /// Sends the messages of a step.
   /// - Parameter next: runs the next pass.
-  private func take(_ result: StepResult, _ plan: RequestPlan, next: @escaping () -> Void) {
+  private func performStep(_ result: StepResult, _ plan: RequestPlan, next: @escaping () -> Void) {
     switch result {
     case .failure(let error): done(.failure(error))
     case .success(.finished(let response)): finish(response)
-    case .success(.ask(let questions)):
-      inParallel(questions, then: next) { question, done in ask(question, plan, done) }
+    case .success(.fetchReplies(let questions)):
+      inParallel(questions, then: next) { shardRequest, done in dispatch(shardRequest, plan, done) }
     case .success(.createIndices(let names)):
       whenWritable(plan) { [self] in
         inParallel(names, then: next) { name, done in create(name, plan, done) }
@@ -110,7 +110,7 @@ final class Coordination {
   private func runOnMaster(_ plan: RequestPlan) {
     let known = Set(node.state.indices.keys)
     let timeout = plan.timeout.milliseconds * Ticks.millisecond
-    node.askMaster(
+    node.callMaster(
       "admin request", deadline: max(deadline(plan.masterTimeout), network.now),
       handle: { [request] (master, respond: @escaping ((StepResult, Bool)?) -> Void) in
         let version = master.state.version
@@ -127,7 +127,7 @@ final class Coordination {
       done: { [self] (reply: (StepResult, Bool)?) in
         guard let (step, isAcknowledged) = reply else { return fail(.masterNotDiscovered) }
         guard case .success(.finished(let response)) = step, response.status == 200 else {
-          return take(step, plan) { [self] in runOnMaster(plan) }
+          return performStep(step, plan) { [self] in runOnMaster(plan) }
         }
         let created = node.state.indices.keys.filter { !known.contains($0) }.sorted()
         awaitShards(of: created, plan) { [self] areActive in
@@ -204,7 +204,7 @@ final class Coordination {
   }
 
   /// Returns the failure that blocks a batch; nil if it can be sent now.
-  private func obstacle(to batch: ShardBatch, _ plan: RequestPlan) -> ClusterFailure? {
+  private func blockingFailure(to batch: ShardBatch, _ plan: RequestPlan) -> ClusterFailure? {
     guard node.master != nil else { return .noMaster }
     guard let shard = node.state[batch.shard], let index = node.state.indices[batch.shard.index]
     else { return nil }
@@ -231,7 +231,7 @@ final class Coordination {
       }
       guard network.now < deadline(plan.timeout) else {
         return giveUp(
-          obstacle(to: batch, plan)
+          blockingFailure(to: batch, plan)
             ?? .unavailable(batch, shortage: nil, timeout: plan.timeout.text))
       }
       node.wait(forVersion: node.state.version + 1, atMost: Ticks.second) { [self] _ in
@@ -239,8 +239,9 @@ final class Coordination {
       }
     }
     let timeout = deadline(plan.timeout) - network.now
-    node.wait(atMost: timeout, until: { [self] in obstacle(to: batch, plan) == nil }) { [self] _ in
-      if let failure = obstacle(to: batch, plan) { return giveUp(failure) }
+    node.wait(atMost: timeout, until: { [self] in blockingFailure(to: batch, plan) == nil }) {
+      [self] _ in
+      if let failure = blockingFailure(to: batch, plan) { return giveUp(failure) }
       guard let primary = node.state[batch.shard]?.primary,
         let index = node.state.indices[batch.shard.index]
       else { return giveUp(.noIndex(batch.shard.index)) }
@@ -257,18 +258,20 @@ final class Coordination {
 
   // MARK: - Reads
 
-  private func ask(_ question: ShardRequest, _ plan: RequestPlan, _ done: @escaping () -> Void) {
-    guard question.isBroadcast else { return askOneCopy(question, plan, done) }
-    let shard = node.state[question.shard]
+  private func dispatch(
+    _ shardRequest: ShardRequest, _ plan: RequestPlan, _ done: @escaping () -> Void
+  ) {
+    guard shardRequest.isBroadcast else { return sendToOneCopy(shardRequest, plan, done) }
+    let shard = node.state[shardRequest.shard]
     var replies: [ShardReply] = []
     func rank(_ reply: ShardReply) -> Int { reply.isPrimary ? -1 : reply.node ?? 0 }
     func record() {
       replies.sort { rank($0) < rank($1) }
-      request.record(replies, for: question)
+      request.record(replies, for: shardRequest)
       done()
     }
     inParallel(shard?.copies ?? [], then: record) { copy, done in
-      send(question, to: copy.node) { reply in
+      send(shardRequest, to: copy.node) { reply in
         if let reply { replies.append(reply) }
         done()
       }
@@ -276,41 +279,43 @@ final class Coordination {
   }
 
   /// Briefly waits for a primary that is starting, as it is right after its node has restarted.
-  private func askOneCopy(
-    _ question: ShardRequest, _ plan: RequestPlan, _ done: @escaping () -> Void
+  private func sendToOneCopy(
+    _ shardRequest: ShardRequest, _ plan: RequestPlan, _ done: @escaping () -> Void
   ) {
-    func isSettled() -> Bool { node.state[question.shard]?.primary?.isStarted != false }
+    func isSettled() -> Bool { node.state[shardRequest.shard]?.primary?.isStarted != false }
     node.wait(atMost: Ticks.second, until: isSettled) { [self] _ in
-      let shard = node.state[question.shard]
+      let shard = node.state[shardRequest.shard]
       let nodes = shard.map { plan.preference.nodes(for: $0, coordinator: node.id) } ?? []
-      askFirst(of: nodes[...], question, done)
+      sendToFirstAvailable(of: nodes[...], shardRequest, done)
     }
   }
 
-  private func askFirst(
-    of nodes: ArraySlice<Int>, _ question: ShardRequest, _ done: @escaping () -> Void
+  private func sendToFirstAvailable(
+    of nodes: ArraySlice<Int>, _ shardRequest: ShardRequest, _ done: @escaping () -> Void
   ) {
     guard let first = nodes.first else {
-      request.record([], for: question)
+      request.record([], for: shardRequest)
       return done()
     }
-    send(question, to: first) { [self] reply in
-      guard let reply else { return askFirst(of: nodes.dropFirst(), question, done) }
-      request.record([reply], for: question)
+    send(shardRequest, to: first) { [self] reply in
+      guard let reply else {
+        return sendToFirstAvailable(of: nodes.dropFirst(), shardRequest, done)
+      }
+      request.record([reply], for: shardRequest)
       done()
     }
   }
 
   /// Each side briefly waits for the other's cluster state, so that both have the same mapping.
   private func send(
-    _ question: ShardRequest, to target: Int, done: @escaping (ShardReply?) -> Void
+    _ shardRequest: ShardRequest, to target: Int, done: @escaping (ShardReply?) -> Void
   ) {
     let version = node.state.version
     node.call(
-      "\(question.action) \(question.shard)", to: target,
+      "\(shardRequest.action) \(shardRequest.shard)", to: target,
       handle: { (holder, respond: @escaping ((ShardReply, Int)?) -> Void) in
         holder.wait(forVersion: version, atMost: Ticks.second) { _ in
-          respond(holder.answer(question).map { ($0, holder.state.version) })
+          respond(holder.handleRead(shardRequest).map { ($0, holder.state.version) })
         }
       },
       done: { [node] (response: (ShardReply, Int)?) in

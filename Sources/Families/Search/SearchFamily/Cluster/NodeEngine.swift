@@ -23,10 +23,10 @@ final class NodeEngine: Engine {
   }
 
   var topics: [Topic] { catalog.asEngine.topics }
-  var recovery: any Snapshot { (stores.first?.asEngine ?? catalog.asEngine).recovery }
+  var recovery: any ViewModel { (stores.first?.asEngine ?? catalog.asEngine).recovery }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
-    try catalog.snapshot(of: topic, arguments: arguments, shards: stores)
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
+    try catalog.viewModel(of: topic, arguments: arguments, shards: stores)
   }
 
   func arguments(of topic: String, after words: [String]) -> [String] {

@@ -68,7 +68,7 @@ extension SearchCluster {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     let state = newestState
     if let name = arguments.first, state.indices[name] == nil {
       throw EngineError(
@@ -76,32 +76,32 @@ extension SearchCluster {
         hint: NearestName.hint(name, among: state.indices.keys.sorted()))
     }
     let present = cluster.present.map(\.id)
-    var rows: [AllocationSnapshot.Row] = []
+    var rows: [AllocationViewModel.Row] = []
     for index in state.sortedIndices where index.name == arguments.first ?? index.name {
       for shard in index.shards {
         rows.append(
-          AllocationSnapshot.Row(
+          AllocationViewModel.Row(
             index: index.name, shard: shard.id.number, term: shard.term,
             copies: present.map { copy(of: shard, on: $0) },
             unassignedCount: index.unassignedCount(of: shard)))
       }
     }
-    return AllocationSnapshot(nodes: present.map { "n\($0 + 1)" }, rows: rows, words: conclusion)
+    return AllocationViewModel(nodes: present.map { "n\($0 + 1)" }, rows: rows, words: conclusion)
   }
 
-  private func copy(of shard: ShardRouting, on node: Int) -> AllocationSnapshot.Copy? {
+  private func copy(of shard: ShardRouting, on node: Int) -> AllocationViewModel.Copy? {
     guard let copy = shard.copy(on: node) else {
       guard shard.inSync.contains(node) else { return nil }
-      return AllocationSnapshot.Copy(role: "in sync", state: "UNASSIGNED")
+      return AllocationViewModel.Copy(role: "in sync", state: "UNASSIGNED")
     }
-    return AllocationSnapshot.Copy(
+    return AllocationViewModel.Copy(
       role: copy.isPrimary ? "primary" : "replica", state: shard.state(of: copy),
       documentCount: nodes[node]?.copies[shard.id]?.store.documentCount)
   }
 }
 
 /// The routing table: one row per shard, and one column per node.
-struct AllocationSnapshot: Snapshot {
+struct AllocationViewModel: ViewModel {
   struct Copy: Equatable {
     var role: String
     var state: String

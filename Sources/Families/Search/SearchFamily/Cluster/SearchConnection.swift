@@ -26,7 +26,7 @@ final class SearchConnection: ClusterConnection {
     last = nil
     let request = DistributedRequest(try parse(pending.statement))
     let node = node
-    pending.patience = 150 * Ticks.second
+    pending.timeout = 150 * Ticks.second
     model.cluster.deliver(pending, to: node) { [weak self, model] in
       guard let process = model.nodes[node] else { return }
       let coordination = Coordination(request, on: process) { result in
@@ -42,7 +42,7 @@ final class SearchConnection: ClusterConnection {
     return try model.emptyCatalog.parse(text: statement.text, words: statement.allWords)
   }
 
-  func why() -> (any Snapshot)? {
+  func why() -> (any ViewModel)? {
     last.flatMap { model.nodes[$0.node]?.catalog.why($0.request, $0.response) }
   }
 

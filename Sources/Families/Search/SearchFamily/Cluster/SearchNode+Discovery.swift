@@ -14,13 +14,14 @@ extension SearchNode {
   }
 
   /// On the leader, returns whether a node has responded recently.
-  func hears(_ node: Int) -> Bool {
-    node == id || duties.heardAt[node].map { network.now - $0 < Self.faultTimeout } ?? false
+  func isResponsive(_ node: Int) -> Bool {
+    node == id
+      || masterState.lastResponseAt[node].map { network.now - $0 < Self.faultTimeout } ?? false
   }
 
   var hasQuorum: Bool {
     let voters = voters.nodes
-    return 2 * voters.count(where: hears) > voters.count
+    return 2 * voters.count(where: isResponsive) > voters.count
   }
 
   private var peers: [Int] { cluster.present.map(\.id).filter { $0 != id } }
@@ -71,9 +72,9 @@ extension SearchNode {
   /// Joins that arrive together are published together, so that a restart moves no primary.
   private func admit(_ node: Int, incarnation: Int) {
     guard leader == id else { return }
-    duties.heardAt[node] = network.now
-    duties.tasks.append(MasterTask(editState: { $0.join(node, incarnation: incarnation) }))
-    duties.heldUntil = network.now + 2 * Ticks.millisecond
+    masterState.lastResponseAt[node] = network.now
+    masterState.tasks.append(MasterTask(editState: { $0.join(node, incarnation: incarnation) }))
+    masterState.heldUntil = network.now + 2 * Ticks.millisecond
     network.after(3 * Ticks.millisecond, on: id) { [self] in runTasks() }
   }
 
@@ -81,7 +82,7 @@ extension SearchNode {
     let hasQuorum = hasQuorum
     for peer in peers {
       guard !isRefused(by: peer) else {
-        duties.heardAt[peer] = nil
+        masterState.lastResponseAt[peer] = nil
         continue
       }
       network.request(
@@ -92,14 +93,14 @@ extension SearchNode {
           follower.wakeWaiters()
           return true
         },
-        receive: { [self] (_: Bool) in duties.heardAt[peer] = network.now })
+        receive: { [self] (_: Bool) in masterState.lastResponseAt[peer] = network.now })
     }
   }
 
   /// A closed connection reveals a failure without any timeout.
   func disconnected(from node: Int) {
     if leader == id {
-      duties.heardAt[node] = nil
+      masterState.lastResponseAt[node] = nil
       submit(MasterTask())
     } else if leader == node {
       model.raft.suspectLeader(at: id, electionAfter: Self.faultTimeout)

@@ -12,43 +12,47 @@ struct MasterTask {
 }
 
 /// The in-memory state of the elected master.
-struct MasterDuties {
+struct MasterState {
   var tasks: [MasterTask] = []
   var isPublishing = false
   var isChangingVoters = false
   var heldUntil: Tick = 0
   /// The time of each node's last response. `leftAt` is the time at which each node left.
-  var heardAt: [Int: Tick] = [:]
+  var lastResponseAt: [Int: Tick] = [:]
   var leftAt: [Int: Tick] = [:]
 }
 
 /// The master computes one new cluster state at a time, and publishes it through Raft.
 extension SearchNode {
-  var isIdle: Bool { duties.tasks.isEmpty && !duties.isPublishing && !duties.isChangingVoters }
+  var isIdle: Bool {
+    masterState.tasks.isEmpty && !masterState.isPublishing && !masterState.isChangingVoters
+  }
 
-  func assumeMasterDuties() {
+  func becomeMaster() {
     for node in cluster.nodes {
-      (duties.heardAt[node.id], duties.leftAt[node.id]) = (network.now, network.now)
+      (masterState.lastResponseAt[node.id], masterState.leftAt[node.id]) = (
+        network.now, network.now
+      )
     }
     // The previous master has already been silent for a whole timeout.
     if let previousLeader {
-      duties.heardAt[previousLeader] = network.now - Self.faultTimeout + Ticks.second
+      masterState.lastResponseAt[previousLeader] = network.now - Self.faultTimeout + Ticks.second
     }
     let outer = network.activity
     network.activity = nil
     checkFollowers()
     network.activity = outer
-    duties.tasks.append(MasterTask())
+    masterState.tasks.append(MasterTask())
   }
 
   /// Runs once a second on the leader.
-  func performMasterDuties() {
+  func runMasterChecks() {
     checkFollowers()
     guard master == id else { return runTasks() }
     let isDue =
-      !state.nodes.allSatisfy(hears)
+      !state.nodes.allSatisfy(isResponsive)
       || state.indices.values.contains { $0.shards.contains { !$0.departed.isEmpty } }
-    if isDue, duties.tasks.isEmpty { duties.tasks.append(MasterTask()) }
+    if isDue, masterState.tasks.isEmpty { masterState.tasks.append(MasterTask()) }
     runTasks()
     runDueLifecycles {}
   }
@@ -74,7 +78,7 @@ extension SearchNode {
     Coordination(DistributedRequest(step.request), on: self) { [self] result in
       var remaining = steps.dropFirst()
       if case .success(let response) = result, response.status >= 400 {
-        catalog.noteLifecycleFailure(response, of: step.index)
+        catalog.recordLifecycleFailure(response, of: step.index)
         remaining = remaining.drop { $0.index == step.index }
       }
       network.after(0, on: id) { [self, remaining] in runLifecycle(remaining, done: done) }
@@ -82,7 +86,7 @@ extension SearchNode {
   }
 
   func submit(_ task: MasterTask) {
-    duties.tasks.append(task)
+    masterState.tasks.append(task)
     runTasks()
   }
 
@@ -96,15 +100,16 @@ extension SearchNode {
   }
 
   func runTasks() {
-    while !isStopped, !duties.isPublishing, let first = duties.tasks.first {
+    while !isStopped, !masterState.isPublishing, let first = masterState.tasks.first {
       guard leader == id else {
-        duties.tasks.removeFirst().done(false)
+        masterState.tasks.removeFirst().done(false)
         continue
       }
-      guard model.raft.isReadyLeader(id), network.now >= duties.heldUntil else { return }
-      let count = first.editCatalog == nil ? duties.tasks.prefix { $0.editCatalog == nil }.count : 1
-      let batch = Array(duties.tasks.prefix(count))
-      duties.tasks.removeFirst(count)
+      guard model.raft.isReadyLeader(id), network.now >= masterState.heldUntil else { return }
+      let count =
+        first.editCatalog == nil ? masterState.tasks.prefix { $0.editCatalog == nil }.count : 1
+      let batch = Array(masterState.tasks.prefix(count))
+      masterState.tasks.removeFirst(count)
       publish(batch)
     }
     updateVoters()
@@ -132,10 +137,10 @@ extension SearchNode {
       return
     }
     next.version += 1
-    duties.isPublishing = true
+    masterState.isPublishing = true
     let record = Self.record(metadata, next, since: state)
     model.raft.propose(record, at: id, timeout: Self.faultTimeout) { [self] verdict in
-      duties.isPublishing = false
+      masterState.isPublishing = false
       for task in batch { task.done(verdict == .applied(index: stateIndex)) }
       runTasks()
     }
@@ -143,17 +148,17 @@ extension SearchNode {
 
   private func reroute(_ next: inout ClusterState, _ catalog: NodeCatalog) {
     if hasQuorum {
-      for node in next.nodes where !hears(node) { next.remove(node) }
+      for node in next.nodes where !isResponsive(node) { next.remove(node) }
     }
-    for node in state.nodes { duties.leftAt[node] = network.now }
-    let absences = duties.leftAt.mapValues { (network.now - $0) / Ticks.millisecond }
+    for node in state.nodes { masterState.leftAt[node] = network.now }
+    let absences = masterState.leftAt.mapValues { (network.now - $0) / Ticks.millisecond }
     var allocator = ShardAllocator(catalog, absentMilliseconds: absences)
     allocator.reroute(&next)
   }
 
   /// Adds the nodes that have joined to the voters, and removes the retired ones.
   private func updateVoters() {
-    guard !isStopped, !duties.isChangingVoters, model.raft.isReadyLeader(id) else { return }
+    guard !isStopped, !masterState.isChangingVoters, model.raft.isReadyLeader(id) else { return }
     let change: MembershipChange
     let voters = voters
     if let node = state.nodes.first(where: { !voters.contains($0) }) {
@@ -163,9 +168,9 @@ extension SearchNode {
     } else {
       return
     }
-    duties.isChangingVoters = true
+    masterState.isChangingVoters = true
     model.raft.propose(change, at: id, timeout: Self.faultTimeout) { [self] _ in
-      duties.isChangingVoters = false
+      masterState.isChangingVoters = false
     }
   }
 

@@ -27,22 +27,22 @@ extension SearchNode {
   ) {
     guard copy.group === group, let shard = state[batch.shard] else { return respond(nil) }
     var batch = batch
-    let before = copy.store.next
+    let before = copy.store.nextSequenceNumber
     let result = cluster.attempt(on: id) { () throws(EngineError) -> JSON? in
       try copy.store.perform(&batch, term: group.term, with: catalog)
     }
     guard let additions = result else { return }
-    if copy.store.next != before { cluster.changes += 1 }
+    if copy.store.nextSequenceNumber != before { cluster.changes += 1 }
     guard let fields = additions else {
       group.writes.append(
         ReplicationGroup.Write(
-          batch: batch, end: copy.store.next,
+          batch: batch, end: copy.store.nextSequenceNumber,
           targets: requiredNodes(shard, group).filter { group.replicas[$0] != nil },
           startedAt: network.now, respond: respond))
       return replicate(copy)
     }
     if let update, update.position == batch.doneCount, update.fields == fields {
-      batch.skip(update.failure ?? .mappingNotUpdated(batch.shard))
+      batch.failNext(update.failure ?? .mappingNotUpdated(batch.shard))
       return perform(batch, on: copy, group, after: nil, respond)
     }
     editMetadata(
@@ -63,7 +63,7 @@ extension SearchNode {
   /// Retries after a new cluster state, and once a second.
   func resume(_ copy: ShardCopy) {
     guard let group = copy.group else { return }
-    for replica in group.replicas.values { replica.isResting = false }
+    for replica in group.replicas.values { replica.isBackingOff = false }
     replicate(copy)
     // Without a master, the outcome of a write that lacks a replica cannot be decided.
     while master == nil, let first = group.writes.first,
@@ -90,7 +90,7 @@ extension SearchNode {
       if !other.isStarted, let start = replica.startsAt, replica.matched ?? -1 >= start {
         report(other.node, startedAs: other.id, of: copy, group)
       }
-      if !replica.isBusy, !replica.isResting, replica.matched != copy.store.next {
+      if !replica.isBusy, !replica.isBackingOff, replica.matched != copy.store.nextSequenceNumber {
         send(to: other, replica, from: copy, group)
       }
     }
@@ -105,7 +105,8 @@ extension SearchNode {
     for node in required where group.replicas[node] == nil {
       report(node, startedAs: nil, of: copy, group)
     }
-    let checkpoint = required.map { group.replicas[$0]?.matched ?? -1 }.min() ?? copy.store.next
+    let checkpoint =
+      required.map { group.replicas[$0]?.matched ?? -1 }.min() ?? copy.store.nextSequenceNumber
     while let first = group.writes.first, first.end <= checkpoint {
       var write = group.writes.removeFirst()
       let count = write.targets.count(where: { group.replicas[$0]?.matched ?? -1 >= first.end })
@@ -163,12 +164,12 @@ extension SearchNode {
         replica.isBusy = false
         switch reply {
         case .stored(let position)?:
-          (replica.position, replica.matched) = (position, position.next)
-          if replica.startsAt == nil { replica.startsAt = copy.store.next }
+          (replica.position, replica.matched) = (position, position.nextSequenceNumber)
+          if replica.startsAt == nil { replica.startsAt = copy.store.nextSequenceNumber }
         case .mismatch(let position)?: (replica.position, replica.matched) = (position, nil)
-        case .rejected?: replica.isResting = true
+        case .rejected?: replica.isBackingOff = true
         case nil:
-          replica.isResting = true
+          replica.isBackingOff = true
           replica.hasFailed = !group.writes.isEmpty
         }
         if copy.group === group { replicate(copy) }

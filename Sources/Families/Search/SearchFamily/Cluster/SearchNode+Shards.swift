@@ -61,9 +61,9 @@ extension SearchNode {
   }
 
   /// - Returns: nil unless the node has a started copy.
-  func answer(_ request: ShardRequest) -> ShardReply? {
+  func handleRead(_ request: ShardRequest) -> ShardReply? {
     guard let own = state[request.shard]?.copy(on: id), own.isStarted,
-      var reply = copies[request.shard]?.store.answer(request)
+      var reply = copies[request.shard]?.store.reply(request)
     else { return nil }
     (reply.node, reply.isPrimary) = (id, own.isPrimary)
     return reply

@@ -10,7 +10,7 @@ struct TransportCall {
   let transmit: () -> Void
   let fail: () -> Void
   var sentAt: Tick
-  var heardAt: Tick
+  var lastResponseAt: Tick
 }
 
 /// Node-to-node requests with TCP-like semantics: lost messages are retransmitted, and each request
@@ -46,7 +46,7 @@ extension SearchNode {
       guard first == node.incarnation else { return respond(nil) }
       if let response { return respond(response) }
       network.send("heartbeat keepalive", from: receiver, to: id) { [self] in
-        calls[number]?.heardAt = network.now
+        calls[number]?.lastResponseAt = network.now
       }
     }
     func transmit() {
@@ -57,7 +57,7 @@ extension SearchNode {
     }
     calls[number] = TransportCall(
       receiver: receiver, isToMaster: isToMaster, transmit: transmit, fail: { finish(nil) },
-      sentAt: network.now, heardAt: network.now)
+      sentAt: network.now, lastResponseAt: network.now)
     transmit()
   }
 
@@ -67,7 +67,7 @@ extension SearchNode {
   }
 
   func retransmit() {
-    failCalls { network.now - $0.heardAt >= Self.faultTimeout }
+    failCalls { network.now - $0.lastResponseAt >= Self.faultTimeout }
     for number in calls.keys.sorted() {
       guard let call = calls[number], network.now - call.sentAt >= Ticks.second / 2 else {
         continue
@@ -99,7 +99,7 @@ extension SearchNode {
   /// - Parameters:
   ///   - deadline: the time at which to stop waiting for a master.
   ///   - done: called with nil if no master was found.
-  func askMaster<Reply>(
+  func callMaster<Reply>(
     _ verb: String, deadline: Tick,
     handle: @escaping (SearchNode, @escaping (Reply?) -> Void) -> Void,
     done: @escaping (Reply?) -> Void
@@ -112,7 +112,7 @@ extension SearchNode {
       }
       guard network.now < deadline else { return done(nil) }
       network.after(Ticks.second / 4, on: id) { [self] in
-        askMaster(verb, deadline: deadline, handle: handle, done: done)
+        callMaster(verb, deadline: deadline, handle: handle, done: done)
       }
     }
     wait(atMost: deadline - network.now, until: { [self] in master != nil }) { [self] _ in
@@ -132,7 +132,7 @@ extension SearchNode {
     _ verb: String, deadline: Tick, edit: @escaping (NodeCatalog, ClusterView) -> Reply,
     done: @escaping (Reply?) -> Void
   ) {
-    askMaster(
+    callMaster(
       verb, deadline: deadline,
       handle: { node, respond in node.submit(edit: edit, done: respond) }, done: done)
   }

@@ -33,7 +33,7 @@ final class SearchNode {
   /// Whether the leader reported that it can reach a majority.
   var leaderHasQuorum = true
   var nextJoinAt = 0
-  var duties = MasterDuties()
+  var masterState = MasterState()
 
   var copies: [ShardID: ShardCopy] = [:]
   /// The folders of the shard copies on the disk, including unassigned ones.
@@ -63,21 +63,21 @@ final class SearchNode {
 
   func stop() {
     isStopped = true
-    (calls, waiters, duties, copies) = ([:], [], MasterDuties(), [:])
+    (calls, waiters, masterState, copies) = ([:], [], MasterState(), [:])
   }
 
   private func tick() {
     retransmit()
     if let leader, isRefused(by: leader) { disconnected(from: leader) }
     discover()
-    if leader == id { performMasterDuties() }
+    if leader == id { runMasterChecks() }
     for copy in sortedCopies { resume(copy) }
     wakeWaiters()
   }
 
   var view: ClusterView {
     var view = ClusterView()
-    (view.state, view.master, view.pendingTaskCount) = (state, master, duties.tasks.count)
+    (view.state, view.master, view.pendingTaskCount) = (state, master, masterState.tasks.count)
     for node in state.nodes {
       let address = cluster.address(of: node)
       view.addresses[node] = (address.host, address.port)
@@ -128,13 +128,13 @@ final class SearchNode {
   /// - Returns: false for an entry that was computed from an outdated state, and has no effect.
   @discardableResult
   private func read(_ record: [UInt8], isSnapshot: Bool) throws(EngineError) -> Bool {
-    do throws(RecordFault) {
+    do throws(RecordError) {
       var isCurrent = true
-      try RecordReader.read(record) { (reader) throws(RecordFault) in
+      try RecordReader.read(record) { (reader) throws(RecordError) in
         let base: Int = try reader.number()
         isCurrent = isSnapshot || base == state.version
         guard isCurrent else {
-          _ = reader.rest()
+          _ = reader.remainingBytes()
           return
         }
         try catalog.apply(try reader.array())
@@ -185,7 +185,7 @@ extension SearchNode: RaftStateMachine {
     if leader != old {
       if let old { previousLeader = old }
       leaderHasQuorum = true
-      if leader == id { assumeMasterDuties() }
+      if leader == id { becomeMaster() }
       failCalls { $0.isToMaster && $0.receiver != leader }
       join()
     }

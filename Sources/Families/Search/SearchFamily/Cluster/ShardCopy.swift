@@ -27,7 +27,7 @@ final class ReplicationGroup {
     var startsAt: Int64?
     var isBusy = false
     /// The replica rejected a message. The retry waits for a new cluster state or for one second.
-    var isResting = false
+    var isBackingOff = false
     var hasFailed = false
 
     init(assignment: Int) { self.assignment = assignment }

@@ -5,7 +5,7 @@ import Storage
 extension Broker {
   /// Syncs every partition file, writes the broker's state, and truncates the WAL before it.
   func checkpoint() throws(StorageError) {
-    try heal()
+    try rollBackFailedWrite()
     try log.sync()
     try syncFiles()
     for topic in topicsByNumber.values {
@@ -18,7 +18,7 @@ extension Broker {
 
   /// Runs an automatic checkpoint. If the disk fails, it is postponed until more data has been
   /// written.
-  func checkpointQuietly() {
+  func checkpointAutomatically() {
     do throws(StorageError) { try checkpoint() } catch {
       log.postponeCheckpoint()
       directSizeBytes = 0
@@ -33,13 +33,13 @@ extension Broker {
         for partition in topic.partitions {
           try partition.sync()
           partition.saveIndex(of: partition.active)
-          hasNewNames = hasNewNames || partition.hasNewName
+          hasNewNames = hasNewNames || partition.hasUnsyncedName
         }
       }
       guard hasNewNames else { return }
       try environment.disk.syncNames()
       for topic in topicsByNumber.values {
-        for partition in topic.partitions { partition.hasNewName = false }
+        for partition in topic.partitions { partition.hasUnsyncedName = false }
       }
     }
   }
@@ -53,7 +53,7 @@ extension Broker {
     for topic in topicsByNumber.values.sorted(by: { $0.number < $1.number }) {
       if !topic.isInternal { try add(.topicCreated(topic.record)) }
       for partition in topic.partitions where !partition.isUntouched {
-        try add(.restored(partition.place, partition.state))
+        try add(.restored(partition.id, partition.state))
       }
     }
   }
@@ -62,9 +62,9 @@ extension Broker {
   func seal(_ partition: PartitionLog) throws(EngineError) {
     do throws(DiskError) {
       try partition.sync()
-      if partition.hasNewName {
+      if partition.hasUnsyncedName {
         try partition.disk.syncNames()
-        partition.hasNewName = false
+        partition.hasUnsyncedName = false
       }
     } catch { throw .storage(.device(error)) }
     partition.saveIndex(of: partition.active)

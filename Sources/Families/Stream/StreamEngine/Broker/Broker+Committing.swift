@@ -16,20 +16,21 @@ extension Broker {
     for change in set.changes { change.encode(to: &payload) }
     let due = partitionsDueForSync(set)
     do throws(StorageError) {
-      try heal()
-      try isSynced || !set.isOnlyRecords || !due.isEmpty
+      try rollBackFailedWrite()
+      try isSynced || !set.hasOnlyRecords || !due.isEmpty
         ? writeSynced(payload) : writeBuffered(payload)
     } catch { throw .storage(error) }
     for change in set.changes { try apply(change, set) }
     for partition in due where partition.unsyncedSizeBytes == 0 { partition.unflushedCount = 0 }
     changeCount += 1
-    if log.isCheckpointDue { checkpointQuietly() }
+    if log.isCheckpointDue { checkpointAutomatically() }
   }
 
   /// Returns the partitions that reach their `flush.messages` limit with the records in `set`.
   private func partitionsDueForSync(_ set: ChangeSet) -> [PartitionLog] {
     set.changes.compactMap { change in
-      guard case .appended(let place, let batch) = change, let partition = partition(at: place),
+      guard case .appended(let partitionID, let batch) = change,
+        let partition = partition(at: partitionID),
         partition.settings.flushCount < .max,
         let header = batch.withUnsafeBytes({ BatchHeader($0) }),
         partition.unflushedCount + Int64(header.recordCount) >= partition.settings.flushCount
@@ -43,9 +44,9 @@ extension Broker {
     if log.unsyncedRecordCount > 0 { try log.sync() }
     log.append(payload)
     do throws(StorageError) { try log.sync() } catch {
-      isRollBackDue = true
+      needsRollback = true
       let cause = error
-      do throws(StorageError) { try heal() } catch {
+      do throws(StorageError) { try rollBackFailedWrite() } catch {
         // The rollback is retried before the next change.
       }
       throw cause
@@ -62,10 +63,10 @@ extension Broker {
   }
 
   /// Removes a failed record from the WAL before anything is appended after it.
-  func heal() throws(StorageError) {
-    guard isRollBackDue else { return }
+  func rollBackFailedWrite() throws(StorageError) {
+    guard needsRollback else { return }
     try log.rollBackToDurable()
-    isRollBackDue = false
+    needsRollback = false
   }
 
   /// Appends a large batch directly to its partition file, bypassing the WAL to avoid writing it
@@ -79,68 +80,70 @@ extension Broker {
     } catch { throw .storage(.device(error)) }
     changeCount += 1
     directSizeBytes += header.sizeBytes
-    grown.insert(partition.place)
-    if partition.segments[0] === partition.active { noteExpiry(of: partition) }
+    appendedPartitions.insert(partition.id)
+    if partition.segments[0] === partition.active { scheduleExpiry(of: partition) }
     member?.didAppend(to: partition, from: header.baseOffset)
-    if directSizeBytes > Self.directSizeBytesMax { checkpointQuietly() }
+    if directSizeBytes > Self.directSizeBytesMax { checkpointAutomatically() }
   }
 
   // MARK: - Applying
 
   private func apply(_ change: Change, _ set: ChangeSet) throws(EngineError) {
     switch change {
-    case .appended(let place, let batch):
-      guard let partition = partition(at: place) else { return }
-      grown.insert(place)
-      defer { if partition.segments[0] === partition.active { noteExpiry(of: partition) } }
+    case .appended(let partitionID, let batch):
+      guard let partition = partition(at: partitionID) else { return }
+      appendedPartitions.insert(partitionID)
+      defer { if partition.segments[0] === partition.active { scheduleExpiry(of: partition) } }
       let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
         guard let header = BatchHeader(bytes) else { return .success(()) }
         partition.accept(bytes, header)
         if let member { return .success(member.didAppend(to: partition, from: header.baseOffset)) }
-        do throws(EngineError) { return .success(try note(bytes, header, in: place)) } catch {
+        do throws(EngineError) {
+          return .success(try applyInternalBatch(bytes, header, in: partitionID))
+        } catch {
           return .failure(error)
         }
       }
       try result.get()
     case .topicCreated(let record): register(set.newTopics[record.number] ?? topic(record))
     case .topicConfigured(let number, _):
-      applyPlain(change)
-      for partition in topicsByNumber[number]?.partitions ?? [] { noteExpiry(of: partition) }
+      applyMetadataChange(change)
+      for partition in topicsByNumber[number]?.partitions ?? [] { scheduleExpiry(of: partition) }
       expiryOutdatedMilliseconds = now
     case .brokerConfigured:
-      applyPlain(change)
+      applyMetadataChange(change)
       updateEarliestExpiry()
     case .topicDeleted(let number):
       guard let topic = unregister(number) else { return }
       removeFiles(of: topic.partitions.map { ($0, $0.segments) })
-    case .replaced(let place, let list):
-      guard let partition = partition(at: place) else { return }
+    case .replaced(let partitionID, let list):
+      guard let partition = partition(at: partitionID) else { return }
       removeFiles(of: [(partition, partition.replace(with: list))])
-    default: applyPlain(change)
+    default: applyMetadataChange(change)
     }
   }
 
   /// Applies the changes that are handled identically at commit time and during WAL replay.
-  func applyPlain(_ change: Change) {
+  func applyMetadataChange(_ change: Change) {
     switch change {
     case .topicConfigured(let number, let changes):
       topicsByNumber[number]?.configure(changes, defaults: topicDefaults)
     case .partitionsAdded(let number, let count): topicsByNumber[number]?.grow(to: count)
     case .brokerConfigured(let changes): configure(changes)
-    case .rolled(let place, _): partition(at: place)?.roll()
-    case .producerSet(let place, let producerID, let entry):
-      partition(at: place)?.producers.set(producerID, entry)
+    case .rolled(let partitionID, _): partition(at: partitionID)?.roll()
+    case .producerSet(let partitionID, let producerID, let entry):
+      partition(at: partitionID)?.producers.set(producerID, entry)
     case .producerIDs(let next): reserveProducerIDs(before: next)
     case .defined(let name, let statement): define(name, as: statement)
     case .topicCreated, .topicDeleted, .appended, .replaced, .restored: break
     }
   }
 
-  func partition(at place: LogPlace) -> PartitionLog? {
-    guard let topic = topicsByNumber[place.topicNumber],
-      topic.partitions.indices.contains(place.partition)
+  func partition(at partitionID: PartitionID) -> PartitionLog? {
+    guard let topic = topicsByNumber[partitionID.topicNumber],
+      topic.partitions.indices.contains(partitionID.partition)
     else { return nil }
-    return topic.partitions[place.partition]
+    return topic.partitions[partitionID.partition]
   }
 
   func topic(_ record: Change.TopicRecord) -> StreamTopic {
@@ -160,14 +163,14 @@ extension Broker {
   }
 
   /// Updates group and transaction state from a batch appended to an internal topic.
-  private func note(
-    _ batch: UnsafeRawBufferPointer, _ header: BatchHeader, in place: LogPlace
+  private func applyInternalBatch(
+    _ batch: UnsafeRawBufferPointer, _ header: BatchHeader, in partitionID: PartitionID
   ) throws(EngineError) {
-    switch place.topicNumber {
+    switch partitionID.topicNumber {
     case 0:
-      try groups.note(batch, header)
-      noteOffsets()
-    case 1: try transactions.note(batch, header)
+      try groups.apply(batch, header)
+      scheduleOffsetExpiry()
+    case 1: try transactions.apply(batch, header)
     default: break
     }
   }
@@ -183,16 +186,18 @@ extension Broker {
 
   func readInternalTopic(_ partition: PartitionLog) throws(EngineError) {
     try partition.visitBatches(from: partition.startOffset) { (batch, header) throws(EngineError) in
-      try note(batch, header, in: partition.place)
+      try applyInternalBatch(batch, header, in: partition.id)
       return true
     }
   }
 
   /// Applies a batch that another broker has appended to an internal topic.
-  func noteInternal(_ batch: [UInt8], in place: LogPlace) throws(EngineError) {
+  func applyReplicatedBatch(_ batch: [UInt8], in partitionID: PartitionID) throws(EngineError) {
     let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
       guard let header = BatchHeader(bytes) else { return .success(()) }
-      do throws(EngineError) { return .success(try note(bytes, header, in: place)) } catch {
+      do throws(EngineError) {
+        return .success(try applyInternalBatch(bytes, header, in: partitionID))
+      } catch {
         return .failure(error)
       }
     }

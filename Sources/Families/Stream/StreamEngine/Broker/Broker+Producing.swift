@@ -8,7 +8,7 @@ struct ProducerIdentity: Equatable, Sendable {
 }
 
 /// Records to append to one partition, with their batch attributes.
-struct Outgoing {
+struct OutgoingBatch {
   var messages: [Message]
   /// The producer's identity; nil if the producer is not idempotent.
   var producer: ProducerIdentity?
@@ -18,7 +18,7 @@ struct Outgoing {
 }
 
 /// The partition and offsets assigned to a batch.
-struct Placement: Equatable {
+struct AppendResult: Equatable {
   var partition: Int
   var baseOffset: Int64
   var lastOffset: Int64
@@ -31,7 +31,7 @@ struct Placement: Equatable {
 /// **Source:** Kafka's `LogValidator` and `UnifiedLog.analyzeAndValidateRecords`.
 extension PartitionLog {
   func checkRecord(hasKey: Bool, timestamp: Int64, now: Int64) throws(EngineError) {
-    guard place.topicNumber >= StreamTopic.firstNumber else { throw .readOnlyInternalTopic }
+    guard id.topicNumber >= StreamTopic.firstNumber else { throw .readOnlyInternalTopic }
     guard hasKey || !settings.isCompacted else {
       throw .kafka(
         "InvalidRecordException", .constraint,
@@ -54,10 +54,13 @@ extension Broker {
   static let directBatchSizeBytes = 64 << 10
 
   /// Builds a record batch for a partition.
-  func batch(_ outgoing: Outgoing, for partition: PartitionLog) throws(EngineError) -> [UInt8] {
+  func batch(_ outgoing: OutgoingBatch, for partition: PartitionLog) throws(EngineError) -> [UInt8]
+  {
     let settings = partition.settings
     var builder = BatchBuilder(
-      capacity: outgoing.messages.reduce(BatchHeader.headSizeBytes + 64) { $0 + $1.sizeBytes + 16 })
+      capacity: outgoing.messages.reduce(BatchHeader.headerSizeBytes + 64) {
+        $0 + $1.sizeBytes + 16
+      })
     for var message in outgoing.messages {
       try partition.checkRecord(hasKey: message.key != nil, timestamp: message.timestamp, now: now)
       if settings.usesAppendTime { message.timestamp = now }
@@ -80,8 +83,8 @@ extension Broker {
   /// Adds a batch to a statement's change set.
   /// - Returns: the offsets that the batch will get, or its existing offsets if it is a duplicate.
   func stage(
-    _ outgoing: Outgoing, for partition: PartitionLog, in set: inout ChangeSet
-  ) throws(EngineError) -> Placement {
+    _ outgoing: OutgoingBatch, for partition: PartitionLog, in set: inout ChangeSet
+  ) throws(EngineError) -> AppendResult {
     try partition.checkLeader()
     let batch = try batch(outgoing, for: partition)
     guard let header = batch.withUnsafeBytes({ BatchHeader($0) }) else {
@@ -91,13 +94,13 @@ extension Broker {
       case .duplicate(let offset) = try partition.producers.verdict(
         on: header, in: partition.name)
     {
-      return Placement(
-        partition: partition.place.partition, baseOffset: offset,
+      return AppendResult(
+        partition: partition.id.partition, baseOffset: offset,
         lastOffset: offset + Int64(header.lastOffsetDelta), isDuplicate: true)
     }
     try stage(batch, header, for: partition, in: &set)
-    return Placement(
-      partition: partition.place.partition, baseOffset: header.baseOffset,
+    return AppendResult(
+      partition: partition.id.partition, baseOffset: header.baseOffset,
       lastOffset: header.lastOffset)
   }
 
@@ -117,10 +120,10 @@ extension Broker {
     do throws(DiskError) { try partition.prepare() } catch { throw .storage(.device(error)) }
     if partition.needsRoll(adding: batch.count, timestamp: header.maxTimestamp) {
       try seal(partition)
-      set.add(.rolled(partition.place, closed: partition.active.summary))
-      (partition.replica?.broker?.broker ?? self).rolled.append(partition.place)
+      set.add(.rolled(partition.id, closed: partition.active.summary))
+      (partition.replica?.broker?.broker ?? self).rolledPartitions.append(partition.id)
     }
-    set.add(.appended(partition.place, batch))
+    set.add(.appended(partition.id, batch))
   }
 
   /// Stages broker-generated records for an internal topic.

@@ -16,7 +16,7 @@ extension Broker {
     recovery.checkpointFile = checkpoint?.fileName
     var changes: [Change] = []
     for record in records {
-      do throws(RecordFault) { changes += try Change.all(in: record) } catch {
+      do throws(RecordError) { changes += try Change.all(in: record) } catch {
         throw .damaged(file: "\(Self.logPrefix) log", offset: error.offset, reason: error.reason)
       }
     }
@@ -25,22 +25,22 @@ extension Broker {
     }
     let gone = Set(deleted)
     // Skip changes to topics that are deleted later in the WAL, because their files are gone.
-    for change in changes where !change.isAbout(gone) { try redo(change, names) }
+    for change in changes where !change.affects(gone) { try redo(change, names) }
     for topic in topicsByNumber.values.sorted(by: { $0.number < $1.number }) {
       for partition in topic.partitions { try partition.recover(names) }
       recovery.recordCount += topic.partitions.reduce(0) { $0 + $1.recordCount }
     }
     recovery.topicCount = topics.count - StreamTopic.firstNumber
-    removeStrangers(names)
+    removeOrphanedFiles(names)
   }
 
   private func redo(_ change: Change, _ names: Set<String>) throws(StorageError) {
     switch change {
     case .topicCreated(let record): register(topic(record))
     case .topicDeleted(let number): _ = unregister(number)
-    case .restored(let place, let state): partition(at: place)?.restore(state)
-    case .appended(let place, let batch):
-      guard let partition = partition(at: place) else { return }
+    case .restored(let partitionID, let state): partition(at: partitionID)?.restore(state)
+    case .appended(let partitionID, let batch):
+      guard let partition = partition(at: partitionID) else { return }
       try partition.recover(names)
       batch.withUnsafeBytes { bytes in
         guard let header = BatchHeader(bytes), header.baseOffset >= partition.endOffset else {
@@ -48,22 +48,22 @@ extension Broker {
         }
         partition.accept(bytes, header)
       }
-    case .rolled(let place, let closed):
-      guard let partition = partition(at: place) else { return }
+    case .rolled(let partitionID, let closed):
+      guard let partition = partition(at: partitionID) else { return }
       try partition.recover(names)
-      try partition.rollAgain(closed, names)
-    case .replaced(let place, let list):
-      guard let partition = partition(at: place) else { return }
+      try partition.replayRoll(closed, names)
+    case .replaced(let partitionID, let list):
+      guard let partition = partition(at: partitionID) else { return }
       _ = partition.replace(with: list)
-    case .producerSet(let place, _, _):
-      try partition(at: place)?.recover(names)
-      applyPlain(change)
-    default: applyPlain(change)
+    case .producerSet(let partitionID, _, _):
+      try partition(at: partitionID)?.recover(names)
+      applyMetadataChange(change)
+    default: applyMetadataChange(change)
     }
   }
 
   /// Removes orphaned segment files, whose deletion failed or was undone by a power failure.
-  private func removeStrangers(_ names: Set<String>) {
+  private func removeOrphanedFiles(_ names: Set<String>) {
     let segments = topicsByNumber.values.flatMap(\.partitions).flatMap(\.segments)
     let known = Set(segments.flatMap { [$0.fileName, $0.indexName] })
     for name in names.sorted()
@@ -77,11 +77,11 @@ extension Broker {
 
 extension Change {
   /// Whether the change affects the partition data of one of the given topics.
-  fileprivate func isAbout(_ topicNumbers: Set<Int>) -> Bool {
+  fileprivate func affects(_ topicNumbers: Set<Int>) -> Bool {
     switch self {
-    case .appended(let place, _), .rolled(let place, _), .replaced(let place, _),
-      .producerSet(let place, _, _), .restored(let place, _):
-      topicNumbers.contains(place.topicNumber)
+    case .appended(let partitionID, _), .rolled(let partitionID, _), .replaced(let partitionID, _),
+      .producerSet(let partitionID, _, _), .restored(let partitionID, _):
+      topicNumbers.contains(partitionID.topicNumber)
     default: false
     }
   }
@@ -95,7 +95,7 @@ extension PartitionLog {
     active.writtenSizeBytes = state.active.sizeBytes
     active.syncedSizeBytes = state.active.sizeBytes
     segments.append(active)
-    moveStart(to: state.list.startOffset)
+    advanceStartOffset(to: state.list.startOffset)
     cleanedOffset = state.list.cleanedOffset
     producers = state.producers
     restore(state.abortedTransactions)
@@ -117,7 +117,7 @@ extension PartitionLog {
       byOffset[summary.baseOffset]?.first { $0.summary == summary } ?? closedSegment(summary)
     }
     segments = kept + [active]
-    moveStart(to: list.startOffset)
+    advanceStartOffset(to: list.startOffset)
     cleanedOffset = list.cleanedOffset
     let identities = Set(kept.map { ObjectIdentifier($0) })
     return old.filter { !identities.contains(ObjectIdentifier($0)) }
@@ -137,10 +137,10 @@ extension PartitionLog {
     let size = try checkSize(of: active, names)
     var position = active.summary.sizeBytes
     while position < size {
-      guard let used = try acceptPiece(at: position, before: size), used > 0 else { break }
+      guard let used = try acceptChunk(at: position, before: size), used > 0 else { break }
       position += used
     }
-    active.hasLeftover = position < size
+    active.hasTrailingGarbage = position < size
   }
 
   /// - Returns: the size of a segment's file; 0 if it has none and needs none.
@@ -169,7 +169,7 @@ extension PartitionLog {
 
   /// Accepts the complete batches at the start of a chunk of the active file.
   /// - Returns: their total size in bytes; nil if the next batch is incomplete.
-  private func acceptPiece(at position: Int, before end: Int) throws(StorageError) -> Int? {
+  private func acceptChunk(at position: Int, before end: Int) throws(StorageError) -> Int? {
     let name = active.fileName
     func read(_ count: Int) throws(StorageError) -> [UInt8] {
       try onDisk { () throws(DiskError) in
@@ -185,7 +185,7 @@ extension PartitionLog {
       while used < bytes.count {
         let rest = UnsafeRawBufferPointer(rebasing: bytes[used...])
         guard let header = BatchHeader(rest), header.sizeBytes <= rest.count else { break }
-        guard header.baseOffset >= endOffset, header.isWhole(in: rest) else {
+        guard header.baseOffset >= endOffset, header.isIntact(in: rest) else {
           return used > 0 ? used : nil
         }
         accept(UnsafeRawBufferPointer(rebasing: rest[..<header.sizeBytes]), header, isWritten: true)
@@ -196,7 +196,7 @@ extension PartitionLog {
   }
 
   /// Replays a segment roll from the WAL.
-  func rollAgain(_ closed: SegmentSummary, _ names: Set<String>) throws(StorageError) {
+  func replayRoll(_ closed: SegmentSummary, _ names: Set<String>) throws(StorageError) {
     guard closed.baseOffset == active.summary.baseOffset else { return }
     guard active.summary.sizeBytes == closed.sizeBytes, buffer.isEmpty else {
       throw .damaged(

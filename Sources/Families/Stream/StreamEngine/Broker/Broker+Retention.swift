@@ -24,7 +24,7 @@ extension Broker {
     _ = try owner(of: partition)
     var goneCount = max(
       countBelowStart(partition, summaries),
-      partition.settings.isDeleted ? countExpired(partition, summaries, isForAge) : 0)
+      partition.settings.hasDeletePolicy ? countExpired(partition, summaries, isForAge) : 0)
     if let replica = partition.replica {
       goneCount = min(goneCount, summaries.prefix { $0.endOffset <= replica.highWatermark }.count)
     }
@@ -79,9 +79,9 @@ extension Broker {
     guard partition.active.summary.sizeBytes > 0 else { return }
     try seal(partition)
     var set = ChangeSet()
-    set.add(.rolled(partition.place, closed: partition.active.summary))
+    set.add(.rolled(partition.id, closed: partition.active.summary))
     try commit(set)
-    noteExpiry(of: partition)
+    scheduleExpiry(of: partition)
   }
 
   /// Replaces a partition's closed segments.
@@ -96,15 +96,15 @@ extension Broker {
     }
     let list = Change.SegmentList(
       closed: closed, startOffset: startOffset, cleanedOffset: cleanedOffset)
-    try replaceSegments([(partition.place, list)])
+    try replaceSegments([(partition.id, list)])
   }
 
   /// Replaces the closed segments of several local partitions with a single checkpoint.
-  private func replaceSegments(_ lists: [(LogPlace, Change.SegmentList)]) throws(EngineError) {
+  private func replaceSegments(_ lists: [(PartitionID, Change.SegmentList)]) throws(EngineError) {
     guard !lists.isEmpty else { return }
     do throws(StorageError) { try checkpoint() } catch { throw .storage(error) }
     var set = ChangeSet()
-    for (place, list) in lists { set.add(.replaced(place, list)) }
+    for (partitionID, list) in lists { set.add(.replaced(partitionID, list)) }
     try commit(set)
   }
 
@@ -143,16 +143,16 @@ extension Broker {
     }
     let topics = gateway == nil ? topicsByNumber.values.sorted { $0.number < $1.number } : []
     let partitions = topics.flatMap(\.partitions)
-    var lists: [(LogPlace, Change.SegmentList)] = []
+    var lists: [(PartitionID, Change.SegmentList)] = []
     for partition in partitions where partition.expiry.map({ $0 < now }) == true {
       guard let list = try retainedSegments(of: partition, isForAge: true) else { continue }
-      lists.append((partition.place, list))
+      lists.append((partition.id, list))
     }
     try replaceSegments(lists)
     for partition in partitions where compactionDeadline(of: partition).map({ $0 < now }) == true {
       try compact(partition)
     }
-    if member == nil, offsetsLog?.isLeader == true { try forgetOldGroups() }
+    if member == nil, offsetsLog?.isLeader == true { try removeExpiredGroups() }
     updateEarliestExpiry()
   }
 
@@ -193,7 +193,7 @@ extension Broker {
     return last.later(by: configuration.number(BrokerKeys.offsetsRetention) * 60_000)
   }
 
-  private func forgetOldGroups() throws(EngineError) {
+  private func removeExpiredGroups() throws(EngineError) {
     for group in groups.sorted
     where expiry(of: group).map({ $0 < now }) == true {
       var set = ChangeSet()
@@ -207,42 +207,42 @@ extension Broker {
   }
 
   /// Schedules offset expiry after a group has committed offsets.
-  func noteOffsets() {
+  func scheduleOffsetExpiry() {
     let expiry = now + configuration.number(BrokerKeys.offsetsRetention) * 60_000
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
   /// Schedules offset expiry for a group that may have lost its last member.
-  func noteExpiry(of group: ConsumerGroup) {
+  func scheduleExpiry(of group: ConsumerGroup) {
     guard let expiry = expiry(of: group).map({ max($0, now) }) else { return }
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
   /// Schedules expiry for a partition that received its first records or rolled a segment.
-  func noteExpiry(of partition: PartitionLog) {
+  func scheduleExpiry(of partition: PartitionLog) {
     guard let expiry = deadline(of: partition).map({ max($0, now) }) else { return }
     earliestExpiry = min(earliestExpiry ?? expiry, expiry)
   }
 
   /// Applies size-based retention and compaction to the partitions that rolled a segment.
-  func tidyRolledPartitions() {
-    let places = rolled
-    rolled.removeAll()
-    for place in places {
-      guard let partition = partition(at: place) else { continue }
+  func cleanUpRolledPartitions() {
+    let partitionIDs = rolledPartitions
+    rolledPartitions.removeAll()
+    for partitionID in partitionIDs {
+      guard let partition = partition(at: partitionID) else { continue }
       guard partition.highWatermark >= partition.active.summary.baseOffset else {
-        if !rolled.contains(place) { rolled.append(place) }
+        if !rolledPartitions.contains(partitionID) { rolledPartitions.append(partitionID) }
         continue
       }
       do throws(EngineError) {
-        if partition.settings.isDeleted { try applyRetention(to: partition, isForAge: false) }
+        if partition.settings.hasDeletePolicy { try applyRetention(to: partition, isForAge: false) }
         if partition.settings.isCompacted, configuration.flag(BrokerKeys.cleaner),
           partition.dirtyRatio >= partition.settings.minDirtyRatio
             || compactionDeadline(of: partition).map({ $0 < now }) == true
         {
           try compact(partition)
         }
-        noteExpiry(of: partition)
+        scheduleExpiry(of: partition)
       } catch {
         // Cleanup is retried after the next segment roll.
       }
@@ -254,7 +254,7 @@ extension PartitionLog {
   /// The time at which the oldest segment expires; nil if it never does.
   var expiry: Int64? {
     let age = settings.retentionMilliseconds
-    guard settings.isDeleted, age >= 0,
+    guard settings.hasDeletePolicy, age >= 0,
       let first = segments.first(where: { $0.summary.maxTimestamp >= 0 })?.summary
     else { return nil }
     let (end, isBeyond) = first.maxTimestamp.addingReportingOverflow(age)

@@ -52,19 +52,19 @@ final class Broker {
   /// The number of statements that changed the broker's state.
   var changeCount = 0
   /// The partitions that received records since queries and waiting polls were last served.
-  var grown: Set<LogPlace> = []
+  var appendedPartitions: Set<PartitionID> = []
   /// The partitions that rolled a full segment and have not been cleaned up since.
-  var rolled: [LogPlace] = []
+  var rolledPartitions: [PartitionID] = []
   /// The earliest time at which a segment can expire; nil if none ever will.
   var earliestExpiry: Int64?
   /// The time of the last topic configuration change, if it may have made ``earliestExpiry`` too
   /// early.
   var expiryOutdatedMilliseconds: Int64?
   /// Whether a record whose write failed may still be in the WAL file.
-  var isRollBackDue = false
+  var needsRollback = false
   /// The bytes that bypassed the WAL since the last checkpoint.
   var directSizeBytes = 0
-  var recovery = RecoverySnapshot()
+  var recovery = RecoveryViewModel()
   var focus = ViewFocus()
 
   /// Opens the broker and recovers its state from disk.

@@ -5,7 +5,8 @@
 /// `s` STRING, `L` LIST, `c` CLASS and `p` PASSWORD.
 extension BrokerKeys {
   static let idle = keys(in: idleTable, "only tunes a real broker; has no effect", .idle)
-  static let fixed = keys(in: ownTable + " " + fixedTable, "cannot be changed in Loupe", .fixed)
+  static let fixed = keys(
+    in: nonDefaultTable + " " + fixedTable, "cannot be changed in Loupe", .fixed)
 
   private static func keys(in table: String, _ summary: String, _ support: ConfigurationKey.Support)
     -> [ConfigurationKey]
@@ -72,7 +73,7 @@ extension BrokerKeys {
     """
 
   /// Settings for which Loupe's behavior corresponds to a value other than Kafka's default.
-  private static let ownTable = """
+  private static let nonDefaultTable = """
     connections.max.idle.ms:l=-1 controlled.shutdown.enable:b=false
     group.initial.rebalance.delay.ms:i=0 leader.imbalance.per.broker.percentage:i=0 log.dir:s=stream
     offsets.topic.num.partitions:i=1 process.roles:L=broker,controller

@@ -29,21 +29,21 @@ extension Change {
     case .brokerConfigured(let changes):
       begin(.brokerConfigured)
       Self.encode(changes, to: &output)
-    case .appended(let place, let batch):
+    case .appended(let partitionID, let batch):
       begin(.appended)
-      place.encode(to: &output)
+      partitionID.encode(to: &output)
       output.append(sized: batch)
-    case .rolled(let place, let closed):
+    case .rolled(let partitionID, let closed):
       begin(.rolled)
-      place.encode(to: &output)
+      partitionID.encode(to: &output)
       closed.encode(to: &output)
-    case .replaced(let place, let list):
+    case .replaced(let partitionID, let list):
       begin(.replaced)
-      place.encode(to: &output)
+      partitionID.encode(to: &output)
       list.encode(to: &output)
-    case .producerSet(let place, let producerID, let entry):
+    case .producerSet(let partitionID, let producerID, let entry):
       begin(.producerSet)
-      place.encode(to: &output)
+      partitionID.encode(to: &output)
       var table = ProducerTable()
       table.set(producerID, entry)
       table.encode(to: &output)
@@ -54,9 +54,9 @@ extension Change {
       begin(.defined)
       output.append(text: name)
       output.append(optional: statement) { $0.append(text: $1) }
-    case .restored(let place, let state):
+    case .restored(let partitionID, let state):
       begin(.restored)
-      place.encode(to: &output)
+      partitionID.encode(to: &output)
       state.encode(to: &output)
     }
   }
@@ -68,9 +68,9 @@ extension Change {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     guard let kind = Kind(rawValue: try reader.byte()) else {
-      throw reader.fault("a change of an unknown kind")
+      throw reader.makeError("a change of an unknown kind")
     }
     switch kind {
     case .topicCreated: self = .topicCreated(try TopicRecord(&reader))
@@ -80,40 +80,40 @@ extension Change {
     case .partitionsAdded:
       self = .partitionsAdded(number: try reader.number(), count: try reader.number())
     case .brokerConfigured: self = .brokerConfigured(try Self.configuration(&reader))
-    case .appended: self = .appended(try LogPlace(&reader), try reader.array())
-    case .rolled: self = .rolled(try LogPlace(&reader), closed: try SegmentSummary(&reader))
-    case .replaced: self = .replaced(try LogPlace(&reader), try SegmentList(&reader))
+    case .appended: self = .appended(try PartitionID(&reader), try reader.array())
+    case .rolled: self = .rolled(try PartitionID(&reader), closed: try SegmentSummary(&reader))
+    case .replaced: self = .replaced(try PartitionID(&reader), try SegmentList(&reader))
     case .producerSet:
-      let place = try LogPlace(&reader)
+      let partitionID = try PartitionID(&reader)
       guard let item = try ProducerTable(&reader).entries.first else {
-        throw reader.fault("a producer is missing")
+        throw reader.makeError("a producer is missing")
       }
-      self = .producerSet(place, producerID: item.key, item.value)
+      self = .producerSet(partitionID, producerID: item.key, item.value)
     case .producerIDs: self = .producerIDs(next: try reader.number())
     case .defined:
       self = .defined(
         name: try reader.text(),
-        statement: try reader.optional { (reader) throws(RecordFault) in try reader.text() })
-    case .restored: self = .restored(try LogPlace(&reader), try PartitionState(&reader))
+        statement: try reader.optional { (reader) throws(RecordError) in try reader.text() })
+    case .restored: self = .restored(try PartitionID(&reader), try PartitionState(&reader))
     }
   }
 
-  fileprivate static func configuration(_ reader: inout RecordReader) throws(RecordFault)
+  fileprivate static func configuration(_ reader: inout RecordReader) throws(RecordError)
     -> [ConfigurationChange]
   {
-    try reader.list { (reader) throws(RecordFault) in
+    try reader.list { (reader) throws(RecordError) in
       ConfigurationChange(
         name: try reader.text(),
-        value: try reader.optional { (reader) throws(RecordFault) in try reader.text() })
+        value: try reader.optional { (reader) throws(RecordError) in try reader.text() })
     }
   }
 
   /// Decodes all changes in a WAL record.
-  static func all(in payload: [UInt8]) throws(RecordFault) -> [Change] {
-    let result = payload.withUnsafeBytes { bytes -> Result<[Change], RecordFault> in
+  static func all(in payload: [UInt8]) throws(RecordError) -> [Change] {
+    let result = payload.withUnsafeBytes { bytes -> Result<[Change], RecordError> in
       var reader = RecordReader(bytes)
       var changes: [Change] = []
-      do throws(RecordFault) {
+      do throws(RecordError) {
         while !reader.isAtEnd { changes.append(try Change(&reader)) }
       } catch { return .failure(error) }
       return .success(changes)
@@ -122,13 +122,13 @@ extension Change {
   }
 }
 
-extension LogPlace {
+extension PartitionID {
   func encode(to output: inout [UInt8]) {
     output.append(number: topicNumber)
     output.append(number: partition)
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     topicNumber = try reader.number()
     partition = try reader.number()
   }
@@ -146,14 +146,14 @@ extension Change.TopicRecord {
     output.append(number: createdMilliseconds)
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     number = try reader.number()
     name = try reader.text()
     partitionCount = try reader.number()
     configuration = try Change.configuration(&reader)
     createdMilliseconds = try reader.number()
     guard (0...StreamTopic.partitionCountMax).contains(partitionCount) else {
-      throw reader.fault("a topic has too many partitions")
+      throw reader.makeError("a topic has too many partitions")
     }
   }
 }
@@ -165,8 +165,8 @@ extension Change.SegmentList {
     output.append(number: cleanedOffset)
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    closed = try reader.list { (reader) throws(RecordFault) in try SegmentSummary(&reader) }
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    closed = try reader.list { (reader) throws(RecordError) in try SegmentSummary(&reader) }
     startOffset = try reader.number()
     cleanedOffset = try reader.number()
   }
@@ -184,11 +184,11 @@ extension Change.PartitionState {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     list = try Change.SegmentList(&reader)
     active = try SegmentSummary(&reader)
     producers = try ProducerTable(&reader)
-    abortedTransactions = try reader.list { (reader) throws(RecordFault) in
+    abortedTransactions = try reader.list { (reader) throws(RecordError) in
       AbortedTransaction(
         producerID: try reader.number(), firstOffset: try reader.number(),
         lastOffset: try reader.number())

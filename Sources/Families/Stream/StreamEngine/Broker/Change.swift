@@ -7,18 +7,18 @@ enum Change: Equatable, Sendable {
   case partitionsAdded(number: Int, count: Int)
   case brokerConfigured([ConfigurationChange])
   /// A record batch was appended. It already has its offsets.
-  case appended(LogPlace, [UInt8])
+  case appended(PartitionID, [UInt8])
   /// The active segment was closed with the given summary, and a new one was started.
-  case rolled(LogPlace, closed: SegmentSummary)
+  case rolled(PartitionID, closed: SegmentSummary)
   /// Closed segments were deleted or rewritten.
-  case replaced(LogPlace, SegmentList)
-  case producerSet(LogPlace, producerID: Int64, ProducerTable.Entry)
+  case replaced(PartitionID, SegmentList)
+  case producerSet(PartitionID, producerID: Int64, ProducerTable.Entry)
   /// Reserves the producer IDs below `next`.
   case producerIDs(next: Int64)
   /// Stores the defining statement of a stream, table or query; nil drops it.
   case defined(name: String, statement: String?)
   /// A partition's complete state, as written in a checkpoint.
-  case restored(LogPlace, PartitionState)
+  case restored(PartitionID, PartitionState)
 
   struct TopicRecord: Equatable, Sendable {
     var number: Int
@@ -58,7 +58,7 @@ struct ChangeSet {
   var isEmpty: Bool { changes.isEmpty }
 
   /// Whether the set only appends records, and changes no metadata that later records depend on.
-  var isOnlyRecords: Bool {
+  var hasOnlyRecords: Bool {
     changes.allSatisfy { if case .appended = $0 { true } else { false } }
   }
 

@@ -93,7 +93,7 @@ extension StreamSession {
     let keys = BrokerKeys.all.filter {
       node != nil || $0.isDynamic && configuration[$0.name] != nil
     }
-    let facts = node.map { self.facts(of: $0, address) } ?? [:]
+    let facts = node.map { self.derivedSettings(of: $0, address) } ?? [:]
     for (name, value) in facts { configuration.set(name, value) }
     return keys.map { key in
       let source: ConfigurationEntry.Source =
@@ -104,14 +104,16 @@ extension StreamSession {
   }
 
   /// Returns the settings that are derived from the topology.
-  private func facts(of node: Int, _ single: (host: String, port: Int)) -> [String: String] {
+  private func derivedSettings(of node: Int, _ single: (host: String, port: Int)) -> [String:
+    String]
+  {
     let (metadata, address) = (metadata, engine.broker.gateway?.address(node) ?? single)
     var facts = [
       "broker.id": "\(node + 1)", "node.id": "\(node + 1)",
       "listeners": "PLAINTEXT://\(address.host):\(address.port)",
     ]
     for (number, name) in ["offsets.topic", "transaction.state.log"].enumerated() {
-      let state = metadata[LogPlace(topicNumber: number, partition: 0)]
+      let state = metadata[PartitionID(topicNumber: number, partition: 0)]
       facts[name + ".replication.factor"] = "\(state?.replicationFactor ?? 1)"
     }
     if metadata.brokers.count > 1 {
@@ -123,7 +125,9 @@ extension StreamSession {
 
   /// Changes the broker's settings. The values must already have been validated individually.
   /// - Parameter isDynamicOnly: refuses the settings for which Kafka needs a restart.
-  func configureBroker(_ changes: [ConfigurationChange], isDynamicOnly: Bool, isTrial: Bool = false)
+  func configureBroker(
+    _ changes: [ConfigurationChange], isDynamicOnly: Bool, validateOnly: Bool = false
+  )
     throws(EngineError)
   {
     let keys = BrokerKeys.all.filter { key in changes.contains { $0.name == key.name } }
@@ -144,7 +148,7 @@ extension StreamSession {
     let stored = changes.filter { change in
       keys.contains { $0.name == change.name && $0.support != .fixed }
     }
-    guard !isTrial, !stored.isEmpty else { return }
+    guard !validateOnly, !stored.isEmpty else { return }
     var set = ChangeSet()
     set.add(.brokerConfigured(stored))
     try engine.broker.commit(set)

@@ -80,30 +80,35 @@ struct ConfigurationKey: Sendable {
     switch kind {
     case .number(let least, let most):
       guard let number = Int64(value) else {
-        throw refusal(value, "Not a number of type \(most <= Int64(Int32.max) ? "INT" : "LONG")")
+        throw invalidValueError(
+          value, "Not a number of type \(most <= Int64(Int32.max) ? "INT" : "LONG")")
       }
-      if number < least { throw refusal(value, "Value must be at least \(least)") }
-      if number > most { throw refusal(value, "Value must be no more than \(most)") }
+      if number < least { throw invalidValueError(value, "Value must be at least \(least)") }
+      if number > most { throw invalidValueError(value, "Value must be no more than \(most)") }
     case .ratio:
-      guard let number = Double(value) else { throw refusal(value, "Not a number of type DOUBLE") }
+      guard let number = Double(value) else {
+        throw invalidValueError(value, "Not a number of type DOUBLE")
+      }
       guard (0...1).contains(number) else {
-        throw refusal(value, "Value must be between 0 and 1")
+        throw invalidValueError(value, "Value must be between 0 and 1")
       }
     case .boolean:
       guard ["true", "false"].contains(value.lowercased()) else {
-        throw refusal(value, "Expected value to be either true or false")
+        throw invalidValueError(value, "Expected value to be either true or false")
       }
     case .word(let words):
       guard words.contains(value) else {
-        throw refusal(value, "String must be one of: \(words.joined(separator: ", "))")
+        throw invalidValueError(value, "String must be one of: \(words.joined(separator: ", "))")
       }
     case .list(let words):
       let parts = value.split(separator: ",").map { $0.filter { $0 != " " } }
       guard parts.allSatisfy(words.contains) else {
-        throw refusal(value, "String must be one of: \(words.joined(separator: ", "))")
+        throw invalidValueError(value, "String must be one of: \(words.joined(separator: ", "))")
       }
     case .decimal:
-      guard Double(value) != nil else { throw refusal(value, "Not a number of type DOUBLE") }
+      guard Double(value) != nil else {
+        throw invalidValueError(value, "Not a number of type DOUBLE")
+      }
     case .text, .texts, .className, .password: break
     }
     guard support == .fixed, !hasDefault || value.lowercased() != defaultValue.lowercased() else {
@@ -115,7 +120,7 @@ struct ConfigurationKey: Sendable {
           ? "setting \(name)" : "a value of \(name) other than \(defaultValue)"))
   }
 
-  private func refusal(_ value: String, _ reason: String) -> EngineError {
+  private func invalidValueError(_ value: String, _ reason: String) -> EngineError {
     .invalidConfiguration("Invalid value \(value) for configuration \(name): \(reason)")
   }
 }

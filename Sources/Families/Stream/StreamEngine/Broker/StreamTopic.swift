@@ -39,7 +39,7 @@ final class StreamTopic {
     while partitions.count < count {
       partitions.append(
         PartitionLog(
-          LogPlace(topicNumber: number, partition: partitions.count), topic: name,
+          PartitionID(topicNumber: number, partition: partitions.count), topic: name,
           settings: settings, disk: disk))
     }
   }

@@ -7,7 +7,7 @@ struct TopicSettings: Equatable, Sendable {
   /// The topic's explicit settings, merged with the broker's defaults.
   let effective: Configuration
   let isCompacted: Bool
-  let isDeleted: Bool
+  let hasDeletePolicy: Bool
   let segmentSizeBytes: Int
   let segmentMilliseconds: Int64
   let indexIntervalBytes: Int
@@ -26,7 +26,7 @@ struct TopicSettings: Equatable, Sendable {
     effective = all
     let policies = all.text(TopicKeys.cleanupPolicy).split(separator: ",")
     isCompacted = policies.contains { $0.contains("compact") }
-    isDeleted = policies.contains { $0.contains("delete") }
+    hasDeletePolicy = policies.contains { $0.contains("delete") }
     segmentSizeBytes = Int(all.number(TopicKeys.segmentBytes))
     segmentMilliseconds = min(
       all.number(TopicKeys.segmentMs), isCompacted ? all.number(TopicKeys.maxCompactionLagMs) : .max

@@ -12,7 +12,7 @@ extension Broker {
     var summary = SegmentSummary(baseOffset: old.baseOffset, version: old.version)
     _ = try log.visitBatches(of: number, from: 0) { _, header in
       guard header.nextOffset <= offset else { return false }
-      summary.note(header)
+      summary.add(header)
       return true
     }
     guard summary.endOffset >= log.startOffset else { return try reset(log, to: log.startOffset) }
@@ -40,14 +40,14 @@ extension Broker {
     } catch { throw .storage(.device(error)) }
     log.restart(with: log.segments.prefix(closedCount) + [active], startOffset: startOffset)
     try log.visitBatches(from: log.segments[0].summary.baseOffset) { batch, header in
-      log.noteProducer(of: batch, header)
+      log.updateProducerState(of: batch, header)
       return true
     }
     do throws(StorageError) { try checkpoint() } catch { throw .storage(error) }
     do throws(DiskError) {
       try log.removeFiles(of: removed)
-      active.hasLeftover = true
-      try log.cutLeftover()
+      active.hasTrailingGarbage = true
+      try log.truncateGarbage()
       try log.disk.syncNames()
     } catch { throw .storage(.device(error)) }
     changeCount += 1

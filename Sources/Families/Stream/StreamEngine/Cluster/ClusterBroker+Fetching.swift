@@ -4,7 +4,7 @@ import Storage
 /// A follower's request to one leader, for all partitions that it follows there.
 package struct ReplicaFetch {
   struct Position {
-    var place: LogPlace
+    var partitionID: PartitionID
     var leaderEpoch: Int32
     var offset: Int64
     /// The leader epoch of the follower's last batch.
@@ -58,7 +58,7 @@ extension ClusterBroker {
     for log in logs {
       positions.append(
         ReplicaFetch.Position(
-          place: log.place, leaderEpoch: log.replica?.state.leaderEpoch ?? -1,
+          partitionID: log.id, leaderEpoch: log.replica?.state.leaderEpoch ?? -1,
           offset: log.endOffset, lastEpoch: try log.lastLeaderEpoch(),
           startOffset: log.startOffset, highWatermark: log.highWatermark))
     }
@@ -74,13 +74,13 @@ extension ClusterBroker {
   {
     var parts: [ReplicaFetchResponse.Part] = []
     for position in fetch.positions {
-      guard let log = broker.partition(at: position.place), let replica = log.replica,
+      guard let log = broker.partition(at: position.partitionID), let replica = log.replica,
         replica.isLeader, replica.state.leaderEpoch == position.leaderEpoch,
         replica.followers[fetch.follower] != nil
       else { continue }
       var content = try mismatch(of: position, in: log)
       if content == nil {
-        noteProgress(of: fetch.follower, to: position.offset, in: log, at: arrival)
+        recordProgress(of: fetch.follower, to: position.offset, in: log, at: arrival)
         guard
           position.offset < log.endOffset || position.highWatermark < log.highWatermark
             || position.startOffset < log.startOffset
@@ -137,7 +137,7 @@ extension ClusterBroker {
     var (hasProgress, notes) = (false, [String]())
     for part in response.parts {
       let position = part.position
-      guard let log = broker.partition(at: position.place), let replica = log.replica,
+      guard let log = broker.partition(at: position.partitionID), let replica = log.replica,
         replica.state.leaderEpoch == position.leaderEpoch, log.endOffset == position.offset,
         try log.lastLeaderEpoch() == position.lastEpoch
       else { continue }
@@ -160,7 +160,7 @@ extension ClusterBroker {
     if broker.log.unsyncedRecordCount > 0 {
       do throws(StorageError) { try broker.log.sync() } catch { throw .storage(error) }
     }
-    tidy()
+    cleanUpLogs()
     return (hasProgress, notes)
   }
 

@@ -12,7 +12,7 @@ package final class ClusterBroker {
   /// The metadata that this broker has applied.
   package private(set) var metadata: ClusterMetadata
   /// Whether an append or a new high watermark may allow a delayed fetch to complete.
-  package var hasNews = false
+  package var mayCompleteFetches = false
   /// Whether it has proposed an ISR that ``isrRequest()`` has not returned yet.
   package private(set) var hasNewProposal = false
   /// False from startup until the broker has caught up with the metadata log.
@@ -36,13 +36,13 @@ package final class ClusterBroker {
     (broker.groups, broker.transactions) = (gateway.broker.groups, gateway.broker.transactions)
     for log in broker.topicsByNumber.values.flatMap(\.partitions) { _ = replica(of: log) }
     guard let watermarks else { return }
-    let saved = try RecordReader.metadata(watermarks) { (reader) throws(RecordFault) in
-      try reader.list { (reader) throws(RecordFault) -> (LogPlace, Int64) in
-        (try LogPlace(&reader), try reader.number())
+    let saved = try RecordReader.metadata(watermarks) { (reader) throws(RecordError) in
+      try reader.list { (reader) throws(RecordError) -> (PartitionID, Int64) in
+        (try PartitionID(&reader), try reader.number())
       }
     }
-    for (place, offset) in saved {
-      guard let log = broker.partition(at: place) else { continue }
+    for (partitionID, offset) in saved {
+      guard let log = broker.partition(at: partitionID) else { continue }
       log.replica?.highWatermark = max(log.startOffset, min(offset, log.endOffset))
     }
   }
@@ -69,10 +69,12 @@ package final class ClusterBroker {
     var set = ChangeSet()
     for change in broker.changes(toMatch: new) { set.add(change) }
     try broker.commit(set)
-    (followed, led, hasNews) = ([:], [], true)
-    for place in new.places {
-      guard let state = new[place], let log = broker.partition(at: place) else { continue }
-      take(state, log)
+    (followed, led, mayCompleteFetches) = ([:], [], true)
+    for partitionID in new.partitionIDs {
+      guard let state = new[partitionID], let log = broker.partition(at: partitionID) else {
+        continue
+      }
+      applyPartitionState(state, log)
       if state.leader == node {
         led.append(log)
         advanceHighWatermark(of: log)
@@ -85,7 +87,7 @@ package final class ClusterBroker {
     gateway.invalidateLinks()
   }
 
-  private func take(_ state: ClusterMetadata.Partition, _ log: PartitionLog) {
+  private func applyPartitionState(_ state: ClusterMetadata.Partition, _ log: PartitionLog) {
     let replica = replica(of: log)
     let leads = state.leader == node
     if leads, !replica.isLeader || replica.state.leaderEpoch != state.leaderEpoch {
@@ -105,15 +107,15 @@ package final class ClusterBroker {
   }
 
   /// Applies retention and compaction to segments that have been closed and replicated.
-  package func tidy() { stream.settleStatement() }
+  package func cleanUpLogs() { stream.finishStatement() }
 
   /// The high watermarks as a list of partitions and offsets; nil if none has changed.
   package func takeWatermarks() -> [UInt8]? {
     guard hasUnsavedWatermarks else { return nil }
     hasUnsavedWatermarks = false
     var output: [UInt8] = []
-    output.append(list: metadata.places.compactMap(broker.partition(at:))) { output, log in
-      log.place.encode(to: &output)
+    output.append(list: metadata.partitionIDs.compactMap(broker.partition(at:))) { output, log in
+      log.id.encode(to: &output)
       output.append(number: log.highWatermark)
     }
     return output
@@ -124,10 +126,10 @@ package final class ClusterBroker {
   /// Called after a leader has appended the records from an offset to the end of its log.
   func didAppend(to log: PartitionLog, from offset: Int64) {
     guard let replica = log.replica, replica.isLeader else { return }
-    hasNews = true
-    gateway.note(
+    mayCompleteFetches = true
+    gateway.addReceipt(
       AppendReceipt(
-        name: log.name, place: log.place, node: node, leaderEpoch: replica.state.leaderEpoch,
+        name: log.name, partitionID: log.id, node: node, leaderEpoch: replica.state.leaderEpoch,
         offsets: offset..<log.endOffset))
     advanceHighWatermark(of: log)
   }
@@ -139,8 +141,8 @@ package final class ClusterBroker {
       offset = min(offset, replica.followers[other]?.endOffset ?? -1)
     }
     guard raiseHighWatermark(of: log, to: offset) else { return }
-    hasNews = true
-    gateway.didCommit(to: log.place)
+    mayCompleteFetches = true
+    gateway.didCommit(to: log.id)
   }
 
   @discardableResult
@@ -152,7 +154,7 @@ package final class ClusterBroker {
   }
 
   /// Records that a follower's log matches the leader's up to an offset.
-  func noteProgress(of other: Int, to offset: Int64, in log: PartitionLog, at now: Int) {
+  func recordProgress(of other: Int, to offset: Int64, in log: PartitionLog, at now: Int) {
     guard let replica = log.replica, var follower = replica.followers[other] else { return }
     if offset >= log.endOffset {
       follower.caughtUpMilliseconds = max(follower.caughtUpMilliseconds, now)
@@ -188,7 +190,7 @@ package final class ClusterBroker {
       }
       guard let nodes = replica.proposedISR else { continue }
       requests.append(
-        PartitionRequest(log.place, nodes: nodes, partitionEpoch: replica.state.partitionEpoch))
+        PartitionRequest(log.id, nodes: nodes, partitionEpoch: replica.state.partitionEpoch))
     }
     return requests.isEmpty ? nil : .alterPartitions(requests)
   }

@@ -70,7 +70,7 @@ extension Broker {
   {
     guard gateway != nil, let log = transactionsLog else { return }
     var set = ChangeSet()
-    try join(partitions, of: producer, in: &set)
+    try addPartitions(partitions, of: producer, in: &set)
     try commit(set)
     guard log.highWatermark == log.endOffset else { throw .concurrentTransactions }
   }

@@ -3,13 +3,13 @@ import EngineAPI
 /// Records that a leader has appended, and that a client may have to wait for.
 struct AppendReceipt: Equatable {
   var name: TopicPartition
-  var place: LogPlace
+  var partitionID: PartitionID
   var node: Int
   /// The leader epoch in the records' batches.
   var leaderEpoch: Int32
   var offsets: Range<Int64>
 
-  var isInternal: Bool { place.topicNumber < StreamTopic.firstNumber }
+  var isInternal: Bool { partitionID.topicNumber < StreamTopic.firstNumber }
 }
 
 extension PartitionLog {
@@ -18,7 +18,8 @@ extension PartitionLog {
   func receipt(for offsets: Range<Int64>) -> AppendReceipt? {
     guard let replica, let node = replica.broker?.node else { return nil }
     return AppendReceipt(
-      name: name, place: place, node: node, leaderEpoch: replica.state.leaderEpoch, offsets: offsets
+      name: name, partitionID: id, node: node, leaderEpoch: replica.state.leaderEpoch,
+      offsets: offsets
     )
   }
 }
@@ -36,7 +37,7 @@ package struct StatementEffects {
 
   mutating func add(_ receipt: AppendReceipt) {
     let index = receipts.lastIndex {
-      $0.place == receipt.place && $0.leaderEpoch == receipt.leaderEpoch
+      $0.partitionID == receipt.partitionID && $0.leaderEpoch == receipt.leaderEpoch
         && $0.offsets.upperBound == receipt.offsets.lowerBound
     }
     guard let index else { return receipts.append(receipt) }
@@ -63,26 +64,26 @@ extension ClusterGateway {
     var sets: [Int: ChangeSet] = [:]
     var changes: [Change] = []
     for change in set.changes {
-      guard let place = change.place else {
+      guard let partitionID = change.partitionID else {
         changes.append(change)
         continue
       }
-      if let topic = set.newTopics[place.topicNumber] {
+      if let topic = set.newTopics[partitionID.topicNumber] {
         let creations = set.newTopics.values.sorted { $0.number < $1.number }
         try changeMetadata(creations.map { .topicCreated($0.record) }, set.placement)
-        throw .leaderNotAvailable(TopicPartition(topic.name, place.partition))
+        throw .leaderNotAvailable(TopicPartition(topic.name, partitionID.partition))
       }
-      guard let log = broker.partition(at: place) else { continue }
+      guard let log = broker.partition(at: partitionID) else { continue }
       try log.checkLeader()
       if let node = log.replica?.broker?.node { sets[node, default: ChangeSet()].add(change) }
     }
     try changeMetadata(changes, set.placement)
     for (node, part) in sets.sorted(by: { $0.key < $1.key }) {
       try member(node)?.broker.commit(part)
-      for case .appended(let place, let batch) in part.changes
-      where place.topicNumber < StreamTopic.firstNumber {
-        try broker.noteInternal(batch, in: place)
-        if place == broker.transactionsLog?.place { mayHavePreparedTransactions = true }
+      for case .appended(let partitionID, let batch) in part.changes
+      where partitionID.topicNumber < StreamTopic.firstNumber {
+        try broker.applyReplicatedBatch(batch, in: partitionID)
+        if partitionID == broker.transactionsLog?.id { mayHavePreparedTransactions = true }
       }
     }
   }
@@ -145,14 +146,15 @@ extension ClusterGateway {
     for case .failed(let error) in statuses { return .failed(error) }
     guard statuses.contains(.lost) else { return .committed }
     let isPartial = effects.hasProduced && statuses.contains(.committed)
-    return isPartial ? .failed(.partlyLost) : .lost
+    return isPartial ? .failed(.partiallyLost) : .lost
   }
 
   func status(of receipt: AppendReceipt, followsLeader: Bool = true) -> ReplicationStatus {
-    guard metadata[receipt.place] != nil else { return .committed }
+    guard metadata[receipt.partitionID] != nil else { return .committed }
     let log =
       followsLeader
-      ? leaderLog(at: receipt.place) : member(receipt.node)?.broker.partition(at: receipt.place)
+      ? leaderLog(at: receipt.partitionID)
+      : member(receipt.node)?.broker.partition(at: receipt.partitionID)
     guard let log, let replica = log.replica else { return .pending }
     let moved: EngineError =
       receipt.isInternal
@@ -164,7 +166,8 @@ extension ClusterGateway {
       }
       guard has(receipt.offsets.upperBound - 1) else {
         guard followsLeader else { return .failed(moved) }
-        return !receipt.isInternal && has(receipt.offsets.lowerBound) ? .failed(.partlyLost) : .lost
+        return !receipt.isInternal && has(receipt.offsets.lowerBound)
+          ? .failed(.partiallyLost) : .lost
       }
     }
     guard replica.highWatermark >= receipt.offsets.upperBound else { return .pending }
@@ -174,7 +177,7 @@ extension ClusterGateway {
   /// The error for a command that has stopped waiting for its records to be committed.
   package func timeoutError(of effects: StatementEffects) -> EngineError {
     let isUnderMinISR = effects.receipts.contains {
-      leaderLog(at: $0.place)?.replica?.isUnderMinISR == true
+      leaderLog(at: $0.partitionID)?.replica?.isUnderMinISR == true
     }
     return isUnderMinISR ? .notEnoughReplicasAfterAppend : .replicationTimeout
   }
@@ -207,11 +210,11 @@ extension ClusterGateway {
 
 extension Change {
   /// The partition whose log this change affects; nil for a metadata change.
-  fileprivate var place: LogPlace? {
+  fileprivate var partitionID: PartitionID? {
     switch self {
-    case .appended(let place, _), .rolled(let place, _), .replaced(let place, _),
-      .producerSet(let place, _, _), .restored(let place, _):
-      place
+    case .appended(let partitionID, _), .rolled(let partitionID, _), .replaced(let partitionID, _),
+      .producerSet(let partitionID, _, _), .restored(let partitionID, _):
+      partitionID
     default: nil
     }
   }
@@ -229,11 +232,11 @@ extension Broker {
   }
 
   /// Makes a retried request wait until the batch that it duplicates is replicated.
-  func noteDuplicate(_ placement: Placement, in log: PartitionLog) throws(EngineError) {
+  func awaitOriginalBatch(_ placement: AppendResult, in log: PartitionLog) throws(EngineError) {
     guard let member, let epoch = try log.leaderEpoch(at: placement.lastOffset) else { return }
-    member.gateway.note(
+    member.gateway.addReceipt(
       AppendReceipt(
-        name: log.name, place: log.place, node: member.node, leaderEpoch: epoch,
+        name: log.name, partitionID: log.id, node: member.node, leaderEpoch: epoch,
         offsets: placement.baseOffset..<placement.lastOffset + 1))
   }
 }

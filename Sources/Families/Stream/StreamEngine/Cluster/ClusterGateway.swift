@@ -120,19 +120,19 @@ package final class ClusterGateway {
   }
 
   func minInSyncCount(of log: PartitionLog, _ state: ClusterMetadata.Partition) -> Int {
-    guard log.place.topicNumber >= StreamTopic.firstNumber else { return 1 }
+    guard log.id.topicNumber >= StreamTopic.firstNumber else { return 1 }
     let own = log.settings.effective[TopicKeys.minInSyncReplicas.name].flatMap { Int($0) }
     return min(own ?? defaultMinInSyncCount(state.replicationFactor), state.replicas.count)
   }
 
   func invalidateLinks() { needsLinking = true }
 
-  func didCommit(to place: LogPlace) {
+  func didCommit(to partitionID: PartitionID) {
     changeCount += 1
-    broker.grown.insert(place)
+    broker.appendedPartitions.insert(partitionID)
   }
 
-  func note(_ receipt: AppendReceipt) {
+  func addReceipt(_ receipt: AppendReceipt) {
     changeCount += 1
     if let current { current.effects.add(receipt) } else { background.add(receipt) }
   }
@@ -155,7 +155,7 @@ package final class ClusterGateway {
     needsLinking = false
     link(as: nil)
     loadCoordinators()
-    stream.hasRegrouped = true
+    stream.hasRebalanced = true
     stream.wakeQueries()
   }
 
@@ -174,7 +174,7 @@ package final class ClusterGateway {
     switch change {
     case .topicCreated(let record): broker.register(broker.topic(record))
     case .topicDeleted(let number): _ = broker.unregister(number)
-    default: broker.applyPlain(change)
+    default: broker.applyMetadataChange(change)
     }
   }
 
@@ -182,43 +182,43 @@ package final class ClusterGateway {
   func link(as node: Int?) {
     for topic in broker.topicsByNumber.values {
       for index in topic.partitions.indices {
-        let place = LogPlace(topicNumber: topic.number, partition: index)
-        let leader = leaderLog(at: place)
+        let partitionID = PartitionID(topicNumber: topic.number, partition: index)
+        let leader = leaderLog(at: partitionID)
         guard let node else {
           let name = TopicPartition(topic.name, index)
           let refusal: EngineError =
             topic.isInternal ? .coordinatorNotAvailable : .leaderNotAvailable(name)
-          topic.link(leader ?? placeholder(place, topic, refusal), at: index)
+          topic.link(leader ?? placeholder(partitionID, topic, refusal), at: index)
           continue
         }
-        let own = member(node)?.broker.partition(at: place)
+        let own = member(node)?.broker.partition(at: partitionID)
         if let own, !topic.isInternal || own === leader {
           topic.link(own, at: index)
         } else {
           let refusal: EngineError =
             topic.isInternal
             ? .notCoordinator : .leaderNotAvailable(TopicPartition(topic.name, index))
-          topic.link(placeholder(place, topic, refusal), at: index)
+          topic.link(placeholder(partitionID, topic, refusal), at: index)
         }
       }
     }
   }
 
-  func leaderLog(at place: LogPlace) -> PartitionLog? {
-    guard let state = metadata[place], let leader = state.leader,
-      let log = member(leader)?.broker.partition(at: place), log.isLeader,
+  func leaderLog(at partitionID: PartitionID) -> PartitionLog? {
+    guard let state = metadata[partitionID], let leader = state.leader,
+      let log = member(leader)?.broker.partition(at: partitionID), log.isLeader,
       log.replica?.state.leaderEpoch == state.leaderEpoch
     else { return nil }
     return log
   }
 
-  private func placeholder(_ place: LogPlace, _ topic: StreamTopic, _ refusal: EngineError)
+  private func placeholder(_ partitionID: PartitionID, _ topic: StreamTopic, _ refusal: EngineError)
     -> PartitionLog
   {
     let log = PartitionLog(
-      place, topic: topic.name, settings: topic.settings, disk: broker.environment.disk)
+      partitionID, topic: topic.name, settings: topic.settings, disk: broker.environment.disk)
     let replica = PartitionReplica()
-    (replica.state, replica.refusal) = (metadata[place] ?? replica.state, refusal)
+    (replica.state, replica.refusal) = (metadata[partitionID] ?? replica.state, refusal)
     log.replica = replica
     return log
   }
@@ -227,7 +227,7 @@ package final class ClusterGateway {
 
   private func loadCoordinators() {
     for log in [broker.offsetsLog, broker.transactionsLog].compactMap({ $0 }) where log.isLeader {
-      let number = log.place.topicNumber
+      let number = log.id.topicNumber
       guard let epoch = log.replica?.state.leaderEpoch, loadedEpochs[number] != epoch else {
         continue
       }
@@ -236,7 +236,7 @@ package final class ClusterGateway {
         loadedEpochs[number] = epoch
       } catch {
         guard let topic = broker.topicsByNumber[number] else { continue }
-        topic.link(placeholder(log.place, topic, error), at: 0)
+        topic.link(placeholder(log.id, topic, error), at: 0)
       }
     }
   }
@@ -252,7 +252,7 @@ package final class ClusterGateway {
     let now = stream.now
     for group in broker.groups.sorted {
       for index in group.members.indices where group.members[index].driver != nil {
-        group.change(index) { $0.noteHeartbeat(now: now) }
+        group.change(index) { $0.recordHeartbeat(now: now) }
       }
       if group.state == .preparingRebalance || group.state == .completingRebalance {
         try stream.beginRebalance(group, "the coordinator changed")
@@ -270,14 +270,14 @@ package final class ClusterGateway {
 
   /// Runs the work that has become possible since the last call: completes transactions, runs
   /// queries, and serves waiting consumers.
-  package func settle() {
+  package func runPendingWork() {
     refresh()
     completeTransactions()
     if needsQueryReload, proposalCount == 0, isQueryStateReadable {
       needsQueryReload = false
       stream.reloadQueries()
     }
-    stream.settleStatement()
+    stream.finishStatement()
     if !background.receipts.isEmpty {
       background.receipts = background.receipts.filter { status(of: $0) == .pending }
     }
@@ -294,7 +294,7 @@ package final class ClusterGateway {
   }
 
   /// Whether the writes of queries, timers and coordinators are all replicated.
-  package var isQuiet: Bool { background.receipts.isEmpty && completions.isEmpty }
+  package var isFullyReplicated: Bool { background.receipts.isEmpty && completions.isEmpty }
 
   /// The metadata records that queries and timers have produced.
   package func takeBackgroundRecords() -> [MetadataRecord] {

@@ -17,7 +17,7 @@ extension ClusterMetadata {
       guard incarnation >= known else { return nil }
       if incarnation > known, !keepsRoles { fence(node) }
       brokers[node] = Registration(incarnation: incarnation)
-      for place in places { update(place) { _ in } }
+      for partitionID in partitionIDs { update(partitionID) { _ in } }
     case .fence(let node): fence(node)
     case .unregister(let node):
       guard !hasReplicas(on: node) else {
@@ -26,8 +26,9 @@ extension ClusterMetadata {
       brokers[node] = nil
     case .alterPartitions(let requests): for request in requests { alterISR(request) }
     case .elect(let requests, let isUnclean):
-      for request in requests where electionError(request.place, isUnclean: isUnclean) == nil {
-        update(request.place, forcesElection: isUnclean) { state in
+      for request in requests where electionError(request.partitionID, isUnclean: isUnclean) == nil
+      {
+        update(request.partitionID, forcesElection: isUnclean) { state in
           if !isUnclean { state.leader = state.replicas.first }
         }
       }
@@ -49,12 +50,12 @@ extension ClusterMetadata {
       }
       let factor = placement.factor ?? placement.assignments.first?.count ?? defaultFactor
       topics[record.number] = Topic(
-        record: record, partitions: try place(record.partitionCount, factor, placement))
+        record: record, partitions: try assignPartitions(record.partitionCount, factor, placement))
       nextTopicNumber = max(nextTopicNumber, record.number + 1)
     case .topicDeleted(let number): topics[number] = nil
     case .partitionsAdded(let number, let count):
       guard let old = topics[number]?.partitions, count > old.count else { return }
-      let added = try place(count - old.count, old[0].replicationFactor, placement)
+      let added = try assignPartitions(count - old.count, old[0].replicationFactor, placement)
       topics[number]?.partitions += added
       topics[number]?.record.partitionCount = count
     case .topicConfigured(let number, let changes):
@@ -62,11 +63,11 @@ extension ClusterMetadata {
       let settings = Configuration().applying(topic.record.configuration + changes)
       topics[number]?.record.configuration = settings.changes(from: Configuration())
       for index in topic.partitions.indices {
-        update(LogPlace(topicNumber: number, partition: index)) { _ in }
+        update(PartitionID(topicNumber: number, partition: index)) { _ in }
       }
     case .brokerConfigured(let changes):
       configuration = configuration.applying(changes)
-      for place in places { update(place) { _ in } }
+      for partitionID in partitionIDs { update(partitionID) { _ in } }
     case .producerIDs(let next): nextProducerID = max(nextProducerID, next)
     case .defined(let name, let statement):
       definitions.removeAll { $0.name == name }
@@ -75,7 +76,7 @@ extension ClusterMetadata {
     }
   }
 
-  private mutating func place(_ count: Int, _ factor: Int, _ placement: ReplicaPlacement)
+  private mutating func assignPartitions(_ count: Int, _ factor: Int, _ placement: ReplicaPlacement)
     throws(EngineError) -> [Partition]
   {
     guard placement.assignments.isEmpty else {
@@ -102,7 +103,7 @@ extension ClusterMetadata {
     } else if liveBrokers.isEmpty {
       reason = "All brokers are currently fenced."
     } else {
-      return (0..<count).map { _ in place(replicaCount: factor) }
+      return (0..<count).map { _ in assignReplicas(replicaCount: factor) }
     }
     throw .kafka(
       "InvalidReplicationFactorException", .constraint,
@@ -125,9 +126,9 @@ extension ClusterMetadata {
   /// Changes a partition, completes its reassignment and elects a leader if necessary, and
   /// increases its epochs.
   private mutating func update(
-    _ place: LogPlace, forcesElection: Bool = false, _ change: (inout Partition) -> Void
+    _ partitionID: PartitionID, forcesElection: Bool = false, _ change: (inout Partition) -> Void
   ) {
-    guard let old = self[place] else { return }
+    guard let old = self[partitionID] else { return }
     var state = old
     change(&state)
     let (isr, target) = (state.isr, state.target)
@@ -140,7 +141,7 @@ extension ClusterMetadata {
     let eligible = state.replicas.filter { isLive($0) && state.isr.contains($0) }
     if state.leader.map(eligible.contains) != true { state.leader = eligible.first }
     if state.leader == nil,
-      forcesElection || allowsUncleanElection(in: place.topicNumber),
+      forcesElection || allowsUncleanElection(in: partitionID.topicNumber),
       let node = state.replicas.first(where: isLive)
     {
       (state.leader, state.isr) = (node, [node])
@@ -150,14 +151,14 @@ extension ClusterMetadata {
     if state.leader != old.leader || !old.replicas.allSatisfy(state.replicas.contains) {
       state.leaderEpoch += 1
     }
-    topics[place.topicNumber]?.partitions[place.partition] = state
+    topics[partitionID.topicNumber]?.partitions[partitionID.partition] = state
   }
 
   private mutating func fence(_ node: Int) {
     guard isLive(node) else { return }
     brokers[node]?.isFenced = true
-    for place in places {
-      update(place) { state in
+    for partitionID in partitionIDs {
+      update(partitionID) { state in
         if state.isr != [node] { state.isr.removeAll { $0 == node } }
       }
     }
@@ -166,20 +167,20 @@ extension ClusterMetadata {
   /// A rejected request also increases the partition epoch, so the leader can be sure that no
   /// duplicate of the request succeeds later.
   private mutating func alterISR(_ request: PartitionRequest) {
-    guard let old = self[request.place], old.partitionEpoch == request.partitionEpoch else {
+    guard let old = self[request.partitionID], old.partitionEpoch == request.partitionEpoch else {
       return
     }
     let isEligible = request.nodes.allSatisfy { isLive($0) && old.replicas.contains($0) }
-    update(request.place) { state in
+    update(request.partitionID) { state in
       state.partitionEpoch += 1
       if isEligible { state.isr = request.nodes }
     }
   }
 
   /// Returns the error for an administrator's election request that would have no effect.
-  func electionError(_ place: LogPlace, isUnclean: Bool) -> EngineError? {
-    guard let state = self[place], let preferred = state.replicas.first else {
-      return .unknownTopic(name(of: place).topic, among: [])
+  func electionError(_ partitionID: PartitionID, isUnclean: Bool) -> EngineError? {
+    guard let state = self[partitionID], let preferred = state.replicas.first else {
+      return .unknownTopic(name(of: partitionID).topic, among: [])
     }
     if isUnclean ? state.leader != nil : state.leader == preferred { return .electionNotNeeded }
     if isUnclean {
@@ -201,18 +202,18 @@ extension ClusterMetadata {
   /// Returns the error that prevents a reassignment from starting. A request without nodes cancels
   /// one.
   func reassignmentError(_ request: PartitionRequest) -> EngineError? {
-    guard let state = self[request.place] else { return nil }
+    guard let state = self[request.partitionID] else { return nil }
     guard request.nodes.isEmpty else { return assignmentError(request.nodes) }
     guard state.isReassigning, !state.original.contains(where: state.isr.contains) else {
       return nil
     }
     return .invalidAssignment(
-      "Unable to revert partition assignment for \(name(of: request.place)) because it would "
+      "Unable to revert partition assignment for \(name(of: request.partitionID)) because it would "
         + "require an unclean leader election.")
   }
 
   private mutating func reassign(_ request: PartitionRequest) {
-    update(request.place) { state in
+    update(request.partitionID) { state in
       guard request.nodes.isEmpty else {
         if !state.isReassigning { state.original = state.replicas }
         state.target = request.nodes

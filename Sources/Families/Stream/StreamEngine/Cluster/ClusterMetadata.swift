@@ -62,7 +62,7 @@ package struct ClusterMetadata: Sendable {
   init(_ broker: Broker, nodeCount: Int) {
     for node in 0..<nodeCount { brokers[node] = Registration() }
     for topic in broker.topicsByNumber.values.sorted(by: { $0.number < $1.number }) {
-      let partitions = topic.partitions.map { _ in place(replicaCount: defaultFactor) }
+      let partitions = topic.partitions.map { _ in assignReplicas(replicaCount: defaultFactor) }
       topics[topic.number] = Topic(record: topic.record, partitions: partitions)
       if topic.isInternal { placedCount = 0 }
     }
@@ -88,37 +88,38 @@ package struct ClusterMetadata: Sendable {
   var sortedTopics: [Topic] { topics.values.sorted { $0.record.number < $1.record.number } }
 
   /// All partitions, sorted by topic number.
-  var places: [LogPlace] {
+  var partitionIDs: [PartitionID] {
     sortedTopics.flatMap { topic in
-      topic.partitions.indices.map { LogPlace(topicNumber: topic.record.number, partition: $0) }
+      topic.partitions.indices.map { PartitionID(topicNumber: topic.record.number, partition: $0) }
     }
   }
 
   func topic(named name: String) -> Topic? { topics.values.first { $0.record.name == name } }
 
-  func name(of place: LogPlace) -> TopicPartition {
-    TopicPartition(topics[place.topicNumber]?.record.name ?? "", place.partition)
+  func name(of partitionID: PartitionID) -> TopicPartition {
+    TopicPartition(topics[partitionID.topicNumber]?.record.name ?? "", partitionID.partition)
   }
 
-  func place(of name: TopicPartition) throws(EngineError) -> LogPlace {
+  func partitionID(of name: TopicPartition) throws(EngineError) -> PartitionID {
     guard let topic = topic(named: name.topic) else {
       throw .unknownTopic(name.topic, among: sortedTopics.map(\.record.name))
     }
     guard topic.partitions.indices.contains(name.partition) else {
       throw .unknownPartition(name, count: topic.partitions.count)
     }
-    return LogPlace(topicNumber: topic.record.number, partition: name.partition)
+    return PartitionID(topicNumber: topic.record.number, partition: name.partition)
   }
 
-  subscript(place: LogPlace) -> Partition? {
-    guard let topic = topics[place.topicNumber], topic.partitions.indices.contains(place.partition)
+  subscript(partitionID: PartitionID) -> Partition? {
+    guard let topic = topics[partitionID.topicNumber],
+      topic.partitions.indices.contains(partitionID.partition)
     else { return nil }
-    return topic.partitions[place.partition]
+    return topic.partitions[partitionID.partition]
   }
 
   /// Assigns a new partition's replicas round robin. Fenced brokers are used only if there are too
   /// few live ones.
-  mutating func place(replicaCount: Int) -> Partition {
+  mutating func assignReplicas(replicaCount: Int) -> Partition {
     let live = liveBrokers
     let start = placedCount % max(1, live.count)
     placedCount += 1
@@ -142,12 +143,13 @@ package struct ClusterMetadata: Sendable {
   /// ends up with one replica fewer.
   package func evacuation(of node: Int) -> MetadataRecord {
     var requests: [PartitionRequest] = []
-    for place in places {
-      guard let state = self[place], state.replicas.contains(node) else { continue }
+    for partitionID in partitionIDs {
+      guard let state = self[partitionID], state.replicas.contains(node) else { continue }
       let wanted = state.isReassigning ? state.target : state.replicas
       let free = liveBrokers.filter { $0 != node && !wanted.contains($0) }
       let spare = free.isEmpty ? nil : free[requests.count % free.count]
-      requests.append(PartitionRequest(place, nodes: wanted.compactMap { $0 == node ? spare : $0 }))
+      requests.append(
+        PartitionRequest(partitionID, nodes: wanted.compactMap { $0 == node ? spare : $0 }))
     }
     return .reassign(requests)
   }
@@ -155,7 +157,7 @@ package struct ClusterMetadata: Sendable {
   /// The election that returns partitions to their preferred leaders; nil if none can move.
   package var rebalance: MetadataRecord? {
     guard configuration.flag(BrokerKeys.leaderRebalance) else { return nil }
-    let movable = places.filter { electionError($0, isUnclean: false) == nil }
+    let movable = partitionIDs.filter { electionError($0, isUnclean: false) == nil }
     return movable.isEmpty ? nil : .elect(movable.map { PartitionRequest($0) }, isUnclean: false)
   }
 
@@ -167,19 +169,19 @@ package struct ClusterMetadata: Sendable {
       let isSame = old.brokers[node]?.incarnation == broker.incarnation
       lines.append("\(broker.isFenced ? "fences" : isSame ? "unfences" : "registers") n\(node + 1)")
     }
-    for place in places {
-      guard let new = self[place], let before = old[place],
+    for partitionID in partitionIDs {
+      guard let new = self[partitionID], let before = old[partitionID],
         new.leader != before.leader || new.isr != before.isr
       else { continue }
       let isr = "ISR \(new.isr.map { "n\($0 + 1)" }.joined(separator: " "))"
       guard let leader = new.leader else {
-        lines.append("\(name(of: place)) is offline, \(isr)")
+        lines.append("\(name(of: partitionID)) is offline, \(isr)")
         continue
       }
       let kind = before.isr.contains(leader) ? "" : " (unclean)"
       let election =
         leader == before.leader ? "" : "elects n\(leader + 1)\(kind) in epoch \(new.leaderEpoch), "
-      lines.append("\(name(of: place)): \(election)\(isr)")
+      lines.append("\(name(of: partitionID)): \(election)\(isr)")
     }
     let shownMax = 8
     guard lines.count > shownMax else { return lines }

@@ -31,7 +31,7 @@ package struct PartitionReport {
 
 extension ClusterGateway {
   /// The node that coordinates consumer groups, according to the newest metadata.
-  package var groupCoordinator: Int? { metadata[LogPlace(topicNumber: 0, partition: 0)]?.leader }
+  package var groupCoordinator: Int? { metadata[PartitionID(topicNumber: 0, partition: 0)]?.leader }
 
   /// Describes partitions by topic name, with the internal ones last and only if they are in use.
   package func reports(of topic: String?, on brokers: [ClusterBroker]) throws(EngineError)
@@ -44,12 +44,12 @@ extension ClusterGateway {
       ($0.isInternal ? 1 : 0, $0.name) < ($1.isInternal ? 1 : 0, $1.name)
     }) {
       for linked in topic.partitions {
-        guard let state = metadata[linked.place] else { continue }
+        guard let state = metadata[linked.id] else { continue }
         var report = PartitionReport(
           name: linked.name.description, isInternal: topic.isInternal, state: state,
           minInSyncCount: minInSyncCount(of: linked, state))
         for member in brokers where state.replicas.contains(member.node) {
-          guard let log = member.broker.partition(at: linked.place) else { continue }
+          guard let log = member.broker.partition(at: linked.id) else { continue }
           report.endOffsets[member.node] = log.endOffset
           guard log.isLeader else { continue }
           if member.node == state.leader {

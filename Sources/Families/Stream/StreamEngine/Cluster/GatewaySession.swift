@@ -15,7 +15,7 @@ package final class GatewaySession {
   ]
 
   private let gateway: ClusterGateway
-  private let own: StreamSession
+  private let engineSession: StreamSession
   /// The broker is kept because a session does not retain its engine.
   private var direct: (broker: ClusterBroker, session: StreamSession)?
   /// The session of the last statement.
@@ -29,29 +29,29 @@ package final class GatewaySession {
     _ name: String, node: Int?, isDriver: Bool, acks: String?, of gateway: ClusterGateway
   ) {
     self.gateway = gateway
-    own = gateway.stream.newSession(named: name)
-    last = own
-    (own.node, own.isDriver) = (node, isDriver)
-    own.configuration.set(ClientKeys.acks.name, acks)
+    engineSession = gateway.stream.newSession(named: name)
+    last = engineSession
+    (engineSession.node, engineSession.isDriver) = (node, isDriver)
+    engineSession.configuration.set(ClientKeys.acks.name, acks)
   }
 
   /// The session in the gateway's engine.
-  package var session: any Session { own }
+  package var session: any Session { engineSession }
   /// Whether the last statement waits for records or for a group's other members.
-  package var isWaiting: Bool { own.isWaiting }
+  package var isWaiting: Bool { engineSession.isWaiting }
 
   /// The session and engine that run a statement.
   /// - Parameter request: nil for a command.
   package func route(_ request: KafkaRequest?, at node: Int) -> (any Session, any Engine) {
-    last = own
+    last = engineSession
     guard let request, Self.brokerRequests.contains(request.name),
       let broker = gateway.member(node)
-    else { return (own, gateway.stream) }
+    else { return (engineSession, gateway.stream) }
     if direct?.broker !== broker {
       direct?.session.close()
-      direct = (broker, broker.stream.newSession(named: own.name))
+      direct = (broker, broker.stream.newSession(named: engineSession.name))
     }
-    last = direct?.session ?? own
+    last = direct?.session ?? engineSession
     last.isDriver = true
     return (last, broker.stream)
   }
@@ -64,13 +64,14 @@ package final class GatewaySession {
 
   /// The state to return to if the next statement must run again.
   package var savepoint: Savepoint {
-    Savepoint(producer: own.producer, positions: own.consumers.mapValues(\.positions))
+    Savepoint(
+      producer: engineSession.producer, positions: engineSession.consumers.mapValues(\.positions))
   }
 
   /// Discards the session's produce and consume progress since a savepoint.
   package func rollBack(to savepoint: Savepoint) {
-    own.producer = savepoint.producer
-    for (group, consumer) in own.consumers {
+    engineSession.producer = savepoint.producer
+    for (group, consumer) in engineSession.consumers {
       consumer.positions = savepoint.positions[group] ?? [:]
     }
   }
@@ -78,7 +79,7 @@ package final class GatewaySession {
   /// Ends the client's transaction and group memberships.
   package func close() {
     gateway.refresh()
-    own.close()
+    engineSession.close()
     direct?.session.close()
   }
 }

@@ -2,14 +2,14 @@ import EngineAPI
 
 /// A request about one partition, in a ``MetadataRecord``.
 package struct PartitionRequest: Equatable, Sendable {
-  var place: LogPlace
+  var partitionID: PartitionID
   /// The new ISR, or the target of a reassignment.
   var nodes: [Int]
   /// An ISR change applies only if the partition still has this epoch.
   var partitionEpoch: Int
 
-  init(_ place: LogPlace, nodes: [Int] = [], partitionEpoch: Int = 0) {
-    (self.place, self.nodes, self.partitionEpoch) = (place, nodes, partitionEpoch)
+  init(_ partitionID: PartitionID, nodes: [Int] = [], partitionEpoch: Int = 0) {
+    (self.partitionID, self.nodes, self.partitionEpoch) = (partitionID, nodes, partitionEpoch)
   }
 }
 
@@ -45,7 +45,7 @@ package enum MetadataRecord: Equatable, Sendable {
     func add(_ kind: UInt8, _ requests: [PartitionRequest]) {
       output.append(kind)
       output.append(list: requests) { output, request in
-        request.place.encode(to: &output)
+        request.partitionID.encode(to: &output)
         output.append(numbers: request.nodes)
         output.append(number: request.partitionEpoch)
       }
@@ -76,18 +76,18 @@ package enum MetadataRecord: Equatable, Sendable {
 
   /// Decodes a record from its binary encoding.
   package init(decoding bytes: [UInt8]) throws(EngineError) {
-    self = try RecordReader.metadata(bytes) { (reader) throws(RecordFault) in
+    self = try RecordReader.metadata(bytes) { (reader) throws(RecordError) in
       try Self.read(&reader)
     }
   }
 
-  private static func read(_ reader: inout RecordReader) throws(RecordFault) -> MetadataRecord {
+  private static func read(_ reader: inout RecordReader) throws(RecordError) -> MetadataRecord {
     switch try reader.byte() {
     case 0:
-      let changes = try reader.list { (reader) throws(RecordFault) in try Change(&reader) }
+      let changes = try reader.list { (reader) throws(RecordError) in try Change(&reader) }
       let placement = ReplicaPlacement(
         factor: try reader.optionalNumber(),
-        assignments: try reader.list { (reader) throws(RecordFault) in try reader.numbers() })
+        assignments: try reader.list { (reader) throws(RecordError) in try reader.numbers() })
       return .topics(TopicChanges(changes: changes, placement: placement))
     case 1:
       return .register(
@@ -98,14 +98,14 @@ package enum MetadataRecord: Equatable, Sendable {
     case 5: return .elect(try reader.list(request), isUnclean: false)
     case 6: return .elect(try reader.list(request), isUnclean: true)
     case 7: return .reassign(try reader.list(request))
-    default: throw reader.fault("a record has an unknown kind")
+    default: throw reader.makeError("a record has an unknown kind")
     }
   }
 
-  private static func request(_ reader: inout RecordReader) throws(RecordFault) -> PartitionRequest
+  private static func request(_ reader: inout RecordReader) throws(RecordError) -> PartitionRequest
   {
     PartitionRequest(
-      try LogPlace(&reader), nodes: try reader.numbers(), partitionEpoch: try reader.number())
+      try PartitionID(&reader), nodes: try reader.numbers(), partitionEpoch: try reader.number())
   }
 }
 
@@ -144,20 +144,20 @@ extension ClusterMetadata {
 
   /// Decodes the metadata from a snapshot.
   package init(decoding bytes: [UInt8]) throws(EngineError) {
-    self = try RecordReader.metadata(bytes) { (reader) throws(RecordFault) in
+    self = try RecordReader.metadata(bytes) { (reader) throws(RecordError) in
       try ClusterMetadata(&reader)
     }
   }
 
-  private init(_ reader: inout RecordReader) throws(RecordFault) {
-    guard try reader.byte() == 1 else { throw reader.fault("it is from a newer release") }
+  private init(_ reader: inout RecordReader) throws(RecordError) {
+    guard try reader.byte() == 1 else { throw reader.makeError("it is from a newer release") }
     for _ in 0..<(try reader.count()) {
       let node: Int = try reader.number()
       brokers[node] = Registration(incarnation: try reader.number(), isFenced: try reader.flag())
     }
     for _ in 0..<(try reader.count()) {
       let record = try Change.TopicRecord(&reader)
-      let partitions = try reader.list { (reader) throws(RecordFault) in
+      let partitions = try reader.list { (reader) throws(RecordError) in
         Partition(
           replicas: try reader.numbers(), isr: try reader.numbers(),
           leader: try reader.optionalNumber(), leaderEpoch: try reader.number(),
@@ -183,19 +183,19 @@ extension [UInt8] {
 }
 
 extension RecordReader {
-  fileprivate mutating func numbers() throws(RecordFault) -> [Int] {
-    try list { (reader) throws(RecordFault) in try reader.number(Int.self) }
+  fileprivate mutating func numbers() throws(RecordError) -> [Int] {
+    try list { (reader) throws(RecordError) in try reader.number(Int.self) }
   }
 
-  fileprivate mutating func optionalNumber() throws(RecordFault) -> Int? {
-    try optional { (reader) throws(RecordFault) in try reader.number(Int.self) }
+  fileprivate mutating func optionalNumber() throws(RecordError) -> Int? {
+    try optional { (reader) throws(RecordError) in try reader.number(Int.self) }
   }
 
   /// Decodes a file or record of a cluster's metadata.
   static func metadata<Item>(
-    _ bytes: [UInt8], _ item: (inout RecordReader) throws(RecordFault) -> Item
+    _ bytes: [UInt8], _ item: (inout RecordReader) throws(RecordError) -> Item
   ) throws(EngineError) -> Item {
-    do throws(RecordFault) { return try RecordReader.read(bytes, item) } catch {
+    do throws(RecordError) { return try RecordReader.read(bytes, item) } catch {
       throw .kafka(
         "KafkaStorageException", .corruption, "the cluster metadata is damaged: \(error.reason)")
     }

@@ -98,9 +98,9 @@ extension PartitionLog {
 
   /// The leader epoch of the last batch; -1 if the log has none.
   func lastLeaderEpoch() throws(EngineError) -> Int32 {
-    if let knownLastEpoch { return knownLastEpoch }
+    if let cachedLastEpoch { return cachedLastEpoch }
     let epoch = try leaderEpoch(at: endOffset - 1) ?? -1
-    knownLastEpoch = epoch
+    cachedLastEpoch = epoch
     return epoch
   }
 

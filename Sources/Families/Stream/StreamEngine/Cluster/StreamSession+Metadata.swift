@@ -7,19 +7,19 @@ import EngineAPI
 extension StreamSession {
   /// The newest metadata. Outside a cluster it is built on each call.
   var metadata: ClusterMetadata {
-    engine.broker.gateway?.metadata ?? ClusterMetadata(engine.broker, on: replicaPlaces)
+    engine.broker.gateway?.metadata ?? ClusterMetadata(engine.broker, on: replicaNodes)
   }
 
   /// The brokers that clients can connect to.
   var liveNodes: [Int] {
-    engine.broker.gateway?.metadata(for: self).liveBrokers ?? [replicaPlaces.leader - 1]
+    engine.broker.gateway?.metadata(for: self).liveBrokers ?? [replicaNodes.leader - 1]
   }
 
   /// Validates the replicas of new partitions outside a cluster. In a cluster, the controller does
   /// that.
   func check(_ placement: ReplicaPlacement, partitionCount: Int) throws(EngineError) {
     guard engine.broker.gateway == nil else { return }
-    let count = replicaPlaces.all.count
+    let count = replicaNodes.all.count
     if let factor = placement.factor, !(1...count).contains(factor) {
       throw .invalidReplicationFactor(factor, brokerCount: count)
     }
@@ -38,7 +38,7 @@ extension StreamSession {
   }
 
   private func checkIsEveryNode(_ nodes: [Int]) throws(EngineError) {
-    let all = replicaPlaces.all.map { $0 - 1 }.sorted()
+    let all = replicaNodes.all.map { $0 - 1 }.sorted()
     guard nodes.sorted() != all else { return }
     var error = EngineError.invalidAssignment(
       "The manual partition assignment must list broker \(all.brokerList), not "
@@ -49,19 +49,19 @@ extension StreamSession {
 }
 
 extension ClusterMetadata {
-  fileprivate init(_ broker: Broker, on places: ReplicaPlaces) {
-    for id in places.all { brokers[id - 1] = Registration() }
-    topics = broker.topicsByNumber.mapValues { Topic($0, on: places) }
+  fileprivate init(_ broker: Broker, on replicaNodes: ReplicaNodes) {
+    for id in replicaNodes.all { brokers[id - 1] = Registration() }
+    topics = broker.topicsByNumber.mapValues { Topic($0, on: replicaNodes) }
   }
 }
 
 extension ClusterMetadata.Topic {
   /// Describes a topic outside a cluster. The leader is listed first, as the preferred leader.
-  init(_ topic: StreamTopic, on places: ReplicaPlaces) {
-    let replicas = [places.leader] + places.all.filter { $0 != places.leader }
+  init(_ topic: StreamTopic, on replicaNodes: ReplicaNodes) {
+    let replicas = [replicaNodes.leader] + replicaNodes.all.filter { $0 != replicaNodes.leader }
     let state = ClusterMetadata.Partition(
-      replicas: replicas.map { $0 - 1 }, isr: places.inSync.map { $0 - 1 },
-      leader: places.leader - 1)
+      replicas: replicas.map { $0 - 1 }, isr: replicaNodes.inSync.map { $0 - 1 },
+      leader: replicaNodes.leader - 1)
     self.init(
       record: topic.record, partitions: Array(repeating: state, count: topic.partitions.count))
   }

@@ -32,13 +32,13 @@ struct Arguments {
         }
         continue
       }
-      if command.takes(name) {
+      if command.accepts(name) {
         options.append(Option(name: name, value: value, span: word.span))
         continue
       }
       let nearest = NearestName.find(name, among: command.optionNames)
       guard command.takesText, nearest == nil else {
-        throw Self.unknown(name, word, nearest, command)
+        throw Self.unknownOptionError(name, word, nearest, command)
       }
       words.append(word)
     }
@@ -50,7 +50,7 @@ struct Arguments {
     if !command.takesText,
       let word = words.first(where: { !$0.isQuoted && $0.bytes.starts(with: "--".utf8) })
     {
-      throw Self.unknown(word.text, word, nil, command)
+      throw Self.unknownOptionError(word.text, word, nil, command)
     }
     var seen: [String: [UInt8]] = [:]
     for option in options where !option.name.hasPrefix("header.") {
@@ -62,11 +62,11 @@ struct Arguments {
     }
   }
 
-  private static func unknown(
+  private static func unknownOptionError(
     _ name: String, _ word: Word, _ nearest: String?, _ command: Command
   ) -> EngineError {
     var error = EngineError.usage(
-      "'\(command.spokenName)' has no option '\(name)'", syntax: command.usage)
+      "'\(command.displayName)' has no option '\(name)'", syntax: command.usage)
     if let nearest {
       error.hint =
         "Did you mean `\(nearest)=`?" + (command.takesText ? " Quote it to use it as a value." : "")

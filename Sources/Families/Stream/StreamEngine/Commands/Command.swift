@@ -29,21 +29,21 @@ struct Command: Sendable {
   var run: @Sendable (Call) throws(EngineError) -> Outcome
 
   /// The name with spaces instead of dots: `topic create`.
-  var spokenName: String { String(name.map { $0 == "." ? " " : $0 }) }
+  var displayName: String { String(name.map { $0 == "." ? " " : $0 }) }
 
-  var usage: String { syntax.isEmpty ? spokenName : "\(spokenName) \(syntax)" }
+  var usage: String { syntax.isEmpty ? displayName : "\(displayName) \(syntax)" }
 
   var optionNames: [String] { options + flags + settings.map(\.name) }
 
   /// Whether the command accepts an option. `header.` accepts any header name as a suffix.
-  func takes(_ option: String) -> Bool {
+  func accepts(_ option: String) -> Bool {
     options.contains(option) || settings.contains { $0.name == option } || flags.contains(option)
       || option.hasPrefix("header.") && options.contains("header.")
   }
 
   var page: ManualPage {
     ManualPage(
-      spokenName, group: group, syntax: syntax, summary: summary, examples: examples)
+      displayName, group: group, syntax: syntax, summary: summary, examples: examples)
   }
 }
 
@@ -63,7 +63,7 @@ struct Call {
   /// - Throws: `IllegalArgumentException` with the syntax if it is missing.
   func word(_ index: Int, _ name: String) throws(EngineError) -> Word {
     if let word = arguments[index] { return word }
-    throw .usage("'\(command.spokenName)' needs \(name)", syntax: command.usage)
+    throw .usage("'\(command.displayName)' needs \(name)", syntax: command.usage)
   }
 
   /// Returns a setting from the statement's options, or else from the session.
@@ -95,7 +95,7 @@ struct Call {
     let text = try word(index, "a partition, as in `orders/0`").text
     let log = try partition(named: text)
     if let refusal = log.replica?.refusal { throw refusal }
-    broker.focus.use(topic: log.place.topicNumber)
+    broker.focus.use(topic: log.id.topicNumber)
     return log
   }
 

@@ -7,7 +7,7 @@ struct CommandTable: Sendable {
   let commands: [Command]
   private let indexes: [String: Int]
   /// The first words of two-word commands, such as `topic`.
-  private let families: Set<String>
+  private let commandGroups: Set<String>
 
   private init() {
     let groups: [[Command]] = [
@@ -18,7 +18,7 @@ struct CommandTable: Sendable {
     commands = groups.flatMap { $0 }
     indexes = Dictionary(
       commands.enumerated().map { ($1.name, $0) }, uniquingKeysWith: { first, _ in first })
-    families = Set(
+    commandGroups = Set(
       commands.compactMap { command in
         command.name.firstIndex(of: ".").map { String(command.name[..<$0]) }
       })
@@ -29,9 +29,9 @@ struct CommandTable: Sendable {
     guard let first = words.first, !first.isQuoted else { return nil }
     // Fast path: an exact match needs no normalization.
     if let index = indexes[first.text] { return (commands[index], 1) }
-    let name = Self.plain(first.text)
-    if words.count > 1, families.contains(name),
-      let index = indexes["\(name).\(Self.plain(words[1].text))"]
+    let name = Self.normalized(first.text)
+    if words.count > 1, commandGroups.contains(name),
+      let index = indexes["\(name).\(Self.normalized(words[1].text))"]
     {
       return (commands[index], 2)
     }
@@ -39,17 +39,18 @@ struct CommandTable: Sendable {
   }
 
   /// Lowercases a name and replaces `_` with `-`.
-  private static func plain(_ name: String) -> String {
+  private static func normalized(_ name: String) -> String {
     String(
       decoding: name.utf8.map { $0 == UInt8(ascii: "_") ? 0x2D : ASCII.lowercased($0) },
       as: UTF8.self)
   }
 
-  func unknown(_ words: [Word]) -> EngineError {
+  func unknownCommandError(_ words: [Word]) -> EngineError {
     let typed = words.first?.text ?? ""
     let visible = commands.filter { !$0.isHidden }
-    if families.contains(Self.plain(typed)) {
-      let names = visible.filter { $0.name.hasPrefix("\(Self.plain(typed)).") }.map(\.spokenName)
+    if commandGroups.contains(Self.normalized(typed)) {
+      let names = visible.filter { $0.name.hasPrefix("\(Self.normalized(typed)).") }.map(
+        \.displayName)
       let whole = words.prefix(2).map(\.text).joined(separator: " ")
       return .kafka(
         "UnknownCommandException", .syntax,
@@ -57,7 +58,7 @@ struct CommandTable: Sendable {
         hint: NearestName.hint(whole, among: names) ?? "There are: "
           + names.map { $0.dropFirst(typed.count + 1) }.joined(separator: ", "))
     }
-    let harmless = NearestName.harmless(visible.map(\.spokenName))
+    let harmless = NearestName.nonDestructive(visible.map(\.displayName))
     return .kafka(
       "UnknownCommandException", .syntax, "there is no command '\(typed.prefix(60))'",
       hint: NearestName.hint(typed, among: harmless) ?? "`\\help` lists the commands")

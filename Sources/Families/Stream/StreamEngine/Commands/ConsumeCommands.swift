@@ -58,9 +58,9 @@ enum ConsumeCommands {
     let group = try groupName(call)
     let attempt: () throws(EngineError) -> Outcome? =
       if let group {
-        try consuming(topic, as: group, call)
+        try groupReader(topic, as: group, call)
       } else {
-        try reading(topic, call)
+        try standaloneReader(topic, call)
       }
     if let outcome = try attempt() { return outcome }
     let empty = Outcome.rows(try LogRows(RecordFeed([])))
@@ -68,7 +68,7 @@ enum ConsumeCommands {
     call.engine.waits.append(
       PollWait(
         call.session, deadline: wait == 0 ? nil : call.now.later(by: wait),
-        ending: empty, attempt: attempt))
+        timeoutOutcome: empty, attempt: attempt))
     return .blocked(waitsFor: nil)
   }
 
@@ -79,7 +79,7 @@ enum ConsumeCommands {
   }
 
   /// Reads as a member of a group, and commits the offsets of the returned records.
-  private static func consuming(_ topic: StreamTopic, as group: String, _ call: Call)
+  private static func groupReader(_ topic: StreamTopic, as group: String, _ call: Call)
     throws(EngineError) -> () throws(EngineError) -> Outcome?
   {
     var configuration = try call.settings(ClientKeys.consumer)
@@ -119,7 +119,7 @@ enum ConsumeCommands {
   }
 
   /// Reads without a group, from any start position.
-  private static func reading(_ topic: StreamTopic, _ call: Call) throws(EngineError)
+  private static func standaloneReader(_ topic: StreamTopic, _ call: Call) throws(EngineError)
     -> () throws(EngineError) -> Outcome?
   {
     let from = call.arguments.text("from") ?? "beginning"
@@ -154,7 +154,7 @@ enum ConsumeCommands {
         })
       let stretches = zip(logs, starts).compactMap { log, start in
         let end = isCommittedOnly ? log.lastStableOffset : log.highWatermark
-        return start < end ? RecordFeed.Stretch(log: log, offset: start, end: end) : nil
+        return start < end ? RecordFeed.PartitionRange(log: log, offset: start, end: end) : nil
       }
       guard !stretches.isEmpty else { return nil }
       return .rows(

@@ -75,13 +75,13 @@ enum ConsumerCommands {
     }
     if let group = call.session.currentGroup { return group }
     let group = call.session.configuration.text(ClientKeys.groupID)
-    guard !group.isEmpty else { throw .notSubscribed(call.command.spokenName) }
+    guard !group.isEmpty else { throw .notSubscribed(call.command.displayName) }
     return group
   }
 
   private static func consumer(_ call: Call) throws(EngineError) -> Consumer {
     guard let consumer = call.session.consumers[try groupName(call)] else {
-      throw .notSubscribed(call.command.spokenName)
+      throw .notSubscribed(call.command.displayName)
     }
     return consumer
   }
@@ -139,12 +139,12 @@ enum ConsumerCommands {
     guard timeout > 0 else { return .records([]) }
     call.engine.waits.append(
       PollWait(
-        session, deadline: call.now.later(by: timeout), ending: .records([]),
+        session, deadline: call.now.later(by: timeout), timeoutOutcome: .records([]),
         attempt: attempt))
     return .blocked(waitsFor: nil)
   }
 
-  private static func record(_ polled: StreamEngine.Polled, _ isOneTopic: Bool) -> Record {
+  private static func record(_ polled: StreamEngine.PolledRecord, _ isOneTopic: Bool) -> Record {
     let message = polled.message
     var fields: [Value.Field] = isOneTopic ? [] : [.init("topic", .text(polled.partition.topic))]
     fields += [
@@ -292,7 +292,7 @@ enum ConsumerCommands {
 
   private static func kill(_ call: Call) throws(EngineError) -> Outcome {
     let consumer = try consumer(call)
-    call.engine.die(consumer)
+    call.engine.stopHeartbeats(consumer)
     call.broker.focus.use(group: consumer.group)
     call.session.consumers[consumer.group] = nil
     call.session.currentGroup = call.session.consumers.sortedNames.first

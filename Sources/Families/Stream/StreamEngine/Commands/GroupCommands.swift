@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Commands that administer consumer groups.
 enum GroupCommands {
-  private static let places = [
+  private static let resetTargetOptions = [
     "to", "to-earliest", "to-latest", "to-offset", "to-datetime", "to-current", "by-duration",
     "shift-by",
   ]
@@ -26,7 +26,8 @@ enum GroupCommands {
       name: "group.reset-offsets",
       syntax: "NAME topic=TOPIC[:PARTITION] to=WHERE [dry-run]",
       summary: "Resets the offsets of a group that has no members.", group: "groups",
-      options: ["topic"] + places, flags: ["to-earliest", "to-latest", "to-current", "dry-run"],
+      options: ["topic"] + resetTargetOptions,
+      flags: ["to-earliest", "to-latest", "to-current", "dry-run"],
       repeatable: ["topic"], wordCount: 1...1, run: resetOffsets),
     Command(
       name: "group.delete", syntax: "NAME", summary: "Deletes a group that has no members.",
@@ -71,7 +72,7 @@ enum GroupCommands {
   }
 
   /// A group's committed offset and lag for one partition.
-  struct Standing: Equatable, Sendable {
+  struct PartitionProgress: Equatable, Sendable {
     var partition: TopicPartition
     var committed: Int64?
     var end: Int64
@@ -80,13 +81,14 @@ enum GroupCommands {
     var lag: Int64? { committed.map { max(0, end.subtractingClamped($0)) } }
   }
 
-  static func standings(of group: ConsumerGroup, _ broker: Broker) throws(EngineError) -> [Standing]
+  static func partitionProgress(of group: ConsumerGroup, _ broker: Broker) throws(EngineError)
+    -> [PartitionProgress]
   {
     for log in group.partitions.compactMap(broker.existingPartition) { _ = try log.readableEnd() }
     let owners = group.owners
     return group.partitions.compactMap { partition in
       broker.existingPartition(partition).map { log in
-        Standing(
+        PartitionProgress(
           partition: partition, committed: group.offsets[partition]?.offset, end: log.highWatermark,
           consumer: owners[partition].map { group.members[$0] })
       }
@@ -95,13 +97,13 @@ enum GroupCommands {
 
   private static func describe(_ call: Call) throws(EngineError) -> Outcome {
     .records(
-      try standings(of: try group(call), call.broker).map { standing in
+      try partitionProgress(of: try group(call), call.broker).map { progress in
         [
-          "topic": .text(standing.partition.topic),
-          "partition": .number(standing.partition.partition),
-          "committed": standing.committed.map { .number($0) } ?? .null,
-          "end": .number(standing.end), "lag": standing.lag.map { .number($0) } ?? .null,
-          "consumer": standing.consumer.map { .text($0.clientID) } ?? .null,
+          "topic": .text(progress.partition.topic),
+          "partition": .number(progress.partition.partition),
+          "committed": progress.committed.map { .number($0) } ?? .null,
+          "end": .number(progress.end), "lag": progress.lag.map { .number($0) } ?? .null,
+          "consumer": progress.consumer.map { .text($0.clientID) } ?? .null,
         ]
       })
   }
@@ -146,10 +148,10 @@ enum GroupCommands {
   // MARK: - Resetting
 
   /// Parses the target of an offset reset, given in Loupe's or Kafka's option syntax.
-  private static func choice(_ call: Call) throws(EngineError) -> OffsetChoice? {
+  private static func resetTarget(_ call: Call) throws(EngineError) -> OffsetChoice? {
     let arguments = call.arguments
     var given: [Arguments.Option] = []
-    for option in arguments.options where places.contains(option.name) {
+    for option in arguments.options where resetTargetOptions.contains(option.name) {
       if call.command.flags.contains(option.name), try !arguments.flag(option.name) { continue }
       given.append(option)
     }
@@ -167,7 +169,7 @@ enum GroupCommands {
     let isOfKind =
       switch option.name {
       case "to-offset", "shift-by": Int64(text) != nil
-      case "to-datetime": OffsetChoice.moment(text) != nil
+      case "to-datetime": OffsetChoice.timestamp(text) != nil
       case "by-duration": OffsetChoice.duration(text) != nil
       default: true
       }
@@ -182,7 +184,7 @@ enum GroupCommands {
     let name = try call.word(0, "a group").text
     let group = call.broker.groups[name]
     guard group?.members.isEmpty ?? true else { throw .groupNotEmpty(name) }
-    let choice = try choice(call)
+    let choice = try resetTarget(call)
     var offsets: [(TopicPartition, Int64)] = []
     for log in try logs(call, group) {
       let end = try log.readableEnd()
@@ -243,7 +245,7 @@ enum GroupCommands {
       throw .usage("topic=NAME is required", syntax: call.command.usage)
     }
     let selected = Set(try logs(call, group).map(\.name))
-    for topic in Set(selected.map(\.topic)).sorted() { try group.checkUnread(topic) }
+    for topic in Set(selected.map(\.topic)).sorted() { try group.checkNotSubscribed(topic) }
     let partitions = group.offsets.keys.sorted().filter(selected.contains)
     try call.engine.commitOffsets(partitions.map { ($0, nil) }, group: group.name)
     return call.done("")
@@ -309,7 +311,7 @@ extension StreamEngine {
 
 extension ConsumerGroup {
   /// - Throws: `GroupSubscribedToTopicException` if any member is subscribed to the topic.
-  func checkUnread(_ topic: String) throws(EngineError) {
+  func checkNotSubscribed(_ topic: String) throws(EngineError) {
     guard members.contains(where: { $0.topics.contains(topic) }) else { return }
     throw .kafka(
       "GroupSubscribedToTopicException", .conflict,

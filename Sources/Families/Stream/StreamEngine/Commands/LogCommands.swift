@@ -148,7 +148,7 @@ enum LogCommands {
     let identity = try TransactionCommands.identity(call)
     let hasProducer = identity.map { $0.id >= 0 } ?? false
     let isTransactional = try call.arguments.flag("transactional")
-    let outgoing = Outgoing(
+    let outgoing = OutgoingBatch(
       messages: (0..<count).map {
         Message(
           timestamp: call.now, key: $0 < keys.count ? keys[$0] : nil, value: Array("\($0)".utf8))
@@ -157,7 +157,9 @@ enum LogCommands {
         ? try call.arguments.number("base_sequence", atLeast: -1) ?? 0 : -1,
       isTransactional: isTransactional)
     var set = ChangeSet()
-    if isTransactional, let identity { try call.broker.join([log.name], of: identity, in: &set) }
+    if isTransactional, let identity {
+      try call.broker.addPartitions([log.name], of: identity, in: &set)
+    }
     let placement = try call.broker.stage(outgoing, for: log, in: &set)
     if placement.isDuplicate { return .records([["duplicate_of": .number(placement.baseOffset)]]) }
     try call.broker.commit(set)
@@ -191,7 +193,7 @@ enum LogCommands {
       .init(firstSequence: last, lastSequence: last, baseOffset: offset, lastOffset: offset)
     ]
     var set = ChangeSet()
-    set.add(.producerSet(log.place, producerID: producer.id, entry))
+    set.add(.producerSet(log.id, producerID: producer.id, entry))
     try call.broker.commit(set)
     return call.done("")
   }

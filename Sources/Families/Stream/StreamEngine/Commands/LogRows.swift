@@ -63,16 +63,16 @@ final class LineRows: RowSource {
   let tag: String? = nil
   let notices: [String]
   private let feed: RecordFeed?
-  private let line: (StreamEngine.Polled) -> [UInt8]
+  private let line: (StreamEngine.PolledRecord) -> [UInt8]
   private var lines: [String]
   /// Records already read from the feed that did not fit into the last batch.
-  private var pending: ArraySlice<StreamEngine.Polled> = []
+  private var pending: ArraySlice<StreamEngine.PolledRecord> = []
 
   /// Formats each record as one line.
   /// - Parameter line: formats a record as bytes, without a trailing newline.
   init(
     _ feed: RecordFeed, notices: [String] = [],
-    _ line: @escaping (StreamEngine.Polled) -> [UInt8]
+    _ line: @escaping (StreamEngine.PolledRecord) -> [UInt8]
   ) {
     self.feed = feed
     self.line = line

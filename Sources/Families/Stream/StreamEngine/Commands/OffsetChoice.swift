@@ -25,7 +25,7 @@ enum OffsetChoice: Equatable, Sendable {
         self = .time(time)
       } else if let duration = Self.duration(text) {
         self = .time(now - duration)
-      } else if let time = Self.moment(text) {
+      } else if let time = Self.timestamp(text) {
         self = .time(time)
       } else {
         return nil
@@ -69,7 +69,7 @@ enum OffsetChoice: Equatable, Sendable {
   }
 
   /// Parses a UTC date, with an optional time, into epoch milliseconds.
-  static func moment(_ text: String) -> Int64? {
+  static func timestamp(_ text: String) -> Int64? {
     let syntax = ISO8601(
       [.singleDigits, .spaceSeparator, .emptyTime, .anyFractionLength], yearDigits: 1...4)
     var scanner = DateScanner(

@@ -28,10 +28,10 @@ enum PerformanceCommands {
     let size = try call.arguments.number("size", as: Int.self, atLeast: 1) ?? 100
     guard size <= letterCount else { throw .usage("size must be at most \(letterCount)") }
     let delivery = call.session.delivery(try call.settings(ProduceCommands.settings))
-    try call.session.demandReplicas(
+    try call.session.requireReplicas(
       of: topic.partitions.map { .init(log: $0, messages: []) }, delivery)
     let start = call.engine.environment.time.monotonicNanoseconds
-    try Load(topic: topic, size: size, delivery: delivery, call).run(count)
+    try LoadGenerator(topic: topic, size: size, delivery: delivery, call).run(count)
     return report(count, count * size, since: start, call)
   }
 
@@ -81,15 +81,15 @@ enum PerformanceCommands {
   }
 
   /// Generates batches of records with random values, round robin over the partitions.
-  private struct Load {
+  private struct LoadGenerator {
     private let topic: StreamTopic
     private let size: Int
-    private let delivery: StreamSession.Delivery
+    private let delivery: StreamSession.DeliveryOptions
     private let letters: [UInt8]
     private let engine: StreamEngine
     private let now: Int64
 
-    init(topic: StreamTopic, size: Int, delivery: StreamSession.Delivery, _ call: Call) {
+    init(topic: StreamTopic, size: Int, delivery: StreamSession.DeliveryOptions, _ call: Call) {
       self.topic = topic
       self.size = size
       self.delivery = delivery
@@ -128,9 +128,10 @@ enum PerformanceCommands {
           while next < end,
             next == start || builder.sizeBytes + size + 16 <= sizeMax
           {
-            let place = (next &* 31) & (letterCount - 1)
+            let letterOffset = (next &* 31) & (letterCount - 1)
             builder.append(
-              key: nil, value: UnsafeRawBufferPointer(rebasing: letters[place..<place + size]),
+              key: nil,
+              value: UnsafeRawBufferPointer(rebasing: letters[letterOffset..<letterOffset + size]),
               headers: headers, timestamp: now)
             next += 1
           }

@@ -3,7 +3,7 @@ import EngineAPI
 /// Commands that produce records.
 enum ProduceCommands {
   /// A statement generates its records in chunks of this many.
-  private static let countPerPiece = 10_000
+  private static let recordsPerChunk = 10_000
 
   static let settings = [
     ClientKeys.acks, ClientKeys.idempotence, ClientKeys.lingerMs, ClientKeys.batchSize,
@@ -29,7 +29,7 @@ enum ProduceCommands {
       name: "flush", summary: "Sends the records that are buffered because of `linger.ms`.",
       group: "producing", wordCount: 0...0,
       run: { (call) throws(EngineError) in
-        try call.session.sendWaiting()
+        try call.session.sendPending()
         return call.done("")
       }),
     Command(
@@ -90,17 +90,17 @@ enum ProduceCommands {
     let linger = configuration.number(ClientKeys.lingerMs)
     if linger > 0, !isNew {
       call.session.linger(message, for: log, milliseconds: linger)
-      let waiting = call.session.producer.waiting.first { $0.partition == log.name }
-      if (waiting?.sizeBytes ?? 0) >= delivery.batchSizeBytes { try call.session.sendWaiting() }
-      if call.session.producer.waiting.contains(where: { $0.partition == log.name }) {
+      let waiting = call.session.producer.pendingBatches.first { $0.partition == log.name }
+      if (waiting?.sizeBytes ?? 0) >= delivery.batchSizeBytes { try call.session.sendPending() }
+      if call.session.producer.pendingBatches.contains(where: { $0.partition == log.name }) {
         call.session.path = .buffered(log.name)
       }
-      return .records([["partition": .number(log.place.partition), "offset": .null]])
+      return .records([["partition": .number(log.id.partition), "offset": .null]])
     }
     message.offset = log.endOffset
     let placements = try call.session.send(
-      [StreamSession.Shipment(log: log, messages: [message])], delivery, with: set)
-    if isNew { try call.engine.noteChange(of: name) }
+      [StreamSession.PartitionRecords(log: log, messages: [message])], delivery, with: set)
+    if isNew { try call.engine.handleTopicChange(of: name) }
     if call.arguments.option("partition") == nil { call.broker.focus.key = message.key }
     call.session.path = .produced(
       log.name, offset: placements.first?.baseOffset ?? 0, key: message.key,
@@ -121,7 +121,7 @@ enum ProduceCommands {
 
   /// Builds the result row. With `acks=0` the producer receives no offset.
   private static func record(
-    _ placement: Placement, _ delivery: StreamSession.Delivery
+    _ placement: AppendResult, _ delivery: StreamSession.DeliveryOptions
   ) -> Record {
     [
       "partition": .number(placement.partition),
@@ -178,27 +178,27 @@ enum ProduceCommands {
 
   private static func produce(
     _ count: Int, like message: Message, to log: PartitionLog,
-    _ delivery: StreamSession.Delivery, _ set: ChangeSet, _ call: Call
+    _ delivery: StreamSession.DeliveryOptions, _ set: ChangeSet, _ call: Call
   ) throws(EngineError) -> Outcome {
     let first = log.endOffset
     var left = set
     var next = 0
     while next < count {
-      let end = min(count, next + countPerPiece)
+      let end = min(count, next + recordsPerChunk)
       let messages = (next..<end).map { number in
         var copy = message
         if copy.value == nil { copy.value = Array(String(number).utf8) }
         return copy
       }
       try call.session.send(
-        [StreamSession.Shipment(log: log, messages: messages)], delivery, with: left)
+        [StreamSession.PartitionRecords(log: log, messages: messages)], delivery, with: left)
       left = ChangeSet()
       next = end
     }
-    if !set.isEmpty { try call.engine.noteChange(of: log.name.topic) }
+    if !set.isEmpty { try call.engine.handleTopicChange(of: log.name.topic) }
     return .records([
       [
-        "partition": .number(log.place.partition), "offset": .number(first),
+        "partition": .number(log.id.partition), "offset": .number(first),
         "last_offset": .number(log.endOffset - 1), "count": .number(count),
       ]
     ])

@@ -3,7 +3,7 @@ import EngineAPI
 /// Lazily reads the records of several partitions, one partition after another.
 final class RecordFeed {
   /// A range of a partition that remains to be read.
-  struct Stretch {
+  struct PartitionRange {
     var log: PartitionLog
     var offset: Int64
     /// The exclusive end offset.
@@ -12,48 +12,48 @@ final class RecordFeed {
 
   static let countPerBatch = 1_000
 
-  private var stretches: ArraySlice<Stretch>
+  private var ranges: ArraySlice<PartitionRange>
   private let isCommittedOnly: Bool
   private var countLeft: Int
   /// Records that have been read but not yet returned.
-  private var ready: [StreamEngine.Polled] = []
+  private var ready: [StreamEngine.PolledRecord] = []
 
   /// - Parameter countMax: the maximum number of records to return.
-  init(_ stretches: [Stretch], isCommittedOnly: Bool, countMax: Int) {
-    self.stretches = stretches[...]
+  init(_ ranges: [PartitionRange], isCommittedOnly: Bool, countMax: Int) {
+    self.ranges = ranges[...]
     self.isCommittedOnly = isCommittedOnly
     countLeft = countMax
   }
 
   /// Creates a feed over records that have already been read.
-  init(_ polled: [StreamEngine.Polled]) {
-    stretches = []
+  init(_ polled: [StreamEngine.PolledRecord]) {
+    ranges = []
     isCommittedOnly = false
     countLeft = polled.count
     ready = polled
   }
 
   /// Whether more records may remain to be read from the logs.
-  var isOpen: Bool { !stretches.isEmpty && countLeft > 0 }
+  var isOpen: Bool { !ranges.isEmpty && countLeft > 0 }
 
   /// Returns the next batch of records without consuming it.
-  func peek() throws(EngineError) -> [StreamEngine.Polled] {
+  func peek() throws(EngineError) -> [StreamEngine.PolledRecord] {
     if ready.isEmpty { ready = try read() }
     return ready
   }
 
   /// Returns the next batch of records; empty at the end.
-  func next() throws(EngineError) -> [StreamEngine.Polled] {
+  func next() throws(EngineError) -> [StreamEngine.PolledRecord] {
     let polled = ready.isEmpty ? try read() : ready
     ready = []
     countLeft -= polled.count
     return polled
   }
 
-  private func read() throws(EngineError) -> [StreamEngine.Polled] {
-    var polled: [StreamEngine.Polled] = []
+  private func read() throws(EngineError) -> [StreamEngine.PolledRecord] {
+    var polled: [StreamEngine.PolledRecord] = []
     let wanted = min(countLeft, Self.countPerBatch)
-    while polled.count < wanted, var stretch = stretches.popFirst() {
+    while polled.count < wanted, var stretch = ranges.popFirst() {
       // Retention may have advanced the log start offset since the last read.
       stretch.offset = max(stretch.offset, stretch.log.startOffset)
       let fetched = try stretch.log.fetch(
@@ -64,7 +64,7 @@ final class RecordFeed {
       }
       let isAtEnd = fetched.nextOffset >= stretch.end || fetched.nextOffset == stretch.offset
       stretch.offset = fetched.nextOffset
-      if !isAtEnd { stretches.insert(stretch, at: stretches.startIndex) }
+      if !isAtEnd { ranges.insert(stretch, at: ranges.startIndex) }
     }
     return polled
   }

@@ -63,7 +63,7 @@ enum TopicCommands {
     _ changes: [ConfigurationChange], _ keys: [ConfigurationKey], _ session: StreamSession
   ) -> [String] {
     var idle = keys.filter { $0.support == .idle }
-    if session.isAlone { idle.append(TopicKeys.minInSyncReplicas) }
+    if session.isStandalone { idle.append(TopicKeys.minInSyncReplicas) }
     if session.engine.broker.gateway == nil {
       idle += [TopicKeys.uncleanElection, BrokerKeys.leaderRebalance, BrokerKeys.replicaLag]
     }
@@ -91,7 +91,7 @@ enum TopicCommands {
     _ = try call.broker.newTopic(
       name, partitionCount: partitionCount, configuration: changes, in: &set)
     try call.broker.commit(set)
-    try call.engine.noteChange(of: name)
+    try call.engine.handleTopicChange(of: name)
     return call.done(
       "Created topic \(name).", notices: notices(changes, TopicKeys.all, call.session))
   }
@@ -113,7 +113,7 @@ enum TopicCommands {
 
   private static func list(_ call: Call) throws(EngineError) -> Outcome {
     let part = call.arguments[0]?.text ?? ""
-    let names = call.broker.sortedTopics.map(\.name).filter { $0.holds(part) }
+    let names = call.broker.sortedTopics.map(\.name).filter { $0.containsBytes(part) }
     return .records(names.map { ["topic": .text($0)] })
   }
 
@@ -128,7 +128,7 @@ enum TopicCommands {
       topics.flatMap { topic in
         topic.partitions.map { log in
           [
-            "topic": .text(topic.name), "partition": .number(log.place.partition),
+            "topic": .text(topic.name), "partition": .number(log.id.partition),
             "start": .number(log.startOffset), "end": .number(log.endOffset),
             "segments": .number(log.segments.count), "bytes": .number(log.sizeBytes),
             "settings": topic.settings.configuration.isEmpty
@@ -142,11 +142,11 @@ enum TopicCommands {
   private static func record(
     of log: PartitionLog, _ topic: StreamTopic, _ metadata: ClusterMetadata
   ) -> Record {
-    let state = metadata[log.place] ?? ClusterMetadata.Partition()
+    let state = metadata[log.id] ?? ClusterMetadata.Partition()
     let configuration = topic.settings.configuration
     func number(_ value: Int64) -> Value { log.replica?.refusal == nil ? .int64(value) : .null }
     return [
-      "topic": .text(topic.name), "partition": .number(log.place.partition),
+      "topic": .text(topic.name), "partition": .number(log.id.partition),
       "start": number(log.startOffset), "end": number(log.endOffset),
       "segments": number(Int64(log.segments.count)), "bytes": number(Int64(log.sizeBytes)),
       "leader": state.leader.map { .number($0 + 1) } ?? .null,
@@ -179,7 +179,9 @@ enum TopicCommands {
       throw .usage("there is nothing to change", syntax: call.command.usage)
     }
     try call.broker.commit(set)
-    if call.arguments.option("partitions") != nil { try call.engine.noteChange(of: topic.name) }
+    if call.arguments.option("partitions") != nil {
+      try call.engine.handleTopicChange(of: topic.name)
+    }
     return call.done(
       "Altered topic \(topic.name).",
       notices: notices(changes, TopicKeys.all, call.session))
@@ -199,7 +201,7 @@ enum TopicCommands {
 
 extension String {
   /// Whether the text contains `part` as a substring, compared bytewise.
-  func holds(_ part: String) -> Bool {
+  func containsBytes(_ part: String) -> Bool {
     let (text, part) = (Array(utf8), Array(part.utf8))
     guard part.count <= text.count else { return false }
     return (0...(text.count - part.count)).contains { text[$0...].starts(with: part) }
@@ -227,12 +229,12 @@ extension StreamEngine {
     }
     try broker.stage(forgotten, for: broker.offsetsLog, in: &set)
     try broker.commit(set)
-    try noteChange(of: topic.name)
+    try handleTopicChange(of: topic.name)
   }
 
   /// Rebalances the groups subscribed to a topic whose partitions changed. Groups of drivers do
   /// that themselves.
-  func noteChange(of topic: String) throws(EngineError) {
+  func handleTopicChange(of topic: String) throws(EngineError) {
     for session in sessions {
       for consumer in session.consumers.values where broker.topics[topic] == nil {
         for partition in consumer.positions.keys.filter({ $0.topic == topic }) {

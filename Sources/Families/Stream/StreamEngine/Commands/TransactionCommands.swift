@@ -83,7 +83,7 @@ enum TransactionCommands {
           + "from state IN_TRANSACTION to state IN_TRANSACTION",
         hint: "`commit` or `abort` ends the open one")
     }
-    try session.sendWaiting()
+    try session.sendPending()
     if session.producer.transactionalID == nil { _ = try initialize(session, id: nil, call) }
     session.producer.isInTransaction = true
     return call.done("Began a transaction of \(session.producer.transactionalID ?? "").")
@@ -96,7 +96,7 @@ enum TransactionCommands {
         "there is no open transaction", hint: "`begin` opens one")
     }
     try call.broker.transactionsLog?.checkLeader()
-    try session.sendWaiting()
+    try session.sendPending()
     // A transaction that wrote nothing ends without contacting the coordinator.
     let state = call.broker.transactions.state(ofProducer: identity.id)
     let isOpen = state?.status == .ongoing || state?.producerEpoch != identity.epoch

@@ -52,10 +52,10 @@ private struct CleanedSegment {
   }
 
   mutating func append(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
-    segment.index?.note(
+    segment.index?.add(
       header, baseOffset: segment.summary.baseOffset,
       intervalBytes: partition.settings.indexIntervalBytes)
-    segment.summary.note(header)
+    segment.summary.add(header)
     buffer.append(contentsOf: batch)
     if buffer.count >= Self.bufferSizeBytes { try write() }
   }

@@ -28,7 +28,7 @@ struct CleanedTransactions {
   /// Whether a batch can be discarded: it was aborted, or it is the marker of a transaction with no
   /// records left.
   /// - Parameter marker: the marker of a control batch; nil if the batch has no record.
-  mutating func isNeedless(_ header: BatchHeader, marker: TransactionMarker?) -> Bool {
+  mutating func isDiscardable(_ header: BatchHeader, marker: TransactionMarker?) -> Bool {
     advance(to: header.lastOffset)
     guard header.isControl else {
       guard header.isTransactional else { return false }

@@ -22,7 +22,7 @@ struct LogCleaner {
   let partition: PartitionLog
   let now: Int64
   let budget: StatementBudget
-  private var newest = OffsetMap()
+  private var offsetMap = OffsetMap()
   private(set) var report = Report()
 
   init(_ partition: PartitionLog, now: Int64, budget: StatementBudget) {
@@ -52,7 +52,7 @@ struct LogCleaner {
   ) throws(EngineError) {
     let count = segmentCount
     guard count > 0 else { return }
-    try findNewest(in: count)
+    try buildOffsetMap(in: count)
     var transactions = CleanedTransactions(partition.abortedTransactions)
     for group in groups(of: count) {
       try begin(group)
@@ -89,24 +89,24 @@ struct LogCleaner {
   }
 
   /// Builds the offset map until memory runs out. Records after that point are retained unchanged.
-  private mutating func findNewest(in count: Int) throws(EngineError) {
+  private mutating func buildOffsetMap(in count: Int) throws(EngineError) {
     var transactions = CleanedTransactions(partition.abortedTransactions)
     for number in 0..<count {
       let goesOn = try partition.visitBatches(of: number, from: 0) {
         (batch, header) throws(EngineError) in
         try stopIfInterrupted()
-        let growth = newest.growthSizeBytes
+        let growth = offsetMap.growthSizeBytes
         if growth > 1 << 20, budget.poll(taking: growth) != nil { return false }
         let marker = header.isControl ? TransactionMarker(batch: batch, header) : nil
-        let isNeedless = transactions.isNeedless(header, marker: marker)
+        let isNeedless = transactions.isDiscardable(header, marker: marker)
         if !header.isControl, !isNeedless {
           try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
             while let record = try cursor.next() {
-              if let key = record.key { newest.set(key, record.offset) }
+              if let key = record.key { offsetMap.set(key, record.offset) }
             }
           }
         }
-        newest.latestOffset = header.lastOffset
+        offsetMap.latestOffset = header.lastOffset
         return true
       }
       guard goesOn else { return }
@@ -121,7 +121,7 @@ struct LogCleaner {
     _ body: (UnsafeRawBufferPointer, BatchHeader) throws(EngineError) -> Void
   ) throws(EngineError) {
     let marker = header.isControl ? TransactionMarker(batch: batch, header) : nil
-    let isNeedless = transactions.isNeedless(header, marker: marker)
+    let isNeedless = transactions.isDiscardable(header, marker: marker)
     let isPastHorizon = header.deleteHorizon.map { $0 <= now } ?? false
     let losesAll = isNeedless && (!header.isControl || isPastHorizon)
     var kept: [Message] = []
@@ -153,8 +153,8 @@ struct LogCleaner {
   }
 
   private func isKept(_ record: RecordCursor.View, _ isPastHorizon: Bool) -> Bool {
-    if record.offset > newest.latestOffset { return true }
-    guard let key = record.key, record.offset >= newest.offset(of: key) else { return false }
+    if record.offset > offsetMap.latestOffset { return true }
+    guard let key = record.key, record.offset >= offsetMap.offset(of: key) else { return false }
     return record.value != nil || !isPastHorizon
   }
 

@@ -26,34 +26,34 @@ struct OffsetMap {
 
   /// Returns the newest offset of a key; -1 if the key is absent.
   func offset(of key: UnsafeRawBufferPointer) -> Int64 {
-    slots[place(of: Self.hash(key), in: slots)].offset
+    slots[slotIndex(of: Self.hash(key), in: slots)].offset
   }
 
   mutating func set(_ key: UnsafeRawBufferPointer, _ offset: Int64) {
     if growthSizeBytes > 0 { grow() }
     let hash = Self.hash(key)
-    let place = place(of: hash, in: slots)
-    if slots[place].offset < 0 { count += 1 }
-    slots[place] = Slot(first: hash.0, second: hash.1, offset: offset)
+    let slot = slotIndex(of: hash, in: slots)
+    if slots[slot].offset < 0 { count += 1 }
+    slots[slot] = Slot(first: hash.0, second: hash.1, offset: offset)
   }
 
   private mutating func grow() {
     var grown = [Slot](repeating: Slot(), count: slots.count * 2)
     for slot in slots where slot.offset >= 0 {
-      grown[place(of: (slot.first, slot.second), in: grown)] = slot
+      grown[slotIndex(of: (slot.first, slot.second), in: grown)] = slot
     }
     slots = grown
   }
 
-  private func place(of hash: (UInt64, UInt64), in slots: [Slot]) -> Int {
+  private func slotIndex(of hash: (UInt64, UInt64), in slots: [Slot]) -> Int {
     let mask = slots.count - 1
-    var place = Int(truncatingIfNeeded: hash.0) & mask
-    while slots[place].offset >= 0,
-      slots[place].first != hash.0 || slots[place].second != hash.1
+    var slot = Int(truncatingIfNeeded: hash.0) & mask
+    while slots[slot].offset >= 0,
+      slots[slot].first != hash.0 || slots[slot].second != hash.1
     {
-      place = (place + 1) & mask
+      slot = (slot + 1) & mask
     }
-    return place
+    return slot
   }
 
   private static func hash(_ key: UnsafeRawBufferPointer) -> (UInt64, UInt64) {

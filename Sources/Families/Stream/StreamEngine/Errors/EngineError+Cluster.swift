@@ -65,7 +65,7 @@ extension EngineError {
     hint: "A metadata change needs a majority of connected nodes, and may still be committed "
       + "later. See \\nodes.")
 
-  static let partlyLost = kafka(
+  static let partiallyLost = kafka(
     "NotLeaderOrFollowerException", .conflict,
     "A leader failed before it had replicated its records, so only some of them were written.")
 

@@ -49,7 +49,7 @@ enum Assignor: String, CaseIterable, Sendable {
       let partitions = topics.flatMap { topic in
         (0..<(partitionCounts[topic] ?? 0)).map { TopicPartition(topic, $0) }
       }
-      Self.assignInTurn(partitions, sorted, subscriptions, &result)
+      Self.assignRoundRobin(partitions, sorted, subscriptions, &result)
     case .sticky, .cooperativeSticky:
       var sticky = StickyAssignment(sorted, topics: topics, partitionCounts: partitionCounts)
       result = sticky.run()
@@ -90,7 +90,7 @@ enum Assignor: String, CaseIterable, Sendable {
   /// Assigns the partitions to the members in round-robin order.
   ///
   /// **Source:** Kafka's `RoundRobinAssignor`.
-  private static func assignInTurn(
+  private static func assignRoundRobin(
     _ partitions: [TopicPartition], _ members: [Member], _ subscriptions: [Set<String>],
     _ result: inout [String: [TopicPartition]]
   ) {

@@ -77,8 +77,8 @@ enum OffsetRecord: Equatable, Sendable {
     guard version == 1, let topic = reader.text(), let partition = reader.number(Int32.self) else {
       return nil
     }
-    let place = TopicPartition(topic, Int(partition))
-    self = .offset(group: group, place, nil)
+    let topicPartition = TopicPartition(topic, Int(partition))
+    self = .offset(group: group, topicPartition, nil)
     guard let value = record.value else { return }
     var rest = WireReader(value)
     guard rest.number(Int16.self) != nil, let offset = rest.number(Int64.self),
@@ -86,7 +86,7 @@ enum OffsetRecord: Equatable, Sendable {
       let time = rest.number(Int64.self)
     else { return nil }
     self = .offset(
-      group: group, place,
+      group: group, topicPartition,
       CommittedOffset(
         offset: offset, metadata: metadata, commitMilliseconds: time, leaderEpoch: epoch))
   }

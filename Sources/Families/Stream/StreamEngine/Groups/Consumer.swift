@@ -17,7 +17,7 @@ final class Consumer {
   var nextCommit: Int64
   /// The index of the partition at which the next poll starts. It rotates so that no partition
   /// starves.
-  var turn = 0
+  var nextPartitionIndex = 0
 
   init(
     group: String, memberID: String, topics: [String], configuration: Configuration,
@@ -30,7 +30,7 @@ final class Consumer {
     self.nextCommit = nextCommit
   }
 
-  var commitsByItself: Bool { configuration.flag(ClientKeys.autoCommit) }
+  var isAutoCommitEnabled: Bool { configuration.flag(ClientKeys.autoCommit) }
   var isCommittedOnly: Bool { configuration.text(ClientKeys.isolation) == "read_committed" }
 
   /// The assignors that the consumer supports, in order of preference.
@@ -52,22 +52,22 @@ extension Consumer {
     }
     output.append(list: paused.sorted()) { $1.encode(to: &$0) }
     output.append(number: nextCommit)
-    output.append(number: turn)
+    output.append(number: nextPartitionIndex)
   }
 
-  convenience init(_ reader: inout RecordReader) throws(RecordFault) {
+  convenience init(_ reader: inout RecordReader) throws(RecordError) {
     let group = try reader.text()
     let memberID = try reader.text()
-    let topics = try reader.list { (reader) throws(RecordFault) in try reader.text() }
+    let topics = try reader.list { (reader) throws(RecordError) in try reader.text() }
     let configuration = try Configuration(&reader)
-    let positions = try reader.list { (reader) throws(RecordFault) -> (TopicPartition, Int64) in
+    let positions = try reader.list { (reader) throws(RecordError) -> (TopicPartition, Int64) in
       (try TopicPartition(&reader), try reader.number())
     }
-    let paused = try reader.list { (reader) throws(RecordFault) in try TopicPartition(&reader) }
+    let paused = try reader.list { (reader) throws(RecordError) in try TopicPartition(&reader) }
     self.init(
       group: group, memberID: memberID, topics: topics, configuration: configuration,
       nextCommit: try reader.number())
-    turn = try reader.number()
+    nextPartitionIndex = try reader.number()
     for (partition, position) in positions { self.positions[partition] = position }
     self.paused = Set(paused)
   }
@@ -81,8 +81,8 @@ extension Configuration {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    let items = try reader.list { (reader) throws(RecordFault) -> (String, String) in
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    let items = try reader.list { (reader) throws(RecordError) -> (String, String) in
       (try reader.text(), try reader.text())
     }
     for (name, value) in items { set(name, value) }

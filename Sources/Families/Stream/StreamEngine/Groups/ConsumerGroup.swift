@@ -42,7 +42,7 @@ final class ConsumerGroup {
     var pollDeadline: Int64?
     /// The state of a driver member; nil for a prompt session, which the coordinator rebalances
     /// directly.
-    var driver: DriverPart?
+    var driver: DriverMemberState?
 
     var isAlive: Bool { lastHeartbeat == nil }
 
@@ -63,11 +63,11 @@ final class ConsumerGroup {
   var leader = ""
   /// The members, sorted by member ID.
   private(set) var members: [Member] = [] {
-    didSet { table?.noteMembersChanged(of: self) }
+    didSet { table?.membersDidChange(of: self) }
   }
   private(set) var offsets: [TopicPartition: CommittedOffset] = [:]
   /// The recent commits of each partition, oldest first. Used to compute the lag trend.
-  private(set) var progress: [TopicPartition: [CommittedOffset]] = [:]
+  private(set) var recentCommits: [TopicPartition: [CommittedOffset]] = [:]
   /// The reason for the rebalance in progress.
   var cause = ""
   var history = RebalanceHistory()
@@ -89,10 +89,10 @@ final class ConsumerGroup {
   /// Records an offset commit; nil deletes the partition's offset.
   func set(_ offset: CommittedOffset?, of partition: TopicPartition) {
     offsets[partition] = offset
-    guard let offset else { return progress[partition] = nil }
-    var commits = progress[partition] ?? []
+    guard let offset else { return recentCommits[partition] = nil }
+    var commits = recentCommits[partition] ?? []
     if commits.count == Self.commitsKeptMax { commits.removeFirst() }
-    progress[partition] = commits + [offset]
+    recentCommits[partition] = commits + [offset]
   }
 
   func index(of memberID: String) -> Int? { members.firstIndex { $0.id == memberID } }
@@ -102,8 +102,8 @@ final class ConsumerGroup {
   func change(_ index: Int, _ change: (inout Member) -> Void) { change(&members[index]) }
 
   func add(_ member: Member) {
-    let place = members.firstIndex { $0.id > member.id } ?? members.count
-    members.insert(member, at: place)
+    let insertionIndex = members.firstIndex { $0.id > member.id } ?? members.count
+    members.insert(member, at: insertionIndex)
   }
 
   func remove(_ memberID: String) { members.removeAll { $0.id == memberID } }

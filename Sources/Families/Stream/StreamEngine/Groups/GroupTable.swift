@@ -39,14 +39,14 @@ final class GroupTable {
 
   private func remove(_ name: String) {
     guard let group = groups.removeValue(forKey: name) else { return }
-    for partition in group.offsets.keys { forgetCommit(of: partition, by: name) }
+    for partition in group.offsets.keys { removeCommit(of: partition, by: name) }
     deadlines.set(group.timer, to: nil)
     (changed[name], withMembers[name], group.table) = (nil, nil, nil)
   }
 
   // MARK: - Members
 
-  func noteMembersChanged(of group: ConsumerGroup) {
+  func membersDidChange(of group: ConsumerGroup) {
     changed[group.name] = group
     withMembers[group.name] = group.members.isEmpty ? nil : group
   }
@@ -91,7 +91,7 @@ final class GroupTable {
     group.set(offset, of: partition)
   }
 
-  private func forgetCommit(of partition: TopicPartition, by name: String) {
+  private func removeCommit(of partition: TopicPartition, by name: String) {
     commits[partition.topic]?.remove(Commit(group: ExactText(name), partition: partition))
     if commits[partition.topic]?.isEmpty == true { commits[partition.topic] = nil }
   }
@@ -102,7 +102,7 @@ final class GroupTable {
   }
 
   /// Applies a batch of `__consumer_offsets`.
-  func note(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
+  func apply(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
     if header.isControl {
       let waiting = pending.removeValue(forKey: header.producerID) ?? []
       guard TransactionMarker(batch: batch, header)?.isCommit == true else { return }
@@ -112,12 +112,12 @@ final class GroupTable {
     try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
       while let record = try cursor.next() {
         guard let record = OffsetRecord(record) else { continue }
-        note(record, producerID: header.isTransactional ? header.producerID : nil)
+        apply(record, producerID: header.isTransactional ? header.producerID : nil)
       }
     }
   }
 
-  private func note(_ record: OffsetRecord, producerID: Int64?) {
+  private func apply(_ record: OffsetRecord, producerID: Int64?) {
     switch record {
     case .offset(let name, let partition, let offset):
       if let producerID {
@@ -126,7 +126,7 @@ final class GroupTable {
         set(offset, of: partition, by: name)
       } else {
         groups[name]?.set(nil, of: partition)
-        forgetCommit(of: partition, by: name)
+        removeCommit(of: partition, by: name)
       }
     case .group(let name, let generation, let assignor):
       guard let generation else { return remove(name) }

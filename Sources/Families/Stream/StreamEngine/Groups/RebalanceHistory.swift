@@ -92,8 +92,8 @@ extension RebalanceHistory {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    rebalances = try reader.list { (reader) throws(RecordFault) in
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    rebalances = try reader.list { (reader) throws(RecordError) in
       Rebalance(
         generation: try reader.number(), milliseconds: try reader.number(),
         cause: try reader.text(), moves: try reader.list(Self.move), moveCount: try reader.number())
@@ -102,14 +102,14 @@ extension RebalanceHistory {
     revoked = try Self.owners(&reader)
   }
 
-  private static func move(_ reader: inout RecordReader) throws(RecordFault) -> Move {
+  private static func move(_ reader: inout RecordReader) throws(RecordError) -> Move {
     Move(
       partition: try TopicPartition(&reader),
-      from: try reader.optional { (reader) throws(RecordFault) in try reader.text() },
-      to: try reader.optional { (reader) throws(RecordFault) in try reader.text() })
+      from: try reader.optional { (reader) throws(RecordError) in try reader.text() },
+      to: try reader.optional { (reader) throws(RecordError) in try reader.text() })
   }
 
-  private static func owners(_ reader: inout RecordReader) throws(RecordFault)
+  private static func owners(_ reader: inout RecordReader) throws(RecordError)
     -> [TopicPartition: Owner]
   {
     var owners: [TopicPartition: Owner] = [:]

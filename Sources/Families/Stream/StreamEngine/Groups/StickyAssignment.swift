@@ -24,7 +24,7 @@ struct StickyAssignment {
 
   mutating func run() -> [String: [TopicPartition]] {
     keepOwned()
-    giveRest()
+    assignUnowned()
     if Set(subscriptions).count > 1 { balance() }
     var result: [String: [TopicPartition]] = [:]
     for (member, partitions) in zip(members, owned) { result[member.id] = partitions.sorted() }
@@ -54,7 +54,7 @@ struct StickyAssignment {
   }
 
   /// Assigns the unowned partitions, starting with those that have the fewest eligible members.
-  private mutating func giveRest() {
+  private mutating func assignUnowned() {
     let taken = Set(owned.joined())
     let free = partitions.filter { !taken.contains($0) }
     let eligible = free.map { partition in
@@ -64,9 +64,9 @@ struct StickyAssignment {
       eligible[a].count == eligible[b].count
         ? free[a] < free[b] : eligible[a].count < eligible[b].count
     }
-    for place in order {
-      let least = eligible[place].min { (owned[$0].count, $0) < (owned[$1].count, $1) }
-      if let least { owned[least].append(free[place]) }
+    for freeIndex in order {
+      let least = eligible[freeIndex].min { (owned[$0].count, $0) < (owned[$1].count, $1) }
+      if let least { owned[least].append(free[freeIndex]) }
     }
   }
 
@@ -92,7 +92,7 @@ struct StickyAssignment {
       let member = queue[next]
       next += 1
       if owned[member].count + 2 <= owned[start].count {
-        handOn(to: member, from: start, cameFrom)
+        shiftPartitions(to: member, from: start, cameFrom)
         return true
       }
       for other in members.indices where other != start && cameFrom[other] == nil {
@@ -105,7 +105,7 @@ struct StickyAssignment {
     return false
   }
 
-  private mutating func handOn(
+  private mutating func shiftPartitions(
     to end: Int, from start: Int, _ cameFrom: [Int: (member: Int, partition: TopicPartition)]
   ) {
     var taker = end

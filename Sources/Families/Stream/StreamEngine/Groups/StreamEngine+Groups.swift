@@ -39,7 +39,7 @@ extension StreamEngine {
       group.add(member)
       if old.topics == member.topics, group.state == .stable { return }
     } else {
-      try checkRoom(in: group)
+      try checkCapacity(in: group)
       group.add(member)
     }
     guard group.agreedAssignor != nil else {
@@ -53,7 +53,7 @@ extension StreamEngine {
   }
 
   /// - Throws: if a group has `group.max.size` members.
-  func checkRoom(in group: ConsumerGroup) throws(EngineError) {
+  func checkCapacity(in group: ConsumerGroup) throws(EngineError) {
     let limit = broker.configuration.number(BrokerKeys.groupMaxSize)
     guard group.members.count >= limit else { return }
     throw .kafka(
@@ -78,17 +78,17 @@ extension StreamEngine {
   func leave(_ consumer: Consumer, isCommitting: Bool = true) throws(EngineError) {
     guard let group = broker.groups[consumer.group], let member = group.member(consumer.memberID)
     else { return }
-    if isCommitting, consumer.commitsByItself { try commitPositions(of: consumer) }
+    if isCommitting, consumer.isAutoCommitEnabled { try commitPositions(of: consumer) }
     if member.instanceID != nil {
       // A static member does not send LeaveGroup, because it may return.
-      return die(consumer)
+      return stopHeartbeats(consumer)
     }
     group.remove(member.id)
     try beginRebalance(group, "\(member.clientID) left")
   }
 
   /// Simulates a consumer crash: its heartbeats stop, but it does not leave the group.
-  func die(_ consumer: Consumer) {
+  func stopHeartbeats(_ consumer: Consumer) {
     guard let group = broker.groups[consumer.group], let index = group.index(of: consumer.memberID)
     else { return }
     let now = now
@@ -106,7 +106,7 @@ extension StreamEngine {
   }
 
   /// Records a consumer's poll and extends its poll deadline.
-  func noteHeartbeat(of consumer: Consumer, in group: ConsumerGroup) {
+  func recordHeartbeat(of consumer: Consumer, in group: ConsumerGroup) {
     guard let index = group.index(of: consumer.memberID) else { return }
     let deadline = pollDeadline(of: consumer)
     group.change(index) { $0.pollDeadline = deadline }
@@ -115,7 +115,7 @@ extension StreamEngine {
   // MARK: - Rebalancing
 
   func beginRebalance(_ group: ConsumerGroup, _ cause: String) throws(EngineError) {
-    broker.noteExpiry(of: group)
+    broker.scheduleExpiry(of: group)
     broker.focus.use(group: group.name)
     group.cause = cause
     group.state = .preparingRebalance
@@ -143,7 +143,7 @@ extension StreamEngine {
       if group.members.contains(where: { !$0.hasJoined }) { return nil }
       return try endJoining(group)
     case .completingRebalance:
-      return group.member(group.leader)?.driver == nil ? try shareOut(group) : nil
+      return group.member(group.leader)?.driver == nil ? try assignPartitions(group) : nil
     }
   }
 
@@ -163,7 +163,7 @@ extension StreamEngine {
     _ partitions: [TopicPartition], from member: ConsumerGroup.Member, in group: ConsumerGroup
   ) throws(EngineError) {
     guard let consumer = consumer(member.id, of: group.name) else { return }
-    if consumer.commitsByItself { try commitPositions(of: consumer, partitions) }
+    if consumer.isAutoCommitEnabled { try commitPositions(of: consumer, partitions) }
     for partition in partitions { consumer.positions[partition] = nil }
   }
 
@@ -172,7 +172,7 @@ extension StreamEngine {
     guard let first = group.members.first else {
       group.state = .empty
       group.leader = ""
-      try write(group)
+      try persist(group)
       return "no member is left: generation \(group.generation) is empty"
     }
     let driver = group.members.first { $0.driver != nil }
@@ -183,11 +183,11 @@ extension StreamEngine {
     group.assignor = group.agreedAssignor ?? group.assignor
     group.state = .completingRebalance
     for index in group.members.indices { group.change(index) { $0.endJoining(now: now) } }
-    hasRegrouped = true
+    hasRebalanced = true
     return "all members have joined generation \(group.generation)"
   }
 
-  private func shareOut(_ group: ConsumerGroup) throws(EngineError) -> String {
+  private func assignPartitions(_ group: ConsumerGroup) throws(EngineError) -> String {
     let before = group.members.map { (member: $0, owned: $0.owned) }
     let assignor = Assignor(rawValue: group.assignor) ?? .range
     var partitionCounts: [String: Int] = [:]
@@ -213,7 +213,7 @@ extension StreamEngine {
       if let index = group.index(of: member.id) { group.change(index) { $0.owned = given } }
     }
     group.state = .stable
-    try write(group)
+    try persist(group)
     let leader = group.member(group.leader)?.clientID ?? ""
     let words = "\(leader) assigns the partitions with \(group.assignor)"
     guard isWaiting else { return words }
@@ -222,7 +222,7 @@ extension StreamEngine {
   }
 
   /// Persists a group's metadata, so that its generation never decreases.
-  func write(_ group: ConsumerGroup) throws(EngineError) {
+  func persist(_ group: ConsumerGroup) throws(EngineError) {
     group.history.record(group.members, generation: group.generation, cause: group.cause, at: now)
     var set = ChangeSet()
     let record = OffsetRecord.group(

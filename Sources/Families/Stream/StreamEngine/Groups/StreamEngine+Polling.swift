@@ -3,21 +3,21 @@ import EngineAPI
 /// Polling and offset commits for group consumers.
 extension StreamEngine {
   /// A polled record and its partition.
-  struct Polled {
+  struct PolledRecord {
     var partition: TopicPartition
     var message: Message
   }
 
   /// Returns the next records for a consumer.
   func poll(_ consumer: Consumer, session: StreamSession, countMax: Int) throws(EngineError)
-    -> [Polled]
+    -> [PolledRecord]
   {
     try broker.offsetsLog?.checkLeader()
     let group = broker.groups.group(consumer.group)
     if group.member(consumer.memberID) == nil { try rejoin(consumer, session, group) }
-    noteHeartbeat(of: consumer, in: group)
+    recordHeartbeat(of: consumer, in: group)
     broker.focus.use(group: group.name)
-    if consumer.commitsByItself, now >= consumer.nextCommit {
+    if consumer.isAutoCommitEnabled, now >= consumer.nextCommit {
       try commitPositions(of: consumer)
       consumer.nextCommit = now.later(
         by: consumer.configuration.number(ClientKeys.autoCommitInterval))
@@ -26,16 +26,18 @@ extension StreamEngine {
       .filter { !consumer.paused.contains($0) && !isOffline($0) }
     guard !owned.isEmpty else { return [] }
     try resolvePositions(of: consumer, owned, group)
-    var polled: [Polled] = []
+    var polled: [PolledRecord] = []
     // A failed poll must not skip the records that it has read so far.
     var positions = consumer.positions
-    let start = max(0, consumer.turn) % owned.count
+    let start = max(0, consumer.nextPartitionIndex) % owned.count
     for index in 0..<owned.count where polled.count < countMax {
       let partition = owned[(start + index) % owned.count]
       let fetched = try fetch(partition, for: consumer, countMax: countMax - polled.count)
       positions[partition] = fetched.nextOffset
-      polled += fetched.messages.map { Polled(partition: partition, message: $0) }
-      if polled.count >= countMax { consumer.turn = (start + index + 1) % owned.count }
+      polled += fetched.messages.map { PolledRecord(partition: partition, message: $0) }
+      if polled.count >= countMax {
+        consumer.nextPartitionIndex = (start + index + 1) % owned.count
+      }
     }
     consumer.positions = positions
     return polled
@@ -85,7 +87,7 @@ extension StreamEngine {
   }
 
   private func fetch(_ partition: TopicPartition, for consumer: Consumer, countMax: Int)
-    throws(EngineError) -> PartitionLog.Fetched
+    throws(EngineError) -> PartitionLog.FetchResult
   {
     let log = try broker.partition(partition)
     _ = try log.readableEnd()
@@ -153,17 +155,18 @@ final class PollWait {
   /// Retries the poll; returns nil if there are still no records.
   let attempt: () throws(EngineError) -> Outcome?
   /// The outcome to return on timeout.
-  let ending: Outcome
+  let timeoutOutcome: Outcome
   /// Called when the client stops waiting for the result.
   let cancel: () -> Void
 
   init(
-    _ session: StreamSession, deadline: Int64?, ending: Outcome, cancel: @escaping () -> Void = {},
+    _ session: StreamSession, deadline: Int64?, timeoutOutcome: Outcome,
+    cancel: @escaping () -> Void = {},
     attempt: @escaping () throws(EngineError) -> Outcome?
   ) {
     self.session = session
     self.deadline = deadline
-    self.ending = ending
+    self.timeoutOutcome = timeoutOutcome
     self.cancel = cancel
     self.attempt = attempt
   }
@@ -188,9 +191,9 @@ extension StreamEngine {
     for wait in waits { finish(wait, .failure(error)) }
   }
 
-  func endDueWaits() {
+  func expireWaits() {
     for wait in waits where wait.deadline.map({ $0 <= now }) == true {
-      finish(wait, .success(wait.ending))
+      finish(wait, .success(wait.timeoutOutcome))
     }
   }
 

@@ -25,9 +25,9 @@ extension StreamEngine {
 
   /// Restores the state serialized by ``savedGroups``.
   func restoreGroups(_ bytes: [UInt8]) throws(EngineError) {
-    let result = bytes.withUnsafeBytes { bytes -> Result<Void, RecordFault> in
+    let result = bytes.withUnsafeBytes { bytes -> Result<Void, RecordError> in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) {
+      do throws(RecordError) {
         for _ in 0..<(try reader.count()) { try restoreGroup(&reader) }
         broker.focus = try ViewFocus(&reader)
         return .success(try reader.finish())
@@ -38,7 +38,7 @@ extension StreamEngine {
     }
   }
 
-  private func restoreGroup(_ reader: inout RecordReader) throws(RecordFault) {
+  private func restoreGroup(_ reader: inout RecordReader) throws(RecordError) {
     let group = broker.groups.group(try reader.text())
     group.state = ConsumerGroup.State(rawValue: try reader.text()) ?? .empty
     group.generation = try reader.number()
@@ -47,7 +47,7 @@ extension StreamEngine {
     group.leader = try reader.text()
     group.cause = try reader.text()
     group.setMembers(
-      try reader.list { (reader) throws(RecordFault) in try ConsumerGroup.Member(&reader) })
+      try reader.list { (reader) throws(RecordError) in try ConsumerGroup.Member(&reader) })
     group.history = try RebalanceHistory(&reader)
   }
 }
@@ -67,21 +67,21 @@ extension ConsumerGroup.Member {
     output.append(optional: driver) { $1.encode(to: &$0) }
   }
 
-  fileprivate init(_ reader: inout RecordReader) throws(RecordFault) {
+  fileprivate init(_ reader: inout RecordReader) throws(RecordError) {
     id = try reader.text()
     clientID = try reader.text()
-    instanceID = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
-    topics = try reader.list { (reader) throws(RecordFault) in try reader.text() }
-    assignors = try reader.list { (reader) throws(RecordFault) in try reader.text() }
+    instanceID = try reader.optional { (reader) throws(RecordError) in try reader.text() }
+    topics = try reader.list { (reader) throws(RecordError) in try reader.text() }
+    assignors = try reader.list { (reader) throws(RecordError) in try reader.text() }
     sessionTimeoutMilliseconds = try reader.number()
-    owned = try reader.list { (reader) throws(RecordFault) in try TopicPartition(&reader) }
+    owned = try reader.list { (reader) throws(RecordError) in try TopicPartition(&reader) }
     hasJoined = try reader.flag()
-    lastHeartbeat = try reader.optional { (reader) throws(RecordFault) in
+    lastHeartbeat = try reader.optional { (reader) throws(RecordError) in
       try reader.number(Int64.self)
     }
-    pollDeadline = try reader.optional { (reader) throws(RecordFault) in
+    pollDeadline = try reader.optional { (reader) throws(RecordError) in
       try reader.number(Int64.self)
     }
-    driver = try reader.optional { (reader) throws(RecordFault) in try DriverPart(&reader) }
+    driver = try reader.optional { (reader) throws(RecordError) in try DriverMemberState(&reader) }
   }
 }

@@ -28,7 +28,7 @@ enum StatementPath {
     var visibleEnd: Int64
     var highWatermark: Int64
 
-    var words: String {
+    var summary: String {
       let held =
         visibleEnd >= end
         ? ""
@@ -46,33 +46,33 @@ enum StatementPath {
 
   private static let partitionsShownMax = 6
 
-  func snapshot(of session: StreamSession) -> PathSnapshot {
+  func viewModel(of session: StreamSession) -> PathViewModel {
     switch self {
     case .produced(let partition, let offset, let key, let isChosen, let acks, let count):
       produced(partition, offset, key, isChosen: isChosen, acks, count, session.engine.broker)
     case .replicated(let effects): replicated(effects)
     case .polled(let group, let records): polled(group, records, session)
     case .read(let topic, let spans):
-      PathSnapshot(
+      PathViewModel(
         title: "read \(topic) without a group",
-        steps: spans.prefix(Self.partitionsShownMax).map(\.words) + [
+        steps: spans.prefix(Self.partitionsShownMax).map(\.summary) + [
           "reading removes no records, and no offset is committed without a group"
         ])
     case .buffered(let partition):
-      PathSnapshot(
+      PathViewModel(
         title: "produce",
         steps: [
           "the producer buffered the record for \(partition), until linger.ms passes or "
             + "`flush` runs"
         ])
     case .unlogged:
-      PathSnapshot(
+      PathViewModel(
         title: "last statement",
         steps: ["it wrote nothing to the WAL, so no topic or committed offset changed"])
     case .joined(let group): joined(group, session)
     case .logged(let record): logged(record, session.engine.broker)
     case .compacted(let partition, let report):
-      PathSnapshot(
+      PathViewModel(
         title: "compaction of \(partition)",
         steps: [
           "\(counted(report.recordCountBefore, "record")) read, \(report.recordCountAfter) kept",
@@ -82,23 +82,23 @@ enum StatementPath {
     }
   }
 
-  private func replicated(_ effects: StatementEffects) -> PathSnapshot {
+  private func replicated(_ effects: StatementEffects) -> PathViewModel {
     var steps = effects.receipts.prefix(Self.partitionsShownMax).map { receipt in
       "n\(receipt.node + 1) appended \(counted(receipt.offsets.count, "record")) to "
         + "\(receipt.name) in leader epoch \(receipt.leaderEpoch)"
     }
     if !effects.records.isEmpty { steps.append("it sent a metadata change to the controller") }
-    return PathSnapshot(
+    return PathViewModel(
       title: "last statement",
       steps: steps.isEmpty ? ["it appended no records and changed no metadata"] : steps)
   }
 
-  private func logged(_ record: RecordRing.Entry, _ broker: Broker) -> PathSnapshot {
+  private func logged(_ record: RecordRing.Entry, _ broker: Broker) -> PathViewModel {
     let words = broker.log.payload(at: record.lsn, sizeBytes: record.sizeBytes).map {
-      Change.words(of: $0, broker)
+      Change.summary(of: $0, broker)
     }
     let isDurable = record.lsn < broker.log.durableLSN
-    return PathSnapshot(
+    return PathViewModel(
       title: "the statement's last WAL record",
       steps: [
         "\(words ?? "already checkpointed") (\(record.sizeBytes) B)",
@@ -106,13 +106,13 @@ enum StatementPath {
       ],
       claim: Claim(
         "this change would \(isDurable ? "survive" : "be lost in") a power failure now",
-        afterPowerCut: [.look("endLSN", of: "stream.wal", due: broker.log.durableLSN)]))
+        afterPowerCut: [.inspect("endLSN", of: "stream.wal", due: broker.log.durableLSN)]))
   }
 
   private func produced(
     _ partition: TopicPartition, _ offset: Int64, _ key: [UInt8]?, isChosen: Bool, _ acks: String,
     _ count: Int, _ broker: Broker
-  ) -> PathSnapshot {
+  ) -> PathViewModel {
     var steps: [String] = []
     var claim: Claim?
     if isChosen {
@@ -146,20 +146,20 @@ enum StatementPath {
       acks == "all" || acks == "-1"
         ? "acks=all: acknowledged after \(condition)"
         : "acks=\(acks): the producer did not wait for \(awaited)")
-    return PathSnapshot(title: "produce", steps: steps, claim: claim)
+    return PathViewModel(title: "produce", steps: steps, claim: claim)
   }
 
   private func polled(
     _ name: String, _ records: [(TopicPartition, Int64)], _ session: StreamSession
-  ) -> PathSnapshot {
+  ) -> PathViewModel {
     guard let consumer = session.consumers[name], let group = session.engine.broker.groups[name]
     else {
-      return PathSnapshot(title: "poll as \(name)", steps: ["the consumer has left the group"])
+      return PathViewModel(title: "poll as \(name)", steps: ["the consumer has left the group"])
     }
     let owned = group.member(consumer.memberID)?.owned ?? []
     var steps = [
       owned.isEmpty
-        ? "no partitions are assigned to this consumer: " + Self.idleness(in: group)
+        ? "no partitions are assigned to this consumer: " + Self.idleReason(in: group)
         : "the session reads \(StreamEngine.text(owned))"
     ]
     for partition in owned.prefix(Self.partitionsShownMax) {
@@ -167,11 +167,12 @@ enum StatementPath {
       let position = consumer.positions[partition] ?? 0
       steps.append(
         offsets.isEmpty
-          ? "\(partition): " + Self.emptiness(of: partition, consumer, group, session.engine.broker)
+          ? "\(partition): "
+            + Self.emptyPollReason(of: partition, consumer, group, session.engine.broker)
           : "\(partition): offsets \(offsets[0]) to \(offsets[offsets.count - 1]), next \(position)"
       )
     }
-    if owned.isEmpty { return PathSnapshot(title: "poll as \(name)", steps: steps) }
+    if owned.isEmpty { return PathViewModel(title: "poll as \(name)", steps: steps) }
     let isCommitted = owned.allSatisfy { partition in
       consumer.positions[partition] == nil
         || group.offsets[partition]?.offset == consumer.positions[partition]
@@ -180,10 +181,10 @@ enum StatementPath {
       isCommitted
         ? "all positions are committed"
         : "not committed yet: a consumer that took over now would not resume at these positions")
-    return PathSnapshot(title: "poll as \(name)", steps: steps)
+    return PathViewModel(title: "poll as \(name)", steps: steps)
   }
 
-  private static func idleness(in group: ConsumerGroup) -> String {
+  private static func idleReason(in group: ConsumerGroup) -> String {
     guard group.state == .stable else { return "the group is rebalancing" }
     return group.members.contains { !$0.owned.isEmpty }
       ? "other members have all the partitions, and each partition has only one consumer"
@@ -191,7 +192,7 @@ enum StatementPath {
   }
 
   /// Explains why a poll returned no records from a partition.
-  private static func emptiness(
+  private static func emptyPollReason(
     of partition: TopicPartition, _ consumer: Consumer, _ group: ConsumerGroup, _ broker: Broker
   ) -> String {
     if consumer.paused.contains(partition) { return "paused until `resume`" }
@@ -220,14 +221,14 @@ enum StatementPath {
       : "the position \(position) is the end of the log"
   }
 
-  private func joined(_ name: String, _ session: StreamSession) -> PathSnapshot {
+  private func joined(_ name: String, _ session: StreamSession) -> PathViewModel {
     guard let group = session.engine.broker.groups[name] else {
-      return PathSnapshot(title: "subscribe", steps: [])
+      return PathViewModel(title: "subscribe", steps: [])
     }
     let shares = group.members.map { member in
       "\(member.clientID) has \(member.owned.isEmpty ? "nothing" : StreamEngine.text(member.owned))"
     }
-    return PathSnapshot(
+    return PathViewModel(
       title: "subscribe as \(name)",
       steps: [
         "generation \(group.generation), assigned with \(group.assignor)"
@@ -236,7 +237,7 @@ enum StatementPath {
 }
 
 /// The `\why` view of the stream family.
-struct PathSnapshot: Snapshot {
+struct PathViewModel: ViewModel {
   var title: String
   var steps: [String]
   var claim: Claim?

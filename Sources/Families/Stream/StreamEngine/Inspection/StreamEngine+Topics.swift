@@ -41,7 +41,7 @@ extension StreamEngine {
     }
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     switch topic {
     case "stream.topic": return try topicSnapshot(arguments.first)
     case "stream.group": return try groupSnapshot(arguments.first)
@@ -52,14 +52,14 @@ extension StreamEngine {
           "view", .reference, "there is no segment '\(name)'",
           hint: "`log segments TOPIC/0` lists them")
       }
-      return try SegmentSnapshot(
+      return try SegmentViewModel(
         found.log, segment: found.number,
         offset: arguments.count > 1 ? Int64(arguments[1]) : nil)
     case "stream.compaction":
       let text = try argument(arguments, topic, "a partition, as in `orders/0`")
-      return try CompactionSnapshot(
+      return try CompactionViewModel(
         try broker.partition(TopicPartition(text) ?? TopicPartition(text, 0)), broker)
-    case "stream.transactions": return TransactionsSnapshot(broker)
+    case "stream.transactions": return TransactionsViewModel(broker)
     case "stream.wal": return try logSnapshot
     case "stream.recovery": return broker.recovery
     default:
@@ -69,22 +69,22 @@ extension StreamEngine {
     }
   }
 
-  private func topicSnapshot(_ name: String?) throws(EngineError) -> any Snapshot {
-    if let name { return TopicSnapshot(try broker.topic(name), broker) }
-    if let topic = broker.followedTopic { return TopicSnapshot(topic, broker) }
-    return EmptySnapshot(
+  private func topicSnapshot(_ name: String?) throws(EngineError) -> any ViewModel {
+    if let name { return TopicViewModel(try broker.topic(name), broker) }
+    if let topic = broker.followedTopic { return TopicViewModel(topic, broker) }
+    return EmptyViewModel(
       view: "topic", message: "There are no topics yet. Create one:",
       example: "topic create orders partitions=3")
   }
 
-  private func groupSnapshot(_ name: String?) throws(EngineError) -> any Snapshot {
+  private func groupSnapshot(_ name: String?) throws(EngineError) -> any ViewModel {
     if let name {
-      if let group = broker.groups[name] { return try GroupSnapshot(group, self) }
+      if let group = broker.groups[name] { return try GroupViewModel(group, self) }
       throw .unknownGroup(name, among: broker.groups.sorted.map(\.name))
     }
-    if let group = broker.followedGroup { return try GroupSnapshot(group, self) }
+    if let group = broker.followedGroup { return try GroupViewModel(group, self) }
     let topic = broker.followedTopic?.name ?? "orders"
-    return EmptySnapshot(
+    return EmptyViewModel(
       view: "group", message: "There are no consumer groups yet. Subscribe to a topic:",
       example: "subscribe \(topic) group=billing auto.offset.reset=earliest")
   }
@@ -96,13 +96,13 @@ extension StreamEngine {
     throw EngineError("usage", .usage, "\(topic) needs \(what)")
   }
 
-  private var logSnapshot: LogSnapshot {
+  private var logSnapshot: LogViewModel {
     get throws(EngineError) {
       do throws(StorageError) {
-        return try broker.log.snapshot(
+        return try broker.log.viewModel(
           subject: "stream", policy: "acks=all is synced", countMax: 8,
           cut: broker.recovery.log.cut,
-          words: { Change.words(of: $0, broker) })
+          describe: { Change.summary(of: $0, broker) })
       } catch { throw .storage(error) }
     }
   }
@@ -110,18 +110,20 @@ extension StreamEngine {
 
 extension Change {
   /// Describes a record of the WAL in one line.
-  static func words(of payload: [UInt8], _ broker: Broker) -> String {
-    do throws(RecordFault) {
+  static func summary(of payload: [UInt8], _ broker: Broker) -> String {
+    do throws(RecordError) {
       let changes = try all(in: payload)
-      let shown = changes.prefix(3).map { $0.words(broker) }.joined(separator: "; ")
+      let shown = changes.prefix(3).map { $0.summary(broker) }.joined(separator: "; ")
       if changes.isEmpty { return "no change" }
       return changes.count > 3 ? "\(shown); and \(changes.count - 3) more" : shown
     } catch { return "unreadable: \(error.reason)" }
   }
 
-  private func words(_ broker: Broker) -> String {
+  private func summary(_ broker: Broker) -> String {
     func topic(_ number: Int) -> String { broker.topicsByNumber[number]?.name ?? "#\(number)" }
-    func partition(_ place: LogPlace) -> String { "\(topic(place.topicNumber))-\(place.partition)" }
+    func partition(_ partitionID: PartitionID) -> String {
+      "\(topic(partitionID.topicNumber))-\(partitionID.partition)"
+    }
     return switch self {
     case .topicCreated(let record): "create topic \(record.name)"
     case .topicDeleted(let number): "delete topic \(topic(number))"
@@ -129,9 +131,10 @@ extension Change {
     case .partitionsAdded(let number, let count):
       "\(counted(count, "partition")) for topic \(topic(number))"
     case .brokerConfigured: "configure the broker"
-    case .appended(let place, let batch): "append \(batch.count) B to \(partition(place))"
-    case .rolled(let place, _): "roll a segment of \(partition(place))"
-    case .replaced(let place, _): "replace segments of \(partition(place))"
+    case .appended(let partitionID, let batch):
+      "append \(batch.count) B to \(partition(partitionID))"
+    case .rolled(let partitionID, _): "roll a segment of \(partition(partitionID))"
+    case .replaced(let partitionID, _): "replace segments of \(partition(partitionID))"
     case .producerSet(_, let producerID, _): "set the state of producer \(producerID)"
     case .producerIDs(let next): "reserve producer IDs below \(next)"
     case .defined(let name, let statement): "\(statement == nil ? "drop" : "define") \(name)"

@@ -18,9 +18,9 @@ struct ViewFocus: Equatable, Sendable {
     isGroupNewer = false
   }
 
-  mutating func write(to place: LogPlace) {
-    use(topic: place.topicNumber)
-    (partition, key) = (place.partition, nil)
+  mutating func write(to partitionID: PartitionID) {
+    use(topic: partitionID.topicNumber)
+    (partition, key) = (partitionID.partition, nil)
   }
 
   mutating func use(group name: String) { (group, isGroupNewer) = (name, true) }
@@ -35,13 +35,13 @@ extension ViewFocus {
     output.append(optional: key) { $0.append(sized: $1) }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    topicNumber = try reader.optional { (reader) throws(RecordFault) in try reader.number(Int.self)
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    topicNumber = try reader.optional { (reader) throws(RecordError) in try reader.number(Int.self)
     }
-    group = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
+    group = try reader.optional { (reader) throws(RecordError) in try reader.text() }
     isGroupNewer = try reader.flag()
     partition = try reader.number()
-    key = try reader.optional { (reader) throws(RecordFault) in try reader.array() }
+    key = try reader.optional { (reader) throws(RecordError) in try reader.array() }
   }
 }
 

@@ -123,7 +123,7 @@ struct ConsoleFormat {
     properties.flag("print.\(what)") ?? (what == "value")
   }
 
-  func line(_ polled: StreamEngine.Polled) -> [UInt8] {
+  func line(_ polled: StreamEngine.PolledRecord) -> [UInt8] {
     let message = polled.message
     let null = properties.bytes("null.literal") ?? Array("null".utf8)
     var parts: [[UInt8]] = []

@@ -33,7 +33,7 @@ extension KafkaCLI {
       let given = filters.filter { options.has($0.key) }
       isFiltered = !given.isEmpty
       guard given.isEmpty || given.contains(where: \.value) else { continue }
-      var line = "\tTopic: \(topic.name)\tPartition: \(log.place.partition)\t"
+      var line = "\tTopic: \(topic.name)\tPartition: \(log.id.partition)\t"
       line += "Leader: \(state.leader.map { "\($0 + 1)" } ?? "none")\t"
       line += "Replicas: \(state.replicas.brokerList)\tIsr: \(state.isr.brokerList)"
       if state.isReassigning {
@@ -92,8 +92,10 @@ extension KafkaCLI {
     return TopicPartition(topic, number)
   }
 
-  private func place(of item: JSON, _ metadata: ClusterMetadata) throws(EngineError) -> LogPlace {
-    try metadata.place(of: try Self.partition(in: item))
+  private func partitionID(of item: JSON, _ metadata: ClusterMetadata) throws(EngineError)
+    -> PartitionID
+  {
+    try metadata.partitionID(of: try Self.partition(in: item))
   }
 
   // MARK: - kafka-leader-election
@@ -104,22 +106,22 @@ extension KafkaCLI {
     guard type == "PREFERRED" || type == "UNCLEAN" else {
       throw .usage("Option --election-type requires preferred or unclean")
     }
-    var (elected, valid, failures) = ([LogPlace](), [LogPlace](), [String]())
-    for place in try electionPlaces(metadata) {
-      guard let error = metadata.electionError(place, isUnclean: type == "UNCLEAN") else {
-        elected.append(place)
+    var (elected, valid, failures) = ([PartitionID](), [PartitionID](), [String]())
+    for partitionID in try electionPartitions(metadata) {
+      guard let error = metadata.electionError(partitionID, isUnclean: type == "UNCLEAN") else {
+        elected.append(partitionID)
         continue
       }
       if error != .electionNotNeeded {
         failures.append(
-          "Error completing leader election (\(type)) for partition: \(metadata.name(of: place)): "
+          "Error completing leader election (\(type)) for partition: \(metadata.name(of: partitionID)): "
             + "org.apache.kafka.common.errors.\(error.code): \(error.message)")
       } else if !options.has("--all-topic-partitions") {
-        valid.append(place)
+        valid.append(partitionID)
       }
     }
-    func names(_ places: [LogPlace]) -> String {
-      places.map { metadata.name(of: $0).description }.joined(separator: ", ")
+    func names(_ partitionIDs: [PartitionID]) -> String {
+      partitionIDs.map { metadata.name(of: $0).description }.joined(separator: ", ")
     }
     var result: [String] = []
     if !elected.isEmpty {
@@ -138,11 +140,12 @@ extension KafkaCLI {
     throw error
   }
 
-  private func electionPlaces(_ metadata: ClusterMetadata) throws(EngineError) -> [LogPlace] {
-    if options.has("--all-topic-partitions") { return metadata.places }
+  private func electionPartitions(_ metadata: ClusterMetadata) throws(EngineError) -> [PartitionID]
+  {
+    if options.has("--all-topic-partitions") { return metadata.partitionIDs }
     if options.has("--path-to-json-file") {
       return try list("partitions", in: "--path-to-json-file").map { (item) throws(EngineError) in
-        try place(of: item, metadata)
+        try partitionID(of: item, metadata)
       }
     }
     guard let topic = options["--topic"], let number = try options.number("--partition") else {
@@ -150,7 +153,7 @@ extension KafkaCLI {
         "One of these is required: --topic with --partition, --all-topic-partitions, "
           + "--path-to-json-file")
     }
-    return [try metadata.place(of: TopicPartition(topic, number))]
+    return [try metadata.partitionID(of: TopicPartition(topic, number))]
   }
 
   // MARK: - kafka-reassign-partitions
@@ -162,14 +165,14 @@ extension KafkaCLI {
     let plan = try plan(metadata)
     func names(_ requests: [PartitionRequest], after separator: String = " ") -> String {
       (requests.count == 1 ? "reassignment for" : "reassignments for") + separator
-        + requests.map { metadata.name(of: $0.place).description }.joined(separator: ",")
+        + requests.map { metadata.name(of: $0.partitionID).description }.joined(separator: ",")
     }
     if options.action == "--verify" {
       return lines(["Status of partition reassignment:"] + plan.map { progress(of: $0, metadata) })
     }
     if options.action == "--cancel" {
-      let active = plan.filter { metadata[$0.place]?.isReassigning == true }
-        .map { PartitionRequest($0.place) }
+      let active = plan.filter { metadata[$0.partitionID]?.isReassigning == true }
+        .map { PartitionRequest($0.partitionID) }
       guard !active.isEmpty else {
         return lines(["None of the specified partition reassignments are active."])
       }
@@ -178,7 +181,7 @@ extension KafkaCLI {
       return lines(["Successfully cancelled partition \(names(active, after: ": "))"])
     }
     if !options.has("--additional"),
-      metadata.places.contains(where: { metadata[$0]?.isReassigning == true })
+      metadata.partitionIDs.contains(where: { metadata[$0]?.isReassigning == true })
     {
       throw .usage(
         "Cannot execute because there is an existing partition assignment. Use --additional to "
@@ -187,7 +190,8 @@ extension KafkaCLI {
     for request in plan { try session.check(request, metadata) }
     broker.gateway?.propose(.reassign(plan))
     return lines([
-      "Current partition replica assignment", "", assignment(of: plan.map(\.place), metadata), "",
+      "Current partition replica assignment", "", assignment(of: plan.map(\.partitionID), metadata),
+      "",
       "Save this to use as the --reassignment-json-file option during rollback",
       "Successfully started partition \(names(plan))",
     ])
@@ -205,17 +209,19 @@ extension KafkaCLI {
         throw Self.unsupported(#"A broker has one log directory, so "log_dirs" must be "any""#)
       }
       let nodes = brokers.compactMap(\.smallInteger).map { $0 - 1 }
-      plan.append(PartitionRequest(try place(of: item, metadata), nodes: nodes))
+      plan.append(PartitionRequest(try partitionID(of: item, metadata), nodes: nodes))
     }
-    guard !plan.isEmpty, Set(plan.map(\.place)).count == plan.count else {
+    guard !plan.isEmpty, Set(plan.map(\.partitionID)).count == plan.count else {
       throw .usage("the reassignment must list at least one partition, and no partition twice")
     }
     return plan
   }
 
   private func progress(of request: PartitionRequest, _ metadata: ClusterMetadata) -> String {
-    let (name, replicas) = (metadata.name(of: request.place), metadata[request.place]?.replicas)
-    if metadata[request.place]?.isReassigning == true {
+    let (name, replicas) = (
+      metadata.name(of: request.partitionID), metadata[request.partitionID]?.replicas
+    )
+    if metadata[request.partitionID]?.isReassigning == true {
       return "Reassignment of partition \(name) is still in progress."
     }
     return replicas == request.nodes
@@ -225,9 +231,9 @@ extension KafkaCLI {
   }
 
   private func reassignments(_ metadata: ClusterMetadata) -> [String] {
-    let active = metadata.places.compactMap { place -> String? in
-      guard let state = metadata[place], state.isReassigning else { return nil }
-      var line = "\(metadata.name(of: place)): replicas: \(state.replicas.brokerList)."
+    let active = metadata.partitionIDs.compactMap { partitionID -> String? in
+      guard let state = metadata[partitionID], state.isReassigning else { return nil }
+      var line = "\(metadata.name(of: partitionID)): replicas: \(state.replicas.brokerList)."
       if !state.adding.isEmpty { line += " adding: \(state.adding.brokerList)." }
       if !state.removing.isEmpty { line += " removing: \(state.removing.brokerList)." }
       return line
@@ -243,33 +249,34 @@ extension KafkaCLI {
     guard !nodes.isEmpty, Set(nodes).count == nodes.count,
       nodes.allSatisfy({ metadata.brokers[$0] != nil })
     else { throw .usage("Option --broker-list requires distinct IDs of registered brokers") }
-    var places: [LogPlace] = []
+    var partitionIDs: [PartitionID] = []
     for item in try list("topics", in: "--topics-to-move-json-file") {
-      places += try broker.topic(item["topic"]?.stringValue ?? "").partitions.map(\.place)
+      partitionIDs += try broker.topic(item["topic"]?.stringValue ?? "").partitions.map(\.id)
     }
     var proposed = metadata
-    for (index, place) in places.enumerated() {
-      guard let factor = metadata[place]?.replicationFactor else { continue }
+    for (index, partitionID) in partitionIDs.enumerated() {
+      guard let factor = metadata[partitionID]?.replicationFactor else { continue }
       guard factor <= nodes.count else {
         throw .kafka(
           "InvalidReplicationFactorException", .constraint,
           "Replication factor: \(factor) larger than available brokers: \(nodes.count).")
       }
       let replicas = (0..<factor).map { nodes[(index + $0) % nodes.count] }
-      proposed.topics[place.topicNumber]?.partitions[place.partition].replicas = replicas
+      proposed.topics[partitionID.topicNumber]?.partitions[partitionID.partition].replicas =
+        replicas
     }
     return [
-      "Current partition replica assignment", assignment(of: places, metadata), "",
-      "Proposed partition reassignment configuration", assignment(of: places, proposed),
+      "Current partition replica assignment", assignment(of: partitionIDs, metadata), "",
+      "Proposed partition reassignment configuration", assignment(of: partitionIDs, proposed),
     ]
   }
 
-  private func assignment(of places: [LogPlace], _ metadata: ClusterMetadata) -> String {
-    let partitions = places.map { place -> JSON in
-      let replicas = metadata[place]?.replicas ?? []
+  private func assignment(of partitionIDs: [PartitionID], _ metadata: ClusterMetadata) -> String {
+    let partitions = partitionIDs.map { partitionID -> JSON in
+      let replicas = metadata[partitionID]?.replicas ?? []
       return .object([
-        .init("topic", .string(metadata.name(of: place).topic)),
-        .init("partition", .number("\(place.partition)")),
+        .init("topic", .string(metadata.name(of: partitionID).topic)),
+        .init("partition", .number("\(partitionID.partition)")),
         .init("replicas", .array(replicas.map { .number("\($0 + 1)") })),
         .init("log_dirs", .array(replicas.map { _ in .string("any") })),
       ])

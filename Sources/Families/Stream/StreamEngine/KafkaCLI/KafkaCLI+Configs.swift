@@ -47,7 +47,7 @@ extension KafkaCLI {
 
   /// Outside a cluster, any broker ID refers to this broker, as does any `--bootstrap-server`.
   private func node(named name: String) throws(EngineError) -> Int {
-    let own = session.replicaPlaces.leader - 1
+    let own = session.replicaNodes.leader - 1
     return broker.gateway == nil && Int32(name) != nil ? own : try session.node(named: name) ?? own
   }
 

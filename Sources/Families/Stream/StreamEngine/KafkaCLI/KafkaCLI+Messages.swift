@@ -80,10 +80,10 @@ extension KafkaCLI {
     }
     let isCommittedOnly = settings["isolation.level"] == "read_committed"
     for log in logs { _ = try log.readableEnd() }
-    let stretches = logs.compactMap { log -> RecordFeed.Stretch? in
+    let stretches = logs.compactMap { log -> RecordFeed.PartitionRange? in
       let end = isCommittedOnly ? log.lastStableOffset : log.highWatermark
       let start = max(offset, log.startOffset)
-      return start < end ? RecordFeed.Stretch(log: log, offset: start, end: end) : nil
+      return start < end ? RecordFeed.PartitionRange(log: log, offset: start, end: end) : nil
     }
     var notices = fileNotices
     if from == "latest" {
@@ -134,7 +134,7 @@ extension KafkaCLI {
     var configuration = session.configuration
     for (name, value) in settings { configuration.set(name, value) }
     let consumer = try session.subscribe(to: topics, group: group, configuration)
-    var polled: [StreamEngine.Polled] = []
+    var polled: [StreamEngine.PolledRecord] = []
     do throws(EngineError) {
       while polled.count < countMax {
         let more = try session.engine.poll(
@@ -252,12 +252,12 @@ extension KafkaCLI {
     }
     var rows: [[String?]] = []
     for group in groups {
-      rows += try GroupCommands.standings(of: group, broker).map { standing -> [String?] in
+      rows += try GroupCommands.partitionProgress(of: group, broker).map { progress -> [String?] in
         [
-          group.name, standing.partition.topic, "\(standing.partition.partition)",
-          standing.committed.map { "\($0)" } ?? "-", "\(standing.end)",
-          standing.lag.map { "\($0)" } ?? "-", standing.consumer?.id ?? "-",
-          standing.consumer == nil ? "-" : "/127.0.0.1", standing.consumer?.clientID ?? "-",
+          group.name, progress.partition.topic, "\(progress.partition.partition)",
+          progress.committed.map { "\($0)" } ?? "-", "\(progress.end)",
+          progress.lag.map { "\($0)" } ?? "-", progress.consumer?.id ?? "-",
+          progress.consumer == nil ? "-" : "/127.0.0.1", progress.consumer?.clientID ?? "-",
         ]
       }
     }
@@ -326,7 +326,7 @@ extension StreamSession {
       throw .unknownPartition(TopicPartition(name, partition), count: topic.partitions.count)
     }
     let isNew = !set.isEmpty
-    var shipments = topic.partitions.map { Shipment(log: $0, messages: []) }
+    var shipments = topic.partitions.map { PartitionRecords(log: $0, messages: []) }
     let limit = Int(configuration.number(ClientKeys.batchSize))
     for message in messages {
       let number = partition ?? partitionNumber(for: message, topic, batchSizeBytes: limit)
@@ -334,6 +334,6 @@ extension StreamSession {
     }
     try send(
       shipments.filter { !$0.messages.isEmpty }, delivery(configuration), with: set)
-    if isNew { try engine.noteChange(of: name) }
+    if isNew { try engine.handleTopicChange(of: name) }
   }
 }

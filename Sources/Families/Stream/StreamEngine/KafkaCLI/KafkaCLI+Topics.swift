@@ -80,7 +80,7 @@ extension KafkaCLI {
     }
     let alternatives = String(pattern.map { $0 == "," ? "|" : $0 })
     var found: [StreamTopic] = []
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       let expression = try PCREPattern(alternatives, .java, matchesWhole: true)
       for topic in all
       where try expression.hasMatch(in: topic.name, budget: broker.environment.budget) {
@@ -121,7 +121,7 @@ extension KafkaCLI {
     var result: [String] = []
     for log in try selectedPartitions() {
       guard let found = try log.offset(at: time) else { continue }
-      result.append("\(log.name.topic):\(log.place.partition):\(found.offset)")
+      result.append("\(log.name.topic):\(log.id.partition):\(found.offset)")
     }
     return lines(result)
   }
@@ -134,7 +134,7 @@ extension KafkaCLI {
         throw .usage("Option --partitions requires partition numbers separated by commas")
       }
       return try topics(matching: options["--topic"], includesInternal, mustExist: true)
-        .flatMap(\.partitions).filter { numbers?.contains($0.place.partition) != false }
+        .flatMap(\.partitions).filter { numbers?.contains($0.id.partition) != false }
     }
     var selected: Set<TopicPartition> = []
     for rule in rules.split(separator: ",") {
@@ -142,7 +142,7 @@ extension KafkaCLI {
       let numbers = try Self.partitionRange(sides.count > 1 ? sides[1] : "")
       let pattern = sides[0].isEmpty ? nil : String(sides[0])
       for log in try topics(matching: pattern, includesInternal).flatMap(\.partitions)
-      where numbers.contains(log.place.partition) {
+      where numbers.contains(log.id.partition) {
         selected.insert(log.name)
       }
     }

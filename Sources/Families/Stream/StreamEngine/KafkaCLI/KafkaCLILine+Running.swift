@@ -86,7 +86,7 @@ struct KafkaCLI {
     let batches = try run("log.dump", on: "\(partition.topic)/\(partition.partition)")
     guard options.has("--print-data-log") || options.has("--deep-iteration") else { return batches }
     let log = try broker.partition(partition)
-    let stretch = RecordFeed.Stretch(log: log, offset: log.startOffset, end: log.endOffset)
+    let stretch = RecordFeed.PartitionRange(log: log, offset: log.startOffset, end: log.endOffset)
     return .rows(try LogRows(RecordFeed([stretch], isCommittedOnly: false, countMax: .max)))
   }
 

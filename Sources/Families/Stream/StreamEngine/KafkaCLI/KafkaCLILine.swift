@@ -44,11 +44,13 @@ struct KafkaCLILine {
   }
 
   /// Shell prompts and wrapper commands that may precede a tool's name.
-  private static let runners: Set<String> = ["$", "%", ">", "sudo", "docker", "podman", "kubectl"]
+  private static let commandPrefixes: Set<String> = [
+    "$", "%", ">", "sudo", "docker", "podman", "kubectl",
+  ]
 
   /// - Returns: nil if the line does not invoke a tool.
   init?(_ text: [UInt8]) throws(EngineError) {
-    guard Self.mayBePasted(text[...]) else { return nil }
+    guard Self.mayInvokeTool(text[...]) else { return nil }
     let end = Self.endOfCommand(text[...])
     var words = try WordSplitter.words(of: Array(text[..<end]))
     var input = text[end...].split(separator: 0x0A, omittingEmptySubsequences: false)
@@ -57,7 +59,7 @@ struct KafkaCLILine {
       input = try Self.output(of: words[..<pipe])
       words.removeSubrange(...pipe)
     }
-    guard let place = Self.placeOfTool(words), let tool = Tool(words[place].text) else {
+    guard let toolIndex = Self.indexOfTool(words), let tool = Tool(words[toolIndex].text) else {
       return nil
     }
     if let mark = words.firstIndex(where: { $0.text.hasPrefix("<<") }) {
@@ -73,7 +75,7 @@ struct KafkaCLILine {
     self.tool = tool
     self.input = input
     options = try KafkaCLIOptions(
-      try Self.arguments(words[(place + 1)...], of: tool), for: tool,
+      try Self.arguments(words[(toolIndex + 1)...], of: tool), for: tool,
       default: tool.isKcat ? input.isEmpty ? "-C" : "-P" : nil)
   }
 
@@ -91,23 +93,23 @@ struct KafkaCLILine {
   }
 
   /// A cheap prefilter for tool names, because most lines are Loupe's own commands.
-  private static func mayBePasted(_ text: ArraySlice<UInt8>) -> Bool {
+  private static func mayInvokeTool(_ text: ArraySlice<UInt8>) -> Bool {
     var rest = text.prefix(400)
-    while let place = rest.firstIndex(of: UInt8(ascii: "k")) {
-      rest = rest[place...]
-      if toolBeginnings.contains(where: { rest.starts(with: $0) }) { return true }
+    while let offset = rest.firstIndex(of: UInt8(ascii: "k")) {
+      rest = rest[offset...]
+      if toolPrefixes.contains(where: { rest.starts(with: $0) }) { return true }
       rest.removeFirst()
     }
     return false
   }
 
-  private static let toolBeginnings = ["kafka-", "kafkacat", "kcat"].map { Array($0.utf8) }
+  private static let toolPrefixes = ["kafka-", "kafkacat", "kcat"].map { Array($0.utf8) }
 
-  private static func placeOfTool(_ words: [Word]) -> Int? {
-    guard let place = words.firstIndex(where: { !$0.isQuoted && Tool($0.text) != nil }) else {
+  private static func indexOfTool(_ words: [Word]) -> Int? {
+    guard let toolIndex = words.firstIndex(where: { !$0.isQuoted && Tool($0.text) != nil }) else {
       return nil
     }
-    return place == 0 || runners.contains(words[0].text) ? place : nil
+    return toolIndex == 0 || commandPrefixes.contains(words[0].text) ? toolIndex : nil
   }
 
   /// Emulates the output of `echo`, `printf` and `seq`.
@@ -115,7 +117,7 @@ struct KafkaCLILine {
     let arguments = words.dropFirst().filter { !["-e", "-n"].contains($0.text) || $0.isQuoted }
     switch words.first?.text {
     case "echo", "printf":
-      let text = lineFeeds(in: Array(arguments.map(\.text).joined(separator: " ").utf8))
+      let text = expandNewlines(in: Array(arguments.map(\.text).joined(separator: " ").utf8))
       return text.split(separator: 0x0A).map { Array($0) }
     case "seq":
       let numbers = arguments.compactMap { Int($0.text) }
@@ -134,7 +136,7 @@ struct KafkaCLILine {
   }
 
   /// Expands `\n` escapes to newlines, as `echo` does.
-  private static func lineFeeds(in text: [UInt8]) -> [UInt8] {
+  private static func expandNewlines(in text: [UInt8]) -> [UInt8] {
     var output: [UInt8] = []
     var rest = text[...]
     while let byte = rest.popFirst() {
@@ -152,10 +154,10 @@ struct KafkaCLILine {
 
   /// Whether the command reads the following lines as messages.
   static func readsMessages(_ text: ArraySlice<UInt8>) -> Bool {
-    guard mayBePasted(text) else { return false }
+    guard mayInvokeTool(text) else { return false }
     let line = text[..<endOfCommand(text)]
     let words = line.split { ASCII.isSpace($0) }.map { String(decoding: $0, as: UTF8.self) }
-    guard !words.contains(where: (["|", "<"] + ToolSyntax.inquiries).contains),
+    guard !words.contains(where: (["|", "<"] + ToolSyntax.informationalOptions).contains),
       let tool = words.lazy.compactMap({ Tool($0) }).first
     else { return false }
     switch tool {
@@ -166,7 +168,7 @@ struct KafkaCLILine {
   }
 
   /// Returns the delimiter of a here-document such as `<<EOF`; nil if there is none.
-  static func endMark(of line: ArraySlice<UInt8>) -> [UInt8]? {
+  static func heredocDelimiter(of line: ArraySlice<UInt8>) -> [UInt8]? {
     let words = line.split { ASCII.isSpace($0) }
     guard let index = words.firstIndex(where: { $0.starts(with: "<<".utf8) }) else { return nil }
     var mark = Array(words[index].dropFirst(2))
@@ -176,14 +178,14 @@ struct KafkaCLILine {
 
   /// Returns the offset after the command's line. A trailing backslash continues the line.
   private static func endOfCommand(_ text: ArraySlice<UInt8>) -> Int {
-    var place = text.startIndex
-    while place < text.endIndex {
-      if text[place] == UInt8(ascii: "\\") {
-        place += text[(place + 1)...].starts(with: "\r\n".utf8) ? 2 : 1
-      } else if text[place] == 0x0A {
-        return place + 1
+    var offset = text.startIndex
+    while offset < text.endIndex {
+      if text[offset] == UInt8(ascii: "\\") {
+        offset += text[(offset + 1)...].starts(with: "\r\n".utf8) ? 2 : 1
+      } else if text[offset] == 0x0A {
+        return offset + 1
       }
-      place += 1
+      offset += 1
     }
     return text.endIndex
   }

@@ -17,7 +17,7 @@ struct KafkaCLIOptions {
   init(_ all: [String], for tool: KafkaCLILine.Tool, default usual: String? = nil)
     throws(EngineError)
   {
-    if let request = all.first(where: ToolSyntax.inquiries.contains) {
+    if let request = all.first(where: ToolSyntax.informationalOptions.contains) {
       action = request
       return
     }

@@ -95,7 +95,7 @@ struct KcatLine {
     let from = value("o") ?? "beginning"
     let level = try settings(among: [ClientKeys.isolation])[ClientKeys.isolation.name]
     let isCommittedOnly = level == "read_committed"
-    var stretches: [RecordFeed.Stretch] = []
+    var stretches: [RecordFeed.PartitionRange] = []
     for log in logs {
       let last = try log.readableEnd()
       let start: Int64
@@ -109,7 +109,9 @@ struct KcatLine {
         throw .usage("-o takes beginning, end, an offset, -N or s@MS, not '\(from)'")
       }
       let end = isCommittedOnly ? log.lastStableOffset : last
-      if start < end { stretches.append(RecordFeed.Stretch(log: log, offset: start, end: end)) }
+      if start < end {
+        stretches.append(RecordFeed.PartitionRange(log: log, offset: start, end: end))
+      }
     }
     let feed = RecordFeed(stretches, isCommittedOnly: isCommittedOnly, countMax: try countMax())
     return .rows(LineRows(feed, notices: shell.fileNotices, line))
@@ -130,7 +132,7 @@ struct KcatLine {
   /// The text printed for a null key or value.
   private var null: [UInt8] { has("Z") ? Array("NULL".utf8) : [] }
 
-  private func line(_ polled: StreamEngine.Polled) -> [UInt8] {
+  private func line(_ polled: StreamEngine.PolledRecord) -> [UInt8] {
     let message = polled.message
     if has("J") {
       func text(_ bytes: [UInt8]?) -> JSON {
@@ -152,7 +154,7 @@ struct KcatLine {
 
   /// Applies a format such as `%t [%p] at offset %o: key %k: %s\n`, without duplicating the final
   /// newline.
-  private func formatted(_ format: String, _ polled: StreamEngine.Polled) -> [UInt8] {
+  private func formatted(_ format: String, _ polled: StreamEngine.PolledRecord) -> [UInt8] {
     let message = polled.message
     var output: [UInt8] = []
     var letters = Array(format.utf8)[...]

@@ -33,7 +33,7 @@ struct ToolSyntax: Sendable {
   }
 
   /// The options that print information about any tool and run nothing else.
-  static let inquiries = ["--help", "--version"]
+  static let informationalOptions = ["--help", "--version"]
 
   private let actions: [(action: Option, options: [Option])]
   private let common: [Option]

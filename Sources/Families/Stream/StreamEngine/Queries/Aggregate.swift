@@ -64,9 +64,9 @@ struct Aggregate: Equatable, Sendable {
   }
 
   private func count(_ value: QueryValue, _ number: QueryValue, _ state: inout State) {
-    let place = stride(from: 0, to: state.count - 1, by: 2).first { state[$0] == value }
-    if let place {
-      state[place + 1] = QueryExpression.arithmetic("+", state[place + 1], number)
+    let index = stride(from: 0, to: state.count - 1, by: 2).first { state[$0] == value }
+    if let index {
+      state[index + 1] = QueryExpression.arithmetic("+", state[index + 1], number)
     } else if state.count < 2 * Self.listCountMax {
       state += [value, number]
     }
@@ -78,8 +78,8 @@ struct Aggregate: Equatable, Sendable {
 
   private func insertTop(_ value: QueryValue, into state: inout State) {
     if name == "TOPKDISTINCT", state.contains(value) { return }
-    let place = state.firstIndex { (value.compare($0) ?? 0) > 0 } ?? state.count
-    state.insert(value, at: place)
+    let index = state.firstIndex { (value.compare($0) ?? 0) > 0 } ?? state.count
+    state.insert(value, at: index)
     if state.count > countMax { state.removeLast() }
   }
 
@@ -90,8 +90,8 @@ struct Aggregate: Equatable, Sendable {
     case "AVG": if other.count == 2 { addToAverage(other[0], other[1], &state) }
     case "LATEST_BY_OFFSET": if !other.isEmpty { state = other }
     case "HISTOGRAM":
-      for place in stride(from: 0, to: other.count - 1, by: 2) {
-        count(other[place], other[place + 1], &state)
+      for index in stride(from: 0, to: other.count - 1, by: 2) {
+        count(other[index], other[index + 1], &state)
       }
     case "EARLIEST_BY_OFFSET": if state.isEmpty { state = other }
     default: for value in other { collect(value, into: &state) }

@@ -43,9 +43,11 @@ extension QueryExpression {
     switch (value, index) {
     case (.nested(.array(let elements)), .integer(let number)):
       // Indices start at 1; negative indices count from the end.
-      let place = number > 0 ? number - 1 : Int64(elements.count) + number
-      guard number != 0, place >= 0, place < Int64(elements.count) else { return .null }
-      return QueryValue(elements[Int(place)])
+      let elementIndex = number > 0 ? number - 1 : Int64(elements.count) + number
+      guard number != 0, elementIndex >= 0, elementIndex < Int64(elements.count) else {
+        return .null
+      }
+      return QueryValue(elements[Int(elementIndex)])
     case (.nested(.object), .text(let name)): return field(name, of: value)
     default: return .null
     }
@@ -122,23 +124,23 @@ extension QueryExpression {
 /// Matches SQL `LIKE` patterns: `%` matches any sequence of characters, and `_` matches one.
 enum LikePattern {
   static func matches(_ text: [UInt8], _ pattern: [UInt8], _ meter: QueryMeter) -> Bool {
-    var (place, next) = (0, 0)
+    var (textIndex, next) = (0, 0)
     // The backtracking point: the pattern index after the last `%`, and the text index that it has
     // reached.
     var back: (pattern: Int, text: Int)?
-    while place < text.count {
+    while textIndex < text.count {
       if next < pattern.count, pattern[next] == UInt8(ascii: "%") {
         next += 1
-        back = (next, place)
+        back = (next, textIndex)
       } else if next < pattern.count,
-        pattern[next] == text[place] || pattern[next] == UInt8(ascii: "_")
+        pattern[next] == text[textIndex] || pattern[next] == UInt8(ascii: "_")
       {
         next += 1
-        place += 1
+        textIndex += 1
       } else if let start = back {
         if start.text & 0xFF == 0xFF, !meter.allows() { return false }
         back = (start.pattern, start.text + 1)
-        (next, place) = (start.pattern, start.text + 1)
+        (next, textIndex) = (start.pattern, start.text + 1)
       } else {
         return false
       }

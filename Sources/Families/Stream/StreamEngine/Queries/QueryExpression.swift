@@ -43,7 +43,7 @@ indirect enum QueryExpression: Equatable, Sendable {
   }
 
   /// The direct subexpressions.
-  var parts: [QueryExpression] {
+  var children: [QueryExpression] {
     switch self {
     case .literal, .column, .slot: []
     case .call(_, let arguments): arguments
@@ -92,11 +92,11 @@ indirect enum QueryExpression: Equatable, Sendable {
   /// The aggregate calls in this expression, in source order.
   var aggregates: [QueryExpression] {
     if case .call(let name, _) = self, Aggregate.names.contains(name) { return [self] }
-    return parts.flatMap(\.aggregates)
+    return children.flatMap(\.aggregates)
   }
 
   /// The default output column name when there is no alias.
-  var ownName: String? {
+  var defaultName: String? {
     switch self {
     case .column(_, let name), .field(_, let name): name
     default: nil

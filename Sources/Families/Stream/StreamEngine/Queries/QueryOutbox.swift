@@ -10,7 +10,7 @@ import EngineAPI
 /// 2. Offsets are sent only when all results of the records before them are replicated.
 struct QueryOutbox {
   private struct Batch {
-    let place: LogPlace
+    let partitionID: PartitionID
     let messages: [Message]
     /// One receipt per attempt. A later leader may have the batch from any of them.
     var receipts: [AppendReceipt] = []
@@ -19,7 +19,7 @@ struct QueryOutbox {
     /// - Returns: whether it is replicated, or its topic is gone.
     mutating func send(_ gateway: ClusterGateway) throws(EngineError) -> Bool {
       let broker = gateway.broker
-      guard let log = broker.partition(at: place) else { return true }
+      guard let log = broker.partition(at: partitionID) else { return true }
       let statuses = receipts.map { gateway.status(of: $0) }
       guard statuses.allSatisfy({ $0 == .lost }) else { return statuses.contains(.committed) }
       try log.checkLeader()
@@ -28,7 +28,7 @@ struct QueryOutbox {
       if log === broker.offsetsLog {
         try broker.stage(messages, for: log, in: &set)
       } else {
-        _ = try broker.stage(Outgoing(messages: messages), for: log, in: &set)
+        _ = try broker.stage(OutgoingBatch(messages: messages), for: log, in: &set)
       }
       try broker.commit(set)
       guard let receipt = log.receipt(for: start..<start + Int64(messages.count)) else {
@@ -51,9 +51,9 @@ struct QueryOutbox {
     _ writes: [(log: PartitionLog, messages: [Message])],
     offsets: [(TopicPartition, CommittedOffset)], as records: [Message], in log: PartitionLog
   ) {
-    results += writes.map { Batch(place: $0.log.place, messages: $0.messages) }
+    results += writes.map { Batch(partitionID: $0.log.id, messages: $0.messages) }
     for (partition, offset) in offsets { self.offsets[partition] = offset }
-    commit = Batch(place: log.place, messages: records)
+    commit = Batch(partitionID: log.id, messages: records)
   }
 
   /// Sends the batches that no leader has, and drops those that are replicated.

@@ -4,7 +4,7 @@ extension QueryParser {
   mutating func select() throws(EngineError) -> QuerySelect {
     try expect("SELECT")
     var items: [QuerySelect.Item] = []
-    repeat { items.append(try item()) } while take(sign: ",")
+    repeat { items.append(try item()) } while take(symbol: ",")
     try expect("FROM")
     var select = QuerySelect(items: items, source: try source())
     while let join = try join() { select.joins.append(join) }
@@ -12,9 +12,9 @@ extension QueryParser {
     if take("WHERE") { select.condition = try expression() }
     if take("GROUP") {
       try expect("BY")
-      let isList = take(sign: "(")
-      repeat { select.groupBy.append(try expression()) } while take(sign: ",")
-      if isList { try expect(sign: ")") }
+      let isList = take(symbol: "(")
+      repeat { select.groupBy.append(try expression()) } while take(symbol: ",")
+      if isList { try expect(symbol: ")") }
     }
     if take("PARTITION") {
       try expect("BY")
@@ -31,7 +31,7 @@ extension QueryParser {
   }
 
   private mutating func item() throws(EngineError) -> QuerySelect.Item {
-    if take(sign: "*") { return .init(expression: nil, alias: nil) }
+    if take(symbol: "*") { return .init(expression: nil, alias: nil) }
     let expression = try expression()
     if take("AS") { return .init(expression: expression, alias: try name()) }
     return .init(expression: expression, alias: nil)
@@ -70,13 +70,13 @@ extension QueryParser {
   /// Parses a join window: `7 DAYS`, or `(1 HOUR, 2 HOURS)` for the time before and after the left
   /// record.
   private mutating func span() throws(EngineError) -> QuerySelect.Span {
-    let isPair = take(sign: "(")
+    let isPair = take(symbol: "(")
     let before = try duration()
     var after = before
     if isPair {
-      try expect(sign: ",")
+      try expect(symbol: ",")
       after = try duration()
-      try expect(sign: ")")
+      try expect(symbol: ")")
     }
     var span = QuerySelect.Span(beforeMilliseconds: before, afterMilliseconds: after)
     if take("GRACE") {
@@ -88,7 +88,7 @@ extension QueryParser {
 
   private mutating func window(_ select: inout QuerySelect) throws(EngineError) {
     let kind = try name()
-    try expect(sign: "(")
+    try expect(symbol: "(")
     switch kind {
     case "TUMBLING":
       try expect("SIZE")
@@ -96,7 +96,7 @@ extension QueryParser {
     case "HOPPING":
       try expect("SIZE")
       let size = try duration()
-      try expect(sign: ",")
+      try expect(symbol: ",")
       try expect("ADVANCE")
       try expect("BY")
       let advance = try duration()
@@ -108,7 +108,7 @@ extension QueryParser {
     case "SESSION": select.window = .session(gapMilliseconds: try duration())
     default: throw .query("a window is TUMBLING, HOPPING or SESSION, not \(kind)")
     }
-    while take(sign: ",") {
+    while take(symbol: ",") {
       if take("GRACE") {
         try expect("PERIOD")
         select.graceMilliseconds = try duration()
@@ -117,7 +117,7 @@ extension QueryParser {
         _ = try duration()
       }
     }
-    try expect(sign: ")")
+    try expect(symbol: ")")
   }
 
   /// Parses a duration such as `30 SECONDS` into milliseconds.
@@ -150,13 +150,13 @@ extension QueryParser {
       throw .query("expressions can be nested at most \(Self.depthMax) levels deep")
     }
     var left = try conjunction()
-    while take("OR") { left = try joined("OR", left, try conjunction()) }
+    while take("OR") { left = try binaryExpression("OR", left, try conjunction()) }
     return left
   }
 
   private mutating func conjunction() throws(EngineError) -> QueryExpression {
     var left = try negation()
-    while take("AND") { left = try joined("AND", left, try negation()) }
+    while take("AND") { left = try binaryExpression("AND", left, try negation()) }
     return left
   }
 
@@ -185,10 +185,10 @@ extension QueryParser {
       return .between(left, low, try operation(1), isNegated: isNegated)
     }
     if take("IN") {
-      try expect(sign: "(")
+      try expect(symbol: "(")
       var list: [QueryExpression] = []
-      repeat { list.append(try expression()) } while take(sign: ",")
-      try expect(sign: ")")
+      repeat { list.append(try expression()) } while take(symbol: ",")
+      try expect(symbol: ")")
       return .isIn(left, list, isNegated: isNegated)
     }
     if isNegated { throw unexpected("LIKE, BETWEEN or IN") }
@@ -199,16 +199,16 @@ extension QueryParser {
   private mutating func operation(_ level: Int) throws(EngineError) -> QueryExpression {
     guard level < Self.levels.count else { return try access() }
     var left = try operation(level + 1)
-    while case .sign(let sign) = current.kind, Self.levels[level].contains(sign) {
+    while case .symbol(let sign) = current.kind, Self.levels[level].contains(sign) {
       advance()
-      left = try joined(sign == "!=" ? "<>" : sign, left, try operation(level + 1))
+      left = try binaryExpression(sign == "!=" ? "<>" : sign, left, try operation(level + 1))
     }
     return left
   }
 
   /// Builds a binary expression. Operators are counted because each one in a chain deepens the
   /// tree.
-  private mutating func joined(
+  private mutating func binaryExpression(
     _ sign: String, _ left: QueryExpression, _ right: QueryExpression
   ) throws(EngineError) -> QueryExpression {
     try countOperator()
@@ -217,15 +217,15 @@ extension QueryParser {
 
   private mutating func access() throws(EngineError) -> QueryExpression {
     var isNegative = false
-    while take(sign: "-") { isNegative.toggle() }
+    while take(symbol: "-") { isNegative.toggle() }
     var value = try primary()
     while true {
-      if take(sign: "->") {
+      if take(symbol: "->") {
         value = .field(value, try name())
         try countOperator()
-      } else if take(sign: "[") {
+      } else if take(symbol: "[") {
         value = .element(value, try expression())
-        try expect(sign: "]")
+        try expect(symbol: "]")
         try countOperator()
       } else {
         return isNegative ? .unary("-", value) : value
@@ -248,10 +248,10 @@ extension QueryParser {
     case .text(let text):
       advance()
       return .literal(.text(text))
-    case .sign("("):
+    case .symbol("("):
       advance()
       let inner = try expression()
-      try expect(sign: ")")
+      try expect(symbol: ")")
       return inner
     case .word, .quoted: return try named()
     default: throw unexpected("an expression")
@@ -262,54 +262,54 @@ extension QueryParser {
     if take("TRUE") { return .literal(.boolean(true)) }
     if take("FALSE") { return .literal(.boolean(false)) }
     if take("NULL") { return .literal(.null) }
-    if take("CASE") { return try choice() }
+    if take("CASE") { return try caseExpression() }
     if take("CAST") {
-      try expect(sign: "(")
+      try expect(symbol: "(")
       let value = try expression()
       try expect("AS")
       let type = try type()
-      try expect(sign: ")")
+      try expect(symbol: ")")
       return .cast(value, type)
     }
     let name = try name()
-    if name == "ARRAY", take(sign: "[") { return .call(name, try list(until: "]")) }
-    if name == "MAP" || name == "STRUCT", take(sign: "(") { return try members(name) }
-    if take(sign: "(") {
+    if name == "ARRAY", take(symbol: "[") { return .call(name, try list(until: "]")) }
+    if name == "MAP" || name == "STRUCT", take(symbol: "(") { return try members(name) }
+    if take(symbol: "(") {
       var arguments: [QueryExpression] = []
-      if take(sign: "*") {
+      if take(symbol: "*") {
         arguments = []
-      } else if current.kind != .sign(")") {
-        repeat { arguments.append(try expression()) } while take(sign: ",")
+      } else if current.kind != .symbol(")") {
+        repeat { arguments.append(try expression()) } while take(symbol: ",")
       }
-      try expect(sign: ")")
+      try expect(symbol: ")")
       return .call(name, arguments)
     }
-    if take(sign: ".") { return .column(source: name, name: try self.name()) }
+    if take(symbol: ".") { return .column(source: name, name: try self.name()) }
     return .column(source: nil, name: name)
   }
 
   private mutating func list(until end: String) throws(EngineError) -> [QueryExpression] {
     var items: [QueryExpression] = []
-    if take(sign: end) { return items }
-    repeat { items.append(try expression()) } while take(sign: ",")
-    try expect(sign: end)
+    if take(symbol: end) { return items }
+    repeat { items.append(try expression()) } while take(symbol: ",")
+    try expect(symbol: end)
     return items
   }
 
   /// Parses the arguments of `MAP('a' := 1)` or `STRUCT(A := 1)`.
   private mutating func members(_ kind: String) throws(EngineError) -> QueryExpression {
     var parts: [QueryExpression] = []
-    if take(sign: ")") { return .call(kind, parts) }
+    if take(symbol: ")") { return .call(kind, parts) }
     repeat {
       parts.append(kind == "MAP" ? try expression() : .literal(.text(try name())))
-      try expect(sign: ":=")
+      try expect(symbol: ":=")
       parts.append(try expression())
-    } while take(sign: ",")
-    try expect(sign: ")")
+    } while take(symbol: ",")
+    try expect(symbol: ")")
     return .call(kind, parts)
   }
 
-  private mutating func choice() throws(EngineError) -> QueryExpression {
+  private mutating func caseExpression() throws(EngineError) -> QueryExpression {
     let subject = isAt("WHEN") ? nil : try expression()
     var cases: [(condition: QueryExpression, value: QueryExpression)] = []
     while take("WHEN") {

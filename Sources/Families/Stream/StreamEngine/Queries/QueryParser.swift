@@ -8,14 +8,14 @@ struct QueryParser {
   static let operatorCountMax = 300
 
   let tokens: [QueryToken]
-  var place = 0
+  var position = 0
   var depth = 0
   var operatorCount = 0
 
   static func statement(_ text: [UInt8]) throws(EngineError) -> QueryStatement {
     var parser = QueryParser(tokens: try QueryToken.all(in: text))
     let statement = try parser.statement()
-    _ = parser.take(sign: ";")
+    _ = parser.take(symbol: ";")
     guard parser.current.kind == .end else { throw parser.unexpected("the end") }
     return statement
   }
@@ -38,7 +38,7 @@ struct QueryParser {
     if take("PRINT") { return try records() }
     if take("SET") || take("UNSET") {
       let name = try text()
-      return .set(name: name, value: take(sign: "=") ? try text() : nil)
+      return .set(name: name, value: take(symbol: "=") ? try text() : nil)
     }
     throw unexpected("a statement")
   }
@@ -62,21 +62,21 @@ struct QueryParser {
     }
     let name = try name()
     var columns: [QueryStatement.SourceColumn] = []
-    if take(sign: "(") {
-      repeat { columns.append(try column()) } while take(sign: ",")
-      try expect(sign: ")")
+    if take(symbol: "(") {
+      repeat { columns.append(try column()) } while take(symbol: ",")
+      try expect(symbol: ")")
     }
     let properties = take("WITH") ? try properties() : [:]
     guard take("AS") else {
       return .createSource(
         .init(
           name: name, isTable: isTable, columns: columns, properties: properties,
-          isForced: isForced))
+          ifNotExists: isForced))
     }
     return .createAs(
       .init(
         name: name, isTable: isTable, properties: properties, select: try select(),
-        isForced: isForced))
+        ifNotExists: isForced))
   }
 
   private mutating func column() throws(EngineError) -> QueryStatement.SourceColumn {
@@ -103,24 +103,24 @@ struct QueryParser {
     switch word.uppercased() {
     case "ARRAY":
       advance()
-      try expect(sign: "<")
+      try expect(symbol: "<")
       let element = try type()
-      try expect(sign: ">")
+      try expect(symbol: ">")
       return .array(element)
     case "MAP":
       advance()
-      try expect(sign: "<")
+      try expect(symbol: "<")
       guard try type() == .text else { throw .query("MAP keys must be VARCHAR in Loupe") }
-      try expect(sign: ",")
+      try expect(symbol: ",")
       let value = try type()
-      try expect(sign: ">")
+      try expect(symbol: ">")
       return .map(value)
     case "STRUCT":
       advance()
-      try expect(sign: "<")
+      try expect(symbol: "<")
       var members: [QueryType.Member] = []
-      repeat { members.append(.init(name: try name(), type: try type())) } while take(sign: ",")
-      try expect(sign: ">")
+      repeat { members.append(.init(name: try name(), type: try type())) } while take(symbol: ",")
+      try expect(symbol: ">")
       return .structure(members)
     case "DECIMAL", "DATE", "TIME", "BYTES":
       throw .query(
@@ -132,14 +132,14 @@ struct QueryParser {
   }
 
   private mutating func properties() throws(EngineError) -> [String: String] {
-    try expect(sign: "(")
+    try expect(symbol: "(")
     var properties: [String: String] = [:]
     repeat {
       let name = try name()
-      try expect(sign: "=")
+      try expect(symbol: "=")
       properties[name.uppercased()] = try text()
-    } while take(sign: ",")
-    try expect(sign: ")")
+    } while take(symbol: ",")
+    try expect(symbol: ")")
     return properties
   }
 
@@ -150,15 +150,15 @@ struct QueryParser {
     let target = try name()
     if isAt("SELECT") { return .insertAs(into: target, try select()) }
     var columns: [String] = []
-    if take(sign: "(") {
-      repeat { columns.append(try name()) } while take(sign: ",")
-      try expect(sign: ")")
+    if take(symbol: "(") {
+      repeat { columns.append(try name()) } while take(symbol: ",")
+      try expect(symbol: ")")
     }
     try expect("VALUES")
-    try expect(sign: "(")
+    try expect(symbol: "(")
     var values: [QueryExpression] = []
-    repeat { values.append(try expression()) } while take(sign: ",")
-    try expect(sign: ")")
+    repeat { values.append(try expression()) } while take(symbol: ",")
+    try expect(symbol: ")")
     return .insert(into: target, columns: columns, values: values)
   }
 
@@ -170,7 +170,7 @@ struct QueryParser {
     let name = try name()
     let deletesTopic = take("DELETE")
     if deletesTopic { try expect("TOPIC") }
-    return .drop(name: name, isTable: isTable, isForced: isForced, deletesTopic: deletesTopic)
+    return .drop(name: name, isTable: isTable, ifExists: isForced, deletesTopic: deletesTopic)
   }
 
   private mutating func records() throws(EngineError) -> QueryStatement {
@@ -189,9 +189,9 @@ struct QueryParser {
 
   // MARK: - Token handling
 
-  var current: QueryToken { tokens[place] }
+  var current: QueryToken { tokens[position] }
 
-  mutating func advance() { if place < tokens.count - 1 { place += 1 } }
+  mutating func advance() { if position < tokens.count - 1 { position += 1 } }
 
   func isAt(_ word: String) -> Bool {
     if case .word(let found) = current.kind { found.uppercased() == word } else { false }
@@ -203,8 +203,8 @@ struct QueryParser {
     return true
   }
 
-  mutating func take(sign: String) -> Bool {
-    guard current.kind == .sign(sign) else { return false }
+  mutating func take(symbol: String) -> Bool {
+    guard current.kind == .symbol(symbol) else { return false }
     advance()
     return true
   }
@@ -213,8 +213,8 @@ struct QueryParser {
     guard take(word) else { throw unexpected(word) }
   }
 
-  mutating func expect(sign: String) throws(EngineError) {
-    guard take(sign: sign) else { throw unexpected("'\(sign)'") }
+  mutating func expect(symbol: String) throws(EngineError) {
+    guard take(symbol: symbol) else { throw unexpected("'\(symbol)'") }
   }
 
   /// Parses an identifier. Unquoted identifiers are uppercased.
@@ -246,7 +246,7 @@ struct QueryParser {
   func unexpected(_ due: String) -> EngineError {
     let found: String =
       switch current.kind {
-      case .word(let text), .quoted(let text), .number(let text), .sign(let text): "'\(text)'"
+      case .word(let text), .quoted(let text), .number(let text), .symbol(let text): "'\(text)'"
       case .text(let text): "'\(text)'"
       case .end: "the end"
       }

@@ -72,7 +72,7 @@ final class QueryPipeline {
   }
 
   /// Rolls back the current step's changes to the groups.
-  func undoStep() {
+  func rollBackStep() {
     for (key, group) in changedGroups { store(group, at: key) }
     streamTime = streamTimeBefore
     nextClosing = .min
@@ -82,7 +82,7 @@ final class QueryPipeline {
   private func store(_ group: Group?, at key: GroupKey) {
     groups[key] = group
     guard let grouping = plan.grouping, let window = grouping.window else { return }
-    if let group { closings.add(key, closingAt: closing(of: group, grouping)) }
+    if let group { closings.add(key, closingAt: closingTime(of: group, grouping)) }
     guard case .session = window else { return }
     var starts = sessions.removeValue(forKey: key.text) ?? []
     let position = starts.partitionPoint { $0 < key.start }
@@ -101,7 +101,7 @@ final class QueryPipeline {
   func restore(_ key: GroupKey, _ group: Group?) { store(group, at: key) }
 
   /// Discards all join state.
-  func forgetJoins() {
+  func resetJoins() {
     streams = StreamJoiner(plan, meter)
     tables = TableJoiner(plan, meter)
   }
@@ -140,13 +140,13 @@ final class QueryPipeline {
   }
 
   /// Adds a record to the join state without emitting rows.
-  func remember(_ message: Message, partition: Int, input: Int) {
+  func addToJoinState(_ message: Message, partition: Int, input: Int) {
     if plan.source.isTable {
       _ = tables.update(message, partition: partition, input: input)
     } else if input > 0, plan.joins[input - 1].kind == .table {
       streams.update(message, partition: partition, join: input - 1)
     } else if let row = plan.sources[input].row(message, partition: partition) {
-      streams.remember(row, at: plan.sources[input].time(row), isRight: input > 0)
+      streams.restore(row, at: plan.sources[input].time(row), isRight: input > 0)
     }
   }
 
@@ -191,7 +191,7 @@ final class QueryPipeline {
     case nil: rows = [add(row, to: GroupKey(text: text, start: 0), keys, end: 0, grouping)]
     case .session(let gap)?: rows = addToSession(row, text, keys, gap, grouping, time)
     case let window?:
-      rows = starts(of: window, time).compactMap { start, end in
+      rows = windowBounds(of: window, time).compactMap { start, end in
         guard end.later(by: grouping.graceMilliseconds) > streamTime else { return nil }
         return add(row, to: GroupKey(text: text, start: start), keys, end: end, grouping)
       }
@@ -203,7 +203,7 @@ final class QueryPipeline {
   }
 
   /// Returns the start and end of each window that contains `time`.
-  private func starts(of window: QuerySelect.Window, _ time: Int64) -> [(Int64, Int64)] {
+  private func windowBounds(of window: QuerySelect.Window, _ time: Int64) -> [(Int64, Int64)] {
     let (size, advance): (Int64, Int64) =
       switch window {
       case .tumbling(let size): (size, size)
@@ -280,7 +280,7 @@ final class QueryPipeline {
     var closed: [(GroupKey, Group?)] = []
     while let key = closings.pop(dueAt: streamTime) {
       guard let group = groups[key] else { continue }
-      let time = closing(of: group, grouping)
+      let time = closingTime(of: group, grouping)
       if time <= streamTime {
         closed.append((key, group))
       } else {
@@ -297,7 +297,7 @@ final class QueryPipeline {
   }
 
   /// Returns the stream time from which a window accepts no more records.
-  private func closing(of group: Group, _ grouping: QueryPlan.Grouping) -> Int64 {
+  private func closingTime(of group: Group, _ grouping: QueryPlan.Grouping) -> Int64 {
     let gap: Int64 = if case .session(let gap)? = grouping.window { gap } else { 0 }
     return group.end.later(by: gap + grouping.graceMilliseconds)
   }

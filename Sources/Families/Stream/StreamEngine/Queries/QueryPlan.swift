@@ -106,12 +106,14 @@ extension QueryPlan {
       let expression = try scope.bind(written)
       outputs.append(
         Output(
-          name: item.alias ?? written.ownName ?? "KSQL_COL_\(outputs.count)",
+          name: item.alias ?? written.defaultName ?? "KSQL_COL_\(outputs.count)",
           type: scope.type(of: expression), expression: expression))
     }
     for (number, alternatives) in keyExpressions.enumerated() {
-      let places = alternatives.compactMap { key in outputs.firstIndex { $0.expression == key } }
-      if let place = places.first { outputs[place].keyIndex = number }
+      let outputIndices = alternatives.compactMap { key in
+        outputs.firstIndex { $0.expression == key }
+      }
+      if let outputIndex = outputIndices.first { outputs[outputIndex].keyIndex = number }
     }
   }
 
@@ -147,7 +149,7 @@ extension QueryPlan {
       throw .query("EMIT FINAL is only supported for windowed aggregations.")
     }
     let results = GroupedScope(
-      keys: keys, written: written, aggregates: aggregates, scope: scope,
+      keys: keys, aggregateCalls: written, aggregates: aggregates, scope: scope,
       isWindowed: select.window != nil)
     for item in select.items {
       guard let expression = item.expression else {
@@ -162,7 +164,7 @@ extension QueryPlan {
       }
       outputs.append(
         Output(
-          name: item.alias ?? expression.ownName ?? "KSQL_COL_\(outputs.count)",
+          name: item.alias ?? expression.defaultName ?? "KSQL_COL_\(outputs.count)",
           type: results.type(of: bound), expression: bound, keyIndex: keyIndex))
     }
     grouping = Grouping(
@@ -175,14 +177,14 @@ extension QueryPlan {
 /// The name scope of a grouped query's output expressions.
 private struct GroupedScope {
   let keys: [QueryExpression]
-  let written: [QueryExpression]
+  let aggregateCalls: [QueryExpression]
   let aggregates: [Aggregate]
   let scope: QueryScope
   let isWindowed: Bool
 
   /// - Throws: `KsqlStatementException` for a column that is neither grouped by nor aggregated.
   func bind(_ expression: QueryExpression) throws(EngineError) -> QueryExpression {
-    if let index = written.firstIndex(of: expression) { return .slot(keys.count + index) }
+    if let index = aggregateCalls.firstIndex(of: expression) { return .slot(keys.count + index) }
     if isWindowed, case .column(_, let name) = expression,
       let index = ["WINDOWSTART", "WINDOWEND"].firstIndex(of: name)
     {

@@ -11,7 +11,7 @@ extension QueryRunner {
     case .insert(let name, let columns, let values):
       return try insert(into: name, columns, values, session)
     case .drop(let name, let isTable, let isForced, let deletesTopic):
-      return try drop(name, isTable: isTable, isForced: isForced, deletesTopic: deletesTopic)
+      return try drop(name, isTable: isTable, ifExists: isForced, deletesTopic: deletesTopic)
     case .terminate(let id): return try terminate(id)
     case .show(let what): return try show(what)
     case .describe(let name): return try describe(name)
@@ -53,9 +53,9 @@ extension QueryRunner {
 
   // MARK: - Creating sources and queries
 
-  private func checkFree(_ name: String, isForced: Bool) throws(EngineError) -> Bool {
+  private func checkNameAvailable(_ name: String, ifNotExists: Bool) throws(EngineError) -> Bool {
     guard let old = sources[name] else { return true }
-    if isForced { return false }
+    if ifNotExists { return false }
     throw .query(
       "Cannot add \(old.kind.lowercased()) '\(name)': A \(old.kind.lowercased()) with the same "
         + "name already exists", hint: "DROP \(old.kind) \(name);")
@@ -65,7 +65,7 @@ extension QueryRunner {
     throws(EngineError) -> Outcome
   {
     let what = definition.isTable ? "Table" : "Stream"
-    guard try checkFree(definition.name, isForced: definition.isForced) else {
+    guard try checkNameAvailable(definition.name, ifNotExists: definition.ifNotExists) else {
       return .tag("", notices: ["\(definition.name) already exists"])
     }
     let isInferred = definition.columns.isEmpty
@@ -117,7 +117,7 @@ extension QueryRunner {
   private func create(
     _ definition: QueryStatement.QueryDefinition, _ text: [UInt8], _ session: StreamSession
   ) throws(EngineError) -> Outcome {
-    guard try checkFree(definition.name, isForced: definition.isForced) else {
+    guard try checkNameAvailable(definition.name, ifNotExists: definition.ifNotExists) else {
       return .tag("", notices: ["\(definition.name) already exists"])
     }
     let id = "\(definition.isTable ? "CTAS" : "CSAS")_\(definition.name)_\(nextQueryNumber)"
@@ -135,7 +135,7 @@ extension QueryRunner {
   func start(
     _ query: RunningQuery, _ set: ChangeSet, _ session: StreamSession
   ) throws(EngineError) -> Outcome {
-    try checkCircle(query)
+    try checkForCycle(query)
     var set = set
     let isFromStart = session.configuration.text(ClientKeys.offsetReset) == "earliest"
     try stageStart(of: query, isFromStart: isFromStart, in: &set)
@@ -143,7 +143,7 @@ extension QueryRunner {
     try broker.commit(set)
     if query.insertedOutputs == nil { add(query.sink) }
     add(query)
-    goOn()
+    runUntilIdle()
     let hasPast = query.sourceTopics.contains { name in
       broker.topics[name]?.partitions.contains { $0.endOffset > $0.startOffset } == true
     }
@@ -232,10 +232,10 @@ extension QueryRunner {
     return .tag("Query terminated.", notices: [])
   }
 
-  private func drop(_ name: String, isTable: Bool, isForced: Bool, deletesTopic: Bool)
+  private func drop(_ name: String, isTable: Bool, ifExists: Bool, deletesTopic: Bool)
     throws(EngineError) -> Outcome
   {
-    guard sources[name] != nil || !isForced else {
+    guard sources[name] != nil || !ifExists else {
       return .tag("", notices: ["there is no \(name)"])
     }
     let source = try source(name)

@@ -24,16 +24,18 @@ final class QueryRunner {
   init(_ engine: StreamEngine, replacing old: [RunningQuery] = []) {
     self.engine = engine
     for (name, statement) in engine.broker.definitions {
-      do throws(EngineError) { try take(up: name, statement) } catch { failures[name] = error }
+      do throws(EngineError) { try load(definition: name, statement) } catch {
+        failures[name] = error
+      }
     }
     for query in running {
-      old.first { $0.id == query.id && $0.statement == query.statement }.map(query.succeed)
+      old.first { $0.id == query.id && $0.statement == query.statement }.map(query.takeOver)
     }
   }
 
   var broker: Broker { engine.broker }
 
-  private func take(up name: String, _ statement: String) throws(EngineError) {
+  private func load(definition name: String, _ statement: String) throws(EngineError) {
     try schemas.refresh(broker)
     switch try QueryParser.statement(Array(statement.utf8)) {
     case .createSource(let definition):
@@ -138,7 +140,7 @@ final class QueryRunner {
   }
 
   /// - Throws: if the query's output would feed back into its input.
-  func checkCircle(_ query: RunningQuery) throws(EngineError) {
+  func checkForCycle(_ query: RunningQuery) throws(EngineError) {
     var reached: Set<String> = [query.sink.topic]
     var isDone = false
     while !isDone {
@@ -157,7 +159,7 @@ final class QueryRunner {
   // MARK: - Execution
 
   /// Runs all persistent queries until none has new input.
-  func goOn() {
+  func runUntilIdle() {
     guard !running.isEmpty else { return }
     var isDone = false
     while !isDone {
@@ -208,7 +210,7 @@ final class QueryRunner {
     var source = source
     source.registry = schemas
     if source.format == .avro {
-      source.schemaNumber = schemas.number(of: schema(of: source), topic: source.topic) ?? 0
+      source.schemaID = schemas.schemaID(of: schema(of: source), topic: source.topic) ?? 0
     }
     return source
   }
@@ -220,7 +222,7 @@ final class QueryRunner {
     var source = source
     source.registry = schemas
     if source.format == .avro {
-      source.schemaNumber = try schemas.stage(
+      source.schemaID = try schemas.stage(
         schema(of: source), topic: source.topic, broker, in: &set)
     }
     return source

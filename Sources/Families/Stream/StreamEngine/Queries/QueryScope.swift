@@ -34,8 +34,8 @@ struct QueryScope {
         "Column '\(source.map { "\($0)." } ?? "")\(name)' cannot be resolved.",
         hint: NearestName.hint(name, among: names))
     }
-    let places = found.map { "\(entries[$0].source).\(entries[first].name)" }
-    throw .query("Column '\(name)' is ambiguous. Could be \(places.joined(separator: " or ")).")
+    let candidates = found.map { "\(entries[$0].source).\(entries[first].name)" }
+    throw .query("Column '\(name)' is ambiguous. Could be \(candidates.joined(separator: " or ")).")
   }
 
   /// Binds an expression by replacing its column names with slots.
@@ -88,10 +88,10 @@ extension QueryExpression {
     case .literal(.double): return .double
     case .literal(.boolean), .isNull, .isIn, .between, .unary("NOT", _): return .boolean
     case .literal, .column: return .text
-    case .field(let inner, let name): return inner.type(slot).part(name)
+    case .field(let inner, let name): return inner.type(slot).componentType(name)
     case .element(let inner, let index):
-      if case .literal(.text(let name)) = index { return inner.type(slot).part(name) }
-      return inner.type(slot).part()
+      if case .literal(.text(let name)) = index { return inner.type(slot).componentType(name) }
+      return inner.type(slot).componentType()
     case .call("STRUCT", let parts):
       return .structure(
         stride(from: 0, to: parts.count - 1, by: 2).map { index in

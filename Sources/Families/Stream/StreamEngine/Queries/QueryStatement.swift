@@ -6,7 +6,7 @@ enum QueryStatement {
   case insert(into: String, columns: [String], values: [QueryExpression])
   /// `INSERT INTO s SELECT …`, which starts a persistent query.
   case insertAs(into: String, QuerySelect)
-  case drop(name: String, isTable: Bool, isForced: Bool, deletesTopic: Bool)
+  case drop(name: String, isTable: Bool, ifExists: Bool, deletesTopic: Bool)
   case terminate(String)
   case show(String)
   case describe(String)
@@ -22,7 +22,7 @@ enum QueryStatement {
     var isTable: Bool
     var columns: [SourceColumn]
     var properties: [String: String]
-    var isForced: Bool
+    var ifNotExists: Bool
   }
 
   struct SourceColumn: Equatable, Sendable {
@@ -37,7 +37,7 @@ enum QueryStatement {
     var isTable: Bool
     var properties: [String: String]
     var select: QuerySelect
-    var isForced: Bool
+    var ifNotExists: Bool
   }
 }
 

@@ -9,7 +9,7 @@ struct QueryToken: Equatable, Sendable {
     case quoted(String)
     case text(String)
     case number(String)
-    case sign(String)
+    case symbol(String)
     case end
   }
 
@@ -66,7 +66,7 @@ struct QueryToken: Equatable, Sendable {
     let pair = String(decoding: [byte, scanner.peek(1)], as: UTF8.self)
     let isPair = ["<=", ">=", "<>", "!=", "->", "||", ":="].contains(pair)
     scanner.advance(by: isPair ? 2 : 1)
-    return .sign(taken())
+    return .symbol(taken())
   }
 }
 

@@ -37,13 +37,13 @@ indirect enum QueryType: Equatable, Sendable {
     case .array(let element): return "ARRAY<\(element.name)>"
     case .map(let value): return "MAP<VARCHAR, \(value.name)>"
     case .structure(let members):
-      let list = members.map { "\(Self.written($0.name)) \($0.type.name)" }
+      let list = members.map { "\(Self.quotedIfNeeded($0.name)) \($0.type.name)" }
       return "STRUCT<\(list.joined(separator: ", "))>"
     }
   }
 
   /// Quotes an identifier in backticks unless it reads back unchanged without them.
-  static func written(_ name: String) -> String {
+  static func quotedIfNeeded(_ name: String) -> String {
     let isPlain =
       name.utf8.first.map { !ASCII.isDigit($0) } == true
       && name.utf8.allSatisfy { ASCII.isWord($0) && ASCII.uppercased($0) == $0 }
@@ -53,7 +53,7 @@ indirect enum QueryType: Equatable, Sendable {
   var isNumber: Bool { [.integer, .bigint, .double, .timestamp].contains(self) }
 
   /// Returns the type of a struct field, array element or map value; VARCHAR if unknown.
-  func part(_ name: String? = nil) -> QueryType {
+  func componentType(_ name: String? = nil) -> QueryType {
     switch self {
     case .array(let element): return element
     case .map(let value): return value
@@ -81,7 +81,7 @@ indirect enum QueryType: Equatable, Sendable {
     case (.double, .text(let text)): return Double(text).map { .double($0) } ?? .null
     case (.boolean, .text(let text)): return .boolean(text.lowercased() == "true")
     case (.timestamp, .text(let text)):
-      return OffsetChoice.moment(text).map { .integer($0) } ?? .null
+      return OffsetChoice.timestamp(text).map { .integer($0) } ?? .null
     case (.text, _): return value.plainText.map { .text($0) } ?? .null
     case (.array(let element), .nested(.array(let items))):
       return .nested(.array(items.map { element.convert(QueryValue($0)).json }))

@@ -48,7 +48,7 @@ enum QueryValue: Equatable, Sendable {
 
   var isTrue: Bool { self == .boolean(true) }
 
-  var wholeNumber: Int64? { if case .integer(let number) = self { number } else { nil } }
+  var integerValue: Int64? { if case .integer(let number) = self { number } else { nil } }
 
   /// The elements of an array; nil for any other value.
   var elements: [QueryValue]? {

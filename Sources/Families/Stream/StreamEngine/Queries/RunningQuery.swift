@@ -23,7 +23,7 @@ final class RunningQuery {
   let insertedOutputs: [Int]?
   let pipeline: QueryPipeline
   /// Whether the in-memory join state differs from the committed offsets and must be rebuilt.
-  private var isMemoryStale = false
+  private var isJoinStateStale = false
   /// Whether the pipeline still has to be restored from the changelog and the sources.
   private var needsRestore = true
   private var outbox = QueryOutbox()
@@ -48,7 +48,7 @@ final class RunningQuery {
   var sourceTopics: [String] { plan.sources.map(\.topic) }
 
   /// Takes over from the instance that this one replaces after a change of coordinator.
-  func succeed(_ old: RunningQuery) {
+  func takeOver(_ old: RunningQuery) {
     (outbox, isPaused, processedCount) = (old.outbox, old.isPaused, old.processedCount)
   }
 
@@ -68,7 +68,7 @@ final class RunningQuery {
       try restore(broker)
     }
     guard !isPaused, let reader = reader(broker) else { return false }
-    if isMemoryStale { try restoreJoins(broker) }
+    if isJoinStateStale { try restoreJoins(broker) }
     var source = reader
     pipeline.beginStep()
     var rows: [QueryPipeline.Row] = []
@@ -84,8 +84,8 @@ final class RunningQuery {
       guard count > 0 else { return false }
       try commit(rows, source, broker)
     } catch {
-      pipeline.undoStep()
-      isMemoryStale = !plan.joins.isEmpty
+      pipeline.rollBackStep()
+      isJoinStateStale = !plan.joins.isEmpty
       throw error
     }
     processedCount += count
@@ -127,12 +127,14 @@ final class RunningQuery {
     let records = offsets.map { OffsetRecord.offset(group: group, $0, $1).message(now: broker.now) }
     if broker.gateway != nil, let offsetsLog = broker.offsetsLog {
       // Validate each batch first, so that one that its topic rejects never enters the outbox.
-      for (log, messages) in writes { _ = try broker.batch(Outgoing(messages: messages), for: log) }
+      for (log, messages) in writes {
+        _ = try broker.batch(OutgoingBatch(messages: messages), for: log)
+      }
       return outbox.add(writes, offsets: offsets, as: records, in: offsetsLog)
     }
     var set = ChangeSet()
     for (log, messages) in writes {
-      _ = try broker.stage(Outgoing(messages: messages), for: log, in: &set)
+      _ = try broker.stage(OutgoingBatch(messages: messages), for: log, in: &set)
     }
     try broker.stage(records, for: broker.offsetsLog, in: &set)
     try broker.commit(set)
@@ -183,7 +185,7 @@ final class RunningQuery {
   }
 
   private func restoreJoins(_ broker: Broker) throws(EngineError) {
-    pipeline.forgetJoins()
+    pipeline.resetJoins()
     let offsets = offsets(broker)
     for (index, source) in plan.sources.enumerated() where !plan.joins.isEmpty {
       // The stream side of a stream-table join has no state.
@@ -193,11 +195,11 @@ final class RunningQuery {
         let end = offsets[log.name]?.offset ?? 0
         try log.visitRecords { record in
           guard record.offset < end else { return }
-          pipeline.remember(record.message, partition: log.place.partition, input: index)
+          pipeline.addToJoinState(record.message, partition: log.id.partition, input: index)
         }
       }
     }
-    isMemoryStale = false
+    isJoinStateStale = false
   }
 }
 

@@ -60,7 +60,7 @@ struct SourceReader {
     cursors[best].position =
       cursors[best].records.isEmpty ? cursors[best].next : record.offset + 1
     return Item(
-      message: record, partition: cursors[best].log.place.partition,
+      message: record, partition: cursors[best].log.id.partition,
       input: cursors[best].input)
   }
 

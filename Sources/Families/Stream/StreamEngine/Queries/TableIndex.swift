@@ -57,7 +57,7 @@ final class TableIndex {
         let log = partition.log
         for offset in rows.values.sorted() {
           items += try log.fetch(from: offset, isCommittedOnly: true, limit: limit).messages.map {
-            SourceReader.Item(message: $0, partition: log.place.partition, input: 0)
+            SourceReader.Item(message: $0, partition: log.id.partition, input: 0)
           }
         }
       }

@@ -23,14 +23,14 @@ struct BatchBuilder: ~Copyable {
 
   private var base: UnsafeMutableRawPointer
   private var capacity: Int
-  private(set) var sizeBytes = BatchHeader.headSizeBytes
+  private(set) var sizeBytes = BatchHeader.headerSizeBytes
   private(set) var recordCount: Int32 = 0
   private var lastOffsetDelta: Int32 = -1
   private var baseTimestamp: Int64?
   private(set) var maxTimestamp: Int64 = -1
 
   init(capacity: Int = 512) {
-    self.capacity = max(capacity, 2 * BatchHeader.headSizeBytes)
+    self.capacity = max(capacity, 2 * BatchHeader.headerSizeBytes)
     base = .allocate(byteCount: self.capacity, alignment: 16)
   }
 
@@ -43,7 +43,7 @@ struct BatchBuilder: ~Copyable {
   /// - Parameter baseTimestamp: the base for timestamp deltas; nil to use the first record's
   ///   timestamp.
   mutating func removeAll(baseTimestamp: Int64? = nil) {
-    sizeBytes = BatchHeader.headSizeBytes
+    sizeBytes = BatchHeader.headerSizeBytes
     recordCount = 0
     lastOffsetDelta = -1
     maxTimestamp = -1
@@ -80,27 +80,27 @@ struct BatchBuilder: ~Copyable {
       1 + Self.size(timestampDelta) + Self.size(Int64(delta)) + Self.size(Int64(key?.count ?? -1))
       + keySize + Self.size(Int64(value?.count ?? -1)) + valueSize + headers.count
     reserve(size + Varint.sizeBytesMax)
-    var place = base + sizeBytes
-    Self.put(Int64(size), at: &place)
-    place.storeBytes(of: 0, as: UInt8.self)
-    place += 1
-    Self.put(timestampDelta, at: &place)
-    Self.put(Int64(delta), at: &place)
-    Self.put(Int64(key?.count ?? -1), at: &place)
+    var pointer = base + sizeBytes
+    Self.put(Int64(size), at: &pointer)
+    pointer.storeBytes(of: 0, as: UInt8.self)
+    pointer += 1
+    Self.put(timestampDelta, at: &pointer)
+    Self.put(Int64(delta), at: &pointer)
+    Self.put(Int64(key?.count ?? -1), at: &pointer)
     if let start = key?.baseAddress {
-      place.copyMemory(from: start, byteCount: keySize)
-      place += keySize
+      pointer.copyMemory(from: start, byteCount: keySize)
+      pointer += keySize
     }
-    Self.put(Int64(value?.count ?? -1), at: &place)
+    Self.put(Int64(value?.count ?? -1), at: &pointer)
     if let start = value?.baseAddress {
-      place.copyMemory(from: start, byteCount: valueSize)
-      place += valueSize
+      pointer.copyMemory(from: start, byteCount: valueSize)
+      pointer += valueSize
     }
     if let start = headers.baseAddress {
-      place.copyMemory(from: start, byteCount: headers.count)
-      place += headers.count
+      pointer.copyMemory(from: start, byteCount: headers.count)
+      pointer += headers.count
     }
-    sizeBytes = place - base
+    sizeBytes = pointer - base
     recordCount += 1
     lastOffsetDelta = delta
     maxTimestamp = max(maxTimestamp, timestamp)
@@ -108,9 +108,9 @@ struct BatchBuilder: ~Copyable {
 
   /// Compresses the records, unless `type` is `none`.
   mutating func compress(_ type: CompressionType) {
-    let records = UnsafeRawBufferPointer(rebasing: bytes[BatchHeader.headSizeBytes...])
+    let records = UnsafeRawBufferPointer(rebasing: bytes[BatchHeader.headerSizeBytes...])
     guard recordCount > 0, let packed = type.compress(records) else { return }
-    sizeBytes = BatchHeader.headSizeBytes
+    sizeBytes = BatchHeader.headerSizeBytes
     reserve(packed.count)
     packed.withUnsafeBytes { packed in
       if let start = packed.baseAddress {
@@ -178,14 +178,14 @@ struct BatchBuilder: ~Copyable {
   }
 
   @inline(__always)
-  private static func put(_ number: Int64, at place: inout UnsafeMutableRawPointer) {
+  private static func put(_ number: Int64, at pointer: inout UnsafeMutableRawPointer) {
     var rest = zigzag(number)
     while rest >= 0x80 {
-      place.storeBytes(of: UInt8(truncatingIfNeeded: rest) | 0x80, as: UInt8.self)
-      place += 1
+      pointer.storeBytes(of: UInt8(truncatingIfNeeded: rest) | 0x80, as: UInt8.self)
+      pointer += 1
       rest >>= 7
     }
-    place.storeBytes(of: UInt8(truncatingIfNeeded: rest), as: UInt8.self)
-    place += 1
+    pointer.storeBytes(of: UInt8(truncatingIfNeeded: rest), as: UInt8.self)
+    pointer += 1
   }
 }

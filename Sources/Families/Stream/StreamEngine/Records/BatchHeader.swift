@@ -21,7 +21,7 @@ import EngineAPI
 /// **Source:** Kafka's documentation, 5.3.1 "Record Batch" (message format 2).
 struct BatchHeader: Equatable, Sendable {
   /// The size of the encoded batch header.
-  static let headSizeBytes = 61
+  static let headerSizeBytes = 61
   /// The offset of the first byte that the checksum covers.
   static let checksumStart = 21
   static let magic: UInt8 = 2
@@ -60,7 +60,7 @@ struct BatchHeader: Equatable, Sendable {
   /// Decodes the header at the start of `bytes`.
   /// - Returns: nil if the bytes do not start with a valid batch header.
   init?(_ bytes: UnsafeRawBufferPointer) {
-    guard let base = bytes.baseAddress, bytes.count >= Self.headSizeBytes,
+    guard let base = bytes.baseAddress, bytes.count >= Self.headerSizeBytes,
       base.load(fromByteOffset: 16, as: UInt8.self) == Self.magic
     else { return nil }
     baseOffset = base.bigEndian(at: 0)
@@ -76,13 +76,14 @@ struct BatchHeader: Equatable, Sendable {
     producerEpoch = base.bigEndian(at: 51)
     baseSequence = base.bigEndian(at: 53)
     recordCount = base.bigEndian(at: 57)
-    guard sizeBytes >= Self.headSizeBytes, baseOffset >= 0, lastOffsetDelta >= 0, recordCount >= 0,
+    guard sizeBytes >= Self.headerSizeBytes, baseOffset >= 0, lastOffsetDelta >= 0,
+      recordCount >= 0,
       baseOffset < Int64.max - Int64(Int32.max) - 1
     else { return nil }
   }
 
   /// Whether `bytes` contains the complete batch and its checksum matches.
-  func isWhole(in bytes: UnsafeRawBufferPointer) -> Bool {
+  func isIntact(in bytes: UnsafeRawBufferPointer) -> Bool {
     guard bytes.count >= sizeBytes else { return false }
     let body = UnsafeRawBufferPointer(rebasing: bytes[Self.checksumStart..<sizeBytes])
     return CRC32C.checksum(body) == checksum

@@ -25,8 +25,8 @@ struct RecordCursor {
   private let baseTimestamp: Int64
   /// The broker's append time, if it overrides the timestamps of all records.
   private let appendTime: Int64?
-  private var place = 0
-  private var left: Int32
+  private var position = 0
+  private var remainingCount: Int32
 
   /// - Parameter records: the decompressed bytes after the batch header.
   private init(_ header: BatchHeader, records: UnsafeRawBufferPointer) {
@@ -34,7 +34,7 @@ struct RecordCursor {
     baseOffset = header.baseOffset
     baseTimestamp = header.baseTimestamp
     appendTime = header.attributes.contains(.logAppendTime) ? header.maxTimestamp : nil
-    left = header.recordCount
+    remainingCount = header.recordCount
   }
 
   /// Calls `body` with a cursor over a batch, decompressing the batch if necessary.
@@ -44,7 +44,7 @@ struct RecordCursor {
     _ body: (inout RecordCursor) throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
     let records = UnsafeRawBufferPointer(
-      rebasing: batch[BatchHeader.headSizeBytes..<header.sizeBytes])
+      rebasing: batch[BatchHeader.headerSizeBytes..<header.sizeBytes])
     guard header.attributes.compression != CompressionType.none, header.recordCount > 0 else {
       var cursor = RecordCursor(header, records: records)
       return try body(&cursor)
@@ -70,69 +70,73 @@ struct RecordCursor {
 
   /// Returns the next record; nil after the last one.
   mutating func next() throws(EngineError) -> View? {
-    guard left > 0 else { return nil }
-    left -= 1
-    guard let size = number(), size > 0, size <= bytes.count - place else { throw damaged }
-    let end = place + Int(size)
-    place += 1
-    guard let timestampDelta = number(), let offsetDelta = number(), let key = sized(before: end),
-      let value = sized(before: end), place <= end
-    else { throw damaged }
-    let headers = UnsafeRawBufferPointer(rebasing: bytes[place..<end])
-    place = end
+    guard remainingCount > 0 else { return nil }
+    remainingCount -= 1
+    guard let size = number(), size > 0, size <= bytes.count - position else {
+      throw corruptionError
+    }
+    let end = position + Int(size)
+    position += 1
+    guard let timestampDelta = number(), let offsetDelta = number(),
+      let key = nullableBytes(before: end),
+      let value = nullableBytes(before: end), position <= end
+    else { throw corruptionError }
+    let headers = UnsafeRawBufferPointer(rebasing: bytes[position..<end])
+    position = end
     return View(
       offset: baseOffset &+ offsetDelta, timestamp: appendTime ?? baseTimestamp &+ timestampDelta,
       key: key.bytes, value: value.bytes, headers: headers)
   }
 
-  private var damaged: EngineError {
+  private var corruptionError: EngineError {
     .corruptRecord("a record after offset \(baseOffset) can't be read")
   }
 
   @inline(__always)
   private mutating func number() -> Int64? {
-    guard place < bytes.count else { return nil }
-    let first = bytes[place]
+    guard position < bytes.count else { return nil }
+    let first = bytes[position]
     if first < 0x80 {
-      place += 1
+      position += 1
       return Int64(first >> 1) ^ -Int64(first & 1)
     }
     // Fast path for two-byte varints, which covers most sizes and offset deltas.
-    if place + 1 < bytes.count, bytes[place + 1] < 0x80 {
-      let number = Int64(first & 0x7F) | Int64(bytes[place + 1]) << 7
-      place += 2
+    if position + 1 < bytes.count, bytes[position + 1] < 0x80 {
+      let number = Int64(first & 0x7F) | Int64(bytes[position + 1]) << 7
+      position += 2
       return number >> 1 ^ -(number & 1)
     }
-    return Varint.readSigned(bytes, at: &place)
+    return Varint.readSigned(bytes, at: &position)
   }
 
   /// A nullable byte string. The wrapper distinguishes a null value from a decoding failure.
-  private struct Sized {
+  private struct NullableBytes {
     var bytes: UnsafeRawBufferPointer?
   }
 
   @inline(__always)
-  private mutating func sized(before end: Int) -> Sized? {
+  private mutating func nullableBytes(before end: Int) -> NullableBytes? {
     guard let size = number() else { return nil }
-    if size < 0 { return Sized(bytes: nil) }
-    guard size <= end - place else { return nil }
-    defer { place += Int(size) }
-    return Sized(bytes: UnsafeRawBufferPointer(rebasing: bytes[place..<place + Int(size)]))
+    if size < 0 { return NullableBytes(bytes: nil) }
+    guard size <= end - position else { return nil }
+    defer { position += Int(size) }
+    return NullableBytes(
+      bytes: UnsafeRawBufferPointer(rebasing: bytes[position..<position + Int(size)]))
   }
 
   private static func headers(in bytes: UnsafeRawBufferPointer) -> [Message.Header] {
     var offset = 0
     var headers: [Message.Header] = []
     guard let count = Varint.readSigned(bytes, at: &offset), count > 0 else { return [] }
-    while headers.count < count, let name = sized(bytes, &offset) {
-      let value = sized(bytes, &offset)
+    while headers.count < count, let name = nullableBytes(bytes, &offset) {
+      let value = nullableBytes(bytes, &offset)
       headers.append(
         Message.Header(name: String(decoding: name, as: UTF8.self), value: value.map { Array($0) }))
     }
     return headers
   }
 
-  private static func sized(
+  private static func nullableBytes(
     _ bytes: UnsafeRawBufferPointer, _ offset: inout Int
   ) -> UnsafeRawBufferPointer? {
     guard let size = Varint.readSigned(bytes, at: &offset), size >= 0,

@@ -19,7 +19,7 @@ extension [UInt8] {
 /// Reads Kafka protocol types from a buffer. Each method returns nil if the input is truncated.
 struct WireReader {
   private let bytes: UnsafeRawBufferPointer
-  private var place = 0
+  private var position = 0
 
   init(_ bytes: UnsafeRawBufferPointer) { self.bytes = bytes }
 
@@ -27,16 +27,16 @@ struct WireReader {
     _ type: Number.Type = Number.self
   ) -> Number? {
     let size = Number.bitWidth / 8
-    guard let base = bytes.baseAddress, bytes.count - place >= size else { return nil }
-    defer { place += size }
-    return base.bigEndian(at: place, as: type)
+    guard let base = bytes.baseAddress, bytes.count - position >= size else { return nil }
+    defer { position += size }
+    return base.bigEndian(at: position, as: type)
   }
 
   /// Reads a string. A null string reads as empty.
   mutating func text() -> String? {
-    guard let size = number(Int16.self), Int(size) <= bytes.count - place else { return nil }
+    guard let size = number(Int16.self), Int(size) <= bytes.count - position else { return nil }
     guard size > 0 else { return "" }
-    defer { place += Int(size) }
-    return String(decoding: bytes[place..<place + Int(size)], as: UTF8.self)
+    defer { position += Int(size) }
+    return String(decoding: bytes[position..<position + Int(size)], as: UTF8.self)
   }
 }

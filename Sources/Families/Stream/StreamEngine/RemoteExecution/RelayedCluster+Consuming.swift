@@ -4,20 +4,20 @@ import EngineAPI
 extension RelayedCluster {
   private static let fetchSizeBytes = Value.int32(1 << 20)
   /// The default number of records that a statement reads when `max` is not given.
-  private static let usualCountMax = 100_000
+  private static let defaultCountMax = 100_000
 
   /// With a group, starts at the committed offsets and commits the new positions. It does not join
   /// the group, so the broker rejects the commit while the group has members.
   func consume(_ call: Call) throws(EngineError) -> Outcome {
-    guard call.arguments.option("wait") == nil else { throw .onlyHere("wait=") }
+    guard call.arguments.option("wait") == nil else { throw .builtInOnly("wait=") }
     let topic = try topic(try call.word(0, "a topic").text)
     let group = call.arguments.text("group")
     let choice = try Self.startPosition(call, hasGroup: group != nil)
     let isCommittedOnly = try ConsumeCommands.isCommittedOnly(call)
-    let countMax = try call.arguments.number("max", atLeast: 1) ?? Self.usualCountMax
+    let countMax = try call.arguments.number("max", atLeast: 1) ?? Self.defaultCountMax
     var offsets: [TopicPartition: Int64] = [:]
     if let group { offsets = try committed(by: group, in: topic) }
-    var polled: [StreamEngine.Polled] = []
+    var polled: [StreamEngine.PolledRecord] = []
     var notices: [String] = []
     let chosen = try call.arguments.number("partition", as: Int.self)
     for partition in chosen.map({ [$0] }) ?? Array(topic.leaders.indices) {
@@ -69,7 +69,7 @@ extension RelayedCluster {
   /// - Returns: the offset of the next record.
   private func read(
     _ topic: Topic, _ partition: Int, from start: Int64, isCommittedOnly: Bool,
-    into polled: inout [StreamEngine.Polled], countMax: Int
+    into polled: inout [StreamEngine.PolledRecord], countMax: Int
   ) throws(EngineError) -> Int64 {
     let end = try offset(.end, in: topic, partition, isCommittedOnly: isCommittedOnly)
     var position = start
@@ -86,16 +86,16 @@ extension RelayedCluster {
   }
 
   private func fetch(_ topic: Topic, _ partition: Int, from offset: Int64, isCommittedOnly: Bool)
-    throws(EngineError) -> PartitionLog.Fetched
+    throws(EngineError) -> PartitionLog.FetchResult
   {
     let size = Value.Field("max_bytes", Self.fetchSizeBytes)
-    let part = try ask(
+    let part = try sendRequest(
       "Fetch", [size, .init("isolation", isCommittedOnly ? 1 : 0), .init("epoch", -1)], of: topic,
       partition, [size, .init("offset", .int64(offset)), .init("start", -1)])
     // The aborted transactions with their first offsets. Each extends to its producer's next
     // marker.
     var aborted = part.list("aborted").map { ($0.integer("producer"), $0.integer("first")) }
-    var fetched = PartitionLog.Fetched(nextOffset: offset)
+    var fetched = PartitionLog.FetchResult(nextOffset: offset)
     var rest = part.bytes("records")[...]
     // The last batch may be truncated.
     while let header = rest.withUnsafeBytes({ BatchHeader($0) }), header.sizeBytes <= rest.count {
@@ -119,7 +119,7 @@ extension RelayedCluster {
   {
     let result = batch.withUnsafeBytes { bytes -> Result<[Message], EngineError> in
       do throws(EngineError) {
-        guard header.isWhole(in: bytes) else {
+        guard header.isIntact(in: bytes) else {
           throw .corruptRecord("the checksum of the batch at offset \(header.baseOffset) is wrong")
         }
         return try RecordCursor.withRecords(of: bytes, header) { (cursor) throws(EngineError) in

@@ -8,10 +8,11 @@ extension RelayedCluster {
     let groups = try retrying { (_) throws(EngineError) in
       var groups: [MessageFields] = []
       for broker in try brokers() {
-        let listed = try ask("ListGroups", [:], at: broker)
+        let listed = try sendRequest("ListGroups", [:], at: broker)
         try check(listed, about: "its groups")
         let names = listed.list("groups").map { Value.text($0.text("group")) }
-        groups += try ask("DescribeGroups", ["groups": .array(names)], at: broker).list("groups")
+        groups += try sendRequest("DescribeGroups", ["groups": .array(names)], at: broker).list(
+          "groups")
       }
       for group in groups { try check(group, about: "group '\(group.text("group"))'") }
       return groups
@@ -44,7 +45,7 @@ extension RelayedCluster {
 
   func deleteGroup(_ call: Call) throws(EngineError) -> Outcome {
     let name = try call.word(0, "a group").text
-    _ = try askCoordinator(of: name, "DeleteGroups", ["groups": [.text(name)]], .unsafe) {
+    _ = try sendToCoordinator(of: name, "DeleteGroups", ["groups": [.text(name)]], .unsafe) {
       $0.list("groups")
     }
     return call.done("Deleted group \(name).")
@@ -57,11 +58,11 @@ extension RelayedCluster {
       [["name": .text(topic.name), "partitions": .array(topic.leaders.indices.map(Value.number))]]
     }
     // A partition with an error has no offset, but the group may have committed one.
-    let answer = try askCoordinator(
+    let response = try sendToCoordinator(
       of: group, "OffsetFetch", ["group": .text(group), "topics": topics ?? .null],
       parts: Self.partitions)
     var offsets: [TopicPartition: Int64] = [:]
-    for topic in answer.list("topics") {
+    for topic in response.list("topics") {
       for part in topic.list("partitions") {
         guard part.integer("offset") >= 0 else { continue }
         offsets[TopicPartition(topic.text("name"), part.partition)] = part.integer("offset")
@@ -80,10 +81,10 @@ extension RelayedCluster {
       "group": .text(group), "generation": -1, "retention": -1,
       "topics": [["name": .text(topic.name), "partitions": .array(partitions)]],
     ]
-    _ = try askCoordinator(of: group, "OffsetCommit", request, parts: Self.partitions)
+    _ = try sendToCoordinator(of: group, "OffsetCommit", request, parts: Self.partitions)
   }
 
-  private static func partitions(of answer: MessageFields) -> [MessageFields] {
-    answer.list("topics").flatMap { $0.list("partitions") }
+  private static func partitions(of response: MessageFields) -> [MessageFields] {
+    response.list("topics").flatMap { $0.list("partitions") }
   }
 }

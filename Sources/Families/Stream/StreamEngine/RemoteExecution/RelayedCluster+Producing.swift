@@ -23,7 +23,7 @@ extension RelayedCluster {
     let count = given ?? 1
     var frame = try producerFrame()
     let isRecent = message.timestamp >= call.now &- Self.recordAgeMillisecondsMax
-    let repetition: Repetition = frame.producerID >= 0 && isRecent ? .idempotent : .unsafe
+    let repetition: RetrySafety = frame.producerID >= 0 && isRecent ? .idempotent : .unsafe
     var (sentCount, countMax) = (0, Self.countPerBatch)
     var offsets: (first: Int64?, last: Int64) = (nil, 0)
     while sentCount < count {
@@ -67,12 +67,12 @@ extension RelayedCluster {
   private func producerFrame() throws(EngineError) -> BatchBuilder.Frame {
     do throws(EngineError) {
       return try retrying { (_) throws(EngineError) in
-        let answer = try ask(
+        let response = try sendRequest(
           "InitProducerId", ["transactional_id": .null, "timeout": Self.timeout])
-        try check(answer, about: "a producer ID")
+        try check(response, about: "a producer ID")
         return BatchBuilder.Frame(
-          baseOffset: 0, producerID: answer.integer("producer"),
-          producerEpoch: Int16(truncatingIfNeeded: answer.integer("epoch")))
+          baseOffset: 0, producerID: response.integer("producer"),
+          producerEpoch: Int16(truncatingIfNeeded: response.integer("epoch")))
       }
     } catch {
       guard ["UnsupportedVersionException", "ClusterAuthorizationException"].contains(error.code)
@@ -83,11 +83,11 @@ extension RelayedCluster {
 
   /// - Returns: the offset of the batch's first record.
   private func send(
-    _ batch: [UInt8], _ repetition: Repetition, to topic: Topic, _ partition: Int
+    _ batch: [UInt8], _ repetition: RetrySafety, to topic: Topic, _ partition: Int
   ) throws(EngineError) -> Int64 {
     var isUncertain = false
     do throws(EngineError) {
-      return try ask(
+      return try sendRequest(
         "Produce", [.init("acks", -1), .init("timeout", Self.timeout)], of: topic, partition,
         [.init("records", .bytes(batch))], repetition,
         noteFailure: { isUncertain = isUncertain || Self.isUncertain($0) }

@@ -5,9 +5,9 @@ extension RelayedCluster {
   /// Sends a change of one topic to the controller.
   private func change(topic name: String, by message: String, _ topic: Value) throws(EngineError) {
     try retrying(.unsafe) { (_) throws(EngineError) in
-      let answer = try ask(
+      let response = try sendRequest(
         message, ["topics": [topic], "timeout": Self.timeout], at: try controller())
-      for part in answer.list("topics") { try check(part, about: "topic '\(name)'") }
+      for part in response.list("topics") { try check(part, about: "topic '\(name)'") }
     }
   }
 
@@ -36,7 +36,7 @@ extension RelayedCluster {
 
   func listTopics(_ call: Call) throws(EngineError) -> Outcome {
     let part = call.arguments[0]?.text ?? ""
-    return .records(try topicNames().filter { $0.holds(part) }.map { ["topic": .text($0)] })
+    return .records(try topicNames().filter { $0.containsBytes(part) }.map { ["topic": .text($0)] })
   }
 
   func describeTopics(_ call: Call) throws(EngineError) -> Outcome {
@@ -75,7 +75,9 @@ extension RelayedCluster {
     if !settings.isEmpty {
       let topic: Value = ["type": 2, "name": .text(name), "settings": .array(settings)]
       try retrying { (_) throws(EngineError) in
-        for part in try ask("IncrementalAlterConfigs", ["resources": [topic]]).list("resources") {
+        for part in try sendRequest("IncrementalAlterConfigs", ["resources": [topic]]).list(
+          "resources")
+        {
           try check(part, about: "topic '\(name)'")
         }
       }

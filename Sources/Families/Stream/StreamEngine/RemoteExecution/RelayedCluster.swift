@@ -24,14 +24,14 @@ struct RelayedCluster {
 
   init(_ server: any RemoteServer) throws(EngineError) {
     self.server = server
-    for known in try ask("ApiVersions", [:]).list("keys") {
+    for known in try sendRequest("ApiVersions", [:]).list("keys") {
       let (least, most) = (Int(known.integer("min")), Int(known.integer("max")))
       if least <= most { versions[known.integer("key")] = least...most }
     }
   }
 
   /// - Parameter address: the broker's `host:port`; empty for any broker.
-  func ask(_ name: String, _ request: Value, at place: String = "") throws(EngineError)
+  func sendRequest(_ name: String, _ request: Value, at address: String = "") throws(EngineError)
     -> MessageFields
   {
     guard let message = DriverMessages.find(name), let spoken = versions[Int64(message.number)],
@@ -46,10 +46,10 @@ struct RelayedCluster {
     var writer = MessageWriter(message.form(version))
     writer.write(request, message.request)
     let head = BigEndian.bytes(message.number) + BigEndian.bytes(Int16(version))
-    let answer = try server.askForBytes([Array(place.utf8), head, writer.bytes])
-    var reader = MessageReader(answer[...], message.form(version))
-    do throws(MessageReader.Fault) { return try reader.message(message.response) } catch {
-      throw .unreadableAnswer("the \(name) response is truncated")
+    let response = try server.requestBytes([Array(address.utf8), head, writer.bytes])
+    var reader = MessageReader(response[...], message.form(version))
+    do throws(MessageReader.MalformedError) { return try reader.message(message.response) } catch {
+      throw .malformedResponse("the \(name) response is truncated")
     }
   }
 
@@ -63,44 +63,44 @@ struct RelayedCluster {
 
   // Metadata and leader discovery.
 
-  private static func place(of broker: MessageFields) -> String {
+  private static func address(of broker: MessageFields) -> String {
     "\(broker.text("host")):\(broker.integer("port"))"
   }
 
   /// - Parameter names: nil for all topics.
   private func metadata(_ names: [String]?, creates: Bool = false) throws(EngineError)
-    -> (answer: MessageFields, places: [Int64: String])
+    -> (response: MessageFields, addresses: [Int64: String])
   {
     let topics = names.map { Value.array($0.map(Value.text)) } ?? .null
-    let answer = try ask("Metadata", ["topics": topics, "creates": .boolean(creates)])
-    let places = answer.list("brokers").map { ($0.integer("node"), Self.place(of: $0)) }
-    return (answer, Dictionary(places, uniquingKeysWith: { first, _ in first }))
+    let response = try sendRequest("Metadata", ["topics": topics, "creates": .boolean(creates)])
+    let addresses = response.list("brokers").map { ($0.integer("node"), Self.address(of: $0)) }
+    return (response, Dictionary(addresses, uniquingKeysWith: { first, _ in first }))
   }
 
-  func brokers() throws(EngineError) -> [String] { try metadata([]).places.values.sorted() }
+  func brokers() throws(EngineError) -> [String] { try metadata([]).addresses.values.sorted() }
 
   func controller() throws(EngineError) -> String {
-    let (answer, places) = try metadata([])
-    return places[answer.integer("controller")] ?? ""
+    let (response, addresses) = try metadata([])
+    return addresses[response.integer("controller")] ?? ""
   }
 
   /// Sends a request to a group's coordinator, and checks the errors of its response.
   /// - Parameter parts: returns the parts of the response that have their own error code.
-  func askCoordinator(
-    of group: String, _ name: String, _ request: Value, _ repetition: Repetition = .idempotent,
+  func sendToCoordinator(
+    of group: String, _ name: String, _ request: Value, _ repetition: RetrySafety = .idempotent,
     parts: (MessageFields) -> [MessageFields]
   ) throws(EngineError) -> MessageFields {
     try retrying(repetition) { (_) throws(EngineError) in
-      let coordinator = try ask("FindCoordinator", ["key": .text(group)])
+      let coordinator = try sendRequest("FindCoordinator", ["key": .text(group)])
       try check(coordinator, about: "group '\(group)'")
-      let answer = try ask(name, request, at: Self.place(of: coordinator))
-      for part in [answer] + parts(answer) { try check(part, about: "group '\(group)'") }
-      return answer
+      let response = try sendRequest(name, request, at: Self.address(of: coordinator))
+      for part in [response] + parts(response) { try check(part, about: "group '\(group)'") }
+      return response
     }
   }
 
   func topicNames() throws(EngineError) -> [String] {
-    try metadata(nil).answer.list("topics").map { $0.text("name") }.sorted()
+    try metadata(nil).response.list("topics").map { $0.text("name") }.sorted()
   }
 
   /// - Parameter creates: the broker may create the topic, if it is configured to.
@@ -117,12 +117,12 @@ struct RelayedCluster {
 
   /// The leader of each partition; empty for a partition that has none.
   func leaders(of name: String, creates: Bool = false) throws(EngineError) -> [String] {
-    let (answer, places) = try metadata([name], creates: creates)
-    guard let topic = answer.list("topics").first else { throw .unreadableAnswer() }
+    let (response, addresses) = try metadata([name], creates: creates)
+    guard let topic = response.list("topics").first else { throw .malformedResponse() }
     try check(topic, about: "topic '\(name)'")
     let partitions = topic.list("partitions").sorted { $0.partition < $1.partition }
-    guard !partitions.isEmpty else { throw .unreadableAnswer("a topic has no partitions") }
-    return partitions.map { places[$0.integer("leader")] ?? "" }
+    guard !partitions.isEmpty else { throw .malformedResponse("a topic has no partitions") }
+    return partitions.map { addresses[$0.integer("leader")] ?? "" }
   }
 
   /// Sends a request to a partition's leader, and retries with the new leader if it changes.
@@ -131,9 +131,9 @@ struct RelayedCluster {
   ///   - fields: the fields of the partition entry.
   ///   - noteFailure: receives the error of each attempt that was sent.
   /// - Returns: the partition's entry in the response.
-  func ask(
+  func sendRequest(
     _ name: String, _ request: [Value.Field], of topic: Topic, _ partition: Int,
-    _ fields: [Value.Field], _ repetition: Repetition = .idempotent,
+    _ fields: [Value.Field], _ repetition: RetrySafety = .idempotent,
     noteFailure: (EngineError) -> Void = { _ in }
   ) throws(EngineError) -> MessageFields {
     let whose = TopicPartition(topic.name, partition)
@@ -153,10 +153,10 @@ struct RelayedCluster {
         throw .kafka("LeaderNotAvailableException", .usage, "\(whose) has no leader")
       }
       do throws(EngineError) {
-        let answer = try ask(name, message, at: topic.leaders[partition])
-        try check(answer, about: "\(whose)")
-        guard let part = answer.list("topics").first?.list("partitions").first else {
-          throw .unreadableAnswer("\(name) has no result for \(whose)")
+        let response = try sendRequest(name, message, at: topic.leaders[partition])
+        try check(response, about: "\(whose)")
+        guard let part = response.list("topics").first?.list("partitions").first else {
+          throw .malformedResponse("\(name) has no result for \(whose)")
         }
         try check(part, about: "\(whose)")
         return part
@@ -172,7 +172,7 @@ struct RelayedCluster {
     _ choice: OffsetChoice, in topic: Topic, _ partition: Int, isCommittedOnly: Bool = false
   ) throws(EngineError) -> Int64 {
     func listed(_ timestamp: Int64) throws(EngineError) -> Int64 {
-      try ask(
+      try sendRequest(
         "ListOffsets", [.init("isolation", isCommittedOnly ? 1 : 0)], of: topic, partition,
         [.init("timestamp", .int64(timestamp))]
       ).integer("offset")

@@ -18,7 +18,7 @@ extension StreamSession: RemoteExecution {
     "group.delete": { cluster, call throws(EngineError) in try cluster.deleteGroup(call) },
   ]
   /// Commands that run locally and need no broker.
-  private static let unrelayed = ["murmur2", "partition", "assign"]
+  private static let localCommands = ["murmur2", "partition", "assign"]
 
   func relay(_ statement: Span<UInt8>, parameters: Parameters, to server: any RemoteServer)
     throws(EngineError) -> Outcome
@@ -35,12 +35,12 @@ extension StreamSession: RemoteExecution {
   }
 
   private func relay(_ call: Call, to server: any RemoteServer) throws(EngineError) -> Outcome {
-    if Self.unrelayed.contains(call.command.name) { return try call.command.run(call) }
+    if Self.localCommands.contains(call.command.name) { return try call.command.run(call) }
     guard let handler = Self.handlers.first(where: { $0.key == call.command.name })?.value else {
-      throw Self.notRelayed("'\(call.command.spokenName)'")
+      throw Self.notRelayed("'\(call.command.displayName)'")
     }
     if call.arguments.option(TopicCommands.replicaAssignment) != nil {
-      throw .onlyHere("\(TopicCommands.replicaAssignment)=")
+      throw .builtInOnly("\(TopicCommands.replicaAssignment)=")
     }
     if ["produce", "consume"].contains(call.command.name) {
       let honored = [ClientKeys.offsetReset.name, ClientKeys.isolation.name]
@@ -48,7 +48,7 @@ extension StreamSession: RemoteExecution {
         guard let value = call.arguments.text(key.name) else { continue }
         // Requests to a real broker always use `acks=all`.
         if key.name == ClientKeys.acks.name, ["all", "-1"].contains(value) { continue }
-        throw .onlyHere("\(key.name)=")
+        throw .builtInOnly("\(key.name)=")
       }
     }
     return try handler(try RelayedCluster(server), call)
@@ -56,6 +56,6 @@ extension StreamSession: RemoteExecution {
 
   private static func notRelayed(_ what: String) -> EngineError {
     let names = handlers.map { String($0.key.map { $0 == "." ? " " : $0 }) }
-    return .onlyHere(what, hint: "A real broker accepts: \(names.joined(separator: ", ")).")
+    return .builtInOnly(what, hint: "A real broker accepts: \(names.joined(separator: ", ")).")
   }
 }

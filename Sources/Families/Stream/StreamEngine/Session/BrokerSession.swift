@@ -69,7 +69,7 @@ extension StreamSession: BrokerSession {
 
   var partitions: [(topic: String, number: Int, offsets: Range<Int64>)] {
     engine.broker.sortedTopics.filter { !$0.isInternal }.flatMap { topic in
-      topic.partitions.map { (topic.name, $0.place.partition, $0.startOffset..<$0.endOffset) }
+      topic.partitions.map { (topic.name, $0.id.partition, $0.startOffset..<$0.endOffset) }
     }
   }
 

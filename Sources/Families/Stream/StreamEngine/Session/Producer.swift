@@ -4,7 +4,7 @@ import EngineAPI
 /// records.
 struct Producer: Equatable {
   /// Records buffered for one partition until `linger.ms` expires.
-  struct Waiting: Equatable {
+  struct PendingBatch: Equatable {
     var partition: TopicPartition
     var messages: [Message]
     var deadline: Int64
@@ -21,14 +21,14 @@ struct Producer: Equatable {
   /// The producer ID and epoch; nil before the first record, and if the producer is not idempotent.
   var identity: ProducerIdentity?
   /// The next sequence number in each partition.
-  var sequences: [LogPlace: Int32] = [:]
+  var sequences: [PartitionID: Int32] = [:]
   /// The transactional ID, set by `transaction init`.
   var transactionalID: String?
   var isInTransaction = false
   var sticky: [String: Sticky] = [:]
-  var waiting: [Waiting] = []
+  var pendingBatches: [PendingBatch] = []
 
-  var deadline: Int64? { waiting.map(\.deadline).min() }
+  var deadline: Int64? { pendingBatches.map(\.deadline).min() }
 
   /// Adopts the identity that a coordinator assigned, and resets the sequence numbers.
   mutating func begin(as identity: ProducerIdentity, transactionalID: String?) {
@@ -45,10 +45,10 @@ extension Producer {
       output.append(number: identity.id)
       output.append(number: identity.epoch)
     }
-    let places = sequences.sorted {
+    let partitionSequences = sequences.sorted {
       ($0.key.topicNumber, $0.key.partition) < ($1.key.topicNumber, $1.key.partition)
     }
-    output.append(list: places) { output, item in
+    output.append(list: partitionSequences) { output, item in
       item.key.encode(to: &output)
       output.append(number: item.value)
     }
@@ -59,32 +59,33 @@ extension Producer {
       output.append(number: item.value.partition)
       output.append(number: item.value.sizeBytes)
     }
-    output.append(list: waiting) { output, batch in
+    output.append(list: pendingBatches) { output, batch in
       batch.partition.encode(to: &output)
       output.append(list: batch.messages) { $1.encode(to: &$0) }
       output.append(number: batch.deadline)
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    identity = try reader.optional { (reader) throws(RecordFault) in
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    identity = try reader.optional { (reader) throws(RecordError) in
       ProducerIdentity(id: try reader.number(), epoch: try reader.number())
     }
-    let places = try reader.list { (reader) throws(RecordFault) -> (LogPlace, Int32) in
-      (try LogPlace(&reader), try reader.number())
+    let partitionSequences = try reader.list {
+      (reader) throws(RecordError) -> (PartitionID, Int32) in
+      (try PartitionID(&reader), try reader.number())
     }
-    for (place, sequence) in places { sequences[place] = sequence }
-    transactionalID = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
+    for (partitionID, sequence) in partitionSequences { sequences[partitionID] = sequence }
+    transactionalID = try reader.optional { (reader) throws(RecordError) in try reader.text() }
     isInTransaction = try reader.flag()
-    let topics = try reader.list { (reader) throws(RecordFault) -> (String, Sticky) in
+    let topics = try reader.list { (reader) throws(RecordError) -> (String, Sticky) in
       let name = try reader.text()
       return (name, Sticky(partition: try reader.number(), sizeBytes: try reader.number()))
     }
-    for (name, place) in topics { sticky[name] = place }
-    waiting = try reader.list { (reader) throws(RecordFault) in
-      Waiting(
+    for (name, stickyPartition) in topics { sticky[name] = stickyPartition }
+    pendingBatches = try reader.list { (reader) throws(RecordError) in
+      PendingBatch(
         partition: try TopicPartition(&reader),
-        messages: try reader.list { (reader) throws(RecordFault) in try Message(&reader) },
+        messages: try reader.list { (reader) throws(RecordError) in try Message(&reader) },
         deadline: try reader.number())
     }
   }
@@ -96,7 +97,7 @@ extension TopicPartition {
     output.append(number: partition)
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     self.init(try reader.text(), try reader.number())
   }
 }
@@ -112,12 +113,12 @@ extension Message {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    let bytes = { (reader: inout RecordReader) throws(RecordFault) in try reader.array() }
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    let bytes = { (reader: inout RecordReader) throws(RecordError) in try reader.array() }
     self.init(
       timestamp: try reader.number(), key: try reader.optional(bytes),
       value: try reader.optional(bytes),
-      headers: try reader.list { (reader) throws(RecordFault) in
+      headers: try reader.list { (reader) throws(RecordError) in
         Header(name: try reader.text(), value: try reader.optional(bytes))
       })
   }

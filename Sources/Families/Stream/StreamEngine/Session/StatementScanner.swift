@@ -16,7 +16,7 @@ enum StatementScanner {
   ]
 
   static func extent(of text: [UInt8], isAtEnd: Bool) -> StatementExtent {
-    let start = skipBlanks(text)
+    let start = skipWhitespace(text)
     guard start < text.count else {
       return text.isEmpty || isAtEnd || text.last == 0x0A ? .blank : .incomplete
     }
@@ -38,27 +38,27 @@ enum StatementScanner {
 
   /// Returns the statement without leading whitespace and comments, or trailing whitespace.
   static func body(of text: [UInt8]) -> [UInt8] {
-    let start = skipBlanks(text)
+    let start = skipWhitespace(text)
     let end = text.lastIndex { !ASCII.isSpace($0) } ?? start
     return start <= end && start < text.count ? Array(text[start...end]) : []
   }
 
   /// Returns the offset after leading whitespace and comment lines.
-  private static func skipBlanks(_ text: [UInt8]) -> Int {
-    var place = 0
-    while place < text.count {
-      if ASCII.isSpace(text[place]) {
-        place += 1
-      } else if text[place] == UInt8(ascii: "#")
-        || text[place] == UInt8(ascii: "-") && place + 1 < text.count
-          && text[place + 1] == UInt8(ascii: "-")
+  private static func skipWhitespace(_ text: [UInt8]) -> Int {
+    var offset = 0
+    while offset < text.count {
+      if ASCII.isSpace(text[offset]) {
+        offset += 1
+      } else if text[offset] == UInt8(ascii: "#")
+        || text[offset] == UInt8(ascii: "-") && offset + 1 < text.count
+          && text[offset + 1] == UInt8(ascii: "-")
       {
-        while place < text.count, text[place] != 0x0A { place += 1 }
+        while offset < text.count, text[offset] != 0x0A { offset += 1 }
       } else {
         break
       }
     }
-    return place
+    return offset
   }
 
   /// Whether a statement belongs to the query language.
@@ -82,43 +82,43 @@ enum StatementScanner {
   }
 
   private static func endOfLine(_ text: [UInt8], from start: Int) -> Int? {
-    var place = start
-    while place < text.count {
-      switch text[place] {
-      case 0x0A: return place + 1
-      case UInt8(ascii: "\\"): place += text[(place + 1)...].starts(with: "\r\n".utf8) ? 2 : 1
+    var offset = start
+    while offset < text.count {
+      switch text[offset] {
+      case 0x0A: return offset + 1
+      case UInt8(ascii: "\\"): offset += text[(offset + 1)...].starts(with: "\r\n".utf8) ? 2 : 1
       case UInt8(ascii: "'"), UInt8(ascii: "\""):
-        let quote = text[place]
-        place += 1
-        while place < text.count, text[place] != quote {
-          place += text[place] == UInt8(ascii: "\\") && quote == UInt8(ascii: "\"") ? 2 : 1
+        let quote = text[offset]
+        offset += 1
+        while offset < text.count, text[offset] != quote {
+          offset += text[offset] == UInt8(ascii: "\\") && quote == UInt8(ascii: "\"") ? 2 : 1
         }
       case UInt8(ascii: "{"), UInt8(ascii: "["):
-        if place == start || ASCII.isSpace(text[place - 1]) || text[place - 1] == 0x3D {
-          guard let end = CommandLineSplitter.endOfJSON(in: text, from: place) else { return nil }
-          place = end - 1
+        if offset == start || ASCII.isSpace(text[offset - 1]) || text[offset - 1] == 0x3D {
+          guard let end = CommandLineSplitter.endOfJSON(in: text, from: offset) else { return nil }
+          offset = end - 1
         }
       default: break
       }
-      place += 1
+      offset += 1
     }
     return nil
   }
 
   private static func endOfQuery(_ text: [UInt8], from start: Int) -> Int? {
-    var place = start
-    while place < text.count {
-      switch text[place] {
-      case UInt8(ascii: ";"): return place + 1
+    var offset = start
+    while offset < text.count {
+      switch text[offset] {
+      case UInt8(ascii: ";"): return offset + 1
       case UInt8(ascii: "'"), UInt8(ascii: "`"), UInt8(ascii: "\""):
-        let quote = text[place]
-        place += 1
-        while place < text.count, text[place] != quote { place += 1 }
-      case UInt8(ascii: "-") where place + 1 < text.count && text[place + 1] == text[place]:
-        while place < text.count, text[place] != 0x0A { place += 1 }
+        let quote = text[offset]
+        offset += 1
+        while offset < text.count, text[offset] != quote { offset += 1 }
+      case UInt8(ascii: "-") where offset + 1 < text.count && text[offset + 1] == text[offset]:
+        while offset < text.count, text[offset] != 0x0A { offset += 1 }
       default: break
       }
-      place += 1
+      offset += 1
     }
     return nil
   }
@@ -126,18 +126,18 @@ enum StatementScanner {
   /// Finds the end of a console producer's input, which has one message per line.
   private static func endOfMessages(_ text: [UInt8], from start: Int, isAtEnd: Bool) -> Int? {
     guard let first = endOfLine(text, from: start) else { return nil }
-    let mark = KafkaCLILine.endMark(of: text[start..<first])
-    var place = first
-    while place < text.count {
-      let end = text[place...].firstIndex(of: 0x0A) ?? text.count
+    let mark = KafkaCLILine.heredocDelimiter(of: text[start..<first])
+    var offset = first
+    while offset < text.count {
+      let end = text[offset...].firstIndex(of: 0x0A) ?? text.count
       guard end < text.count || isAtEnd else { return nil }
-      let line = text[place..<end].withoutCarriageReturn
+      let line = text[offset..<end].withoutCarriageReturn
       if let mark {
         if line.elementsEqual(mark) { return min(end + 1, text.count) }
       } else if line.isEmpty {
         return end + 1
       }
-      place = end + 1
+      offset = end + 1
     }
     return nil
   }

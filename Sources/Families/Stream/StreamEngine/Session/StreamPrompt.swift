@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// Prompt support: syntax highlighting, and completion of commands, topics, groups and options.
-final class StreamPrompt: Prompting {
+final class StreamPrompt: PromptSupport {
   private static let candidatesMax = 100
 
   let session: StreamSession
@@ -24,19 +24,19 @@ final class StreamPrompt: Prompting {
     var tokens = manual.tokens(in: text)
     let start = tokens.last?.range.upperBound ?? 0
     let bytes = Array(text.utf8)
-    var place = start
-    while place < bytes.count {
-      while place < bytes.count, ASCII.isSpace(bytes[place]) { place += 1 }
-      let begin = place
-      while place < bytes.count, !ASCII.isSpace(bytes[place]) { place += 1 }
-      let word = bytes[begin..<place]
+    var offset = start
+    while offset < bytes.count {
+      while offset < bytes.count, ASCII.isSpace(bytes[offset]) { offset += 1 }
+      let begin = offset
+      while offset < bytes.count, !ASCII.isSpace(bytes[offset]) { offset += 1 }
+      let word = bytes[begin..<offset]
       if let sign = word.firstIndex(of: UInt8(ascii: "=")), sign > begin,
         word[..<sign].allSatisfy({ ASCII.isWord($0) || $0 == 0x2E || $0 == 0x2D })
       {
         tokens.append(Token(begin..<sign, .parameter))
-        if sign + 1 < place { tokens.append(Token(sign + 1..<place, .string)) }
+        if sign + 1 < offset { tokens.append(Token(sign + 1..<offset, .string)) }
       } else if !word.isEmpty, word.allSatisfy(ASCII.isDigit) {
-        tokens.append(Token(begin..<place, .number))
+        tokens.append(Token(begin..<offset, .number))
       }
     }
     return tokens
@@ -58,13 +58,13 @@ final class StreamPrompt: Prompting {
     if let sign = prefix.firstIndex(of: "=") {
       names = values(of: String(prefix[..<sign]), command).map { "\(prefix[...sign])\($0)" }
     } else if behind == 0 {
-      names = places(of: command) + names
+      names = firstArgumentCandidates(of: command) + names
     }
     let found = names.filter { $0.hasPrefix(prefix) && $0 != prefix }
     return CompletionList(
       replaced: start..<offset,
       candidates: found.prefix(Self.candidatesMax).map { .init($0, summary: summary(of: $0)) },
-      isCut: found.count > Self.candidatesMax)
+      isTruncated: found.count > Self.candidatesMax)
   }
 
   private func summary(of name: String) -> String {
@@ -74,7 +74,7 @@ final class StreamPrompt: Prompting {
   }
 
   /// Returns the completions for a command's first argument, based on its syntax.
-  private func places(of command: Command) -> [String] {
+  private func firstArgumentCandidates(of command: Command) -> [String] {
     let broker = session.engine.broker
     if command.syntax.hasPrefix("TOPIC/PARTITION") {
       return broker.sortedTopics.flatMap(\.partitions).prefix(Self.candidatesMax).map {

@@ -14,11 +14,13 @@ extension Call {
 /// Applies `acks` and `min.insync.replicas` when a cluster replicates this engine.
 extension StreamSession: Replicable {
   /// Whether no other node has the data.
-  var isAlone: Bool { replicaPlaces == .single && engine.broker.gateway == nil }
+  var isStandalone: Bool { replicaNodes == .single && engine.broker.gateway == nil }
 
   /// Records which replicas must have the records before they are acknowledged.
   /// - Throws: `NotEnoughReplicasException`, before any record is appended.
-  func demandReplicas(of shipments: [Shipment], _ delivery: Delivery) throws(EngineError) {
+  func requireReplicas(of shipments: [PartitionRecords], _ delivery: DeliveryOptions)
+    throws(EngineError)
+  {
     if engine.broker.cluster != nil {
       effects.waitsForReplicas = delivery.isSynced
       for shipment in shipments {
@@ -26,23 +28,24 @@ extension StreamSession: Replicable {
         if delivery.isSynced { try shipment.log.checkInSyncReplicas() }
       }
     }
-    guard replicaPlaces != .single else { return }
+    guard replicaNodes != .single else { return }
     guard delivery.isSynced else {
-      replicationDemand = replicationDemand ?? ReplicationDemand(copies: .nodes(1))
+      replicationRequirement =
+        replicationRequirement ?? ReplicationRequirement(requiredReplicas: .nodes(1))
       return
     }
     var least = 1
     for shipment in shipments {
       let needed = Int(
         clamping: shipment.log.settings.effective.number(TopicKeys.minInSyncReplicas))
-      guard needed <= replicaPlaces.inSync.count else {
+      guard needed <= replicaNodes.inSync.count else {
         throw .kafka(
           "NotEnoughReplicasException", .conflict,
-          "The size of the current ISR Set(\(replicaPlaces.inSync.count)) is insufficient to "
+          "The size of the current ISR Set(\(replicaNodes.inSync.count)) is insufficient to "
             + "satisfy the min.isr requirement of \(needed) for partition \(shipment.log.name)")
       }
       least = max(least, needed)
     }
-    replicationDemand = ReplicationDemand(copies: .inSync(atLeast: least))
+    replicationRequirement = ReplicationRequirement(requiredReplicas: .inSync(atLeast: least))
   }
 }

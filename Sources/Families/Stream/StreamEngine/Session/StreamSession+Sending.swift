@@ -3,7 +3,7 @@ import EngineAPI
 /// The send path: builds batches, assigns sequence numbers, and adds them to an open transaction.
 extension StreamSession {
   /// The records to send to one partition.
-  struct Shipment {
+  struct PartitionRecords {
     var log: PartitionLog
     var messages: [Message]
 
@@ -11,7 +11,7 @@ extension StreamSession {
   }
 
   /// The producer settings that control how records are sent.
-  struct Delivery {
+  struct DeliveryOptions {
     var acks = "all"
     var isIdempotent = true
     var compression = CompressionType.none
@@ -26,10 +26,10 @@ extension StreamSession {
   /// - Returns: the partition and offsets of each element of `shipments`.
   @discardableResult
   func send(
-    _ shipments: [Shipment], _ delivery: Delivery, with set: ChangeSet = ChangeSet()
-  ) throws(EngineError) -> [Placement] {
+    _ shipments: [PartitionRecords], _ delivery: DeliveryOptions, with set: ChangeSet = ChangeSet()
+  ) throws(EngineError) -> [AppendResult] {
     var set = set
-    try demandReplicas(of: shipments, delivery)
+    try requireReplicas(of: shipments, delivery)
     // Validate everything first: a large send uses several batches, and none may be stored if one
     // is invalid.
     for shipment in shipments {
@@ -38,11 +38,11 @@ extension StreamSession {
           hasKey: message.key != nil, timestamp: message.timestamp, now: engine.now)
       }
     }
-    if let last = shipments.last { engine.broker.focus.write(to: last.log.place) }
-    let producer = try identify(delivery, in: &set)
+    if let last = shipments.last { engine.broker.focus.write(to: last.log.id) }
+    let producer = try producerIdentity(delivery, in: &set)
     if self.producer.isInTransaction, let producer {
       try engine.broker.joinDurably(shipments.map(\.log.name), of: producer)
-      try engine.broker.join(shipments.map(\.log.name), of: producer, in: &set)
+      try engine.broker.addPartitions(shipments.map(\.log.name), of: producer, in: &set)
     }
     let size = shipments.reduce(0) { $0 + $1.sizeBytes }
     if size >= Broker.directBatchSizeBytes {
@@ -51,7 +51,7 @@ extension StreamSession {
         try sendMany(shipment, delivery, producer)
       }
     }
-    var placements: [Placement] = []
+    var placements: [AppendResult] = []
     for shipment in shipments {
       placements.append(
         try engine.broker.stage(
@@ -64,8 +64,8 @@ extension StreamSession {
   }
 
   /// Returns the producer's identity, allocating one if necessary; nil if it is not idempotent.
-  private func identify(
-    _ delivery: Delivery, in set: inout ChangeSet
+  private func producerIdentity(
+    _ delivery: DeliveryOptions, in set: inout ChangeSet
   ) throws(EngineError) -> ProducerIdentity? {
     if producer.isInTransaction { return producer.identity }
     guard delivery.isIdempotent else { return nil }
@@ -74,10 +74,10 @@ extension StreamSession {
   }
 
   private func outgoing(
-    _ messages: ArraySlice<Message>, _ log: PartitionLog, _ delivery: Delivery,
+    _ messages: ArraySlice<Message>, _ log: PartitionLog, _ delivery: DeliveryOptions,
     _ producer: ProducerIdentity?
-  ) -> Outgoing {
-    Outgoing(
+  ) -> OutgoingBatch {
+    OutgoingBatch(
       messages: Array(messages), producer: producer,
       baseSequence: producer.map { nextSequence(of: $0, in: log) } ?? -1,
       isTransactional: self.producer.isInTransaction, compression: delivery.compression)
@@ -86,7 +86,7 @@ extension StreamSession {
   /// In a cluster the leader's state is authoritative, because a failover may have lost the last
   /// batches.
   private func nextSequence(of identity: ProducerIdentity, in log: PartitionLog) -> Int32 {
-    guard log.replica != nil else { return producer.sequences[log.place] ?? 0 }
+    guard log.replica != nil else { return producer.sequences[log.id] ?? 0 }
     guard let entry = log.producers.entries[identity.id], entry.epoch == identity.epoch,
       let last = entry.batches.last
     else { return 0 }
@@ -95,15 +95,15 @@ extension StreamSession {
 
   private func advance(_ log: PartitionLog, by count: Int, _ producer: ProducerIdentity?) {
     guard producer != nil else { return }
-    let sequence = self.producer.sequences[log.place] ?? 0
-    self.producer.sequences[log.place] = SequenceNumber.advance(
+    let sequence = self.producer.sequences[log.id] ?? 0
+    self.producer.sequences[log.id] = SequenceNumber.advance(
       sequence, by: Int32(truncatingIfNeeded: count))
   }
 
   /// Sends a large number of records as consecutive batches, directly to the partition's file.
   private func sendMany(
-    _ shipment: Shipment, _ delivery: Delivery, _ producer: ProducerIdentity?
-  ) throws(EngineError) -> Placement {
+    _ shipment: PartitionRecords, _ delivery: DeliveryOptions, _ producer: ProducerIdentity?
+  ) throws(EngineError) -> AppendResult {
     let broker = engine.broker
     let first = shipment.log.endOffset
     var start = 0
@@ -123,8 +123,8 @@ extension StreamSession {
       advance(shipment.log, by: end - start, producer)
       start = end
     }
-    return Placement(
-      partition: shipment.log.place.partition, baseOffset: first,
+    return AppendResult(
+      partition: shipment.log.id.partition, baseOffset: first,
       lastOffset: shipment.log.endOffset - 1)
   }
 
@@ -132,11 +132,11 @@ extension StreamSession {
 
   /// Buffers a record until more arrive or `linger.ms` expires.
   func linger(_ message: Message, for log: PartitionLog, milliseconds: Int64) {
-    if let index = producer.waiting.firstIndex(where: { $0.partition == log.name }) {
-      producer.waiting[index].messages.append(message)
+    if let index = producer.pendingBatches.firstIndex(where: { $0.partition == log.name }) {
+      producer.pendingBatches[index].messages.append(message)
     } else {
-      producer.waiting.append(
-        Producer.Waiting(
+      producer.pendingBatches.append(
+        Producer.PendingBatch(
           partition: log.name, messages: [message], deadline: engine.now.later(by: milliseconds)))
     }
   }
@@ -145,30 +145,32 @@ extension StreamSession {
   func sendDue() throws(EngineError) {
     let now = engine.now
     let before = producer
-    do throws(EngineError) { try sendWaiting { $0.deadline <= now } } catch {
+    do throws(EngineError) { try sendPending { $0.deadline <= now } } catch {
       guard engine.broker.gateway != nil, error.category == .conflict else { throw error }
       // The records stay in the buffer until their partitions accept them.
       producer = before
-      for index in producer.waiting.indices { producer.waiting[index].deadline = now + 1000 }
+      for index in producer.pendingBatches.indices {
+        producer.pendingBatches[index].deadline = now + 1000
+      }
     }
   }
 
   /// Sends the buffered records that `isDue` selects; by default, all of them.
-  func sendWaiting(_ isDue: (Producer.Waiting) -> Bool = { _ in true }) throws(EngineError) {
-    let due = producer.waiting.filter(isDue)
+  func sendPending(_ isDue: (Producer.PendingBatch) -> Bool = { _ in true }) throws(EngineError) {
+    let due = producer.pendingBatches.filter(isDue)
     guard !due.isEmpty else { return }
-    producer.waiting.removeAll(where: isDue)
+    producer.pendingBatches.removeAll(where: isDue)
     let shipments = due.compactMap { waiting in
       engine.broker.existingPartition(waiting.partition).map {
-        Shipment(log: $0, messages: waiting.messages)
+        PartitionRecords(log: $0, messages: waiting.messages)
       }
     }
     try send(shipments, delivery(configuration))
   }
 
   /// Derives the delivery options from the client settings.
-  func delivery(_ configuration: Configuration) -> Delivery {
-    Delivery(
+  func delivery(_ configuration: Configuration) -> DeliveryOptions {
+    DeliveryOptions(
       acks: configuration.text(ClientKeys.acks),
       isIdempotent: configuration.flag(ClientKeys.idempotence)
         && ["all", "-1"].contains(configuration.text(ClientKeys.acks)),
@@ -198,7 +200,7 @@ extension Broker {
     guard let header = BatchHeader(batch) else { return }
     if partition.needsRoll(adding: batch.count, timestamp: header.maxTimestamp) {
       try roll(partition)
-      rolled.append(partition.place)
+      rolledPartitions.append(partition.id)
     }
     try appendDirectly(batch, header, to: partition, isSynced: isSynced)
   }

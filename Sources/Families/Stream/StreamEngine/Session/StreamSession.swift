@@ -15,8 +15,8 @@ final class StreamSession: Session {
   /// A trace of the last statement, for `\why`.
   var path: StatementPath?
   /// The replication that the last statement requires from a cluster.
-  var replicationDemand: ReplicationDemand?
-  var replicaPlaces = ReplicaPlaces.single
+  var replicationRequirement: ReplicationRequirement?
+  var replicaNodes = ReplicaNodes.single
   var recordCountFromOtherBrokers = 0
   /// The cluster broker that the session is connected to; nil if there is none.
   var node: Int?
@@ -54,7 +54,7 @@ final class StreamSession: Session {
       return try execute(words: request.storedWords)
     }
     return try finishing { () throws(EngineError) in
-      try answer(DriverCall(session: self, sent: request, isStatement: true)) ?? .reply(.nothing)
+      try respond(DriverCall(session: self, sent: request, isStatement: true)) ?? .reply(.nothing)
     }
   }
 
@@ -69,7 +69,7 @@ final class StreamSession: Session {
   /// Looks up the command that `words` start with, and parses its arguments.
   func call(_ words: [Word], text: [UInt8]) throws(EngineError) -> Call {
     guard let (command, wordCount) = CommandTable.shared.find(words) else {
-      throw CommandTable.shared.unknown(words)
+      throw CommandTable.shared.unknownCommandError(words)
     }
     let arguments = try Arguments(words.dropFirst(wordCount), for: command)
     guard command.wordCount.contains(arguments.count) || command.takesText else {
@@ -77,8 +77,8 @@ final class StreamSession: Session {
       let extra = isMore ? arguments[command.wordCount.upperBound]?.text ?? "" : ""
       throw .usage(
         isMore
-          ? "'\(command.spokenName)' does not take the argument '\(extra)'"
-          : "'\(command.spokenName)' needs more arguments", syntax: command.usage)
+          ? "'\(command.displayName)' does not take the argument '\(extra)'"
+          : "'\(command.displayName)' needs more arguments", syntax: command.usage)
     }
     return Call(engine: engine, session: self, command: command, arguments: arguments, text: text)
   }
@@ -91,14 +91,14 @@ final class StreamSession: Session {
         "IllegalStateException", .conflict,
         "this session is waiting for records; wait for the result or cancel the poll")
     }
-    (path, replicationDemand) = (nil, nil)
+    (path, replicationRequirement) = (nil, nil)
     let newest = engine.broker.log.newest.last?.lsn
     let outcome = try inCluster(work)
     if path == nil, let record = engine.broker.log.newest.last, record.lsn != newest {
       path = .logged(record)
     }
     if path == nil { path = .unlogged }
-    engine.settleStatement()
+    engine.finishStatement()
     return outcome
   }
 
@@ -124,7 +124,7 @@ final class StreamSession: Session {
   /// leaves its groups. Disk errors are ignored, because timeouts clean up later.
   func close() {
     cancelWait()
-    do throws(EngineError) { try sendWaiting() } catch {}
+    do throws(EngineError) { try sendPending() } catch {}
     if producer.isInTransaction, let identity = producer.identity {
       do throws(EngineError) {
         try engine.broker.endTransaction(of: identity, isCommit: false)
@@ -134,13 +134,13 @@ final class StreamSession: Session {
       do throws(EngineError) { try engine.leave(consumer) } catch {}
     }
     consumers.removeAll()
-    engine.forget(self)
-    engine.settleStatement()
+    engine.removeSession(self)
+    engine.finishStatement()
   }
 
-  func why() -> (any Snapshot)? { path.map { $0.snapshot(of: self) } }
+  func why() -> (any ViewModel)? { path.map { $0.viewModel(of: self) } }
 
-  var prompting: (any Prompting)? { StreamPrompt(self) }
+  var promptSupport: (any PromptSupport)? { StreamPrompt(self) }
 
   // MARK: - Session images
 
@@ -155,14 +155,14 @@ final class StreamSession: Session {
   }
 
   func restore(_ savedState: [UInt8]) throws(EngineError) {
-    let result = savedState.withUnsafeBytes { bytes -> Result<Void, RecordFault> in
+    let result = savedState.withUnsafeBytes { bytes -> Result<Void, RecordError> in
       var reader = RecordReader(bytes)
-      do throws(RecordFault) {
+      do throws(RecordError) {
         configuration = try Configuration(&reader)
         producer = try Producer(&reader)
-        let consumers = try reader.list { (reader) throws(RecordFault) in try Consumer(&reader) }
+        let consumers = try reader.list { (reader) throws(RecordError) in try Consumer(&reader) }
         for consumer in consumers { self.consumers[consumer.group] = consumer }
-        currentGroup = try reader.optional { (reader) throws(RecordFault) in try reader.text() }
+        currentGroup = try reader.optional { (reader) throws(RecordError) in try reader.text() }
         return .success(try reader.finish())
       } catch { return .failure(error) }
     }

@@ -11,7 +11,7 @@ import EngineAPI
 final class TopicLoader: DetailedLoader {
   let columns: [TableShape.Column]
   let target: String
-  let assumptions: [Assumption]
+  let inferredSettings: [InferredSetting]
   private let topic: String
   private let keyIndex: Int?
   private let isNew: Bool
@@ -27,15 +27,15 @@ final class TopicLoader: DetailedLoader {
     columns = table.columns
     keyIndex = table.keyIndex
     target = "topic \(topic)"
-    assumptions = [
-      Assumption(
+    inferredSettings = [
+      InferredSetting(
         table.keyIndex.map { "\(table.columns[$0].name) is the key, because it is unique" }
           ?? "the records have no key", otherwise: table.keyIndex == nil ? "key COLUMN" : "key none"
       )
     ]
   }
 
-  var opening: [RawStatement] {
+  var setupStatements: [RawStatement] {
     [.text(isNew ? "topic create \(topic)" : "begin")]
   }
 
@@ -67,7 +67,7 @@ final class TopicLoader: DetailedLoader {
     }
   }
 
-  var closing: [RawStatement] { isNew ? [] : [.text("commit")] }
+  var finishStatements: [RawStatement] { isNew ? [] : [.text("commit")] }
 
   var remainder: String? {
     guard !isNew, sentCount > 0 else { return nil }
@@ -75,13 +75,13 @@ final class TopicLoader: DetailedLoader {
       + "remain in the log, where only a read_committed consumer skips them."
   }
 
-  var abandoning: [RawStatement] {
+  var rollbackStatements: [RawStatement] {
     [.text(isNew ? "topic delete \(topic) if-exists" : "abort")]
   }
 }
 
 extension StreamSession: ImportExportSupport {
-  var wantsKeys: Bool { true }
+  var requiresKeys: Bool { true }
 
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try TopicLoader(table, in: self)
@@ -102,7 +102,7 @@ extension StreamSession: ImportExportSupport {
         statement: "kafka-console-consumer.sh --topic \(words[0]) --from-beginning")
   }
 
-  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
     .statement(engine.broker.topics[text] == nil ? text : "consume \(text)")
   }
 }

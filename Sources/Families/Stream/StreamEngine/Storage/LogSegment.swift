@@ -13,7 +13,7 @@ final class LogSegment {
   /// The bytes that are synced and would survive a power failure.
   var syncedSizeBytes = 0
   /// Whether a torn or failed write may have left extra bytes at the end of the file.
-  var hasLeftover = false
+  var hasTrailingGarbage = false
   /// The segment's index; nil until first use.
   var index: SegmentIndex?
 
@@ -35,7 +35,7 @@ final class LogSegment {
 
   /// Returns the prefix of a partition's file names. The topic name is truncated to fit file name
   /// limits.
-  static func stem(_ place: LogPlace, topic: String) -> String {
-    "\(place.topicNumber).\(topic.prefix(100))-\(place.partition)"
+  static func stem(_ partitionID: PartitionID, topic: String) -> String {
+    "\(partitionID.topicNumber).\(topic.prefix(100))-\(partitionID.partition)"
   }
 }

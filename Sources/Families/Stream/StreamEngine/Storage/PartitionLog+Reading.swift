@@ -5,8 +5,8 @@ import Storage
 extension PartitionLog {
   /// The first read size. Reads start small and grow, because most consumers fetch only the newest
   /// records.
-  private static let firstPieceSizeBytes = 64 << 10
-  private static let pieceSizeBytesMax = 1 << 20
+  private static let firstChunkSizeBytes = 64 << 10
+  private static let chunkSizeBytesMax = 1 << 20
 
   /// The limits on one fetch.
   struct FetchLimit {
@@ -18,7 +18,7 @@ extension PartitionLog {
   }
 
   /// The records of a fetch, and the offset at which to continue.
-  struct Fetched {
+  struct FetchResult {
     var messages: [Message] = []
     var nextOffset: Int64
   }
@@ -28,13 +28,13 @@ extension PartitionLog {
   ///   end.
   func fetch(
     from offset: Int64, isCommittedOnly: Bool, limit: FetchLimit = FetchLimit()
-  ) throws(EngineError) -> Fetched {
+  ) throws(EngineError) -> FetchResult {
     let end = try readableEnd(isCommittedOnly: isCommittedOnly)
     guard offset >= startOffset, offset <= endOffset else {
       throw .offsetOutOfRange(offset, in: self)
     }
     var filter = AbortedFilter(self, from: offset)
-    var fetched = Fetched(nextOffset: offset)
+    var fetched = FetchResult(nextOffset: offset)
     guard offset < end, limit.recordCount > 0 else { return fetched }
     var size = 0
     try visitBatches(from: offset) { (batch, header) throws(EngineError) in
@@ -121,7 +121,7 @@ extension PartitionLog {
     // Capture the current end, so that appends during the iteration are not visited.
     let (written, buffered) = (segment.writtenSizeBytes, segment === active ? buffer : [])
     var position = start
-    var pieceSize = Self.firstPieceSizeBytes
+    var pieceSize = Self.firstChunkSizeBytes
     while position < written {
       let piece = try read(segment, at: position, count: min(pieceSize, written - position))
       let (used, wanted, goesOn) = try Self.visit(piece[...], at: position, of: segment, body)
@@ -130,7 +130,7 @@ extension PartitionLog {
       guard used > 0 || wanted > piece.count, position + wanted <= written else {
         throw .corruptRecord("file '\(segment.fileName)' is damaged at offset \(position)")
       }
-      pieceSize = max(min(pieceSize * 2, Self.pieceSizeBytesMax), wanted)
+      pieceSize = max(min(pieceSize * 2, Self.chunkSizeBytesMax), wanted)
     }
     guard position - written < buffered.count else { return true }
     let rest = buffered[(position - written)...]
@@ -166,14 +166,16 @@ extension PartitionLog {
       do throws(EngineError) {
         while used < bytes.count {
           let rest = UnsafeRawBufferPointer(rebasing: bytes[used...])
-          guard rest.count >= BatchHeader.headSizeBytes else {
-            return .success((used, BatchHeader.headSizeBytes, true))
+          guard rest.count >= BatchHeader.headerSizeBytes else {
+            return .success((used, BatchHeader.headerSizeBytes, true))
           }
-          guard let header = BatchHeader(rest) else { throw damage(segment, position + used) }
+          guard let header = BatchHeader(rest) else {
+            throw corruptionError(segment, position + used)
+          }
           guard header.sizeBytes <= rest.count else {
             return .success((used, header.sizeBytes, true))
           }
-          guard header.isWhole(in: rest) else { throw damage(segment, position + used) }
+          guard header.isIntact(in: rest) else { throw corruptionError(segment, position + used) }
           let batch = UnsafeRawBufferPointer(rebasing: rest[..<header.sizeBytes])
           used += header.sizeBytes
           if try !body(batch, header) { return .success((used, 0, false)) }
@@ -184,7 +186,7 @@ extension PartitionLog {
     return try result.get()
   }
 
-  private static func damage(_ segment: LogSegment, _ position: Int) -> EngineError {
+  private static func corruptionError(_ segment: LogSegment, _ position: Int) -> EngineError {
     .corruptRecord("file '\(segment.fileName)' is damaged at offset \(position)")
   }
 
@@ -196,7 +198,7 @@ extension PartitionLog {
     guard let number = segments.firstIndex(where: { $0 === segment }) else { return SegmentIndex() }
     var index = savedIndex(of: segment) ?? SegmentIndex()
     _ = try visitBatches(of: number, from: index.coveredSizeBytes) { _, header in
-      index.note(
+      index.add(
         header, baseOffset: segment.summary.baseOffset, intervalBytes: settings.indexIntervalBytes)
       return true
     }

@@ -20,7 +20,7 @@ import EngineAPI
 /// **Source:** Kafka's `UnifiedLog` and `LocalLog`. On a single broker the high watermark is the
 /// log end offset.
 final class PartitionLog {
-  let place: LogPlace
+  let id: PartitionID
   let name: TopicPartition
   let disk: any Disk
   let stem: String
@@ -42,24 +42,24 @@ final class PartitionLog {
   /// The tail of the active segment that has not been written to its file yet.
   private(set) var buffer: [UInt8] = []
   /// Whether a file was created whose directory entry has not been synced yet.
-  var hasNewName = false
+  var hasUnsyncedName = false
   /// The number of records appended since the last sync.
   var unflushedCount: Int64 = 0
   /// Whether the file may contain a complete batch from a write that was reported as failed.
-  private var hasRefusedBatch = false
+  private var hasFailedBatch = false
   /// Whether recovery has scanned the active segment's file.
   var isRecovered = false
   /// Nil on a single broker.
   var replica: PartitionReplica?
   /// The leader epoch of the last batch; nil until it has been read.
-  var knownLastEpoch: Int32?
+  var cachedLastEpoch: Int32?
 
-  init(_ place: LogPlace, topic: String, settings: TopicSettings, disk: any Disk) {
-    self.place = place
-    name = TopicPartition(topic, place.partition)
+  init(_ id: PartitionID, topic: String, settings: TopicSettings, disk: any Disk) {
+    self.id = id
+    name = TopicPartition(topic, id.partition)
     self.settings = settings
     self.disk = disk
-    stem = LogSegment.stem(place, topic: topic)
+    stem = LogSegment.stem(id, topic: topic)
     segments = [LogSegment(SegmentSummary(baseOffset: 0), stem: stem)]
   }
 
@@ -83,25 +83,25 @@ final class PartitionLog {
   /// - Parameter isWritten: whether the batch is already in the file.
   func accept(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader, isWritten: Bool = false) {
     let segment = active
-    segment.index?.note(
+    segment.index?.add(
       header, baseOffset: segment.summary.baseOffset, intervalBytes: settings.indexIntervalBytes)
-    segment.summary.note(header)
-    knownLastEpoch = header.leaderEpoch
+    segment.summary.add(header)
+    cachedLastEpoch = header.leaderEpoch
     unflushedCount += Int64(header.recordCount)
     if isWritten {
       segment.writtenSizeBytes += header.sizeBytes
     } else {
       buffer.append(contentsOf: batch)
     }
-    noteProducer(of: batch, header)
+    updateProducerState(of: batch, header)
   }
 
   /// Updates the producer state and the aborted transactions from a batch.
-  func noteProducer(of batch: UnsafeRawBufferPointer, _ header: BatchHeader) {
+  func updateProducerState(of batch: UnsafeRawBufferPointer, _ header: BatchHeader) {
     guard header.hasProducer else { return }
-    guard header.isControl else { return producers.note(header) }
+    guard header.isControl else { return producers.recordAppend(header) }
     guard let marker = TransactionMarker(batch: batch, header),
-      let aborted = producers.note(marker, header)
+      let aborted = producers.recordAppend(marker, header)
     else { return }
     abortedTransactions.append(aborted)
     abortedSpanMax = max(abortedSpanMax, aborted.lastOffset - aborted.firstOffset)
@@ -136,7 +136,7 @@ final class PartitionLog {
   /// Replaces the segments after a truncation. The buffer must be empty, and the producer state
   /// must be rebuilt afterward.
   func restart(with kept: [LogSegment], startOffset: Int64) {
-    (segments, self.startOffset, knownLastEpoch) = (kept, startOffset, nil)
+    (segments, self.startOffset, cachedLastEpoch) = (kept, startOffset, nil)
     (producers, abortedTransactions) = (ProducerTable(), [])
     removalCount += 1
     cleanedOffset = max(startOffset, min(cleanedOffset, active.summary.baseOffset))
@@ -146,7 +146,7 @@ final class PartitionLog {
   }
 
   /// Advances the log start offset, and drops the aborted transactions that end before it.
-  func moveStart(to offset: Int64) {
+  func advanceStartOffset(to offset: Int64) {
     removalCount += 1
     startOffset = max(startOffset, offset)
     cleanedOffset = max(cleanedOffset, offset)
@@ -171,36 +171,36 @@ final class PartitionLog {
   func write(_ bytes: UnsafeRawBufferPointer) throws(DiskError) {
     let segment = active
     let file = try openForWriting(segment)
-    try cutLeftover()
+    try truncateGarbage()
     do throws(DiskError) { try file.write(bytes, at: segment.writtenSizeBytes) } catch {
-      segment.hasLeftover = true
+      segment.hasTrailingGarbage = true
       throw error
     }
   }
 
   /// Truncates garbage from the end of the active file and syncs it. This must be durable before
   /// any write at that position is acknowledged.
-  func cutLeftover() throws(DiskError) {
+  func truncateGarbage() throws(DiskError) {
     let segment = active
-    guard segment.hasLeftover else { return }
+    guard segment.hasTrailingGarbage else { return }
     let file = try openForWriting(segment)
     try file.truncate(toSizeBytes: segment.writtenSizeBytes)
     try file.sync()
-    segment.hasLeftover = false
+    segment.hasTrailingGarbage = false
     segment.syncedSizeBytes = segment.writtenSizeBytes
-    hasRefusedBatch = false
+    hasFailedBatch = false
   }
 
   /// Removes a failed batch from the file. Must be called before any append.
-  func prepare() throws(DiskError) { if hasRefusedBatch { try cutLeftover() } }
+  func prepare() throws(DiskError) { if hasFailedBatch { try truncateGarbage() } }
 
   private func openForWriting(_ segment: LogSegment) throws(DiskError) -> any DiskFile {
     if let file = segment.file { return file }
     let isNew = segment.writtenSizeBytes == 0
     let file = try disk.open(segment.fileName, create: true)
     // Bytes past the known end are from a failed or torn write.
-    if try file.sizeBytes > segment.writtenSizeBytes { segment.hasLeftover = true }
-    if isNew { hasNewName = true }
+    if try file.sizeBytes > segment.writtenSizeBytes { segment.hasTrailingGarbage = true }
+    if isNew { hasUnsyncedName = true }
     segment.file = file
     return file
   }
@@ -226,12 +226,12 @@ final class PartitionLog {
       try write(batch)
       if isDue {
         try openForWriting(active).sync()
-        if hasNewName { try disk.syncNames() }
-        hasNewName = false
+        if hasUnsyncedName { try disk.syncNames() }
+        hasUnsyncedName = false
       }
     } catch {
-      active.hasLeftover = true
-      hasRefusedBatch = true
+      active.hasTrailingGarbage = true
+      hasFailedBatch = true
       throw error
     }
     accept(batch, header, isWritten: true)

@@ -118,7 +118,7 @@ struct ProducerTable: Equatable, Sendable {
   }
 
   /// Updates the producer state after a batch is appended.
-  mutating func note(_ header: BatchHeader) {
+  mutating func recordAppend(_ header: BatchHeader) {
     guard header.hasProducer, !header.isControl else { return }
     var entry = entries[header.producerID] ?? Entry()
     if entry.epoch != header.producerEpoch {
@@ -140,7 +140,9 @@ struct ProducerTable: Equatable, Sendable {
 
   /// Updates the producer state after a transaction marker is appended.
   /// - Returns: the transaction, if it was aborted and had records.
-  mutating func note(_ marker: TransactionMarker, _ header: BatchHeader) -> AbortedTransaction? {
+  mutating func recordAppend(_ marker: TransactionMarker, _ header: BatchHeader)
+    -> AbortedTransaction?
+  {
     var entry = entries[header.producerID] ?? Entry()
     if entry.epoch != header.producerEpoch {
       entry.epoch = header.producerEpoch
@@ -196,18 +198,18 @@ extension ProducerTable {
     }
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    let items = try reader.list { (reader) throws(RecordFault) -> (Int64, Entry) in
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    let items = try reader.list { (reader) throws(RecordError) -> (Int64, Entry) in
       let producerID = try reader.number(Int64.self)
       var entry = Entry()
       entry.epoch = try reader.number()
       entry.coordinatorEpoch = try reader.number()
-      entry.batches = try reader.list { (reader) throws(RecordFault) in
+      entry.batches = try reader.list { (reader) throws(RecordError) in
         Batch(
           firstSequence: try reader.number(), lastSequence: try reader.number(),
           baseOffset: try reader.number(), lastOffset: try reader.number())
       }
-      entry.transactionStart = try reader.optional { (reader) throws(RecordFault) in
+      entry.transactionStart = try reader.optional { (reader) throws(RecordError) in
         try reader.number(Int64.self)
       }
       entry.lastTimestamp = try reader.number()

@@ -30,7 +30,7 @@ struct SegmentIndex: Equatable, Sendable {
   }
 
   private static let magic = Array("LOUPEIX1".utf8)
-  private static let headSizeBytes = 28
+  private static let headerSizeBytes = 28
   private static let entrySizeBytes = 16
 
   private(set) var entries: [Entry] = []
@@ -39,7 +39,7 @@ struct SegmentIndex: Equatable, Sendable {
   private var maxTimestamp: Int64 = -1
 
   /// Indexes the next batch, adding an entry if `intervalBytes` have passed since the last one.
-  mutating func note(_ header: BatchHeader, baseOffset: Int64, intervalBytes: Int) {
+  mutating func add(_ header: BatchHeader, baseOffset: Int64, intervalBytes: Int) {
     let position = coveredSizeBytes
     let last = entries.last.map { Int($0.position) } ?? 0
     if position - last >= intervalBytes, position <= Int(UInt32.max) {
@@ -74,7 +74,7 @@ struct SegmentIndex: Equatable, Sendable {
 
   var encoded: [UInt8] {
     var body: [UInt8] = []
-    body.reserveCapacity(Self.headSizeBytes + entries.count * Self.entrySizeBytes)
+    body.reserveCapacity(Self.headerSizeBytes + entries.count * Self.entrySizeBytes)
     body.append(littleEndian: UInt64(coveredSizeBytes))
     body.append(littleEndian: maxTimestamp)
     for entry in entries {
@@ -91,8 +91,8 @@ struct SegmentIndex: Equatable, Sendable {
 
   /// Decodes an index file; nil if it is truncated or corrupt.
   init?(_ file: [UInt8]) {
-    guard file.count >= Self.headSizeBytes, file.starts(with: Self.magic),
-      (file.count - Self.headSizeBytes).isMultiple(of: Self.entrySizeBytes)
+    guard file.count >= Self.headerSizeBytes, file.starts(with: Self.magic),
+      (file.count - Self.headerSizeBytes).isMultiple(of: Self.entrySizeBytes)
     else { return nil }
     let isWhole = file.withUnsafeBytes { bytes in
       let checksum = UInt32(littleEndian: bytes.loadUnaligned(fromByteOffset: 8, as: UInt32.self))
@@ -105,8 +105,8 @@ struct SegmentIndex: Equatable, Sendable {
       }
       coveredSizeBytes = Int(truncatingIfNeeded: number(12) as UInt64)
       maxTimestamp = number(20)
-      entries.reserveCapacity((bytes.count - Self.headSizeBytes) / Self.entrySizeBytes)
-      var offset = Self.headSizeBytes
+      entries.reserveCapacity((bytes.count - Self.headerSizeBytes) / Self.entrySizeBytes)
+      var offset = Self.headerSizeBytes
       while offset < bytes.count {
         entries.append(
           Entry(

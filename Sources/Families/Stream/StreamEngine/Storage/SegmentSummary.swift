@@ -22,7 +22,7 @@ struct SegmentSummary: Equatable, Sendable {
   }
 
   /// Updates the summary for an appended batch.
-  mutating func note(_ header: BatchHeader) {
+  mutating func add(_ header: BatchHeader) {
     if sizeBytes == 0 { firstTimestamp = header.maxTimestamp }
     sizeBytes += header.sizeBytes
     endOffset = header.nextOffset
@@ -42,7 +42,7 @@ extension SegmentSummary {
     output.append(number: maxTimestamp)
   }
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
+  init(_ reader: inout RecordReader) throws(RecordError) {
     baseOffset = try reader.number()
     version = try reader.number()
     sizeBytes = try reader.number()

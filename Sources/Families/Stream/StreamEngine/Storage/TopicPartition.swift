@@ -25,7 +25,7 @@ struct TopicPartition: Hashable, Comparable, Sendable, CustomStringConvertible {
 
 /// Identifies a partition by topic number. Numbers are never reused, so a recreated topic's
 /// partitions get new IDs.
-struct LogPlace: Hashable, Sendable {
+struct PartitionID: Hashable, Sendable {
   var topicNumber: Int
   var partition: Int
 }

@@ -73,7 +73,7 @@ extension Broker {
   }
 
   /// Adds partitions to the producer's transaction, beginning one if none is open.
-  func join(
+  func addPartitions(
     _ partitions: [TopicPartition], of producer: ProducerIdentity, in set: inout ChangeSet
   ) throws(EngineError) {
     try transactionsLog?.checkLeader()
@@ -166,7 +166,7 @@ extension Broker {
   ) throws(EngineError) {
     guard let partition = offsetsLog else { return }
     var set = ChangeSet()
-    try join([partition.name], of: producer, in: &set)
+    try addPartitions([partition.name], of: producer, in: &set)
     if let entry = partition.producers.entries[producer.id], producer.epoch < entry.epoch {
       throw .invalidProducerEpoch(
         "Epoch of producer \(producer.id) is \(producer.epoch), which is smaller than the last "

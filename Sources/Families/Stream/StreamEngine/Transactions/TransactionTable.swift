@@ -32,7 +32,7 @@ final class TransactionTable {
   }
 
   /// Applies a batch of `__transaction_state`.
-  func note(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
+  func apply(_ batch: UnsafeRawBufferPointer, _ header: BatchHeader) throws(EngineError) {
     try RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
       while let record = try cursor.next() {
         guard let state = TransactionState(record) else { continue }

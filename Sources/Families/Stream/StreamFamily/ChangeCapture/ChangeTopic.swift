@@ -19,18 +19,18 @@ struct ChangeTopic: ChangeLog {
     }
     let description = try databases.run(words: ["topic", "describe", name], in: family)
     guard case .records(let partitions) = description, partitions.count == 1 else {
-      throw taken("has several partitions, so changes would not keep their order")
+      throw topicConflict("has several partitions, so changes would not keep their order")
     }
     let newest = try newest(databases)
-    if let newest, newest.change == nil { throw taken("holds other records") }
+    if let newest, newest.change == nil { throw topicConflict("holds other records") }
     if let other = newest?.change?.source, other != source {
-      throw taken("carries the changes of \(other)")
+      throw topicConflict("carries the changes of \(other)")
     }
     _ = try databases.run(words: ["topic", "alter", name] + settings, in: family)
     return newest?.change
   }
 
-  private func taken(_ reason: String) -> EngineError {
+  private func topicConflict(_ reason: String) -> EngineError {
     EngineError(
       "flow", .conflict, "the topic \(name) already exists and \(reason)",
       hint: "Rename the table, or remove the topic with `stream topic delete \(name)`.")

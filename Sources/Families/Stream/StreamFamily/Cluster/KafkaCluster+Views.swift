@@ -104,13 +104,13 @@ extension KafkaCluster {
     ] + shared.map { Topic($0.name, $0.summary, syntax: $0.syntax) }
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     if topic != Self.replicationView, let gateway = shared?.gateway {
-      return try gateway.engine.snapshot(of: topic, arguments: arguments)
+      return try gateway.engine.viewModel(of: topic, arguments: arguments)
     }
     guard arguments.count <= 1 else { throw .cluster("\(topic) takes at most one topic") }
     let reports = try reports(of: arguments.first)
-    return ReplicationSnapshot(
+    return ReplicationViewModel(
       reports, nodes: cluster.present.map(\.id), otherwise: conclusion(reports))
   }
 }

@@ -179,9 +179,9 @@ final class KafkaCluster: ClusterModel {
     defer { isSettling = false }
     while needsSettling {
       needsSettling = false
-      gateway.settle()
+      gateway.runPendingWork()
       for record in gateway.takeBackgroundRecords() { propose([record], via: nil) { _ in } }
-      for node in sortedNodes where cluster.isRunning(node.id) { node.sendNews() }
+      for node in sortedNodes where cluster.isRunning(node.id) { node.sendUpdates() }
       for case .finished(let wait) in gateway.engine.events.take() {
         blocked.removeValue(forKey: wait.session)?(wait.result)
       }
@@ -217,7 +217,7 @@ final class KafkaCluster: ClusterModel {
       for _ in 0..<(error == nil ? 1 : records.count) {
         shared?.gateway.endProposal(hasFailed: error != nil)
       }
-      shared?.gateway.settle()
+      shared?.gateway.runPendingWork()
       if let error {
         done(error)
       } else {
@@ -233,10 +233,10 @@ final class KafkaCluster: ClusterModel {
     _ record: MetadataRecord, via node: Int?, deadline: Tick, done: @escaping (EngineError?) -> Void
   ) {
     guard network.now < deadline else { return done(.controllerTimeout) }
-    var isAnswered = false
-    let answer: (KafkaNode.Commit?) -> Void = { [unowned self] result in
-      guard !isAnswered else { return }
-      isAnswered = true
+    var isCompleted = false
+    let complete: (KafkaNode.Commit?) -> Void = { [unowned self] result in
+      guard !isCompleted else { return }
+      isCompleted = true
       guard let result else {
         return network.after(100 * Ticks.millisecond, on: nil) { [unowned self] in
           commit(record, via: node, deadline: deadline, done: done)
@@ -248,9 +248,9 @@ final class KafkaCluster: ClusterModel {
       wait(atMost: 20 * Ticks.millisecond, until: isApplied) { _ in done(result.error) }
     }
     // The node that received the request can stop without responding.
-    network.after(Self.proposalTimeout, on: nil) { answer(nil) }
+    network.after(Self.proposalTimeout, on: nil) { complete(nil) }
     let receiver = node.map { cluster.isRunning($0) ? nodes[$0] : nil } ?? controller
-    guard let receiver else { return answer(nil) }
-    receiver.forward(record, timeout: Self.proposalTimeout, done: answer)
+    guard let receiver else { return complete(nil) }
+    receiver.forward(record, timeout: Self.proposalTimeout, done: complete)
   }
 }

@@ -73,14 +73,16 @@ final class KafkaConnection: ClusterConnection {
     if request == nil { request = try KafkaRequest(storedWords: pending.statement.allWords) }
     let run = Run(
       pending, request, session.savepoint, deadline: network.now + KafkaCluster.clientTimeout)
-    pending.patience = 2 * KafkaCluster.clientTimeout
+    pending.timeout = 2 * KafkaCluster.clientTimeout
     model.settle()
     afterBackground(run) { [self] in attempt(run) }
   }
 
   private func afterBackground(_ run: Run, _ work: @escaping () -> Void) {
     guard run.request == nil else { return work() }
-    model.wait(atMost: Self.backgroundWait, until: { [gateway] in gateway.isQuiet }) { _ in work() }
+    model.wait(atMost: Self.backgroundWait, until: { [gateway] in gateway.isFullyReplicated }) {
+      _ in work()
+    }
   }
 
   private func attempt(_ run: Run) {
@@ -102,7 +104,7 @@ final class KafkaConnection: ClusterConnection {
 
   /// Waits for records, or for the other members of a group.
   private func block(_ run: Run) {
-    run.pending.patience = 0
+    run.pending.timeout = 0
     run.pending.onCancel = { [self] in
       model.blocked[client.name] = nil
       local.cancelWait()

@@ -34,21 +34,21 @@ extension KafkaNode {
       if let last = node.receivedFetches[follower]?.id, fetchID <= last { return }
       node.receivedFetches[follower] = ReceivedFetch(
         id: fetchID, request: request, arrivalMilliseconds: node.network.now / Ticks.millisecond)
-      node.answerFetch(of: follower)
+      node.completeFetch(of: follower)
     }
   }
 
   /// Completes the waiting fetches that now have updates, and sends new ISR proposals.
-  func sendNews() {
-    while broker.hasNews {
-      broker.hasNews = false
-      for follower in receivedFetches.keys.sorted() { answerFetch(of: follower) }
-      broker.tidy()
+  func sendUpdates() {
+    while broker.mayCompleteFetches {
+      broker.mayCompleteFetches = false
+      for follower in receivedFetches.keys.sorted() { completeFetch(of: follower) }
+      broker.cleanUpLogs()
     }
     if broker.hasNewProposal { sendISRRequest() }
   }
 
-  private func answerFetch(of follower: Int) {
+  private func completeFetch(of follower: Int) {
     guard let fetch = receivedFetches[follower], let request = fetch.request else { return }
     let result = model.cluster.attempt(on: id) { () throws(EngineError) in
       try broker.respond(to: request, arrival: fetch.arrivalMilliseconds)

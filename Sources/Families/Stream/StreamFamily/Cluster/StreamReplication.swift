@@ -9,7 +9,7 @@ extension ReplicationSupport {
     support.errors.unconfirmed = (
       "TimeoutException", "The request timed out before the in-sync replicas had the records."
     )
-    support.errors.unread = (
+    support.errors.unconfirmedRead = (
       "LeaderNotAvailableException", "There is no leader for this topic-partition."
     )
     support.errors.tooFewInSync = (

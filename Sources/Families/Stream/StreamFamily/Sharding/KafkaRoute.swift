@@ -20,7 +20,7 @@ struct KafkaRoute {
   func run() throws(EngineError) -> Outcome {
     let fields = request.fields
     guard fields.optionalText("transactional_id") == nil, fields.list("transactions").isEmpty else {
-      return request.refusal(StreamRouter.unsupported("transaction"))
+      return request.errorResponse(StreamRouter.unsupported("transaction"))
     }
     switch request.name {
     case "Fetch": return try fetch()
@@ -33,7 +33,7 @@ struct KafkaRoute {
     case "InitProducerId": return try allocateProducerID()
     case "Metadata":
       // A peek cannot serve the request if the broker has to create a topic.
-      let home = try cluster.session(of: client, at: try cluster.home())
+      let home = try cluster.session(of: client, at: try cluster.homeShard())
       if let outcome = try home.peek(request: request) { return outcome }
       return try broadcast()
     case "CreateTopics", "DeleteTopics", "CreatePartitions", "AlterConfigs",
@@ -42,7 +42,7 @@ struct KafkaRoute {
     case "DeleteGroups": return try deleteGroups()
     default:
       client.route.reason = "the first broker coordinates groups"
-      return try run(request, at: try cluster.home())
+      return try run(request, at: try cluster.homeShard())
     }
   }
 
@@ -52,10 +52,10 @@ struct KafkaRoute {
 
   private func broadcast() throws(EngineError) -> Outcome {
     client.route.reason = "it applies to every broker"
-    let answers = try router.run(
+    let responses = try router.run(
       ClientStatement(request: request), at: cluster.serving, client, cluster)
     try router.prepare(cluster)
-    return answers[0].outcome
+    return responses[0].outcome
   }
 
   private func response(_ outcome: Outcome, to other: KafkaRequest? = nil) throws(EngineError)
@@ -101,14 +101,14 @@ struct KafkaRoute {
 
   /// The broker that owns a partition, or the home broker if the partition does not exist.
   private func owner(of part: Part, home: Int) -> Int {
-    cluster.map.places["\(part.topic)/\(part.fields.partition)"] ?? home
+    cluster.map.shardsByValue["\(part.topic)/\(part.fields.partition)"] ?? home
   }
 
   /// Sends each partition of a request to its owner, and merges the responses. A broker that is
   /// down fails only its own partitions.
   private func scatter(_ request: KafkaRequest) throws(EngineError) -> MessageFields {
     client.route.reason = "each partition is on one broker"
-    let home = try cluster.home()
+    let home = try cluster.homeShard()
     let wanted = parts(of: request.fields)
     let namesAll = request.fields.optionalList("topics") == nil
     var (merged, found) = (MessageFields(.null), [Part]())
@@ -119,7 +119,8 @@ struct KafkaRoute {
       let outcome: Outcome
       do throws(EngineError) { outcome = try run(part, at: node) } catch {
         if namesAll || error.category == .interrupted { throw error }
-        outcome = part.refusal(EngineError("LeaderNotAvailableException", .conflict, error.message))
+        outcome = part.errorResponse(
+          EngineError("LeaderNotAvailableException", .conflict, error.message))
       }
       let response = try response(outcome, to: request)
       if merged.value == .null || merged.integer("error") != 0 { merged = response }
@@ -178,7 +179,7 @@ struct KafkaRoute {
     for node in others where !accepted.isEmpty {
       let parts = self.parts(of: try response(try run(copy, at: node)))
       if let code = parts.map({ $0.fields.integer("error") }).first(where: { $0 != 0 }) {
-        return request.refusal(EngineError("\(code)", .conflict, ""))
+        return request.errorResponse(EngineError("\(code)", .conflict, ""))
       }
     }
     return outcome
@@ -195,13 +196,13 @@ struct KafkaRoute {
 
   /// The home broker and the other brokers that are running.
   private func homeAndOthers() throws(EngineError) -> (home: Int, others: [Int]) {
-    let home = try cluster.home()
+    let home = try cluster.homeShard()
     return (home, cluster.serving.filter { $0 != home && (try? cluster.running(at: $0)) != nil })
   }
 
   /// Each broker appears as one directory.
   private func describeLogDirectories() throws(EngineError) -> Outcome {
-    let home = try cluster.home()
+    let home = try cluster.homeShard()
     var folders: [Value] = []
     for node in cluster.serving {
       for folder in try response(try run(request, at: node)).list("folders") {

@@ -12,10 +12,10 @@ import Topologies
 /// has replicas), and there are no transactions.
 final class StreamRouter: ShardRouter {
   /// Commands whose first argument is a partition, by the first part of their names.
-  private static let ofPartition: Set<String> = ["fetch", "offsets-for-times", "log"]
-  private static let anywhere: Set<String> = ["murmur2", "partition"]
+  private static let partitionCommands: Set<String> = ["fetch", "offsets-for-times", "log"]
+  private static let anyBrokerCommands: Set<String> = ["murmur2", "partition"]
   /// Commands that return records from every broker.
-  private static let reading: Set<String> = ["consume", "poll"]
+  private static let readCommands: Set<String> = ["consume", "poll"]
   private static let broadcast: Set<String> = [
     "topic", "subscribe", "unsubscribe", "commit", "committed", "seek", "position", "pause",
     "resume", "consumer", "group", "assign", "set", "broker", "flush",
@@ -27,7 +27,7 @@ final class StreamRouter: ShardRouter {
     throws(EngineError) -> Outcome
   {
     if let request = try Self.request(in: statement) {
-      let home = try keeper(at: try cluster.home(), cluster)
+      let home = try keeper(at: try cluster.homeShard(), cluster)
       return try KafkaRoute(
         request: request, router: self, client: client, cluster: cluster, directory: home
       ).run()
@@ -36,25 +36,25 @@ final class StreamRouter: ShardRouter {
     let kind = String((command.name ?? "").prefix { $0 != "." })
     if kind == "restore-views" { return .tag("", notices: []) }
     if kind == "produce" { return try produce(command, statement, client, cluster) }
-    if Self.ofPartition.contains(kind) || Self.anywhere.contains(kind)
+    if Self.partitionCommands.contains(kind) || Self.anyBrokerCommands.contains(kind)
       || kind == "consume" && command.optionNames.contains("partition")
     {
       client.route.reason =
         command.partition.map { "\($0) is on one broker" } ?? "the command reads no records"
       return try run(statement, atOwnerOf: command.partition, client, cluster)
     }
-    if Self.reading.contains(kind) { return try read(statement, client, cluster) }
+    if Self.readCommands.contains(kind) { return try read(statement, client, cluster) }
     guard Self.broadcast.contains(kind) else {
       throw Self.unsupported(command.name == nil ? statement.words.first ?? "" : kind)
     }
     client.route.reason = "it applies to every broker"
-    let answers = try run(statement, at: cluster.serving, client, cluster)
+    let results = try run(statement, at: cluster.serving, client, cluster)
     if kind == "set" {
       let names = [command.subject] + command.optionNames
-      client.note(setting: statement, of: names.joined(separator: " "))
+      client.record(setting: statement, of: names.joined(separator: " "))
     }
     if kind == "topic" { try prepare(cluster) }
-    return try merged(answers, cluster)
+    return try merged(results, cluster)
   }
 
   static func unsupported(_ name: String) -> EngineError {
@@ -73,7 +73,7 @@ final class StreamRouter: ShardRouter {
   private func describe(_ statement: ClientStatement, _ cluster: ShardedEngine) throws(EngineError)
     -> CommandDescription
   {
-    let session = try keeper(at: try cluster.home(), cluster)
+    let session = try keeper(at: try cluster.homeShard(), cluster)
     guard let text = statement.text else { return try session.describe(words: statement.allWords) }
     return try session.describe(text: text)
   }
@@ -81,7 +81,7 @@ final class StreamRouter: ShardRouter {
   private func keeper(at node: Int, _ cluster: ShardedEngine) throws(EngineError)
     -> any BrokerSession
   {
-    guard let session = try cluster.keeper(at: node) as? any BrokerSession else {
+    guard let session = try cluster.maintenanceSession(at: node) as? any BrokerSession else {
       throw Self.unsupported("sharding")
     }
     return session
@@ -91,26 +91,28 @@ final class StreamRouter: ShardRouter {
   func run(
     _ statement: ClientStatement, at nodes: [Int], _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> [(node: Int, outcome: Outcome)] {
-    let moment = (
-      try cluster.running(at: try cluster.home()).clock.nowMilliseconds, cluster.nextSeed()
+    let timeAndSeed = (
+      try cluster.running(at: try cluster.homeShard()).clock.nowMilliseconds, cluster.nextSeed()
     )
     // A stopped broker must fail the statement before any other broker has run it.
     for node in nodes { _ = try cluster.running(at: node) }
     var recordCount = 0
-    let answers = cluster.ask(nodes, statement.label, for: client) {
+    let results = cluster.dispatch(nodes, statement.label, for: client) {
       (node) throws(EngineError) -> Outcome in
       let session = try cluster.session(of: client, at: node) as? any BrokerSession
       session?.recordCountFromOtherBrokers = recordCount
-      let outcome = try cluster.run(statement, at: node, for: client, at: moment).whole()
+      let outcome = try cluster.run(statement, at: node, for: client, at: timeAndSeed)
+        .materialized()
       if case .records(let records) = outcome { recordCount += records.count }
       guard case .rows(let source) = outcome, let batch = try source.nextBatch() else {
         return outcome
       }
       recordCount += batch.rowCount
-      return Outcome.rows(RowList(columns: source.columns, batch: batch, tag: source.tag)).noting(
-        source.notices)
+      return Outcome.rows(RowList(columns: source.columns, batch: batch, tag: source.tag))
+        .addingNotices(
+          source.notices)
     }
-    return zip(answers.map(\.node), try cluster.results(answers)).map { ($0, $1) }
+    return zip(results.map(\.node), try cluster.results(results)).map { ($0, $1) }
   }
 
   /// - Parameter partition: nil runs the statement at the home broker, which reports any missing
@@ -119,7 +121,8 @@ final class StreamRouter: ShardRouter {
     _ statement: ClientStatement, atOwnerOf partition: String?, _ client: ShardClient,
     _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
-    let node = if let partition { try owner(of: partition, cluster) } else { try cluster.home() }
+    let node =
+      if let partition { try owner(of: partition, cluster) } else { try cluster.homeShard() }
     return try run(statement, at: [node], client, cluster)[0].outcome
   }
 
@@ -130,35 +133,35 @@ final class StreamRouter: ShardRouter {
     _ statement: ClientStatement, _ client: ShardClient, _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
     client.route.reason = "the partitions are spread over the brokers"
-    let answers = try run(statement, at: cluster.serving, client, cluster)
+    let results = try run(statement, at: cluster.serving, client, cluster)
     var (rows, records) = ([Outcome](), [Record]())
     var blocked: Outcome?
-    for answer in answers {
-      switch answer.outcome {
-      case .blocked: blocked = answer.outcome
+    for result in results {
+      switch result.outcome {
+      case .blocked: blocked = result.outcome
       case .records(let some): records += some
-      default: rows.append(answer.outcome)
+      default: rows.append(result.outcome)
       }
     }
     if let blocked, records.isEmpty, rows.isEmpty { return blocked }
-    if blocked != nil { cluster.stopWaits(of: client.name) }
+    if blocked != nil { cluster.cancelWaits(of: client.name) }
     return rows.isEmpty ? .records(records) : Outcome.joined(rows)
   }
 
   /// Merges the brokers' results. Rows about a partition come from its owner, and all other rows
   /// are the same on every broker.
-  private func merged(_ answers: [(node: Int, outcome: Outcome)], _ cluster: ShardedEngine)
+  private func merged(_ results: [(node: Int, outcome: Outcome)], _ cluster: ShardedEngine)
     throws(EngineError) -> Outcome
   {
-    guard case .records(let first)? = answers.first?.outcome else { return answers[0].outcome }
+    guard case .records(let first)? = results.first?.outcome else { return results[0].outcome }
     var records = first
-    for (node, outcome) in answers {
+    for (node, outcome) in results {
       guard case .records(let own) = outcome, own.count == records.count else { continue }
-      for (place, record) in own.enumerated() {
+      for (index, record) in own.enumerated() {
         if let name = record.partitionName {
-          if try owner(of: name, cluster) == node { records[place] = record }
+          if try owner(of: name, cluster) == node { records[index] = record }
         } else if case .document(let offsets)? = record.fields.first?.value,
-          case .document(var all)? = records[place].fields.first?.value
+          case .document(var all)? = records[index].fields.first?.value
         {
           for offset in offsets {
             guard let name = Record.partitionName(offset.name), try owner(of: name, cluster) == node
@@ -166,7 +169,7 @@ final class StreamRouter: ShardRouter {
             all.removeAll { $0.name == offset.name }
             all.append(offset)
           }
-          records[place].fields[0].value = .document(all.sorted { $0.name < $1.name })
+          records[index].fields[0].value = .document(all.sorted { $0.name < $1.name })
         }
       }
     }
@@ -179,7 +182,7 @@ final class StreamRouter: ShardRouter {
     _ command: CommandDescription, _ statement: ClientStatement, _ client: ShardClient,
     _ cluster: ShardedEngine
   ) throws(EngineError) -> Outcome {
-    let (home, topic) = (try keeper(at: try cluster.home(), cluster), command.subject)
+    let (home, topic) = (try keeper(at: try cluster.homeShard(), cluster), command.subject)
     var command = command
     if home.createsMissingTopics, !topic.isEmpty,
       !home.partitions.contains(where: { $0.topic == topic })
@@ -194,10 +197,11 @@ final class StreamRouter: ShardRouter {
     }
     let number = Int(cluster.nextSeed() % UInt64(count))
     if let bytes = command.key, let partition = command.partition {
-      let (key, place) = (String(decoding: bytes, as: UTF8.self), ShardKey(partition))
+      let (key, partitionKey) = (String(decoding: bytes, as: UTF8.self), ShardKey(partition))
       client.route.reason =
         "the key '\(key)' is in partition \(partition.dropFirst(topic.count + 1))"
-      cluster.load.note(ShardKey(key), at: place.point, on: try owner(of: partition, cluster))
+      cluster.load.record(
+        ShardKey(key), at: partitionKey.point, on: try owner(of: partition, cluster))
       return try run(statement, atOwnerOf: partition, client, cluster)
     }
     client.route.reason = "a record without a key can go to any partition: \(number)"
@@ -214,19 +218,19 @@ final class StreamRouter: ShardRouter {
 
   /// The broker of a partition. On first use, it goes to the broker with the fewest partitions.
   func owner(of name: String, _ cluster: ShardedEngine) throws(EngineError) -> Int {
-    if let node = cluster.map.places[name] { return node }
+    if let node = cluster.map.shardsByValue[name] { return node }
     let counts = cluster.serving.map { node in
-      (count: cluster.map.places.values.count { $0 == node }, node: node)
+      (count: cluster.map.shardsByValue.values.count { $0 == node }, node: node)
     }
     let node = counts.min { ($0.count, $0.node) < ($1.count, $1.node) }?.node ?? 0
     cluster.map.assign(name, to: node)
-    try cluster.keepState()
+    try cluster.saveState()
     return node
   }
 
   /// Assigns a broker to each partition that has none.
   func prepare(_ cluster: ShardedEngine) throws(EngineError) {
-    for (topic, number, _) in try keeper(at: try cluster.home(), cluster).partitions {
+    for (topic, number, _) in try keeper(at: try cluster.homeShard(), cluster).partitions {
       _ = try owner(of: "\(topic)/\(number)", cluster)
     }
   }
@@ -246,7 +250,7 @@ final class StreamRouter: ShardRouter {
   }
 
   func keys(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> [ShardKey] {
-    cluster.map.places.filter { $0.value == node }.keys.sorted().map { ShardKey($0) }
+    cluster.map.shardsByValue.filter { $0.value == node }.keys.sorted().map { ShardKey($0) }
   }
 
   func rowCount(at node: Int, of cluster: ShardedEngine) throws(EngineError) -> Int {
@@ -270,7 +274,7 @@ final class StreamRouter: ShardRouter {
     let keeper = try keeper(at: node, cluster)
     var hasFound = false
     for (topic, number, offsets) in keeper.partitions
-    where !offsets.isEmpty && cluster.map.places["\(topic)/\(number)"] ?? node != node {
+    where !offsets.isEmpty && cluster.map.shardsByValue["\(topic)/\(number)"] ?? node != node {
       hasFound = true
       _ = try keeper.execute("log delete-records \(topic)/\(number) before=\(offsets.upperBound)")
     }

@@ -36,7 +36,7 @@ struct CompressionReader {
     }
     guard let given, !given.isEmpty else { return [.init(key: "enabled", value: "false")] }
     let chunk = try chunkLength()
-    let ratio = try leastRatio()
+    let ratio = try minCompressRatio()
     let name = given.contains(".") ? given : Self.package + given
     guard name.hasPrefix(Self.package),
       let own = Self.compressors[String(name.dropFirst(Self.package.count))]
@@ -108,7 +108,7 @@ struct CompressionReader {
     return length
   }
 
-  private mutating func leastRatio() throws(EngineError) -> String? {
+  private mutating func minCompressRatio() throws(EngineError) -> String? {
     guard let text = take("min_compress_ratio") else { return nil }
     guard let ratio = Double(text) else {
       throw .configuration("Invalid value for min_compress_ratio")

@@ -19,7 +19,7 @@ struct KeyspaceSchema: Equatable, Sendable {
   func views(of base: String) -> [TableSchema] { sorted { $0.view?.baseName == base } }
 
   /// Whether two keyspaces are equal except for their tables.
-  func hasSameHead(as other: KeyspaceSchema) -> Bool {
+  func isEqualIgnoringTables(to other: KeyspaceSchema) -> Bool {
     name == other.name && replication == other.replication
       && hasDurableWrites == other.hasDurableWrites && types == other.types
       && typeOrder == other.typeOrder

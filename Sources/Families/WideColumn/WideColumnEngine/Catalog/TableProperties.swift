@@ -5,7 +5,7 @@ struct TableProperties: Equatable, Sendable {
   var comment = ""
   /// The remaining options, each with its value as CQL text. They are stored and displayed;
   /// `compaction` and `bloom_filter_fp_chance` also affect how SSTables are written.
-  var others: [Property.Entry] = Self.defaults
+  var otherOptions: [Property.Entry] = Self.defaults
 
   /// The default options that DESCRIBE shows for a new table, sorted by name.
   static let defaults: [Property.Entry] = [
@@ -31,35 +31,35 @@ struct TableProperties: Equatable, Sendable {
   ]
 
   /// Options of Cassandra 4.1 and 5.0. A table has them only if they were given.
-  static let newer = ["allow_auto_snapshot", "incremental_backups", "memtable"]
+  static let newerOptionNames = ["allow_auto_snapshot", "incremental_backups", "memtable"]
 
   private static let compactStorage = "compact storage"
 
   /// Whether the table was created `WITH COMPACT STORAGE`. DESCRIBE shows this and the columns
   /// cannot change, but the storage format is the same as for other tables.
   var isCompact: Bool {
-    get { others.contains { $0.key == Self.compactStorage } }
+    get { otherOptions.contains { $0.key == Self.compactStorage } }
     set {
-      others.removeAll { $0.key == Self.compactStorage }
-      if newValue { others.append(.init(key: Self.compactStorage, value: "true")) }
+      otherOptions.removeAll { $0.key == Self.compactStorage }
+      if newValue { otherOptions.append(.init(key: Self.compactStorage, value: "true")) }
     }
   }
 
   subscript(name: String) -> String? {
-    get { others.first { $0.key == name }?.value }
+    get { otherOptions.first { $0.key == name }?.value }
     set {
       guard let newValue else { return }
-      if let index = others.firstIndex(where: { $0.key == name }) {
-        others[index].value = newValue
+      if let index = otherOptions.firstIndex(where: { $0.key == name }) {
+        otherOptions[index].value = newValue
       } else {
-        others.append(.init(key: name, value: newValue))
+        otherOptions.append(.init(key: name, value: newValue))
       }
     }
   }
 
   /// All options sorted by name, each with its value as CQL text.
   var sorted: [Property.Entry] {
-    var entries = others.filter {
+    var entries = otherOptions.filter {
       $0.key != Self.compactStorage && ($0.key != "cdc" || $0.value != "false")
     }
     entries.append(.init(key: "comment", value: CQLType.text.literal(Array(comment.utf8))))

@@ -45,7 +45,7 @@ enum TablePropertyReader {
 
   private static func checkNames(_ properties: [Property]) throws(EngineError) {
     let known =
-      TableProperties.defaults.map(\.key) + TableProperties.newer + [
+      TableProperties.defaults.map(\.key) + TableProperties.newerOptionNames + [
         "comment", "default_time_to_live", "gc_grace_seconds",
       ]
     for property in properties where !known.contains(property.name.text) {
@@ -146,22 +146,22 @@ enum TablePropertyReader {
           + " \(JavaNumber.text(checked)))")
     }
     let lifetime = properties.defaultTimeToLiveSeconds
-    try checkLeast("default_time_to_live", lifetime, 0)
+    try checkMinimum("default_time_to_live", lifetime, 0)
     guard lifetime <= WriteTime.timeToLiveSecondsMax else {
       throw .configuration(
         "default_time_to_live must be less than or equal to \(WriteTime.timeToLiveSecondsMax) (got"
           + " \(lifetime))")
     }
-    try checkLeast("gc_grace_seconds", properties.graceSeconds, 0)
+    try checkMinimum("gc_grace_seconds", properties.graceSeconds, 0)
     try checkIntervals(properties)
-    try checkLeast(
+    try checkMinimum(
       "memtable_flush_period_in_ms", properties.number("memtable_flush_period_in_ms"), 0)
   }
 
   private static func checkIntervals(_ properties: TableProperties) throws(EngineError) {
     let least = properties.number("min_index_interval")
     let most = properties.number("max_index_interval")
-    try checkLeast("min_index_interval", least, 1)
+    try checkMinimum("min_index_interval", least, 1)
     guard most >= least else {
       throw .configuration(
         "max_index_interval must be greater than or equal to min_index_interval (\(least)) (got"
@@ -169,7 +169,7 @@ enum TablePropertyReader {
     }
   }
 
-  private static func checkLeast(
+  private static func checkMinimum(
     _ name: String, _ value: Int32, _ least: Int32
   ) throws(EngineError) {
     guard value >= least else {

@@ -38,7 +38,7 @@ struct TableReader {
         at: definition.name.span)
     }
     let types = try types()
-    let orders = try orders(key)
+    let orders = try descendingColumns(key)
     var columns: [ColumnSchema] = []
     for identifier in key.partition {
       columns.append(try keyColumn(identifier, .partition, types, columns))
@@ -149,7 +149,7 @@ struct TableReader {
 
   /// The names of the descending clustering columns. Columns that CLUSTERING ORDER omits are
   /// ascending.
-  private func orders(_ key: PrimaryKeyDefinition) throws(EngineError) -> [String] {
+  private func descendingColumns(_ key: PrimaryKeyDefinition) throws(EngineError) -> [String] {
     let orders = definition.options.clusteringOrder
     let named = orders.map(\.column.text)
     for (index, order) in orders.enumerated() where named[..<index].contains(order.column.text) {

@@ -146,7 +146,7 @@ extension WideColumnEngine {
     }
     let column = table.columns[slot]
     if column.type.containsDuration {
-      let what = column.type == .duration ? "duration columns" : durationHolders(column.type)
+      let what = column.type == .duration ? "duration columns" : durationContainerName(column.type)
       throw .invalidRequest("Secondary indexes are not supported on \(what)")
     }
     if column.isPartition, table.partitionCount == 1 {
@@ -197,7 +197,7 @@ extension WideColumnEngine {
     }
   }
 
-  private static func durationHolders(_ type: CQLType) -> String {
+  private static func durationContainerName(_ type: CQLType) -> String {
     switch type {
     case .tuple: "tuples containing durations"
     case .user: "UDTs containing durations"

@@ -18,8 +18,8 @@ extension WideColumnEngine {
     case .alterView(let name, let options, let toleratesAbsence):
       if toleratesAbsence, lacks(name, context, { $0.tables[name.name]?.isView == true }) { return }
       try alterView(name, options, context)
-    case .createFunction(let definition): try refuse(definition, context)
-    case .trigger(let trigger): try refuse(trigger, context)
+    case .createFunction(let definition): try reject(definition, context)
+    case .trigger(let trigger): try reject(trigger, context)
     case .drop(let drop): try self.drop(drop, context)
     case .truncate(let name): try truncate(name, context)
     default: preconditionFailure("only statements that change the schema come here")
@@ -134,7 +134,7 @@ extension WideColumnEngine {
   }
 
   /// User-defined functions are disabled, so an aggregate can never resolve its state function.
-  private func refuse(
+  private func reject(
     _ definition: FunctionDefinition, _ context: StatementContext
   ) throws(EngineError) {
     guard !(definition.replaces && definition.toleratesExisting) else {
@@ -154,7 +154,7 @@ extension WideColumnEngine {
   }
 
   /// Rejects a trigger statement. Triggers are Java classes, so none can exist.
-  private func refuse(
+  private func reject(
     _ trigger: TriggerStatement, _ context: StatementContext
   ) throws(EngineError) {
     guard let className = trigger.className else {
@@ -234,10 +234,10 @@ extension WideColumnEngine {
       throw .invalidRequest(
         "Index '\(keyspace).\(drop.name.name)' doesn't exist'", at: drop.name.span)
     }
-    let gone = table.indexes.filter { $0.name == drop.name.name }
+    let dropped = table.indexes.filter { $0.name == drop.name.name }
     table.indexes.removeAll { $0.name == drop.name.name }
     try put(table)
-    for index in gone { try removeEntries(of: index, in: table) }
+    for index in dropped { try removeEntries(of: index, in: table) }
   }
 
   /// Removes all rows from a table and its materialized views.
@@ -253,24 +253,24 @@ extension WideColumnEngine {
         "Cannot TRUNCATE materialized view directly; must truncate base table instead")
     }
     let views = views(of: table)
-    if views.isEmpty { return try truncateAlone(table) }
+    if views.isEmpty { return try truncateWithoutViews(table) }
     var changed = catalog
     for var truncated in [table] + views {
       truncated.id = changed.nextTableID
       changed.nextTableID += 1
       let empty = truncated
-      try storing { () throws(StorageError) in try store.openTable(empty) }
+      try withStorageErrors { () throws(StorageError) in try store.openTable(empty) }
       changed.keyspaces[table.keyspace]?.tables[truncated.name] = truncated
     }
     try adopt(changed)
     for old in [table] + views { store.dropTable(old.id) }
   }
 
-  private func truncateAlone(_ table: TableSchema) throws(EngineError) {
+  private func truncateWithoutViews(_ table: TableSchema) throws(EngineError) {
     var truncated = table
     truncated.id = catalog.nextTableID
     let empty = truncated
-    try storing { () throws(StorageError) in try store.openTable(empty) }
+    try withStorageErrors { () throws(StorageError) in try store.openTable(empty) }
     try put(empty)
     store.dropTable(table.id)
   }

@@ -10,7 +10,7 @@ extension WideColumnEngine {
     _ definition: TableDefinition, _ context: StatementContext
   ) throws(EngineError) {
     guard let table = try newTable(definition, context) else { return }
-    try storing { () throws(StorageError) in try store.openTable(table) }
+    try withStorageErrors { () throws(StorageError) in try store.openTable(table) }
     try put(table)
   }
 
@@ -36,12 +36,12 @@ extension WideColumnEngine {
       uuid: uuid ?? newTableUUID())
     table.properties = properties
     table.properties.isCompact = options.isCompactStorage
-    try Self.checkLifetime(of: table)
+    try Self.checkTimeToLive(of: table)
     try Self.checkName(name, "table", at: definition.name.span)
     return table
   }
 
-  private static func checkLifetime(of table: TableSchema) throws(EngineError) {
+  private static func checkTimeToLive(of table: TableSchema) throws(EngineError) {
     if table.isCounter, table.properties.defaultTimeToLiveSeconds > 0 {
       throw .invalidRequest("Cannot set default_time_to_live on a table with counters")
     }
@@ -97,7 +97,7 @@ extension WideColumnEngine {
         throw .configuration("Cannot alter table id.")
       }
       try TablePropertyReader.apply(options, to: &table.properties, isNew: false)
-      try Self.checkLifetime(of: table)
+      try Self.checkTimeToLive(of: table)
       guard table.properties.graceSeconds > 0 || schema.views(of: table.name).isEmpty else {
         throw .invalidRequest(
           "Cannot alter gc_grace_seconds of the base table of a materialized view to 0, since this"
@@ -112,7 +112,7 @@ extension WideColumnEngine {
     schema.tables[table.name] = table
     // If the table has no views, only its own schema has changed.
     if views(of: table).isEmpty { try put(table) } else { try replace(schema) }
-    try storing { () throws(StorageError) in try store.reconfigure(table) }
+    try withStorageErrors { () throws(StorageError) in try store.reconfigure(table) }
   }
 
   private func add(

@@ -46,7 +46,7 @@ package struct ClusterNode {
 
   /// The columns of `system.local`, `peers` and `peers_v2` that differ from a standalone node's.
   /// - Parameter server: the address for clients, if the nodes share one.
-  func cells(at server: ServerPlace) -> [String: [UInt8]?] {
+  func cells(at server: InetEndpoint) -> [String: [UInt8]?] {
     var hostID = [UInt64(1), 2].flatMap {
       BigEndian.bytes(StableHash.hash(Array(name.utf8), seed: $0))
     }
@@ -99,7 +99,7 @@ extension StorageNode {
 
   /// The size of its SSTables. As in Cassandra, memtables and the commit log do not count.
   package var load: String {
-    let levels = core.store.sortedTrees.flatMap { $0.tree.snapshot(subject: "").levels }
+    let levels = core.store.sortedTrees.flatMap { $0.tree.viewModel(subject: "").levels }
     let bytes = levels.reduce(0) { $0 + $1.sizeBytes }
     return switch bytes {
     case ..<1024: "\(bytes) B"

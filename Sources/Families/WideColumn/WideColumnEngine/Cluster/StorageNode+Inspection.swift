@@ -24,7 +24,7 @@ extension StorageNode.Schema {
   }
 
   package func keyText(of prefix: [UInt8], in id: UInt32) -> String {
-    partition(prefix, of: id).map { KeyWriter(table: $0).partitionText($1) } ?? "?"
+    partition(prefix, of: id).map { CellKeyFormatter(table: $0).partitionText($1) } ?? "?"
   }
 
   /// A SELECT of the whole partition; nil if no statement can name its key.
@@ -38,7 +38,7 @@ extension StorageNode.Schema {
     -> String
   {
     guard let table = table(id) else { return "?" }
-    let writer = KeyWriter(table: table)
+    let writer = CellKeyFormatter(table: table)
     let dated = cells.compactMap { cell in StoredCell.Header(cell.value).map { (cell, $0) } }
       .sorted { $0.1.timestamp > $1.1.timestamp }
     let live = dated.filter { cell, header in
@@ -53,7 +53,7 @@ extension StorageNode.Schema {
     }
     var followsDelete = false
     let texts = dated.lazy.compactMap { cell, header -> String? in
-      guard let place = CellPlace(cell.key, table) else {
+      guard let location = CellLocation(cell.key, table) else {
         if isOverwritten(cell.key, cell.end, at: header) {
           followsDelete = true
           return nil
@@ -61,12 +61,12 @@ extension StorageNode.Schema {
         let isWhole = KeyRange.partition(ofKey: cell.key)?.prefix == cell.key
         return isWhole ? "deleted" : "rows deleted"
       }
-      guard place.columnID != StorageKey.markerID else { return nil }
-      let row = place.clustering.isEmpty ? "" : writer.clusteringText(place.clustering) + ":"
-      let name = row + writer.columnText(place.columnID, path: place.path)
+      guard location.columnID != StorageKey.markerID else { return nil }
+      let row = location.clustering.isEmpty ? "" : writer.clusteringText(location.clustering) + ":"
+      let name = row + writer.columnText(location.columnID, path: location.path)
       if cell.end != nil { return "\(name) cleared" }
       if case .tombstone = header.kind { return "\(name) deleted" }
-      let value = PartitionSnapshot.text(place, cell.value, table)
+      let value = PartitionViewModel.text(location, cell.value, table)
       return value.isEmpty ? name : "\(name)=\(value)"
     }
     var shown = Array(texts.prefix(Self.describedCellCountMax + 1))

@@ -54,7 +54,7 @@ extension StorageNode {
     let receiver = Receiver(name: column.name, type: column.type)
     // A function call could consume random numbers, and looking up a key must change nothing.
     let hasCall = parser.tokens.indices.contains {
-      parser.token(ahead: $0).kind == .word && parser.isAt(sign: "(", ahead: $0 + 1)
+      parser.token(ahead: $0).kind == .word && parser.isAt(symbol: "(", ahead: $0 + 1)
     }
     guard !hasCall, let term = try? parser.term(), parser.token.kind == .end,
       parser.markers.isEmpty, let value = try? term.value(for: receiver, in: evaluation)

@@ -59,7 +59,7 @@ package final class StorageNode {
 
   package func sync() throws(EngineError) {
     guard core.store.log.nextSyncMilliseconds != nil else { return }
-    try core.storing { () throws(StorageError) in try core.store.log.sync() }
+    try core.withStorageErrors { () throws(StorageError) in try core.store.log.sync() }
   }
 
   package func openSession(named name: String) -> NodeSession { NodeSession(name, on: self) }
@@ -80,14 +80,14 @@ package final class StorageNode {
 
   /// The number of schema changes in the cluster that this node has seen.
   package func schemaEpoch() throws(EngineError) -> Int {
-    let text = try core.storing { () throws(StorageError) in
+    let text = try core.withStorageErrors { () throws(StorageError) in
       try core.schemaStore.setting(Self.epochSetting)
     }
     return text.flatMap { Int($0) } ?? 0
   }
 
   package func setSchemaEpoch(_ epoch: Int) throws(EngineError) {
-    try core.storing { () throws(StorageError) in
+    try core.withStorageErrors { () throws(StorageError) in
       try core.schemaStore.set(Self.epochSetting, to: "\(epoch)")
     }
   }
@@ -98,7 +98,7 @@ package final class StorageNode {
     let new = schema.tables
     for table in new {
       guard let known = old[table.id] else {
-        try core.storing { () throws(StorageError) in try core.store.openTable(table) }
+        try core.withStorageErrors { () throws(StorageError) in try core.store.openTable(table) }
         continue
       }
       for index in table.indexes where !known.indexes.contains(where: { $0.id == index.id }) {
@@ -108,7 +108,7 @@ package final class StorageNode {
     try core.adopt(schema.catalog)
     for table in new {
       guard let known = old[table.id], known != table else { continue }
-      try core.storing { () throws(StorageError) in try core.store.reconfigure(table) }
+      try core.withStorageErrors { () throws(StorageError) in try core.store.reconfigure(table) }
       for index in known.indexes where !table.indexes.contains(where: { $0.id == index.id }) {
         try core.removeEntries(of: index, in: table)
       }
@@ -155,7 +155,7 @@ package final class StorageNode {
       }
     }
     let timestamp = core.clock.source?.latestTimestamp ?? 0
-    try core.storing { () throws(StorageError) in
+    try core.withStorageErrors { () throws(StorageError) in
       try core.store.apply(own, lastTimestamp: timestamp)
     }
     core.lastTableID = id
@@ -169,8 +169,10 @@ package final class StorageNode {
   /// The length of the part of a cell's key that identifies its row, and of the part that
   /// identifies its column; nil for an index entry.
   package func layout(ofKey key: [UInt8], in table: UInt32) -> (row: Int, column: Int)? {
-    guard let place = core.tablesByID[table].flatMap({ CellPlace(key, $0) }) else { return nil }
-    let column = key.count - place.path.count
+    guard let location = core.tablesByID[table].flatMap({ CellLocation(key, $0) }) else {
+      return nil
+    }
+    let column = key.count - location.path.count
     return (column - 2, column)
   }
 
@@ -212,14 +214,14 @@ package final class StorageNode {
         try cursor.next()
       }
     }
-    try core.storing { () throws(StorageError) in
+    try core.withStorageErrors { () throws(StorageError) in
       try core.store.apply(Mutation(changes, in: id), lastTimestamp: core.store.lastTimestamp)
     }
     try purge(id)
   }
 
   private func purge(_ id: UInt32) throws(EngineError) {
-    try core.storing { () throws(StorageError) in
+    try core.withStorageErrors { () throws(StorageError) in
       try core.store.flush()
       try tree(of: id)?.compact()
     }

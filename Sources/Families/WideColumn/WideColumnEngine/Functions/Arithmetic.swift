@@ -20,20 +20,20 @@ enum Arithmetic {
     _ rightType: CQLType
   ) throws(EngineError) -> [UInt8]? {
     guard let left, let right, !left.isEmpty, !right.isEmpty else { return nil }
-    let complaint: String
+    let reason: String
     do throws(Failure) {
       if rightType == .duration {
-        return try moved(left, leftType, by: right, isBackwards: sign == .minus)
+        return try shifted(left, leftType, by: right, isBackwards: sign == .minus)
       }
       guard let type = CQLType.promoted(leftType, rightType), let a = Numeric(left, of: leftType),
         let b = Numeric(right, of: rightType)
       else { return nil }
       return try value(sign, a, b, as: type)
     } catch {
-      complaint = error.reason
+      reason = error.reason
     }
     throw .operationFailed(
-      "the operation '\(leftType.name) \(sign.rawValue) \(rightType.name)' failed: \(complaint)")
+      "the operation '\(leftType.name) \(sign.rawValue) \(rightType.name)' failed: \(reason)")
   }
 
   /// Implements unary minus.
@@ -62,7 +62,9 @@ enum Arithmetic {
     case .float: return BigEndian.bytes(floatingPoint(sign, a.float, b.float))
     case .double: return BigEndian.bytes(floatingPoint(sign, a.double, b.double))
     case .decimal:
-      if let reason = a.decimalComplaint ?? b.decimalComplaint { throw Failure(reason: reason) }
+      if let reason = a.decimalConversionError ?? b.decimalConversionError {
+        throw Failure(reason: reason)
+      }
       guard let x = a.decimal, let y = b.decimal else { throw Failure.tooLarge }
       return try decimal(sign, x, y).bytes
     case .varint:
@@ -143,7 +145,7 @@ enum Arithmetic {
   }
 
   /// Adds a duration to a timestamp or date, or subtracts it, using the UTC calendar.
-  private static func moved(
+  private static func shifted(
     _ value: [UInt8], _ type: CQLType, by duration: [UInt8], isBackwards: Bool
   ) throws(Failure) -> [UInt8]? {
     guard let duration = DurationValue(bytes: duration) else { return nil }
@@ -153,7 +155,7 @@ enum Arithmetic {
         throw Failure(reason: "The duration must have a day precision. Was: \(duration)")
       }
       guard let raw: UInt32 = BigEndian.integer(value) else { return nil }
-      let days = day(Int64(raw) - 1 << 31, movedBy: duration, sign)
+      let days = day(Int64(raw) - 1 << 31, shiftedBy: duration, sign)
       guard let result = UInt32(exactly: days + 1 << 31) else {
         throw Failure(reason: "The result is out of range")
       }
@@ -164,12 +166,12 @@ enum Arithmetic {
     }
     guard let milliseconds: Int64 = BigEndian.integer(value) else { return nil }
     let (start, rest) = Calendar.floorDivide(milliseconds, Calendar.millisecondsPerDay)
-    let moved = day(start, movedBy: duration, sign) &* Calendar.millisecondsPerDay
+    let moved = day(start, shiftedBy: duration, sign) &* Calendar.millisecondsPerDay
     return BigEndian.bytes(moved &+ rest &+ sign * (duration.nanoseconds / 1_000_000))
   }
 
   private static func day(
-    _ day: Int64, movedBy duration: DurationValue, _ sign: Int64
+    _ day: Int64, shiftedBy duration: DurationValue, _ sign: Int64
   ) -> Int64 {
     let date = CivilDate(daysSince1970: Int(day)).adding(months: Int(duration.months) * Int(sign))
     return Int64(date.daysSince1970) + Int64(duration.days) * sign

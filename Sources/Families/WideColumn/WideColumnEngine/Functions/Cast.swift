@@ -32,9 +32,9 @@ enum Cast {
       return Instant.milliseconds(of: value, source).flatMap(Instant.date(ofMilliseconds:))
     default:
       guard let number = Numeric(value, of: source) else { return nil }
-      if target == .decimal, let complaint = number.decimalComplaint {
+      if target == .decimal, let reason = number.decimalConversionError {
         throw .functionFailed(
-          "execution of 'system.castasdecimal[\(source.name)]' failed: \(complaint)")
+          "execution of 'system.castasdecimal[\(source.name)]' failed: \(reason)")
       }
       return number.bytes(as: target)
     }

@@ -79,8 +79,8 @@ extension Term {
     let expression = try compiler.compile(Selector(term: self), for: receiver)
     // During PREPARE the bind values are unknown, so return a sample value without calling any
     // function.
-    if case .noted = context.markers { return receiver.type.sample }
-    return try expression.node.value(in: ComputedRow(context: context))
+    if case .preparing = context.markers { return receiver.type.sample }
+    return try expression.node.value(in: EvaluationRow(context: context))
   }
 
   /// The term's text for error messages.

@@ -2,7 +2,7 @@ import EngineAPI
 
 extension Expression {
   /// Evaluates the expression. Returns nil for null.
-  func value(in row: ComputedRow) throws(EngineError) -> [UInt8]? {
+  func value(in row: EvaluationRow) throws(EngineError) -> [UInt8]? {
     switch self {
     case .value(let value): return value
     case .marker(let index, let name, let receiver):
@@ -46,7 +46,7 @@ extension Expression {
     }
   }
 
-  static func values(_ expressions: [Expression], in row: ComputedRow) throws(EngineError)
+  static func values(_ expressions: [Expression], in row: EvaluationRow) throws(EngineError)
     -> [[UInt8]?]
   {
     var sizeBytes = 0
@@ -58,7 +58,7 @@ extension Expression {
     }
   }
 
-  private static func token(_ parts: [Expression], in row: ComputedRow) throws(EngineError)
+  private static func token(_ parts: [Expression], in row: EvaluationRow) throws(EngineError)
     -> [UInt8]?
   {
     let values = try values(parts, in: row).compactMap(\.self)
@@ -118,7 +118,7 @@ extension Expression {
   }
 
   private static func collection(
-    _ type: CQLType, _ parts: [Expression], in row: ComputedRow
+    _ type: CQLType, _ parts: [Expression], in row: EvaluationRow
   ) throws(EngineError) -> [UInt8]? {
     let values = try values(parts, in: row)
     if case .vector(let element, _) = type { return try element.vector(of: values) }

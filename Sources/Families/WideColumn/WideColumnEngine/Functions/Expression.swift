@@ -33,7 +33,7 @@ indirect enum Expression: Sendable {
 }
 
 /// The inputs for evaluating an expression: a fetched row, aggregate results and parameters.
-struct ComputedRow {
+struct EvaluationRow {
   var input: SelectionPlan.Input?
   var aggregates: [[UInt8]?] = []
   var context: EvaluationContext

@@ -19,10 +19,10 @@ extension ExpressionCompiler {
   mutating func operandTypes(
     _ sign: ArithmeticOperator, _ left: Selector, _ right: Selector, receiver: CQLType?
   ) throws(EngineError) -> (left: CQLType, right: CQLType) {
-    let ownLeft = try exactType(of: left)
-    let ownRight = try exactType(of: right)
-    let a = ownLeft ?? preferredType(of: left)
-    let b = ownRight ?? preferredType(of: right)
+    let exactLeft = try exactType(of: left)
+    let exactRight = try exactType(of: right)
+    let a = exactLeft ?? preferredType(of: left)
+    let b = exactRight ?? preferredType(of: right)
     if let a, let b, let result = Arithmetic.resultType(sign, a, b),
       receiver == nil || receiver?.assignability(of: result) != Assignability.none
     {
@@ -33,17 +33,17 @@ extension ExpressionCompiler {
       throw unsupported(sign, left, right)
     }
     // Constants and bind markers fall back to the receiver's type.
-    let x = fallback(left, own: ownLeft, preferred: a, receiver)
-    let y = b == .duration ? .duration : fallback(right, own: ownRight, preferred: b, receiver)
+    let x = fallback(left, exact: exactLeft, preferred: a, receiver)
+    let y = b == .duration ? .duration : fallback(right, exact: exactRight, preferred: b, receiver)
     guard let x, let y else { throw ambiguous(sign, left, right) }
     guard Arithmetic.resultType(sign, x, y) != nil else { throw unsupported(sign, left, right) }
     return (x, y)
   }
 
   private mutating func fallback(
-    _ operand: Selector, own: CQLType?, preferred: CQLType?, _ receiver: CQLType
+    _ operand: Selector, exact: CQLType?, preferred: CQLType?, _ receiver: CQLType
   ) -> CQLType? {
-    own ?? (assignability(of: operand, to: receiver) == .none ? preferred : receiver)
+    exact ?? (assignability(of: operand, to: receiver) == .none ? preferred : receiver)
   }
 
   /// The type of a constant when no type is expected; nil for any other selector.

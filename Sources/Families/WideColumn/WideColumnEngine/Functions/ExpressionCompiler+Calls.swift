@@ -103,9 +103,10 @@ extension ExpressionCompiler {
     guard arguments.count == 1 else {
       throw .invalidRequest("fromJson() accepts one argument only", at: span)
     }
-    let place = Receiver(name: "arg0(system.fromjson)", type: .text)
+    let argumentReceiver = Receiver(name: "arg0(system.fromjson)", type: .text)
     return Expression.Typed(
-      node: .fromJSON(try compile(arguments[0], for: place).node, receiver), type: receiver.type)
+      node: .fromJSON(try compile(arguments[0], for: argumentReceiver).node, receiver),
+      type: receiver.type)
   }
 
   /// Resolves a call to one of the function's overloads.

@@ -10,20 +10,22 @@ extension ExpressionCompiler {
     return column
   }
 
-  private func place(of column: SelectionScope.Column) -> Int { places[column.name] ?? 0 }
+  private func fetchedIndex(of column: SelectionScope.Column) -> Int {
+    columnIndexes[column.name] ?? 0
+  }
 
   /// Compiles a selector that reads a column or a part of one.
   mutating func compile(part selector: Selector) throws(EngineError) -> Expression.Typed {
     switch selector.kind {
     case .column(let name):
       let column = try column(name)
-      return Expression.Typed(node: .column(place(of: column)), type: column.type)
+      return Expression.Typed(node: .column(fetchedIndex(of: column)), type: column.type)
     case .writeTime(let name):
-      let column = try attributed(name, "writeTime")
-      return Expression.Typed(node: .writeTime(place(of: column)), type: .bigint)
+      let column = try singleCellColumn(name, "writeTime")
+      return Expression.Typed(node: .writeTime(fetchedIndex(of: column)), type: .bigint)
     case .timeToLive(let name):
-      let column = try attributed(name, "ttl")
-      return Expression.Typed(node: .timeToLive(place(of: column)), type: .int)
+      let column = try singleCellColumn(name, "ttl")
+      return Expression.Typed(node: .timeToLive(fetchedIndex(of: column)), type: .int)
     case .countRows:
       return Expression.Typed(
         node: try aggregate(.countRows, over: nil, at: selector.span), type: .bigint)
@@ -38,7 +40,7 @@ extension ExpressionCompiler {
   }
 
   /// Resolves the argument of `writetime` or `ttl`, which must be a single-cell, non-key column.
-  private func attributed(
+  private func singleCellColumn(
     _ name: Identifier, _ function: String
   ) throws(EngineError) -> SelectionScope.Column {
     let column = try column(name)
@@ -121,7 +123,7 @@ extension ExpressionCompiler {
         "Invalid element selection: \(name) is of type \(inner.type.name) is not a collection",
         at: operand.span)
     }
-    let keyNode = try compile(Selector(term: key), for: keyPlace(name, inner.type)).node
+    let keyNode = try compile(Selector(term: key), for: keyReceiver(name, inner.type)).node
     if case .value(nil) = keyNode {
       throw .invalidRequest("Invalid null value for element selection on \(name)", at: key.span)
     }
@@ -129,7 +131,7 @@ extension ExpressionCompiler {
   }
 
   /// The receiver for a map key or a set element.
-  private func keyPlace(_ name: String, _ type: CQLType) -> Receiver {
+  private func keyReceiver(_ name: String, _ type: CQLType) -> Receiver {
     switch type {
     case .map(let key, _, _): Receiver(name: "key(\(name))", type: key)
     case .set(let element, _): Receiver(name: "value(\(name))", type: element)
@@ -153,12 +155,12 @@ extension ExpressionCompiler {
         "Invalid slice selection: \(name) of type \(inner.type.name) is not a collection",
         at: operand.span)
     }
-    let place = keyPlace(name, inner.type)
+    let receiver = keyReceiver(name, inner.type)
     var bounds: [Expression?] = []
     for bound in [from, to] {
       bounds.append(
         try bound.map { (term) throws(EngineError) in
-          try compile(Selector(term: term), for: place).node
+          try compile(Selector(term: term), for: receiver).node
         })
     }
     for case .value(nil)? in bounds {

@@ -15,7 +15,7 @@ struct ExpressionCompiler {
   /// The table being selected from; nil for terms, which cannot refer to columns.
   let scope: SelectionScope?
   /// The index of each fetched column in a row, by column name.
-  var places: [String: Int] = [:]
+  var columnIndexes: [String: Int] = [:]
   var aggregates: [AggregateCall] = []
   var isInAggregate = false
   /// The source ranges of no-op casts, which are omitted from result column names.
@@ -74,7 +74,7 @@ struct ExpressionCompiler {
     guard let receiver else { throw cannotInfer(selector) }
     switch term.kind {
     case .marker(let index, let name):
-      if case .noted(let notes) = context.markers { notes.note(index, name, receiver) }
+      if case .preparing(let notes) = context.markers { notes.record(index, name, receiver) }
       return Expression.Typed(
         node: .marker(index: index, name: name, receiver), type: receiver.type)
     case .constant(let constant):
@@ -130,8 +130,8 @@ struct ExpressionCompiler {
         "Cannot assign value \(selector.text) to \(receiver.name) of type \(receiver.type.name)",
         at: selector.span)
     }
-    let place = Receiver(name: receiver?.name ?? operand.text, type: type)
-    return Expression.Typed(node: try compile(operand, for: place).node, type: type)
+    let operandReceiver = Receiver(name: receiver?.name ?? operand.text, type: type)
+    return Expression.Typed(node: try compile(operand, for: operandReceiver).node, type: type)
   }
 
   func resolved(_ name: TypeName) throws(EngineError) -> CQLType {
@@ -142,8 +142,8 @@ struct ExpressionCompiler {
   private mutating func compile(
     negationOf operand: Selector, for receiver: Receiver?
   ) throws(EngineError) -> Expression.Typed {
-    let place = try exactType(of: operand) == nil ? receiver : nil
-    let inner = try compile(operand, for: place)
+    let operandReceiver = try exactType(of: operand) == nil ? receiver : nil
+    let inner = try compile(operand, for: operandReceiver)
     guard inner.type.isNumeric else {
       throw .invalidRequest(
         "Invalid call to function _negate, none of its type signatures match", at: operand.span)

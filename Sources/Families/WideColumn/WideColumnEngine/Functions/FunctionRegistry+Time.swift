@@ -2,25 +2,25 @@ import DateTime
 import EngineAPI
 
 extension FunctionRegistry {
-  static let times: [Function] = makers + bounds + conversions
+  static let times: [Function] = generators + bounds + conversions
 
   /// Functions without arguments that return the statement's time or a new UUID.
-  private static let makers: [Function] = [
-    maker("now", .timeuuid) { $0.sources.timeUUID(atMilliseconds: $0.nowMilliseconds) },
-    maker("current_timeuuid", .timeuuid) {
+  private static let generators: [Function] = [
+    generator("now", .timeuuid) { $0.sources.timeUUID(atMilliseconds: $0.nowMilliseconds) },
+    generator("current_timeuuid", .timeuuid) {
       $0.sources.timeUUID(atMilliseconds: $0.nowMilliseconds)
     },
-    maker("current_timestamp", .timestamp) { BigEndian.bytes($0.nowMilliseconds) },
-    maker("current_date", .date) { Instant.date(ofMilliseconds: $0.nowMilliseconds) },
-    maker("current_time", .time) {
+    generator("current_timestamp", .timestamp) { BigEndian.bytes($0.nowMilliseconds) },
+    generator("current_date", .date) { Instant.date(ofMilliseconds: $0.nowMilliseconds) },
+    generator("current_time", .time) {
       let perDay = Calendar.millisecondsPerDay
       let rest = $0.nowMilliseconds % perDay
       return BigEndian.bytes((rest < 0 ? rest + perDay : rest) * 1_000_000)
     },
-    maker("uuid", .uuid) { $0.sources.uuid() },
+    generator("uuid", .uuid) { $0.sources.uuid() },
   ]
 
-  private static func maker(
+  private static func generator(
     _ name: String, _ type: CQLType,
     _ make: @escaping @Sendable (EvaluationContext) -> [UInt8]?
   ) -> Function {

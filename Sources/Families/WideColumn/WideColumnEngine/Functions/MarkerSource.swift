@@ -7,7 +7,7 @@ enum MarkerSource {
   /// Values from a driver, in the native protocol's binary format.
   case bound(BoundValues)
   /// No values yet: the statement is being prepared, and each marker's receiver is recorded.
-  case noted(MarkerNotes)
+  case preparing(MarkerCollector)
 
   static var none: MarkerSource { .parameters(.none) }
 
@@ -16,7 +16,7 @@ enum MarkerSource {
     switch self {
     case .parameters(.none): true
     case .bound(let bound): bound.values.isEmpty
-    case .parameters, .noted: false
+    case .parameters, .preparing: false
     }
   }
 
@@ -29,7 +29,7 @@ enum MarkerSource {
     case .parameters(let parameters):
       return try parameters.value(at: index, name: name, for: receiver)
     case .bound(let bound): return try bound.value(at: index, name: name, for: receiver)
-    case .noted: return receiver.type.sample
+    case .preparing: return receiver.type.sample
     }
   }
 }
@@ -97,7 +97,7 @@ extension CQLType {
   /// Sorts and deduplicates the sets and maps in a value, since drivers may send them in any order.
   /// - Parameter bytes: a serialized value of this type.
   func ordered(_ bytes: [UInt8]) -> [UInt8] {
-    guard hasOrder else { return bytes }
+    guard containsSetOrMap else { return bytes }
     switch self {
     case .list(let element, _), .vector(let element, _):
       return value(ofElements: (elements(of: bytes) ?? []).map { element.ordered($0) })
@@ -119,11 +119,11 @@ extension CQLType {
   }
 
   /// Whether the type is or contains a set or a map.
-  private var hasOrder: Bool {
+  private var containsSetOrMap: Bool {
     switch self {
     case .set, .map: true
-    case .list(let element, _), .vector(let element, _): element.hasOrder
-    case .tuple, .user: fieldTypes.contains(where: \.hasOrder)
+    case .list(let element, _), .vector(let element, _): element.containsSetOrMap
+    case .tuple, .user: fieldTypes.contains(where: \.containsSetOrMap)
     default: false
     }
   }

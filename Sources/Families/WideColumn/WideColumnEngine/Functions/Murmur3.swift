@@ -56,7 +56,7 @@ enum Murmur3 {
     h2 ^= UInt64(bytes.count)
     h1 &+= h2
     h2 &+= h1
-    return finished(h1) &+ finished(h2)
+    return finalMix(h1) &+ finalMix(h2)
   }
 
   private static func littleEndian(_ bytes: [UInt8], at offset: Int) -> UInt64 {
@@ -71,7 +71,7 @@ enum Murmur3 {
     value << count | value >> (64 - count)
   }
 
-  private static func finished(_ value: UInt64) -> UInt64 {
+  private static func finalMix(_ value: UInt64) -> UInt64 {
     var k = value
     k ^= k >> 33
     k &*= 0xFF51_AFD7_ED55_8CCD

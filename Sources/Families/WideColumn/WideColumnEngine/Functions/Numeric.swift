@@ -43,9 +43,9 @@ enum Numeric: Equatable, Sendable {
   ///   cannot represent it.
   func bytes(as type: CQLType) -> [UInt8]? {
     switch type {
-    case .tinyint: BigEndian.bytes(Int8(truncatingIfNeeded: narrow))
-    case .smallint: BigEndian.bytes(Int16(truncatingIfNeeded: narrow))
-    case .int: BigEndian.bytes(Int32(truncatingIfNeeded: narrow))
+    case .tinyint: BigEndian.bytes(Int8(truncatingIfNeeded: intValue))
+    case .smallint: BigEndian.bytes(Int16(truncatingIfNeeded: intValue))
+    case .int: BigEndian.bytes(Int32(truncatingIfNeeded: intValue))
     case .bigint, .counter: BigEndian.bytes(long)
     case .varint: integer?.twosComplement
     case .float: BigEndian.bytes(float)
@@ -67,7 +67,7 @@ enum Numeric: Equatable, Sendable {
   }
 
   /// Equivalent to Java's `intValue()`, which is then truncated for `tinyint` and `smallint`.
-  private var narrow: Int64 {
+  private var intValue: Int64 {
     switch self {
     case .float(let value): Int64(Self.clamped(Double(value), Int32.self))
     case .double(let value): Int64(Self.clamped(value, Int32.self))
@@ -122,7 +122,7 @@ enum Numeric: Equatable, Sendable {
   }
 
   /// The reason why ``decimal`` is nil; nil if the conversion succeeds.
-  var decimalComplaint: String? {
+  var decimalConversionError: String? {
     let value = double
     if value.isFinite { return nil }
     if case .decimal = self { return nil }

@@ -63,7 +63,7 @@ struct SelectionPlan: Sendable {
     needsTimestamps = uses.hasWriteTime
     needsTimesToLive = uses.hasTimeToLive
     var compiler = ExpressionCompiler(context: context, scope: scope)
-    for (index, name) in fetchedColumns.enumerated() { compiler.places[name] = index }
+    for (index, name) in fetchedColumns.enumerated() { compiler.columnIndexes[name] = index }
     var nodes: [Expression] = []
     var columns: [Output] = []
     for item in items {
@@ -100,13 +100,13 @@ struct SelectionPlan: Sendable {
   func row(
     from input: Input, context: EvaluationContext
   ) throws(EngineError) -> [[UInt8]?] {
-    try row(in: ComputedRow(input: input, context: context))
+    try row(in: EvaluationRow(input: input, context: context))
   }
 
   /// Creates an empty aggregation group.
   func makeGroup() -> SelectionGroup { SelectionGroup(plan: self) }
 
-  fileprivate func row(in row: ComputedRow) throws(EngineError) -> [[UInt8]?] {
+  fileprivate func row(in row: EvaluationRow) throws(EngineError) -> [[UInt8]?] {
     let values = try Expression.values(nodes, in: row)
     guard isJSON else { return values }
     let members = zip(columns, values).map { column, value in
@@ -132,7 +132,7 @@ struct SelectionGroup {
     _ input: SelectionPlan.Input, context: EvaluationContext
   ) throws(EngineError) {
     if first == nil { first = input }
-    let row = ComputedRow(input: input, context: context)
+    let row = EvaluationRow(input: input, context: context)
     for (index, call) in plan.aggregates.enumerated() {
       try accumulators[index].add(try call.argument?.value(in: row))
     }
@@ -141,7 +141,7 @@ struct SelectionGroup {
   /// The result row. Non-aggregated columns take their values from the group's first row.
   func row(context: EvaluationContext) throws(EngineError) -> [[UInt8]?] {
     try plan.row(
-      in: ComputedRow(input: first, aggregates: accumulators.map(\.result), context: context))
+      in: EvaluationRow(input: first, aggregates: accumulators.map(\.result), context: context))
   }
 }
 

@@ -25,8 +25,8 @@ enum IndexKey {
 
   /// The key of an entry for a row, or for a partition if the column is static.
   /// - Parameter rowKey: the stored key of the row or partition, without a column.
-  static func entry(_ prefix: [UInt8], place: ArraySlice<UInt8>) -> [UInt8] {
-    prefix + place.dropFirst()
+  static func entry(_ prefix: [UInt8], rowKey: ArraySlice<UInt8>) -> [UInt8] {
+    prefix + rowKey.dropFirst()
   }
 
   /// The token of the partition that an entry points to.
@@ -36,7 +36,7 @@ enum IndexKey {
   }
 
   /// The inverse of ``entry(_:rowKey:)``.
-  static func place(ofEntry key: [UInt8], in index: IndexSchema) -> [UInt8]? {
+  static func rowKey(ofEntry key: [UInt8], in index: IndexSchema) -> [UInt8]? {
     termEnd(ofEntry: key, in: index).map { [StorageKey.dataSection] + key[$0...] }
   }
 

@@ -45,8 +45,8 @@ final class IndexReader {
       guard engine.coordinator == nil, let range = Self.range(index, column.type, start, end)
       else { return nil }
       cursor = try engine.store.cursor(table.id, range)
-      guard let places = try Self.places(under: cursor, index, table) else { return nil }
-      entries = .sorted(places[...])
+      guard let rowKeys = try Self.sortedRowKeys(under: cursor, index, table) else { return nil }
+      entries = .sorted(rowKeys[...])
     } else {
       let term = Self.term(of: restriction, at: slot, index)
       guard let prefix = IndexKey.prefix(index, on: column.type, term: term) else { return nil }
@@ -88,53 +88,54 @@ final class IndexReader {
   }
 
   /// A row whose value has changed may have several entries, but is listed once.
-  private static func places(
+  private static func sortedRowKeys(
     under cursor: CellCursor, _ index: IndexSchema, _ table: TableSchema
   ) throws(EngineError) -> [[UInt8]]? {
-    var (places, count) = (Set<[UInt8]>(), 0)
+    var (rowKeys, count) = (Set<[UInt8]>(), 0)
     try cursor.seek(to: [])
     while cursor.isValid {
       count += 1
       guard count <= sortedCountMax else { return nil }
-      guard let place = IndexKey.place(ofEntry: cursor.key, in: index) else {
+      guard let rowKey = IndexKey.rowKey(ofEntry: cursor.key, in: index) else {
         throw .damagedKey(of: table)
       }
-      places.insert(place)
+      rowKeys.insert(rowKey)
       try cursor.next()
     }
-    return places.sorted { $0.lexicographicallyPrecedes($1) }
+    return rowKeys.sorted { $0.lexicographicallyPrecedes($1) }
   }
 
   /// Resumes at the entry where the previous page ended.
   func start(at resumption: Resumption) {
-    let place = pointsToPartitions ? resumption.partition : resumption.state.place
+    let rowKey = pointsToPartitions ? resumption.partition : resumption.state.lastKey
     switch entries {
     case .term(let prefix, _):
-      entries = .term(prefix: prefix, start: IndexKey.entry(prefix, place: place[...]))
-    case .sorted(let places): entries = .sorted(places.drop { $0.lexicographicallyPrecedes(place) })
+      entries = .term(prefix: prefix, start: IndexKey.entry(prefix, rowKey: rowKey[...]))
+    case .sorted(let rowKeys):
+      entries = .sorted(rowKeys.drop { $0.lexicographicallyPrecedes(rowKey) })
     }
   }
 
   /// Returns the next entry. It may be stale, so the caller must recheck the row.
   func next() throws(EngineError) -> Hit? {
-    guard let place = try nextPlace() else { return nil }
+    guard let rowKey = try nextRowKey() else { return nil }
     var offset = 1
     guard
-      let partition = PartitionKey(stored: place, columnCount: table.partitionCount, at: &offset)
+      let partition = PartitionKey(stored: rowKey, columnCount: table.partitionCount, at: &offset)
     else { throw .damagedKey(of: table) }
-    let rows = offset == place.count ? StorageKey.rows(in: place) : place
+    let rows = offset == rowKey.count ? StorageKey.rows(in: rowKey) : rowKey
     return Hit(partition: partition, rows: KeyRange(prefix: rows))
   }
 
-  private func nextPlace() throws(EngineError) -> [UInt8]? {
+  private func nextRowKey() throws(EngineError) -> [UInt8]? {
     switch entries {
     case .term(let prefix, let start):
       if let start { try cursor.seek(to: start) } else { try cursor.next() }
       entries = .term(prefix: prefix, start: nil)
       return cursor.isValid ? [StorageKey.dataSection] + cursor.key[prefix.count...] : nil
-    case .sorted(let places):
-      entries = .sorted(places.dropFirst())
-      return places.first
+    case .sorted(let rowKeys):
+      entries = .sorted(rowKeys.dropFirst())
+      return rowKeys.first
     }
   }
 }

@@ -66,13 +66,13 @@ struct ExperimentStatements {
 extension WideColumnEngine {
   /// The view target for a table: its view arguments, and statements that read and write it.
   /// - Parameter arguments: the view's arguments; nil for just the table name.
-  func place(
+  func viewTarget(
     of tree: TableTree, _ arguments: [String]? = nil, _ partition: PartitionKey? = nil
-  ) -> ViewPlace {
+  ) -> ViewTarget {
     let table = tablesByID[tree.table.id] ?? tree.table
     let statements = ExperimentStatements(table: table)
     let viewKeys = views(of: table).flatMap { $0.columns.filter(\.isPrimaryKey).map(\.name) }
-    return ViewPlace(
+    return ViewTarget(
       family: "cql", arguments: arguments ?? [table.qualifiedName],
       read: partition.flatMap(statements.read), write: statements.write(viewKeys: Set(viewKeys)))
   }

@@ -15,7 +15,7 @@ struct MemtableWrite: Equatable, Sendable {
   var isDeletion = true
 
   /// The newest writes, newest first. Index entries are left out.
-  static func newest(in tree: LSMTree, _ writer: KeyWriter) -> [MemtableWrite] {
+  static func newest(in tree: LSMTree, _ writer: CellKeyFormatter) -> [MemtableWrite] {
     var (writes, lastRow) = ([MemtableWrite](), [UInt8]())
     for entry in tree.newestEntries(countMax: entryCountMax) {
       guard let (write, row) = write(of: entry, writer) else { continue }
@@ -32,7 +32,7 @@ struct MemtableWrite: Equatable, Sendable {
   }
 
   /// - Returns: the write, and the key prefix that identifies its row.
-  private static func write(of entry: MemtableEntryState, _ writer: KeyWriter)
+  private static func write(of entry: MemtableEntryState, _ writer: CellKeyFormatter)
     -> (MemtableWrite, [UInt8])?
   {
     switch entry.content {
@@ -47,20 +47,21 @@ struct MemtableWrite: Equatable, Sendable {
         cells: ["✝ \(writer.rangeText(delete, in: partition))"], timestamp: delete.timestamp)
       return (write, entry.key)
     case .value(let cell):
-      guard let place = CellPlace(entry.key, writer.table), let header = StoredCell.Header(cell)
+      guard let location = CellLocation(entry.key, writer.table),
+        let header = StoredCell.Header(cell)
       else { return nil }
       var write = MemtableWrite(row: writer.rowText(of: entry.key), timestamp: header.timestamp)
-      let name = writer.columnText(place.columnID, path: place.path)
+      let name = writer.columnText(location.columnID, path: location.path)
       if case .tombstone = header.kind {
         write.cells = ["✝ \(name)"]
       } else {
         let value = writer.valueText(key: entry.key, cell: cell)
         write.isDeletion = false
-        if place.columnID != StorageKey.markerID {
+        if location.columnID != StorageKey.markerID {
           write.cells = [value.isEmpty ? name : "\(name)=\(value)"]
         }
       }
-      return (write, Array(entry.key.prefix(place.rowEnd)))
+      return (write, Array(entry.key.prefix(location.rowEnd)))
     }
   }
 

@@ -6,14 +6,14 @@ extension WideColumnEngine {
   /// A search of the stored cells stops after this many.
   private static let cellsSearchedMax = 5_000
 
-  func diagnose(_ trace: ReadTrace) -> ReadPathSnapshot {
-    var snapshot = explain(trace)
-    guard let restrictions = trace.restrictions else { return snapshot }
+  func diagnose(_ trace: ReadTrace) -> ReadPathViewModel {
+    var viewModel = explain(trace)
+    guard let restrictions = trace.restrictions else { return viewModel }
     if trace.resultCount == 0, coordinator == nil, let tree = store.trees[trace.tableID] {
-      snapshot.findings = emptiness(of: trace, restrictions, tree)
+      viewModel.findings = explainEmptyResult(of: trace, restrictions, tree)
     }
-    snapshot.findings += Self.unusedIndexes(restrictions, chosen: trace.index)
-    return snapshot
+    viewModel.findings += Self.unusedIndexes(restrictions, chosen: trace.index)
+    return viewModel
   }
 
   private static func unusedIndexes(_ restrictions: Restrictions, chosen: String?) -> [String] {
@@ -39,7 +39,9 @@ extension WideColumnEngine {
     }
   }
 
-  private func emptiness(of trace: ReadTrace, _ restrictions: Restrictions, _ tree: TableTree)
+  private func explainEmptyResult(
+    of trace: ReadTrace, _ restrictions: Restrictions, _ tree: TableTree
+  )
     -> [String]
   {
     var findings: [String] = []
@@ -69,7 +71,7 @@ extension WideColumnEngine {
     } else if trace.counters.tombstonesSteppedOver + trace.counters.coveredSteppedOver > 0 {
       findings.append("the read skipped deleted or expired data")
     }
-    if !wanted.isEmpty, let other = otherCase(of: wanted, table, tree) { findings.append(other) }
+    if !wanted.isEmpty, let other = caseMismatch(of: wanted, table, tree) { findings.append(other) }
     return findings.isEmpty ? ["no stored row matches the query"] : findings
   }
 
@@ -85,21 +87,21 @@ extension WideColumnEngine {
     }
   }
 
-  private func otherCase(
+  private func caseMismatch(
     of wanted: [(slot: Int, literal: String)], _ table: TableSchema, _ tree: TableTree
   ) -> String? {
     var finding: String?
     visitCells(in: KeyRange(prefix: KeyRange.rowsPrefix), of: tree) { key, cell, header in
-      guard finding == nil, let place = CellPlace(key, table) else { return }
+      guard finding == nil, let location = CellLocation(key, table) else { return }
       if case .tombstone = header.kind { return }
-      let keyValues = place.partition.values + place.clustering
+      let keyValues = location.partition.values + location.clustering
       for (slot, literal) in wanted {
         let column = table.columns[slot]
-        let isCell = table.slot(ofID: place.columnID) == slot
+        let isCell = table.slot(ofID: location.columnID) == slot
         guard slot < keyValues.count || isCell else { continue }
         let stored =
           isCell
-          ? PartitionSnapshot.text(place, cell, table)
+          ? PartitionViewModel.text(location, cell, table)
           : column.type.literal(keyValues[slot])
         guard stored != literal, stored.lowercased() == literal.lowercased() else { continue }
         finding = "\(column.name) has the value \(stored), and text comparison is case-sensitive"

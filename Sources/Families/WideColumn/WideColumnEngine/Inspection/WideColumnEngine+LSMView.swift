@@ -2,7 +2,7 @@ import EngineAPI
 import Storage
 
 /// `\view cql.lsm` before the first table exists.
-struct NoTableSnapshot: Snapshot {
+struct NoTableViewModel: ViewModel {
   static let advice = "No tables yet. Create a keyspace and a table."
 
   func figure() -> Figure {
@@ -14,26 +14,28 @@ struct NoTableSnapshot: Snapshot {
 extension WideColumnEngine {
   private static let readSourceCountMax = 8
 
-  func lsmSnapshot(_ tree: TableTree) -> LSMTreeSnapshot {
-    let writer = keyWriter(tree)
-    var snapshot = tree.tree.snapshot(
-      subject: "cql:\(tree.table.qualifiedName)", place: place(of: tree),
+  func lsmViewModel(_ tree: TableTree) -> LSMTreeViewModel {
+    let writer = keyFormatter(tree)
+    var viewModel = tree.tree.viewModel(
+      subject: "cql:\(tree.table.qualifiedName)", target: viewTarget(of: tree),
       memtableSizeBytesMax: CellStore.memtableSizeBytesMax, keyText: writer.keyText)
-    for bound in snapshot.keyTexts.keys { snapshot.boundLabels[bound] = writer.rowText(of: bound) }
+    for bound in viewModel.keyTexts.keys {
+      viewModel.boundLabels[bound] = writer.rowText(of: bound)
+    }
     // After a flush or a compaction, the last read's trace no longer matches the SSTables shown.
     if let lastRead, lastRead.tableID == tree.table.id, lastRead.mergeCount == tree.mergeCount {
-      snapshot.readSources = readSources(of: lastRead, in: tree)
+      viewModel.readSources = readSources(of: lastRead, in: tree)
     }
-    return snapshot
+    return viewModel
   }
 
   /// SSTables whose key range excludes the partition are left out.
-  private func readSources(of trace: ReadTrace, in tree: TableTree) -> [LSMTreeSnapshot.ReadSource]
+  private func readSources(of trace: ReadTrace, in tree: TableTree) -> [LSMTreeViewModel.ReadSource]
   {
     let partition = trace.partitionCount == 1 ? trace.lastPartition : nil
-    let filters = partition.map { bloomSnapshot(tree, $0).filters } ?? []
+    let filters = partition.map { bloomViewModel(tree, $0).filters } ?? []
     let candidates = Set(filters.filter(\.isInRange).map(\.table))
-    var sources = [LSMTreeSnapshot.ReadSource("memtable", isRead: true)]
+    var sources = [LSMTreeViewModel.ReadSource("memtable", isRead: true)]
     for number in tree.tree.tableNumbers.joined() {
       if trace.tableNumbers.contains(number) {
         sources.append(.init("#\(number) read", isRead: true))

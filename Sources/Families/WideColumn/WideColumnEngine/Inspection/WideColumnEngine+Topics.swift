@@ -18,27 +18,27 @@ extension WideColumnEngine {
     ]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     switch topic {
     case "cql.lsm":
-      if arguments.isEmpty, store.trees.isEmpty { return NoTableSnapshot() }
-      return lsmSnapshot(try tree(arguments, at: 0))
+      if arguments.isEmpty, store.trees.isEmpty { return NoTableViewModel() }
+      return lsmViewModel(try tree(arguments, at: 0))
     case "cql.flush", "cql.compaction":
       let tree = try tree(arguments, at: 0)
-      let writer = keyWriter(tree)
-      return tree.tree.mergeSnapshot(
+      let writer = keyFormatter(tree)
+      return tree.tree.mergeViewModel(
         topic == "cql.flush" ? .flush : .compaction, subject: "cql:\(tree.table.qualifiedName)",
-        place: place(of: tree), keyText: writer.keyText, boundText: writer.rowText,
+        target: viewTarget(of: tree), keyText: writer.keyText, boundText: writer.rowText,
         valueText: writer.valueText)
-    case "cql.memtable": return memtableSnapshot()
+    case "cql.memtable": return memtableViewModel()
     case "cql.sstable": return try tableSnapshot(arguments)
     case "cql.bloom":
       let (tree, key) = try partition(arguments, topic)
-      return bloomSnapshot(tree, key.prefix, place: place(of: tree, nil, key))
+      return bloomViewModel(tree, key.prefix, target: viewTarget(of: tree, nil, key))
     case "cql.wal": return try logSnapshot()
     case "cql.partition":
       let (tree, key) = try partition(arguments, topic)
-      return try partitionSnapshot(tree, key, text: arguments[0])
+      return try partitionViewModel(tree, key, text: arguments[0])
     case "cql.readpath":
       guard let trace = lastRead else {
         throw EngineError("view", .reference, "nothing has been read yet")
@@ -66,17 +66,17 @@ extension WideColumnEngine {
   }
 
   /// A key formatter that uses the table's current schema.
-  func keyWriter(_ tree: TableTree) -> KeyWriter {
-    KeyWriter(table: tablesByID[tree.table.id] ?? tree.table)
+  func keyFormatter(_ tree: TableTree) -> CellKeyFormatter {
+    CellKeyFormatter(table: tablesByID[tree.table.id] ?? tree.table)
   }
 
   /// The Bloom filter results for a partition.
-  func bloomSnapshot(
-    _ tree: TableTree, _ partition: [UInt8], place: ViewPlace? = nil
-  ) -> BloomSnapshot {
-    tree.tree.bloomSnapshot(
-      partition, to: StorageKey.successor(of: partition), place: place,
-      keyText: keyWriter(tree).keyText)
+  func bloomViewModel(
+    _ tree: TableTree, _ partition: [UInt8], target: ViewTarget? = nil
+  ) -> BloomViewModel {
+    tree.tree.bloomViewModel(
+      partition, to: StorageKey.successor(of: partition), target: target,
+      keyText: keyFormatter(tree).keyText)
   }
 
   /// The tree of the table that was read or written last.
@@ -115,7 +115,7 @@ extension WideColumnEngine {
 
   /// Parses `FILE [BLOCK]`. FILE is a file name, or the number of an SSTable of the most recently
   /// used table.
-  private func tableSnapshot(_ arguments: [String]) throws(EngineError) -> any Snapshot {
+  private func tableSnapshot(_ arguments: [String]) throws(EngineError) -> any ViewModel {
     guard let name = arguments.first else {
       throw EngineError(
         "usage", .usage, "cql.sstable needs a file", hint: "\\view cql.lsm shows their numbers")
@@ -128,15 +128,15 @@ extension WideColumnEngine {
     }
     let digits = name.split(separator: "-").last?.split(separator: ".").first ?? ""
     let block = arguments.count > 1 ? Int(arguments[1]) : nil
-    let snapshot = try storing { () throws(StorageError) in
+    let viewModel = try withStorageErrors { () throws(StorageError) in
       try UInt64(digits.drop { $0 == "#" }).flatMap { (number) throws(StorageError) in
-        try tree.tree.tableSnapshot(
+        try tree.tree.tableViewModel(
           number, block: block,
-          place: place(of: tree, ["\(TableTree.name(tree.table.id))-\(number)"]),
-          keyText: keyWriter(tree).keyText)
+          target: viewTarget(of: tree, ["\(TableTree.name(tree.table.id))-\(number)"]),
+          keyText: keyFormatter(tree).keyText)
       }
     }
-    guard let snapshot else {
+    guard let viewModel else {
       let numbers = tree.tree.tableNumbers.flatMap { $0 }.map(String.init)
       throw EngineError(
         "view", .reference, "there is no SSTable or block '\(name)'",
@@ -144,13 +144,13 @@ extension WideColumnEngine {
           ? "\\flush writes the memtables to SSTables"
           : "\(tree.table.qualifiedName) has \(numbers.joined(separator: ", "))")
     }
-    return snapshot
+    return viewModel
   }
 
-  private func logSnapshot() throws(EngineError) -> any Snapshot {
+  private func logSnapshot() throws(EngineError) -> any ViewModel {
     let tables = tablesByID
-    return try storing { () throws(StorageError) in
-      try store.log.log.snapshot(
+    return try withStorageErrors { () throws(StorageError) in
+      try store.log.log.viewModel(
         subject: "cql", policy: "sync=\(store.log.policy.rawValue)", countMax: 8,
         cut: store.log.recovery.cut
       ) { payload in
@@ -159,7 +159,7 @@ extension WideColumnEngine {
           let table = tables[part.table]
           let first = part.changes.first.flatMap { change -> String? in
             guard let table else { return nil }
-            let writer = KeyWriter(table: table)
+            let writer = CellKeyFormatter(table: table)
             switch change {
             case .put(let key, _): return writer.text(of: key)
             case .delete(let range, _, _): return "✝ \(writer.text(of: range.lower))"

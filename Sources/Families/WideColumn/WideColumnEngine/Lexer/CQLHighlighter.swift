@@ -40,7 +40,7 @@ enum CQLHighlighter {
     case .string: return .string
     case .integer, .float, .uuid, .hexadecimal, .duration: return .number
     case .marker: return .parameter
-    case .sign, .end: return .punctuation
+    case .symbol, .end: return .punctuation
     case .unclosed: return bytes[token.start] == UInt8(ascii: "/") ? .comment : .string
     case .unknown: return .error
     }

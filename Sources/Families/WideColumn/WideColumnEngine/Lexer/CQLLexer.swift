@@ -23,15 +23,15 @@ struct CQLLexer {
 
   /// Returns the next token, skipping whitespace and comments.
   mutating func next() -> CQLToken {
-    if let unclosed = skipBlanks() { return unclosed }
+    if let unclosed = skipWhitespaceAndComments() { return unclosed }
     let start = scanner.offset
-    let kind = scanner.isAtEnd ? .end : step()
+    let kind = scanner.isAtEnd ? .end : scanToken()
     return CQLToken(kind: kind, start: start, end: scanner.offset)
   }
 
   /// Skips whitespace and comments.
   /// - Returns: an `unclosed` token if a comment is unterminated, otherwise nil.
-  private mutating func skipBlanks() -> CQLToken? {
+  private mutating func skipWhitespaceAndComments() -> CQLToken? {
     while true {
       scanner.skip(while: ASCII.isSpace)
       let start = scanner.offset
@@ -49,7 +49,7 @@ struct CQLLexer {
   }
 
   /// Scans one token. The scanner must be at its first byte.
-  private mutating func step() -> CQLToken.Kind {
+  private mutating func scanToken() -> CQLToken.Kind {
     let byte = scanner.peek()
     if Hexadecimal.isDigit(byte), skipUUID() { return .uuid }
     if ASCII.isDigit(byte) { return number() }
@@ -67,12 +67,12 @@ struct CQLLexer {
     case UInt8(ascii: "?"):
       scanner.advance()
       return .marker
-    default: return sign()
+    default: return scanSymbol()
     }
   }
 
   /// Scans a one- or two-byte symbol, or one whole character if it is not a valid symbol.
-  private mutating func sign() -> CQLToken.Kind {
+  private mutating func scanSymbol() -> CQLToken.Kind {
     let byte = scanner.peek()
     scanner.advance()
     switch byte {
@@ -92,6 +92,6 @@ struct CQLLexer {
       scanner.skip { $0 & 0xC0 == 0x80 }
       return .unknown
     }
-    return .sign
+    return .symbol
   }
 }

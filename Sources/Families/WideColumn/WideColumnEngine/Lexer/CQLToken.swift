@@ -12,7 +12,7 @@ struct CQLToken: Equatable, Sendable {
     case marker
     /// Punctuation or an operator, such as `:`, `.`, `,`, `(`, `!=`, `<=`, `>=`, `+=`, `-=` or
     /// `..`.
-    case sign
+    case symbol
     /// The end of the input.
     case end
     /// An unterminated string, quoted identifier or comment.

@@ -10,7 +10,7 @@ extension WideColumnEngine {
       let trees = try tables(of: command).compactMap { store.trees[$0.id] }
       writeCount += 1
       cluster?.noteChange()
-      let report = try storing { () throws(StorageError) in
+      let report = try withStorageErrors { () throws(StorageError) in
         try command.verb == .flush ? flush(trees) : compact(trees)
       }
       return cluster.map { "\($0.localNode.name): \(report)" } ?? report

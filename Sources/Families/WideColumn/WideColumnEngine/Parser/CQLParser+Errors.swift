@@ -8,27 +8,27 @@ extension CQLParser {
   /// An error such as `line 1:7 mismatched input 'foo' expecting K_FROM (SELECT [foo]...)`.
   func mismatch(expecting expected: String, word: String? = nil) -> EngineError {
     let candidates = word.map { [$0] } ?? (expected == "EOF" ? Keywords.all : [])
-    return report("mismatched input '\(shown)' expecting \(expected)", among: candidates)
+    return report("mismatched input '\(currentTokenText)' expecting \(expected)", among: candidates)
   }
 
   /// An error such as `line 1:14 no viable alternative at input 'x' (... [x])`.
   /// - Parameter start: the token at which the alternatives began, if it precedes the current one.
   func noViableAlternative(among candidates: [String], start: Int? = nil) -> EngineError {
-    report("no viable alternative at input '\(shown)'", among: candidates, start: start)
+    report("no viable alternative at input '\(currentTokenText)'", among: candidates, start: start)
   }
 
   func badCharacter(_ token: CQLToken) -> EngineError {
-    let place = TextPosition(of: token.start, in: text)
+    let location = TextPosition(of: token.start, in: text)
     let first = String(decoding: text[token.range], as: UTF8.self).unicodeScalars.first
     let what =
       token.kind == .unclosed
-      ? "mismatched character '<EOF>' expecting \(closing(token))"
+      ? "mismatched character '<EOF>' expecting \(expectedTerminator(token))"
       : "no viable alternative at character '\(first.map(String.init) ?? "")'"
-    return .syntax("line \(place.line):\(place.column) \(what)", at: span(of: token))
+    return .syntax("line \(location.line):\(location.column) \(what)", at: span(of: token))
   }
 
   /// The expected terminator of an unclosed token, as Cassandra's error message prints it.
-  private func closing(_ token: CQLToken) -> String {
+  private func expectedTerminator(_ token: CQLToken) -> String {
     switch text[token.start] {
     case UInt8(ascii: "/"): "'*'"
     case UInt8(ascii: "$"): "'$'"
@@ -36,13 +36,14 @@ extension CQLParser {
     }
   }
 
-  private var shown: String { token.kind == .end ? "<EOF>" : string(of: token) }
+  private var currentTokenText: String { token.kind == .end ? "<EOF>" : string(of: token) }
 
   private func report(
     _ message: String, among candidates: [String], start: Int? = nil
   ) -> EngineError {
-    let place = TextPosition(of: token.start, in: text)
-    let text = "line \(place.line):\(place.column) \(message)\(snippet(from: start ?? position))"
+    let location = TextPosition(of: token.start, in: text)
+    let text =
+      "line \(location.line):\(location.column) \(message)\(snippet(from: start ?? position))"
     return .syntax(text, at: span(of: token), hint: hint(among: candidates))
   }
 
@@ -53,7 +54,7 @@ extension CQLParser {
       return "\(written) is a reserved word; as a name it needs double quotes."
     }
     guard !candidates.contains(written) else { return nil }
-    return NearestName.find(written, among: NearestName.harmless(candidates)).map {
+    return NearestName.find(written, among: NearestName.nonDestructive(candidates)).map {
       "Did you mean \($0)?"
     }
   }

@@ -9,10 +9,10 @@ extension CQLParser {
     if accept("JSON") {
       source = try jsonSource()
     } else {
-      guard isAt(sign: "(") else { throw noViableAlternative(among: ["JSON", "VALUES"]) }
-      let columns = try parenthesised { (parser) throws(EngineError) in try parser.identifier() }
+      guard isAt(symbol: "(") else { throw noViableAlternative(among: ["JSON", "VALUES"]) }
+      let columns = try parenthesized { (parser) throws(EngineError) in try parser.identifier() }
       try expect("VALUES")
-      let terms = try parenthesised { (parser) throws(EngineError) in try parser.term() }
+      let terms = try parenthesized { (parser) throws(EngineError) in try parser.term() }
       source = .values(columns: columns, terms: terms)
     }
     let isConditional = accept("IF")
@@ -71,7 +71,7 @@ extension CQLParser {
     let attributes = try attributes()
     try expect("SET")
     var assignments = [try assignment()]
-    while accept(sign: ",") {
+    while accept(symbol: ",") {
       let next = try assignment()
       if assignments.contains(where: { !$0.isCompatible(with: next) }) {
         throw .syntax(
@@ -88,21 +88,21 @@ extension CQLParser {
   private mutating func assignment() throws(EngineError) -> UpdateStatement.Assignment {
     let column = try identifier()
     let change: UpdateStatement.Assignment.Change
-    if accept(sign: "+=") {
+    if accept(symbol: "+=") {
       change = .add(try term())
-    } else if accept(sign: "-=") {
+    } else if accept(symbol: "-=") {
       change = .subtract(try term())
-    } else if accept(sign: "[") {
+    } else if accept(symbol: "[") {
       let key = try term()
-      try expect(sign: "]")
-      try expect(sign: "=")
+      try expect(symbol: "]")
+      try expect(symbol: "=")
       change = .setElement(key: key, try term())
-    } else if accept(sign: ".") {
+    } else if accept(symbol: ".") {
       let field = try identifier()
-      try expect(sign: "=")
+      try expect(symbol: "=")
       change = .setField(field, try term())
     } else {
-      guard accept(sign: "=") else { throw noViableAlternative(among: []) }
+      guard accept(symbol: "=") else { throw noViableAlternative(among: []) }
       change = try assignedValue(to: column)
     }
     return UpdateStatement.Assignment(column: column, change: change)
@@ -112,7 +112,7 @@ extension CQLParser {
   private mutating func assignedValue(
     to column: Identifier
   ) throws(EngineError) -> UpdateStatement.Assignment.Change {
-    let isSum = isAt(sign: "+", ahead: 1) || isAt(sign: "-", ahead: 1)
+    let isSum = isAt(symbol: "+", ahead: 1) || isAt(symbol: "-", ahead: 1)
     if isAtIdentifier(), isSum {
       let other = try identifier()
       guard other.text == column.text else {
@@ -120,12 +120,12 @@ extension CQLParser {
           "Only expressions of the form X = X \(string(of: token)) <value> are supported.",
           at: other.span)
       }
-      let isAddition = isAt(sign: "+")
+      let isAddition = isAt(symbol: "+")
       position += 1
       return isAddition ? .add(try term()) : .subtract(try term())
     }
     let value = try term()
-    guard accept(sign: "+") else { return .set(value) }
+    guard accept(symbol: "+") else { return .set(value) }
     let other = try identifier()
     guard other.text == column.text else {
       throw .syntax(
@@ -150,12 +150,12 @@ extension CQLParser {
 
   private mutating func deletionTarget() throws(EngineError) -> DeleteStatement.Target {
     let column = try identifier()
-    if accept(sign: "[") {
+    if accept(symbol: "[") {
       let key = try term()
-      try expect(sign: "]")
+      try expect(symbol: "]")
       return .element(column, key)
     }
-    if accept(sign: ".") { return .field(column, try identifier()) }
+    if accept(symbol: ".") { return .field(column, try identifier()) }
     return .column(column)
   }
 
@@ -180,7 +180,7 @@ extension CQLParser {
           "a statement in a batch cannot have its own consistency level",
           at: SourceSpan(consistency.range), hint: "Write BEGIN BATCH USING CONSISTENCY level.")
       }
-      accept(sign: ";")
+      accept(symbol: ";")
     }
     consistency = own
     position += 1

@@ -10,29 +10,29 @@ extension CQLParser {
 
   private mutating func relation() throws(EngineError) -> Relation {
     let start = token.start
-    if isAt("EXPR"), isAt(sign: "(", ahead: 1) {
+    if isAt("EXPR"), isAt(symbol: "(", ahead: 1) {
       position += 2
       let index = try identifier()
-      try expect(sign: ",")
+      try expect(symbol: ",")
       let value = try term()
-      try expect(sign: ")")
+      try expect(symbol: ")")
       return Relation(
         left: .index(index), comparison: .equal, value: .term(value), span: span(from: start))
     }
-    if isAt("TOKEN"), isAt(sign: "(", ahead: 1) {
+    if isAt("TOKEN"), isAt(symbol: "(", ahead: 1) {
       position += 1
-      let columns = try parenthesised { (parser) throws(EngineError) in try parser.identifier() }
+      let columns = try parenthesized { (parser) throws(EngineError) in try parser.identifier() }
       return Relation(
         left: .token(columns), comparison: try inequality(), value: .term(try term()),
         span: span(from: start))
     }
-    if isAt(sign: "(") { return try relationInParentheses() }
+    if isAt(symbol: "(") { return try relationInParentheses() }
     let nameIndex = position
     let column = try identifier()
     let left: Relation.Left
-    if accept(sign: "[") {
+    if accept(symbol: "[") {
       left = .mapEntry(column, key: try term())
-      try expect(sign: "]")
+      try expect(symbol: "]")
       return Relation(
         left: left, comparison: try inequality(), value: .term(try term()),
         span: span(from: start))
@@ -57,7 +57,7 @@ extension CQLParser {
       try expect("NULL")
       return (.isNot, .term(Term(kind: .null, span: span(of: null))))
     }
-    guard let sign = comparisonSign else {
+    guard let sign = comparisonOperator else {
       throw noViableAlternative(
         among: ["AND", "CONTAINS", "IN", "IS", "LIKE"], start: start)
     }
@@ -69,8 +69,8 @@ extension CQLParser {
   private mutating func relationInParentheses() throws(EngineError) -> Relation {
     let start = token.start
     let opening = position
-    if isAtIdentifier(ahead: 1), isAt(sign: ",", ahead: 2) || isAt(sign: ")", ahead: 2) {
-      let columns = try parenthesised { (parser) throws(EngineError) in try parser.identifier() }
+    if isAtIdentifier(ahead: 1), isAt(symbol: ",", ahead: 2) || isAt(symbol: ")", ahead: 2) {
+      let columns = try parenthesized { (parser) throws(EngineError) in try parser.identifier() }
       let comparison: RelationOperator
       let value: RelationValue
       if accept("IN") {
@@ -82,25 +82,25 @@ extension CQLParser {
         left: .tuple(columns), comparison: comparison, value: value, span: span(from: start))
     }
     position += 1
-    if isAt(sign: ")") { throw noViableAlternative(among: [], start: opening) }
+    if isAt(symbol: ")") { throw noViableAlternative(among: [], start: opening) }
     let relation = try nested { (parser) throws(EngineError) in try parser.relation() }
-    try expect(sign: ")")
+    try expect(symbol: ")")
     return relation
   }
 
   /// Parses the right side of IN: `(1, 2)`, `()` or `?`.
   mutating func inValues() throws(EngineError) -> RelationValue {
     if let marker = try marker() { return .marker(marker) }
-    guard isAt(sign: "(") else { throw noViableAlternative(among: []) }
+    guard isAt(symbol: "(") else { throw noViableAlternative(among: []) }
     position += 1
-    if accept(sign: ")") { return .list([]) }
+    if accept(symbol: ")") { return .list([]) }
     let values = try list { (parser) throws(EngineError) in try parser.term() }
-    try expect(sign: ")")
+    try expect(symbol: ")")
     return .list(values)
   }
 
-  private var comparisonSign: RelationOperator? {
-    guard token.kind == .sign else { return nil }
+  private var comparisonOperator: RelationOperator? {
+    guard token.kind == .symbol else { return nil }
     switch string(of: token) {
     case "=": return .equal
     case "!=": return .notEqual
@@ -113,7 +113,7 @@ extension CQLParser {
   }
 
   private mutating func inequality() throws(EngineError) -> RelationOperator {
-    guard let sign = comparisonSign else { throw noViableAlternative(among: []) }
+    guard let sign = comparisonOperator else { throw noViableAlternative(among: []) }
     position += 1
     return sign
   }
@@ -122,7 +122,7 @@ extension CQLParser {
   mutating func modificationCondition() throws(EngineError) -> ModificationCondition {
     guard accept("IF") else { return .none }
     let isColumn =
-      token(ahead: 1).kind == .sign && !isAt(sign: ";", ahead: 1) || isAt("IN", ahead: 1)
+      token(ahead: 1).kind == .symbol && !isAt(symbol: ";", ahead: 1) || isAt("IN", ahead: 1)
     if !isColumn, accept("EXISTS") { return .ifExists }
     var conditions: [Condition] = []
     repeat { conditions.append(try condition()) } while accept("AND")
@@ -133,10 +133,10 @@ extension CQLParser {
     let start = token.start
     let column = try identifier()
     let left: Condition.Left
-    if accept(sign: "[") {
+    if accept(symbol: "[") {
       left = .element(column, try term())
-      try expect(sign: "]")
-    } else if accept(sign: ".") {
+      try expect(symbol: "]")
+    } else if accept(symbol: ".") {
       left = .field(column, try identifier())
     } else {
       left = .column(column)

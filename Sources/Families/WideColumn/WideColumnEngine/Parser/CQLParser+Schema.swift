@@ -67,12 +67,12 @@ extension CQLParser {
   private mutating func userTypeDefinition() throws(EngineError) -> UserTypeDefinition {
     let toleratesExisting = try ifNotExists()
     let name = try userTypeName()
-    try expect(sign: "(")
+    try expect(symbol: "(")
     var fields = [try userTypeField()]
-    while accept(sign: ",") {
-      if !isAt(sign: ")"), !isAt(sign: ",") { fields.append(try userTypeField()) }
+    while accept(symbol: ",") {
+      if !isAt(symbol: ")"), !isAt(symbol: ",") { fields.append(try userTypeField()) }
     }
-    try expect(sign: ")")
+    try expect(symbol: ")")
     return UserTypeDefinition(name: name, toleratesExisting: toleratesExisting, fields: fields)
   }
 
@@ -87,10 +87,10 @@ extension CQLParser {
     let name = isAt("ON") ? nil : try qualifiedName()
     try expect("ON")
     let table = try qualifiedName()
-    try expect(sign: "(")
+    try expect(symbol: "(")
     let targets =
-      isAt(sign: ")") ? [] : try list { (parser) throws(EngineError) in try parser.indexTarget() }
-    try expect(sign: ")")
+      isAt(symbol: ")") ? [] : try list { (parser) throws(EngineError) in try parser.indexTarget() }
+    try expect(symbol: ")")
     var customClass: String?
     if accept("USING") {
       guard token.kind == .string else { throw mismatch(expecting: "STRING_LITERAL") }
@@ -105,12 +105,12 @@ extension CQLParser {
 
   private mutating func indexTarget() throws(EngineError) -> IndexDefinition.Target {
     let written = keyword
-    guard isAt(sign: "(", ahead: 1),
+    guard isAt(symbol: "(", ahead: 1),
       let kind = IndexDefinition.Target.Kind(rawValue: written.lowercased()), kind != .simple
     else { return IndexDefinition.Target(kind: .simple, column: try identifier()) }
     position += 2
     let column = try identifier()
-    try expect(sign: ")")
+    try expect(symbol: ")")
     return IndexDefinition.Target(kind: kind, column: column)
   }
 
@@ -130,10 +130,10 @@ extension CQLParser {
 
   /// Parses an aggregate's signature: `(int, text) SFUNC f STYPE int`.
   private mutating func aggregate() throws(EngineError) -> FunctionDefinition.Aggregate {
-    try expect(sign: "(")
+    try expect(symbol: "(")
     let arguments =
-      isAt(sign: ")") ? [] : try list { (parser) throws(EngineError) in try parser.typeName() }
-    try expect(sign: ")")
+      isAt(symbol: ")") ? [] : try list { (parser) throws(EngineError) in try parser.typeName() }
+    try expect(symbol: ")")
     try expect("SFUNC")
     let function = try identifier()
     try expect("STYPE")
@@ -230,10 +230,10 @@ extension CQLParser {
       default: try qualifiedName()
       }
     var argumentTypes: [TypeName]?
-    if kind == .function || kind == .aggregate, accept(sign: "(") {
+    if kind == .function || kind == .aggregate, accept(symbol: "(") {
       argumentTypes =
-        isAt(sign: ")") ? [] : try list { (parser) throws(EngineError) in try parser.typeName() }
-      try expect(sign: ")")
+        isAt(symbol: ")") ? [] : try list { (parser) throws(EngineError) in try parser.typeName() }
+      try expect(symbol: ")")
     }
     return .drop(
       DropStatement(

@@ -25,9 +25,9 @@ extension CQLParser {
   private func isAtSelectorStart(ahead distance: Int) -> Bool {
     switch token(ahead: distance).kind {
     case .word: !isAt("FROM", ahead: distance) && !isAt("AS", ahead: distance)
-    case .sign:
-      isAt(sign: "*", ahead: distance) && isAt("FROM", ahead: distance + 1)
-        || isAt(sign: "{", ahead: distance)
+    case .symbol:
+      isAt(symbol: "*", ahead: distance) && isAt("FROM", ahead: distance + 1)
+        || isAt(symbol: "{", ahead: distance)
     case .end, .unclosed, .unknown: false
     default: true
     }
@@ -71,7 +71,7 @@ extension CQLParser {
   /// Parses an integer or a bind marker for a limit, timestamp or TTL.
   mutating func number() throws(EngineError) -> Term {
     if let marker = try marker() { return marker }
-    let isNumber = token(ahead: isAt(sign: "-") ? 1 : 0).kind == .integer
+    let isNumber = token(ahead: isAt(symbol: "-") ? 1 : 0).kind == .integer
     guard isNumber, let constant = constant() else { throw noViableAlternative(among: []) }
     return constant
   }

@@ -8,15 +8,15 @@ extension CQLParser {
     "UNICODE",
   ]
 
-  var isShellCommand: Bool { Self.shellWords.contains(keyword) || isQuestion }
+  var isShellCommand: Bool { Self.shellWords.contains(keyword) || isHelpAlias }
 
   /// Whether the statement starts with `?`, which is an alias for HELP.
-  private var isQuestion: Bool { position == 0 && token.kind == .marker }
+  private var isHelpAlias: Bool { position == 0 && token.kind == .marker }
 
   /// Parses a cqlsh command; nil if the statement is not one.
   mutating func shellCommand() throws(EngineError) -> ShellCommand? {
     guard isShellCommand else { return nil }
-    let name = isQuestion ? "HELP" : keyword
+    let name = isHelpAlias ? "HELP" : keyword
     guard isAtPrompt || name != "NODETOOL" else { return nil }
     position += 1
     switch name {
@@ -51,7 +51,7 @@ extension CQLParser {
 
   /// Consumes the next word and returns it in uppercase; nil at the end of the statement.
   private mutating func takeWord() -> String? {
-    guard token.kind != .end, !isAt(sign: ";") else { return nil }
+    guard token.kind != .end, !isAt(symbol: ";") else { return nil }
     position += 1
     return String(decoding: text[tokens[position - 1].range].map(ASCII.uppercased), as: UTF8.self)
   }
@@ -65,7 +65,7 @@ extension CQLParser {
   private mutating func toggle() throws(EngineError) -> Bool? {
     if accept("ON") { return true }
     if accept("OFF") { return false }
-    guard token.kind == .end || isAt(sign: ";") else {
+    guard token.kind == .end || isAt(symbol: ";") else {
       throw noViableAlternative(among: ["ON", "OFF"])
     }
     return nil
@@ -81,7 +81,7 @@ extension CQLParser {
 
   private mutating func description() throws(EngineError) -> ShellCommand.Description {
     let isAlone =
-      token(ahead: 1).kind == .end || isAt(sign: ";", ahead: 1) || isAt("WITH", ahead: 1)
+      token(ahead: 1).kind == .end || isAt(symbol: ";", ahead: 1) || isAt("WITH", ahead: 1)
     switch keyword {
     case "CLUSTER" where isAlone: return taking(.cluster)
     case "SCHEMA" where isAlone: return taking(.schema(full: false))
@@ -115,7 +115,7 @@ extension CQLParser {
 
   private mutating func namedDescription() throws(EngineError) -> ShellCommand.Description {
     let word = keyword
-    guard !isAt(sign: ".", ahead: 1) else { return .anything(try qualifiedName()) }
+    guard !isAt(symbol: ".", ahead: 1) else { return .anything(try qualifiedName()) }
     switch word {
     case "TABLE", "COLUMNFAMILY":
       position += 1
@@ -133,7 +133,7 @@ extension CQLParser {
       position += 1
       return .aggregate(try qualifiedName())
     default:
-      if token.kind == .end || isAt(sign: ";") { return .schema(full: false) }
+      if token.kind == .end || isAt(symbol: ";") { return .schema(full: false) }
       return .anything(try qualifiedName())
     }
   }

@@ -6,12 +6,12 @@ extension CQLParser {
     var definition = TableDefinition(
       name: try qualifiedName(), toleratesExisting: toleratesExisting, columns: [],
       primaryKeys: [], options: TableOptions())
-    try expect(sign: "(")
+    try expect(symbol: "(")
     try columnOrKey(of: &definition)
-    while accept(sign: ",") {
-      if !isAt(sign: ")"), !isAt(sign: ",") { try columnOrKey(of: &definition) }
+    while accept(symbol: ",") {
+      if !isAt(symbol: ")"), !isAt(symbol: ",") { try columnOrKey(of: &definition) }
     }
-    try expect(sign: ")")
+    try expect(symbol: ")")
     if accept("WITH") { definition.options = try tableOptions() }
     return definition
   }
@@ -38,14 +38,14 @@ extension CQLParser {
 
   /// Parses the `((a, b), c, d)` that follows `PRIMARY KEY`.
   mutating func primaryKey() throws(EngineError) -> PrimaryKeyDefinition {
-    try expect(sign: "(")
+    try expect(symbol: "(")
     let partition =
-      isAt(sign: "(")
-      ? try parenthesised { (parser) throws(EngineError) in try parser.identifier() }
+      isAt(symbol: "(")
+      ? try parenthesized { (parser) throws(EngineError) in try parser.identifier() }
       : [try identifier()]
     var clustering: [Identifier] = []
-    while accept(sign: ",") { clustering.append(try identifier()) }
-    try expect(sign: ")")
+    while accept(symbol: ",") { clustering.append(try identifier()) }
+    try expect(symbol: ")")
     return PrimaryKeyDefinition(partition: partition, clustering: clustering)
   }
 
@@ -59,7 +59,7 @@ extension CQLParser {
       } else if isAt("CLUSTERING"), isAt("ORDER", ahead: 1) {
         position += 2
         try expect("BY")
-        options.clusteringOrder += try parenthesised { (parser) throws(EngineError) in
+        options.clusteringOrder += try parenthesized { (parser) throws(EngineError) in
           try parser.ordering()
         }
       } else {
@@ -80,13 +80,13 @@ extension CQLParser {
     if others.contains(where: { $0.name.text == name.text }) {
       throw .syntax("Multiple definition for property '\(name.text)'", at: name.span)
     }
-    try expect(sign: "=")
-    if accept(sign: "{") { return Property(name: name, value: .map(try propertyEntries())) }
+    try expect(symbol: "=")
+    if accept(symbol: "{") { return Property(name: name, value: .map(try propertyEntries())) }
     return Property(name: name, value: .text(try propertyText()))
   }
 
   private mutating func propertyEntries() throws(EngineError) -> [Property.Entry] {
-    if accept(sign: "}") { return [] }
+    if accept(symbol: "}") { return [] }
     var keys: Set<String> = []
     let entries = try list { (parser) throws(EngineError) in
       let start = parser.token.start
@@ -94,10 +94,10 @@ extension CQLParser {
       guard keys.insert(key).inserted else {
         throw .syntax("Multiple definition for property \(key)", at: parser.span(from: start))
       }
-      try parser.expect(sign: ":")
+      try parser.expect(symbol: ":")
       return Property.Entry(key: key, value: try parser.propertyConstant())
     }
-    try expect(sign: "}")
+    try expect(symbol: "}")
     return entries
   }
 
@@ -137,8 +137,8 @@ extension CQLParser {
       position += 1
       isTolerant = try ifNotExists()
       return .add(
-        isAt(sign: "(")
-          ? try parenthesised { (parser) throws(EngineError) in try parser.columnDefinition() }
+        isAt(symbol: "(")
+          ? try parenthesized { (parser) throws(EngineError) in try parser.columnDefinition() }
           : [try columnDefinition()])
     case "DROP":
       position += 1
@@ -162,8 +162,8 @@ extension CQLParser {
       return .dropCompactStorage
     }
     let columns =
-      isAt(sign: "(")
-      ? try parenthesised { (parser) throws(EngineError) in try parser.identifier() }
+      isAt(symbol: "(")
+      ? try parenthesized { (parser) throws(EngineError) in try parser.identifier() }
       : [try identifier()]
     guard accept("USING") else { return .drop(columns, timestamp: nil) }
     try expect("TIMESTAMP")

@@ -9,7 +9,7 @@ extension CQLParser {
   private mutating func term(bindingAtLeast minimum: Int) throws(EngineError) -> Term {
     let start = token.start
     var left = try unaryTerm()
-    while let (sign, power) = arithmeticSign, power >= minimum {
+    while let (sign, power) = arithmeticOperator, power >= minimum {
       // In `c = [1] + c`, leave the `+ c` to the assignment parser.
       if sign == .plus, isAtIdentifier(ahead: 1), !isAtCall(ahead: 1) { break }
       try countOperator()
@@ -21,8 +21,8 @@ extension CQLParser {
   }
 
   /// The arithmetic operator at the current token, and its binding power.
-  var arithmeticSign: (ArithmeticOperator, power: Int)? {
-    guard token.kind == .sign, token.range.count == 1 else { return nil }
+  var arithmeticOperator: (ArithmeticOperator, power: Int)? {
+    guard token.kind == .symbol, token.range.count == 1 else { return nil }
     switch text[token.start] {
     case UInt8(ascii: "+"): return (.plus, 1)
     case UInt8(ascii: "-"): return (.minus, 1)
@@ -36,7 +36,7 @@ extension CQLParser {
   private mutating func unaryTerm() throws(EngineError) -> Term {
     if let constant = constant() { return constant }
     let start = token.start
-    guard accept(sign: "-") else { return try simpleTerm() }
+    guard accept(symbol: "-") else { return try simpleTerm() }
     let operand = try nested { (parser) throws(EngineError) in try parser.unaryTerm() }
     return Term(kind: .negation(operand), span: span(from: start))
   }
@@ -44,7 +44,7 @@ extension CQLParser {
   /// Parses a constant, including a number's minus sign; nil if no constant is next.
   mutating func constant() -> Term? {
     let start = token.start
-    let isNegative = isAt(sign: "-")
+    let isNegative = isAt(symbol: "-")
     guard let kind = constantKind(token(ahead: isNegative ? 1 : 0), isNegative: isNegative) else {
       return nil
     }
@@ -89,15 +89,15 @@ extension CQLParser {
     if let marker = try marker() { return marker }
     if accept("NULL") {
       kind = .null
-    } else if isAt(sign: "(") {
-      kind = try parenthesisedTerm()
-    } else if accept(sign: "[") {
+    } else if isAt(symbol: "(") {
+      kind = try parenthesizedTerm()
+    } else if accept(symbol: "[") {
       kind = .list(try terms(before: "]"))
-    } else if isAt(sign: "{") {
+    } else if isAt(symbol: "{") {
       kind = try bracedTerm()
     } else if isAtCall {
       let name = try functionName()
-      try expect(sign: "(")
+      try expect(symbol: "(")
       kind = .call(name, try terms(before: ")"))
     } else {
       if isAtIdentifier() { position += 1 }
@@ -112,7 +112,7 @@ extension CQLParser {
     if token.kind == .marker {
       position += 1
       markers.append(nil)
-    } else if accept(sign: ":") {
+    } else if accept(symbol: ":") {
       markers.append(try identifier().text)
     } else {
       return nil
@@ -123,15 +123,15 @@ extension CQLParser {
 
   /// Parses zero or more terms and consumes the closing symbol.
   private mutating func terms(before sign: StaticString) throws(EngineError) -> [Term] {
-    if accept(sign: sign) { return [] }
+    if accept(symbol: sign) { return [] }
     let terms = try list { (parser) throws(EngineError) in try parser.term() }
-    try expect(sign: sign)
+    try expect(symbol: sign)
     return terms
   }
 
   /// Parses a type hint or a tuple. A single parenthesized term becomes a one-element tuple, which
   /// evaluation unwraps unless a tuple is expected.
-  private mutating func parenthesisedTerm() throws(EngineError) -> Term.Kind {
+  private mutating func parenthesizedTerm() throws(EngineError) -> Term.Kind {
     let opening = position
     if let hint = try typeHint() {
       let operand = try nested { (parser) throws(EngineError) in try parser.unaryTerm() }
@@ -139,17 +139,17 @@ extension CQLParser {
     }
     position = opening + 1
     let terms = try list { (parser) throws(EngineError) in try parser.term() }
-    try expect(sign: ")")
+    try expect(symbol: ")")
     return .tuple(terms)
   }
 
   /// Parses the `(type)` of a type hint. Returns nil without advancing if there is none.
   mutating func typeHint() throws(EngineError) -> TypeName? {
     let opening = position
-    if accept(sign: "("), isAtIdentifier() || isAt("SET") {
+    if accept(symbol: "("), isAtIdentifier() || isAt("SET") {
       do throws(EngineError) {
         let name = try typeName()
-        if accept(sign: ")"), isAtHinted(name) { return name }
+        if accept(symbol: ")"), isAtHintOperand(name) { return name }
       } catch {
         // This is not a type hint, so backtrack to the opening parenthesis.
       }
@@ -160,7 +160,7 @@ extension CQLParser {
 
   /// Whether the operand of a type hint is next. A user type name could also be a column name, so
   /// after one, `-` and `[` are read as an operator and an element selection.
-  private func isAtHinted(_ name: TypeName) -> Bool {
+  private func isAtHintOperand(_ name: TypeName) -> Bool {
     let isName: Bool
     if case .user = name.kind { isName = true } else { isName = false }
     switch token.kind {
@@ -169,9 +169,9 @@ extension CQLParser {
     case .word:
       let constants: Set = ["NULL", "NAN", "INFINITY", "TRUE", "FALSE", "TOKEN"]
       return !isName && isAtIdentifier() || constants.contains(keyword) || isAtCall
-    case .sign:
-      if isAt(sign: "{") || isAt(sign: "(") || isAt(sign: ":") { return true }
-      return !isName && (isAt(sign: "[") || isAt(sign: "-"))
+    case .symbol:
+      if isAt(symbol: "{") || isAt(symbol: "(") || isAt(symbol: ":") { return true }
+      return !isName && (isAt(symbol: "[") || isAt(symbol: "-"))
     default: return false
     }
   }
@@ -179,32 +179,32 @@ extension CQLParser {
   /// Parses a user type, map or set literal.
   private mutating func bracedTerm() throws(EngineError) -> Term.Kind {
     position += 1
-    if accept(sign: "}") { return .set([]) }
-    if isAtIdentifier(), isAt(sign: ":", ahead: 1) {
+    if accept(symbol: "}") { return .set([]) }
+    if isAtIdentifier(), isAt(symbol: ":", ahead: 1) {
       let fields = try list { (parser) throws(EngineError) in
         let name = try parser.identifier()
-        try parser.expect(sign: ":")
+        try parser.expect(symbol: ":")
         return Term.FieldEntry(name: name, value: try parser.term())
       }
-      try expect(sign: "}")
+      try expect(symbol: "}")
       return .userValue(fields)
     }
     let first = try term()
-    guard accept(sign: ":") else { return .set(try restOfSet(first)) }
+    guard accept(symbol: ":") else { return .set(try restOfSet(first)) }
     var entries = [Term.MapEntry(key: first, value: try term())]
-    while accept(sign: ",") {
+    while accept(symbol: ",") {
       let key = try term()
-      try expect(sign: ":")
+      try expect(symbol: ":")
       entries.append(Term.MapEntry(key: key, value: try term()))
     }
-    try expect(sign: "}")
+    try expect(symbol: "}")
     return .map(entries)
   }
 
   private mutating func restOfSet(_ first: Term) throws(EngineError) -> [Term] {
     var elements = [first]
-    while accept(sign: ",") { elements.append(try term()) }
-    try expect(sign: "}")
+    while accept(symbol: ",") { elements.append(try term()) }
+    try expect(symbol: "}")
     return elements
   }
 
@@ -212,17 +212,17 @@ extension CQLParser {
   var isAtCall: Bool { isAtCall(ahead: 0) }
 
   func isAtCall(ahead distance: Int) -> Bool {
-    if isAt(sign: "(", ahead: distance + 1) {
+    if isAt(symbol: "(", ahead: distance + 1) {
       return isAtIdentifier(ahead: distance) || isAt("TOKEN", ahead: distance)
     }
-    return isAtIdentifier(ahead: distance) && isAt(sign: ".", ahead: distance + 1)
-      && isAt(sign: "(", ahead: distance + 3)
+    return isAtIdentifier(ahead: distance) && isAt(symbol: ".", ahead: distance + 1)
+      && isAt(symbol: "(", ahead: distance + 3)
       && (isAtIdentifier(ahead: distance + 2) || isAt("TOKEN", ahead: distance + 2))
   }
 
   mutating func functionName() throws(EngineError) -> QualifiedName {
     let first = takeIdentifier()
-    guard accept(sign: ".") else {
+    guard accept(symbol: ".") else {
       return QualifiedName(keyspace: nil, name: first.text, span: first.span)
     }
     let second = takeIdentifier()

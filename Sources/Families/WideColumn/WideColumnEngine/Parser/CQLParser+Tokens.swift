@@ -32,10 +32,10 @@ extension CQLParser {
     return token.kind == .word && ByteScanner(text, at: token.start).isAt(word: word)
   }
 
-  func isAt(sign: StaticString, ahead distance: Int = 0) -> Bool {
+  func isAt(symbol: StaticString, ahead distance: Int = 0) -> Bool {
     let token = token(ahead: distance)
-    guard token.kind == .sign, token.range.count == sign.utf8CodeUnitCount else { return false }
-    return sign.withUTF8Buffer { expected in
+    guard token.kind == .symbol, token.range.count == symbol.utf8CodeUnitCount else { return false }
+    return symbol.withUTF8Buffer { expected in
       !expected.indices.contains { text[token.start + $0] != expected[$0] }
     }
   }
@@ -49,8 +49,8 @@ extension CQLParser {
   }
 
   @discardableResult
-  mutating func accept(sign: StaticString) -> Bool {
-    guard isAt(sign: sign) else { return false }
+  mutating func accept(symbol: StaticString) -> Bool {
+    guard isAt(symbol: symbol) else { return false }
     position += 1
     return true
   }
@@ -59,8 +59,8 @@ extension CQLParser {
     if !accept(word) { throw mismatch(expecting: "K_\(word)", word: "\(word)") }
   }
 
-  mutating func expect(sign: StaticString) throws(EngineError) {
-    if !accept(sign: sign) { throw mismatch(expecting: "'\(sign)'") }
+  mutating func expect(symbol: StaticString) throws(EngineError) {
+    if !accept(symbol: symbol) { throw mismatch(expecting: "'\(symbol)'") }
   }
 
   /// Whether the token is a quoted identifier or an unreserved word.
@@ -108,7 +108,7 @@ extension CQLParser {
   /// Parses `name` or `keyspace.name`.
   mutating func qualifiedName() throws(EngineError) -> QualifiedName {
     let first = try identifier()
-    guard accept(sign: ".") else {
+    guard accept(symbol: ".") else {
       return QualifiedName(keyspace: nil, name: first.text, span: first.span)
     }
     let second = try identifier()
@@ -122,17 +122,17 @@ extension CQLParser {
     of element: (inout CQLParser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
     var elements = [try element(&self)]
-    while accept(sign: ",") { elements.append(try element(&self)) }
+    while accept(symbol: ",") { elements.append(try element(&self)) }
     return elements
   }
 
   /// Parses a parenthesized list: `(a, b, c)`.
-  mutating func parenthesised<Element>(
+  mutating func parenthesized<Element>(
     _ element: (inout CQLParser) throws(EngineError) -> Element
   ) throws(EngineError) -> [Element] {
-    try expect(sign: "(")
+    try expect(symbol: "(")
     let elements = try list(of: element)
-    try expect(sign: ")")
+    try expect(symbol: ")")
     return elements
   }
 

@@ -13,7 +13,7 @@ extension CQLParser {
       position += 1
       return .custom(content(ofString: tokens[position - 1]))
     }
-    let isGeneric = isAt(sign: "<", ahead: 1)
+    let isGeneric = isAt(symbol: "<", ahead: 1)
     switch keyword {
     case "LIST" where isGeneric: return .list(try typeArguments(1)[0])
     case "SET" where isGeneric: return .set(try typeArguments(1)[0])
@@ -25,7 +25,7 @@ extension CQLParser {
       return .map(key: arguments[0], value: arguments[1])
     default: break
     }
-    if let native = Self.nativeTypes[keyword], !isAt(sign: ".", ahead: 1) {
+    if let native = Self.nativeTypes[keyword], !isAt(symbol: ".", ahead: 1) {
       position += 1
       return .native(native)
     }
@@ -38,24 +38,24 @@ extension CQLParser {
   ]
 
   /// Keywords that are valid as identifiers but not as type names.
-  private static let wordsButTypes: Set<String> = [
+  private static let nonTypeKeywords: Set<String> = [
     "CAST", "COUNT", "DISTINCT", "JSON", "TTL", "WRITETIME",
   ]
 
   /// Parses a user type's name: `name` or `keyspace.name`.
   mutating func userTypeName() throws(EngineError) -> QualifiedName {
-    let isQualified = isAt(sign: ".", ahead: 1)
+    let isQualified = isAt(symbol: ".", ahead: 1)
     let last = keyword(ahead: isQualified ? 2 : 0)
     let start = position
-    if Self.nativeTypes[last] != nil || Self.wordsButTypes.contains(last) {
+    if Self.nativeTypes[last] != nil || Self.nonTypeKeywords.contains(last) {
       position += isQualified ? 2 : 0
       throw noViableAlternative(among: [])
     }
     let name = try qualifiedName()
     if Self.reservedTypeNames.contains(name.name), tokens[position - 1].kind == .word {
-      let place = TextPosition(of: tokens[start].start, in: text)
+      let location = TextPosition(of: tokens[start].start, in: text)
       throw .syntax(
-        "line \(place.line):\(place.column) Invalid (reserved) user type name \(name.name)",
+        "line \(location.line):\(location.column) Invalid (reserved) user type name \(name.name)",
         at: name.span)
     }
     return name
@@ -65,11 +65,11 @@ extension CQLParser {
   /// - Parameter count: the required number of arguments; nil for one or more.
   private mutating func typeArguments(_ count: Int?) throws(EngineError) -> [TypeName] {
     position += 1
-    try expect(sign: "<")
+    try expect(symbol: "<")
     var arguments = [try typeName()]
     while arguments.count < count ?? .max {
-      if count == nil, !isAt(sign: ",") { break }
-      try expect(sign: ",")
+      if count == nil, !isAt(symbol: ",") { break }
+      try expect(symbol: ",")
       arguments.append(try typeName())
     }
     try closeAngle()
@@ -80,8 +80,8 @@ extension CQLParser {
   private mutating func vectorType() throws(EngineError) -> TypeName.Kind {
     position += 2
     let element = try typeName()
-    try expect(sign: ",")
-    let sign = accept(sign: "-") ? "-" : ""
+    try expect(symbol: ",")
+    let sign = accept(symbol: "-") ? "-" : ""
     guard token.kind == .integer, let dimension = Int32(sign + string(of: token)) else {
       throw mismatch(expecting: "INTEGER")
     }
@@ -90,7 +90,7 @@ extension CQLParser {
     return .vector(element, dimension: Int(dimension))
   }
 
-  private mutating func closeAngle() throws(EngineError) { try expect(sign: ">") }
+  private mutating func closeAngle() throws(EngineError) { try expect(symbol: ">") }
 
   static let nativeTypes: [String: CQLType] = [
     "ASCII": .ascii, "BIGINT": .bigint, "BLOB": .blob, "BOOLEAN": .boolean, "COUNTER": .counter,

@@ -60,7 +60,7 @@ struct CQLParser {
     case .select, .insert, .update, .delete, .batch: try parser.acceptConsistencyClause()
     default: break
     }
-    while parser.accept(sign: ";") {}
+    while parser.accept(symbol: ";") {}
     if parser.token.kind != .end { throw parser.mismatch(expecting: "EOF") }
     return ParsedStatement(
       statement: statement, markers: parser.markers, quotedKeyspaces: parser.quotedKeyspaces,

@@ -37,7 +37,7 @@ struct StatementScanner {
   }
 
   private func isSemicolon(_ token: CQLToken) -> Bool {
-    token.kind == .sign && text[token.start] == UInt8(ascii: ";")
+    token.kind == .symbol && text[token.start] == UInt8(ascii: ";")
   }
 
   private func isWord(_ token: CQLToken, _ word: StaticString) -> Bool {

@@ -10,8 +10,8 @@ enum Plan {
 extension WideColumnEngine {
   /// The cached plan for a statement that differs from an earlier one only in its values.
   /// - Parameter parser: positioned at the start of the statement.
-  func keptPlan(_ parser: CQLParser, _ context: StatementContext) throws(EngineError) -> Plan? {
-    try plans.find(parser, context)?.filled(from: parser, context)
+  func cachedPlan(_ parser: CQLParser, _ context: StatementContext) throws(EngineError) -> Plan? {
+    try plans.find(parser, context)?.instantiated(from: parser, context)
   }
 
   /// Plans a SELECT, and caches the plan for statements of the same shape.
@@ -21,7 +21,7 @@ extension WideColumnEngine {
   ) throws(EngineError) -> SelectPlan {
     let plan = try SelectPlan(
       statement, table: try table(statement.table, context), context: context)
-    plans.keep(parser, context) { KeptPlan(plan, of: statement, parser) }
+    plans.insert(parser, context) { CachedPlan(plan, of: statement, parser) }
     return plan
   }
 
@@ -30,7 +30,7 @@ extension WideColumnEngine {
     _ modification: Modification, _ parser: CQLParser, _ context: StatementContext
   ) throws(EngineError) -> ModificationPlan {
     let plan = try plan(modification, context: context)
-    plans.keep(parser, context) { KeptPlan(plan, of: modification, parser) }
+    plans.insert(parser, context) { CachedPlan(plan, of: modification, parser) }
     return plan
   }
 }

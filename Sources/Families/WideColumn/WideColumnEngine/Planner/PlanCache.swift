@@ -15,7 +15,7 @@ struct PlanCache {
   private struct Entry {
     let shape: [UInt8]
     /// Nil if statements of this shape cannot share a plan.
-    let plan: KeptPlan?
+    let plan: CachedPlan?
   }
 
   /// Entries keyed by a hash of the shape that is cheaper to compute than Swift's `Hasher`.
@@ -25,16 +25,18 @@ struct PlanCache {
   /// The number of cache hits, for tests.
   private(set) var hitCount = 0
 
-  mutating func find(_ parser: CQLParser, _ context: StatementContext) -> KeptPlan? {
-    guard let hash = read(parser, context), let entry = entries[hash], entry.shape == shape,
+  mutating func find(_ parser: CQLParser, _ context: StatementContext) -> CachedPlan? {
+    guard let hash = computeShape(parser, context), let entry = entries[hash], entry.shape == shape,
       let plan = entry.plan
     else { return nil }
     hitCount += 1
     return plan
   }
 
-  mutating func keep(_ parser: CQLParser, _ context: StatementContext, _ make: () -> KeptPlan?) {
-    guard context.keepsPlan, let hash = read(parser, context), entries[hash] == nil else { return }
+  mutating func insert(_ parser: CQLParser, _ context: StatementContext, _ make: () -> CachedPlan?)
+  {
+    guard context.isPlanCacheable, let hash = computeShape(parser, context), entries[hash] == nil
+    else { return }
     if entries.count >= Self.shapeCountMax { removeAll() }
     entries[hash] = Entry(shape: shape, plan: make())
   }
@@ -43,7 +45,7 @@ struct PlanCache {
 
   /// Computes a statement's shape, which includes the current keyspace.
   /// - Returns: the shape's hash; nil if the statement cannot be cached.
-  private mutating func read(_ parser: CQLParser, _ context: StatementContext) -> UInt64? {
+  private mutating func computeShape(_ parser: CQLParser, _ context: StatementContext) -> UInt64? {
     guard parser.tokens.count <= Self.tokenCountMax else { return nil }
     shape.removeAll(keepingCapacity: true)
     shape += (context.evaluation.keyspace ?? "").utf8
@@ -70,7 +72,7 @@ extension CQLToken {
   var isValue: Bool {
     switch kind {
     case .string, .integer, .float, .uuid, .hexadecimal, .duration, .marker: true
-    case .word, .quotedName, .sign, .end, .unclosed, .unknown: false
+    case .word, .quotedName, .symbol, .end, .unclosed, .unknown: false
     }
   }
 }

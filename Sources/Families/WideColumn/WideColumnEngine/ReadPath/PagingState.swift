@@ -13,20 +13,21 @@ struct PagingState: Equatable {
 
   /// The number of rows returned so far, or of groups in a grouped query.
   var count: Int
-  var partitionCount: Int
-  var place: [UInt8]
+  var countInPartition: Int
+  var lastKey: [UInt8]
 
-  init(count: Int, partitionCount: Int, place: [UInt8]) {
-    (self.count, self.partitionCount, self.place) = (count, partitionCount, place)
+  init(count: Int, countInPartition: Int, lastKey: [UInt8]) {
+    (self.count, self.countInPartition, self.lastKey) = (count, countInPartition, lastKey)
   }
 
   /// - Throws: `ProtocolException` if the bytes are not a valid paging state.
   init(_ bytes: [UInt8]) throws(EngineError) {
-    do throws(RecordFault) {
-      self = try RecordReader.read(bytes) { (reader) throws(RecordFault) in
-        guard try reader.byte() == Self.format else { throw reader.fault("another format") }
+    do throws(RecordError) {
+      self = try RecordReader.read(bytes) { (reader) throws(RecordError) in
+        guard try reader.byte() == Self.format else { throw reader.makeError("another format") }
         return PagingState(
-          count: try reader.number(), partitionCount: try reader.number(), place: reader.rest())
+          count: try reader.number(), countInPartition: try reader.number(),
+          lastKey: reader.remainingBytes())
       }
     } catch { throw .invalidPagingState() }
   }
@@ -34,8 +35,8 @@ struct PagingState: Equatable {
   var bytes: [UInt8] {
     var bytes = [Self.format]
     bytes.append(number: count)
-    bytes.append(number: partitionCount)
-    return bytes + place
+    bytes.append(number: countInPartition)
+    return bytes + lastKey
   }
 }
 
@@ -48,19 +49,19 @@ struct Resumption {
 
   init(_ state: PagingState, of table: TableSchema, isReversed: Bool) throws(EngineError) {
     var offset = 1
-    guard state.place.first == StorageKey.dataSection,
-      PartitionKey(stored: state.place, columnCount: table.partitionCount, at: &offset) != nil
+    guard state.lastKey.first == StorageKey.dataSection,
+      PartitionKey(stored: state.lastKey, columnCount: table.partitionCount, at: &offset) != nil
     else { throw .invalidPagingState() }
-    partition = Array(state.place[..<offset])
+    partition = Array(state.lastKey[..<offset])
     (self.state, self.isReversed) = (state, isReversed)
   }
 
-  var hasSeenAll: Bool { state.place.count == partition.count }
+  var isPartitionExhausted: Bool { state.lastKey.count == partition.count }
 
   /// The key range of the rows that have not been returned yet.
-  var rest: KeyRange {
+  var remainingRange: KeyRange {
     isReversed
-      ? KeyRange(partition, state.place)
-      : KeyRange(StorageKey.successor(of: state.place), StorageKey.successor(of: partition))
+      ? KeyRange(partition, state.lastKey)
+      : KeyRange(StorageKey.successor(of: state.lastKey), StorageKey.successor(of: partition))
   }
 }

@@ -45,7 +45,7 @@ extension ReadTrace {
   }
 
   /// Experiment steps that rerun the statement in another session; empty if it cannot be rerun.
-  var again: [Experiment.Step] {
+  var repeatSteps: [Experiment.Step] {
     guard let statement else { return [] }
     let use = keyspace.map { [Experiment.Step.run("USE \(CQLType.quotedIfNeeded($0));")] } ?? []
     return use + [.run(String(decoding: statement, as: UTF8.self))]

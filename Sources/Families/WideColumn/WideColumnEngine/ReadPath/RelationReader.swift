@@ -12,12 +12,12 @@ struct RelationReader {
     case .mapEntry(let name, let key): try entryRestriction(relation, try slot(of: name), key)
     case .tuple(let names): try tupleRestriction(relation, names)
     case .token: preconditionFailure("a relation on the token is read by token(_:)")
-    case .index(let name): throw expressionRefused(name)
+    case .index(let name): throw customExpressionError(name)
     }
   }
 
   /// `expr(…)` requires a custom index that supports expressions, and none exists.
-  private func expressionRefused(_ name: Identifier) -> EngineError {
+  private func customExpressionError(_ name: Identifier) -> EngineError {
     if kind == .update || kind == .delete {
       return .invalidRequest(
         "Custom index expressions cannot be used in WHERE clauses for UPDATE or DELETE statements",

@@ -133,12 +133,12 @@ struct RestrictionSet {
   }
 
   /// Replaces the value that a column is compared with, when a cached plan is reused.
-  mutating func put(_ value: [UInt8]?, for slot: Int, _ comparison: RelationOperator) {
-    guard let place = all.firstIndex(where: { $0.firstSlot == slot }) else {
+  mutating func bind(_ value: [UInt8]?, for slot: Int, _ comparison: RelationOperator) {
+    guard let index = all.firstIndex(where: { $0.firstSlot == slot }) else {
       preconditionFailure("only a restricted column gets another value")
     }
-    guard case .slice(var start, var end) = all[place].kind else {
-      all[place].kind = .equal([value])
+    guard case .slice(var start, var end) = all[index].kind else {
+      all[index].kind = .equal([value])
       return
     }
     if comparison == .greater || comparison == .greaterOrEqual {
@@ -146,6 +146,6 @@ struct RestrictionSet {
     } else {
       end?.values = [value]
     }
-    all[place].kind = .slice(start: start, end: end)
+    all[index].kind = .slice(start: start, end: end)
   }
 }

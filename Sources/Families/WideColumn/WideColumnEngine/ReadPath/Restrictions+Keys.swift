@@ -16,7 +16,7 @@ extension Restrictions {
         for row in all { values.append(try Self.notNull(row[0], column)) }
       default: return nil
       }
-      values = Self.sortedOnce(values, column.type)
+      values = Self.sortedUnique(values, column.type)
       if values.count > 1 { try Self.checkProduct(rows.map(\.sizeBytes), values.map(\.count)) }
       rows = rows.flatMap { row in values.map { row + [$0] } }
     }
@@ -55,7 +55,7 @@ extension Restrictions {
     return value
   }
 
-  private static func sortedOnce(_ values: [[UInt8]], _ type: CQLType) -> [[UInt8]] {
+  private static func sortedUnique(_ values: [[UInt8]], _ type: CQLType) -> [[UInt8]] {
     guard values.count > 1 else { return values }
     var result: [[UInt8]] = []
     for value in values.sorted(by: { type.compare($0, $1) < 0 })

@@ -38,7 +38,7 @@ struct Restrictions {
       kind.usesIndexes && (hasClusteringIndex || hasIndex(partition) || hasIndex(values))
     try checkPartition(hasIndex: hasIndex)
     filtersPartition = usesIndex || partitionNeedsFiltering
-    if selectsOnlyStatic, !clustering.isEmpty { try refuseClustering() }
+    if selectsOnlyStatic, !clustering.isEmpty { try rejectClustering() }
     try checkClustering(hasIndex: hasIndex, selectsOnlyStatic: selectsOnlyStatic)
     if isKeyRange, hasClusteringIndex { usesIndex = true }
     filtersClustering = usesIndex || clusteringNeedsFiltering
@@ -111,16 +111,16 @@ struct Restrictions {
   }
 
   /// Replaces the term that a column is compared with. See ``CachedPlan``.
-  mutating func put(
+  mutating func bind(
     _ term: Term, for slot: Int, _ comparison: RelationOperator, _ context: StatementContext
   ) throws(EngineError) {
     let value = try term.value(for: table.columns[slot].receiver, in: context.evaluation)
     if slot < table.partitionCount {
-      partition.put(value, for: slot, comparison)
+      partition.bind(value, for: slot, comparison)
     } else if slot < table.firstValueSlot {
-      clustering.put(value, for: slot, comparison)
+      clustering.bind(value, for: slot, comparison)
     } else {
-      values.put(value, for: slot, comparison)
+      values.bind(value, for: slot, comparison)
     }
   }
 
@@ -184,7 +184,7 @@ struct Restrictions {
     }
   }
 
-  private func refuseClustering() throws(EngineError) {
+  private func rejectClustering() throws(EngineError) {
     switch kind {
     case .update, .delete:
       throw .invalidRequest(

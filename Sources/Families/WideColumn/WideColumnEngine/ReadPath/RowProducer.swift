@@ -13,7 +13,7 @@ final class RowProducer {
   }
 
   /// The state of the partition being read.
-  private struct Current {
+  private struct CurrentPartition {
     let key: PartitionKey
     let staticRow: Row?
     let cursor: CellCursor
@@ -30,7 +30,7 @@ final class RowProducer {
   private let now: Int64
   private let trace: ReadTrace
   private var source: Source
-  private var current: Current?
+  private var current: CurrentPartition?
   /// The previous partition. An index scan reenters it for each matching row.
   private var previous: (key: [UInt8], resultCount: Int)?
   /// Whether the producer applies LIMIT. It does not if rows are aggregated, grouped or sorted
@@ -102,7 +102,7 @@ final class RowProducer {
     case .index(let reader): reader.start(at: resumption)
     case .virtual(let rows, _):
       let next = rows.firstIndex {
-        state.place.lexicographicallyPrecedes($0.order(in: plan.table))
+        state.lastKey.lexicographicallyPrecedes($0.sortKey(in: plan.table))
       }
       source = .virtual(rows, next: next ?? rows.count)
     case .scan, .done: break
@@ -160,7 +160,7 @@ final class RowProducer {
   private func nextInPartition() throws(EngineError) -> RowView? {
     while let now = current, now.resultCount < limitPerPartition {
       try checkInterrupt()
-      guard let row = try now.reader.next() else { return try lonelyStaticRow() }
+      guard let row = try now.reader.next() else { return try staticOnlyRow() }
       current?.rowCount += 1
       trace.rowCount += 1
       if try take(row, of: now) {
@@ -173,7 +173,7 @@ final class RowProducer {
     return nil
   }
 
-  private func take(_ row: Row, of current: Current) throws(EngineError) -> Bool {
+  private func take(_ row: Row, of current: CurrentPartition) throws(EngineError) -> Bool {
     let view = RowView(
       table: plan.table, partition: current.key, staticRow: current.staticRow, row: row)
     return plan.filter.passes(view)
@@ -181,7 +181,7 @@ final class RowProducer {
 
   /// A partition without rows still returns its static columns, unless the query restricts
   /// clustering or regular columns.
-  private func lonelyStaticRow() throws(EngineError) -> RowView? {
+  private func staticOnlyRow() throws(EngineError) -> RowView? {
     guard let now = current, now.rowCount == 0, now.resultCount == 0, let row = now.staticRow,
       !plan.restrictions.hasClusteringRestrictions, !plan.restrictions.hasRegularRestrictions
     else { return nil }
@@ -254,16 +254,18 @@ final class RowProducer {
     }
     let staticRow = try engine.staticRow(of: plan.table, in: prefix, cursor, now: now)
     if resumption?.partition != prefix { resumption = nil }
-    let rest = resumption.map { $0.hasSeenAll ? [] : KeyRange.intersection(ranges, [$0.rest]) }
+    let rest = resumption.map {
+      $0.isPartitionExhausted ? [] : KeyRange.intersection(ranges, [$0.remainingRange])
+    }
     let reader = RowReader(
       plan.table, cursor, partition: prefix, ranges: rest ?? ranges, isReversed: plan.isReversed,
       now: now)
-    current = Current(
+    current = CurrentPartition(
       key: key, staticRow: staticRow, cursor: cursor, isShared: scanner != nil, reader: reader)
     // A resumed partition has already returned a row, so it must not return a static-only row.
     current?.rowCount = resumption == nil ? 0 : 1
     let carried = previous?.key == key.bytes ? previous?.resultCount : nil
-    current?.resultCount = carried ?? resumption?.state.partitionCount ?? 0
+    current?.resultCount = carried ?? resumption?.state.countInPartition ?? 0
   }
 
   private func nextVirtual() throws(EngineError) -> RowView? {
@@ -273,7 +275,7 @@ final class RowProducer {
       next += 1
       source = .virtual(rows, next: next)
       trace.rowCount += 1
-      if plan.restrictions.holdsKey(view), plan.filter.passes(view) {
+      if plan.restrictions.matchesKey(view), plan.filter.passes(view) {
         resultCount += 1
         return view
       }

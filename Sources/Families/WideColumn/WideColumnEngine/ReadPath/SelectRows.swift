@@ -48,25 +48,26 @@ final class SelectRows: RowSource {
     stage = plan.isGrouped || plan.selection.isAggregate ? .groups : .rows
     if plan.nearest != nil || !plan.sorting.isEmpty && !plan.isWholeAggregate { stage = .unsorted }
     guard let state else { return }
-    (groupCount, groupsInPartition) = (state.count, state.partitionCount)
+    (groupCount, groupsInPartition) = (state.count, state.countInPartition)
     var offset = 1
     groupPartition =
-      PartitionKey(stored: state.place, columnCount: plan.table.partitionCount, at: &offset)?.bytes
+      PartitionKey(stored: state.lastKey, columnCount: plan.table.partitionCount, at: &offset)?
+      .bytes
   }
 
   /// The paging state for resuming after the last returned row; nil before the first row.
   var state: PagingState? {
     guard let last else { return nil }
     let partition = last.partition.prefix
-    let place =
+    let rowKey =
       plan.isDistinct
       ? partition
       : last.row.map { plan.table.rowPrefix(in: partition, clustering: $0.clustering) }
     let isGrouped = plan.isGrouped || plan.selection.isAggregate
     return PagingState(
       count: isGrouped ? groupCount : producer.resultCount,
-      partitionCount: isGrouped ? groupsInPartition : producer.partitionResultCount,
-      place: place ?? partition)
+      countInPartition: isGrouped ? groupsInPartition : producer.partitionResultCount,
+      lastKey: rowKey ?? partition)
   }
 
   func nextBatch() throws(EngineError) -> RowBatch? {

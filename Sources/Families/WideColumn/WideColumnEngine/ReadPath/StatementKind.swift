@@ -24,7 +24,7 @@ struct StatementContext {
   /// The driver's default timestamp in microseconds, for writes without USING TIMESTAMP.
   var timestamp: Int64?
   /// False if the statement has a clause that a cached plan would lose.
-  var keepsPlan = true
+  var isPlanCacheable = true
 
   var nowMilliseconds: Int64 { evaluation.nowMilliseconds }
 

@@ -15,7 +15,7 @@ final class CopiedRows: RowSource {
     self.rows = rows
     self.types = types
     self.copy = copy
-    header = copy.form.hasHeader ? names : nil
+    header = copy.format.hasHeader ? names : nil
   }
 
   var tag: String? { "\(counted(rowCount, "row")) exported" }
@@ -40,7 +40,7 @@ final class CopiedRows: RowSource {
     guard let value else { return nil }
     switch type {
     case .list, .set, .map, .tuple, .user, .vector: return type.literal(value)
-    case .boolean: return value.first == 0 ? copy.form.booleans.no : copy.form.booleans.yes
+    case .boolean: return value.first == 0 ? copy.format.booleans.no : copy.format.booleans.yes
     default: return type.scalarText(value) ?? ""
     }
   }
@@ -48,11 +48,11 @@ final class CopiedRows: RowSource {
   private func line(_ cells: [String?]) -> [UInt8] {
     var line: [UInt8] = []
     for (index, cell) in cells.enumerated() {
-      if index > 0 { line.append(copy.form.delimiter) }
+      if index > 0 { line.append(copy.format.delimiter) }
       if let cell {
-        copy.form.dialect.append(ArraySlice(cell.utf8), forcesQuotes: cell.isEmpty, to: &line)
+        copy.format.dialect.append(ArraySlice(cell.utf8), forcesQuotes: cell.isEmpty, to: &line)
       } else {
-        line += copy.form.null.utf8
+        line += copy.format.null.utf8
       }
     }
     return line

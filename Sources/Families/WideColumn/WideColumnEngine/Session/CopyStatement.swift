@@ -8,7 +8,7 @@ import EngineAPI
 /// null.
 struct CopyStatement {
   /// The CSV format options.
-  struct Form {
+  struct CSVFormat {
     var delimiter = UInt8(ascii: ",")
     var quote = UInt8(ascii: "\"")
     var escape = UInt8(ascii: "\\")
@@ -23,7 +23,7 @@ struct CopyStatement {
   /// The listed columns; nil for all columns.
   let columns: [Identifier]?
   let isExport: Bool
-  private(set) var form = Form()
+  private(set) var format = CSVFormat()
   private(set) var skippedRowCount = 0
   private(set) var rowCountMax = Int.max
   private(set) var skippedColumns: [String] = []
@@ -31,7 +31,7 @@ struct CopyStatement {
   let data: [UInt8]
 
   /// cqlsh tuning options, which are accepted and ignored.
-  private static let harmless = [
+  private static let ignoredOptions = [
     "CHUNKSIZE", "ENCODING", "INGESTRATE", "MAXATTEMPTS", "MAXBATCHSIZE", "MAXINSERTERRORS",
     "MAXOUTPUTSIZE", "MAXPARSEERRORS", "MAXREQUESTS", "MINBATCHSIZE", "NUMPROCESSES", "PAGESIZE",
     "PAGETIMEOUT", "PREPAREDSTATEMENTS", "REPORTFREQUENCY",
@@ -55,8 +55,8 @@ struct CopyStatement {
     parser.position = 1
     table = try parser.qualifiedName()
     columns =
-      parser.isAt(sign: "(")
-      ? try parser.parenthesised { (parser) throws(EngineError) in try parser.identifier() } : nil
+      parser.isAt(symbol: "(")
+      ? try parser.parenthesized { (parser) throws(EngineError) in try parser.identifier() } : nil
     isExport = parser.accept("TO")
     if !isExport { try parser.expect("FROM") }
     guard parser.accept(isExport ? "STDOUT" : "STDIN") else {
@@ -67,13 +67,13 @@ struct CopyStatement {
     if parser.accept("WITH") {
       repeat { try readOption(&parser) } while parser.accept("AND")
     }
-    while parser.accept(sign: ";") {}
+    while parser.accept(symbol: ";") {}
     if parser.token.kind != .end { throw parser.mismatch(expecting: "EOF") }
   }
 
   private mutating func readOption(_ parser: inout CQLParser) throws(EngineError) {
     let name = parser.takeIdentifier()
-    try parser.expect(sign: "=")
+    try parser.expect(symbol: "=")
     let value: String
     if let term = parser.constant(), case .constant(let constant) = term.kind {
       value = constant.text
@@ -84,17 +84,17 @@ struct CopyStatement {
     let option = name.text.uppercased()
     let number = Int(value)
     switch option {
-    case "HEADER": form.hasHeader = ["true", "yes", "on", "1"].contains(value.lowercased())
-    case "DELIMITER": form.delimiter = try Self.sign(value, name)
-    case "QUOTE": form.quote = try Self.sign(value, name)
-    case "ESCAPE": form.escape = try Self.sign(value, name)
-    case "NULL", "NULLVAL": form.null = value
+    case "HEADER": format.hasHeader = ["true", "yes", "on", "1"].contains(value.lowercased())
+    case "DELIMITER": format.delimiter = try Self.singleCharacter(value, name)
+    case "QUOTE": format.quote = try Self.singleCharacter(value, name)
+    case "ESCAPE": format.escape = try Self.singleCharacter(value, name)
+    case "NULL", "NULLVAL": format.null = value
     case "BOOLSTYLE":
       let words = value.split(separator: ",").map { String($0.trimming { $0 == " " }) }
       guard words.count == 2, words[0] != words[1] else {
         throw .invalidRequest("Invalid boolean styles \(value)", at: name.span)
       }
-      form.booleans = (words[0], words[1])
+      format.booleans = (words[0], words[1])
     case "SKIPCOLS":
       skippedColumns = value.split(separator: ",").map { String($0.trimming { $0 == " " }) }
     case "SKIPROWS": skippedRowCount = max(0, number ?? 0)
@@ -102,13 +102,15 @@ struct CopyStatement {
     case "TTL":
       timeToLive = Term(
         kind: .constant(Constant(kind: .integer, text: value)), span: name.span)
-    case _ where Self.harmless.contains(option): break
+    case _ where Self.ignoredOptions.contains(option): break
     default:
       throw .invalidRequest("Unrecognized COPY option \(option)", at: name.span)
     }
   }
 
-  private static func sign(_ value: String, _ name: Identifier) throws(EngineError) -> UInt8 {
+  private static func singleCharacter(_ value: String, _ name: Identifier) throws(EngineError)
+    -> UInt8
+  {
     if value == "\\t" { return 0x09 }
     guard value.utf8.count == 1, let byte = value.utf8.first else {
       throw .invalidRequest("\(name.text.uppercased()) has to be one character", at: name.span)

@@ -10,11 +10,11 @@ final class TableLoader: BulkLoader {
   private static let rowsPerBatch = 100
   /// The keyspace to use if the session has none.
   private static let keyspaceName = "imported"
-  private static let numberName = "row"
+  private static let rowNumberColumnName = "row"
 
   let target: String
   let columns: [TableShape.Column]
-  private(set) var assumptions: [Assumption] = []
+  private(set) var inferredSettings: [InferredSetting] = []
   private let name: String
   private let creations: [String]
   private let removals: [String]
@@ -28,7 +28,7 @@ final class TableLoader: BulkLoader {
     let tableName = parts.last ?? table.name
     name = "\(CQLType.quotedIfNeeded(keyspace)).\(CQLType.quotedIfNeeded(tableName))"
     guard session.engine.catalog.table(keyspace, tableName) == nil else {
-      throw .alreadyThere(name)
+      throw .tableAlreadyExists(name)
     }
     columns = table.columns.map { TableShape.Column(Self.folded($0.name), $0.type) }
     let names = columns.map { CQLType.quotedIfNeeded($0.name) }
@@ -36,16 +36,16 @@ final class TableLoader: BulkLoader {
     if let index = table.keyIndex {
       numberColumn = nil
       types[index] += " PRIMARY KEY"
-      assumptions.append(
-        Assumption(
+      inferredSettings.append(
+        InferredSetting(
           "\(names[index]) is the primary key, because it is unique", otherwise: "key none"))
     } else {
-      let taken = names.contains(Self.numberName)
-      let number = taken ? "row_number" : Self.numberName
+      let taken = names.contains(Self.rowNumberColumnName)
+      let number = taken ? "row_number" : Self.rowNumberColumnName
       numberColumn = number
       types.insert("\(number) bigint PRIMARY KEY", at: 0)
-      assumptions.append(
-        Assumption(
+      inferredSettings.append(
+        InferredSetting(
           "the primary key is \(number), the row's number", otherwise: "key COLUMN"))
     }
     target = "table \(name)"
@@ -60,8 +60,8 @@ final class TableLoader: BulkLoader {
       removals.append("DROP KEYSPACE IF EXISTS \(quoted)")
     }
     if session.keyspace == nil, parts.count < 2 {
-      assumptions.append(
-        Assumption(
+      inferredSettings.append(
+        InferredSetting(
           "the keyspace is \(keyspace), because none is selected", otherwise: "into KEYSPACE.NAME"))
     }
     self.creations = creations
@@ -86,7 +86,7 @@ final class TableLoader: BulkLoader {
     }
   }
 
-  var opening: [RawStatement] { creations.map { .text($0) } }
+  var setupStatements: [RawStatement] { creations.map { .text($0) } }
 
   func statements(adding batch: RowBatch) throws(EngineError) -> [RawStatement] {
     try checkTimestamps(in: batch)
@@ -128,8 +128,8 @@ final class TableLoader: BulkLoader {
           "import", .usage, "the key \(column.name) has times that are finer than milliseconds",
           hint: "Use `key none` to number the rows, or `types \(column.name)=text`.")
       }
-      let note = Assumption("times in \(column.name) are truncated to milliseconds")
-      if !assumptions.contains(note) { assumptions.append(note) }
+      let note = InferredSetting("times in \(column.name) are truncated to milliseconds")
+      if !inferredSettings.contains(note) { inferredSettings.append(note) }
     }
   }
 
@@ -157,14 +157,14 @@ final class TableLoader: BulkLoader {
     text += Array(");\n".utf8)
   }
 
-  var closing: [RawStatement] { [] }
+  var finishStatements: [RawStatement] { [] }
 
-  var abandoning: [RawStatement] { removals.map { .text($0) } }
+  var rollbackStatements: [RawStatement] { removals.map { .text($0) } }
 }
 
 extension EngineError {
   /// A file can be loaded only into a new table.
-  fileprivate static func alreadyThere(_ name: String) -> EngineError {
+  fileprivate static func tableAlreadyExists(_ name: String) -> EngineError {
     EngineError(
       "AlreadyExistsException", .conflict, "table \(name) already exists",
       hint: "Use `into NAME` to choose another name, or DROP TABLE \(name) first.")
@@ -172,13 +172,13 @@ extension EngineError {
 }
 
 extension WideColumnSession {
-  var wantsKeys: Bool { true }
+  var requiresKeys: Bool { true }
 
   func bulkLoader(for table: TableShape) throws(EngineError) -> (any BulkLoader)? {
     try TableLoader(table, in: self)
   }
 
-  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
     .statement(text.utf8.contains(0x20) ? text : "SELECT * FROM \(text)")
   }
 }

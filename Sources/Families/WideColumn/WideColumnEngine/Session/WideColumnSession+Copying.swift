@@ -8,7 +8,7 @@ extension WideColumnSession {
     "?", "CAPTURE", "COPY", "EXIT", "EXPAND", "HELP", "QUIT", "SOURCE",
   ]
 
-  func workbenchLine(for statement: Span<UInt8>) -> String? {
+  func workbenchCommand(for statement: Span<UInt8>) -> String? {
     var start = 0
     while start < statement.count, statement[start] <= 0x20 { start += 1 }
     var end = start
@@ -32,13 +32,13 @@ extension WideColumnSession {
     case "EXPAND" where !rest.isEmpty: return "\\x \(rest.lowercased())"
     case "HELP", "?": return rest.isEmpty ? "\\help cql" : "\\help \(rest)"
     case "EXIT", "QUIT": return "\\quit"
-    case "COPY" where !Self.namesNoFile(rest): return "\\copy\(text)"
+    case "COPY" where !Self.usesStandardStreams(rest): return "\\copy\(text)"
     default: return nil
     }
   }
 
   /// Whether a COPY uses STDIN or STDOUT, so that its data is in the script or the result.
-  private static func namesNoFile(_ text: Substring) -> Bool {
+  private static func usesStandardStreams(_ text: Substring) -> Bool {
     let bytes = Array(text.utf8)
     return CQLLexer.tokens(of: bytes).contains {
       $0.kind == .word
@@ -103,8 +103,8 @@ extension WideColumnSession {
     _ copy: CopyStatement, _ names: [Identifier], _ table: TableSchema,
     _ context: StatementContext
   ) throws(EngineError) -> Outcome {
-    var lines = CSVReader(copy.data, copy.form.dialect)
-    if copy.form.hasHeader { _ = lines.next() }
+    var lines = CSVReader(copy.data, copy.format.dialect)
+    if copy.format.hasHeader { _ = lines.next() }
     for _ in 0..<copy.skippedRowCount { _ = lines.next() }
     let kept = names.indices.filter { !copy.skippedColumns.contains(names[$0].text) }
     var rowCount = 0
@@ -117,7 +117,7 @@ extension WideColumnSession {
         var terms: [Term] = []
         for index in kept {
           let slot = table.slot(of: names[index].text) ?? 0
-          terms.append(try term(cells[index], table.columns[slot].type, copy.form))
+          terms.append(try term(cells[index], table.columns[slot].type, copy.format))
         }
         let modification = Self.modification(
           kept.map { names[$0] }, terms, table, copy)
@@ -162,7 +162,7 @@ extension WideColumnSession {
   }
 
   private func term(
-    _ cell: (value: [UInt8], isQuoted: Bool), _ type: CQLType, _ form: CopyStatement.Form
+    _ cell: (value: [UInt8], isQuoted: Bool), _ type: CQLType, _ form: CopyStatement.CSVFormat
   ) throws(EngineError) -> Term {
     let text = String(decoding: cell.value, as: UTF8.self)
     let span = SourceSpan(0..<0)
@@ -193,7 +193,7 @@ extension WideColumnSession {
   }
 }
 
-extension CopyStatement.Form {
+extension CopyStatement.CSVFormat {
   var dialect: CSVDialect {
     CSVDialect(
       delimiter: delimiter, quote: quote, escape: escape, escapesAnywhere: true,

@@ -16,7 +16,7 @@ extension WideColumnSession {
     let matching = all.filter { $0.text.lowercased().hasPrefix(lower) && $0.text != typed }
     return CompletionList(
       replaced: start..<bytes.count, candidates: Array(matching.prefix(Self.candidateCountMax)),
-      isCut: matching.count > Self.candidateCountMax)
+      isTruncated: matching.count > Self.candidateCountMax)
   }
 
   private static let candidateCountMax = 200
@@ -24,7 +24,7 @@ extension WideColumnSession {
   /// The remaining syntax of a partially typed statement.
   func hint(after text: String) -> String? {
     let typed = text.drop { $0 == " " }
-    guard let page = WideColumnManual.page(beginning: String(typed)) else { return nil }
+    guard let page = WideColumnManual.page(forPrefixOf: String(typed)) else { return nil }
     let words = typed.split(separator: " ").count
     guard typed.last == " ", words >= page.name.split(separator: " ").count else { return nil }
     let done = words - page.name.split(separator: " ").count
@@ -41,18 +41,18 @@ struct CompletionSource {
   /// The session's current keyspace.
   let keyspace: String?
 
-  private static let afterWhichTablesStand = [
+  private static let keywordsBeforeTableName = [
     "FROM", "INTO", "UPDATE", "TABLE", "TRUNCATE", "ON", "DESCRIBE", "DESC",
     "COPY",
   ]
-  private static let first = [
+  private static let statementKeywords = [
     "SELECT", "INSERT INTO", "UPDATE", "DELETE", "BEGIN BATCH", "CREATE", "ALTER", "DROP",
     "TRUNCATE", "USE", "DESCRIBE", "CONSISTENCY", "TRACING", "nodetool",
   ]
 
   /// - Parameter words: the statement's words before the cursor.
   func candidates(after words: [String]) -> [CompletionList.Candidate] {
-    guard let last = words.last, last != ";" else { return keywords(Self.first) }
+    guard let last = words.last, last != ";" else { return keywords(Self.statementKeywords) }
     let upper = last.uppercased()
     let current = words.split(separator: ";").last ?? []
     if current.first?.lowercased() == "nodetool" { return nodetool(after: current.dropFirst()) }
@@ -63,7 +63,7 @@ struct CompletionSource {
       return keywords(["KEYSPACE", "TABLE", "INDEX", "TYPE", "MATERIALIZED VIEW"])
     }
     if last == ".", words.count >= 2 { return tables(of: words[words.count - 2]) }
-    if Self.afterWhichTablesStand.contains(upper) {
+    if Self.keywordsBeforeTableName.contains(upper) {
       return (keyspace.map(tables(of:)) ?? []) + keyspaces
     }
     let columns = table(in: words).map { table in
@@ -116,12 +116,14 @@ struct CompletionSource {
 
   /// The table that the statement names; nil if it has not been typed yet.
   private func table(in words: [String]) -> TableSchema? {
-    let place = words.lastIndex { ["FROM", "INTO", "UPDATE", "ON"].contains($0.uppercased()) }
-    guard let place, place + 1 < words.count else { return nil }
-    if place + 3 < words.count, words[place + 2] == "." {
-      return engine.catalog.table(words[place + 1], words[place + 3])
-        ?? VirtualTables.table(words[place + 1], words[place + 3])
+    let keywordIndex = words.lastIndex {
+      ["FROM", "INTO", "UPDATE", "ON"].contains($0.uppercased())
     }
-    return keyspace.flatMap { engine.catalog.table($0, words[place + 1]) }
+    guard let keywordIndex, keywordIndex + 1 < words.count else { return nil }
+    if keywordIndex + 3 < words.count, words[keywordIndex + 2] == "." {
+      return engine.catalog.table(words[keywordIndex + 1], words[keywordIndex + 3])
+        ?? VirtualTables.table(words[keywordIndex + 1], words[keywordIndex + 3])
+    }
+    return keyspace.flatMap { engine.catalog.table($0, words[keywordIndex + 1]) }
   }
 }

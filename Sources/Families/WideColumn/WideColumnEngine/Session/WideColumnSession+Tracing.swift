@@ -27,30 +27,30 @@ enum StatementTrace {
 
 extension WideColumnSession {
   /// Runs a write and records its trace.
-  func noting<Result>(_ run: () throws(EngineError) -> Result) throws(EngineError) -> Result {
+  func tracingWrite<Result>(_ run: () throws(EngineError) -> Result) throws(EngineError) -> Result {
     engine.lastWrite = nil
     let result = try run()
-    last = .write(engine.lastWrite ?? WriteTrace())
+    lastTrace = .write(engine.lastWrite ?? WriteTrace())
     return result
   }
 
   /// Formats trace steps as TRACING notices.
-  static func told(_ steps: [String]) -> [String] { steps.map { "Tracing: \($0)" } }
+  static func tracingNotices(_ steps: [String]) -> [String] { steps.map { "Tracing: \($0)" } }
 
   /// The outcome of a write at the prompt.
   /// - Parameter rows: the `[applied]` result of a lightweight transaction.
   func outcome(ofWrite rows: TypedRows?) -> Outcome {
     if let rows { return .rows(rows.list) }
-    guard isTracing, engine.coordinator == nil, case .write(let trace)? = last else {
+    guard isTracing, engine.coordinator == nil, case .write(let trace)? = lastTrace else {
       return .tag("", notices: [])
     }
-    return .tag("", notices: Self.told(engine.steps(of: trace)))
+    return .tag("", notices: Self.tracingNotices(engine.steps(of: trace)))
   }
 }
 
 extension WideColumnEngine {
   /// Records a mutation's change counts as the last write trace.
-  func note(_ mutation: Mutation) {
+  func recordWriteTrace(_ mutation: Mutation) {
     var trace = WriteTrace(lsn: store.log.log.newest.last?.lsn ?? 0)
     for part in mutation.parts {
       var counts = WriteTrace.Part(table: part.table)
@@ -67,12 +67,12 @@ extension WideColumnEngine {
     lastWrite = trace
   }
 
-  func explain(_ trace: WriteTrace) -> WriteSnapshot {
+  func explain(_ trace: WriteTrace) -> WriteViewModel {
     let log = store.log.log
-    return WriteSnapshot(
+    return WriteViewModel(
       tables: trace.parts.map { part in
         let table = tablesByID[part.table]
-        return WriteSnapshot.TableState(
+        return WriteViewModel.TableState(
           table: table?.qualifiedName ?? "(dropped)", cellCount: part.cellCount,
           deletionCount: part.deletionCount, indexEntryCount: part.indexEntryCount,
           isView: table?.isView ?? false)
@@ -97,6 +97,6 @@ extension WideColumnEngine {
     return [
       "appended to the commit log at \(String(trace.lsn, radix: 16))"
         + (write.isDurable ? ", synced" : ", not synced yet")
-    ] + write.tables.map { "written to the memtable of \($0.words)" }
+    ] + write.tables.map { "written to the memtable of \($0.summary)" }
   }
 }

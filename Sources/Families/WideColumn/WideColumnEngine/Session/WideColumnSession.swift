@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// A client's session with the cql engine: its keyspace, consistency levels and tracing flag.
-final class WideColumnSession: Session, Prompting, ImportExportSupport {
+final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   let name: String
   unowned let engine: WideColumnEngine
   /// The current keyspace, set by USE.
@@ -17,7 +17,7 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
   /// Whether the driver has registered for events, such as schema changes.
   var isListening = false
   /// The trace of the last statement; nil before the first one and after a failure.
-  var last: StatementTrace?
+  var lastTrace: StatementTrace?
   /// The text of the last `SELECT`.
   private(set) var lastReadText: [UInt8] = []
 
@@ -33,21 +33,21 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
   func execute(
     _ statement: Span<UInt8>, parameters: Parameters
   ) throws(EngineError) -> Outcome {
-    (last, statementConsistency) = (nil, nil)
+    (lastTrace, statementConsistency) = (nil, nil)
     if let copy = try CopyStatement(statement) {
       let context = engine.context(for: self, text: copy.text, .parameters(parameters))
-      last = .other(context.summary)
+      lastTrace = .other(context.summary)
       return try execute(copy, context)
     }
     let parser = CQLParser(statement.withUnsafeBytes { Array($0) })
     var context = engine.context(for: self, text: parser.text, .parameters(parameters))
-    switch try engine.keptPlan(parser, context) {
+    switch try engine.cachedPlan(parser, context) {
     case .select(let plan): return try read(plan, context)
     case .modification(let plan): return try modify(plan)
     case nil:
       let parsed = try parser.parsedAtPrompt()
       statementConsistency = parsed.consistency?.level
-      context.keepsPlan = parsed.consistency == nil
+      context.isPlanCacheable = parsed.consistency == nil
       return try execute(parsed.statement, parser, context)
     }
   }
@@ -75,32 +75,32 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
     case .delete(let delete): return try modify(try engine.plan(.delete(delete), parser, context))
     case .batch(let batch):
       return outcome(
-        ofWrite: try noting { () throws(EngineError) in
+        ofWrite: try tracingWrite { () throws(EngineError) in
           try engine.execute(batch, context: context)
         })
     case .use(let name):
       try engine.checkKeyspace(name)
       keyspace = name.text
-      last = .other(context.summary)
+      lastTrace = .other(context.summary)
       return .tag("", notices: [])
     case .shell(let command):
-      last = .other(context.summary)
+      lastTrace = .other(context.summary)
       return try execute(command, context)
     case .authorization(let what):
-      last = .other(context.summary)
+      lastTrace = .other(context.summary)
       return .tag(
         "\(what): ignored, because Loupe has no authorization", notices: [])
     case .unsupported(let what, let span):
       throw .unsupportedStatement(what, at: span)
     default:
-      _ = try engine.changeSchemaAndTell(statement, context)
-      last = .definition(context.summary)
+      _ = try engine.changeSchemaAndNotify(statement, context)
+      lastTrace = .definition(context.summary)
       return .tag("", notices: [])
     }
   }
 
   private func modify(_ plan: ModificationPlan) throws(EngineError) -> Outcome {
-    outcome(ofWrite: try noting { () throws(EngineError) in try engine.execute(plan) })
+    outcome(ofWrite: try tracingWrite { () throws(EngineError) in try engine.execute(plan) })
   }
 
   private func read(_ plan: SelectPlan, _ context: StatementContext) throws(EngineError) -> Outcome
@@ -108,7 +108,7 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
     let rows = try open(plan, context)
     if isTracing, engine.coordinator == nil {
       let (engine, trace) = (engine, rows.trace)
-      rows.tracing = { Self.told(engine.steps(of: trace)).joined(separator: "\n") }
+      rows.tracing = { Self.tracingNotices(engine.steps(of: trace)).joined(separator: "\n") }
     }
     return .rows(rows)
   }
@@ -124,7 +124,7 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
     if context.evaluation.markers.isEmpty { trace.statement = context.text }
     trace.keyspace = context.evaluation.keyspace
     trace.restrictions = plan.restrictions
-    (last, lastReadText) = (.read(trace), context.text)
+    (lastTrace, lastReadText) = (.read(trace), context.text)
     if engine.coordinator == nil { engine.lastRead = trace }
     if let tree = engine.store.trees[plan.table.id] {
       (engine.lastTableID, trace.mergeCount) = (plan.table.id, tree.mergeCount)
@@ -138,7 +138,7 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
 
   var promptMark: String { keyspace.map { ":\($0)" } ?? "" }
 
-  var preamble: [String]? {
+  var restoreStatements: [String]? {
     var statements: [String] = []
     if let keyspace, engine.catalog.keyspaces[keyspace] != nil {
       statements.append("USE \(CQLType.quotedIfNeeded(keyspace));")
@@ -155,14 +155,14 @@ final class WideColumnSession: Session, Prompting, ImportExportSupport {
 
   func restore(_ savedState: [UInt8]) { isListening = savedState == [1] }
 
-  func why() -> (any Snapshot)? {
-    switch last {
+  func why() -> (any ViewModel)? {
+    switch lastTrace {
     case nil: nil
     case .read(let trace)?: engine.diagnose(trace)
     case .write(let trace)?: engine.explain(trace)
     case .definition(let text)?: engine.explainDefinition(text)
     case .other(let text)?:
-      DefinitionSnapshot(statement: text, effect: "no row was read or written")
+      DefinitionViewModel(statement: text, effect: "no row was read or written")
     }
   }
 }

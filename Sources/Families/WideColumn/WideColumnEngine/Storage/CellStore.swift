@@ -35,7 +35,7 @@ final class CellStore {
   private(set) var lastTimestamp: Int64
   private(set) var trees: [UInt32: TableTree] = [:]
   /// The result of recovery at startup.
-  var recovery = RecoverySnapshot()
+  var recovery = RecoveryViewModel()
   /// The number of dropped tables whose files could not be removed.
   private(set) var orphanCount = 0
   /// Whether the log must be restarted before anything more is appended.
@@ -54,7 +54,7 @@ final class CellStore {
       trees[table.id] = try TableTree(
         table, environment, names: names.removeValue(forKey: table.id) ?? [])
     }
-    var found = RecoverySnapshot()
+    var found = RecoveryViewModel()
     var last = try schema.lastTimestamp
     let isSound = schema.hasSoundLog
     log = try CommitLog(environment, from: schema.logStart) {
@@ -69,7 +69,7 @@ final class CellStore {
       }
     }
     found.log = log.recovery
-    found.nameTables(tables)
+    found.resolveTableNames(tables)
     self.trees = trees
     recovery = found
     lastTimestamp = last
@@ -78,12 +78,12 @@ final class CellStore {
     for tree in trees.values { connect(tree) }
     try removeTrees(names.keys.sorted())
     // Restart a long version 1 log, or every startup would flush it to SSTables again.
-    if !isSound, log.recovery.sizeBytes >= Self.memtableSizeBytesMax { beginLogAnewIfPossible() }
+    if !isSound, log.recovery.sizeBytes >= Self.memtableSizeBytesMax { restartLogIfPossible() }
   }
 
   /// If the disk is full, the next write retries the restart and reports the error.
-  private func beginLogAnewIfPossible() {
-    do throws(StorageError) { try beginLogAnew() } catch { isLogStale = true }
+  private func restartLogIfPossible() {
+    do throws(StorageError) { try restartLog() } catch { isLogStale = true }
   }
 
   /// The trees, sorted by table ID.
@@ -136,7 +136,7 @@ final class CellStore {
   /// Applies a mutation atomically. After an error, none of it is applied.
   func apply(_ mutation: Mutation, lastTimestamp: Int64) throws(StorageError) {
     guard !mutation.isEmpty else { return }
-    try log.log.makingRoom { () throws(StorageError) in try prepare(for: mutation) }
+    try log.log.retryingIfDiskFull { () throws(StorageError) in try prepare(for: mutation) }
     let record = CommitLogRecord(lastTimestamp: lastTimestamp, mutation: mutation)
     let position = try log.append(record)
     note(lastTimestamp: lastTimestamp)
@@ -145,9 +145,9 @@ final class CellStore {
 
   /// Performs all the disk I/O that a write may need, other than appending to the log.
   private func prepare(for mutation: Mutation) throws(StorageError) {
-    if isLogStale || log.isBroken { try beginLogAnew() }
+    if isLogStale || log.isBroken { try restartLog() }
     for part in mutation.parts { try trees[part.table]?.prepare(changeCount: part.changes.count) }
-    if log.sizeBytes >= Self.logSizeBytesMax { try shortenLog() }
+    if log.sizeBytes >= Self.logSizeBytesMax { try truncateLog() }
   }
 
   /// Records that a timestamp has been written to disk.
@@ -155,7 +155,7 @@ final class CellStore {
 
   /// Flushes all memtables and starts a new log after every position used so far. This is needed
   /// after a log failure, or if the SSTables are ahead of the log.
-  private func beginLogAnew() throws(StorageError) {
+  private func restartLog() throws(StorageError) {
     try flushTrees()
     let flushed = trees.values.map(\.tree.flushedPosition).max() ?? 0
     try schema.setLogStart(log.log.nextBase(beyond: flushed), lastTimestamp: lastTimestamp)
@@ -174,22 +174,22 @@ final class CellStore {
 
   /// Flushes all memtables to SSTables and truncates the log.
   func flush() throws(StorageError) {
-    try log.log.makingRoom { () throws(StorageError) in
-      if isLogStale || log.isBroken { return try beginLogAnew() }
-      try shortenLog()
+    try log.log.retryingIfDiskFull { () throws(StorageError) in
+      if isLogStale || log.isBroken { return try restartLog() }
+      try truncateLog()
     }
   }
 
   /// Writes the memtables of some tables. The log keeps their records while other tables need it.
   func flush(_ chosen: [TableTree]) throws(StorageError) {
     guard chosen.count < trees.count, !isLogStale, !log.isBroken else { return try flush() }
-    try log.log.makingRoom { () throws(StorageError) in
+    try log.log.retryingIfDiskFull { () throws(StorageError) in
       try log.sync()
       for tree in chosen { try tree.flush() }
     }
   }
 
-  private func shortenLog() throws(StorageError) {
+  private func truncateLog() throws(StorageError) {
     try log.sync()
     try flushTrees()
     let start = try log.startSegment()

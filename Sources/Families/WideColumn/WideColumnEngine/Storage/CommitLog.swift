@@ -47,13 +47,13 @@ struct CommitLogRecord: Equatable {
   /// Decodes a record; nil if the payload is malformed.
   init?(_ payload: [UInt8]) {
     let record = payload.withUnsafeBytes { bytes -> CommitLogRecord? in
-      do throws(RecordFault) { return try Self.read(RecordReader(bytes)) } catch { return nil }
+      do throws(RecordError) { return try Self.read(RecordReader(bytes)) } catch { return nil }
     }
     guard let record else { return nil }
     self = record
   }
 
-  private static func read(_ bytes: RecordReader) throws(RecordFault) -> CommitLogRecord {
+  private static func read(_ bytes: RecordReader) throws(RecordError) -> CommitLogRecord {
     var reader = bytes
     let timestamp = try reader.signed()
     var mutation = Mutation()
@@ -67,7 +67,7 @@ struct CommitLogRecord: Equatable {
 
   private static func readChange(
     _ reader: inout RecordReader
-  ) throws(RecordFault) -> Mutation.Change {
+  ) throws(RecordError) -> Mutation.Change {
     let kind = try reader.byte()
     let (first, second) = (try reader.array(), try reader.array())
     switch kind {
@@ -76,7 +76,7 @@ struct CommitLogRecord: Equatable {
       return .delete(
         KeyRange(first, second), timestamp: try reader.signed(),
         atMilliseconds: try reader.signed())
-    default: throw reader.fault("no change stands here")
+    default: throw reader.makeError("no change stands here")
     }
   }
 }

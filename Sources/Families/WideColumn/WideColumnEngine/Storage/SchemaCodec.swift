@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// An error in decoding a stored schema definition.
-struct SchemaFault: Error {
+struct SchemaDecodingError: Error {
   let reason: String
 
   init(_ reason: String) { self.reason = reason }
@@ -41,7 +41,7 @@ enum SchemaCodec {
       .init("ttl", .int(table.properties.defaultTimeToLiveSeconds)),
       .init("grace", .int(table.properties.graceSeconds)),
       .init("comment", .string(table.properties.comment)),
-      .init("options", json(table.properties.others)),
+      .init("options", json(table.properties.otherOptions)),
       .init("nextIndex", .int(table.nextIndexID)),
       .init("indexes", .array(table.indexes.map(json))),
       .init(
@@ -90,14 +90,14 @@ enum SchemaCodec {
 
   // MARK: - Reading
 
-  static func parse(_ bytes: [UInt8]) throws(SchemaFault) -> JSON {
+  static func parse(_ bytes: [UInt8]) throws(SchemaDecodingError) -> JSON {
     do throws(JSON.SyntaxError) { return try JSON(parsing: bytes) } catch {
-      throw SchemaFault(error.message)
+      throw SchemaDecodingError(error.message)
     }
   }
 
   /// Decodes a keyspace, including any tables embedded in its JSON.
-  static func keyspace(_ name: String, _ json: JSON) throws(SchemaFault) -> KeyspaceSchema {
+  static func keyspace(_ name: String, _ json: JSON) throws(SchemaDecodingError) -> KeyspaceSchema {
     var keyspace = KeyspaceSchema(
       name: name,
       replication: Replication(
@@ -119,26 +119,30 @@ enum SchemaCodec {
     if case .array(let elements) = json { elements } else { [] }
   }
 
-  private static func pair(_ json: JSON) throws(SchemaFault) -> (JSON, JSON) {
+  private static func pair(_ json: JSON) throws(SchemaDecodingError) -> (JSON, JSON) {
     let parts = elements(json)
-    guard parts.count == 2 else { throw SchemaFault("a pair has \(parts.count) parts") }
+    guard parts.count == 2 else { throw SchemaDecodingError("a pair has \(parts.count) parts") }
     return (parts[0], parts[1])
   }
 
-  private static func text(_ json: JSON) throws(SchemaFault) -> String {
-    guard let text = json.stringValue else { throw SchemaFault("a text is missing") }
+  private static func text(_ json: JSON) throws(SchemaDecodingError) -> String {
+    guard let text = json.stringValue else { throw SchemaDecodingError("a text is missing") }
     return text
   }
 
-  private static func text(_ name: String, of json: JSON) throws(SchemaFault) -> String {
-    guard let text = json[name]?.stringValue else { throw SchemaFault("'\(name)' is missing") }
+  private static func text(_ name: String, of json: JSON) throws(SchemaDecodingError) -> String {
+    guard let text = json[name]?.stringValue else {
+      throw SchemaDecodingError("'\(name)' is missing")
+    }
     return text
   }
 
   private static func entries(
     _ name: String, of json: JSON
-  ) throws(SchemaFault) -> [Property.Entry] {
-    guard case .array(let pairs) = json[name] else { throw SchemaFault("'\(name)' is missing") }
+  ) throws(SchemaDecodingError) -> [Property.Entry] {
+    guard case .array(let pairs) = json[name] else {
+      throw SchemaDecodingError("'\(name)' is missing")
+    }
     var entries: [Property.Entry] = []
     for element in pairs {
       let (key, value) = try pair(element)
@@ -151,25 +155,25 @@ enum SchemaCodec {
     if case .number(let digits) = json { Int64(digits) } else { nil }
   }
 
-  private static func number(_ name: String, of json: JSON) throws(SchemaFault) -> Int64 {
-    guard let number = number(json[name]) else { throw SchemaFault("'\(name)' is missing") }
+  private static func number(_ name: String, of json: JSON) throws(SchemaDecodingError) -> Int64 {
+    guard let number = number(json[name]) else { throw SchemaDecodingError("'\(name)' is missing") }
     return number
   }
 
   private static func type(
     _ text: String, _ keyspace: KeyspaceSchema
-  ) throws(SchemaFault) -> CQLType {
+  ) throws(SchemaDecodingError) -> CQLType {
     do throws(EngineError) {
       var parser = CQLParser(Array(text.utf8))
       return try CQLType.resolved(try parser.typeName(), keyspace: keyspace.name) { _, name in
         keyspace.types[name]
       }
-    } catch { throw SchemaFault("type \(text): \(error.message)") }
+    } catch { throw SchemaDecodingError("type \(text): \(error.message)") }
   }
 
   private static func userType(
     _ json: JSON, _ keyspace: KeyspaceSchema
-  ) throws(SchemaFault) -> UserType {
+  ) throws(SchemaDecodingError) -> UserType {
     var type = UserType(
       keyspace: keyspace.name, name: try text("name", of: json), fields: [], isFrozen: false)
     for element in elements(json["fields"]) {
@@ -182,7 +186,7 @@ enum SchemaCodec {
 
   private static func column(
     _ json: JSON, _ keyspace: KeyspaceSchema
-  ) throws(SchemaFault) -> ColumnSchema {
+  ) throws(SchemaDecodingError) -> ColumnSchema {
     let kind: ColumnSchema.Kind =
       switch json["kind"]?.stringValue {
       case "partition": .partition
@@ -199,7 +203,7 @@ enum SchemaCodec {
   /// Decodes a table or a view. The keyspace must already contain its user types.
   static func table(
     _ json: JSON, of keyspace: KeyspaceSchema
-  ) throws(SchemaFault) -> TableSchema {
+  ) throws(SchemaDecodingError) -> TableSchema {
     var columns: [ColumnSchema] = []
     for element in elements(json["columns"]) { columns.append(try column(element, keyspace)) }
     var table = TableSchema(
@@ -209,7 +213,7 @@ enum SchemaCodec {
     for element in elements(json["dropped"]) {
       let (dropped, timestamp) = try pair(element)
       guard let timestamp = number(timestamp) else {
-        throw SchemaFault("a dropped column has no timestamp")
+        throw SchemaDecodingError("a dropped column has no timestamp")
       }
       table.dropped.append(
         DroppedColumn(column: try column(dropped, keyspace), timestamp: timestamp))
@@ -218,17 +222,17 @@ enum SchemaCodec {
     table.properties.defaultTimeToLiveSeconds = Int32(clamping: number(json["ttl"]) ?? 0)
     table.properties.graceSeconds = Int32(clamping: number(json["grace"]) ?? 0)
     table.properties.comment = json["comment"]?.stringValue ?? ""
-    table.properties.others = try entries("options", of: json)
+    table.properties.otherOptions = try entries("options", of: json)
     table.nextIndexID = UInt16(clamping: number(json["nextIndex"]) ?? 1)
     for element in elements(json["indexes"]) { table.indexes.append(try index(element)) }
     if let view = json["view"] { table.view = try self.view(view) }
     return table
   }
 
-  private static func index(_ json: JSON) throws(SchemaFault) -> IndexSchema {
+  private static func index(_ json: JSON) throws(SchemaDecodingError) -> IndexSchema {
     let target = try text("target", of: json)
     guard let kind = IndexDefinition.Target.Kind(rawValue: target) else {
-      throw SchemaFault("an index is on '\(target)'")
+      throw SchemaDecodingError("an index is on '\(target)'")
     }
     var index = IndexSchema(
       name: try text("name", of: json), columnName: try text("column", of: json), target: kind,
@@ -241,7 +245,7 @@ enum SchemaCodec {
     return index
   }
 
-  private static func view(_ json: JSON) throws(SchemaFault) -> ViewSchema {
+  private static func view(_ json: JSON) throws(SchemaDecodingError) -> ViewSchema {
     ViewSchema(
       baseName: try text("base", of: json), includesAllColumns: json["all"] == .bool(true),
       whereClause: try text("where", of: json))

@@ -29,7 +29,7 @@ final class SchemaStore {
   /// Whether nothing has been written to the store yet.
   private var isNew: Bool
   /// Keyspaces that still embed their tables in their own value, as in version 1.
-  private var undivided: Set<String> = []
+  private var keyspacesWithEmbeddedTables: Set<String> = []
 
   init(_ disk: any Disk) throws(StorageError) {
     var options = LSMTreeOptions(name: "schema")
@@ -46,15 +46,15 @@ final class SchemaStore {
   func catalog() throws(StorageError) -> Catalog {
     var catalog = Catalog()
     catalog.nextTableID = UInt32(clamping: max(1, try number("next-table")))
-    try visit(Self.keyspacePrefix) { (name, json) throws(SchemaFault) in
+    try visit(Self.keyspacePrefix) { (name, json) throws(SchemaDecodingError) in
       let keyspace = try SchemaCodec.keyspace(name, json)
-      if !keyspace.tables.isEmpty { undivided.insert(name) }
+      if !keyspace.tables.isEmpty { keyspacesWithEmbeddedTables.insert(name) }
       catalog.keyspaces[name] = keyspace
     }
-    try visit(Self.tablePrefix) { (name, json) throws(SchemaFault) in
+    try visit(Self.tablePrefix) { (name, json) throws(SchemaDecodingError) in
       let parts = name.split(separator: "/", maxSplits: 1).map(String.init)
       guard parts.count == 2, let keyspace = catalog.keyspaces[parts[0]] else {
-        throw SchemaFault("its keyspace is missing")
+        throw SchemaDecodingError("its keyspace is missing")
       }
       let table = try SchemaCodec.table(json, of: keyspace)
       catalog.keyspaces[parts[0]]?.tables[parts[1]] = table
@@ -64,7 +64,7 @@ final class SchemaStore {
 
   /// Calls `read` for each definition under a key prefix, with the remainder of its key.
   private func visit(
-    _ prefix: String, _ read: (String, JSON) throws(SchemaFault) -> Void
+    _ prefix: String, _ read: (String, JSON) throws(SchemaDecodingError) -> Void
   ) throws(StorageError) {
     let lower = Array(prefix.utf8)
     let iterator = try tree.iterator(
@@ -72,7 +72,8 @@ final class SchemaStore {
     try iterator.seekToFirst()
     while iterator.isValid {
       let name = String(decoding: iterator.key.dropFirst(lower.count), as: UTF8.self)
-      do throws(SchemaFault) { try read(name, try SchemaCodec.parse(iterator.value)) } catch {
+      do throws(SchemaDecodingError) { try read(name, try SchemaCodec.parse(iterator.value)) } catch
+      {
         throw .damaged(
           file: "schema", offset: 0,
           reason: "the definition '\(prefix)\(name)' can't be read: \(error.reason)")
@@ -84,7 +85,7 @@ final class SchemaStore {
   /// Writes the differences between two catalogs.
   /// - Parameter timestamp: the latest generated timestamp.
   func write(
-    _ new: Catalog, insteadOf old: Catalog, lastTimestamp timestamp: Int64
+    _ new: Catalog, replacing old: Catalog, lastTimestamp timestamp: Int64
   ) throws(StorageError) {
     var batch = WriteBatch()
     for keyspace in old.sortedKeyspaces where new.keyspaces[keyspace.name] == nil {
@@ -92,17 +93,17 @@ final class SchemaStore {
       for table in keyspace.tables.keys.sorted() { batch.delete(Self.key(keyspace, table)) }
     }
     for keyspace in new.sortedKeyspaces {
-      put(keyspace, insteadOf: old.keyspaces[keyspace.name], in: &batch)
+      put(keyspace, replacing: old.keyspaces[keyspace.name], in: &batch)
     }
     try commit(&batch, nextTableID: new.nextTableID, lastTimestamp: timestamp)
-    undivided = []
+    keyspacesWithEmbeddedTables = []
   }
 
   private func put(
-    _ new: KeyspaceSchema, insteadOf old: KeyspaceSchema?, in batch: inout WriteBatch
+    _ new: KeyspaceSchema, replacing old: KeyspaceSchema?, in batch: inout WriteBatch
   ) {
-    let isUndivided = undivided.contains(new.name)
-    if isUndivided || old.map({ !$0.hasSameHead(as: new) }) ?? true {
+    let isUndivided = keyspacesWithEmbeddedTables.contains(new.name)
+    if isUndivided || old.map({ !$0.isEqualIgnoringTables(to: new) }) ?? true {
       batch.put(Self.key(new), Array(SchemaCodec.json(new).serialized().utf8))
     }
     for name in old?.tables.keys.sorted() ?? [] where new.tables[name] == nil {
@@ -121,12 +122,12 @@ final class SchemaStore {
     _ table: TableSchema, in catalog: Catalog, lastTimestamp timestamp: Int64
   ) throws(StorageError) {
     var batch = WriteBatch()
-    divide(table.keyspace, of: catalog, in: &batch)
+    splitEmbeddedTables(table.keyspace, of: catalog, in: &batch)
     batch.put(
       Self.key(table.keyspace, table.name), Array(SchemaCodec.json(table).serialized().utf8))
     try commit(
       &batch, nextTableID: max(catalog.nextTableID, table.id + 1), lastTimestamp: timestamp)
-    undivided.remove(table.keyspace)
+    keyspacesWithEmbeddedTables.remove(table.keyspace)
   }
 
   /// Removes one table from a keyspace.
@@ -134,15 +135,18 @@ final class SchemaStore {
     _ table: TableSchema, from catalog: Catalog, lastTimestamp timestamp: Int64
   ) throws(StorageError) {
     var batch = WriteBatch()
-    divide(table.keyspace, of: catalog, in: &batch)
+    splitEmbeddedTables(table.keyspace, of: catalog, in: &batch)
     batch.delete(Self.key(table.keyspace, table.name))
     try commit(&batch, nextTableID: catalog.nextTableID, lastTimestamp: timestamp)
-    undivided.remove(table.keyspace)
+    keyspacesWithEmbeddedTables.remove(table.keyspace)
   }
 
-  private func divide(_ name: String, of catalog: Catalog, in batch: inout WriteBatch) {
-    guard undivided.contains(name), let keyspace = catalog.keyspaces[name] else { return }
-    put(keyspace, insteadOf: nil, in: &batch)
+  private func splitEmbeddedTables(_ name: String, of catalog: Catalog, in batch: inout WriteBatch)
+  {
+    guard keyspacesWithEmbeddedTables.contains(name), let keyspace = catalog.keyspaces[name] else {
+      return
+    }
+    put(keyspace, replacing: nil, in: &batch)
   }
 
   private func commit(

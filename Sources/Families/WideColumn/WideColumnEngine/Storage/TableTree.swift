@@ -17,7 +17,7 @@ final class TableTree {
     files = PrefixDisk(environment.disk, prefix: Self.name(table.id), names: names)
     var options = LSMTreeOptions(name: Self.name(table.id))
     options.mergeRule = .cell
-    options.log = .owner
+    options.log = .caller
     options.backgroundWork = .manual
     options.compaction = table.properties.compactionStrategy
     // Keep the tree from flushing in the middle of a write. The store flushes earlier, before a

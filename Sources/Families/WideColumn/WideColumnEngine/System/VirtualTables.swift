@@ -32,12 +32,12 @@ enum VirtualTables {
 
   static let tables: [TableSchema] = definitions.enumerated().map { index, definition in
     let (partitionCount, clusteringCount) = definition.keyCounts
-    let schemas = definition.columns.enumerated().map { place, column in
+    let schemas = definition.columns.enumerated().map { position, column in
       let kind: ColumnSchema.Kind =
-        place < partitionCount
+        position < partitionCount
         ? .partition
-        : place < partitionCount + clusteringCount ? .clustering(isDescending: false) : .regular
-      return ColumnSchema(name: column.0, type: column.1, kind: kind, id: UInt16(place + 1))
+        : position < partitionCount + clusteringCount ? .clustering(isDescending: false) : .regular
+      return ColumnSchema(name: column.0, type: column.1, kind: kind, id: UInt16(position + 1))
     }
     return TableSchema(
       id: firstID + UInt32(index), keyspace: definition.keyspace, name: definition.name,
@@ -68,7 +68,7 @@ struct VirtualRow {
   }
 
   /// A sort key that orders rows as in a stored table.
-  func order(in table: TableSchema) -> [UInt8] {
+  func sortKey(in table: TableSchema) -> [UInt8] {
     let view = view(in: table)
     return table.rowPrefix(in: view.partition.prefix, clustering: view.row?.clustering ?? [])
   }

@@ -25,7 +25,7 @@ extension WideColumnEngine {
   }
 
   func setCommitLogSync(_ policy: CommitLogSync) throws(EngineError) {
-    try storing { () throws(StorageError) in
+    try withStorageErrors { () throws(StorageError) in
       if policy == .batch { try store.log.sync() }
       try schemaStore.set("commitlog_sync", to: policy.rawValue)
     }

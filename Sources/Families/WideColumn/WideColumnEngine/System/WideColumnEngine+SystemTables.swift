@@ -7,7 +7,7 @@ extension WideColumnEngine {
     guard VirtualTables.isSystem(table.keyspace) else { return nil }
     let cells = table.keyspace == "system_virtual_schema" ? virtualCells(table) : cells(table)
     let rows = cells.map { VirtualRow($0, of: table) }
-    return rows.map { ($0.order(in: table), $0) }
+    return rows.map { ($0.sortKey(in: table), $0) }
       .sorted { $0.0.lexicographicallyPrecedes($1.0) }.map(\.1)
   }
 
@@ -16,9 +16,10 @@ extension WideColumnEngine {
       VirtualTables.storedKeyspaces.contains($0.keyspace)
     }
     switch table.name {
-    case "local": return [localCells.merging(cluster?.localNode.cells(at: place) ?? [:]) { $1 }]
+    case "local":
+      return [localCells.merging(cluster?.localNode.cells(at: serverAddress) ?? [:]) { $1 }]
     case "peers", "peers_v2":
-      return (cluster?.peers ?? []).map { localCells.merging($0.cells(at: place)) { $1 } }
+      return (cluster?.peers ?? []).map { localCells.merging($0.cells(at: serverAddress)) { $1 } }
     case "keyspaces": return keyspaceCells
     case "tables":
       return (systemTables + catalog.sortedKeyspaces.flatMap(\.sortedTables)).map(tableCells)
@@ -70,14 +71,15 @@ extension WideColumnEngine {
   private var localCells: [String: [UInt8]?] {
     [
       "key": bytes("local"), "bootstrapped": bytes("COMPLETED"),
-      "broadcast_address": place.address, "broadcast_port": number(7000),
+      "broadcast_address": serverAddress.address, "broadcast_port": number(7000),
       "cluster_name": bytes(Self.clusterName), "cql_version": bytes("3.4.5"),
       "data_center": bytes(ReplicationReader.dataCenter), "gossip_generation": number(1),
-      "host_id": [UInt8](repeating: 0x10, count: 16), "listen_address": place.address,
+      "host_id": [UInt8](repeating: 0x10, count: 16), "listen_address": serverAddress.address,
       "listen_port": number(7000), "native_protocol_version": bytes("5"),
       "partitioner": bytes("org.apache.cassandra.dht.\(Self.partitioner)"),
-      "rack": bytes("rack1"), "release_version": bytes("4.0.0"), "rpc_address": place.address,
-      "rpc_port": number(place.port), "schema_version": schemaVersion,
+      "rack": bytes("rack1"), "release_version": bytes("4.0.0"),
+      "rpc_address": serverAddress.address,
+      "rpc_port": number(serverAddress.port), "schema_version": schemaVersion,
       "tokens": Composite.value(ofElements: [bytes("-9223372036854775808")]),
     ]
   }

@@ -71,14 +71,14 @@ extension CQLType {
   }
 
   private func blob(ofJSON text: String) throws(EngineError) -> [UInt8] {
-    let complaint = "Value '\(text)' is not a valid blob representation: "
+    let message = "Value '\(text)' is not a valid blob representation: "
     guard text.utf8.starts(with: "0x".utf8) else {
       throw .invalidRequest(
-        complaint + "String representation of blob is missing 0x prefix: \(text)")
+        message + "String representation of blob is missing 0x prefix: \(text)")
     }
     let digits = text.utf8.dropFirst(2)
     guard let bytes = Hexadecimal.bytes(of: digits) else {
-      throw .invalidRequest(complaint + "cannot parse '\(Substring(digits))' as hex bytes")
+      throw .invalidRequest(message + "cannot parse '\(Substring(digits))' as hex bytes")
     }
     return bytes
   }

@@ -43,7 +43,7 @@ extension CQLType {
       // An empty string parses as the empty value.
       if text.isEmpty, self != .time, self != .date, self != .duration { return [] }
       guard let value = scalar(parsing: text) else {
-        throw .invalidRequest(complaint(about: text))
+        throw .invalidRequest(parseErrorMessage(for: text))
       }
       return value
     }
@@ -121,7 +121,7 @@ extension CQLType {
     return 0..<TimeText.nanosecondsPerDay ~= value ? value : nil
   }
 
-  private func complaint(about text: String) -> String {
+  private func parseErrorMessage(for text: String) -> String {
     let isInteger = BigDecimal(integer: text) != nil
     return switch self {
     case .tinyint: "Unable to make byte from '\(text)'"
@@ -145,7 +145,7 @@ extension CQLType {
         ? "Unknown timeuuid representation: \(text)" : "TimeUUID supports only version 1 UUIDs"
     case .inet: "Unable to make inet address from '\(text)'"
     case .duration:
-      DurationValue.disorder(in: text) ?? DurationValue.overflow(in: text)
+      DurationValue.unitOrderError(in: text) ?? DurationValue.overflow(in: text)
         ?? "Unable to convert '\(text)' to a duration"
     default: "Invalid value '\(text)' for type \(name)"
     }

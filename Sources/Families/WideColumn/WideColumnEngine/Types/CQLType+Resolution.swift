@@ -121,10 +121,12 @@ private struct TypeResolver {
         "Statement on keyspace \(own) cannot refer to a user type in keyspace \(other);"
           + " user types can only be used in the keyspace they are defined in", at: name.span)
     }
-    guard let place = name.keyspace ?? keyspace, let found = userType(place, name.name) else {
-      let place = name.keyspace ?? keyspace
+    guard let typeKeyspace = name.keyspace ?? keyspace,
+      let found = userType(typeKeyspace, name.name)
+    else {
+      let typeKeyspace = name.keyspace ?? keyspace
       throw .invalidRequest(
-        "Unknown type \(place.map { "\($0)." } ?? "")\(name.name)", at: name.span,
+        "Unknown type \(typeKeyspace.map { "\($0)." } ?? "")\(name.name)", at: name.span,
         hint: NearestName.find(name.name, among: Self.nativeNames).map { "Did you mean \($0)?" })
     }
     if isFrozen { return found.frozen }

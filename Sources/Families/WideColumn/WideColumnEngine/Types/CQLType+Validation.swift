@@ -40,35 +40,35 @@ extension CQLType {
 
   private func validateScalar(_ bytes: [UInt8]) throws(EngineError) {
     let count = bytes.count
-    let complaint: String?
+    let problem: String?
     switch self {
-    case .int: complaint = count == 4 ? nil : "Expected 4 or 0 byte int (\(count))"
-    case .bigint, .counter: complaint = count == 8 ? nil : "Expected 8 or 0 byte long (\(count))"
-    case .smallint: complaint = count == 2 ? nil : "Expected 2 bytes for a smallint (\(count))"
-    case .tinyint: complaint = count == 1 ? nil : "Expected 1 byte for a tinyint (\(count))"
+    case .int: problem = count == 4 ? nil : "Expected 4 or 0 byte int (\(count))"
+    case .bigint, .counter: problem = count == 8 ? nil : "Expected 8 or 0 byte long (\(count))"
+    case .smallint: problem = count == 2 ? nil : "Expected 2 bytes for a smallint (\(count))"
+    case .tinyint: problem = count == 1 ? nil : "Expected 1 byte for a tinyint (\(count))"
     case .float:
-      complaint = count == 4 ? nil : "Expected 4 or 0 byte value for a float (\(count))"
+      problem = count == 4 ? nil : "Expected 4 or 0 byte value for a float (\(count))"
     case .double:
-      complaint = count == 8 ? nil : "Expected 8 or 0 byte value for a double (\(count))"
-    case .boolean: complaint = count == 1 ? nil : "Expected 1 or 0 byte value (\(count))"
-    case .timestamp: complaint = count == 8 ? nil : "Expected 8 or 0 byte long for date (\(count))"
-    case .date: complaint = count == 4 ? nil : "Expected 4 byte long for date (\(count))"
-    case .time: complaint = count == 8 ? nil : "Expected 8 byte long for time (\(count))"
-    case .uuid: complaint = count == 16 ? nil : "UUID should be 16 or 0 bytes (\(count))"
+      problem = count == 8 ? nil : "Expected 8 or 0 byte value for a double (\(count))"
+    case .boolean: problem = count == 1 ? nil : "Expected 1 or 0 byte value (\(count))"
+    case .timestamp: problem = count == 8 ? nil : "Expected 8 or 0 byte long for date (\(count))"
+    case .date: problem = count == 4 ? nil : "Expected 4 byte long for date (\(count))"
+    case .time: problem = count == 8 ? nil : "Expected 8 byte long for time (\(count))"
+    case .uuid: problem = count == 16 ? nil : "UUID should be 16 or 0 bytes (\(count))"
     case .timeuuid:
-      complaint =
+      problem =
         count != 16
         ? "TimeUUID should be 16 or 0 bytes (\(count))"
         : UUIDValue.version(bytes) == 1 ? nil : "Invalid version for TimeUUID type."
     case .inet:
-      complaint = count == 4 || count == 16 ? nil : "unable to make inet address from bytes"
+      problem = count == 4 || count == 16 ? nil : "unable to make inet address from bytes"
     case .decimal:
-      complaint = count > 4 ? nil : "Expected 0 or at least 4 bytes (\(count))"
+      problem = count > 4 ? nil : "Expected 0 or at least 4 bytes (\(count))"
     case .duration:
-      complaint = DurationValue(bytes: bytes) == nil ? "Invalid duration" : nil
-    default: complaint = nil
+      problem = DurationValue(bytes: bytes) == nil ? "Invalid duration" : nil
+    default: problem = nil
     }
-    if let complaint { throw .invalidRequest(complaint) }
+    if let problem { throw .invalidRequest(problem) }
   }
 
   private func validateParts(_ bytes: [UInt8]) throws(EngineError) {

@@ -27,21 +27,21 @@ extension DurationValue {
 
   /// The error message for repeated or misordered units, as in `1d2d` or `1d2mo`; nil for any other
   /// text.
-  static func disorder(in text: String) -> String? {
+  static func unitOrderError(in text: String) -> String? {
     var last = -1
     var rest = text.lowercased().replacing("µ", with: "u")[...]
     if rest.hasPrefix("-") { rest.removeFirst() }
     while !rest.isEmpty {
       rest = rest.drop { $0.isASCII && $0.isNumber }
       let word = rest.prefix { !($0.isASCII && $0.isNumber) }
-      guard let place = units.firstIndex(where: { $0.0 == word }) else { return nil }
-      if place == last {
-        return "Invalid duration. The \(units[place].1) are specified multiple times"
+      guard let unitIndex = units.firstIndex(where: { $0.0 == word }) else { return nil }
+      if unitIndex == last {
+        return "Invalid duration. The \(units[unitIndex].1) are specified multiple times"
       }
-      if place < last {
-        return "Invalid duration. The \(units[last].1) should be after \(units[place].1)"
+      if unitIndex < last {
+        return "Invalid duration. The \(units[last].1) should be after \(units[unitIndex].1)"
       }
-      last = place
+      last = unitIndex
       rest = rest.dropFirst(word.count)
     }
     return nil
@@ -101,8 +101,8 @@ extension DurationValue {
         var unit = String(
           decoding: scanner.bytes[start..<scanner.offset].map(ASCII.lowercased), as: UTF8.self)
         if unit == "µs" { unit = "us" }
-        guard let place = units.firstIndex(of: unit), place >= next else { return false }
-        next = place + 1
+        guard let unitIndex = units.firstIndex(of: unit), unitIndex >= next else { return false }
+        next = unitIndex + 1
         addUnit(unit, count)
       }
       return next > 0

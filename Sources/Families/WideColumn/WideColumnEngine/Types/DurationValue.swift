@@ -32,10 +32,10 @@ struct DurationValue: Equatable, Sendable {
       let nanoseconds = Self.readVint(bytes, &offset), offset == bytes.count
     else { return nil }
     self.init(months: months, days: days, nanoseconds: nanoseconds)
-    guard isOfOneSign else { return nil }
+    guard hasConsistentSign else { return nil }
   }
 
-  private var isOfOneSign: Bool {
+  private var hasConsistentSign: Bool {
     months >= 0 && days >= 0 && nanoseconds >= 0 || months <= 0 && days <= 0 && nanoseconds <= 0
   }
 

@@ -71,13 +71,13 @@ extension BigDecimal {
 
 /// Arithmetic that returns nil if the result would have too many digits.
 extension BigDecimal {
-  private func isNear(_ other: BigDecimal) -> Bool {
+  private func canAlignScale(_ other: BigDecimal) -> Bool {
     abs(displayScale - other.displayScale) <= Self.digitCountMax
   }
 
-  func adding(_ other: BigDecimal) -> BigDecimal? { isNear(other) ? self + other : nil }
+  func adding(_ other: BigDecimal) -> BigDecimal? { canAlignScale(other) ? self + other : nil }
 
-  func subtracting(_ other: BigDecimal) -> BigDecimal? { isNear(other) ? self - other : nil }
+  func subtracting(_ other: BigDecimal) -> BigDecimal? { canAlignScale(other) ? self - other : nil }
 
   func multiplied(by other: BigDecimal) -> BigDecimal? {
     guard Int32(exactly: displayScale + other.displayScale) != nil,
@@ -88,7 +88,7 @@ extension BigDecimal {
 
   /// - Parameter other: the divisor, which must not be zero.
   func remainder(dividingBy other: BigDecimal) -> BigDecimal? {
-    isNear(other) ? BigDecimal.remainder(self, other) : nil
+    canAlignScale(other) ? BigDecimal.remainder(self, other) : nil
   }
 
   /// The quotient, rounded to the given scale.

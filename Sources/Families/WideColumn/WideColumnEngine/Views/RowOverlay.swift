@@ -48,9 +48,9 @@ struct RowOverlay {
   private static func row(
     _ cells: [[UInt8]: [UInt8]], _ prefix: [UInt8], _ table: TableSchema, now: Int64
   ) -> Row? {
-    guard let place = CellPlace(StorageKey.column(StorageKey.markerID, in: prefix), table)
+    guard let location = CellLocation(StorageKey.column(StorageKey.markerID, in: prefix), table)
     else { return nil }
-    var row = Row(clustering: place.clustering, table: table)
+    var row = Row(clustering: location.clustering, table: table)
     for (key, stored) in cells.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
       guard let cell = Cell(stored: stored, at: now) else { continue }
       let id = UInt16(key[prefix.count]) << 8 | UInt16(key[prefix.count + 1])

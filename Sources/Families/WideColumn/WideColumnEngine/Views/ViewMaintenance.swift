@@ -53,14 +53,14 @@ struct ViewMaintenance {
     _ base: TableSchema, _ changes: [Mutation.Change]
   ) throws(EngineError) -> [(PartitionKey, [[UInt8]])] {
     var result: [(PartitionKey, [[UInt8]])] = []
-    var places: [[UInt8]: Int] = [:]
+    var partitionIndexes: [[UInt8]: Int] = [:]
     var seen: Set<[UInt8]> = []
     func add(_ partition: PartitionKey, _ prefix: [UInt8]) {
       guard seen.insert(prefix).inserted else { return }
-      if let index = places[partition.bytes] {
+      if let index = partitionIndexes[partition.bytes] {
         result[index].1.append(prefix)
       } else {
-        places[partition.bytes] = result.count
+        partitionIndexes[partition.bytes] = result.count
         result.append((partition, [prefix]))
       }
     }
@@ -68,8 +68,8 @@ struct ViewMaintenance {
       if engine.environment.interrupt.isSet { throw .interrupted() }
       switch change {
       case .put(let key, _):
-        guard let place = CellPlace(key, base), !place.isStatic else { continue }
-        add(place.partition, Array(key[..<place.rowEnd]))
+        guard let location = CellLocation(key, base), !location.isStatic else { continue }
+        add(location.partition, Array(key[..<location.rowEnd]))
       case .delete(let range, _, _):
         var offset = 1
         guard range.lower.first == StorageKey.dataSection,
@@ -128,7 +128,7 @@ struct ViewMaintenance {
     guard let new, let newPrefix else { return }
     let before = oldPrefix == newPrefix ? old?.row : nil
     let writer = ViewRowWriter(view: view, timestamp: timestamp, now: now)
-    writer.write(new.row, insteadOf: before, prefix: newPrefix, to: &result)
+    writer.write(new.row, replacing: before, prefix: newPrefix, to: &result)
   }
 }
 
@@ -142,8 +142,8 @@ private struct ChangesByRow {
     for change in changes {
       switch change {
       case .put(let key, _):
-        guard let place = CellPlace(key, table) else { continue }
-        puts[Array(key[..<place.rowEnd]), default: []].append(change)
+        guard let location = CellLocation(key, table) else { continue }
+        puts[Array(key[..<location.rowEnd]), default: []].append(change)
       case .delete: deletions.append(change)
       }
     }
@@ -158,7 +158,7 @@ private struct ViewRowWriter {
   let timestamp: Int64
   let now: Int64
 
-  func write(_ row: Row, insteadOf old: Row?, prefix: [UInt8], to result: inout Mutation) {
+  func write(_ row: Row, replacing old: Row?, prefix: [UInt8], to result: inout Mutation) {
     let (before, after) = (old.map { cells(of: $0, prefix) } ?? [:], cells(of: row, prefix))
     let keys = Set(before.keys).union(after.keys).filter { before[$0] != after[$0] }
     for key in keys.sorted(by: { $0.lexicographicallyPrecedes($1) }) {

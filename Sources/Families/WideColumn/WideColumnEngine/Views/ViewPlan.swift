@@ -33,7 +33,7 @@ struct ViewPlan {
 
   /// The view row for a base row; nil if the base row does not belong in the view.
   func row(of source: RowView) -> ViewRow? {
-    guard let baseRow = source.row, restrictions.holdsKey(source), filter.passes(source) else {
+    guard let baseRow = source.row, restrictions.matchesKey(source), filter.passes(source) else {
       return nil
     }
     var key: [[UInt8]] = []

@@ -14,7 +14,7 @@ extension WideColumnEngine {
     var reserved = catalog
     reserved.nextTableID = view.id + 1
     try adopt(reserved)
-    try storing { () throws(StorageError) in try store.openTable(view) }
+    try withStorageErrors { () throws(StorageError) in try store.openTable(view) }
     do throws(EngineError) {
       // In a cluster, every node builds its part afterward.
       if clock.source == nil { try buildView(view, of: base, context, emit: write) }
@@ -147,7 +147,7 @@ extension WideColumnEngine {
     schema.tables[view.name] = view
     try replace(schema)
     let changed = view
-    try storing { () throws(StorageError) in try store.reconfigure(changed) }
+    try withStorageErrors { () throws(StorageError) in try store.reconfigure(changed) }
   }
 
   /// The plans for all materialized views of a table.
@@ -176,7 +176,7 @@ private struct ViewReader {
 
   private var name: String { definition.name.name }
 
-  private func staticRefused(_ column: String) -> EngineError {
+  private func staticColumnError(_ column: String) -> EngineError {
     .invalidRequest("Cannot include static column '\(column)' in materialized view '\(name)'")
   }
 
@@ -211,7 +211,7 @@ private struct ViewReader {
 
   private func selectedNames() throws(EngineError) -> [String] {
     guard case .items(let items) = definition.selection else {
-      if let column = base.staticColumns.first { throw staticRefused(column.name) }
+      if let column = base.staticColumns.first { throw staticColumnError(column.name) }
       return base.columns.map(\.name)
     }
     var names: [String] = []
@@ -230,7 +230,7 @@ private struct ViewReader {
       names.append(name.text)
     }
     for column in base.staticColumns where names.contains(column.name) {
-      throw staticRefused(column.name)
+      throw staticColumnError(column.name)
     }
     return names
   }

@@ -68,18 +68,20 @@ struct AssignmentReader {
     return .set(try term.value(for: column.receiver, in: context.evaluation))
   }
 
-  private func refusal(_ operation: String, _ kind: String, _ column: ColumnSchema) -> EngineError {
+  private func invalidOperation(_ operation: String, _ kind: String, _ column: ColumnSchema)
+    -> EngineError
+  {
     .invalidRequest("Invalid operation (\(operation)) for \(kind) column \(column.name)")
   }
 
   private func addition(_ term: Term, _ column: ColumnSchema) throws(EngineError) -> ColumnChange {
     let text = "\(column.name) = \(column.name) + \(term.text)"
     guard column.type.isCollection else {
-      if case .tuple = column.type { throw refusal(text, "tuple", column) }
-      if case .user = column.type { throw refusal(text, "tuple", column) }
-      return .count(try amount(term, column, text))
+      if case .tuple = column.type { throw invalidOperation(text, "tuple", column) }
+      if case .user = column.type { throw invalidOperation(text, "tuple", column) }
+      return .increment(try amount(term, column, text))
     }
-    guard column.type.isMultiCell else { throw refusal(text, "frozen collection", column) }
+    guard column.type.isMultiCell else { throw invalidOperation(text, "frozen collection", column) }
     return .addParts(of: try added(term, to: column) ?? [0, 0, 0, 0])
   }
 
@@ -94,7 +96,7 @@ struct AssignmentReader {
   private func amount(
     _ term: Term, _ column: ColumnSchema, _ text: String
   ) throws(EngineError) -> Int64 {
-    guard column.type == .counter else { throw refusal(text, "non counter", column) }
+    guard column.type == .counter else { throw invalidOperation(text, "non counter", column) }
     // A bigint from a function or a driver is accepted too.
     let type: CQLType = if case .constant = term.kind { .counter } else { .bigint }
     guard let bytes = try value(term, column.name, type), bytes.count == 8 else {
@@ -108,20 +110,20 @@ struct AssignmentReader {
   ) throws(EngineError) -> ColumnChange {
     let text = "\(column.name) = \(column.name) - \(term.text)"
     guard column.type.isCollection else {
-      if case .tuple = column.type { throw refusal(text, "tuple", column) }
-      if case .user = column.type { throw refusal(text, "tuple", column) }
+      if case .tuple = column.type { throw invalidOperation(text, "tuple", column) }
+      if case .user = column.type { throw invalidOperation(text, "tuple", column) }
       let amount = try amount(term, column, text)
       guard amount != .min else {
         throw .invalidRequest(
           "The negation of \(amount) overflows supported counter precision (signed 8 bytes "
             + "integer)")
       }
-      return .count(-amount)
+      return .increment(-amount)
     }
-    guard column.type.isMultiCell else { throw refusal(text, "frozen collection", column) }
+    guard column.type.isMultiCell else { throw invalidOperation(text, "frozen collection", column) }
     switch column.type {
     case .map(let key, _, _):
-      guard !term.isMap || term.isOpen else {
+      guard !term.isMap || term.isContextTyped else {
         throw .invalidRequest(
           "Value for a map substraction has to be a set, but was: '\(term.text)'", at: term.span)
       }
@@ -141,9 +143,9 @@ struct AssignmentReader {
   ) throws(EngineError) -> ColumnChange {
     let text = "\(column.name) = \(term.text) - \(column.name)"
     guard case .list(_, let isFrozen) = column.type else {
-      throw refusal(text, "non list", column)
+      throw invalidOperation(text, "non list", column)
     }
-    guard !isFrozen else { throw refusal(text, "frozen list", column) }
+    guard !isFrozen else { throw invalidOperation(text, "frozen list", column) }
     guard let elements = try term.value(for: column.receiver, in: context.evaluation) else {
       return .addParts(of: [0, 0, 0, 0])
     }
@@ -154,8 +156,8 @@ struct AssignmentReader {
     _ key: Term, _ term: Term, _ column: ColumnSchema
   ) throws(EngineError) -> ColumnChange {
     let text = "\(column.name)[\(key.text)] = \(term.text)"
-    guard column.type.isCollection else { throw refusal(text, "non collection", column) }
-    guard column.type.isMultiCell else { throw refusal(text, "frozen collection", column) }
+    guard column.type.isCollection else { throw invalidOperation(text, "non collection", column) }
+    guard column.type.isMultiCell else { throw invalidOperation(text, "frozen collection", column) }
     switch column.type {
     case .list(let element, _):
       let index = try index(key)
@@ -166,7 +168,7 @@ struct AssignmentReader {
       }
       return .setEntry(
         key: bytes, try value(term, "value(\(column.name))", valueType))
-    default: throw refusal(text, "set", column)
+    default: throw invalidOperation(text, "set", column)
     }
   }
 
@@ -181,8 +183,10 @@ struct AssignmentReader {
     _ field: Identifier, _ term: Term, _ column: ColumnSchema
   ) throws(EngineError) -> ColumnChange {
     let text = "\(column.name).\(field.text) = \(term.text)"
-    guard case .user(let type) = column.type else { throw refusal(text, "non-UDT", column) }
-    guard column.type.isMultiCell else { throw refusal(text, "frozen UDT", column) }
+    guard case .user(let type) = column.type else {
+      throw invalidOperation(text, "non-UDT", column)
+    }
+    guard column.type.isMultiCell else { throw invalidOperation(text, "frozen UDT", column) }
     let index = try fieldIndex(field, type, column)
     let name = "\(column.name).\(field.text)"
     return .setField(index, try value(term, name, type.fields[index].type))
@@ -262,12 +266,12 @@ extension Term {
     switch kind {
     case .map: true
     case .set(let elements): elements.isEmpty
-    default: isOpen
+    default: isContextTyped
     }
   }
 
   /// Whether the term's type depends on its receiver.
-  fileprivate var isOpen: Bool {
+  fileprivate var isContextTyped: Bool {
     switch kind {
     case .null, .marker, .call, .hint: true
     case .set(let elements): elements.isEmpty

@@ -22,14 +22,14 @@ enum BatchSize {
       for change in part.changes {
         switch change {
         case .put(let key, let stored):
-          guard let place = CellPlace(key, table) else { continue }
-          if rows.insert(key[..<place.rowEnd]).inserted {
-            sizeBytes += rowOverheadBytes + place.clustering.sizeBytes
-            partitions.insert(keyspace + key[..<place.partitionEnd])
+          guard let location = CellLocation(key, table) else { continue }
+          if rows.insert(key[..<location.rowEnd]).inserted {
+            sizeBytes += rowOverheadBytes + location.clustering.sizeBytes
+            partitions.insert(keyspace + key[..<location.partitionEnd])
           }
-          guard place.columnID != StorageKey.markerID else { continue }
+          guard location.columnID != StorageKey.markerID else { continue }
           let value = Cell(stored: stored, at: .min)?.value
-          sizeBytes += cellOverheadBytes + place.path.count + (value?.count ?? 0)
+          sizeBytes += cellOverheadBytes + location.path.count + (value?.count ?? 0)
         case .delete(let range, _, _):
           guard let prefix = KeyRange.partition(ofKey: range.lower)?.prefix else { continue }
           partitions.insert(keyspace + prefix)

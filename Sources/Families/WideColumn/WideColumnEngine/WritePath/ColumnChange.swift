@@ -19,7 +19,7 @@ enum ColumnChange {
   /// Sets a field of a user type; nil deletes it.
   case setField(Int, [UInt8]?)
   /// Increments a counter, or decrements it if the amount is negative.
-  case count(Int64)
+  case increment(Int64)
 
   /// Whether the change must read the current list before writing.
   var readsList: Bool {

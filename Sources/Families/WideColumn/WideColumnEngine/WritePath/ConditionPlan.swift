@@ -63,7 +63,7 @@ enum ConditionPlan {
   }
 
   /// Whether the condition compares no regular columns.
-  func looksOnlyAtStatic(in table: TableSchema) -> Bool {
+  func comparesOnlyStaticColumns(in table: TableSchema) -> Bool {
     switch self {
     case .none, .ifExists, .ifNotExists: true
     case .ifAll(let conditions): conditions.allSatisfy { table.columns[$0.slot].isStatic }
@@ -218,7 +218,7 @@ struct ColumnCondition {
   // MARK: - Evaluation
 
   func holds(for view: RowView) throws(EngineError) -> Bool {
-    let found = found(in: view)
+    let found = currentValue(in: view)
     if comparison == .in { return values.contains { isEqual(found, $0) } }
     guard let value = values.first ?? nil else {
       switch comparison {
@@ -258,7 +258,7 @@ struct ColumnCondition {
     return [0, 0, 0, 0]
   }
 
-  private func found(in view: RowView) -> [UInt8]? {
+  private func currentValue(in view: RowView) -> [UInt8]? {
     guard let whole = view.value(ofSlot: slot) else { return nil }
     switch part {
     case .whole: return whole

@@ -79,7 +79,7 @@ struct ConditionalWrite {
   }
 
   /// The result of a write that is not applied; nil if all conditions hold.
-  func refusal(in partition: PartitionKey) throws(EngineError) -> TypedRows? {
+  func notAppliedResult(in partition: PartitionKey) throws(EngineError) -> TypedRows? {
     let (checks, prefix) = (try checks(), partition.prefix)
     let staticRow = try engine.staticRow(of: table, in: prefix, now: now)
     var rows: [[UInt8]: Row] = [:]
@@ -100,7 +100,7 @@ struct ConditionalWrite {
     if checks.allSatisfy({ $0.clustering == nil }), let first = try firstRow(of: partition) {
       found = [first]
     }
-    return refusal(partition, staticRow, found)
+    return notAppliedResult(partition, staticRow, found)
   }
 
   private func firstRow(of partition: PartitionKey) throws(EngineError) -> Row? {
@@ -112,13 +112,15 @@ struct ConditionalWrite {
   }
 
   /// The result with `[applied]` false and the current values.
-  private func refusal(_ partition: PartitionKey, _ staticRow: Row?, _ found: [Row]) -> TypedRows {
+  private func notAppliedResult(_ partition: PartitionKey, _ staticRow: Row?, _ found: [Row])
+    -> TypedRows
+  {
     let compared = plans.filter(\.condition.isPresent).map { $0.condition.slots(in: table) }
-    let lookedAt = compared.flatMap { $0 ?? [] }
+    let comparedSlots = compared.flatMap { $0 ?? [] }
     var slots = Array(table.columns.indices)
     if !compared.contains(nil) {
       slots = isBatch ? Array(0..<table.firstValueSlot) : []
-      for slot in lookedAt where !slots.contains(slot) { slots.append(slot) }
+      for slot in comparedSlots where !slots.contains(slot) { slots.append(slot) }
     }
     // Cassandra reads only the columns that are compared and the kinds of column that are changed.
     let readsStatic = plans.contains(where: \.changesStatic)
@@ -127,7 +129,7 @@ struct ConditionalWrite {
     func value(_ slot: Int, _ row: Row?) -> [UInt8]? {
       let column = table.columns[slot]
       let isRead =
-        column.isPrimaryKey || lookedAt.contains(slot)
+        column.isPrimaryKey || comparedSlots.contains(slot)
         || (column.isStatic ? readsStatic : readsRegular)
       let view = RowView(table: table, partition: partition, staticRow: staticRow, row: row)
       return isRead ? view.value(ofSlot: slot) : nil

@@ -7,10 +7,10 @@ enum JSONRow {
     _ term: Term, defaultsToUnset: Bool, table: TableSchema, context: StatementContext
   ) throws(EngineError) -> [(slot: Int, change: ColumnChange)] {
     let receiver = Receiver(name: "[json]", type: .text)
-    if case .noted(let notes) = context.evaluation.markers,
+    if case .preparing(let collector) = context.evaluation.markers,
       case .marker(let index, let name) = term.kind
     {
-      notes.note(index, name, receiver)
+      collector.record(index, name, receiver)
       return table.columns.enumerated().map { ($0, .set($1.type.sample)) }
     }
     guard let bytes = try term.value(for: receiver, in: context.evaluation) else {

@@ -103,7 +103,7 @@ struct ModificationPlan {
     restrictions = try Restrictions(
       statement.relations, table: table, kind: .update,
       selectsOnlyStatic: changes.allSatisfy { table.columns[$0.slot].isStatic }
-        && condition.looksOnlyAtStatic(in: table),
+        && condition.comparesOnlyStaticColumns(in: table),
       context: context)
     self.condition = condition
     try checkAttributes()
@@ -125,7 +125,7 @@ struct ModificationPlan {
     let condition = try ConditionPlan(statement.condition, table: table, context: context)
     let isStatic =
       !changes.isEmpty && changes.allSatisfy { table.columns[$0.slot].isStatic }
-      && condition.looksOnlyAtStatic(in: table)
+      && condition.comparesOnlyStaticColumns(in: table)
     restrictions = try Restrictions(
       statement.relations, table: table, kind: .delete, selectsOnlyStatic: isStatic,
       context: context)
@@ -145,7 +145,7 @@ struct ModificationPlan {
           "DELETE statements must restrict all PRIMARY KEY columns with equality relations in"
             + " order to delete non static columns")
       }
-      guard condition.looksOnlyAtStatic(in: table) else {
+      guard condition.comparesOnlyStaticColumns(in: table) else {
         throw .invalidRequest(
           "DELETE statements must restrict all PRIMARY KEY columns with equality relations in"
             + " order to use IF condition on non static columns")

@@ -5,9 +5,9 @@ struct RowWriter {
   let engine: WideColumnEngine
   private(set) var mutation = Mutation()
   /// The current values of the counters that this mutation has already changed, by cell key.
-  private var counts: [[UInt8]: Int64] = [:]
+  private var counterValues: [[UInt8]: Int64] = [:]
   /// The current row, including the statement's changes so far; nil if no change needs to read it.
-  private var present: Row?
+  private var currentRow: Row?
   /// The clustering values of the row being written; empty for the static row.
   private var clustering: [[UInt8]] = []
 
@@ -38,7 +38,7 @@ struct RowWriter {
     if !staticChanges.isEmpty {
       let row = StorageKey.staticRow(in: prefix)
       clustering = []
-      let present = try presentRow(staticChanges, [], plan.table) { () throws(EngineError) in
+      let present = try readRowIfNeeded(staticChanges, [], plan.table) { () throws(EngineError) in
         try engine.staticRow(of: plan.table, in: prefix, now: time.nowMilliseconds)
       }
       try write(staticChanges, in: row, present, plan.table, at: time)
@@ -51,13 +51,13 @@ struct RowWriter {
   }
 
   /// Reads the current row if any change depends on it; nil otherwise.
-  private func presentRow(
+  private func readRowIfNeeded(
     _ changes: [SlotChange], _ clustering: [[UInt8]], _ table: TableSchema,
     _ read: () throws(EngineError) -> Row?
   ) throws(EngineError) -> Row? {
     let isNeeded = changes.contains { change in
       // In a cluster, the replica that leads the write adds the increment to its own shard.
-      if case .count = change.change { return engine.coordinator == nil }
+      if case .increment = change.change { return engine.coordinator == nil }
       return change.change.readsList
     }
     guard isNeeded else { return nil }
@@ -68,9 +68,9 @@ struct RowWriter {
     _ changes: [SlotChange], in row: [UInt8], _ present: Row?, _ table: TableSchema,
     at time: WriteTime
   ) throws(EngineError) {
-    self.present = present
+    self.currentRow = present
     for change in changes { try write(change, in: row, table, at: time) }
-    self.present = nil
+    self.currentRow = nil
   }
 
   private mutating func writeRows(
@@ -85,7 +85,7 @@ struct RowWriter {
       if plan.writesMarker {
         put(StorageKey.column(StorageKey.markerID, in: row), [], table, at: time)
       }
-      let present = try presentRow(changes, clustering, table) { () throws(EngineError) in
+      let present = try readRowIfNeeded(changes, clustering, table) { () throws(EngineError) in
         try engine.row(
           of: table, in: prefix, clustering: clustering, now: time.nowMilliseconds)
       }
@@ -131,7 +131,7 @@ struct RowWriter {
       var before = time
       if value != nil { before.timestamp -= 1 }
       delete(KeyRange(prefix: key), in: table, at: before)
-      present?.columns[change.slot - table.firstValueSlot] = .absent
+      currentRow?.columns[change.slot - table.firstValueSlot] = .absent
       if let value { putParts(of: value, key, column, table, at: time, isPrepending: false) }
     case .addParts(let value):
       putParts(of: value, key, column, table, at: time, isPrepending: false)
@@ -156,8 +156,9 @@ struct RowWriter {
     case .removeIndex(let index):
       let path = try path(at: index, elements(change.slot, table), isDeletion: true)
       putElement(path, nil, key, column, table, at: time)
-    case .count(let amount):
-      count(amount, key, present?.value(ofSlot: change.slot, in: table), table, at: time)
+    case .increment(let amount):
+      incrementCounter(
+        amount, key, currentRow?.value(ofSlot: change.slot, in: table), table, at: time)
     }
   }
 
@@ -198,7 +199,7 @@ struct RowWriter {
     _ table: TableSchema, at time: WriteTime
   ) {
     put(key + path, value, table, at: time)
-    guard present != nil, let slot = table.slot(of: column.name) else { return }
+    guard currentRow != nil, let slot = table.slot(of: column.name) else { return }
     var elements = elements(slot, table)
     let index = elements.firstIndex { !$0.path.lexicographicallyPrecedes(path) } ?? elements.count
     let isThere = index < elements.count && elements[index].path == path
@@ -212,11 +213,11 @@ struct RowWriter {
     } else if isThere {
       elements.remove(at: index)
     }
-    present?.columns[slot - table.firstValueSlot] = .elements(elements)
+    currentRow?.columns[slot - table.firstValueSlot] = .elements(elements)
   }
 
   private func elements(_ slot: Int, _ table: TableSchema) -> [ColumnContents.Element] {
-    guard case .elements(let elements) = present?.contents(ofSlot: slot, in: table) else {
+    guard case .elements(let elements) = currentRow?.contents(ofSlot: slot, in: table) else {
       return []
     }
     return elements
@@ -238,13 +239,13 @@ struct RowWriter {
   }
 
   /// A standalone node stores a counter's total. A coordinator sends only the increment.
-  private mutating func count(
+  private mutating func incrementCounter(
     _ amount: Int64, _ key: [UInt8], _ present: [UInt8]?, _ table: TableSchema,
     at time: WriteTime
   ) {
     let stored = present.map { $0.reduce(UInt64(0)) { $0 << 8 | UInt64($1) } } ?? 0
-    let sum = (counts[key] ?? Int64(bitPattern: stored)) &+ amount
-    counts[key] = sum
+    let sum = (counterValues[key] ?? Int64(bitPattern: stored)) &+ amount
+    counterValues[key] = sum
     var bytes: [UInt8] = []
     withUnsafeBytes(of: sum.bigEndian) { bytes.append(contentsOf: $0) }
     put(key, bytes, table, at: time)

@@ -40,7 +40,7 @@ extension WideColumnEngine {
   private func timestamp(for context: StatementContext) -> Int64 {
     let now = environment.time.nowMilliseconds
     guard let timestamp = context.timestamp else { return clock.next(nowMilliseconds: now) }
-    clock.note(timestamp, nowMilliseconds: now)
+    clock.observe(timestamp, nowMilliseconds: now)
     return timestamp
   }
 
@@ -139,7 +139,7 @@ extension WideColumnEngine {
       plans: plans, isBatch: isBatch, engine: self, now: context.nowMilliseconds)
     let partition = try conditional.partition()
     func evaluate(at timestamp: Int64) throws(EngineError) -> ConditionalResult {
-      if let refused = try conditional.refusal(in: partition) {
+      if let refused = try conditional.notAppliedResult(in: partition) {
         return ConditionalResult(rows: refused)
       }
       var writer = RowWriter(engine: self)

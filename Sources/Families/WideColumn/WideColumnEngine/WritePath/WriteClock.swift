@@ -16,7 +16,7 @@ struct WriteClock {
 
   /// Advances the clock to a client's timestamp, so that later writes supersede it. A timestamp far
   /// in the future is ignored, since adopting it would make other clients' writes ineffective.
-  mutating func note(_ timestamp: Int64, nowMilliseconds: Int64) {
+  mutating func observe(_ timestamp: Int64, nowMilliseconds: Int64) {
     if timestamp / 1000 <= nowMilliseconds + Self.leadMillisecondsMax {
       last = max(last, timestamp)
       source?.observe(timestamp)

@@ -21,13 +21,13 @@ struct WriteTime: Equatable, Sendable {
     if let term = attributes.timestamp {
       self.timestamp = try Self.timestamp(term, context) ?? timestamp
     }
-    let asked = try attributes.timeToLive.flatMap { (term) throws(EngineError) in
+    let requested = try attributes.timeToLive.flatMap { (term) throws(EngineError) in
       try Self.timeToLive(term, context)
     }
-    let seconds = asked ?? table.properties.defaultTimeToLiveSeconds
+    let seconds = requested ?? table.properties.defaultTimeToLiveSeconds
     guard seconds > 0 else { return }
     guard nowMilliseconds / 1000 + Int64(seconds) <= Self.expirySecondsMax else {
-      throw Self.tooLate(seconds, isDefault: attributes.timeToLive == nil, table)
+      throw Self.expiryOverflowError(seconds, isDefault: attributes.timeToLive == nil, table)
     }
     expiry = Cell.Expiry(
       atMilliseconds: nowMilliseconds + Int64(seconds) * 1000, timeToLiveSeconds: seconds)
@@ -74,7 +74,7 @@ struct WriteTime: Equatable, Sendable {
     return seconds
   }
 
-  private static func tooLate(
+  private static func expiryOverflowError(
     _ seconds: Int32, isDefault: Bool, _ table: TableSchema
   ) -> EngineError {
     .invalidRequest(

@@ -125,7 +125,7 @@ struct WideColumnTarget: ChangeTarget {
       && keyColumns.allSatisfy { column in key.contains { $0.name == column.name } }
   }
 
-  func place(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
+  func storedOffset(_ shape: FlowShape, _ databases: any Databases) throws(EngineError) -> Int? {
     do throws(EngineError) {
       let rows = try databases.rows(
         "SELECT place FROM flow.positions WHERE flow = '\(shape.plainName)'", in: family)
@@ -138,7 +138,7 @@ struct WideColumnTarget: ChangeTarget {
     }
   }
 
-  func saving(place: Int, _ shape: FlowShape) -> RawStatement {
-    .text("INSERT INTO flow.positions (flow, place) VALUES ('\(shape.plainName)', \(place))")
+  func saving(offset: Int, _ shape: FlowShape) -> RawStatement {
+    .text("INSERT INTO flow.positions (flow, place) VALUES ('\(shape.plainName)', \(offset))")
   }
 }

@@ -28,7 +28,7 @@ final class StatementCoordinator: Coordinator {
     (self.run, self.waiter, self.paxosReadLevel) = (run, waiter, paxosReadLevel)
   }
 
-  var traceSteps: [String] { run.activity.events.map(\.line).map { "\($0.place): \($0.words)" } }
+  var traceSteps: [String] { run.activity.events.map(\.line).map { "\($0.location): \($0.words)" } }
 
   /// The client's level, or else the topology's `r=` or `w=`, or else ONE as in cqlsh.
   private func level(for table: UInt32, isRead: Bool) -> ConsistencyLevel {

@@ -7,7 +7,7 @@ extension ReplicationSupport {
     let timeout = "Operation timed out - received too few responses."
     support.errors.readOnly = ("InvalidRequest", "this replica is read-only")
     support.errors.unconfirmed = ("WriteTimeout", timeout)
-    support.errors.unread = ("ReadTimeout", timeout)
+    support.errors.unconfirmedRead = ("ReadTimeout", timeout)
     support.errors.timeoutMessage = { "Operation timed out - received only \($0) responses." }
     return support
   }

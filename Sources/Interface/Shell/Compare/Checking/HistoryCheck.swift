@@ -18,7 +18,7 @@ final class HistoryCheck {
   private let isSharded: Bool
   private var run: SerialRun?
   private var checkedCount = 0
-  private var isOver = false
+  private var isFinished = false
   private(set) var anomaly: AnomalySearch.Anomaly?
   /// Why parts of the history could not be checked.
   private(set) var reasons: [String] = []
@@ -31,16 +31,16 @@ final class HistoryCheck {
   /// Discards all state, because the history has become shorter.
   func reset() {
     context = SerialRun.Context(origin: context.origin)
-    (run, checkedCount, isOver, anomaly, reasons) = (nil, 0, false, nil, [])
+    (run, checkedCount, isFinished, anomaly, reasons) = (nil, 0, false, nil, [])
   }
 
   /// - Parameter transactions: those of the last call, followed by new ones.
   func update(_ transactions: [RecordedTransaction]) {
-    while !isOver, checkedCount < transactions.count {
+    while !isFinished, checkedCount < transactions.count {
       checkedCount += 1
       context.resetLimits()
       do throws(EngineError) { try check(lastOf: transactions.prefix(checkedCount)) } catch {
-        isOver = true
+        isFinished = true
         reasons.append("at step \(transactions[checkedCount - 1].last.step), \(error.message)")
       }
     }
@@ -52,7 +52,7 @@ final class HistoryCheck {
     self.run = run
     if try run.run(newest).isEmpty { return }
     let transactions = Array(history)
-    while !isOver {
+    while !isFinished {
       switch try OrderSearch(transactions: transactions, context: context).run() {
       case .found(let found):
         self.run = found
@@ -73,7 +73,7 @@ final class HistoryCheck {
       return
     }
     if let user = transactions.flatMap(\.operations).first(where: usesGeneratedValue) {
-      isOver = true
+      isFinished = true
       return reasons.append("step \(user.step) uses a value that one side generated")
     }
     let words = operation.words
@@ -89,7 +89,7 @@ final class HistoryCheck {
         "the result of step \(operation.step) differs from a single node's, but no missing write "
           + "explains it")
     }
-    isOver = anomaly != nil || reasons.count >= Self.unexplainedCountMax
+    isFinished = anomaly != nil || reasons.count >= Self.unexplainedCountMax
   }
 
   private func usesGeneratedValue(_ operation: RecordedOperation) -> Bool {

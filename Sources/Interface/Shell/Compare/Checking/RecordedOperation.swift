@@ -74,7 +74,7 @@ struct RecordedOperation {
 extension HostedSession {
   /// Whether the prompt shows an open or failed transaction.
   package var isInTransaction: Bool {
-    let mark = session.prompting?.promptMark ?? ""
+    let mark = session.promptSupport?.promptMark ?? ""
     return mark.hasSuffix("(TX)") || mark.hasSuffix("(!)")
   }
 }

@@ -30,12 +30,12 @@ struct RecordedResult {
       let json = try? JSON(parsing: response.body)
       let body = json.map { RecordedValue($0) } ?? RecordedValue(bytes: response.body)
       value = .sequence([.scalar("\(response.status)"), body])
-    case .written(let text, let next):
+    case .printed(let text, let next):
       let rest = try next.map(RecordedResult.init(reading:))
       let lines = text.split(separator: "\n").map { RecordedValue.scalar(String($0)) }
       value = .sequence([.multiset(lines), rest?.value ?? .scalar(nil)])
       isBlocked = rest?.isBlocked ?? false
-      makeOutcome = { .written(text, then: rest?.makeOutcome?()) }
+      makeOutcome = { .printed(text, then: rest?.makeOutcome?()) }
     }
   }
 

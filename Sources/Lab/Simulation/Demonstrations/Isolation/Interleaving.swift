@@ -21,7 +21,7 @@ struct Interleaving: Equatable, Sendable {
   }
 
   /// How the anomaly is detected in the results of ``HistoryChecker``.
-  enum Sign: Equatable, Sendable {
+  enum Criterion: Equatable, Sendable {
     /// The checker reports one of these anomalies.
     case anomaly([String])
     /// The checker reports any anomaly even when each read is treated as a separate transaction.
@@ -32,10 +32,10 @@ struct Interleaving: Equatable, Sendable {
   /// A plain description of the anomaly, for readers who do not know its name.
   var summary: String
   var text: String
-  var sign: Sign
+  var criterion: Criterion
 
-  init(_ name: String, _ summary: String, _ text: String, _ sign: Sign) {
-    (self.name, self.summary, self.text, self.sign) = (name, summary, text, sign)
+  init(_ name: String, _ summary: String, _ text: String, _ criterion: Criterion) {
+    (self.name, self.summary, self.text, self.criterion) = (name, summary, text, criterion)
   }
 
   var steps: [(session: Int, step: Step)] {

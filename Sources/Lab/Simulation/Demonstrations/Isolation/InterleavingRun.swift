@@ -10,13 +10,13 @@ struct InterleavingRun {
     var session: any Session
     var isWaiting = false
     /// Steps deferred while the session was blocked.
-    var held: [Interleaving.Step] = []
+    var deferred: [Interleaving.Step] = []
     var running: Interleaving.Step?
     var steps: [ListTransactions.Step] = []
     /// The element that the running statement is appending.
     var element = 0
     var start = 0
-    var end: (moment: Int, outcome: ListTransactions.Outcome)?
+    var end: (step: Int, outcome: ListTransactions.Outcome)?
   }
 
   private static let rowCount = 4
@@ -25,7 +25,7 @@ struct InterleavingRun {
   private let level: String
   private var clients: [Client] = []
   private var elementCount = 0
-  private var moment = 0
+  private var time = 0
 
   /// - Parameter level: the level's name in SQL, as written after `ISOLATION LEVEL`.
   init(_ family: Family, level: String, seed: UInt64) throws(EngineError) {
@@ -45,19 +45,19 @@ struct InterleavingRun {
   mutating func play(_ interleaving: Interleaving) throws(EngineError) -> String? {
     let steps = interleaving.steps
     for number in 0...(steps.map(\.session).max() ?? 0) { try begin("s\(number)") }
-    for (client, step) in steps { try take(step, client) }
+    for (client, step) in steps { try perform(step, client) }
     if let left = clients.firstIndex(where: { $0.end == nil }) {
       throw EngineError(
         "isolation", .conflict, "\(interleaving.name): session \(left + 1) still waits")
     }
     // A final reader observes the order in which the elements were appended.
     try begin("last")
-    for step in [Interleaving.Step.readAll, .commit] { try take(step, clients.count - 1) }
-    let found = history(readsStandAlone: interleaving.sign == .anyBetweenReads).anomalies
+    for step in [Interleaving.Step.readAll, .commit] { try perform(step, clients.count - 1) }
+    let found = history(splitsReads: interleaving.criterion == .anyBetweenReads).anomalies
     guard let found else {
       throw EngineError("isolation", .limit, "\(interleaving.name): the search was given up")
     }
-    switch interleaving.sign {
+    switch interleaving.criterion {
     case .anomaly(let names): return found.first(where: names.contains)
     // Ignore real-time anomalies, because only session order is meaningful here.
     case .anyBetweenReads: return found.first { !$0.hasSuffix("-realtime") }
@@ -67,17 +67,17 @@ struct InterleavingRun {
   private mutating func begin(_ name: String) throws(EngineError) {
     var client = Client(session: try engine.openSession(named: name))
     _ = try client.session.execute("BEGIN ISOLATION LEVEL \(level);")
-    moment += 1
-    client.start = moment
+    time += 1
+    client.start = time
     clients.append(client)
   }
 
   // Running steps.
 
-  private mutating func take(_ step: Interleaving.Step, _ client: Int) throws(EngineError) {
+  private mutating func perform(_ step: Interleaving.Step, _ client: Int) throws(EngineError) {
     guard clients[client].end == nil else { return }
     guard !clients[client].isWaiting else {
-      clients[client].held.append(step)
+      clients[client].deferred.append(step)
       return
     }
     clients[client].running = step
@@ -90,20 +90,20 @@ struct InterleavingRun {
     } else {
       try finish(client, result)
     }
-    try takeEvents()
+    try resumeUnblocked()
   }
 
   /// Resumes the sessions whose blocked statements have finished.
-  private mutating func takeEvents() throws(EngineError) {
+  private mutating func resumeUnblocked() throws(EngineError) {
     for case .finished(let wait) in engine.events.take() {
       guard let client = clients.firstIndex(where: { $0.session.name == wait.session }) else {
         continue
       }
       clients[client].isWaiting = false
       try finish(client, wait.result)
-      let held = clients[client].held
-      clients[client].held = []
-      for step in held { try take(step, client) }
+      let held = clients[client].deferred
+      clients[client].deferred = []
+      for step in held { try perform(step, client) }
     }
   }
 
@@ -126,14 +126,14 @@ struct InterleavingRun {
     throws(EngineError)
   {
     guard let step = clients[client].running else { return }
-    moment += 1
+    time += 1
     let outcome: Outcome
     switch result {
     case .success(let value): outcome = value
     case .failure(let error):
       // A conflict aborts the transaction. Any other error indicates a bug.
       guard error.category == .conflict else { throw error }
-      clients[client].end = (moment, .aborted)
+      clients[client].end = (time, .aborted)
       if step != .commit { _ = try clients[client].session.execute("ROLLBACK;") }
       return
     }
@@ -146,8 +146,8 @@ struct InterleavingRun {
       // Record a row that is absent or does not match the predicate as an empty list.
       let lists = try lists(in: outcome)
       clients[client].steps += (1...Self.rowCount).map { .read(key: $0, lists[$0] ?? []) }
-    case .commit: clients[client].end = (moment, .committed)
-    case .rollBack: clients[client].end = (moment, .aborted)
+    case .commit: clients[client].end = (time, .committed)
+    case .rollBack: clients[client].end = (time, .aborted)
     }
   }
 
@@ -169,20 +169,20 @@ struct InterleavingRun {
 
   /// - Parameter splitsReads: treat each read of a read-only transaction as its own transaction, in
   ///   session order.
-  private func history(readsStandAlone: Bool) -> ListTransactions {
+  private func history(splitsReads: Bool) -> ListTransactions {
     var history = ListTransactions()
     for (number, client) in clients.enumerated() {
       guard let end = client.end else { continue }
       let isReader = client.steps.allSatisfy { if case .read = $0 { true } else { false } }
-      guard readsStandAlone, isReader else {
+      guard splitsReads, isReader else {
         history.append(
-          client.steps, end.outcome, by: number, start: client.start, end: end.moment)
+          client.steps, end.outcome, by: number, start: client.start, end: end.step)
         continue
       }
-      for (place, step) in client.steps.enumerated() {
+      for (index, step) in client.steps.enumerated() {
         history.append(
-          [step], end.outcome, by: number, start: client.start * 100 + place,
-          end: end.moment * 100 + place)
+          [step], end.outcome, by: number, start: client.start * 100 + index,
+          end: end.step * 100 + index)
       }
     }
     return history

@@ -98,7 +98,7 @@ extension RingCluster {
           for: target.id, after: last, countMax: Self.hintsPerMessage)
         guard let end = hints.last else { return }
         last = end.key
-        due = try sort(hints, on: member, process.store, for: target, &counts.expired)
+        due = try triage(hints, on: member, process.store, for: target, &counts.expired)
       }
     }
     guard !due.isEmpty else { return endDelivery(from: member, to: target, counts) }
@@ -125,7 +125,7 @@ extension RingCluster {
 
   /// Drops expired hints, and redirects those whose range has moved to other nodes.
   /// - Returns: the hints that are still meant for the target.
-  private func sort(
+  private func triage(
     _ hints: [NodeStore.Entry], on member: RingMember, _ store: NodeStore, for target: RingMember,
     _ expiredCount: inout Int
   ) throws(EngineError) -> [NodeStore.Entry] {

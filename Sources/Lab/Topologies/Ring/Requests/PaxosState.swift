@@ -26,11 +26,11 @@ struct PaxosState: Sendable {
 
   init() {}
 
-  init(_ reader: inout RecordReader) throws(RecordFault) {
-    func ballot(_ reader: inout RecordReader) throws(RecordFault) -> Ballot {
+  init(_ reader: inout RecordReader) throws(RecordError) {
+    func ballot(_ reader: inout RecordReader) throws(RecordError) -> Ballot {
       Ballot(timestamp: try reader.number(), node: try reader.number())
     }
-    func proposal(_ reader: inout RecordReader) throws(RecordFault) -> Proposal {
+    func proposal(_ reader: inout RecordReader) throws(RecordError) -> Proposal {
       Proposal(ballot: try ballot(&reader), update: try PartitionData(&reader))
     }
     promised = try ballot(&reader)

@@ -43,7 +43,7 @@ extension RingCluster {
       guard isOpen else { return }
       isOpen = false
       let silent = names(holders.filter { !stored.contains($0) }) + " (batch log)"
-      let timeout = errors.unanswered(
+      let timeout = errors.tooFewResponses(
         isRead: false, stored.count, of: holders.count, silent: silent)
       done(.failure(run.replicaFailure ?? timeout))
     }

@@ -214,7 +214,7 @@ extension RingCluster {
         return response
       } receive: { (state: PaxosState) in
         guard !operation.responded.contains(node) else { return }
-        operation.note(responseFrom: node)
+        operation.recordResponse(from: node)
         if operation.isOpen { receive(operation, node, state) }
       }
     }

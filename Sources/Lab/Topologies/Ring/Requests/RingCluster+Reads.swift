@@ -112,7 +112,7 @@ extension RingCluster {
     let read = Read(request, operation, run, spares: [], done: done)
     for node in candidates {
       if plan.requirement.needs(node, besides: operation.contacted) {
-        ask(node, read, forData: kind == .scan || operation.contacted.isEmpty)
+        query(node, read, forData: kind == .scan || operation.contacted.isEmpty)
       } else {
         read.spares.append(node)
       }
@@ -139,12 +139,12 @@ extension RingCluster {
       else { return }
       let node = read.spares.remove(at: index)
       network.detail("Speculating read retry on \(members[node].name)", at: coordinator)
-      ask(node, read, forData: true)
+      query(node, read, forData: true)
       speculate(read)
     }
   }
 
-  private func ask(_ node: Int, _ read: Read, forData wantsData: Bool) {
+  private func query(_ node: Int, _ read: Read, forData wantsData: Bool) {
     read.operation.contacted.insert(node)
     let verbs =
       read.operation.kind == .scan
@@ -159,7 +159,7 @@ extension RingCluster {
       }
     } receive: { [self] (page: ReplicaPage) in
       guard read.current == nil else { return }
-      read.operation.note(responseFrom: node)
+      read.operation.recordResponse(from: node)
       guard read.operation.isOpen else { return }
       if wantsData { read.pages[node] = page }
       if read.operation.plan.requirement.count > 1 { read.digests[node] = page.digest }
@@ -187,7 +187,7 @@ extension RingCluster {
       read.hasMismatch = true
       if operation.kind == .read { network.detail("Digest mismatch", at: read.run.coordinator) }
       for node in operation.responded.nodes where !withData.contains(node) {
-        ask(node, read, forData: true)
+        query(node, read, forData: true)
       }
     }
     if requirement.isMet(by: withData) { reconcile(read, withData.nodes) }

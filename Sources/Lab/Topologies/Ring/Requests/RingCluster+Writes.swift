@@ -100,7 +100,8 @@ extension RingCluster {
     }
     network.after(Self.readTimeout, on: run.coordinator) { [self] in
       let required = plan.requirement.count
-      let timeout = errors.unanswered(isRead: false, 0, of: required, silent: members[leader].name)
+      let timeout = errors.tooFewResponses(
+        isRead: false, 0, of: required, silent: members[leader].name)
       once(.failure(run.replicaFailure ?? timeout))
     }
   }
@@ -143,7 +144,7 @@ extension RingCluster {
     } receive: { [self] in
       acknowledge(write, from: node)
     }
-    if write.operation.plan.level.isSloppy { watch(node, standingInFor: node, write) }
+    if write.operation.plan.level.isSloppy { watch(node, onBehalfOf: node, write) }
   }
 
   /// Applies an update on a replica, and passes on the updates of derived tables.
@@ -162,7 +163,7 @@ extension RingCluster {
   }
 
   private func acknowledge(_ write: Write, from node: Int) {
-    write.operation.note(responseFrom: node)
+    write.operation.recordResponse(from: node)
     if write.operation.plan.requirement.isMet(by: write.operation.responded) { succeed(write) }
   }
 
@@ -216,14 +217,14 @@ extension RingCluster {
         let silent = names(nodes.filter { !responded.contains($0) })
         once(
           .failure(
-            errors.unanswered(isRead: true, responded.count, of: nodes.count, silent: silent)))
+            errors.tooFewResponses(isRead: true, responded.count, of: nodes.count, silent: silent)))
       }
     }
   }
 
   // MARK: - Sloppy quorums
 
-  private func watch(_ node: Int, standingInFor replica: Int, _ write: Write) {
+  private func watch(_ node: Int, onBehalfOf replica: Int, _ write: Write) {
     let delay = Self.fallbackDelay + roundTripDelay(from: write.sender, to: [node])
     network.after(delay, on: write.sender) { [self] in
       let responded = write.operation.responded
@@ -249,7 +250,7 @@ extension RingCluster {
       operation.hinted.insert(replica)
       acknowledge(write, from: node)
     }
-    watch(node, standingInFor: replica, write)
+    watch(node, onBehalfOf: replica, write)
     return true
   }
 }

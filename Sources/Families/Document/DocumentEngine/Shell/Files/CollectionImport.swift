@@ -22,7 +22,7 @@ final class CollectionImport {
   private let session: SessionObject
   private let collection: CollectionObject
   private let isTransaction: Bool
-  private var isNew = false
+  private var isNewCollection = false
   private var isCapped = false
   private var count = 0
   /// The IDs of the documents that were inserted outside a transaction.
@@ -32,10 +32,10 @@ final class CollectionImport {
 
   private var shell: Shell { session.shell }
 
-  init(into target: CollectionObject) throws(ScriptFault) {
+  init(into target: CollectionObject) throws(ScriptError) {
     let (shell, name) = (target.shell, target.name)
     guard target.database.connection.transaction == nil else {
-      throw shell.invalid("a file cannot be imported inside a transaction")
+      throw shell.invalidInputError("a file cannot be imported inside a transaction")
     }
     isTransaction =
       shell.server == nil && shell.engine.interceptor == nil
@@ -46,7 +46,7 @@ final class CollectionImport {
         "listCollections": 1, "filter": ["name": .string(name)],
       ])
     {
-      isNew = found.isEmpty && !name.hasPrefix(TimeSeriesBuckets.prefix)
+      isNewCollection = found.isEmpty && !name.hasPrefix(TimeSeriesBuckets.prefix)
       isCapped = found.first?["options"]?.document?["capped"]?.isTrue == true
     }
     session = SessionObject(shell)
@@ -56,12 +56,12 @@ final class CollectionImport {
     if isTransaction { session.connection.startTransaction() }
   }
 
-  func add(_ content: [UInt8], _ format: FileFormat) throws(ScriptFault) {
+  func add(_ content: [UInt8], _ format: FileFormat) throws(ScriptError) {
     var reader = DocumentReader(content, format)
     var (batch, sizeBytes) = ([BSONDocument](), 0)
     while true {
       let next: BSONDocument?
-      do throws(EngineError) { next = try reader.next() } catch { throw shell.refusal(error) }
+      do throws(EngineError) { next = try reader.next() } catch { throw shell.scriptError(error) }
       guard let next else { return try insert(batch) }
       if batch.count == Self.batchCountMax || sizeBytes + next.sizeBytes > Self.batchSizeBytesMax {
         try insert(batch)
@@ -72,16 +72,18 @@ final class CollectionImport {
     }
   }
 
-  private func insert(_ batch: [BSONDocument]) throws(ScriptFault) {
+  private func insert(_ batch: [BSONDocument]) throws(ScriptError) {
     guard !batch.isEmpty else { return }
-    try shell.realm.take(bytes: 1 << 16)
+    try shell.realm.charge(bytes: 1 << 16)
     let documents = isTransaction ? batch : batch.map(withID)
     let command: BSONDocument = [
       "insert": .string(collection.name), "documents": .array(documents.map { .document($0) }),
-      "comment": .string(Writing.importComment),
+      "comment": .string(WriteCommands.importComment),
     ]
     if !isTransaction {
-      inDoubt = (documents.compactMap { $0["_id"] }, isNew || batch.allSatisfy { $0["_id"] == nil })
+      inDoubt = (
+        documents.compactMap { $0["_id"] }, isNewCollection || batch.allSatisfy { $0["_id"] == nil }
+      )
     }
     let reply = try collection.run(command)
     // The insert is ordered, so it has stopped at the first error.
@@ -90,7 +92,7 @@ final class CollectionImport {
     insertedIDs += inDoubt.ids.prefix(insertedCount)
     inDoubt = ([], true)
     count += insertedCount
-    if let fault { throw shell.refusal(writeError: fault) }
+    if let fault { throw shell.scriptError(writeError: fault) }
   }
 
   private func withID(_ document: BSONDocument) -> BSONDocument {
@@ -99,7 +101,7 @@ final class CollectionImport {
   }
 
   /// - Returns: the result of the import.
-  func commit() throws(ScriptFault) -> ScriptValue {
+  func commit() throws(ScriptError) -> ScriptValue {
     if isTransaction { try session.end("commitTransaction") }
     session.close()
     return .string("collection \(collection.name): \(counted(count, "document"))")
@@ -115,7 +117,7 @@ final class CollectionImport {
     }
     guard !isTransaction else { return }
     var reason = isCapped ? "the collection is capped" : "other documents have the same _id"
-    do throws(ScriptFault) { if !isCapped { try deleteInserted() } } catch {
+    do throws(ScriptError) { if !isCapped { try deleteInserted() } } catch {
       reason = shell.realm.uncaught(error).message
     }
     guard count > 0 || !inDoubt.ids.isEmpty else { return }
@@ -127,7 +129,7 @@ final class CollectionImport {
         + "\(collection.name)\(more) (\(reason)).")
   }
 
-  private func deleteInserted() throws(ScriptFault) {
+  private func deleteInserted() throws(ScriptError) {
     if !inDoubt.ids.isEmpty, try countDocuments(inDoubt.ids) == 0 { inDoubt.ids = [] }
     if !inDoubt.ids.isEmpty, inDoubt.areOwn {
       try delete(inDoubt.ids)
@@ -137,13 +139,13 @@ final class CollectionImport {
     while !insertedIDs.isEmpty {
       let ids = Array(insertedIDs.suffix(Self.batchCountMax))
       // In a time series or a sharded collection, `_id` need not be unique.
-      if !isNew, try countDocuments(ids) > ids.count { return }
+      if !isNewCollection, try countDocuments(ids) > ids.count { return }
       try delete(ids)
       insertedIDs.removeLast(ids.count)
       count -= ids.count
     }
     // The empty collection is kept if the user lacks the privilege to drop it.
-    if isNew, (try? countDocuments(nil)) == 0 {
+    if isNewCollection, (try? countDocuments(nil)) == 0 {
       _ = try? collection.run(["drop": .string(collection.name)])
     }
   }
@@ -151,7 +153,7 @@ final class CollectionImport {
   private static func filter(_ ids: [BSONValue]) -> BSONValue { ["_id": ["$in": .array(ids)]] }
 
   /// - Parameter ids: nil for all documents.
-  private func countDocuments(_ ids: [BSONValue]?) throws(ScriptFault) -> Int {
+  private func countDocuments(_ ids: [BSONValue]?) throws(ScriptError) -> Int {
     let reply = try collection.run([
       "count": .string(collection.name), "query": ids.map(Self.filter) ?? [:],
       "$readPreference": ["mode": "primary"],
@@ -159,7 +161,7 @@ final class CollectionImport {
     return reply["n"]?.integer ?? .max
   }
 
-  private func delete(_ ids: [BSONValue]) throws(ScriptFault) {
+  private func delete(_ ids: [BSONValue]) throws(ScriptError) {
     _ = try collection.write([
       "delete": .string(collection.name), "deletes": [["q": Self.filter(ids), "limit": 0]],
     ])
@@ -168,9 +170,9 @@ final class CollectionImport {
 
 extension CollectionObject {
   /// Imports a whole file in one statement.
-  func importWhole(_ content: [UInt8], _ format: FileFormat) throws(ScriptFault) -> ScriptValue {
+  func importWhole(_ content: [UInt8], _ format: FileFormat) throws(ScriptError) -> ScriptValue {
     let work = try CollectionImport(into: self)
-    do throws(ScriptFault) {
+    do throws(ScriptError) {
       try work.add(content, format)
       return try work.commit()
     } catch {
@@ -178,12 +180,12 @@ extension CollectionObject {
       do throws(EngineError) { try work.rollBack() } catch {
         failure.detail = "The import could not be rolled back: \(error.message)"
       }
-      if case .ended = error { throw .ended(failure) }
-      throw shell.refusal(failure)
+      if case .aborted = error { throw .aborted(failure) }
+      throw shell.scriptError(failure)
     }
   }
 
-  func run(importStep name: String) throws(ScriptFault) -> ScriptValue {
+  func run(importStep name: String) throws(ScriptError) -> ScriptValue {
     switch (CollectionImport.Step(rawValue: name), shell.activeImport) {
     case (.begin, let earlier):
       try? earlier?.rollBack()
@@ -196,8 +198,8 @@ extension CollectionObject {
       return result
     case (.rollBack, let work?):
       shell.activeImport = nil
-      do throws(EngineError) { try work.rollBack() } catch { throw shell.refusal(error) }
-    default: throw shell.invalid("importStep() is internal; use \\import to load a file")
+      do throws(EngineError) { try work.rollBack() } catch { throw shell.scriptError(error) }
+    default: throw shell.invalidInputError("importStep() is internal; use \\import to load a file")
     }
     return .undefined
   }

@@ -13,12 +13,12 @@ final class DocumentLoader: BulkLoader {
 
   let target: String
   let columns: [TableShape.Column]
-  private(set) var assumptions: [Assumption] = []
+  private(set) var inferredSettings: [InferredSetting] = []
   private var notes: Set<Note> = []
   private let table: TableShape
   private let paths: [[String]]
   /// For each column, the columns whose values would conflict with one of its parent fields.
-  private let rivals: [[Int]]
+  private let conflictingColumns: [[Int]]
   /// The column that is copied to `_id`.
   private let keyIndex: Int?
 
@@ -30,7 +30,7 @@ final class DocumentLoader: BulkLoader {
     let paths = names.map(Self.path)
     let indexes = Dictionary(zip(names, names.indices)) { first, _ in first }
     self.paths = paths
-    rivals = paths.map { path in
+    conflictingColumns = paths.map { path in
       (1..<path.count).compactMap { indexes[path[..<$0].joined(separator: ".")] }
     }
     keyIndex = table.keyIndex.flatMap { names[$0] == "_id" ? nil : $0 }
@@ -39,7 +39,9 @@ final class DocumentLoader: BulkLoader {
       throw EngineError(
         "usage", .usage, "\(names[keyIndex]) cannot be the key, because the file has a column _id")
     }
-    assumptions = [Assumption("\(names[keyIndex]) is also stored as _id", otherwise: "key none")]
+    inferredSettings = [
+      InferredSetting("\(names[keyIndex]) is also stored as _id", otherwise: "key none")
+    ]
   }
 
   private static func path(of name: String) -> [String] {
@@ -48,9 +50,9 @@ final class DocumentLoader: BulkLoader {
       ? [name] : parts.map(String.init)
   }
 
-  var opening: [RawStatement] { [.text(statement(.begin))] }
-  var closing: [RawStatement] { [.text(statement(.commit))] }
-  var abandoning: [RawStatement] { [.text(statement(.rollBack))] }
+  var setupStatements: [RawStatement] { [.text(statement(.begin))] }
+  var finishStatements: [RawStatement] { [.text(statement(.commit))] }
+  var rollbackStatements: [RawStatement] { [.text(statement(.rollBack))] }
 
   private func statement(_ step: CollectionImport.Step) -> String {
     "db.getCollection(\(DocumentSession.quoted(table.name))).importStep('\(step.rawValue)')"
@@ -77,8 +79,10 @@ final class DocumentLoader: BulkLoader {
     for (index, column) in columns.enumerated() {
       guard let cell = batch.cell(row: row, column: index) else { continue }
       if index == keyIndex { fields.insert((["_id"], index, cell), at: 0) }
-      let hasRival = rivals[index].contains { batch.cell(row: row, column: $0) != nil }
-      let path = hasRival ? [column.name] : paths[index]
+      let hasConflict = conflictingColumns[index].contains {
+        batch.cell(row: row, column: $0) != nil
+      }
+      let path = hasConflict ? [column.name] : paths[index]
       if path.count > 1 {
         note(.nested, "`\(column.name)` is a field inside `\(path[0])`")
       } else if column.name.utf8.contains(UInt8(ascii: ".")) {
@@ -169,6 +173,6 @@ final class DocumentLoader: BulkLoader {
   }
 
   private func note(_ note: Note, _ text: @autoclosure () -> String) {
-    if notes.insert(note).inserted { assumptions.append(Assumption(text())) }
+    if notes.insert(note).inserted { inferredSettings.append(InferredSetting(text())) }
   }
 }

@@ -11,20 +11,20 @@ import JavaScript
 /// | `.metadata.json` | its options and indexes |
 /// | `.csv` and other tables | one document per row; a dot in a column name nests a field |
 extension DocumentSession: ImportExportSupport {
-  private static let readers: Set<String> = ["load", "importFile"]
+  private static let fileReadingFunctions: Set<String> = ["load", "importFile"]
 
   func filesRead(by statement: Span<UInt8>) -> [String] {
     statement.withUnsafeBufferPointer { text in
-      if !shell.statement.hasTexts, shell.statement.isSame(text) { return [] }
+      if !shell.statement.hasStringArguments, shell.statement.isSame(text) { return [] }
       // Fast path: most statements call neither `load` nor `importFile`.
       guard Self.mayRead(text) else { return [] }
       var lexer = ScriptLexer(text)
       var names: [String] = []
       var tokens = (lexer.next(), lexer.next(), lexer.next())
       while tokens.0.kind != .end {
-        if tokens.0.kind == .name, tokens.1.kind == .sign(.openParenthesis),
+        if tokens.0.kind == .name, tokens.1.kind == .punctuator(.openParenthesis),
           tokens.2.kind == .string,
-          Self.readers.contains(String(decoding: text[tokens.0.range], as: UTF8.self))
+          Self.fileReadingFunctions.contains(String(decoding: text[tokens.0.range], as: UTF8.self))
         {
           let quoted = text[tokens.2.range].dropFirst().dropLast()
           names.append(String(decoding: quoted, as: UTF8.self))
@@ -70,7 +70,7 @@ extension DocumentSession: ImportExportSupport {
     return Self.statement(exporting: text, as: format)
   }
 
-  func exported(_ text: String) throws(EngineError) -> ExportedRows? {
+  func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
     .statement(Self.statement(exporting: text, as: .rows))
   }
 

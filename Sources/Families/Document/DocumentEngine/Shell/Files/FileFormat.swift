@@ -27,9 +27,9 @@ enum FileFormat: String {
 
 extension CollectionObject {
   /// The methods that `\import` and `\export` run.
-  static var filing: KeyValuePairs<String, NativeFunction> {
+  static var fileMethods: KeyValuePairs<String, NativeFunction> {
     [
-      "importFile": { call throws(ScriptFault) in
+      "importFile": { call throws(ScriptError) in
         let collection = try this(call)
         let name = try call.realm.text(of: call[0])
         guard let content = collection.shell.files[name] else {
@@ -39,10 +39,10 @@ extension CollectionObject {
         if format == .metadata { return try collection.restoreMetadata(content) }
         return try collection.importWhole(content, format)
       },
-      "importStep": { call throws(ScriptFault) in
+      "importStep": { call throws(ScriptError) in
         try this(call).run(importStep: try call.realm.text(of: call[0]))
       },
-      "exportFile": { call throws(ScriptFault) in
+      "exportFile": { call throws(ScriptError) in
         let collection = try this(call)
         let format = FileFormat(rawValue: try call.realm.text(of: call[0])) ?? .jsonl
         if format == .metadata { return try collection.metadata() }
@@ -54,7 +54,7 @@ extension CollectionObject {
 
   // The collection options and indexes that mongodump writes to `.metadata.json`.
 
-  private func metadata() throws(ScriptFault) -> ScriptValue {
+  private func metadata() throws(ScriptError) -> ScriptValue {
     let info = try database.list(["listCollections": 1, "filter": ["name": .string(name)]]).first
     let indexes =
       info?["type"] == "view"
@@ -67,11 +67,11 @@ extension CollectionObject {
     return shell.scalar(.binary(Array(text.utf8), subtype: 0))
   }
 
-  private func restoreMetadata(_ content: [UInt8]) throws(ScriptFault) -> ScriptValue {
+  private func restoreMetadata(_ content: [UInt8]) throws(ScriptError) -> ScriptValue {
     let whole: BSONValue
     do throws(EngineError) {
       whole = try ExtendedJSONReader.value(String(decoding: content, as: UTF8.self))
-    } catch { throw shell.refusal(error) }
+    } catch { throw shell.scriptError(error) }
     let there = try database.list(["listCollections": 1, "filter": ["name": .string(name)]])
     if there.isEmpty {
       var command: BSONDocument = ["create": .string(name)]
@@ -88,7 +88,7 @@ extension CollectionObject {
       return .document(index.setting("collation", ["locale": "simple"]))
     }
     if !indexes.isEmpty {
-      do throws(ScriptFault) {
+      do throws(ScriptError) {
         _ = try run(["createIndexes": .string(name), "indexes": .array(indexes)])
       } catch {
         if there.isEmpty { _ = try run(["drop": .string(name)]) }
@@ -101,9 +101,9 @@ extension CollectionObject {
 
 extension CursorObject {
   /// Exports the cursor's remaining documents in the given file format.
-  func exporting(_ format: FileFormat) throws(ScriptFault) -> ScriptValue {
+  func exporting(_ format: FileFormat) throws(ScriptError) -> ScriptValue {
     if format == .rows {
-      let rows = DocumentRows(try rest())
+      let rows = DocumentRows(try remainingDocuments())
       return .object(shell.realm.object(of: rows, prototype: ScriptObject(in: shell.realm)))
     }
     var output: [UInt8] = []
@@ -119,7 +119,7 @@ extension CursorObject {
         if format == .jsonl { output.append(0x0A) }
       }
       count += 1
-      try shell.realm.take(bytes: output.count - before)
+      try shell.realm.charge(bytes: output.count - before)
     }
     if format == .json { output += Array("\n]\n".utf8) }
     return shell.scalar(.binary(output, subtype: 0))
@@ -142,14 +142,14 @@ struct DocumentReader {
   mutating func next() throws(EngineError) -> BSONDocument? {
     guard isBinary else { return try json.next() }
     guard offset < content.count else { return nil }
-    guard offset + 5 <= content.count else { throw cut }
+    guard offset + 5 <= content.count else { throw truncationError }
     let size = (0..<4).reduce(0) { $0 | Int(content[offset + $1]) << ($1 * 8) }
-    guard size >= 5, offset + size <= content.count else { throw cut }
+    guard size >= 5, offset + size <= content.count else { throw truncationError }
     defer { offset += size }
     return try BSONDocument(checking: Array(content[offset..<offset + size]))
   }
 
-  private var cut: EngineError {
+  private var truncationError: EngineError {
     .server(.invalidBSON, "the file is truncated or is not BSON (byte \(offset))")
   }
 }

@@ -5,30 +5,30 @@ import JavaScript
 extension Shell {
   /// Builds `assert(…)` and its methods, such as `assert.commandWorked(…)`.
   func makeAssert() -> ScriptObject {
-    let assert = realm.function("assert", 2) { [unowned self] call throws(ScriptFault) in
-      try check(call[0].isTrue, call[1], "assert failed")
+    let assert = realm.function("assert", 2) { [unowned self] call throws(ScriptError) in
+      try check(call[0].isTruthy, call[1], "assert failed")
     }
     realm.addMethods(
       to: assert,
       [
-        "eq": { [unowned self] call throws(ScriptFault) in
+        "eq": { [unowned self] call throws(ScriptError) in
           let areEqual = BSONOrder.compare(try bson(call[0]), try bson(call[1])) == 0
           let texts = (try call.realm.inspected(call[0]), try call.realm.inspected(call[1]))
           return try check(areEqual, call[2], "[\(texts.0)] and [\(texts.1)] are not equal")
         },
-        "neq": { [unowned self] call throws(ScriptFault) in
+        "neq": { [unowned self] call throws(ScriptError) in
           let areEqual = BSONOrder.compare(try bson(call[0]), try bson(call[1])) == 0
           return try check(!areEqual, call[2], "[\(try call.realm.inspected(call[0]))] are equal")
         },
-        "commandWorked": { [unowned self] call throws(ScriptFault) in
-          guard case .object(let reply) = call[0], let flag = reply.own("ok") else {
+        "commandWorked": { [unowned self] call throws(ScriptError) in
+          guard case .object(let reply) = call[0], let flag = reply.ownValue("ok") else {
             return call[0]
           }
-          _ = try check(flag.isTrue, call[1], "command failed")
+          _ = try check(flag.isTruthy, call[1], "command failed")
           return call[0]
         },
-        "throws": { [unowned self] call throws(ScriptFault) in
-          do throws(ScriptFault) {
+        "throws": { [unowned self] call throws(ScriptError) in
+          do throws(ScriptError) {
             _ = try call.realm.call(call[0], this: .undefined, [])
           } catch {
             guard case .thrown = error else { throw error }
@@ -40,11 +40,12 @@ extension Shell {
     return assert
   }
 
-  private func check(_ isTrue: Bool, _ message: ScriptValue, _ usual: String) throws(ScriptFault)
+  private func check(_ isTrue: Bool, _ message: ScriptValue, _ defaultMessage: String)
+    throws(ScriptError)
     -> ScriptValue
   {
     if isTrue { return .undefined }
-    let text = message.isNothing ? usual : try realm.line(of: [message])
+    let text = message.isNullish ? defaultMessage : try realm.line(of: [message])
     throw realm.throwing(.object(realm.error("Error", text)))
   }
 
@@ -60,8 +61,8 @@ extension Shell {
   }
 
   func makeExit(_ name: String) -> ScriptObject {
-    realm.function(name) { _ throws(ScriptFault) in
-      throw .ended(
+    realm.function(name) { _ throws(ScriptError) in
+      throw .aborted(
         EngineError("quit", .usage, "the script called quit()", hint: "\\q exits Loupe."))
     }
   }

@@ -14,7 +14,7 @@ final class ServerScripts {
     let shell = shell
     let function = try compile(source, shell)
     return { this, arguments throws(EngineError) in
-      do throws(ScriptFault) {
+      do throws(ScriptError) {
         var values: [ScriptValue] = []
         for argument in arguments { values.append(try shell.script(argument)) }
         return try shell.bson(

@@ -34,7 +34,7 @@ enum ShellCommand: Equatable {
 
 extension DocumentSession {
   func run(_ command: ShellCommand) throws(EngineError) -> Outcome {
-    do throws(ScriptFault) {
+    do throws(ScriptError) {
       switch command {
       case .use(let name): return .value(.text(try shell.switchDatabase(name)))
       case .more:
@@ -53,7 +53,7 @@ extension DocumentSession {
     "dbs", "databases", "collections", "tables", "users", "roles", "profile", "logs", "log",
   ]
 
-  private func show(_ topic: String) throws(ScriptFault) -> Outcome {
+  private func show(_ topic: String) throws(ScriptError) -> Outcome {
     switch topic {
     case "dbs", "databases":
       let sizes = try shell.databaseSizes()
@@ -92,7 +92,7 @@ extension DocumentSession {
   }
 
   private func lines(_ lines: [String]) -> Outcome {
-    .written(lines.map { $0 + "\n" }.joined(), then: nil)
+    .printed(lines.map { $0 + "\n" }.joined(), then: nil)
   }
 
   /// Formats a size such as `8.00 KiB`, right-aligned as in mongosh.
@@ -108,14 +108,14 @@ extension DocumentSession {
 
 extension Shell {
   /// Runs `use NAME` and returns its message.
-  func switchDatabase(_ name: String) throws(ScriptFault) -> String {
+  func switchDatabase(_ name: String) throws(ScriptError) -> String {
     let isSame = current?.name == name
-    do throws(EngineError) { try use(name) } catch { throw refusal(error) }
+    do throws(EngineError) { try use(name) } catch { throw scriptError(error) }
     return isSame ? "already on db \(name)" : "switched to db \(name)"
   }
 
   /// The name and on-disk size of every database.
-  func databaseSizes() throws(ScriptFault) -> [(name: String, sizeBytes: Int)] {
+  func databaseSizes() throws(ScriptError) -> [(name: String, sizeBytes: Int)] {
     let reply = try run(["listDatabases": 1], in: "admin")
     return (reply["databases"]?.array ?? []).compactMap { entry in
       guard let database = entry.document, let name = database["name"]?.text else { return nil }

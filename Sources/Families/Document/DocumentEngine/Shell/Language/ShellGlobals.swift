@@ -15,8 +15,8 @@ enum ShellGlobals {
 
 extension Shell {
   /// Creates a shell global on first use; returns nil for an unknown name.
-  func makeGlobal(_ name: String) throws(ScriptFault) -> ScriptValue? {
-    if let type = Self.classNames[name] { return prototype(type).own("constructor") }
+  func makeGlobal(_ name: String) throws(ScriptError) -> ScriptValue? {
+    if let type = Self.classNames[name] { return prototype(type).ownValue("constructor") }
     switch name {
     case "EJSON": return .object(makeEJSON())
     case "assert": return .object(makeAssert())
@@ -45,17 +45,17 @@ extension Shell {
   private func outputFunction(_ name: String) -> ScriptObject? {
     switch name {
     case "print":
-      return realm.function(name) { call throws(ScriptFault) in
+      return realm.function(name) { call throws(ScriptError) in
         try call.realm.write(line: try call.realm.line(of: call.arguments))
         return .undefined
       }
     case "printjson", "printjsononeline":
-      return realm.function(name, 1) { call throws(ScriptFault) in
+      return realm.function(name, 1) { call throws(ScriptError) in
         try call.realm.write(line: try call.realm.inspected(call[0]))
         return .undefined
       }
     case "tojson", "tojsononeline":
-      return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
+      return realm.function(name, 1) { [unowned self] call throws(ScriptError) in
         .string(ExtendedJSONWriter.text(of: try bson(call[0]), .relaxed))
       }
     default: return nil
@@ -67,8 +67,8 @@ extension Shell {
   private func valueFunction(_ name: String) -> ScriptObject? {
     switch name {
     case "ISODate":
-      return realm.function(name, 1, isConstructor: true) { call throws(ScriptFault) in
-        guard !call[0].isNothing else {
+      return realm.function(name, 1, isConstructor: true) { call throws(ScriptError) in
+        guard !call[0].isNullish else {
           return .object(call.realm.date(Double(call.realm.nowMilliseconds)))
         }
         if case .date? = call[0].object?.content { return call[0] }
@@ -82,31 +82,31 @@ extension Shell {
       }
     case "UUID":
       return realm.function(name, 1, isConstructor: true) {
-        [unowned self] call throws(ScriptFault) in
-        if call[0].isNothing { return scalar(.binary(engine.makeUUID(), subtype: 4)) }
+        [unowned self] call throws(ScriptError) in
+        if call[0].isNullish { return scalar(.binary(engine.makeUUID(), subtype: 4)) }
         let text = try call.realm.text(of: call[0])
         guard let bytes = ExtendedJSONReader.uuid(text) else {
-          throw invalid("UUID() needs 32 hexadecimal digits, with or without dashes")
+          throw invalidInputError("UUID() needs 32 hexadecimal digits, with or without dashes")
         }
         return scalar(.binary(bytes, subtype: 4))
       }
     case "BinData":
-      return realm.function(name, 2) { [unowned self] call throws(ScriptFault) in
+      return realm.function(name, 2) { [unowned self] call throws(ScriptError) in
         scalar(try binary(try call.realm.text(of: call[1]), subtype: call[0]))
       }
     case "HexData", "MD5":
-      return realm.function(name, 2) { [unowned self] call throws(ScriptFault) in
+      return realm.function(name, 2) { [unowned self] call throws(ScriptError) in
         let digits = call[name == "HexData" ? 1 : 0]
         guard let bytes = Hexadecimal.bytes(of: Array(try call.realm.text(of: digits).utf8)) else {
-          throw invalid("\(name)() needs hexadecimal digits")
+          throw invalidInputError("\(name)() needs hexadecimal digits")
         }
         let type = name == "MD5" ? 5 : try call.realm.number(of: call[0])
         return scalar(.binary(bytes, subtype: UInt8(exactly: type) ?? 0))
       }
     case "DBRef":
-      return realm.function(name, 2, isConstructor: true) { call throws(ScriptFault) in
+      return realm.function(name, 2, isConstructor: true) { call throws(ScriptError) in
         let reference = call.realm.object(["$ref": call[0], "$id": call[1]])
-        if !call[2].isNothing { reference.define("$db", call[2]) }
+        if !call[2].isNullish { reference.define("$db", call[2]) }
         return .object(reference)
       }
     default: return nil
@@ -115,9 +115,9 @@ extension Shell {
 
   private func makeBucketClass() -> ScriptObject {
     realm.function("GridFSBucket", 1, isConstructor: true) {
-      [unowned self] call throws(ScriptFault) in
+      [unowned self] call throws(ScriptError) in
       guard let database = call[0].object?.host as? DatabaseObject else {
-        throw invalid("new GridFSBucket(db, {bucketName: 'fs'}) needs a database")
+        throw invalidInputError("new GridFSBucket(db, {bucketName: 'fs'}) needs a database")
       }
       let name = try read(call[1], of: "GridFSBucket") { (options) throws(EngineError) in
         try options.string("bucketName") ?? "fs"
@@ -132,7 +132,7 @@ extension Shell {
   private func shellFunction(_ name: String) -> ScriptObject? {
     switch name {
     case "load":
-      return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
+      return realm.function(name, 1) { [unowned self] call throws(ScriptError) in
         let path = try call.realm.text(of: call[0])
         guard let text = files[path] else {
           throw call.realm.unsupported(
@@ -142,16 +142,16 @@ extension Shell {
         return .boolean(true)
       }
     case "sleep":
-      return realm.function(name, 1) { call throws(ScriptFault) in
+      return realm.function(name, 1) { call throws(ScriptError) in
         try call.realm.sleep(milliseconds: try call.realm.number(of: call[0]))
         return .undefined
       }
     case "bsonsize":
-      return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
-        .number(Double(try document(try needObject(call, 0, "bsonsize")).sizeBytes))
+      return realm.function(name, 1) { [unowned self] call throws(ScriptError) in
+        .number(Double(try document(try requireObject(call, 0, "bsonsize")).sizeBytes))
       }
     case "connect":
-      return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
+      return realm.function(name, 1) { [unowned self] call throws(ScriptError) in
         let address = try call.realm.text(of: call[0])
         let path =
           address.prefix { $0 != "?" }.split(separator: "/").last.map(String.init) ?? "test"
@@ -161,11 +161,11 @@ extension Shell {
     case "cls": return realm.function(name) { _ in .undefined }
     case "quit", "exit": return makeExit(name)
     case "use":
-      return realm.function(name, 1) { [unowned self] call throws(ScriptFault) in
+      return realm.function(name, 1) { [unowned self] call throws(ScriptError) in
         .string(try switchDatabase(try call.realm.text(of: call[0])))
       }
     case "passwordPrompt":
-      return realm.function(name) { call throws(ScriptFault) in
+      return realm.function(name) { call throws(ScriptError) in
         throw call.realm.unsupported(
           "passwordPrompt() is not supported: Loupe does not check passwords")
       }

@@ -20,7 +20,7 @@ final class BucketObject: HostObject {
 
   let className = "GridFSBucket"
 
-  private static func this(_ call: Invocation) throws(ScriptFault) -> BucketObject {
+  private static func this(_ call: Invocation) throws(ScriptError) -> BucketObject {
     guard let bucket = call.this.object?.host as? BucketObject else {
       throw call.realm.typeError("this method needs a GridFSBucket")
     }
@@ -28,7 +28,7 @@ final class BucketObject: HostObject {
   }
 
   private func upload(_ fileName: String, _ content: [UInt8], _ options: ScriptValue)
-    throws(ScriptFault) -> BSONValue
+    throws(ScriptError) -> BSONValue
   {
     let metadata = try shell.read(options, of: "upload") { $0.value("metadata") }
     let id = BSONValue.objectID(shell.engine.makeObjectID())
@@ -57,7 +57,7 @@ final class BucketObject: HostObject {
     return id
   }
 
-  private func download(_ id: BSONValue) throws(ScriptFault) -> [UInt8] {
+  private func download(_ id: BSONValue) throws(ScriptError) -> [UInt8] {
     let files = try database.list(["find": .string("\(name).files"), "filter": ["_id": id]])
     guard let file = files.first else { throw missing(id) }
     var content: [UInt8] = []
@@ -66,15 +66,15 @@ final class BucketObject: HostObject {
     ])
     for case .binary(let bytes, _)? in chunks.map({ $0["data"] }) { content += bytes }
     guard content.count == file["length"]?.integer else {
-      throw shell.refusal(
+      throw shell.scriptError(
         EngineError("MongoGridFSChunkError", .corruption, "a chunk of this file is missing"),
         named: "MongoGridFSChunkError")
     }
     return content
   }
 
-  private func missing(_ id: BSONValue) -> ScriptFault {
-    shell.refusal(
+  private func missing(_ id: BSONValue) -> ScriptError {
+    shell.scriptError(
       EngineError(
         "MongoRuntimeError", .reference, "File not found for id \(BSONScalar(id).plainText)"),
       named: "MongoRuntimeError")
@@ -82,7 +82,7 @@ final class BucketObject: HostObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "upload": { call throws(ScriptFault) in
+      "upload": { call throws(ScriptError) in
         let bucket = try this(call)
         var content = Array((call[1].string ?? "").utf8)
         if let scalar = call[1].object?.host as? BSONScalar,
@@ -93,19 +93,19 @@ final class BucketObject: HostObject {
         let id = try bucket.upload(try call.realm.text(of: call[0]), content, call[2])
         return try bucket.shell.script(id)
       },
-      "download": { call throws(ScriptFault) in
+      "download": { call throws(ScriptError) in
         let bucket = try this(call)
         let content = try bucket.download(try bucket.shell.bson(call[0]))
         return bucket.shell.scalar(.binary(content, subtype: 0))
       },
-      "find": { call throws(ScriptFault) in
+      "find": { call throws(ScriptError) in
         let bucket = try this(call)
         return bucket.shell.cursor(
           CursorObject(
             bucket.database,
             ["find": .string("\(bucket.name).files"), "filter": try bucket.shell.filter(call[0])]))
       },
-      "rename": { call throws(ScriptFault) in
+      "rename": { call throws(ScriptError) in
         let bucket = try this(call)
         let id = try bucket.shell.bson(call[0])
         let change: BSONValue = ["$set": ["filename": try bucket.shell.bson(call[1])]]
@@ -115,7 +115,7 @@ final class BucketObject: HostObject {
         if reply["n"]?.integer == 0 { throw bucket.missing(id) }
         return .undefined
       },
-      "delete": { call throws(ScriptFault) in
+      "delete": { call throws(ScriptError) in
         let bucket = try this(call)
         let id = try bucket.shell.bson(call[0])
         let reply = try bucket.database.run([
@@ -128,7 +128,7 @@ final class BucketObject: HostObject {
         if reply["n"]?.integer == 0 { throw bucket.missing(id) }
         return .undefined
       },
-      "drop": { call throws(ScriptFault) in
+      "drop": { call throws(ScriptError) in
         let bucket = try this(call)
         for part in ["files", "chunks"] {
           let name = "\(bucket.name).\(part)"

@@ -34,7 +34,7 @@ final class BulkObject: HostObject {
   let className = "Bulk"
 
   /// Provides `nInsertOps`, `nUpdateOps` and `nRemoveOps`: the queued operations of each kind.
-  func missingProperty(_ name: String, in realm: Realm) throws(ScriptFault) -> ScriptValue? {
+  func missingProperty(_ name: String, in realm: Realm) throws(ScriptError) -> ScriptValue? {
     let kinds: [String: Kind] = [
       "nInsertOps": .insert, "nUpdateOps": .update, "nRemoveOps": .delete,
     ]
@@ -43,23 +43,26 @@ final class BulkObject: HostObject {
     }
   }
 
-  private func insert(_ object: ScriptObject) throws(ScriptFault) {
+  private func insert(_ object: ScriptObject) throws(ScriptError) {
     let (document, id) = try collection.withID(object)
     insertedIDs.append((operations.count, id))
     operations.append(Operation(kind: .insert, statement: .document(document)))
   }
 
   /// Queues one `bulkWrite` operation, such as `{updateOne: {filter: …, update: …}}`.
-  func add(_ value: ScriptValue) throws(ScriptFault) {
+  func add(_ value: ScriptValue) throws(ScriptError) {
     guard case .object(let object) = value, let name = shell.realm.ownNames(of: object).first,
       case .object(let details) = try shell.realm.get(object, name)
-    else { throw shell.invalid("a bulk operation is an object such as {insertOne: {document: …}}") }
+    else {
+      throw shell.invalidInputError(
+        "a bulk operation is an object such as {insertOne: {document: …}}")
+    }
     if name == "insertOne" {
       guard case .object(let document) = try shell.realm.get(details, "document") else {
-        throw shell.invalid("insertOne needs a 'document'")
+        throw shell.invalidInputError("insertOne needs a 'document'")
       }
       if let extra = shell.realm.ownNames(of: details).first(where: { $0 != "document" }) {
-        throw shell.invalid("insertOne has no option '\(extra)'")
+        throw shell.invalidInputError("insertOne has no option '\(extra)'")
       }
       return try insert(document)
     }
@@ -69,20 +72,22 @@ final class BulkObject: HostObject {
     switch name {
     case "updateOne", "updateMany", "replaceOne":
       guard let change = given[changeName] else {
-        throw shell.invalid("\(name) needs the field '\(changeName)'")
+        throw shell.invalidInputError("\(name) needs the field '\(changeName)'")
       }
       try shell.check(change, isReplacement: name == "replaceOne")
       statement.append("u", change)
       statement.append("multi", .bool(name == "updateMany"))
     case "deleteOne", "deleteMany": statement.append("limit", name == "deleteOne" ? 1 : 0)
     default:
-      throw shell.refusal(
+      throw shell.scriptError(
         EngineError(
           "MongoInvalidArgumentError", .usage,
           "bulkWrite only supports insertOne, updateOne, updateMany, deleteOne, deleteMany"),
         named: "MongoInvalidArgumentError")
     }
-    guard given["filter"] != nil else { throw shell.invalid("\(name) needs the field 'filter'") }
+    guard given["filter"] != nil else {
+      throw shell.invalidInputError("\(name) needs the field 'filter'")
+    }
     for (field, value) in given where field != "filter" && field != changeName {
       statement.append(field, value)
     }
@@ -91,9 +96,9 @@ final class BulkObject: HostObject {
   }
 
   /// Runs all queued operations, sending consecutive ones of the same kind as one command.
-  func execute(options: BSONDocument) throws(ScriptFault) -> ScriptValue {
+  func execute(options: BSONDocument) throws(ScriptError) -> ScriptValue {
     guard !hasRun, !operations.isEmpty else {
-      throw shell.refusal(
+      throw shell.scriptError(
         EngineError(
           "MongoInvalidArgumentError", .usage,
           hasRun ? "Batch cannot be executed twice" : "Invalid BulkOperation, Batch cannot be empty"
@@ -103,7 +108,7 @@ final class BulkObject: HostObject {
     hasRun = true
     var result = BulkResult()
     var start = 0
-    while start < operations.count, result.faults.isEmpty || !isOrdered {
+    while start < operations.count, result.writeErrors.isEmpty || !isOrdered {
       let kind = operations[start].kind
       var end = start
       while end < operations.count, operations[end].kind == kind { end += 1 }
@@ -119,19 +124,20 @@ final class BulkObject: HostObject {
       result.add(reply, isInsert: kind == .insert, isDelete: kind == .delete, from: start)
       start = end
     }
-    let answer = try result.answer(insertedIDs, shell)
-    guard let first = result.faults.first else { return .object(answer) }
-    let fault = shell.refusal(writeError: first, named: "MongoBulkWriteError")
+    let resultValue = try result.scriptValue(insertedIDs, shell)
+    guard let first = result.writeErrors.first else { return .object(resultValue) }
+    let fault = shell.scriptError(writeError: first, named: "MongoBulkWriteError")
     if case .object(let thrown) = shell.realm.thrown {
-      thrown.define("result", .object(answer))
-      thrown.define("writeErrors", try shell.script(.array(result.faults.map { .document($0) })))
+      thrown.define("result", .object(resultValue))
+      thrown.define(
+        "writeErrors", try shell.script(.array(result.writeErrors.map { .document($0) })))
     }
     throw fault
   }
 
   // MARK: - Legacy Bulk API
 
-  private static func this(_ call: Invocation) throws(ScriptFault) -> BulkObject {
+  private static func this(_ call: Invocation) throws(ScriptError) -> BulkObject {
     guard let bulk = call.this.object?.host as? BulkObject else {
       throw call.realm.typeError("this method needs a bulk operation")
     }
@@ -140,7 +146,7 @@ final class BulkObject: HostObject {
 
   /// Builds a method that queues an update or delete for the preceding `find(…)`.
   private static func change(_ kind: Kind, _ fields: BSONDocument) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       let bulk = try this(call)
       var statement = bulk.condition
       if kind == .update { statement.append("u", try bulk.shell.bson(call[0])) }
@@ -151,7 +157,7 @@ final class BulkObject: HostObject {
   }
 
   private static func condition(_ name: String) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       let bulk = try this(call)
       bulk.condition.append(name, name == "upsert" ? true : try bulk.shell.bson(call[0]))
       return call.this
@@ -160,12 +166,12 @@ final class BulkObject: HostObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "insert": { call throws(ScriptFault) in
+      "insert": { call throws(ScriptError) in
         let bulk = try this(call)
-        try bulk.insert(try bulk.shell.needObject(call, 0, "Bulk.insert"))
+        try bulk.insert(try bulk.shell.requireObject(call, 0, "Bulk.insert"))
         return call.this
       },
-      "find": { call throws(ScriptFault) in
+      "find": { call throws(ScriptError) in
         let bulk = try this(call)
         bulk.condition = ["q": try bulk.shell.filter(call[0])]
         return call.this
@@ -176,7 +182,7 @@ final class BulkObject: HostObject {
       "replaceOne": change(.update, ["multi": false]), "deleteOne": change(.delete, ["limit": 1]),
       "delete": change(.delete, ["limit": 0]), "removeOne": change(.delete, ["limit": 1]),
       "remove": change(.delete, ["limit": 0]),
-      "execute": { call throws(ScriptFault) in
+      "execute": { call throws(ScriptError) in
         let bulk = try this(call)
         var options = BSONDocument()
         try bulk.shell.add(writeConcern: call[0], to: &options)
@@ -193,7 +199,7 @@ private struct BulkResult {
   private var modified = 0
   private var deleted = 0
   private var upserted: [(index: Int, id: BSONValue)] = []
-  private(set) var faults: [BSONDocument] = []
+  private(set) var writeErrors: [BSONDocument] = []
 
   mutating func add(_ reply: BSONDocument, isInsert: Bool, isDelete: Bool, from start: Int) {
     let count = reply["n"]?.integer ?? 0
@@ -211,15 +217,15 @@ private struct BulkResult {
     }
     for fault in (reply["writeErrors"]?.array ?? []).compactMap(\.document) {
       let index = start + (fault["index"]?.integer ?? 0)
-      faults.append(fault.setting("index", .integer(index)))
+      writeErrors.append(fault.setting("index", .integer(index)))
     }
   }
 
-  func answer(_ insertedIDs: [(index: Int, id: BSONValue)], _ shell: Shell) throws(ScriptFault)
+  func scriptValue(_ insertedIDs: [(index: Int, id: BSONValue)], _ shell: Shell) throws(ScriptError)
     -> ScriptObject
   {
     let (ids, upserts) = (try shell.realm.object(), try shell.realm.object())
-    let failed = Set(faults.compactMap { $0["index"]?.integer })
+    let failed = Set(writeErrors.compactMap { $0["index"]?.integer })
     for (index, id) in insertedIDs where !failed.contains(index) {
       ids.define(String(index), try shell.script(id))
     }

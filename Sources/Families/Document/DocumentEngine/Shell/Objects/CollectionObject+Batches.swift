@@ -8,9 +8,9 @@ extension CollectionObject {
   /// Runs an `insert`, `update` or `delete` command with any number of operations.
   /// - Parameter field: the name of the array of operations.
   /// - Returns: one reply for all of them.
-  func runInBatches(_ command: BSONDocument, field: String) throws(ScriptFault) -> BSONDocument {
+  func runInBatches(_ command: BSONDocument, field: String) throws(ScriptError) -> BSONDocument {
     let limits: (count: Int, sizeBytes: Int)
-    do throws(EngineError) { limits = try batchLimits() } catch { throw shell.refusal(error) }
+    do throws(EngineError) { limits = try batchLimits() } catch { throw shell.scriptError(error) }
     let count = command.withView { $0.field(field)?.elementCount ?? 0 }
     guard count > limits.count || command.sizeBytes > limits.sizeBytes,
       let operations = command[field]?.array
@@ -38,7 +38,7 @@ extension CollectionObject {
   /// The built-in engine limits only the number of operations.
   private func batchLimits() throws(EngineError) -> (count: Int, sizeBytes: Int) {
     guard let server = shell.server else { return (100_000, .max) }
-    let hello = try BSONDocument(checking: try server.askForBytes([]))
+    let hello = try BSONDocument(checking: try server.requestBytes([]))
     return (
       max(1, hello["maxWriteBatchSize"]?.integer ?? 100_000),
       hello["maxBsonObjectSize"]?.integer ?? 16 << 20

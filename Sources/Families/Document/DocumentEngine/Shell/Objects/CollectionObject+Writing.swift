@@ -5,7 +5,7 @@ import JavaScript
 extension CollectionObject {
   /// Encodes a document for insertion. A missing `_id` is generated, stored first, and also set on
   /// the script's object.
-  func withID(_ object: ScriptObject) throws(ScriptFault) -> (BSONDocument, id: BSONValue) {
+  func withID(_ object: ScriptObject) throws(ScriptError) -> (BSONDocument, id: BSONValue) {
     let document = try shell.document(object)
     if let id = document["_id"] { return (document, id) }
     let id = BSONValue.objectID(shell.engine.makeObjectID())
@@ -26,10 +26,10 @@ extension CollectionObject {
   }
 
   /// Runs a command with a single write, and throws its write error, if any.
-  func write(_ command: BSONDocument) throws(ScriptFault) -> BSONDocument {
+  func write(_ command: BSONDocument) throws(ScriptError) -> BSONDocument {
     let reply = try run(command)
     if let fault = reply["writeErrors"]?.array?.first?.document {
-      throw shell.refusal(writeError: fault)
+      throw shell.scriptError(writeError: fault)
     }
     return reply
   }
@@ -63,11 +63,11 @@ extension CollectionObject {
     return .document(statement)
   }
 
-  static var writing: KeyValuePairs<String, NativeFunction> {
+  static var writeMethods: KeyValuePairs<String, NativeFunction> {
     [
-      "insertOne": { call throws(ScriptFault) in
+      "insertOne": { call throws(ScriptError) in
         let collection = try this(call)
-        let given = try collection.shell.needObject(call, 0, "Collection.insertOne")
+        let given = try collection.shell.requireObject(call, 0, "Collection.insertOne")
         let (document, id) = try collection.withID(given)
         var command: BSONDocument = [
           "insert": .string(collection.name), "documents": .array([.document(document)]),
@@ -76,41 +76,41 @@ extension CollectionObject {
         _ = try collection.write(command)
         return .object(try collection.shell.script(["acknowledged": true, "insertedId": id]))
       },
-      "insertMany": { call throws(ScriptFault) in try insertMany(call) },
-      "insert": { call throws(ScriptFault) in try insertMany(call) },
-      "updateOne": { call throws(ScriptFault) in
+      "insertMany": { call throws(ScriptError) in try insertMany(call) },
+      "insert": { call throws(ScriptError) in try insertMany(call) },
+      "updateOne": { call throws(ScriptError) in
         try update(call, isMulti: false, "Collection.updateOne")
       },
-      "updateMany": { call throws(ScriptFault) in
+      "updateMany": { call throws(ScriptError) in
         try update(call, isMulti: true, "Collection.updateMany")
       },
-      "replaceOne": { call throws(ScriptFault) in
+      "replaceOne": { call throws(ScriptError) in
         try update(call, isMulti: false, "Collection.replaceOne")
       },
-      "update": { call throws(ScriptFault) in try update(call, isMulti: nil, "Collection.update") },
-      "deleteOne": { call throws(ScriptFault) in try delete(call, limit: 1, "Collection.deleteOne")
+      "update": { call throws(ScriptError) in try update(call, isMulti: nil, "Collection.update") },
+      "deleteOne": { call throws(ScriptError) in try delete(call, limit: 1, "Collection.deleteOne")
       },
-      "deleteMany": { call throws(ScriptFault) in
+      "deleteMany": { call throws(ScriptError) in
         try delete(call, limit: 0, "Collection.deleteMany")
       },
-      "remove": { call throws(ScriptFault) in try delete(call, limit: nil, "Collection.remove") },
+      "remove": { call throws(ScriptError) in try delete(call, limit: nil, "Collection.remove") },
     ]
   }
 
-  private static func insertMany(_ call: Invocation) throws(ScriptFault) -> ScriptValue {
+  private static func insertMany(_ call: Invocation) throws(ScriptError) -> ScriptValue {
     let collection = try this(call)
     let shell = collection.shell
-    let given = try shell.needObject(call, 0, "Collection.insertMany")
+    let given = try shell.requireObject(call, 0, "Collection.insertMany")
     var (command, ids, count) = try collection.insertion(of: given)
     try shell.add(call[1], to: &command)
     if count == 0 {
-      throw shell.refusal(
+      throw shell.scriptError(
         .server(.invalidLength, "Invalid BulkOperation, Batch cannot be empty"),
         named: "MongoInvalidArgumentError")
     }
     let reply = try collection.runInBatches(command, field: "documents")
     if let faults = reply["writeErrors"]?.array, let first = faults.first?.document {
-      let fault = shell.refusal(writeError: first, named: "MongoBulkWriteError")
+      let fault = shell.scriptError(writeError: first, named: "MongoBulkWriteError")
       if case .object(let thrown) = call.realm.thrown {
         thrown.define("writeErrors", try shell.script(.array(faults)))
         thrown.define(
@@ -123,12 +123,12 @@ extension CollectionObject {
   }
 
   /// Builds the `insert` command, and the `insertedIds` document for its result.
-  private func insertion(of given: ScriptObject) throws(ScriptFault)
+  private func insertion(of given: ScriptObject) throws(ScriptError)
     -> (command: BSONDocument, ids: BSONDocument, count: Int)
   {
     var (writer, ids, count) = (BSONWriter(), BSONWriter(), 0)
     writer.append("insert", .string(name))
-    if let encoded = shell.encoded(given), encoded.isListOfIdentified {
+    if let encoded = shell.encoded(given), encoded.isArrayOfDocumentsWithIDs {
       encoded.withView { list in
         writer.append("documents", list)
         var elements = list.elements
@@ -142,7 +142,7 @@ extension CollectionObject {
     writer.begin("documents", .array)
     for value in given.isArray ? given.elements.array : [.object(given)] {
       guard case .object(let object) = value else {
-        throw shell.invalid("Argument \"docs\" must be an array of documents")
+        throw shell.invalidInputError("Argument \"docs\" must be an array of documents")
       }
       let (document, id) = try withID(object)
       writer.append(index: count, .document(document))
@@ -153,11 +153,11 @@ extension CollectionObject {
   }
 
   /// - Parameter isMulti: nil if the options decide.
-  func updateCommand(_ call: Invocation, isMulti: Bool?, _ method: String) throws(ScriptFault)
+  func updateCommand(_ call: Invocation, isMulti: Bool?, _ method: String) throws(ScriptError)
     -> BSONDocument
   {
-    _ = try shell.needObject(call, 0, method)
-    _ = try shell.needObject(call, 1, method)
+    _ = try shell.requireObject(call, 0, method)
+    _ = try shell.requireObject(call, 1, method)
     let update = try shell.bson(call[1])
     var fields: BSONDocument = ["q": try shell.filter(call[0]), "u": update]
     if let isMulti {
@@ -171,12 +171,12 @@ extension CollectionObject {
   }
 
   /// - Parameter limit: nil if `justOne` decides, which is an option or the second argument.
-  func deleteCommand(_ call: Invocation, limit: Int?, _ method: String) throws(ScriptFault)
+  func deleteCommand(_ call: Invocation, limit: Int?, _ method: String) throws(ScriptError)
     -> BSONDocument
   {
-    _ = try shell.needObject(call, 0, method)
+    _ = try shell.requireObject(call, 0, method)
     let isFlag = limit == nil && call[1].object == nil
-    var options = isFlag ? ["justOne": .bool(call[1].isTrue)] : try shell.options(call[1])
+    var options = isFlag ? ["justOne": .bool(call[1].isTruthy)] : try shell.options(call[1])
     let count = limit ?? (options["justOne"]?.isTrue == true ? 1 : 0)
     if limit == nil { options = options.removing("justOne") }
     var command: BSONDocument = ["delete": .string(name)]
@@ -187,7 +187,7 @@ extension CollectionObject {
   }
 
   private static func update(_ call: Invocation, isMulti: Bool?, _ method: String)
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     let collection = try this(call)
     let shell = collection.shell
@@ -203,7 +203,7 @@ extension CollectionObject {
     return .object(try shell.script(result))
   }
 
-  private static func delete(_ call: Invocation, limit: Int?, _ method: String) throws(ScriptFault)
+  private static func delete(_ call: Invocation, limit: Int?, _ method: String) throws(ScriptError)
     -> ScriptValue
   {
     let collection = try this(call)
@@ -215,52 +215,52 @@ extension CollectionObject {
 
   // MARK: - findAndModify
 
-  static var replacing: KeyValuePairs<String, NativeFunction> {
+  static var findAndModifyMethods: KeyValuePairs<String, NativeFunction> {
     [
-      "findOneAndUpdate": { call throws(ScriptFault) in
+      "findOneAndUpdate": { call throws(ScriptError) in
         try findAndModify(call, options: 2, "Collection.findOneAndUpdate")
       },
-      "findOneAndReplace": { call throws(ScriptFault) in
+      "findOneAndReplace": { call throws(ScriptError) in
         try findAndModify(call, options: 2, "Collection.findOneAndReplace")
       },
-      "findOneAndDelete": { call throws(ScriptFault) in
+      "findOneAndDelete": { call throws(ScriptError) in
         try findAndModify(call, options: 1, "Collection.findOneAndDelete")
       },
-      "findAndModify": { call throws(ScriptFault) in
+      "findAndModify": { call throws(ScriptError) in
         let collection = try this(call)
         var command: BSONDocument = ["findAndModify": .string(collection.name)]
         try collection.shell.add(call[0], to: &command)
         return try collection.shell.script(try collection.run(command)["value"] ?? .null)
       },
-      "bulkWrite": { call throws(ScriptFault) in
+      "bulkWrite": { call throws(ScriptError) in
         let collection = try this(call)
         let options = try collection.shell.options(call[1])
         let bulk = BulkObject(collection, isOrdered: options["ordered"]?.isTrue ?? true)
         for operation in try call.realm.values(of: call[0]) { try bulk.add(operation) }
         return try bulk.execute(options: options.removing("ordered"))
       },
-      "initializeOrderedBulkOp": { call throws(ScriptFault) in
+      "initializeOrderedBulkOp": { call throws(ScriptError) in
         BulkObject.make(try this(call), isOrdered: true)
       },
-      "initializeUnorderedBulkOp": { call throws(ScriptFault) in
+      "initializeUnorderedBulkOp": { call throws(ScriptError) in
         BulkObject.make(try this(call), isOrdered: false)
       },
     ]
   }
 
   private static func findAndModify(_ call: Invocation, options: Int, _ method: String)
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     let collection = try this(call)
     let shell = collection.shell
-    _ = try shell.needObject(call, 0, method)
+    _ = try shell.requireObject(call, 0, method)
     var command: BSONDocument = [
       "findAndModify": .string(collection.name), "query": try shell.filter(call[0]),
     ]
     if options == 1 {
       command.append("remove", true)
     } else {
-      _ = try shell.needObject(call, 1, method)
+      _ = try shell.requireObject(call, 1, method)
       let update = try shell.bson(call[1])
       try shell.check(update, isReplacement: method == "Collection.findOneAndReplace")
       command.append("update", update)
@@ -268,11 +268,11 @@ extension CollectionObject {
     let (isWhole, rest) = try shell.read(call[options], of: method) {
       (options) throws(EngineError) in
       if let fields = options.value("projection") { command.append("fields", fields) }
-      let moment = try options.choice("returnDocument", among: ["before", "after"])
+      let returnDocument = try options.choice("returnDocument", among: ["before", "after"])
       let (isNew, isOld) = (
         try options.flag("returnNewDocument"), try options.flag("returnOriginal")
       )
-      if let returnsNew = moment.map({ $0 == "after" }) ?? isNew ?? isOld.map(!) {
+      if let returnsNew = returnDocument.map({ $0 == "after" }) ?? isNew ?? isOld.map(!) {
         command.append("new", .bool(returnsNew))
       }
       let flags = [try options.flag("includeResultMetadata"), try options.flag("rawResult")]
@@ -286,10 +286,10 @@ extension CollectionObject {
 
 extension Shell {
   /// The server accepts both updates and replacements, so only the client can detect a mix-up.
-  func check(_ update: BSONValue, isReplacement: Bool) throws(ScriptFault) {
+  func check(_ update: BSONValue, isReplacement: Bool) throws(ScriptError) {
     let hasOperators = update.array != nil || update.document?.firstName?.hasPrefix("$") == true
     guard hasOperators == isReplacement else { return }
-    throw invalid(
+    throw invalidInputError(
       isReplacement
         ? "Replacement document must not contain atomic operators"
         : "Update document requires atomic operators")

@@ -18,16 +18,16 @@ final class CollectionObject: HostObject {
 
   func inspected(in realm: Realm) -> String? { fullName }
 
-  func missingProperty(_ name: String, in realm: Realm) throws(ScriptFault) -> ScriptValue? {
-    DatabaseObject.isOfLanguage(name)
+  func missingProperty(_ name: String, in realm: Realm) throws(ScriptError) -> ScriptValue? {
+    DatabaseObject.isReservedName(name)
       ? nil : .object(database.collection("\(self.name).\(name)"))
   }
 
-  func run(_ command: BSONDocument) throws(ScriptFault) -> BSONDocument {
+  func run(_ command: BSONDocument) throws(ScriptError) -> BSONDocument {
     try database.run(command)
   }
 
-  static func this(_ call: Invocation) throws(ScriptFault) -> CollectionObject {
+  static func this(_ call: Invocation) throws(ScriptError) -> CollectionObject {
     guard let collection = call.this.object?.host as? CollectionObject else {
       throw call.realm.typeError("this method needs a collection")
     }
@@ -37,9 +37,9 @@ final class CollectionObject: HostObject {
   /// Builds a method that runs a command whose first field is the collection name.
   static func command(
     _ name: String,
-    _ add: @escaping (Invocation, Shell, inout BSONDocument) throws(ScriptFault) -> Void
+    _ add: @escaping (Invocation, Shell, inout BSONDocument) throws(ScriptError) -> Void
   ) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       let collection = try this(call)
       var command: BSONDocument = [name: .string(collection.name)]
       try add(call, collection.shell, &command)
@@ -48,26 +48,29 @@ final class CollectionObject: HostObject {
   }
 
   static var methods: [KeyValuePairs<String, NativeFunction>] {
-    [reading, writing, replacing, defining, telling, filing, refusing]
+    [
+      readMethods, writeMethods, findAndModifyMethods, definitionMethods, infoMethods, fileMethods,
+      unsupportedMethods,
+    ]
   }
 
   // MARK: - Read methods
 
-  func findCommand(_ call: Invocation) throws(ScriptFault) -> BSONDocument {
+  func findCommand(_ call: Invocation) throws(ScriptError) -> BSONDocument {
     var command: BSONDocument = ["find": .string(name), "filter": try shell.filter(call[0])]
-    if !call[1].isNothing { command.append("projection", try shell.bson(call[1])) }
+    if !call[1].isNullish { command.append("projection", try shell.bson(call[1])) }
     try shell.add(call[2], to: &command)
     return command
   }
 
-  private static var reading: KeyValuePairs<String, NativeFunction> {
+  private static var readMethods: KeyValuePairs<String, NativeFunction> {
     [
-      "find": { call throws(ScriptFault) in
+      "find": { call throws(ScriptError) in
         let collection = try this(call)
         let command = try collection.findCommand(call)
         return collection.shell.cursor(CursorObject(collection.database, command))
       },
-      "findOne": { call throws(ScriptFault) in
+      "findOne": { call throws(ScriptError) in
         let collection = try this(call)
         let shell = collection.shell
         var command = try collection.findCommand(call)
@@ -82,15 +85,15 @@ final class CollectionObject: HostObject {
         guard let first else { return .null }
         return .object(try shell.script(first))
       },
-      "aggregate": { call throws(ScriptFault) in
+      "aggregate": { call throws(ScriptError) in
         let collection = try this(call)
         return try CursorObject.aggregation(call, collection.database, collection.name)
       },
-      "watch": { call throws(ScriptFault) in
+      "watch": { call throws(ScriptError) in
         let collection = try this(call)
-        return try CursorObject.changes(call, collection.database, collection.name)
+        return try CursorObject.changeStream(call, collection.database, collection.name)
       },
-      "countDocuments": { call throws(ScriptFault) in
+      "countDocuments": { call throws(ScriptError) in
         let collection = try this(call)
         let shell = collection.shell
         var pipeline: [BSONValue] = [["$match": try shell.filter(call[0])]]
@@ -106,13 +109,13 @@ final class CollectionObject: HostObject {
         let counts = try collection.database.list(command)
         return .number(counts.first?["n"]?.double ?? 0)
       },
-      "estimatedDocumentCount": { call throws(ScriptFault) in
+      "estimatedDocumentCount": { call throws(ScriptError) in
         let collection = try this(call)
         var command: BSONDocument = ["count": .string(collection.name)]
         try collection.shell.add(call[0], to: &command)
         return .number(try collection.run(command)["n"]?.double ?? 0)
       },
-      "count": { call throws(ScriptFault) in
+      "count": { call throws(ScriptError) in
         let collection = try this(call)
         var command: BSONDocument = [
           "count": .string(collection.name), "query": try collection.shell.filter(call[0]),
@@ -120,7 +123,7 @@ final class CollectionObject: HostObject {
         try collection.shell.add(call[1], to: &command)
         return .number(try collection.run(command)["n"]?.double ?? 0)
       },
-      "distinct": { call throws(ScriptFault) in
+      "distinct": { call throws(ScriptError) in
         let collection = try this(call)
         let shell = collection.shell
         var command: BSONDocument = [
@@ -130,14 +133,14 @@ final class CollectionObject: HostObject {
         try shell.add(call[2], to: &command)
         return try shell.script(try collection.run(command)["values"] ?? .array([]))
       },
-      "mapReduce": command("mapReduce") { call, shell, command throws(ScriptFault) in
+      "mapReduce": command("mapReduce") { call, shell, command throws(ScriptError) in
         command.append("map", try shell.bson(call[0]))
         command.append("reduce", try shell.bson(call[1]))
         if let name = call[2].string { return command.append("out", .string(name)) }
         try shell.add(call[2], to: &command)
-        guard command["out"] != nil else { throw shell.invalid("Missing 'out' option") }
+        guard command["out"] != nil else { throw shell.invalidInputError("Missing 'out' option") }
       },
-      "explain": { call throws(ScriptFault) in
+      "explain": { call throws(ScriptError) in
         let collection = try this(call)
         return ExplainableObject.make(
           collection, verbosity: try collection.shell.verbosity(call[0]))
@@ -148,7 +151,7 @@ final class CollectionObject: HostObject {
 
 extension Shell {
   /// Converts an argument to a query filter. A missing argument matches all documents.
-  func filter(_ value: ScriptValue) throws(ScriptFault) -> BSONValue {
+  func filter(_ value: ScriptValue) throws(ScriptError) -> BSONValue {
     switch value {
     case .undefined, .null, .absent: return [:]
     case .object(let object):
@@ -160,7 +163,7 @@ extension Shell {
     }
   }
 
-  func verbosity(_ value: ScriptValue) throws(ScriptFault) -> String {
+  func verbosity(_ value: ScriptValue) throws(ScriptError) -> String {
     switch value {
     case .undefined, .null, .boolean(false): return "queryPlanner"
     case .boolean(true): return "allPlansExecution"
@@ -173,11 +176,11 @@ extension Shell {
   }
 
   /// Returns a required object argument, or throws if it is missing.
-  func needObject(_ call: Invocation, _ index: Int, _ method: String) throws(ScriptFault)
+  func requireObject(_ call: Invocation, _ index: Int, _ method: String) throws(ScriptError)
     -> ScriptObject
   {
     guard case .object(let object) = call[index] else {
-      throw invalid("Missing required argument at position \(index) (\(method))")
+      throw invalidInputError("Missing required argument at position \(index) (\(method))")
     }
     return object
   }

@@ -2,7 +2,7 @@ import EngineAPI
 import JavaScript
 
 extension CursorObject {
-  static func this(_ call: Invocation) throws(ScriptFault) -> CursorObject {
+  static func this(_ call: Invocation) throws(ScriptError) -> CursorObject {
     guard let cursor = call.this.object?.host as? CursorObject else {
       throw call.realm.typeError("this method needs a cursor")
     }
@@ -11,7 +11,7 @@ extension CursorObject {
 
   /// Builds a method that sets a query option and returns the cursor for chaining.
   private static func option(_ name: String) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       let cursor = try this(call)
       try cursor.set(name, try cursor.shell.bson(call[0]))
       return call.this
@@ -20,14 +20,14 @@ extension CursorObject {
 
   /// Builds a chainable method for a Boolean option, which is true if there is no argument.
   private static func flag(_ name: String) -> NativeFunction {
-    { call throws(ScriptFault) in
-      try this(call).set(name, .bool(call.count == 0 || call[0].isTrue))
+    { call throws(ScriptError) in
+      try this(call).set(name, .bool(call.count == 0 || call[0].isTruthy))
       return call.this
     }
   }
 
-  private static func refusing(_ method: String) -> NativeFunction {
-    { call throws(ScriptFault) in
+  private static func unsupportedMethod(_ method: String) -> NativeFunction {
+    { call throws(ScriptError) in
       throw call.realm.unsupported(
         "\(method)() is not supported: use tailable() or noCursorTimeout()")
     }
@@ -38,16 +38,17 @@ extension CursorObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "sort": { call throws(ScriptFault) in
+      "sort": { call throws(ScriptError) in
         let cursor = try this(call)
         guard case .object(let object) = call[0] else {
-          if call[0].isNothing { return call.this }
-          throw cursor.shell.invalid("Invalid sort format: \(try call.realm.text(of: call[0]))")
+          if call[0].isNullish { return call.this }
+          throw cursor.shell.invalidInputError(
+            "Invalid sort format: \(try call.realm.text(of: call[0]))")
         }
         try cursor.set("sort", .document(try cursor.shell.document(object)))
         return call.this
       },
-      "limit": { call throws(ScriptFault) in
+      "limit": { call throws(ScriptError) in
         let cursor = try this(call)
         let count = try call.realm.number(of: call[0])
         try cursor.set("limit", Shell.number(count.magnitude))
@@ -55,14 +56,14 @@ extension CursorObject {
         return call.this
       },
       "skip": option("skip"), "hint": option("hint"),
-      "batchSize": { call throws(ScriptFault) in
+      "batchSize": { call throws(ScriptError) in
         let cursor = try this(call)
         let size = try cursor.shell.bson(call[0])
         try cursor.set(
           cursor.isFind ? "batchSize" : "cursor", cursor.isFind ? size : ["batchSize": size])
         return call.this
       },
-      "readConcern": { call throws(ScriptFault) in
+      "readConcern": { call throws(ScriptError) in
         let cursor = try this(call)
         try cursor.set("readConcern", ["level": try cursor.shell.bson(call[0])])
         return call.this
@@ -72,7 +73,7 @@ extension CursorObject {
       "maxTimeMS": option("maxTimeMS"), "min": option("min"), "max": option("max"),
       "allowDiskUse": flag("allowDiskUse"), "returnKey": flag("returnKey"),
       "showRecordId": flag("showRecordId"),
-      "tailable": { call throws(ScriptFault) in
+      "tailable": { call throws(ScriptError) in
         let cursor = try this(call)
         try cursor.shell.read(call[0].object == nil ? .undefined : call[0], of: "tailable") {
           (options) throws(EngineError) in try options.ignoreHint("awaitData", .flag)
@@ -81,50 +82,51 @@ extension CursorObject {
       },
       "noCursorTimeout": flag("noCursorTimeout"),
       "allowPartialResults": flag("allowPartialResults"),
-      "readPref": { call throws(ScriptFault) in
+      "readPref": { call throws(ScriptError) in
         let cursor = try this(call)
         try cursor.set("$readPreference", try cursor.shell.readPreference(call))
         return call.this
       },
       "pretty": ignored, "maxAwaitTimeMS": ignored,
-      "addOption": refusing("addOption"), "addCursorFlag": refusing("addCursorFlag"),
-      "toArray": { call throws(ScriptFault) in
+      "addOption": unsupportedMethod("addOption"),
+      "addCursorFlag": unsupportedMethod("addCursorFlag"),
+      "toArray": { call throws(ScriptError) in
         let cursor = try this(call)
         var values: [ScriptValue] = []
         while let next = try cursor.next() { values.append(next) }
         return .object(try call.realm.array(values))
       },
-      "forEach": { call throws(ScriptFault) in
+      "forEach": { call throws(ScriptError) in
         let cursor = try this(call)
         while let next = try cursor.next() {
           if case .boolean(false) = try call.realm.call(call[0], this: .undefined, [next]) { break }
         }
         return .undefined
       },
-      "map": { call throws(ScriptFault) in
+      "map": { call throws(ScriptError) in
         try this(call).addTransform(call[0])
         return call.this
       },
-      "next": { call throws(ScriptFault) in
+      "next": { call throws(ScriptError) in
         let cursor = try this(call)
         return try cursor.next() ?? .null
       },
-      "tryNext": { call throws(ScriptFault) in try this(call).next() ?? .null },
-      "getResumeToken": { call throws(ScriptFault) in
+      "tryNext": { call throws(ScriptError) in try this(call).next() ?? .null },
+      "getResumeToken": { call throws(ScriptError) in
         let cursor = try this(call)
         guard let token = cursor.resumeToken else { return .null }
         return .object(try cursor.shell.script(token))
       },
-      "hasNext": { call throws(ScriptFault) in .boolean(try this(call).hasNext()) },
-      "count": { call throws(ScriptFault) in try count(call, isLimited: false) },
-      "size": { call throws(ScriptFault) in try count(call, isLimited: true) },
-      "itcount": { call throws(ScriptFault) in
+      "hasNext": { call throws(ScriptError) in .boolean(try this(call).hasNext()) },
+      "count": { call throws(ScriptError) in try count(call, isLimited: false) },
+      "size": { call throws(ScriptError) in try count(call, isLimited: true) },
+      "itcount": { call throws(ScriptError) in
         let cursor = try this(call)
         var count = 0.0
         while try cursor.nextDocument() != nil { count += 1 }
         return .number(count)
       },
-      "explain": { call throws(ScriptFault) in
+      "explain": { call throws(ScriptError) in
         let cursor = try this(call)
         let verbosity = try cursor.shell.verbosity(call[0])
         return .object(
@@ -133,15 +135,15 @@ extension CursorObject {
               "explain": .document(cursor.command), "verbosity": .string(verbosity),
             ])))
       },
-      "exportFile": { call throws(ScriptFault) in
+      "exportFile": { call throws(ScriptError) in
         let name = try call.realm.text(of: call[0])
         return try this(call).exporting(FileFormat(rawValue: name) ?? .jsonl)
       },
-      "objsLeftInBatch": { call throws(ScriptFault) in .number(Double(try this(call).bufferedCount))
+      "objsLeftInBatch": { call throws(ScriptError) in .number(Double(try this(call).bufferedCount))
       },
-      "isClosed": { call throws(ScriptFault) in .boolean(try this(call).isClosed) },
-      "isExhausted": { call throws(ScriptFault) in .boolean(try this(call).isExhausted) },
-      "close": { call throws(ScriptFault) in
+      "isClosed": { call throws(ScriptError) in .boolean(try this(call).isClosed) },
+      "isExhausted": { call throws(ScriptError) in .boolean(try this(call).isExhausted) },
+      "close": { call throws(ScriptError) in
         try this(call).close()
         return .undefined
       },
@@ -149,7 +151,7 @@ extension CursorObject {
   }
 
   /// `count()` ignores `skip` and `limit`; `size()` applies them.
-  private static func count(_ call: Invocation, isLimited: Bool) throws(ScriptFault) -> ScriptValue
+  private static func count(_ call: Invocation, isLimited: Bool) throws(ScriptError) -> ScriptValue
   {
     let cursor = try this(call)
     guard cursor.isFind else { throw call.realm.typeError("this cursor has no count()") }

@@ -20,7 +20,7 @@ final class CursorObject: HostObject {
   /// A change stream's resume token after the last fetched batch (`postBatchResumeToken`).
   private var fetchedToken: BSONDocument?
   /// The resume token of the last change event returned to the caller.
-  private var takenToken: BSONDocument?
+  private var lastReturnedToken: BSONDocument?
   var shell: Shell { database.shell }
 
   init(_ database: DatabaseObject, _ command: BSONDocument, isTailing: Bool = false) {
@@ -34,9 +34,9 @@ final class CursorObject: HostObject {
   var isFind: Bool { command.firstName == "find" }
 
   /// Sets a query option. Throws if the query has already run.
-  func set(_ name: String, _ value: BSONValue) throws(ScriptFault) {
+  func set(_ name: String, _ value: BSONValue) throws(ScriptError) {
     guard !hasRun else {
-      throw shell.refusal(
+      throw shell.scriptError(
         EngineError("MongoCursorInUseError", .usage, "Cursor is already initialized"),
         named: "MongoCursorInUseError")
     }
@@ -56,17 +56,17 @@ final class CursorObject: HostObject {
   // MARK: - Fetching
 
   /// The next document, without `map()` applied; nil after the last one.
-  func nextDocument() throws(ScriptFault) -> BSONDocument? {
+  func nextDocument() throws(ScriptError) -> BSONDocument? {
     guard try hasNext(), let next = documents.popFirst() else { return nil }
-    if isTailing { takenToken = next["_id"]?.document }
+    if isTailing { lastReturnedToken = next["_id"]?.document }
     return next
   }
 
   /// The token to pass as `resumeAfter` to resume from the current position.
-  var resumeToken: BSONDocument? { documents.isEmpty ? fetchedToken : takenToken }
+  var resumeToken: BSONDocument? { documents.isEmpty ? fetchedToken : lastReturnedToken }
 
   /// Whether another document is available. Fetches a batch if the buffer is empty.
-  func hasNext() throws(ScriptFault) -> Bool {
+  func hasNext() throws(ScriptError) -> Bool {
     if !documents.isEmpty { return true }
     if !hasRun {
       hasRun = true
@@ -77,18 +77,18 @@ final class CursorObject: HostObject {
     return !documents.isEmpty
   }
 
-  private func fetch(_ command: BSONDocument, _ field: String) throws(ScriptFault) {
+  private func fetch(_ command: BSONDocument, _ field: String) throws(ScriptError) {
     let client = database.connection.client
     client.takesBatches = true
     defer { (client.takesBatches, client.batch) = (false, nil) }
     let reply = try database.run(command)
-    guard let batch = client.batch else { return take(reply, field) }
+    guard let batch = client.batch else { return consume(reply, field) }
     (documents, id, namespace) = (batch.documents[...], batch.id, batch.collection)
     fetchedToken = batch.resumeToken
   }
 
   /// Buffers the documents of a reply, and records its cursor ID.
-  private func take(_ reply: BSONDocument, _ field: String) {
+  private func consume(_ reply: BSONDocument, _ field: String) {
     var batch: [BSONDocument] = []
     reply.withView { view in
       guard let cursor = view.field("cursor"), let list = cursor.field(field) else { return }
@@ -105,17 +105,17 @@ final class CursorObject: HostObject {
     documents = batch[...]
   }
 
-  func rest() throws(ScriptFault) -> [BSONDocument] {
+  func remainingDocuments() throws(ScriptError) -> [BSONDocument] {
     var result: [BSONDocument] = []
     while let next = try nextDocument() {
-      try shell.realm.take(bytes: next.sizeBytes)
+      try shell.realm.charge(bytes: next.sizeBytes)
       result.append(next)
     }
     return result
   }
 
   /// The next document as a script value, with the `map()` functions applied.
-  func next() throws(ScriptFault) -> ScriptValue? {
+  func next() throws(ScriptError) -> ScriptValue? {
     guard let document = try nextDocument() else { return nil }
     var value = ScriptValue.object(try shell.script(document))
     for transform in transforms {
@@ -124,7 +124,7 @@ final class CursorObject: HostObject {
     return value
   }
 
-  func close() throws(ScriptFault) {
+  func close() throws(ScriptError) {
     if id != 0 {
       _ = try database.run(["killCursors": .string(namespace), "cursors": .array([.int64(id)])])
     }
@@ -135,8 +135,8 @@ final class CursorObject: HostObject {
 
   var isExhausted: Bool { hasRun && documents.isEmpty && id == 0 }
 
-  func iterator(in realm: Realm) -> (() throws(ScriptFault) -> ScriptValue?)? {
-    { [self] () throws(ScriptFault) in try next() }
+  func iterator(in realm: Realm) -> (() throws(ScriptError) -> ScriptValue?)? {
+    { [self] () throws(ScriptError) in try next() }
   }
 
   // MARK: - Creating cursors
@@ -144,7 +144,7 @@ final class CursorObject: HostObject {
   /// Implements `aggregate([…], options)`. The stages may also be passed as separate arguments.
   /// - Parameter name: the collection name, or `1` for a database-level pipeline.
   static func aggregation(_ call: Invocation, _ database: DatabaseObject, _ name: String)
-    throws(ScriptFault) -> ScriptValue
+    throws(ScriptError) -> ScriptValue
   {
     let shell = database.shell
     var stages: [BSONValue] = []
@@ -182,8 +182,8 @@ final class CursorObject: HostObject {
   }
 
   /// Implements `watch()`: opens a change stream.
-  static func changes(_ call: Invocation, _ database: DatabaseObject, _ collection: String?)
-    throws(ScriptFault) -> ScriptValue
+  static func changeStream(_ call: Invocation, _ database: DatabaseObject, _ collection: String?)
+    throws(ScriptError) -> ScriptValue
   {
     let shell = database.shell
     var stages: [BSONValue] = []
@@ -215,13 +215,13 @@ final class CursorDocuments: DocumentSource {
   private let cursor: CursorObject
 
   /// - Throws: any query error, because the query runs here.
-  init(_ cursor: CursorObject) throws(ScriptFault) {
+  init(_ cursor: CursorObject) throws(ScriptError) {
     self.cursor = cursor
     _ = try cursor.hasNext()
   }
 
   func nextBatch() throws(EngineError) -> [EngineAPI.Value]? {
-    do throws(ScriptFault) {
+    do throws(ScriptError) {
       var values: [EngineAPI.Value] = []
       while values.count < Shell.batchCount, let next = try nextValue() { values.append(next) }
       // Prefetch, so that the caller can check whether more results follow.
@@ -236,7 +236,7 @@ final class CursorDocuments: DocumentSource {
     if cursor.isTransformed { return nil }
     var writer = ExtendedJSONWriter(.shown, sizeBytes: 256 * min(cursor.bufferedCount, 20))
     var count = 0
-    do throws(ScriptFault) {
+    do throws(ScriptError) {
       while count < Shell.batchCount, let next = try cursor.nextDocument() {
         next.withView { writer.append(line: $0) }
         count += 1
@@ -249,9 +249,9 @@ final class CursorDocuments: DocumentSource {
     return count
   }
 
-  private func nextValue() throws(ScriptFault) -> EngineAPI.Value? {
+  private func nextValue() throws(ScriptError) -> EngineAPI.Value? {
     guard cursor.isTransformed else {
-      return try cursor.nextDocument().map { BSONValue.document($0).answer }
+      return try cursor.nextDocument().map { BSONValue.document($0).encodedResult }
     }
     guard let value = try cursor.next() else { return nil }
     if let result = try cursor.shell.result(value) { return result }

@@ -25,10 +25,10 @@ final class ConnectionObject: HostObject {
     connection.defaults.removeAll { $0.field == field }
     if let value { connection.defaults.append((field, value)) }
     // Invalidate the fast path, which does not apply connection defaults.
-    shell.calls.forget()
+    shell.calls.invalidate()
   }
 
-  private static func this(_ call: Invocation) throws(ScriptFault) -> ConnectionObject {
+  private static func this(_ call: Invocation) throws(ScriptError) -> ConnectionObject {
     guard let connection = call.this.object?.host as? ConnectionObject else {
       throw call.realm.typeError("this method needs a connection")
     }
@@ -37,64 +37,66 @@ final class ConnectionObject: HostObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "getDB": { call throws(ScriptFault) in
-        let own = try this(call)
-        return .object(own.shell.database(try call.realm.text(of: call[0]), own.connection))
+      "getDB": { call throws(ScriptError) in
+        let receiver = try this(call)
+        return .object(
+          receiver.shell.database(try call.realm.text(of: call[0]), receiver.connection))
       },
-      "getDBs": { call throws(ScriptFault) in
-        let own = try this(call)
+      "getDBs": { call throws(ScriptError) in
+        let receiver = try this(call)
         var command: BSONDocument = ["listDatabases": 1]
-        try own.shell.add(call[0], to: &command)
-        return .object(try own.shell.script(try own.shell.run(command, in: "admin")))
+        try receiver.shell.add(call[0], to: &command)
+        return .object(try receiver.shell.script(try receiver.shell.run(command, in: "admin")))
       },
-      "getDBNames": { call throws(ScriptFault) in
-        let own = try this(call)
-        let names = try own.shell.databaseSizes().map { ScriptValue.string($0.name) }
+      "getDBNames": { call throws(ScriptError) in
+        let receiver = try this(call)
+        let names = try receiver.shell.databaseSizes().map { ScriptValue.string($0.name) }
         return .object(try call.realm.array(names))
       },
-      "startSession": { call throws(ScriptFault) in
-        let own = try this(call)
+      "startSession": { call throws(ScriptError) in
+        let receiver = try this(call)
         var (defaults, isCausal) = (BSONDocument(), true)
-        try own.shell.read(call[0], of: "startSession") { (options) throws(EngineError) in
+        try receiver.shell.read(call[0], of: "startSession") { (options) throws(EngineError) in
           isCausal = try options.flag("causalConsistency") ?? true
           try options.refuse("snapshot", unless: false, hint: "Read in a transaction instead.")
           try options.ignoreHint("retryWrites", .flag)
           for name in ["readConcern", "writeConcern", "readPreference"] {
-            if let value = options.value(name) { own.shell.add([name: value], to: &defaults) }
+            if let value = options.value(name) { receiver.shell.add([name: value], to: &defaults) }
           }
         }
-        let session = SessionObject(own.shell)
+        let session = SessionObject(receiver.shell)
         session.connection.client.isCausal = isCausal
         session.connection.defaults =
-          own.connection.defaults.filter { defaults[$0.field] == nil }
+          receiver.connection.defaults.filter { defaults[$0.field] == nil }
           + defaults.map { ($0.name, $0.value) }
-        return .object(call.realm.object(of: session, prototype: own.shell.prototype(.session)))
+        return .object(
+          call.realm.object(of: session, prototype: receiver.shell.prototype(.session)))
       },
-      "setReadPref": { call throws(ScriptFault) in
-        let own = try this(call)
-        own.set("$readPreference", try own.shell.readPreference(call))
+      "setReadPref": { call throws(ScriptError) in
+        let receiver = try this(call)
+        receiver.set("$readPreference", try receiver.shell.readPreference(call))
         return .undefined
       },
-      "setReadConcern": { call throws(ScriptFault) in
-        let own = try this(call)
-        own.set(
-          "readConcern", call[0].isNothing ? nil : ["level": try own.shell.bson(call[0])])
+      "setReadConcern": { call throws(ScriptError) in
+        let receiver = try this(call)
+        receiver.set(
+          "readConcern", call[0].isNullish ? nil : ["level": try receiver.shell.bson(call[0])])
         return .undefined
       },
-      "setWriteConcern": { call throws(ScriptFault) in
-        let own = try this(call)
+      "setWriteConcern": { call throws(ScriptError) in
+        let receiver = try this(call)
         var concern: BSONDocument = [:]
         if case .object = call[0] {
-          try own.shell.add(call[0], to: &concern)
-        } else if !call[0].isNothing {
-          concern.append("w", try own.shell.bson(call[0]))
-          if !call[1].isNothing { concern.append("wtimeout", try own.shell.bson(call[1])) }
-          if !call[2].isNothing { concern.append("j", try own.shell.bson(call[2])) }
+          try receiver.shell.add(call[0], to: &concern)
+        } else if !call[0].isNullish {
+          concern.append("w", try receiver.shell.bson(call[0]))
+          if !call[1].isNullish { concern.append("wtimeout", try receiver.shell.bson(call[1])) }
+          if !call[2].isNullish { concern.append("j", try receiver.shell.bson(call[2])) }
         }
-        own.set("writeConcern", concern.isEmpty ? nil : .document(concern))
+        receiver.set("writeConcern", concern.isEmpty ? nil : .document(concern))
         return .undefined
       },
-      "getReadPrefMode": { call throws(ScriptFault) in
+      "getReadPrefMode": { call throws(ScriptError) in
         let mode = try this(call).connection.defaults.first { $0.field == "$readPreference" }
         return .string(mode?.value.document?["mode"]?.text ?? "primary")
       },
@@ -124,25 +126,25 @@ final class ExplainableObject: HostObject {
 
   /// Builds a method that wraps its command in `explain`.
   private static func explaining(
-    _ make: @escaping (Invocation, CollectionObject) throws(ScriptFault) -> BSONDocument
+    _ make: @escaping (Invocation, CollectionObject) throws(ScriptError) -> BSONDocument
   ) -> NativeFunction {
-    { call throws(ScriptFault) in
-      guard let own = call.this.object?.host as? ExplainableObject else {
+    { call throws(ScriptError) in
+      guard let receiver = call.this.object?.host as? ExplainableObject else {
         throw call.realm.typeError("this method needs an explainable collection")
       }
-      let shell = own.collection.shell
-      let command = try make(call, own.collection)
+      let shell = receiver.collection.shell
+      let command = try make(call, receiver.collection)
       return .object(
         try shell.script(
-          try own.collection.run([
-            "explain": .document(command), "verbosity": .string(own.verbosity),
+          try receiver.collection.run([
+            "explain": .document(command), "verbosity": .string(receiver.verbosity),
           ])))
     }
   }
 
   /// A method whose arguments are fields of a command, followed by its options.
   private static func explaining(_ name: String, _ fields: [String]) -> NativeFunction {
-    explaining { call, collection throws(ScriptFault) in
+    explaining { call, collection throws(ScriptError) in
       let shell = collection.shell
       var command: BSONDocument = [name: .string(collection.name)]
       if name == "aggregate" { command.append("cursor", [:]) }
@@ -158,15 +160,15 @@ final class ExplainableObject: HostObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "find": explaining { call, collection throws(ScriptFault) in try collection.findCommand(call)
+      "find": explaining { call, collection throws(ScriptError) in try collection.findCommand(call)
       },
       "aggregate": explaining("aggregate", ["pipeline"]), "count": explaining("count", ["query"]),
       "distinct": explaining("distinct", ["key", "query"]),
       "findAndModify": explaining("findAndModify", []),
-      "update": explaining { call, collection throws(ScriptFault) in
+      "update": explaining { call, collection throws(ScriptError) in
         try collection.updateCommand(call, isMulti: nil, "Explainable.update")
       },
-      "remove": explaining { call, collection throws(ScriptFault) in
+      "remove": explaining { call, collection throws(ScriptError) in
         try collection.deleteCommand(call, limit: nil, "Explainable.remove")
       },
     ]
@@ -187,7 +189,7 @@ final class PlanCacheObject: HostObject {
 
   let className = "PlanCache"
 
-  private static func this(_ call: Invocation) throws(ScriptFault) -> CollectionObject {
+  private static func this(_ call: Invocation) throws(ScriptError) -> CollectionObject {
     guard let cache = call.this.object?.host as? PlanCacheObject else {
       throw call.realm.typeError("this method needs a plan cache")
     }
@@ -196,13 +198,13 @@ final class PlanCacheObject: HostObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "clear": { call throws(ScriptFault) in
+      "clear": { call throws(ScriptError) in
         let collection = try this(call)
         return .object(
           try collection.shell.script(
             try collection.run(["planCacheClear": .string(collection.name)])))
       },
-      "list": { call throws(ScriptFault) in
+      "list": { call throws(ScriptError) in
         let collection = try this(call)
         let found = try collection.database.list([
           "aggregate": .string(collection.name), "pipeline": [["$planCacheStats": [:]]],
@@ -218,11 +220,11 @@ final class PlanCacheObject: HostObject {
 
 extension Shell {
   /// Converts the arguments of `readPref(mode, tags)` to a `$readPreference` document.
-  func readPreference(_ call: Invocation) throws(ScriptFault) -> BSONValue {
+  func readPreference(_ call: Invocation) throws(ScriptError) -> BSONValue {
     let modes = ReadPreference.allCases.map(\.rawValue)
     guard case .string(let mode) = call[0], modes.contains(mode) else {
-      let text = call[0].isNothing ? "undefined" : try realm.text(of: call[0])
-      throw refusal(
+      let text = call[0].isNullish ? "undefined" : try realm.text(of: call[0])
+      throw scriptError(
         EngineError(
           "MongoInvalidArgumentError", .usage, "Invalid read preference mode \"\(text)\"",
           hint: NearestName.hint(text, among: modes)),

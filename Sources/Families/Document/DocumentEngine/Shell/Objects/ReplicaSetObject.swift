@@ -9,7 +9,7 @@ final class ReplicaSetObject: HostObject {
 
   let className = "ReplicaSet"
 
-  static func this(_ call: Invocation) throws(ScriptFault) -> Shell {
+  static func this(_ call: Invocation) throws(ScriptError) -> Shell {
     guard let own = call.this.object?.host as? ReplicaSetObject else {
       throw call.realm.typeError("this method needs rs")
     }
@@ -17,9 +17,9 @@ final class ReplicaSetObject: HostObject {
   }
 
   private static func command(_ name: String, _ field: String? = nil) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       let shell = try this(call)
-      let value = call[0].isNothing ? 1 : try shell.bson(call[0])
+      let value = call[0].isNullish ? 1 : try shell.bson(call[0])
       let reply = try shell.run([name: value], in: "admin")
       return try shell.script(field.flatMap { reply[$0] } ?? .document(reply))
     }
@@ -32,16 +32,16 @@ final class ReplicaSetObject: HostObject {
       "config": command("replSetGetConfig", "config"),
       "isMaster": command("isMaster"), "hello": command("hello"),
       "reconfig": command("replSetReconfig"),
-      "stepDown": { call throws(ScriptFault) in
+      "stepDown": { call throws(ScriptError) in
         let shell = try this(call)
-        let seconds: BSONValue = call[0].isNothing ? 60 : try shell.bson(call[0])
+        let seconds: BSONValue = call[0].isNullish ? 60 : try shell.bson(call[0])
         var command: BSONDocument = ["replSetStepDown": seconds]
-        if !call[1].isNothing {
+        if !call[1].isNullish {
           command.append("secondaryCatchUpPeriodSecs", try shell.bson(call[1]))
         }
         return .object(try shell.script(try shell.run(command, in: "admin")))
       },
-      "printSecondaryReplicationInfo": { call throws(ScriptFault) in
+      "printSecondaryReplicationInfo": { call throws(ScriptError) in
         let status = try this(call).run(["replSetGetStatus": 1], in: "admin")
         for line in lagLines(status) { try call.realm.write(line: line) }
         return .undefined

@@ -23,12 +23,12 @@ final class SessionObject: HostObject {
 
   func inspected(in realm: Realm) -> String? { "session \(connection.client.name)" }
 
-  private static func this(_ call: Invocation) throws(ScriptFault) -> SessionObject {
+  private static func this(_ call: Invocation) throws(ScriptError) -> SessionObject {
     guard let session = call.this.object?.host as? SessionObject else {
       throw call.realm.typeError("this method needs a session")
     }
     if session.hasEnded {
-      throw session.shell.refusal(
+      throw session.shell.scriptError(
         EngineError("MongoExpiredSessionError", .usage, "Cannot use a session that has ended"),
         named: "MongoExpiredSessionError")
     }
@@ -42,13 +42,15 @@ final class SessionObject: HostObject {
     return made
   }
 
-  private func fault(_ message: String) -> ScriptFault {
-    shell.refusal(
+  private func transactionError(_ message: String) -> ScriptError {
+    shell.scriptError(
       EngineError("MongoTransactionError", .usage, message), named: "MongoTransactionError")
   }
 
-  func end(_ command: String) throws(ScriptFault) {
-    guard let number = connection.transaction else { throw fault("No transaction started") }
+  func end(_ command: String) throws(ScriptError) {
+    guard let number = connection.transaction else {
+      throw transactionError("No transaction started")
+    }
     guard connection.endTransaction() else { return }
     var request: BSONDocument = [
       command: 1, "txnNumber": .int64(Int64(number)), "autocommit": false,
@@ -57,8 +59,8 @@ final class SessionObject: HostObject {
     _ = try shell.run(request, in: "admin", connection)
   }
 
-  private func start(options: ScriptValue) throws(ScriptFault) {
-    if connection.transaction != nil { throw fault("Transaction already in progress") }
+  private func start(options: ScriptValue) throws(ScriptError) {
+    if connection.transaction != nil { throw transactionError("Transaction already in progress") }
     (endingFields, connection.startingFields) = ([:], [:])
     let (ending, starting) = try shell.read(options, of: "startTransaction") {
       (options) throws(EngineError) in
@@ -86,25 +88,25 @@ final class SessionObject: HostObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "getDatabase": { call throws(ScriptFault) in
+      "getDatabase": { call throws(ScriptError) in
         .object(try this(call).database(try call.realm.text(of: call[0])))
       },
-      "startTransaction": { call throws(ScriptFault) in
+      "startTransaction": { call throws(ScriptError) in
         try this(call).start(options: call[0])
         return .undefined
       },
-      "commitTransaction": { call throws(ScriptFault) in
+      "commitTransaction": { call throws(ScriptError) in
         try this(call).end("commitTransaction")
         return .undefined
       },
-      "abortTransaction": { call throws(ScriptFault) in
+      "abortTransaction": { call throws(ScriptError) in
         try this(call).end("abortTransaction")
         return .undefined
       },
-      "withTransaction": { call throws(ScriptFault) in
+      "withTransaction": { call throws(ScriptError) in
         let session = try this(call)
         try session.start(options: call[1])
-        do throws(ScriptFault) {
+        do throws(ScriptError) {
           let value = try call.realm.settled(
             try call.realm.call(call[0], this: .undefined, [call.this]))
           if session.connection.transaction != nil { try session.end("commitTransaction") }
@@ -116,7 +118,7 @@ final class SessionObject: HostObject {
           throw error
         }
       },
-      "endSession": { call throws(ScriptFault) in
+      "endSession": { call throws(ScriptError) in
         try this(call).close()
         return .undefined
       },

@@ -11,13 +11,13 @@ final class ShardingObject: HostObject {
 
   /// A method whose arguments are the fields of a command, followed by an object of options.
   private static func command(_ fields: String...) -> NativeFunction {
-    { call throws(ScriptFault) in
+    { call throws(ScriptError) in
       guard let shell = (call.this.object?.host as? ShardingObject)?.shell else {
         throw call.realm.typeError("this method needs sh")
       }
       var command: BSONDocument = [:]
-      for (index, field) in fields.enumerated() where index == 0 || !call[index].isNothing {
-        command.append(field, call[index].isNothing ? 1 : try shell.bson(call[index]))
+      for (index, field) in fields.enumerated() where index == 0 || !call[index].isNullish {
+        command.append(field, call[index].isNullish ? 1 : try shell.bson(call[index]))
       }
       try shell.add(call[fields.count], to: &command)
       return .object(try shell.script(try shell.run(command, in: "admin")))
@@ -30,7 +30,7 @@ final class ShardingObject: HostObject {
       "enableSharding": command("enableSharding", "primaryShard"),
       "shardCollection": command("shardCollection", "key", "unique"),
       "splitAt": command("split", "middle"), "moveChunk": command("moveChunk", "find", "to"),
-      "help": Refusal.help,
+      "help": UnsupportedMethod.help,
     ]
   }
 }

@@ -29,7 +29,7 @@ struct ChainReader {
   /// - Parameter text: the input before the last dot.
   init(_ text: String, _ session: DocumentSession) {
     for part in Self.parts(of: text) {
-      guard let next = Self.type(behind: type, part, session) else {
+      guard let next = Self.type(after: type, part, session) else {
         type = nil
         return
       }
@@ -94,7 +94,7 @@ struct ChainReader {
     return String(decoding: bytes.dropFirst().dropLast(), as: UTF8.self)
   }
 
-  private static func type(behind type: Kind?, _ part: Part, _ session: DocumentSession) -> Kind? {
+  private static func type(after type: Kind?, _ part: Part, _ session: DocumentSession) -> Kind? {
     switch type {
     case nil: return part.name == "db" && !part.isCall ? .database : .value(part.name)
     case .database:

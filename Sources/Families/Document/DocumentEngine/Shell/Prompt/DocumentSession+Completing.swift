@@ -15,7 +15,7 @@ extension DocumentSession {
     let typed = String(decoding: before[start...], as: UTF8.self)
     let head = String(decoding: before[..<start], as: UTF8.self)
     // Finding candidates runs commands, which a paused statement may not allow.
-    let found = engine.pausedCommands.isEmpty ? candidates(behind: head, typed) : []
+    let found = engine.pausedCommands.isEmpty ? candidates(after: head, typed) : []
     let candidates = found.filter {
       $0.text.hasPrefix(typed) && $0.text != typed
     }
@@ -23,12 +23,12 @@ extension DocumentSession {
       replaced: start..<offset, candidates: candidates.sorted { $0.text < $1.text })
   }
 
-  private func candidates(behind head: String, _ typed: String) -> [CompletionList.Candidate] {
+  private func candidates(after head: String, _ typed: String) -> [CompletionList.Candidate] {
     let words = head.split(separator: " ").map(String.init)
     if words == ["use"] { return names((try? shell.databaseSizes().map(\.name)) ?? []) }
     if words == ["show"] { return names(["dbs", "collections", "users", "roles", "profile"]) }
     if head.last == "." { return members(of: ChainReader(String(head.dropLast()), self).type) }
-    if let collection = collectionAround(head), isAtKey(head) {
+    if let collection = enclosingCollection(head), isAtKey(head) {
       return typed.hasPrefix("$")
         ? operators(in: head) : fields(of: collection) + operators(in: head)
     }
@@ -76,7 +76,7 @@ extension DocumentSession {
   // MARK: - Completion inside an object literal
 
   /// The collection whose method's arguments are being typed.
-  private func collectionAround(_ head: String) -> String? {
+  private func enclosingCollection(_ head: String) -> String? {
     guard let call = head.lastIndex(of: "(") else { return nil }
     let callee = head[..<call]
     let method = callee.reversed().prefix { $0.isLetter }
@@ -109,21 +109,23 @@ extension DocumentSession {
     let depth = head.count { $0 == "{" } - head.count { $0 == "}" }
     if callee.hasSuffix("aggregate"), depth <= 1 { return OperatorNames.stages.map { .init($0) } }
     if callee.hasSuffix("aggregate") {
-      return (OperatorNames.conditions + OperatorNames.expressions).map { .init($0) }
+      return (OperatorNames.queryOperators + OperatorNames.expressions).map { .init($0) }
     }
     let isChange = callee.contains("pdate") && head.contains("}")
-    return (isChange ? OperatorNames.changes : OperatorNames.conditions).map { .init($0) }
+    return (isChange ? OperatorNames.updateOperators : OperatorNames.queryOperators).map {
+      .init($0)
+    }
   }
 }
 
 /// The operator names offered by tab completion.
 enum OperatorNames {
-  static let conditions = [
+  static let queryOperators = [
     "$eq", "$ne", "$gt", "$gte", "$lt", "$lte", "$in", "$nin", "$and", "$or", "$nor", "$not",
     "$exists", "$type", "$expr", "$regex", "$mod", "$text", "$where", "$all", "$elemMatch", "$size",
     "$jsonSchema", "$near", "$geoWithin", "$geoIntersects", "$bitsAllSet", "$bitsAnySet",
   ]
-  static let changes = [
+  static let updateOperators = [
     "$set", "$unset", "$inc", "$mul", "$min", "$max", "$rename", "$setOnInsert", "$currentDate",
     "$push", "$pull", "$pullAll", "$pop", "$addToSet", "$bit", "$each", "$slice", "$sort",
     "$position",

@@ -2,7 +2,7 @@ import EngineAPI
 import JavaScript
 
 /// Prompt support: the current database, syntax highlighting and argument hints.
-extension DocumentSession: Prompting {
+extension DocumentSession: PromptSupport {
   /// The current database in brackets, unless it is the default, `test`.
   var promptMark: String {
     guard let name = shell.current?.name, name != "test" else { return "" }
@@ -75,8 +75,8 @@ extension DocumentSession: Prompting {
 }
 
 extension ScriptToken {
-  fileprivate var isDot: Bool { kind == .sign(.dot) || kind == .sign(.optionalDot) }
-  fileprivate var isOpenParenthesis: Bool { kind == .sign(.openParenthesis) }
+  fileprivate var isDot: Bool { kind == .punctuator(.dot) || kind == .punctuator(.optionalDot) }
+  fileprivate var isOpenParenthesis: Bool { kind == .punctuator(.openParenthesis) }
 }
 
 extension Token {

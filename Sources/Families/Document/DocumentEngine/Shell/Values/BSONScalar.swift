@@ -24,7 +24,8 @@ final class BSONScalar: HostObject {
       subtype == 4 && bytes.count == 16
         ? "UUID('\(UUIDText.text(bytes))')"
         : "Binary.createFromBase64('\(Base64.text(of: bytes))', \(subtype))"
-    case .timestamp(let moment): "Timestamp({ t: \(moment.seconds), i: \(moment.increment) })"
+    case .timestamp(let timestamp):
+      "Timestamp({ t: \(timestamp.seconds), i: \(timestamp.increment) })"
     case .minKey: "MinKey()"
     case .maxKey: "MaxKey()"
     case .javascript(let code), .javascriptWithScope(let code, _): "Code('\(code)')"
@@ -52,7 +53,7 @@ final class BSONScalar: HostObject {
     case .decimal128(let number): number.text
     case .binary(let bytes, 4) where bytes.count == 16: UUIDText.text(bytes)
     case .binary(let bytes, _): String(decoding: bytes, as: UTF8.self)
-    case .timestamp(let moment): "\(moment.word)"
+    case .timestamp(let timestamp): "\(timestamp.word)"
     case .javascript(let code), .symbol(let code): code
     default: text
     }
@@ -66,10 +67,11 @@ final class BSONScalar: HostObject {
     switch (value, name) {
     case (.int32, "value"), (.double, "value"), (.symbol, "value"): return primitive(in: realm)
     case (.int64(let number), "low"), (.int64(let number), "high"): return half(number)
-    case (.timestamp(let moment), "low"), (.timestamp(let moment), "high"): return half(moment.word)
+    case (.timestamp(let timestamp), "low"), (.timestamp(let timestamp), "high"):
+      return half(timestamp.word)
     case (.int64, "unsigned"): return .boolean(false)
-    case (.timestamp(let moment), "t"): return .number(Double(moment.seconds))
-    case (.timestamp(let moment), "i"): return .number(Double(moment.increment))
+    case (.timestamp(let timestamp), "t"): return .number(Double(timestamp.seconds))
+    case (.timestamp(let timestamp), "i"): return .number(Double(timestamp.increment))
     case (.binary(_, let subtype), "sub_type"): return .number(Double(subtype))
     case (.javascript(let text), "code"), (.javascriptWithScope(let text, _), "code"),
       (.regex(let text, _), "pattern"), (.regex(_, let text), "options"):

@@ -3,10 +3,10 @@ import EngineAPI
 /// Converts BSON values to the result values that all engines share.
 extension BSONValue {
   /// The value as a result in which documents stay encoded.
-  var answer: EngineAPI.Value {
+  var encodedResult: EngineAPI.Value {
     switch self {
     case .document(let document): .encoded(.init(document))
-    case .array(let elements): .array(elements.map(\.answer))
+    case .array(let elements): .array(elements.map(\.encodedResult))
     default: result
     }
   }

@@ -26,14 +26,14 @@ final class DataReader: LiteralReader {
     let isArray = text[offset] == UInt8(ascii: "[")
     var scanner = DataScanner(base, offset..<text.count, buffer)
     let isData = scanner.readContainer()
-    offset = min(scanner.place, text.count)
+    offset = min(scanner.position, text.count)
     buffer = scanner.buffer
-    defer { buffer.shrink(to: StatementReader.keptSizeBytes) }
+    defer { buffer.shrink(to: StatementReader.retainedSizeBytesMax) }
     guard isData else { return nil }
     let bytes = Array(UnsafeRawBufferPointer(start: buffer.memory, count: scanner.count))
     return EncodedObject(
       BSONDocument(trusting: bytes), shell, isArray ? .array : .document,
-      plainDepth: scanner.deepest)
+      plainDepth: scanner.maxDepth)
   }
 
   deinit { buffer.memory.deallocate() }

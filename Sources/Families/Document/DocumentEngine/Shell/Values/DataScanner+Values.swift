@@ -8,7 +8,7 @@ extension DataScanner {
   ]
 
   mutating func readValue() -> BSONType? {
-    switch text[place] {
+    switch text[position] {
     case UInt8(ascii: "\""), UInt8(ascii: "'"): return readText() ? .string : nil
     case UInt8(ascii: "{"): return readContainer() ? .document : nil
     case UInt8(ascii: "["): return readContainer() ? .array : nil
@@ -29,9 +29,9 @@ extension DataScanner {
 
   private mutating func skip(_ word: StaticString) -> Bool {
     let size = word.utf8CodeUnitCount
-    guard place + size <= end else { return false }
-    for index in 0..<size where text[place + index] != word.utf8Start[index] { return false }
-    place += size
+    guard position + size <= end else { return false }
+    for index in 0..<size where text[position + index] != word.utf8Start[index] { return false }
+    position += size
     return isAtWordEnd
   }
 
@@ -39,8 +39,8 @@ extension DataScanner {
   /// call.
   @inline(__always)
   private var isAtWordEnd: Bool {
-    guard place < end else { return true }
-    let byte = text[place]
+    guard position < end else { return true }
+    let byte = text[position]
     return !Self.isNamePart(byte) && byte < 0x80 && byte != UInt8(ascii: ".")
       && byte != UInt8(ascii: "\\")
   }
@@ -48,32 +48,32 @@ extension DataScanner {
   // MARK: - Strings
 
   private mutating func readText() -> Bool {
-    let quote = text[place]
-    place += 1
-    let sizePlace = count
+    let quote = text[position]
+    position += 1
+    let sizeOffset = count
     count &+= 4
     guard copyPlain(to: quote) else {
-      count = sizePlace
+      count = sizeOffset
       return readAnyText(quote)
     }
     put(UInt8(0))
-    store(Int32(truncatingIfNeeded: count - sizePlace - 4), at: sizePlace)
+    store(Int32(truncatingIfNeeded: count - sizeOffset - 4), at: sizeOffset)
     return true
   }
 
   /// Reads a string that is not plain ASCII, starting after its opening quote.
   private mutating func readAnyText(_ quote: UInt8) -> Bool {
-    let first = place
-    while place < end {
-      let byte = text[place]
+    let first = position
+    while position < end {
+      let byte = text[position]
       if byte == quote { break }
       if byte == UInt8(ascii: "\\") { return readEscapedText(from: first, quote) }
       if byte == 0x0A || byte == 0x0D { return false }
-      place &+= 1
+      position &+= 1
     }
-    guard place < end, isUnicode(first..<place) else { return false }
-    let size = place - first
-    place += 1
+    guard position < end, isUnicode(first..<position) else { return false }
+    let size = position - first
+    position += 1
     reserve(size)
     put(Int32(truncatingIfNeeded: size + 1))
     put(text + first, size)
@@ -83,19 +83,19 @@ extension DataScanner {
 
   private mutating func readEscapedText(from first: Int, _ quote: UInt8) -> Bool {
     let all = UnsafeBufferPointer(start: text, count: end)
-    var bytes = Array(all[first..<place])
-    while place < end, text[place] != quote {
-      let byte = text[place]
+    var bytes = Array(all[first..<position])
+    while position < end, text[position] != quote {
+      let byte = text[position]
       if byte == 0x0A || byte == 0x0D { return false }
-      place += 1
+      position += 1
       if byte != UInt8(ascii: "\\") {
         bytes.append(byte)
-      } else if place >= end || !ScriptEscape.append(all, at: &place, to: end, &bytes) {
+      } else if position >= end || !ScriptEscape.append(all, at: &position, to: end, &bytes) {
         return false
       }
     }
-    guard place < end, String(validating: bytes, as: UTF8.self) != nil else { return false }
-    place += 1
+    guard position < end, String(validating: bytes, as: UTF8.self) != nil else { return false }
+    position += 1
     reserve(bytes.count)
     put(Int32(truncatingIfNeeded: bytes.count + 1))
     bytes.withUnsafeBufferPointer { if let base = $0.baseAddress { put(base, bytes.count) } }
@@ -107,7 +107,7 @@ extension DataScanner {
 
   private mutating func readNumber() -> BSONType? {
     let isNegative = skip(UInt8(ascii: "-"))
-    let first = place
+    let first = position
     var mantissa: UInt64 = 0
     let wholeCount = readDigits(&mantissa)
     // A leading zero means octal: `010` is 8.
@@ -121,8 +121,8 @@ extension DataScanner {
     if skip(UInt8(ascii: ".")) { scale = readDigits(&mantissa) }
     guard wholeCount + scale > 0 else { return nil }
     var isExact = wholeCount + scale < 19 && mantissa <= 1 << 53 && scale < Self.powers.count
-    if place < end, text[place] | 0x20 == UInt8(ascii: "e") {
-      place += 1
+    if position < end, text[position] | 0x20 == UInt8(ascii: "e") {
+      position += 1
       if !skip(UInt8(ascii: "-")) { _ = skip(UInt8(ascii: "+")) }
       var exponent: UInt64 = 0
       guard readDigits(&exponent) > 0 else { return nil }
@@ -134,7 +134,7 @@ extension DataScanner {
       // Both operands are exact doubles, so the quotient is correctly rounded.
       number = scale == 0 ? Double(mantissa) : Double(mantissa) / Self.powers[scale]
     } else {
-      let digits = UnsafeBufferPointer(start: text + first, count: place - first)
+      let digits = UnsafeBufferPointer(start: text + first, count: position - first)
       guard let found = Double(String(decoding: digits, as: UTF8.self)) else { return nil }
       number = found
     }
@@ -151,11 +151,11 @@ extension DataScanner {
   /// - Returns: the number of digits read.
   @inline(__always)
   private mutating func readDigits(_ number: inout UInt64) -> Int {
-    let first = place
-    while place < end, text[place] &- 48 < 10 {
-      number = number &* 10 &+ UInt64(text[place] &- 48)
-      place &+= 1
+    let first = position
+    while position < end, text[position] &- 48 < 10 {
+      number = number &* 10 &+ UInt64(text[position] &- 48)
+      position &+= 1
     }
-    return place - first
+    return position - first
   }
 }

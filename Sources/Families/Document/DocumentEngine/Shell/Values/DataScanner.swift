@@ -30,20 +30,20 @@ struct DataScanner {
 
   let text: UnsafePointer<UInt8>
   let end: Int
-  var place: Int
+  var position: Int
   private(set) var buffer: Buffer
   /// The number of bytes used in the buffer.
   var count: Int
   private var depth = 0
-  private(set) var deepest = 1
+  private(set) var maxDepth = 1
 
   /// - Parameter start: the buffer offset at which output begins. Earlier bytes are preserved.
   init(
-    _ text: UnsafePointer<UInt8>, _ range: Range<Int>, _ buffer: Buffer, behind start: Int = 0
+    _ text: UnsafePointer<UInt8>, _ range: Range<Int>, _ buffer: Buffer, startingAt start: Int = 0
   ) {
     self.text = text
     self.buffer = buffer
-    place = range.lowerBound
+    position = range.lowerBound
     end = range.upperBound
     count = start
   }
@@ -110,9 +110,10 @@ struct DataScanner {
   mutating func copyPlain(to quote: UInt8) -> Bool {
     let (ones, tops): (UInt64, UInt64) = (0x0101_0101_0101_0101, 0x8080_8080_8080_8080)
     let (quotes, escapes) = (ones &* UInt64(quote), ones &* 0x5C)
-    let (first, start) = (place, count)
-    while place &+ 8 <= end {
-      let word = UInt64(littleEndian: UnsafeRawPointer(text + place).loadUnaligned(as: UInt64.self))
+    let (first, start) = (position, count)
+    while position &+ 8 <= end {
+      let word = UInt64(
+        littleEndian: UnsafeRawPointer(text + position).loadUnaligned(as: UInt64.self))
       let (toQuote, toEscape) = (word ^ quotes, word ^ escapes)
       let isControl = (word &- ones &* 0x20) & ~word
       let isMark = ((toQuote &- ones) & ~toQuote) | ((toEscape &- ones) & ~toEscape)
@@ -120,62 +121,62 @@ struct DataScanner {
       reserve(0)
       buffer.memory.storeBytes(of: word.littleEndian, toByteOffset: count, as: UInt64.self)
       let plainCount = found == 0 ? 8 : found.trailingZeroBitCount >> 3
-      place &+= plainCount
+      position &+= plainCount
       count &+= plainCount
       guard found != 0 else { continue }
-      if text[place] != quote { break }
-      place &+= 1
+      if text[position] != quote { break }
+      position &+= 1
       return true
     }
     reserve(8)
-    while place < end, end &- place < 8 {
-      let byte = text[place]
-      place &+= 1
+    while position < end, end &- position < 8 {
+      let byte = text[position]
+      position &+= 1
       if byte == quote { return true }
       guard byte >= 0x20, byte < 0x80, byte != 0x5C else { break }
       put(byte)
     }
-    (place, count) = (first, start)
+    (position, count) = (first, start)
     return false
   }
 
   // MARK: - Reading
 
   @inline(__always)
-  mutating func skipBlanks() {
-    while place < end {
-      let byte = text[place]
+  mutating func skipWhitespace() {
+    while position < end {
+      let byte = text[position]
       guard byte == 0x20 || byte == 0x0A || byte == 0x0D || byte == 0x09 else { return }
-      place &+= 1
+      position &+= 1
     }
   }
 
   @inline(__always)
   mutating func skip(_ byte: UInt8) -> Bool {
-    guard place < end, text[place] == byte else { return false }
-    place &+= 1
+    guard position < end, text[position] == byte else { return false }
+    position &+= 1
     return true
   }
 
   /// Reads an array or object, starting at its opening bracket.
   mutating func readContainer() -> Bool {
-    let isArray = text[place] == UInt8(ascii: "[")
+    let isArray = text[position] == UInt8(ascii: "[")
     let close = UInt8(ascii: isArray ? "]" : "}")
     guard depth < Self.depthMax else { return false }
     depth += 1
-    deepest = max(deepest, depth)
-    place += 1
+    maxDepth = max(maxDepth, depth)
+    position += 1
     reserve(0)
     let start = count
     count += 4
     var seen: UInt64 = 0
     var index = 0
     while true {
-      skipBlanks()
+      skipWhitespace()
       if skip(close) { break }
-      guard place < end else { return false }
+      guard position < end else { return false }
       reserve(0)
-      let typePlace = count
+      let typeOffset = count
       // A placeholder for the type byte. It also terminates the document for the duplicate key
       // check.
       put(UInt8(0))
@@ -184,14 +185,14 @@ struct DataScanner {
         put(UInt8(0))
       } else {
         guard index < Self.nameCountMax, readName(in: start, &seen) else { return false }
-        skipBlanks()
+        skipWhitespace()
         guard skip(UInt8(ascii: ":")) else { return false }
-        skipBlanks()
+        skipWhitespace()
       }
-      guard place < end, count < Self.sizeBytesMax, let type = readValue() else { return false }
-      buffer.memory.storeBytes(of: type.rawValue, toByteOffset: typePlace, as: UInt8.self)
+      guard position < end, count < Self.sizeBytesMax, let type = readValue() else { return false }
+      buffer.memory.storeBytes(of: type.rawValue, toByteOffset: typeOffset, as: UInt8.self)
       index += 1
-      skipBlanks()
+      skipWhitespace()
       if skip(UInt8(ascii: ",")) { continue }
       guard skip(close) else { return false }
       break
@@ -205,16 +206,16 @@ struct DataScanner {
 
   private mutating func readName(in start: Int, _ seen: inout UInt64) -> Bool {
     let nameStart = count
-    let quote = text[place]
+    let quote = text[position]
     if quote == UInt8(ascii: "\"") || quote == UInt8(ascii: "'") {
-      place += 1
+      position += 1
       guard copyPlain(to: quote) || copyUnicodeName(to: quote) else { return false }
     } else {
-      let first = place
-      while place < end, Self.isNamePart(text[place]) { place &+= 1 }
-      guard place > first else { return false }
-      reserve(place - first)
-      put(text + first, place - first)
+      let first = position
+      while position < end, Self.isNamePart(text[position]) { position &+= 1 }
+      guard position > first else { return false }
+      reserve(position - first)
+      put(text + first, position - first)
     }
     let size = count - nameStart
     let name = UnsafeRawBufferPointer(start: buffer.memory + nameStart, count: size)
@@ -226,7 +227,7 @@ struct DataScanner {
     }
     if size == 9, name.elementsEqual("__proto__".utf8) { return false }
     let bit = UInt64(1) << UInt64(truncatingIfNeeded: hash & 63)
-    if seen & bit != 0, isTaken(name, in: start) { return false }
+    if seen & bit != 0, isDuplicate(name, in: start) { return false }
     seen |= bit
     reserve(0)
     put(UInt8(0))
@@ -235,15 +236,15 @@ struct DataScanner {
 
   /// Copies a key that contains non-ASCII characters.
   private mutating func copyUnicodeName(to quote: UInt8) -> Bool {
-    let first = place
-    while place < end, text[place] != quote {
-      if text[place] < 0x20 || text[place] == UInt8(ascii: "\\") { return false }
-      place &+= 1
+    let first = position
+    while position < end, text[position] != quote {
+      if text[position] < 0x20 || text[position] == UInt8(ascii: "\\") { return false }
+      position &+= 1
     }
-    guard place < end, isUnicode(first..<place) else { return false }
-    reserve(place - first)
-    put(text + first, place - first)
-    place += 1
+    guard position < end, isUnicode(first..<position) else { return false }
+    reserve(position - first)
+    put(text + first, position - first)
+    position += 1
     return true
   }
 
@@ -260,7 +261,7 @@ struct DataScanner {
   }
 
   /// Whether the object that starts at buffer offset `start` already has this key.
-  private func isTaken(_ name: UnsafeRawBufferPointer, in start: Int) -> Bool {
+  private func isDuplicate(_ name: UnsafeRawBufferPointer, in start: Int) -> Bool {
     var elements = BSONElements(UnsafeRawPointer(buffer.memory + start))
     while let element = elements.next() {
       if element.nameCount == name.count, BSONOrder.compare(element.nameBytes, name) == 0 {

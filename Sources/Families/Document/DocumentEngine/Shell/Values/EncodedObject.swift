@@ -56,7 +56,7 @@ final class EncodedObject: DeferredProperties {
   var value: BSONValue { isArray ? withView { $0.value } : .document(document) }
 
   /// Whether this is an array of documents that all have an `_id`.
-  var isListOfIdentified: Bool {
+  var isArrayOfDocumentsWithIDs: Bool {
     guard isArray else { return false }
     return withView { view in
       var elements = view.elements
@@ -85,8 +85,8 @@ final class EncodedObject: DeferredProperties {
   private func part(_ view: BSONView, _ outer: BSONView) -> ScriptValue {
     switch view.type {
     case .document, .array:
-      let place = start + (view.start - outer.start)
-      let inner = EncodedObject(partOf: self, start: place, view.type)
+      let offset = start + (view.start - outer.start)
+      let inner = EncodedObject(partOf: self, start: offset, view.type)
       return .object(shell.realm.object(deferring: inner, isArray: inner.isArray))
     default: return shell.script(scalar: view.value)
     }
@@ -129,14 +129,14 @@ final class EncodedObject: DeferredProperties {
 
 extension Shell {
   /// Wraps a document in a script object whose properties are materialized lazily.
-  func script(_ document: BSONDocument) throws(ScriptFault) -> ScriptObject {
+  func script(_ document: BSONDocument) throws(ScriptError) -> ScriptObject {
     try script(document, .document)
   }
 
   /// - Parameter type: `array` if the document encodes an array.
-  func script(_ document: BSONDocument, _ type: BSONType) throws(ScriptFault) -> ScriptObject {
+  func script(_ document: BSONDocument, _ type: BSONType) throws(ScriptError) -> ScriptObject {
     let encoded = EncodedObject(document, self, type)
-    try realm.take(bytes: encoded.sizeBytes)
+    try realm.charge(bytes: encoded.sizeBytes)
     return realm.object(deferring: encoded, isArray: type == .array)
   }
 

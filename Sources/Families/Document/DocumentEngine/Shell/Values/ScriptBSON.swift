@@ -13,7 +13,7 @@ import JavaScript
 ///
 /// **Source:** js-bson 6, "serializer" and "deserializer".
 extension Shell {
-  func bson(_ value: ScriptValue) throws(ScriptFault) -> BSONValue {
+  func bson(_ value: ScriptValue) throws(ScriptError) -> BSONValue {
     switch value {
     case .undefined, .null, .absent: return .null
     case .boolean(let flag): return .bool(flag)
@@ -41,7 +41,7 @@ extension Shell {
     return .double(number)
   }
 
-  private func bson(_ object: ScriptObject) throws(ScriptFault) -> BSONValue {
+  private func bson(_ object: ScriptObject) throws(ScriptError) -> BSONValue {
     if let encoded = encoded(object) {
       if nesting > 0 { try noteEncoded(bytes: encoded.withView { $0.sizeBytes }) }
       return encoded.value
@@ -62,7 +62,7 @@ extension Shell {
     case .function(let function): return .javascript(function.source)
     case .host(let host):
       if let scalar = host as? BSONScalar { return scalar.value }
-      throw invalid(
+      throw invalidInputError(
         "a \(host.className) can't be stored"
           + (host is CursorObject ? ": use toArray() for its documents" : ""))
     case .wrapper: return try bson(try realm.primitive(of: .object(object), prefers: .none))
@@ -76,7 +76,7 @@ extension Shell {
     }
   }
 
-  func document(_ object: ScriptObject) throws(ScriptFault) -> BSONDocument {
+  func document(_ object: ScriptObject) throws(ScriptError) -> BSONDocument {
     if let encoded = encoded(object) { return encoded.document }
     var writer = BSONWriter()
     try write(object, to: &writer)
@@ -84,11 +84,11 @@ extension Shell {
   }
 
   /// Enters one nesting level, and enforces the depth limit that document readers rely on.
-  private func enterNesting() throws(ScriptFault) {
+  private func enterNesting() throws(ScriptError) {
     try realm.checkDepth()
-    try realm.take(bytes: 16)
+    try realm.charge(bytes: 16)
     guard nesting < BSONChecker.depthMax else {
-      throw refusal(
+      throw scriptError(
         .server(
           .overflow, "document exceeds maximum nested object depth: \(BSONChecker.depthMax)"))
     }
@@ -100,23 +100,23 @@ extension Shell {
   /// being rejected, and a copy cannot be interrupted.
   private static let stringSizeBytesMax = 64 << 20
 
-  private var tooLarge: ScriptFault {
+  private var tooLarge: ScriptError {
     realm.rangeError("the value is too large to be converted to BSON")
   }
 
   /// Counts bytes of the value that is being converted. A script may refer to one string or array
   /// many times, and each reference becomes a copy.
   @inline(__always)
-  private func noteEncoded(bytes count: Int) throws(ScriptFault) {
+  private func noteEncoded(bytes count: Int) throws(ScriptError) {
     let before = encodedSizeBytes
     encodedSizeBytes += count
     guard before >> 20 != encodedSizeBytes >> 20 else { return }
     guard encodedSizeBytes < 1 << 30 else { throw tooLarge }
     // Arrays are encoded in one piece at the end, so the budget must cover the total size.
-    try realm.take(bytes: encodedSizeBytes)
+    try realm.charge(bytes: encodedSizeBytes)
   }
 
-  private func write(_ object: ScriptObject, to writer: inout BSONWriter) throws(ScriptFault) {
+  private func write(_ object: ScriptObject, to writer: inout BSONWriter) throws(ScriptError) {
     try enterNesting()
     defer { nesting -= 1 }
     if case .map = object.content {
@@ -126,13 +126,13 @@ extension Shell {
       }
       return
     }
-    try realm.forEachProperty(of: object) { name, value throws(ScriptFault) in
+    try realm.forEachProperty(of: object) { name, value throws(ScriptError) in
       try write(name, value, to: &writer)
     }
   }
 
   private func write(_ name: String, _ value: ScriptValue, to writer: inout BSONWriter)
-    throws(ScriptFault)
+    throws(ScriptError)
   {
     try noteEncoded(bytes: name.utf8.count + 8)
     if name.utf8.contains(0) {
@@ -158,7 +158,7 @@ extension Shell {
 
   // MARK: - BSON to script values
 
-  func script(_ value: BSONValue) throws(ScriptFault) -> ScriptValue {
+  func script(_ value: BSONValue) throws(ScriptError) -> ScriptValue {
     switch value {
     case .document(let document): return .object(try script(document))
     case .array(let elements):
@@ -203,13 +203,13 @@ extension Shell {
 
   /// Converts a script value to a result; nil for values that exist only in scripts, such as
   /// functions.
-  func result(_ value: ScriptValue) throws(ScriptFault) -> EngineAPI.Value? {
+  func result(_ value: ScriptValue) throws(ScriptError) -> EngineAPI.Value? {
     guard try isData(value) else { return nil }
-    return try bson(value).answer
+    return try bson(value).encodedResult
   }
 
   /// Whether a value can be stored in a document.
-  func isData(_ value: ScriptValue, depth: Int = 0) throws(ScriptFault) -> Bool {
+  func isData(_ value: ScriptValue, depth: Int = 0) throws(ScriptError) -> Bool {
     guard case .object(let object) = value else {
       if case .symbol = value { return false }
       if case .bigInteger = value { return false }
@@ -217,7 +217,7 @@ extension Shell {
     }
     if object.deferred != nil { return true }
     guard depth < BSONChecker.depthMax else { return false }
-    try realm.take(bytes: 16)
+    try realm.charge(bytes: 16)
     switch object.content {
     case .array:
       for element in object.elements {
@@ -230,7 +230,7 @@ extension Shell {
     case .plain:
       guard realm.className(of: object) == "Object" else { return false }
       for name in realm.ownNames(of: object) {
-        guard let member = object.own(name), try isData(member, depth: depth + 1) else {
+        guard let member = object.ownValue(name), try isData(member, depth: depth + 1) else {
           return false
         }
       }

@@ -21,7 +21,7 @@ final class StatementReader {
   }
 
   /// The maximum buffer size that is retained between statements.
-  static let keptSizeBytes = 4 << 20
+  static let retainedSizeBytesMax = 4 << 20
 
   /// The last statement scanned; empty if it was not a simple call chain.
   private(set) var text: [UInt8] = []
@@ -31,10 +31,10 @@ final class StatementReader {
   /// Whether the statement is one call whose arguments are all array or object literals.
   private(set) var isSingleCall = false
   /// Whether any argument is a string, which may be a file name.
-  private(set) var hasTexts = false
+  private(set) var hasStringArguments = false
   private var buffer = DataScanner.Buffer()
   /// Whether `extent(of:isAtEnd:)` has been called since the last statement ran.
-  private var hasBeenAsked = false
+  private var hasPendingScan = false
 
   deinit { buffer.memory.deallocate() }
 
@@ -54,20 +54,20 @@ final class StatementReader {
   /// Finds the end of the first statement in `text`.
   /// - Returns: nil if it is not a simple call chain, or continues past the end of `text`.
   func extent(of text: UnsafeBufferPointer<UInt8>, isAtEnd: Bool) -> StatementExtent? {
-    hasBeenAsked = true
+    hasPendingScan = true
     return read(text, isAtEnd: isAtEnd)
   }
 
   /// Whether the scan result is available for a statement that is about to run.
-  func holds(_ statement: UnsafeBufferPointer<UInt8>) -> Bool {
-    if hasBeenAsked {
-      hasBeenAsked = false
+  func hasScanned(_ statement: UnsafeBufferPointer<UInt8>) -> Bool {
+    if hasPendingScan {
+      hasPendingScan = false
       return isSame(statement)
     }
     // Some statements run without a prior call to `extent(of:isAtEnd:)`, so scan now.
     guard let extent = read(statement, isAtEnd: true) else { return false }
     if case .statement(statement.count) = extent { return true }
-    forget()
+    reset()
     return false
   }
 
@@ -80,38 +80,38 @@ final class StatementReader {
   }
 
   /// Discards the scan result after the statement has run.
-  func forget() {
-    text.removeAll(keepingCapacity: text.count < Self.keptSizeBytes)
+  func reset() {
+    text.removeAll(keepingCapacity: text.count < Self.retainedSizeBytesMax)
     literals.removeAll(keepingCapacity: true)
-    buffer.shrink(to: Self.keptSizeBytes)
+    buffer.shrink(to: Self.retainedSizeBytesMax)
   }
 
   // MARK: - Scanning
 
   private func read(_ text: UnsafeBufferPointer<UInt8>, isAtEnd: Bool) -> StatementExtent? {
     // A failed scan may have left literals in the buffer.
-    if !self.text.isEmpty || !literals.isEmpty { forget() }
-    (headCount, isSingleCall, hasTexts) = (0, true, false)
+    if !self.text.isEmpty || !literals.isEmpty { reset() }
+    (headCount, isSingleCall, hasStringArguments) = (0, true, false)
     guard let base = text.baseAddress, let first = text.first, ASCII.isLetter(first) else {
       return nil
     }
-    var place = 0
+    var offset = 0
     var isMember = false
-    while place < text.count {
-      let byte = text[place]
+    while offset < text.count {
+      let byte = text[offset]
       if byte == UInt8(ascii: "(") {
-        if headCount == 0 { headCount = place + 1 } else { isSingleCall = false }
-        guard let end = readArguments(base, place + 1, text.count) else { return nil }
-        place = end
+        if headCount == 0 { headCount = offset + 1 } else { isSingleCall = false }
+        guard let end = readArguments(base, offset + 1, text.count) else { return nil }
+        offset = end
       } else if DataScanner.isNamePart(byte) || byte == UInt8(ascii: ".") {
         if headCount > 0 { isSingleCall = false }
         if byte == UInt8(ascii: ".") { isMember = true }
-        place += 1
+        offset += 1
       } else {
         break
       }
     }
-    guard headCount > 0, isMember, let extent = end(of: text, from: place, isAtEnd) else {
+    guard headCount > 0, isMember, let extent = end(of: text, from: offset, isAtEnd) else {
       return nil
     }
     let count: Int
@@ -126,15 +126,15 @@ final class StatementReader {
   /// Reads literals, plain strings, numbers and identifiers up to the closing parenthesis.
   /// - Returns: the offset after the parenthesis; nil if the arguments contain anything else.
   private func readArguments(_ text: UnsafePointer<UInt8>, _ start: Int, _ end: Int) -> Int? {
-    var (place, commaCount) = (start, 0)
-    while place < end {
-      let byte = text[place]
+    var (offset, commaCount) = (start, 0)
+    while offset < end {
+      let byte = text[offset]
       switch byte {
-      case UInt8(ascii: ")"): return place + 1
+      case UInt8(ascii: ")"): return offset + 1
       case UInt8(ascii: "{"), UInt8(ascii: "["):
         var used = 0
         if let last = literals.last { used = last.start + Int(view(last).int32) }
-        var scanner = DataScanner(text, place..<end, buffer, behind: used)
+        var scanner = DataScanner(text, offset..<end, buffer, startingAt: used)
         let isData = scanner.readContainer()
         buffer = scanner.buffer
         guard isData else { return nil }
@@ -142,28 +142,28 @@ final class StatementReader {
         if commaCount != literals.count { isSingleCall = false }
         literals.append(
           Literal(
-            range: place..<scanner.place, start: used, isArray: byte == UInt8(ascii: "["),
-            depth: scanner.deepest))
-        place = scanner.place
+            range: offset..<scanner.position, start: used, isArray: byte == UInt8(ascii: "["),
+            depth: scanner.maxDepth))
+        offset = scanner.position
       case UInt8(ascii: "\""), UInt8(ascii: "'"):
-        (isSingleCall, hasTexts) = (false, true)
-        place += 1
-        while place < end, text[place] != byte {
-          if text[place] < 0x20 || text[place] == UInt8(ascii: "\\") { return nil }
-          place += 1
+        (isSingleCall, hasStringArguments) = (false, true)
+        offset += 1
+        while offset < end, text[offset] != byte {
+          if text[offset] < 0x20 || text[offset] == UInt8(ascii: "\\") { return nil }
+          offset += 1
         }
-        place += 1
+        offset += 1
       case UInt8(ascii: ","):
         commaCount += 1
         if commaCount > literals.count { isSingleCall = false }
-        place += 1
-      case UInt8(ascii: " "): place += 1
+        offset += 1
+      case UInt8(ascii: " "): offset += 1
       default:
         guard DataScanner.isNamePart(byte) || byte == UInt8(ascii: "-") || byte == 0x2E else {
           return nil
         }
         isSingleCall = false
-        place += 1
+        offset += 1
       }
     }
     return nil
@@ -174,21 +174,21 @@ final class StatementReader {
   private func end(of text: UnsafeBufferPointer<UInt8>, from start: Int, _ isAtEnd: Bool)
     -> StatementExtent?
   {
-    var place = start
-    while place < text.count, text[place] == 0x20 { place += 1 }
-    if place < text.count, text[place] == UInt8(ascii: ";") {
-      return .statement(byteCount: place + 1)
+    var offset = start
+    while offset < text.count, text[offset] == 0x20 { offset += 1 }
+    if offset < text.count, text[offset] == UInt8(ascii: ";") {
+      return .statement(byteCount: offset + 1)
     }
-    guard place == text.count || text[place] == 0x0A else { return nil }
-    let lineEnd = min(place + 1, text.count)
-    while place < text.count, ASCII.isSpace(text[place]) { place += 1 }
-    guard place < text.count else {
+    guard offset == text.count || text[offset] == 0x0A else { return nil }
+    let lineEnd = min(offset + 1, text.count)
+    while offset < text.count, ASCII.isSpace(text[offset]) { offset += 1 }
+    guard offset < text.count else {
       return isAtEnd
         ? .statement(byteCount: text.count) : .statementUnlessContinued(byteCount: text.count)
     }
     // An identifier starts a new statement, unless it could be a keyword such as `in`, `else` or
     // `catch`.
-    let next = text[place]
+    let next = text[offset]
     guard ASCII.isLetter(next), !"iecfw".utf8.contains(next) else { return nil }
     return .statement(byteCount: lineEnd)
   }

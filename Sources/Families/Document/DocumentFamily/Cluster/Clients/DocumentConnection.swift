@@ -8,7 +8,7 @@ final class DocumentConnection: ClusterConnection {
   /// Where the last command ran, for `\why`.
   enum Explanation {
     case member(Int, session: String)
-    case route(ShardRouteSnapshot)
+    case route(ShardRouteViewModel)
   }
 
   let client: ClusterClient
@@ -78,9 +78,9 @@ final class DocumentConnection: ClusterConnection {
     return .value(.boolean(databases.contains(String(decoding: words[2], as: UTF8.self))))
   }
 
-  func why() -> (any Snapshot)? {
+  func why() -> (any ViewModel)? {
     switch explanation {
-    case .route(let snapshot)?: return snapshot
+    case .route(let viewModel)?: return viewModel
     case .member(let node, let session)?:
       return model.members[node]?.store.why(session) ?? local.why()
     case nil: return local.why()

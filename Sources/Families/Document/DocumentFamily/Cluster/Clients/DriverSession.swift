@@ -20,7 +20,7 @@ final class DriverSession {
   }
 
   /// Adds the fields that mongosh's driver would add to a command of the shell.
-  func completing(_ original: BSONDocument, isCausal: Bool) -> BSONDocument {
+  func addingSessionFields(_ original: BSONDocument, isCausal: Bool) -> BSONDocument {
     var command = original
     if let preference = command["readPreference"] {
       let document: BSONValue = preference.text == nil ? preference : ["mode": preference]

@@ -39,7 +39,7 @@ struct ServerSelection {
       select(in: shard, preference, until: min(network.now + Self.timeout, deadline)) { member in
         guard let member else {
           let error: EngineError =
-            network.now < deadline ? Self.noMember(in: shard, preference) : .timeLimitExceeded
+            network.now < deadline ? Self.noMemberError(in: shard, preference) : .timeLimitExceeded
           return done(earlier ?? MemberResponse(.failure(error)))
         }
         call(member, request) { response in
@@ -52,7 +52,7 @@ struct ServerSelection {
     attempt(router == nil ? 1 : 3, after: nil)
   }
 
-  private static func noMember(in shard: Int, _ preference: ReadPreference) -> EngineError {
+  private static func noMemberError(in shard: Int, _ preference: ReadPreference) -> EngineError {
     .server(
       .failedToSatisfyReadPreference,
       "Could not find host matching read preference { mode: \"\(preference.rawValue)\" } for set "

@@ -88,7 +88,7 @@ final class ShellHost {
     }
     var response = MemberResponse(.failure(.hostUnreachable(node)))
     if model.cluster.isRunning(node), let member = model.members[node] {
-      let document = session.completing(command.document, isCausal: false)
+      let document = session.addingSessionFields(command.document, isCausal: false)
       member.run(session.request(document, in: command.database)) { response = $0 }
     }
     session.observe(response, to: command.document)
@@ -105,7 +105,7 @@ final class ShellHost {
     let (session, isDriver) = (session(named: original.clientName), statement.isFromDriver)
     var command = original
     if !isDriver {
-      command.document = session.completing(command.document, isCausal: command.isCausal)
+      command.document = session.addingSessionFields(command.document, isCausal: command.isCausal)
     }
     let (document, connection) = (command.document, statement.connection)
     func finish(_ response: MemberResponse) {

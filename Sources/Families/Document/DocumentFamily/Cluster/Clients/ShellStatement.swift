@@ -73,7 +73,7 @@ final class ShellStatement {
     }
     if result == nil {
       host.statement = nil
-      cluster.wait(atMost: pending.patience) { result != nil || pending.isFinished }
+      cluster.wait(atMost: pending.timeout) { result != nil || pending.isFinished }
       host.statement = self
     }
     position = replies.count

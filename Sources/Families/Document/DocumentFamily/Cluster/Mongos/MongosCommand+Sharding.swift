@@ -291,7 +291,7 @@ extension MongosCommand {
   private func fetch(_ namespace: Namespace, from shards: [Int], _ exchange: ShardExchange)
     throws(EngineError) -> [[BSONDocument]]
   {
-    try exchange.ask(shards, "find") { (shard, _) throws(EngineError) in
+    try exchange.scatter(shards, "find") { (shard, _) throws(EngineError) in
       try shard.documents(in: namespace)
     }
   }
@@ -312,7 +312,7 @@ extension MongosCommand {
   ) throws(EngineError) {
     let command = command.setting("writeConcern", Self.majority)
     exchange.throwsConcernErrors = true
-    _ = try exchange.ask(shards, "write") { (shard, _) throws(EngineError) in
+    _ = try exchange.scatter(shards, "write") { (shard, _) throws(EngineError) in
       try shard.runStrictly(command, in: namespace.database)
     }
   }

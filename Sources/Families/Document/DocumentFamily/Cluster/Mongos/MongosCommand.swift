@@ -20,7 +20,7 @@ final class MongosCommand {
   private let statement: ShellStatement
   /// The times and the write concern error of the shards' responses.
   private var merged = MemberResponse(.success([:]))
-  private var route: ShardRouteSnapshot
+  private var route: ShardRouteViewModel
 
   init(
     _ command: InterceptedCommand, _ session: DriverSession, on node: Int,
@@ -30,7 +30,7 @@ final class MongosCommand {
     (self.preference, self.statement) = (preference, statement)
     let model = statement.connection.host.model
     self.model = model
-    route = ShardRouteSnapshot(command: command.name, router: node, shardCount: model.shards.count)
+    route = ShardRouteViewModel(command: command.name, router: node, shardCount: model.shards.count)
   }
 
   func start(done: @escaping (MemberResponse) -> Void) {
@@ -72,7 +72,7 @@ final class MongosCommand {
         done(addingSnapshotTime(to: $0))
       }
     }
-    if let error = refusal { return done(MemberResponse(.failure(error))) }
+    if let error = unsupportedError { return done(MemberResponse(.failure(error))) }
     let unfinished = involved.filter { $0.hasOrphans && $0.namespace.database == command.database }
     // A migration failed while this command was waiting for its lock.
     guard unfinished.isEmpty || isExclusive else { return restart() }
@@ -140,7 +140,7 @@ final class MongosCommand {
   private var involvedLayouts: [ShardLayout] {
     let layouts = model.catalog.layouts
     guard !layouts.isEmpty, !["listCollections", "listIndexes"].contains(command.name),
-      !command.isAboutAccess
+      !command.isAccessControlCommand
     else { return [] }
     let stages = subject["pipeline"]?.stages ?? []
     let watch = stages.first { $0.name == "$changeStream" }?.value.document
@@ -169,7 +169,7 @@ final class MongosCommand {
   }
 
   /// Why the command cannot run on a sharded collection.
-  private var refusal: EngineError? {
+  private var unsupportedError: EngineError? {
     let stages = (subject["pipeline"]?.stages ?? []).map(\.name)
     var feature = stages.first { ["$out", "$merge", "$changeStream"].contains($0) }
     if command["autocommit"] != nil { feature = "a transaction" }
@@ -188,7 +188,7 @@ final class MongosCommand {
 
   private func routeCommand(done: @escaping (Reply) -> Void) {
     if ["insert", "update", "delete"].contains(command.name), let parts = batchParts {
-      statement.pending.patience += parts.count * 10 * Ticks.millisecond
+      statement.pending.timeout += parts.count * 10 * Ticks.millisecond
       return write(parts[...], WriteReply(), done: done)
     }
     ShardExchange(self).run(
@@ -255,7 +255,9 @@ final class MongosCommand {
     else { return nil }
     var groups = Array(list.indices)
     if command.name == "insert" {
-      list = list.map { value in value.document.map { .document(command.identified($0)) } ?? value }
+      list = list.map { value in
+        value.document.map { .document(command.withGeneratedID($0)) } ?? value
+      }
       let isOrdered = command["ordered"] != false
       groups = list.map { isOrdered ? layout.shard(ofDocument: $0.document ?? [:]) : 0 }
     } else if (try? command.statements()) == nil {

@@ -131,7 +131,7 @@ final class ShardExchange: ShardTransport {
   func noteTarget(_ value: BSONValue, of key: ShardKeyPattern, on shard: Int) {}
   func explain(_ reason: @autoclosure () -> String) {}
   func noteMoved(_ count: Int, from shard: Int) {}
-  func home() -> Int { 0 }
+  func defaultShard() -> Int { 0 }
   /// `shardCollection` has created the collection on every shard.
   func createEverywhere(_ namespace: Namespace) {}
   func synchronizeCatalogs() {}
@@ -150,20 +150,20 @@ final class ShardExchange: ShardTransport {
   }
 
   /// Runs `work` for each shard. It may send one request per shard.
-  func ask<Answer>(
+  func scatter<Output>(
     _ shards: [Int], _ label: String,
-    _ work: (any ShardConnection, Int) throws(EngineError) -> Answer
-  ) throws(EngineError) -> [Answer] {
-    var results: [Result<Answer, EngineError>] = []
+    _ work: (any ShardConnection, Int) throws(EngineError) -> Output
+  ) throws(EngineError) -> [Output] {
+    var results: [Result<Output, EngineError>] = []
     for shard in shards {
       let connection = Connection(exchange: self, shard: shard)
       results.append(Result { () throws(EngineError) in try work(connection, shard) })
     }
     isRoundComplete = isSuspended
     guard !isSuspended else { throw ShellStatement.suspension }
-    var answers: [Answer] = []
-    for result in results { answers.append(try result.get()) }
-    return answers
+    var outputs: [Output] = []
+    for result in results { outputs.append(try result.get()) }
+    return outputs
   }
 
   private struct Connection: ShardConnection {

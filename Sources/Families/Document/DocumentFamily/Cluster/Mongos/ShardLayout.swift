@@ -27,7 +27,7 @@ struct ShardLayout: Equatable {
   /// The position of a shard key value among the chunks. The hash function is Loupe's own.
   func point(of value: BSONValue) -> BSONValue {
     guard isHashed else { return value }
-    return .int64(Int64(bitPattern: StableHash.hash(ShardKey(value).words)))
+    return .int64(Int64(bitPattern: StableHash.hash(ShardKey(value).displayText)))
   }
 
   func chunkIndex(at point: BSONValue) -> Int {

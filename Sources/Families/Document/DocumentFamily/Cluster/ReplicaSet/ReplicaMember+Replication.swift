@@ -53,13 +53,13 @@ extension ReplicaMember {
     let point = majorityPosition
     if point.term == term { advanceCommitPoint(to: point) }
     for node in tailing.keys.sorted() {
-      guard let request = tailing[node], hasNews(for: request) else { continue }
+      guard let request = tailing[node], hasUpdates(for: request) else { continue }
       tailing[node] = nil
       respond(to: request)
     }
   }
 
-  private func hasNews(for request: MemberStatus) -> Bool {
+  private func hasUpdates(for request: MemberStatus) -> Bool {
     request.last != store.last || request.commitPoint < store.commitPoint
   }
 
@@ -75,21 +75,23 @@ extension ReplicaMember {
     guard store.contains(request.last) else { return respond(to: request) }
     positions[request.node] = max(positions[request.node] ?? .zero, request.durable)
     replicate()
-    if hasNews(for: request) { respond(to: request) } else { tailing[request.node] = request }
+    if hasUpdates(for: request) { respond(to: request) } else { tailing[request.node] = request }
     promoteSyncedMember()
   }
 
   private func respond(to request: MemberStatus) {
     guard let batch = store.batch(after: request.last) else {
       let ends = store.termEnds
-      return answer("OplogStartMissing", request) { secondary, _ in secondary.diverge(from: ends) }
+      return sendResponse("OplogStartMissing", request) { secondary, _ in
+        secondary.diverge(from: ends)
+      }
     }
     let verb = batch.isEmpty ? "commit point" : "oplog batch (\(counted(batch.count, "operation")))"
-    answer(verb, request) { $0.apply(batch, from: $1) }
+    sendResponse(verb, request) { $0.apply(batch, from: $1) }
   }
 
   /// The secondary handles a response only if its state has not changed since it sent the request.
-  private func answer(
+  private func sendResponse(
     _ verb: String, _ request: MemberStatus,
     _ handle: @escaping (ReplicaMember, MemberStatus) -> Void
   ) {
@@ -109,7 +111,7 @@ extension ReplicaMember {
       let disk = try model.cluster.nodes[id].dataDisk()
       do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
     }
-    answer("initial sync data", request) { [image] secondary, _ in secondary.install(image) }
+    sendResponse("initial sync data", request) { [image] secondary, _ in secondary.install(image) }
   }
 
   // MARK: - On a secondary

@@ -45,7 +45,7 @@ extension DocumentCluster {
     let problems = shards.compactMap(problem)
     guard problems.isEmpty else { return problems.joined(separator: "; ") }
     guard !isSharded, let primary = primary(of: 0) else { return "every shard has a primary" }
-    let running = primary.configuration.voters.count { canTalk(primary.id, $0) }
+    let running = primary.configuration.voters.count { canCommunicate(primary.id, $0) }
     let spare = running - primary.configuration.majority
     let tolerance = spare == 0 ? "no more failures" : "the failure of \(counted(spare, "member"))"
     return "n\(primary.id + 1) is the primary, and the set tolerates \(tolerance)"
@@ -81,7 +81,7 @@ extension DocumentCluster {
     return topics
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     guard arguments.isEmpty else { throw .cluster("the view \(topic) takes no arguments") }
     switch topic {
     case "doc.rollback":
@@ -89,11 +89,11 @@ extension DocumentCluster {
       for node in cluster.present {
         rows += try RollbackFile.operations(on: node).map { OplogRow($0, nodes: [node.id]) }
       }
-      return RollbackSnapshot(
-        operationCount: rows.count, operations: Array(rows.suffix(RollbackSnapshot.shownCountMax)))
-    case "doc.shards": return ChunksSnapshot(rows: catalog.layouts.flatMap(chunkRows))
+      return RollbackViewModel(
+        operationCount: rows.count, operations: Array(rows.suffix(RollbackViewModel.shownCountMax)))
+    case "doc.shards": return ChunksViewModel(rows: catalog.layouts.flatMap(chunkRows))
     default:
-      let rows = cluster.present.map { node -> OplogReplicationSnapshot.Member in
+      let rows = cluster.present.map { node -> OplogReplicationViewModel.Member in
         let set = ReplicaSetConfiguration.name(ofShard: shardOfNode[node.id] ?? 0)
         guard let member = members[node.id] else {
           return .init(name: node.name, set: set, state: "DOWN")
@@ -102,7 +102,7 @@ extension DocumentCluster {
           name: node.name, set: set, state: member.state.name, term: "\(member.term)",
           last: member.store.last.text, commitPoint: member.store.commitPoint.text)
       }
-      return OplogReplicationSnapshot(
+      return OplogReplicationViewModel(
         concern: concernText, members: rows, operations: shards.flatMap(newestOperations),
         words: shards.lazy.compactMap(commitProblem).first ?? conclusion)
     }
@@ -126,7 +126,7 @@ extension DocumentCluster {
     }
   }
 
-  private func chunkRows(_ layout: ShardLayout) -> [ChunksSnapshot.Row] {
+  private func chunkRows(_ layout: ShardLayout) -> [ChunksViewModel.Row] {
     func text(_ bound: BSONValue) -> String {
       bound == .minKey ? "MinKey" : bound == .maxKey ? "MaxKey" : ExtendedJSONWriter.text(of: bound)
     }
@@ -134,7 +134,7 @@ extension DocumentCluster {
       let ranges = layout.chunks.enumerated().filter { $1.shard == shard }.map { index, chunk in
         "[\(text(chunk.lowerBound)), \(text(layout.upperBound(ofChunk: index))))"
       }
-      return ChunksSnapshot.Row(
+      return ChunksViewModel.Row(
         collection: layout.namespace.text, key: layout.field + (layout.isHashed ? " (hashed)" : ""),
         shard: ReplicaSetConfiguration.name(ofShard: shard), ranges: ranges.joined(separator: " "),
         documentCount: freshestMember(of: shard)?.store.collection(layout.namespace)?.storedCount)

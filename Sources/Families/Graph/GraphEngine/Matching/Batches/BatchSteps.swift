@@ -19,8 +19,8 @@ final class BatchStart: BatchTarget {
     for row in 0..<input.count {
       if needsRow { input.load(row, into: frame) }
       let wantsMore = try find(frame) { (node) throws(EngineError) in
-        let place = output.add(row, of: input)
-        if let column { output.batch[column][place] = node }
+        let outputRow = output.add(row, of: input)
+        if let column { output.batch[column][outputRow] = node }
         return output.batch.isFull ? try output.passOn(frame) : true
       }
       guard wantsMore else { return false }
@@ -33,12 +33,12 @@ final class BatchStart: BatchTarget {
 
 /// The batched form of ``Expansion``: follows one relationship from each row's node.
 final class BatchExpansion: BatchTarget {
-  struct Way {
+  struct Specification {
     var from: Int
     /// The column of the far node, if it is already bound.
     var target: Int?
-    var goesOut: Bool
-    var goesIn: Bool
+    var isOutgoing: Bool
+    var isIncoming: Bool
     var types: TypeFilter
     /// The columns of relationships that are already matched and must not be reused.
     var used: [Int]
@@ -46,46 +46,48 @@ final class BatchExpansion: BatchTarget {
   }
 
   /// Constraints on the node that a link leads to.
-  private struct Wish {
+  private struct LinkConstraint {
     /// The required neighbor; nil for any.
     var target: UInt32?
     /// A neighbor to exclude, so that a self-loop is not matched twice.
     var loop: UInt32?
   }
 
-  private let way: Way
+  private let specification: Specification
   private let output: BatchOutput
   private let linkColumn: Int?
   private let nodeColumn: Int?
   /// The only accepted type; nil if `types` has to be evaluated for each link.
   private let type: UInt32?
-  private let takesAllTypes: Bool
+  private let acceptsAllTypes: Bool
 
-  init(_ way: Way, _ output: BatchOutput, link: Int, node: Int) {
-    self.way = way
+  init(_ specification: Specification, _ output: BatchOutput, link: Int, node: Int) {
+    self.specification = specification
     self.output = output
     linkColumn = output.batch.index(of: link)
-    nodeColumn = way.target == nil ? output.batch.index(of: node) : nil
-    type = if case .one(let number) = way.types { number } else { nil }
-    takesAllTypes = if case .all = way.types { true } else { false }
+    nodeColumn = specification.target == nil ? output.batch.index(of: node) : nil
+    type = if case .one(let number) = specification.types { number } else { nil }
+    acceptsAllTypes = if case .all = specification.types { true } else { false }
   }
 
   func take(_ input: MatchBatch, _ frame: Frame) throws(EngineError) -> Bool {
     let (outgoing, incoming) = (frame.store.outgoing, frame.store.incoming)
-    let from = input[way.from]
+    let from = input[specification.from]
     if input.count > 0 { frame.context.noteUse(of: from[0]) }
     for row in 0..<input.count {
       let node = from[row]
-      let target = way.target.map { input[$0][row] }
-      if way.goesOut,
-        !(try follow(outgoing, incoming, from: node, Wish(target: target), input, row, frame))
+      let target = specification.target.map { input[$0][row] }
+      if specification.isOutgoing,
+        !(try follow(
+          outgoing, incoming, from: node, LinkConstraint(target: target), input, row, frame))
       {
         return false
       }
       // A self-loop is in both adjacency lists, and must be matched only once.
-      if way.goesIn, !way.goesOut || target != node {
-        let wish = Wish(target: target, loop: way.goesOut && target == nil ? node : nil)
-        guard try follow(incoming, outgoing, from: node, wish, input, row, frame) else {
+      if specification.isIncoming, !specification.isOutgoing || target != node {
+        let constraint = LinkConstraint(
+          target: target, loop: specification.isOutgoing && target == nil ? node : nil)
+        guard try follow(incoming, outgoing, from: node, constraint, input, row, frame) else {
           return false
         }
       }
@@ -95,29 +97,32 @@ final class BatchExpansion: BatchTarget {
 
   @inline(__always)
   private func follow(
-    _ near: AdjacencyColumn, _ reverse: AdjacencyColumn, from node: UInt32, _ wish: Wish,
+    _ near: AdjacencyColumn, _ reverse: AdjacencyColumn, from node: UInt32,
+    _ constraint: LinkConstraint,
     _ input: MatchBatch, _ row: Int, _ frame: Frame
   ) throws(EngineError) -> Bool {
-    if near.degree(of: Int(node)) >= IndexSeek.hubDegreeMin, let seek = way.farSeek {
+    if near.degree(of: Int(node)) >= IndexSeek.hubDegreeMin, let seek = specification.farSeek {
       input.load(row, into: frame)
       if let found = seek.links(of: node, in: near, reverse: reverse, frame) {
         return try found.withUnsafeBufferPointer { (links) throws(EngineError) in
-          try follow(links, wish, input, row, frame)
+          try follow(links, constraint, input, row, frame)
         }
       }
     }
-    let (links, neighbor) = near.links(of: node, to: wish.target, reverse: reverse)
-    return try follow(links, Wish(target: neighbor, loop: wish.loop), input, row, frame)
+    let (links, neighbor) = near.links(of: node, to: constraint.target, reverse: reverse)
+    return try follow(
+      links, LinkConstraint(target: neighbor, loop: constraint.loop), input, row, frame)
   }
 
   private func follow(
-    _ links: UnsafeBufferPointer<AdjacencyList.Link>, _ wish: Wish, _ input: MatchBatch, _ row: Int,
+    _ links: UnsafeBufferPointer<AdjacencyList.Link>, _ constraint: LinkConstraint,
+    _ input: MatchBatch, _ row: Int,
     _ frame: Frame
   ) throws(EngineError) -> Bool {
     var next = 0
     while next < links.count {
       let first = output.batch.count
-      next = fill(links, from: next, wish, input, row, frame.store)
+      next = fill(links, from: next, constraint, input, row, frame.store)
       output.fillKept(from: first, with: row, of: input)
       if output.batch.isFull, !(try output.passOn(frame)) { return false }
     }
@@ -127,30 +132,34 @@ final class BatchExpansion: BatchTarget {
   /// Adds one row per matching link until the links run out or the batch is full.
   /// - Returns: the index of the link at which to resume.
   private func fill(
-    _ links: UnsafeBufferPointer<AdjacencyList.Link>, from start: Int, _ wish: Wish,
+    _ links: UnsafeBufferPointer<AdjacencyList.Link>, from start: Int, _ constraint: LinkConstraint,
     _ input: MatchBatch, _ row: Int, _ store: GraphStore
   ) -> Int {
     let (batch, room) = (output.batch, output.batch.limit)
-    let (relationships, neighbours) = (linkColumn.map { batch[$0] }, nodeColumn.map { batch[$0] })
-    let (type, target, loop, takesAllTypes) = (type, wish.target, wish.loop, takesAllTypes)
-    let hasUsed = !way.used.isEmpty
-    var (index, place) = (start, output.batch.count)
-    while index < links.count, place < room {
+    let (relationships, neighbors) = (linkColumn.map { batch[$0] }, nodeColumn.map { batch[$0] })
+    let (type, target, loop, takesAllTypes) = (
+      type, constraint.target, constraint.loop, acceptsAllTypes
+    )
+    let hasUsed = !specification.used.isEmpty
+    var (index, outputRow) = (start, output.batch.count)
+    while index < links.count, outputRow < room {
       let link = links[index]
       index += 1
-      if let target, link.neighbour != target { continue }
-      if link.neighbour == loop { continue }
+      if let target, link.neighbor != target { continue }
+      if link.neighbor == loop { continue }
       if let type {
         if link.type != type { continue }
-      } else if !takesAllTypes, !way.types.takes(link.type, store) {
+      } else if !takesAllTypes, !specification.types.accepts(link.type, store) {
         continue
       }
-      if hasUsed, way.used.contains(where: { input[$0][row] == link.relationship }) { continue }
-      relationships?[place] = link.relationship
-      neighbours?[place] = link.neighbour
-      place += 1
+      if hasUsed, specification.used.contains(where: { input[$0][row] == link.relationship }) {
+        continue
+      }
+      relationships?[outputRow] = link.relationship
+      neighbors?[outputRow] = link.neighbor
+      outputRow += 1
     }
-    output.batch.count = place
+    output.batch.count = outputRow
     return index
   }
 
@@ -201,12 +210,12 @@ final class BatchFilter: BatchTarget {
       let right = StoredValue(try right(frame))
       defer { right.release() }
       for row in 0..<batch.count {
-        keep(row, column.value(at: row, store).holds(operation, right))
+        keep(row, column.value(at: row, store).satisfies(operation, right))
       }
     case .properties(let left, let operation, let right):
       guard let left = left.column(in: batch), let right = right.column(in: batch) else { return 0 }
       for row in 0..<batch.count {
-        keep(row, left.value(at: row, store).holds(operation, right.value(at: row, store)))
+        keep(row, left.value(at: row, store).satisfies(operation, right.value(at: row, store)))
       }
     case .label(let slot, let label):
       guard let index = batch.index(of: slot) else { return 0 }

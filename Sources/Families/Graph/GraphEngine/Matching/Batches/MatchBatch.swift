@@ -66,7 +66,7 @@ final class MatchBatch {
     if rows.count < count {
       for index in columns.indices {
         let column = self[index]
-        for (place, row) in rows.enumerated() { column[place] = column[Int(row)] }
+        for (outputRow, row) in rows.enumerated() { column[outputRow] = column[Int(row)] }
       }
     }
     count = rows.count
@@ -102,10 +102,10 @@ final class BatchOutput {
   /// - Returns: the index of the new row.
   @inline(__always)
   func add(_ row: Int, of input: MatchBatch) -> Int {
-    let place = batch.count
-    for column in kept { batch[column.to][place] = input[column.from][row] }
-    batch.count = place + 1
-    return place
+    let outputRow = batch.count
+    for column in kept { batch[column.to][outputRow] = input[column.from][row] }
+    batch.count = outputRow + 1
+    return outputRow
   }
 
   /// Copies the kept columns of one input row to all output rows from `first` onward.
@@ -115,7 +115,7 @@ final class BatchOutput {
     for column in kept {
       let value = input[column.from][row]
       let target = batch[column.to]
-      for place in first..<end { target[place] = value }
+      for outputRow in first..<end { target[outputRow] = value }
     }
   }
 

@@ -5,7 +5,7 @@ import EngineAPI
 ///     (p:Person {id: 7})-[:KNOWS]->(f) WHERE f.born > 1990
 ///     seek ──► expand ──► filter ──► rows, or groups
 extension QueryCompiler {
-  private typealias Maker = (any BatchTarget) -> any BatchTarget
+  private typealias OperatorFactory = (any BatchTarget) -> any BatchTarget
 
   /// Compiles the longest prefix of a plan that supports batch execution into one stage.
   /// - Returns: nil if row-at-a-time execution is as fast, as for a plain index seek.
@@ -13,7 +13,7 @@ extension QueryCompiler {
     -> (stage: Stage, stepCount: Int)?
   {
     guard !isProfiling, choices.usesBatches else { return nil }
-    let steps = Array(allSteps.prefix { Self.takesBatches($0, graph) })
+    let steps = Array(allSteps.prefix { Self.supportsBatches($0, graph) })
     let isWorthIt = steps.contains {
       switch $0 {
       case .start(_, .scan), .expand: true
@@ -22,11 +22,11 @@ extension QueryCompiler {
     }
     guard isWorthIt else { return nil }
     let isWhole = steps.count == allSteps.count
-    let needed = Self.neededSlots(behind: steps, of: graph, isWhole: isWhole)
+    let needed = Self.neededSlots(after: steps, of: graph, isWhole: isWhole)
     let bound = Self.boundColumns(of: steps, graph)
     var columns = bound
     var used: [PatternGraph.Edge] = []
-    var makers: [Maker] = []
+    var makers: [OperatorFactory] = []
     for (index, step) in steps.enumerated() {
       if case .filter(let condition) = step {
         let test = try test(of: graph.conditions[condition], in: graph)
@@ -35,14 +35,14 @@ extension QueryCompiler {
       }
       let output = (columns + Self.newColumns(of: step, graph))
         .filter { needed[index].contains($0.slot) }
-      makers.append(maker(for: step, from: columns, to: output, of: graph, after: used))
+      makers.append(operatorFactory(for: step, from: columns, to: output, of: graph, after: used))
       if case .expand(let edge, _, _) = step { used.append(graph.edges[edge]) }
       columns = output
     }
     return (Self.stage(makers, startingWith: bound), steps.count)
   }
 
-  private static func takesBatches(_ step: MatchStep, _ graph: PatternGraph) -> Bool {
+  private static func supportsBatches(_ step: MatchStep, _ graph: PatternGraph) -> Bool {
     switch step {
     case .start, .filter: true
     case .expand(let edge, _, _):
@@ -83,7 +83,7 @@ extension QueryCompiler {
 
   /// For each step, the slots that later steps or clauses read.
   private static func neededSlots(
-    behind steps: [MatchStep], of graph: PatternGraph, isWhole: Bool
+    after steps: [MatchStep], of graph: PatternGraph, isWhole: Bool
   ) -> [Set<Int>] {
     let all = Set(graph.newSlots)
     var needed = isWhole ? all.intersection(graph.visibleScope.variables.map(\.slot)) : all
@@ -109,14 +109,16 @@ extension QueryCompiler {
 
   // Batch operators.
 
-  private static func stage(_ makers: [Maker], startingWith bound: [MatchBatch.Column]) -> Stage {
+  private static func stage(_ makers: [OperatorFactory], startingWith bound: [MatchBatch.Column])
+    -> Stage
+  {
     { next in
       let first = makers.reversed().reduce(BatchEnd(next) as any BatchTarget) { $1($0) }
       let start = MatchBatch(bound)
       return Flow(
         push: { (frame) throws(EngineError) in
           for (index, column) in bound.enumerated() {
-            guard case .node(let id) = frame.slots[column.slot], frame.store.isThere(id) else {
+            guard case .node(let id) = frame.slots[column.slot], frame.store.contains(id) else {
               return true
             }
             start[index][0] = id.number
@@ -128,10 +130,10 @@ extension QueryCompiler {
     }
   }
 
-  private func maker(
+  private func operatorFactory(
     for step: MatchStep, from input: [MatchBatch.Column], to columns: [MatchBatch.Column],
     of graph: PatternGraph, after used: [PatternGraph.Edge]
-  ) -> Maker {
+  ) -> OperatorFactory {
     switch step {
     case .start(let node, let access):
       let slot = graph.nodes[node].slot
@@ -150,16 +152,17 @@ extension QueryCompiler {
   private func expansion(
     _ edge: PatternGraph.Edge, from: Int, isInto: Bool, _ input: [MatchBatch.Column],
     _ columns: [MatchBatch.Column], of graph: PatternGraph, after used: [PatternGraph.Edge]
-  ) -> Maker {
+  ) -> OperatorFactory {
     let isForward = edge.start == from
     let far = graph.nodes[isForward ? edge.end : edge.start].slot
     let direction = isForward ? edge.pattern.direction : edge.pattern.direction.reversed
-    func place(of slot: Int) -> Int? { input.firstIndex { $0.slot == slot } }
-    let way = BatchExpansion.Way(
-      from: place(of: graph.nodes[from].slot) ?? 0, target: isInto ? place(of: far) : nil,
-      goesOut: direction != .left, goesIn: direction != .right,
+    func columnIndex(of slot: Int) -> Int? { input.firstIndex { $0.slot == slot } }
+    let way = BatchExpansion.Specification(
+      from: columnIndex(of: graph.nodes[from].slot) ?? 0,
+      target: isInto ? columnIndex(of: far) : nil,
+      isOutgoing: direction != .left, isIncoming: direction != .right,
       types: TypeFilter(edge.pattern.types, store),
-      used: used.filter(edge.mayShareRelationships(with:)).compactMap { place(of: $0.slot) },
+      used: used.filter(edge.mayShareRelationships(with:)).compactMap { columnIndex(of: $0.slot) },
       farSeek: edge.farSeek)
     return {
       BatchExpansion(
@@ -184,9 +187,9 @@ extension QueryCompiler {
       let (operation, right) = (others[0].operation, others[0].right)
       switch (part(left), part(right)) {
       case (let left?, let right?): return .properties(left, operation, right)
-      case (let left?, nil) where isFixed(right, in: graph):
+      case (let left?, nil) where isConstant(right, in: graph):
         return .fixed(left, operation, try compile(right, in: graph.scope).evaluate)
-      case (nil, let right?) where isFixed(left, in: graph):
+      case (nil, let right?) where isConstant(left, in: graph):
         return .fixed(right, operation.flipped, try compile(left, in: graph.scope).evaluate)
       default: return .rows(condition.filter)
       }
@@ -200,15 +203,15 @@ extension QueryCompiler {
   }
 
   /// Whether an expression is constant across all matches of one input row.
-  private func isFixed(_ expression: Expression, in graph: PatternGraph) -> Bool {
+  private func isConstant(_ expression: Expression, in graph: PatternGraph) -> Bool {
     switch expression.kind {
     case .null, .boolean, .integer, .float, .text, .parameter: true
     case .variable(let name): graph.scope[name].map { !graph.newSlots.contains($0.slot) } ?? false
     case .function(let name, let arguments, _):
       !["rand", "randomuuid"].contains(name.lowercased())
-        && arguments.allSatisfy { isFixed($0, in: graph) }
+        && arguments.allSatisfy { isConstant($0, in: graph) }
     case .list, .map, .property, .index, .negated, .binary:
-      expression.parts.allSatisfy { isFixed($0, in: graph) }
+      expression.parts.allSatisfy { isConstant($0, in: graph) }
     default: false
     }
   }

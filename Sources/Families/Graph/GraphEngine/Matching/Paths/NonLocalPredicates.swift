@@ -15,7 +15,7 @@ extension QueryCompiler {
   {
     guard let group = edge.pattern.group else { return }
     var (pattern, condition) = (group.pattern, group.condition)
-    let others = names.subtracting(pattern.ownVariables)
+    let others = names.subtracting(pattern.elementVariables)
     var moved: [Expression] = []
     func move(_ condition: inout Expression?) {
       let parts = condition?.conjuncts ?? []
@@ -51,7 +51,7 @@ extension QueryCompiler {
 
   /// A predicate of one iteration as a predicate on the group variables.
   func forAllIterations(_ predicate: Expression, of edge: PatternGraph.Edge) -> Expression {
-    func expression(_ kind: Expression.Kind) -> Expression { Expression(kind, at: predicate.place) }
+    func expression(_ kind: Expression.Kind) -> Expression { Expression(kind, at: predicate.span) }
     func all(_ name: String, in list: Expression.Kind, _ test: Expression) -> Expression {
       expression(.quantified(.all, variable: name, in: expression(list), where: test))
     }
@@ -73,7 +73,7 @@ extension QueryCompiler {
 
 extension PatternGraph {
   /// The variables that are bound when only the given slots of the clause are filled.
-  func scope(knowing known: Set<Int>) -> Scope {
+  func scope(bound known: Set<Int>) -> Scope {
     scope.keeping { known.contains($0.slot) || !newSlots.contains($0.slot) }
   }
 }

@@ -2,14 +2,14 @@ import EngineAPI
 
 extension QueryCompiler {
   /// Compiles a shortest-path search between two bound nodes.
-  func shortest(_ index: Int, of graph: PatternGraph, knowing known: Set<Int>) throws(EngineError)
+  func shortest(_ index: Int, of graph: PatternGraph, bound known: Set<Int>) throws(EngineError)
     -> Stage
   {
     let edge = graph.edges[index]
     let (start, end) = (graph.nodes[edge.start].slot, graph.nodes[edge.end].slot)
-    let accepts = acceptance(of: index, in: graph, knowing: known)
+    let accepts = pathFilter(of: index, in: graph, bound: known)
     let makeSteps = try trailSteps(
-      edge, isForward: true, of: graph, knowing: known.subtracting(graph.selectedSlots))
+      edge, isForward: true, of: graph, bound: known.subtracting(graph.selectedSlots))
     let isPlain = edge.pattern.group == nil && edge.pattern.length?.min ?? 1 <= 1
     let (countMax, groupCountMax) = edge.selector.limits
     let nearest =
@@ -53,8 +53,7 @@ extension QueryCompiler {
 
   /// The filter that a path must pass to count as shortest. A condition on two selected paths
   /// applies to the later one.
-  private func acceptance(of edge: Int, in graph: PatternGraph, knowing known: Set<Int>) -> Filter?
-  {
+  private func pathFilter(of edge: Int, in graph: PatternGraph, bound known: Set<Int>) -> Filter? {
     let paths = graph.paths.filter { $0.edges == [edge] }
     let filters = graph.prefilters(of: edge).filter { $0.slots.isSubset(of: known) }.map(\.filter)
     guard !filters.isEmpty else { return nil }
@@ -82,7 +81,7 @@ extension QueryCompiler {
         selected.isDisjoint(
           with: test.freeVariables.subtracting([name]).compactMap { scope[$0]?.slot })
       else { continue }
-      func expression(_ kind: Expression.Kind) -> Expression { Expression(kind, at: list.place) }
+      func expression(_ kind: Expression.Kind) -> Expression { Expression(kind, at: list.span) }
       let step = expression(.variable(stepName))
       var elements = [step]
       if case .function(let function, let arguments, _) = list.kind {

@@ -9,7 +9,7 @@ extension QueryCompiler {
     let isForward = edge.start == node
     let nodes = [node] + used.flatMap { [$0.start, $0.end] }
     let known = Set(nodes.map { graph.nodes[$0].slot } + used.map(\.slot))
-    let makeSteps = try trailSteps(edge, isForward: isForward, of: graph, knowing: known)
+    let makeSteps = try trailSteps(edge, isForward: isForward, of: graph, bound: known)
     let far = graph.nodes[isForward ? edge.end : edge.start].slot
     return { next in
       let walk = RepeatedExpansion(
@@ -36,19 +36,21 @@ private struct RepeatedExpansion {
   let next: (Frame) throws(EngineError) -> Bool
 
   func push(_ frame: Frame) throws(EngineError) -> Bool {
-    guard case .node(let start) = frame.slots[from], frame.store.isThere(start) else { return true }
+    guard case .node(let start) = frame.slots[from], frame.store.contains(start) else {
+      return true
+    }
     var target: UInt32?
     if isInto {
       guard case .node(let id) = frame.slots[to] else { return true }
       target = id.number
     }
-    steps.forget()
+    steps.clearCache()
     let length = edge.pattern.length ?? .init(min: 1, max: 1)
     if length.min == 0, !(try emit([], start.number, target, frame)) { return false }
     return try steps.walk(from: start.number, frame) { (trail, step) throws(EngineError) in
-      if isUsed(step, frame) { return .turnsBack }
-      if trail.count >= length.min, !(try emit(trail, step.end, target, frame)) { return .ends }
-      return trail.count < length.max ?? .max ? .goesOn : .turnsBack
+      if isUsed(step, frame) { return .backtrack }
+      if trail.count >= length.min, !(try emit(trail, step.end, target, frame)) { return .stop }
+      return trail.count < length.max ?? .max ? .descend : .backtrack
     }
   }
 

@@ -24,13 +24,13 @@ struct ShortestPaths {
     var next: Int32
   }
 
-  private struct Circle {
+  private struct SearchSide {
     var nodes = NumberTable()
     /// The head of each node's predecessor list; -1 for the start node.
     var firstStep: ContiguousArray<Int32> = [-1]
     var steps: ContiguousArray<Step> = []
     /// Indexes in `nodes` of the most recently reached nodes.
-    var border = 0..<1
+    var frontier = 0..<1
     var depth = 0
     let isForward: Bool
 
@@ -43,20 +43,21 @@ struct ShortestPaths {
   /// - Returns: one or all shortest paths, each as a list of relationships.
   func paths(from start: UInt32, to end: UInt32, _ frame: Frame) throws(EngineError) -> [[UInt32]] {
     if start == end { return length.min == 0 ? [[]] : [] }
-    var first = Circle(around: start, isForward: true)
-    var last = Circle(around: end, isForward: false)
-    while !first.border.isEmpty, !last.border.isEmpty,
+    var first = SearchSide(around: start, isForward: true)
+    var last = SearchSide(around: end, isForward: false)
+    while !first.frontier.isEmpty, !last.frontier.isEmpty,
       first.depth + last.depth < length.max ?? .max
     {
-      let growsFirst = first.border.count <= last.border.count
+      let growsFirst = first.frontier.count <= last.frontier.count
       let meeting =
-        growsFirst ? try grow(&first, towards: last, frame) : try grow(&last, towards: first, frame)
+        growsFirst
+        ? try expand(&first, towards: last, frame) : try expand(&last, towards: first, frame)
       guard !meeting.isEmpty else { continue }
       // Every node where the two searches meet is on a shortest path.
       var found: [[UInt32]] = []
       for node in meeting.sorted() {
-        let backs = try ways(to: node, in: last, findsAll ? .max : 1, frame)
-        for way in try ways(to: node, in: first, findsAll ? .max : 1, frame) {
+        let backs = try reconstructPaths(to: node, in: last, findsAll ? .max : 1, frame)
+        for way in try reconstructPaths(to: node, in: first, findsAll ? .max : 1, frame) {
           for back in backs {
             try frame.context.poll(taking: Self.sizeBytes(of: way.count + back.count))
             found.append(way + back.reversed())
@@ -71,41 +72,41 @@ struct ShortestPaths {
 
   /// Expands the frontier by one hop.
   /// - Returns: the nodes that the opposite search has also reached.
-  private func grow(_ circle: inout Circle, towards other: Circle, _ frame: Frame)
+  private func expand(_ circle: inout SearchSide, towards other: SearchSide, _ frame: Frame)
     throws(EngineError) -> [UInt32]
   {
     let direction = circle.isForward ? edge.pattern.direction : edge.pattern.direction.reversed
     let end = circle.nodes.count
     var meeting: [UInt32] = []
-    for place in circle.border {
-      let node = circle.nodes.numbers[place]
+    for index in circle.frontier {
+      let node = circle.nodes.numbers[index]
       for isOut in [true, false] where direction == .either || isOut == (direction == .right) {
         let list = isOut ? frame.store.outgoing : frame.store.incoming
-        for link in list[Int(node)].links where types.takes(link.type, frame.store) {
+        for link in list[Int(node)].links where types.accepts(link.type, frame.store) {
           try frame.context.step()
           if let filter = edge.filter {
             frame.slots[edge.stepSlot] = .relationship(RelationshipID(number: link.relationship))
             guard try filter(frame) else { continue }
           }
-          let (reached, isNew) = circle.nodes.insert(link.neighbour)
+          let (reached, isNew) = circle.nodes.insert(link.neighbor)
           // Skip nodes of earlier levels. A node of this level gains another predecessor.
           guard isNew || findsAll && reached >= end else { continue }
           let before = isNew ? -1 : circle.firstStep[reached]
           circle.steps.append(
-            Step(relationship: link.relationship, from: Int32(place), next: before))
+            Step(relationship: link.relationship, from: Int32(index), next: before))
           let step = Int32(circle.steps.count - 1)
           guard isNew else {
             circle.firstStep[reached] = step
             continue
           }
           circle.firstStep.append(step)
-          guard other.nodes.place(of: link.neighbour) != nil else { continue }
-          meeting.append(link.neighbour)
+          guard other.nodes.index(of: link.neighbor) != nil else { continue }
+          meeting.append(link.neighbor)
           if !findsAll { return meeting }
         }
       }
     }
-    circle.border = end..<circle.nodes.count
+    circle.frontier = end..<circle.nodes.count
     circle.depth += 1
     return meeting
   }
@@ -114,13 +115,15 @@ struct ShortestPaths {
   private static func sizeBytes(of length: Int) -> Int { 48 + 4 * length }
 
   /// Reconstructs the paths from a search's start node to `node`.
-  private func ways(to node: UInt32, in circle: Circle, _ countMax: Int, _ frame: Frame)
+  private func reconstructPaths(
+    to node: UInt32, in circle: SearchSide, _ countMax: Int, _ frame: Frame
+  )
     throws(EngineError) -> [[UInt32]]
   {
-    guard let place = circle.nodes.place(of: node) else { return [] }
-    var (partial, whole): ([([UInt32], Int)], [[UInt32]]) = ([([], place)], [])
-    while let (way, place) = partial.popLast(), whole.count < countMax {
-      var step = circle.firstStep[place]
+    guard let index = circle.nodes.index(of: node) else { return [] }
+    var (partial, whole): ([([UInt32], Int)], [[UInt32]]) = ([([], index)], [])
+    while let (way, index) = partial.popLast(), whole.count < countMax {
+      var step = circle.firstStep[index]
       if step < 0 { whole.append(way.reversed()) }
       while step >= 0 {
         let way = way + [circle.steps[Int(step)].relationship]

@@ -16,7 +16,7 @@ struct TrailSearch {
 
   init(_ steps: TrailSteps) {
     self.steps = steps
-    steps.forget()
+    steps.clearCache()
   }
 
   private var isExplored: Bool { exploredCount == nodes.count }
@@ -33,22 +33,22 @@ struct TrailSearch {
   }
 
   /// Computes each explored node's distance to the end node.
-  private mutating func measure(to end: Int, _ frame: Frame) throws(EngineError) {
+  private mutating func computeDistances(to end: Int, _ frame: Frame) throws(EngineError) {
     var before = [[Int32]](repeating: [], count: nodes.count)
-    for place in 0..<exploredCount {
+    for position in 0..<exploredCount {
       try frame.context.step()
-      for step in try steps.steps(from: nodes.numbers[place], frame) {
-        if let next = nodes.place(of: step.end) { before[next].append(Int32(place)) }
+      for step in try steps.steps(from: nodes.numbers[position], frame) {
+        if let next = nodes.index(of: step.end) { before[next].append(Int32(position)) }
       }
     }
     distances = [Int32](repeating: .max, count: nodes.count)
     distances[end] = 0
     var (queue, index) = ([end], 0)
     while index < queue.count {
-      let place = queue[index]
+      let position = queue[index]
       index += 1
-      for next in before[place].map(Int.init) where distances[next] == .max {
-        distances[next] = distances[place] + 1
+      for next in before[position].map(Int.init) where distances[next] == .max {
+        distances[next] = distances[position] + 1
         queue.append(next)
       }
     }
@@ -64,42 +64,42 @@ struct TrailSearch {
     let longest = length.max ?? .max
     if start == end, length.min == 0, !(try body([])) { return }
     var count = max(1, length.min)
-    while nodes.place(of: end) == nil, !isExplored {
+    while nodes.index(of: end) == nil, !isExplored {
       try explore(to: depths[exploredCount] + 1, frame)
     }
-    guard let target = nodes.place(of: end) else { return }
+    guard let target = nodes.index(of: end) else { return }
     count = max(count, depths[target])
     var measuredCount = -1
     while count <= longest {
       try explore(to: count, frame)
       if measuredCount != exploredCount {
-        try measure(to: target, frame)
+        try computeDistances(to: target, frame)
         measuredCount = exploredCount
       }
-      let (wantsMore, hasLonger) = try follow(start, target, count, frame, body)
+      let (wantsMore, hasLonger) = try enumerateTrails(start, target, count, frame, body)
       guard wantsMore, hasLonger || !isExplored else { return }
       count += 1
     }
   }
 
   /// Enumerates the trails of exactly `count` steps.
-  private func follow(
+  private func enumerateTrails(
     _ start: UInt32, _ target: Int, _ count: Int, _ frame: Frame,
     _ body: ([TrailStep]) throws(EngineError) -> Bool
   ) throws(EngineError) -> (wantsMore: Bool, hasLonger: Bool) {
     var hasLonger = false
     let wantsMore = try steps.walk(from: start, frame) { (trail, step) throws(EngineError) in
-      guard let place = nodes.place(of: step.end), distances[place] != .max else {
-        return .turnsBack
+      guard let position = nodes.index(of: step.end), distances[position] != .max else {
+        return .backtrack
       }
-      if trail.count + Int(distances[place]) > count {
+      if trail.count + Int(distances[position]) > count {
         hasLonger = true
-        return .turnsBack
+        return .backtrack
       }
-      if trail.count < count { return .goesOn }
+      if trail.count < count { return .descend }
       hasLonger = true
-      if place == target, !(try body(trail)) { return .ends }
-      return .turnsBack
+      if position == target, !(try body(trail)) { return .stop }
+      return .backtrack
     }
     return (wantsMore, hasLonger)
   }

@@ -13,22 +13,22 @@ final class TrailSteps {
   typealias Find = (UInt32, Frame) throws(EngineError) -> [TrailStep]
 
   private let find: Find
-  private var known: [UInt32: [TrailStep]] = [:]
+  private var cache: [UInt32: [TrailStep]] = [:]
 
   init(_ find: @escaping Find) { self.find = find }
 
-  func forget() { known = [:] }
+  func clearCache() { cache = [:] }
 
   func steps(from node: UInt32, _ frame: Frame) throws(EngineError) -> [TrailStep] {
-    if let steps = known[node] { return steps }
+    if let steps = cache[node] { return steps }
     let steps = try find(node, frame)
     try frame.context.poll(taking: 64 + steps.count * 64)
-    known[node] = steps
+    cache[node] = steps
     return steps
   }
 
   /// How the traversal continues after a step.
-  enum Turn { case goesOn, turnsBack, ends }
+  enum TraversalAction { case descend, backtrack, stop }
 
   /// Visits all trails from a node depth-first. It is iterative because trails can be long. A trail
   /// never repeats a relationship.
@@ -36,18 +36,18 @@ final class TrailSteps {
   /// - Returns: false if `turn` stopped the traversal.
   func walk(
     from start: UInt32, _ frame: Frame,
-    _ turn: ([TrailStep], TrailStep) throws(EngineError) -> Turn
+    _ turn: ([TrailStep], TrailStep) throws(EngineError) -> TraversalAction
   ) throws(EngineError) -> Bool {
     var levels = [(steps: try steps(from: start, frame), next: 0)]
     var trail: [TrailStep] = []
     var used: Set<UInt32> = []
-    func takeBack() {
+    func popStep() {
       if let last = trail.popLast() { used.subtract(last.relationships) }
     }
     while let level = levels.indices.last {
       guard levels[level].next < levels[level].steps.count else {
         levels.removeLast()
-        takeBack()
+        popStep()
         continue
       }
       let step = levels[level].steps[levels[level].next]
@@ -57,9 +57,9 @@ final class TrailSteps {
       trail.append(step)
       used.formUnion(step.relationships)
       switch try turn(trail, step) {
-      case .goesOn: levels.append((try steps(from: step.end, frame), 0))
-      case .turnsBack: takeBack()
-      case .ends: return false
+      case .descend: levels.append((try steps(from: step.end, frame), 0))
+      case .backtrack: popStep()
+      case .stop: return false
       }
     }
     return true
@@ -72,12 +72,12 @@ extension QueryCompiler {
   ///   - isForward: whether the steps run from the edge's start node.
   ///   - known: the slots of the clause that are filled before the edge is followed.
   func trailSteps(
-    _ edge: PatternGraph.Edge, isForward: Bool, of graph: PatternGraph, knowing known: Set<Int>
+    _ edge: PatternGraph.Edge, isForward: Bool, of graph: PatternGraph, bound known: Set<Int>
   ) throws(EngineError)
     -> () -> TrailSteps
   {
     if let group = edge.pattern.group {
-      let scope = graph.scope(knowing: known)
+      let scope = graph.scope(bound: known)
       let unbound = graph.newNames.subtracting(scope.names + edge.groupVariables.map(\.name))
       let ready = edge.nonLocal.filter { $0.freeVariables.isDisjoint(with: unbound) }
       let condition = Expression.conjunction(of: (group.condition?.conjuncts ?? []) + ready)
@@ -90,15 +90,15 @@ extension QueryCompiler {
         var steps: [TrailStep] = []
         for isOut in [true, false] where direction == .either || isOut == (direction == .right) {
           let lists = isOut ? frame.store.outgoing : frame.store.incoming
-          for link in lists[Int(node)].links where types.takes(link.type, frame.store) {
+          for link in lists[Int(node)].links where types.accepts(link.type, frame.store) {
             // A self-loop appears in both adjacency lists, so visit it only once.
-            if !isOut, direction == .either, link.neighbour == node { continue }
+            if !isOut, direction == .either, link.neighbor == node { continue }
             try frame.context.step()
             if let filter = edge.filter {
               frame.slots[edge.stepSlot] = .relationship(RelationshipID(number: link.relationship))
               guard try filter(frame) else { continue }
             }
-            steps.append(TrailStep(end: link.neighbour, relationships: [link.relationship]))
+            steps.append(TrailStep(end: link.neighbor, relationships: [link.relationship]))
           }
         }
         return steps

@@ -115,7 +115,7 @@ extension ClusterBus {
 
   /// Replaces the primary without an election.
   func takeOver() {
-    takeNewEpoch()
+    bumpConfigEpoch()
     replacePrimary()
   }
 

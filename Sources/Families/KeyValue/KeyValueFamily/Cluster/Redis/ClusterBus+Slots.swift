@@ -48,7 +48,7 @@ extension ClusterBus {
   }
 
   func redirectBlockedClients() {
-    server.node.endWaits { keys in
+    server.node.failBlockedCommands { keys in
       guard let slot = keys.first.map(SlotMap.slot) else { return nil }
       guard isOK else { return .clusterDown }
       let owner = slots.owner(of: slot)
@@ -124,7 +124,7 @@ extension ClusterBus {
     let remaining = server.configuration.importing.filter { !range.contains($0.key) }
     if owner == id, remaining.count < server.configuration.importing.count {
       server.configuration.importing = remaining
-      takeNewEpoch()
+      bumpConfigEpoch()
       server.note("takes over slot \(SlotMap.text(range)) in epoch \(roles[id].configEpoch)")
       broadcast()
     }
@@ -186,7 +186,7 @@ extension ClusterBus {
         return nil
       }
       // The keys must be in the target's log file before the source deletes them.
-      do throws(EngineError) { try other.server.node.engine.settle() } catch {
+      do throws(EngineError) { try other.server.node.engine.flushBuffers() } catch {
         return errors.map { $0 ?? error }
       }
       return errors

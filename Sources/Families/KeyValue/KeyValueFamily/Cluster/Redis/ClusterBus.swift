@@ -208,7 +208,7 @@ final class ClusterBus {
       return
     }
     if server.primary == nil, claim.configEpoch == roles[id].configEpoch, id < sender {
-      takeNewEpoch()
+      bumpConfigEpoch()
     }
     for node in others where node != sender {
       let isFailing = header.failing.contains(node)
@@ -272,7 +272,7 @@ final class ClusterBus {
   }
 
   /// Bumps the config epoch above all known epochs, without an election.
-  func takeNewEpoch() {
+  func bumpConfigEpoch() {
     let epoch = max(server.configuration.currentEpoch, roles.map(\.configEpoch).max() ?? 0) + 1
     (server.configuration.currentEpoch, server.configuration.roles[id].configEpoch) = (epoch, epoch)
     server.save()

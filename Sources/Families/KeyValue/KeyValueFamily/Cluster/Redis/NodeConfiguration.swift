@@ -35,7 +35,7 @@ struct NodeConfiguration {
     let text = String(decoding: try machine.read(Self.fileName) ?? [], as: UTF8.self)
     let lines = text.split(separator: "\n")
     var isValid = lines.first == "version 1"
-    for line in lines.dropFirst() where isValid { isValid = take(line, nodes: 0..<nodeCount) }
+    for line in lines.dropFirst() where isValid { isValid = parse(line, nodes: 0..<nodeCount) }
     guard isValid else {
       throw EngineError(
         "corruption", .corruption,
@@ -44,7 +44,7 @@ struct NodeConfiguration {
   }
 
   /// - Returns: whether the line is valid.
-  private mutating func take(_ line: Substring, nodes: Range<Int>) -> Bool {
+  private mutating func parse(_ line: Substring, nodes: Range<Int>) -> Bool {
     guard !line.hasPrefix("CONFIG SET ") else {
       settingCommands.append(String(line))
       return true

@@ -20,7 +20,7 @@ extension RedisConnection {
     case "dbsize": return .integer(try replies(to: command).reduce(0) { $0 + ($1.count ?? 0) })
     case "keys": return .array(try replies(to: command).flatMap(\.elements))
     case "randomkey":
-      let keys = try replies(to: command).filter { $0.words != nil }
+      let keys = try replies(to: command).filter { $0.stringValue != nil }
       return keys.isEmpty ? .null : keys[deployment.network.random.below(keys.count)]
     case "scan": return try scan(command)
     case "flushall", "flushdb": return try replies(to: command).first
@@ -49,7 +49,7 @@ extension RedisConnection {
     words[1] = Array("\(cursor / 100)".utf8)
     let index = cursor % 100
     let parts = try primaries[Int(index)].node.run(words).elements
-    guard parts.count == 2, let next = parts[0].words.flatMap({ UInt64($0) }) else {
+    guard parts.count == 2, let next = parts[0].stringValue.flatMap({ UInt64($0) }) else {
       throw .redis("ERR invalid cursor")
     }
     let new = next == 0 ? (index + 1) % UInt64(primaries.count) : next &* 100 &+ index

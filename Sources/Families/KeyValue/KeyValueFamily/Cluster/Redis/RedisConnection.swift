@@ -65,7 +65,7 @@ final class RedisConnection: ClusterConnection {
     let attempt = Attempt(
       pending: pending, command: command, deadline: network.now + timeout + 10 * Ticks.second)
     if let node = client.node { return run(attempt, on: node) }
-    pending.patience += timeout
+    pending.timeout += timeout
     if let reply = try replyFromAllNodes(to: command) { return pending.finish(.reply(reply)) }
     route(attempt)
   }
@@ -132,7 +132,7 @@ final class RedisConnection: ClusterConnection {
   /// Follows a redirect, or retries while the cluster is down.
   /// - Returns: false if the client gets the error.
   private func recover(from error: EngineError, _ attempt: Attempt) -> Bool {
-    guard client.node == nil, local.preamble != nil, attempt.command.name != "exec" else {
+    guard client.node == nil, local.restoreStatements != nil, attempt.command.name != "exec" else {
       return false
     }
     // A script that gets such an error may already have written.
@@ -205,7 +205,7 @@ final class RedisConnection: ClusterConnection {
       }
       guard !pending.isFinished else { return true }
       pending.onCancel = { server.waits.removeAll { $0.id == id } }
-      pending.patience = min(pending.patience, (timeout ?? 0) + Ticks.second)
+      pending.timeout = min(pending.timeout, (timeout ?? 0) + Ticks.second)
     case "migrate":
       guard let bus = server.bus else { return false }
       try bus.migrate(command, done: finish)

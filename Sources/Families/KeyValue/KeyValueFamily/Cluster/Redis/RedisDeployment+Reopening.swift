@@ -28,7 +28,7 @@ extension RedisDeployment {
       try setSuccessors(try successors(of: machine.id).filter { $0 != stopped.id }, of: machine.id)
     }
     guard stopped.primary == nil else { return }
-    let (history, unsyncedCount) = (stopped.history, stopped.node.engine.exposure.recordCount)
+    let (history, unsyncedCount) = (stopped.history, stopped.node.engine.unsyncedWrites.recordCount)
     let replicas = servers.compactMap { $0 }.filter {
       $0.primary == stopped.id && $0.history.id == history.id
         && $0.history.offset >= history.backlogStart

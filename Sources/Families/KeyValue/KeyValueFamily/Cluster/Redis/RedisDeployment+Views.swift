@@ -14,13 +14,13 @@ extension RedisDeployment {
     return [replication, slots]
   }
 
-  func snapshot(of topic: String, arguments: [String]) throws(EngineError) -> any Snapshot {
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     guard arguments.count <= (topic == "kv.slots" ? 1 : 0) else {
       throw .cluster("too many arguments for the view \(topic)")
     }
-    guard topic == "kv.slots" else { return CommandStreamSnapshot(self) }
+    guard topic == "kv.slots" else { return CommandStreamViewModel(self) }
     guard let bus = newestView?.bus else { throw ReplicationErrors.down(defaultNode) }
-    return HashSlotsSnapshot(bus, key: arguments.first)
+    return HashSlotsViewModel(bus, key: arguments.first)
   }
 
   var status: ClusterStatus {

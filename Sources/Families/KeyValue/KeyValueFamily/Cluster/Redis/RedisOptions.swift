@@ -109,7 +109,7 @@ extension SetWorkload {
       read: ["SMEMBERS numbers"],
       values: { (outcome) throws(EngineError) in
         guard case .reply(let reply) = outcome else { throw .cluster("SMEMBERS returned no set") }
-        return reply.elements.compactMap { $0.words.flatMap { Int($0) } }
+        return reply.elements.compactMap { $0.stringValue.flatMap { Int($0) } }
       })
     isAcknowledged = { outcome in
       guard case .reply(.integer(let number)) = outcome else { return false }

@@ -103,7 +103,7 @@ final class RedisServer {
 
   func stop() {
     isStopped = true
-    node.endWaits { _ in ReplicationErrors.down(id) }
+    node.failBlockedCommands { _ in ReplicationErrors.down(id) }
     node.setDelegate(nil, clusterMode: nil)
     (waits, pausedWrites) = ([], [])
   }
@@ -159,7 +159,7 @@ final class RedisServer {
     }
     note("becomes a replica of n\(target + 1)")
     if wasPrimary {
-      if bus == nil { node.endWaits { _ in .unblockedByDemotion } }
+      if bus == nil { node.failBlockedCommands { _ in .unblockedByDemotion } }
       let ended = waits
       waits = []
       for wait in ended { wait.done(.failure(.unblockedByDemotion)) }

@@ -118,7 +118,7 @@ final class Sentinel {
     if failover?.candidate != nil { return promoteCandidate() }
     guard downSince != nil else { return }
     considerFailover()
-    askOthers()
+    pollOtherSentinels()
   }
 
   private func sendHeartbeats() {
@@ -127,7 +127,7 @@ final class Sentinel {
     for node in members {
       expectReply(from: node)
       guard node != id else {
-        take(report, from: id)
+        recordReport(report, from: id)
         continue
       }
       server.send("heartbeat PING", to: node) { other in
@@ -140,7 +140,7 @@ final class Sentinel {
         let (report, own) = (sentinel.report, other.configuration.monitored)
         other.send("heartbeat PONG", to: id) {
           $0.sentinel?.adopt(own)
-          $0.sentinel?.take(report, from: node)
+          $0.sentinel?.recordReport(report, from: node)
         }
       }
     }
@@ -154,7 +154,7 @@ final class Sentinel {
       priority: server.node.setting(.priority), runID: server.runID)
   }
 
-  private func take(_ new: Report, from node: Int) {
+  private func recordReport(_ new: Report, from node: Int) {
     var report = new
     (report.received, report.stableSince) = (now, now)
     if let old = reports[node], old.primary == new.primary, old.runID == new.runID,
@@ -182,7 +182,7 @@ final class Sentinel {
       if other.primary != target {
         let error = other.deployment.lostConnection(to: node)
         other.cluster.dropConnections(to: node)
-        other.node.endWaits { _ in error }
+        other.node.failBlockedCommands { _ in error }
         other.replicate(target)
       }
       if let done { other.send("+OK", to: id) { _ in done() } }
@@ -220,7 +220,7 @@ final class Sentinel {
 
   // MARK: - Election
 
-  private func askOthers() {
+  private func pollOtherSentinels() {
     let (id, suspect, epoch) = (server.id, primary, failover?.epoch)
     for node in members where node != id {
       server.send("SENTINEL is-master-down-by-addr", to: node) { other in
@@ -259,7 +259,7 @@ final class Sentinel {
       guard now >= nextAttempt, isPrimaryObjectivelyDown else { return }
       beginFailover()
       announce("+odown", "is down for a quorum of \(quorum)")
-      askOthers()
+      pollOtherSentinels()
     }
     guard let failover, failover.candidate == nil, failover.voters.count >= max(quorum, majority)
     else { return }

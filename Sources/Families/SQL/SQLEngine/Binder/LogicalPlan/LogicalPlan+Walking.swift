@@ -68,21 +68,21 @@ extension LogicalPlan {
   private func collectProduced(into columns: inout Set<ColumnID>) {
     columns.formUnion(outputs)
     for input in inputs { input.collectProduced(into: &columns) }
-    if case .modify(let node) = self { columns.formUnion(node.ownColumns) }
+    if case .modify(let node) = self { columns.formUnion(node.definedColumns) }
     if case .with(let tables, _) = self {
       for table in tables { columns.formUnion(table.columns) }
     }
   }
 
-  private func collectNamed(into columns: inout Set<ColumnID>) {
+  private func collectReferenced(into columns: inout Set<ColumnID>) {
     for expression in expressions { expression.collectColumns(into: &columns) }
-    for input in inputs { input.collectNamed(into: &columns) }
+    for input in inputs { input.collectReferenced(into: &columns) }
   }
 
   /// Adds the columns of outer queries that the plan references.
   func collectFreeColumns(into columns: inout Set<ColumnID>) {
     var named: Set<ColumnID> = []
-    collectNamed(into: &named)
+    collectReferenced(into: &named)
     var produced: Set<ColumnID> = []
     collectProduced(into: &produced)
     columns.formUnion(named.subtracting(produced))
@@ -147,7 +147,7 @@ extension ModifyNode {
   }
 
   /// The column IDs that the node itself defines for the rows it writes.
-  var ownColumns: [ColumnID] {
+  var definedColumns: [ColumnID] {
     if case .insert(_, let conflict?) = action, let update = conflict.update {
       return rowColumns + systemColumns + update.existing + update.proposed
     }

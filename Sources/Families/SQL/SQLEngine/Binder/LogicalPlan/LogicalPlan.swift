@@ -169,7 +169,7 @@ struct RowLock: Sendable {
   var strength: RowLockStrength
   var wait: LockingClause.Wait
   /// The row version columns of the other joined tables, which stay fixed during a recheck.
-  var others: [ColumnID] = []
+  var otherVersions: [ColumnID] = []
   /// Whether rows are locked one at a time as they are fetched, as with LIMIT or a cursor.
   var isStepwise = false
 }

@@ -19,7 +19,7 @@ struct ModifyNode: Sendable {
   /// Empty for a view.
   var systemColumns: [ColumnID] = []
   /// The row version columns of the FROM or USING tables.
-  var others: [ColumnID] = []
+  var otherVersions: [ColumnID] = []
   /// Whether the affected rows count toward the command tag. False inside WITH.
   var isCounted = true
   /// The RETURNING list; nil if there is none.
@@ -71,8 +71,8 @@ struct MergeBranch: Sendable {
   var policyEvents: [PolicyCheck.Event] {
     switch action {
     case .nothing: []
-    case .delete: [.mergedAway]
-    case .update: [.mergedInto, .updated]
+    case .delete: [.mergeDelete]
+    case .update: [.mergeUpdate, .updated]
     case .insert: [.inserted]
     }
   }

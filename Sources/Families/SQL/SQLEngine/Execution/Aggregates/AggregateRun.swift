@@ -34,7 +34,7 @@ final class AggregateRun {
     table = KeyTable(types: set.map { grouping.types[$0].comparedAs })
     states = Array(repeating: nil, count: calls.count)
     seen = calls.map { call in
-      call.takesFirstOfEach
+      call.usesHashDistinct
         ? KeyTable(types: (set.isEmpty ? [] : [.int4]) + call.call.arguments.map(\.type.comparedAs))
         : nil
     }
@@ -43,7 +43,7 @@ final class AggregateRun {
     if set.isEmpty { _ = table.insert([], count: 1) }
     for (index, call) in calls.enumerated() where !call.needsAllRows && call.direct.isEmpty {
       let definition = call.call.definition
-      var state = try context.lending(to: definition) { (evaluation) throws(EngineError) in
+      var state = try context.withEvaluation(for: definition) { (evaluation) throws(EngineError) in
         try definition.makeAccumulator(call.call.types, [], &evaluation)
       }
       state.reserve(groupCount: table.count)
@@ -65,15 +65,19 @@ final class AggregateRun {
       state.reserve(groupCount: table.count)
       let filtered = try compiled.filter?.trueRows(batch, context)
       let arguments = try compiled.arguments.values(batch, passing: filtered, context)
-      if filtered == nil, !compiled.takesFirstOfEach {
-        try context.lending(to: compiled.call.definition) { (evaluation) throws(EngineError) in
+      if filtered == nil, !compiled.usesHashDistinct {
+        try context.withEvaluation(for: compiled.call.definition) {
+          (evaluation) throws(EngineError) in
           try state.step(arguments, rows: selected, groups: groups, &evaluation)
         }
       } else {
         var passing = filtered?.map { Int32($0) } ?? selected
-        if compiled.takesFirstOfEach { passing = try fresh(passing, groups, arguments, index) }
+        if compiled.usesHashDistinct {
+          passing = try distinctRows(passing, groups, arguments, index)
+        }
         let members = passing.map { groups[Int($0)] }
-        try context.lending(to: compiled.call.definition) { (evaluation) throws(EngineError) in
+        try context.withEvaluation(for: compiled.call.definition) {
+          (evaluation) throws(EngineError) in
           try state.step(arguments, rows: passing, groups: members, &evaluation)
         }
       }
@@ -85,7 +89,7 @@ final class AggregateRun {
   }
 
   /// Filters `rows` to those whose arguments are new in their group.
-  private func fresh(
+  private func distinctRows(
     _ rows: [Int32], _ groups: [Int32], _ arguments: [ColumnVector], _ index: Int
   ) throws(EngineError) -> [Int32] {
     guard var table = seen[index] else { return rows }
@@ -93,8 +97,8 @@ final class AggregateRun {
     defer { seen[index] = table }
     try context.budget.check(taking: table.growthBytes(rowCount: rows.count))
     let isWhole = rows.count == groups.count
-    let places = isWhole ? [] : rows.map { Int($0) }
-    var columns = isWhole ? arguments : arguments.map { $0.gathering(places) }
+    let indexes = isWhole ? [] : rows.map { Int($0) }
+    var columns = isWhole ? arguments : arguments.map { $0.gathering(indexes) }
     if !set.isEmpty {
       columns.insert(ColumnVector(.ints(rows.map { Int64(groups[Int($0)]) })), at: 0)
     }
@@ -112,10 +116,10 @@ final class AggregateRun {
   func finish() throws(EngineError) -> Batch {
     let groupCount = table.count
     var columns = keys.indices.map { index -> ColumnVector in
-      guard let place = set.firstIndex(of: index) else {
+      guard let position = set.firstIndex(of: index) else {
         return ColumnVector(repeating: .null, count: groupCount, type: types[index])
       }
-      return table.columns[place]
+      return table.columns[position]
     }
     let all =
       try Batch(joining: &rows, context.budget) ?? .empty(columnCount: grouping.inputColumnCount)
@@ -149,7 +153,7 @@ final class AggregateRun {
     for group in 0..<groupCount {
       if group % ColumnVector.batchRowCountMax == 0 { try context.checkInterrupt() }
       results.append(
-        try context.lending(to: definition) { (evaluation) throws(EngineError) in
+        try context.withEvaluation(for: definition) { (evaluation) throws(EngineError) in
           try state.finish(group: group, &evaluation)
         })
     }
@@ -184,14 +188,15 @@ final class AggregateRun {
       return try orderedSet(
         compiled, rows, selected, groups, groupCount, arguments)
     }
-    var state = try context.lending(to: call.definition) { (evaluation) throws(EngineError) in
+    var state = try context.withEvaluation(for: call.definition) {
+      (evaluation) throws(EngineError) in
       try call.definition.makeAccumulator(call.types, [], &evaluation)
     }
     state.reserve(groupCount: groupCount)
     for start in stride(from: 0, to: selected.count, by: ColumnVector.batchRowCountMax) {
       try context.checkInterrupt()
       let part = selected[start..<min(start + ColumnVector.batchRowCountMax, selected.count)]
-      try context.lending(to: call.definition) { (evaluation) throws(EngineError) in
+      try context.withEvaluation(for: call.definition) { (evaluation) throws(EngineError) in
         try state.step(
           arguments, rows: part.map { Int32($0) }, groups: part.map { groups[$0] }, &evaluation)
       }
@@ -238,7 +243,7 @@ final class AggregateRun {
     throws(EngineError) -> [Int]
   {
     try RowSorter(order: order)
-      .places(columns.map { $0.gathering(rows) }, count: rows.count, context.budget)
+      .sortedIndexes(columns.map { $0.gathering(rows) }, count: rows.count, context.budget)
       .map { rows[$0] }
   }
 }

@@ -18,11 +18,11 @@ struct CompiledAggregate {
 
   /// Whether the aggregate must buffer its whole input in order to sort or deduplicate it.
   var needsAllRows: Bool {
-    !call.orderBy.isEmpty || call.isDistinct && !takesFirstOfEach || call.isOrderedSet
+    !call.orderBy.isEmpty || call.isDistinct && !usesHashDistinct || call.isOrderedSet
   }
 
   /// Whether DISTINCT can use a hash table, because the input order does not matter.
-  var takesFirstOfEach: Bool { call.isDistinct && call.orderBy.isEmpty && call.ignoresOrder }
+  var usesHashDistinct: Bool { call.isDistinct && call.orderBy.isEmpty && call.ignoresOrder }
 }
 
 extension AggregateCall {

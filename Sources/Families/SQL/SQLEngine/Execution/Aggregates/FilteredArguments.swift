@@ -26,10 +26,10 @@ struct FilteredArguments {
     }
     let rows = batch.gathering(passing)
     // Maps each row to its position among the evaluated rows, or -1 if it was filtered out.
-    var places = [Int](repeating: -1, count: batch.count)
-    for (place, row) in passing.enumerated() { places[row] = place }
+    var positions = [Int](repeating: -1, count: batch.count)
+    for (position, row) in passing.enumerated() { positions[row] = position }
     for evaluator in evaluators {
-      columns.append(try evaluator.evaluate(rows, context).gathering(places))
+      columns.append(try evaluator.evaluate(rows, context).gathering(positions))
     }
     return columns
   }

@@ -8,14 +8,14 @@ import EngineAPI
 struct GroupKeyFilter {
   let table: KeyTable
   /// The positions of the join keys among the GROUP BY keys.
-  let places: [Int]
+  let keyPositions: [Int]
 
   /// Keeps the rows whose group keys are in the join's hash table.
   func narrowed(_ batch: Batch, _ keys: [any Evaluator], _ context: ExecutionContext)
     throws(EngineError) -> Batch
   {
     var columns: [ColumnVector] = []
-    for place in places { columns.append(try keys[place].evaluate(batch, context)) }
+    for position in keyPositions { columns.append(try keys[position].evaluate(batch, context)) }
     let rows = table.rows(in: columns, count: batch.count)
     return rows.count == batch.count ? batch : batch.gathering(rows)
   }
@@ -34,22 +34,22 @@ extension KeyTable {
 struct GroupKeys {
   /// The aggregate's first key, which identifies the aggregate at run time.
   let aggregate: ColumnID
-  let places: [Int]
+  let keyPositions: [Int]
 
   /// - Returns: nil unless every join key is a GROUP BY key.
   init?(_ keys: [BoundExpression], of plan: LogicalPlan) {
     guard let node = plan.aggregateBelow, node.sets == nil, let first = node.keys.first else {
       return nil
     }
-    var places: [Int] = []
+    var keyPositions: [Int] = []
     for key in keys {
       guard case .column(let id, _) = key,
-        let place = node.keys.firstIndex(where: { $0.id == plan.passed(id) })
+        let position = node.keys.firstIndex(where: { $0.id == plan.underlyingColumn(id) })
       else { return nil }
-      places.append(place)
+      keyPositions.append(position)
     }
     aggregate = first.id
-    self.places = places
+    self.keyPositions = keyPositions
   }
 }
 
@@ -64,14 +64,14 @@ extension LogicalPlan {
   }
 
   /// Traces a column through projections to its input ID; nil if a projection computes it.
-  fileprivate func passed(_ id: ColumnID) -> ColumnID? {
+  fileprivate func underlyingColumn(_ id: ColumnID) -> ColumnID? {
     switch self {
-    case .filter(let input, _): return input.passed(id)
+    case .filter(let input, _): return input.underlyingColumn(id)
     case .project(let input, let items):
       guard let item = items.first(where: { $0.id == id }),
         case .column(let source, _) = item.expression
       else { return nil }
-      return input.passed(source)
+      return input.underlyingColumn(source)
     default: return id
     }
   }

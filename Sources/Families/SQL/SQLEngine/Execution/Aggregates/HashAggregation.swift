@@ -8,16 +8,17 @@ struct HashAggregation: PlanOperator {
   /// The key indexes of each grouping set.
   let sets: [[Int]]
   /// The ID under which a join may register a ``GroupKeyFilter``; nil for multiple grouping sets.
-  let name: ColumnID?
+  let filterID: ColumnID?
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
-    name != nil && place < grouping.keys.count ? input.source(of: grouping.keys[place]) : nil
+  func source(ofColumnAt position: Int) -> JoinRuntimeFilter.Source? {
+    filterID != nil && position < grouping.keys.count
+      ? input.source(of: grouping.keys[position]) : nil
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     var runs: [AggregateRun] = []
     for set in sets { runs.append(try AggregateRun(grouping, set: set, context)) }
-    let wanted = name.flatMap { context.notes.wantedGroups[$0] }
+    let wanted = filterID.flatMap { context.operatorState.groupKeyFilters[$0] }
     let rows = try input.open(context)
     while var batch = try rows.next() {
       try context.checkInterrupt()
@@ -32,7 +33,7 @@ struct HashAggregation: PlanOperator {
       let part = try run.finish()
       if result == nil { result = part } else { result?.append(part) }
     }
-    context.meter?.note(memorySizeBytes: result?.sizeBytes ?? 0)
+    context.meter?.record(memorySizeBytes: result?.sizeBytes ?? 0)
     return .over(result ?? .empty(columnCount: grouping.outputCount))
   }
 }

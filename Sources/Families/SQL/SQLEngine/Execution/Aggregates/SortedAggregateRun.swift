@@ -8,7 +8,7 @@ final class SortedAggregateRun {
   private let grouping: CompiledGrouping
   private let context: ExecutionContext
   /// The pending groups, of which the last may be incomplete, and that last group's key.
-  private var open: AggregateRun?
+  private var pending: AggregateRun?
   private var lastKey: [UInt8] = []
 
   init(_ grouping: CompiledGrouping, _ context: ExecutionContext) {
@@ -22,8 +22,8 @@ final class SortedAggregateRun {
         try self.context.checkInterrupt()
         if let groups = try self.add(batch), groups.count > 0 { return groups }
       }
-      guard let last = self.open else { return nil }
-      self.open = nil
+      guard let last = self.pending else { return nil }
+      self.pending = nil
       return try last.finish()
     }
   }
@@ -32,17 +32,17 @@ final class SortedAggregateRun {
   private func add(_ batch: Batch) throws(EngineError) -> Batch? {
     guard batch.count > 0 else { return nil }
     let start = try lastBoundary(batch)
-    let run = if let open { open } else { try newRun() }
+    let run = if let pending { pending } else { try newRun() }
     guard let start else {
       try run.add(batch)
-      open = run
+      pending = run
       return nil
     }
     if start > 0 { try run.add(batch.slice(0..<start)) }
     let next = try newRun()
     try next.add(batch.slice(start..<batch.count))
-    let isEmpty = open == nil && start == 0
-    open = next
+    let isEmpty = pending == nil && start == 0
+    pending = next
     return isEmpty ? nil : try run.finish()
   }
 
@@ -60,7 +60,7 @@ final class SortedAggregateRun {
     let last = encoded(batch.count - 1)
     var start = batch.count - 1
     while start > 0, encoded(start - 1) == last { start -= 1 }
-    let continues = start == 0 && open != nil && last == lastKey
+    let continues = start == 0 && pending != nil && last == lastKey
     lastKey = last
     return continues ? nil : start
   }

@@ -23,7 +23,7 @@ struct CommonTableDefinitions: PlanOperator {
     let isCounted = context.meter?.isExact == true
     for definition in definitions {
       let table = CommonTableState(definition, stepsByRow: !isCounted, types)
-      context.notes.commonTables[definition.table.index] = table
+      context.operatorState.commonTables[definition.table.index] = table
       if definition.table.isModifying { _ = try table.all(context) }
     }
     return try body.open(context)

@@ -5,7 +5,7 @@ struct CommonTableScan: PlanOperator {
   let index: Int
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard let table = context.notes.commonTables[index] else {
+    guard let table = context.operatorState.commonTables[index] else {
       throw .internalError("a common table that nobody defines")
     }
     if let working = table.working { return .over(working) }

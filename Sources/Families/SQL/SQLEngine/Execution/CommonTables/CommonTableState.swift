@@ -61,12 +61,13 @@ final class CommonTableState {
 
   private func start(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let (table, base) = (definition.table, definition.base)
-    let places = table.columns.map { base.outputs.firstIndex(of: $0) ?? 0 }
+    let positions = table.columns.map { base.outputs.firstIndex(of: $0) ?? 0 }
     let first = try base.open(context)
     guard let recursion = table.recursion, let step = definition.step else {
-      return BatchStream { () throws(EngineError) in try first.next()?.choosing(places) }
+      return BatchStream { () throws(EngineError) in try first.next()?.selectingColumns(positions) }
     }
-    let rows = try first.collect(columnCount: base.outputs.count, context.budget).choosing(places)
+    let rows = try first.collect(columnCount: base.outputs.count, context.budget).selectingColumns(
+      positions)
     return recursing(from: rows, recursion, step, context)
   }
 
@@ -75,13 +76,13 @@ final class CommonTableState {
     from first: Batch, _ recursion: CommonTable.Recursion, _ step: PlanNode,
     _ context: ExecutionContext
   ) -> BatchStream {
-    let places = recursion.columns.map { step.outputs.firstIndex(of: $0) ?? 0 }
+    let positions = recursion.columns.map { step.outputs.firstIndex(of: $0) ?? 0 }
     var seen = KeyTable(types: definition.table.columns.map { types[$0] ?? .unknown })
-    func fresh(_ batch: Batch) -> Batch {
+    func deduplicated(_ batch: Batch) -> Batch {
       guard recursion.isDistinct else { return batch }
       return batch.gathering(seen.insertNew(batch.columns, count: batch.count))
     }
-    let values = fresh(first)
+    let values = deduplicated(first)
     if stepsByRow, let rows = definition.rows, values.count <= RecursiveStep.rowCountMax {
       return rows.stream(values, context)
     }
@@ -94,7 +95,7 @@ final class CommonTableState {
         self.working = before
         defer { self.working = nil }
         let rows = try step.open(context).collect(columnCount: step.outputs.count, context.budget)
-        next = fresh(rows.choosing(places))
+        next = deduplicated(rows.selectingColumns(positions))
       }
       current = next
       return next.count > 0 ? next : nil

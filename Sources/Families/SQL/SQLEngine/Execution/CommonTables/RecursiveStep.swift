@@ -71,7 +71,7 @@ struct RecursiveStep {
       var count = 0
       repeat {
         for row in current {
-          for (place, value) in row.enumerated() { columns[place].append(value) }
+          for (column, value) in row.enumerated() { columns[column].append(value) }
         }
         count += current.count
         current = try rows(after: current, context)

@@ -49,14 +49,14 @@ struct ArrayAssignment: Sendable {
       array.elements[indices[0] - array.dimensions[0].lowerBound] = new
       return .array(array)
     }
-    var place = 0
+    var flatIndex = 0
     for (index, dimension) in zip(indices, array.dimensions) {
       guard index >= dimension.lowerBound, index < dimension.lowerBound + dimension.count else {
         throw .sql("2202E", "array subscript out of range")
       }
-      place = place * dimension.count + index - dimension.lowerBound
+      flatIndex = flatIndex * dimension.count + index - dimension.lowerBound
     }
-    array.elements[place] = new
+    array.elements[flatIndex] = new
     return .array(array)
   }
 
@@ -124,9 +124,9 @@ struct ArrayAssignment: Sendable {
   {
     var result: [(low: Int, high: Int)] = []
     var next = 0
-    for (place, part) in subscripts.enumerated() {
+    for (dimensionIndex, part) in subscripts.enumerated() {
       guard case .slice(let hasLow, let hasHigh) = part else { continue }
-      let dimension = place < old.dimensions.count ? old.dimensions[place] : nil
+      let dimension = dimensionIndex < old.dimensions.count ? old.dimensions[dimensionIndex] : nil
       if dimension == nil, !hasHigh {
         throw .sql(
           "2202E", "array slice subscript must provide both boundaries",
@@ -164,11 +164,11 @@ struct ArrayAssignment: Sendable {
   ) {
     var current = bounds.map(\.low)
     for element in elements {
-      var place = 0
+      var flatIndex = 0
       for (index, dimension) in zip(current, array.dimensions) {
-        place = place * dimension.count + index - dimension.lowerBound
+        flatIndex = flatIndex * dimension.count + index - dimension.lowerBound
       }
-      array.elements[place] = element
+      array.elements[flatIndex] = element
       var dimension = current.count - 1
       while dimension >= 0 {
         current[dimension] += 1

@@ -10,7 +10,7 @@ final class ColumnComparison: Evaluator {
   init?(_ call: BoundCall, _ general: CallEvaluator) {
     guard call.isOperator, call.vectorBody != nil, general.arguments.count == 2,
       let test = ConstantComparison.Test(call.name),
-      let left = general.arguments[0].place, let right = general.arguments[1].place
+      let left = general.arguments[0].columnIndex, let right = general.arguments[1].columnIndex
     else { return nil }
     self.general = general
     rowTest = RowTest { page, rows in
@@ -40,7 +40,7 @@ final class ColumnComparison: Evaluator {
   private static func rows(
     _ test: ConstantComparison.Test, _ a: ColumnVector, _ b: ColumnVector, among rows: [Int]?
   ) -> [Int]? {
-    let rows = b.rowsWithValues(among: a.rowsWithValues(among: rows))
+    let rows = b.nonNullRows(among: a.nonNullRows(among: rows))
     switch (a.storage, b.storage) {
     case (.ints(let x), .ints(let y)): return compare(test, x, y, among: rows)
     case (.decimals(let x, let scale), .decimals(let y, let other)) where scale == other:

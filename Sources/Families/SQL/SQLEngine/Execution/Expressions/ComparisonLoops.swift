@@ -45,10 +45,10 @@ struct ComparisonLoops: Sendable {
       switch test {
       case .equal: (code, code)
       case .notEqual: (code + 1, code - 1)
-      case .below: (.min, code - 1)
-      case .notAbove: (.min, code)
-      case .above: (code + 1, .max)
-      case .notBelow: (code, .max)
+      case .less: (.min, code - 1)
+      case .lessOrEqual: (.min, code)
+      case .greater: (code + 1, .max)
+      case .greaterOrEqual: (code, .max)
       }
     let width = UInt64(bitPattern: last &- first)
     return column.withoutNulls(
@@ -112,10 +112,10 @@ struct ComparisonLoops: Sendable {
         switch test {
         case .equal: for i in 0..<count { target[i] = values[i] == other }
         case .notEqual: for i in 0..<count { target[i] = values[i] != other }
-        case .below: for i in 0..<count { target[i] = values[i] < other }
-        case .notAbove: for i in 0..<count { target[i] = values[i] <= other }
-        case .above: for i in 0..<count { target[i] = values[i] > other }
-        case .notBelow: for i in 0..<count { target[i] = values[i] >= other }
+        case .less: for i in 0..<count { target[i] = values[i] < other }
+        case .lessOrEqual: for i in 0..<count { target[i] = values[i] <= other }
+        case .greater: for i in 0..<count { target[i] = values[i] > other }
+        case .greaterOrEqual: for i in 0..<count { target[i] = values[i] >= other }
         }
       }
     }
@@ -138,14 +138,14 @@ struct ComparisonLoops: Sendable {
 
   /// Converts a comparison with a timestamp to one with a day number, treating dates as midnight.
   /// - Returns: nil if the timestamp is infinite, or is not midnight in an `=` or `<>` test.
-  private func day(_ moment: Int64) -> (bound: Int64, test: Test)? {
-    guard DateTimeRange.isFinite(timestamp: moment) else { return nil }
-    let (day, rest) = Calendar.floorDivide(moment, Calendar.microsecondsPerDay)
+  private func day(_ timestamp: Int64) -> (bound: Int64, test: Test)? {
+    guard DateTimeRange.isFinite(timestamp: timestamp) else { return nil }
+    let (day, rest) = Calendar.floorDivide(timestamp, Calendar.microsecondsPerDay)
     if rest == 0 { return (day, test) }
     switch test {
     case .equal, .notEqual: return nil
-    case .below, .notAbove: return (day, .notAbove)
-    case .above, .notBelow: return (day, .above)
+    case .less, .lessOrEqual: return (day, .lessOrEqual)
+    case .greater, .greaterOrEqual: return (day, .greater)
     }
   }
 
@@ -161,10 +161,10 @@ struct ComparisonLoops: Sendable {
           switch test {
           case .equal: return TextBytes.areEqual(bytes, range, other)
           case .notEqual: return !TextBytes.areEqual(bytes, range, other)
-          case .below: return TextBytes.compare(bytes, range, other) < 0
-          case .notAbove: return TextBytes.compare(bytes, range, other) <= 0
-          case .above: return TextBytes.compare(bytes, range, other) > 0
-          case .notBelow: return TextBytes.compare(bytes, range, other) >= 0
+          case .less: return TextBytes.compare(bytes, range, other) < 0
+          case .lessOrEqual: return TextBytes.compare(bytes, range, other) <= 0
+          case .greater: return TextBytes.compare(bytes, range, other) > 0
+          case .greaterOrEqual: return TextBytes.compare(bytes, range, other) >= 0
           }
         }
       }

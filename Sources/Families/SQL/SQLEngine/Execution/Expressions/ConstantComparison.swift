@@ -7,22 +7,22 @@ import EngineAPI
 final class ConstantComparison: Evaluator {
   /// The comparison operators, numbered as in ``ComparisonOperators``.
   enum Test: Int {
-    case equal, notEqual, below, notAbove, above, notBelow
+    case equal, notEqual, less, lessOrEqual, greater, greaterOrEqual
 
     init?(_ name: String) {
       let names = ["=", "<>", "<", "<=", ">", ">="]
-      guard let place = names.firstIndex(of: name) else { return nil }
-      self.init(rawValue: place)
+      guard let index = names.firstIndex(of: name) else { return nil }
+      self.init(rawValue: index)
     }
 
     /// The equivalent test with the operands swapped.
     var mirrored: Test {
       switch self {
       case .equal, .notEqual: self
-      case .below: .above
-      case .notAbove: .notBelow
-      case .above: .below
-      case .notBelow: .notAbove
+      case .less: .greater
+      case .lessOrEqual: .greaterOrEqual
+      case .greater: .less
+      case .greaterOrEqual: .lessOrEqual
       }
     }
   }
@@ -39,15 +39,15 @@ final class ConstantComparison: Evaluator {
     }
     let isMirrored = call.arguments[0].isFixed
     guard isMirrored != call.arguments[1].isFixed else { return nil }
-    let place = isMirrored ? 1 : 0
-    operand = general.arguments[place]
-    constant = general.arguments[1 - place]
+    let operandIndex = isMirrored ? 1 : 0
+    operand = general.arguments[operandIndex]
+    constant = general.arguments[1 - operandIndex]
     loops = ComparisonLoops(
-      test: isMirrored ? test.mirrored : test, operandType: call.arguments[place].type.id,
-      constantType: call.arguments[1 - place].type.id)
+      test: isMirrored ? test.mirrored : test, operandType: call.arguments[operandIndex].type.id,
+      constantType: call.arguments[1 - operandIndex].type.id)
     self.general = general
     // The operand may be evaluated twice, so it must not be volatile.
-    guard !call.arguments[place].isVolatile else { return nil }
+    guard !call.arguments[operandIndex].isVolatile else { return nil }
     let isDay = loops.operandType == .date && loops.constantType == .timestamp
     guard isDay || call.vectorBody != nil else { return nil }
   }
@@ -72,9 +72,9 @@ final class ConstantComparison: Evaluator {
     -> SQLValue
   {
     let key = ObjectIdentifier(self)
-    if let known = context.notes.constants[key] { return known[0] }
+    if let known = context.operatorState.constants[key] { return known[0] }
     let value = try constant.value([], context)
-    context.notes.constants[key] = ColumnVector(.values([value]))
+    context.operatorState.constants[key] = ColumnVector(.values([value]))
     return value
   }
 
@@ -86,11 +86,13 @@ final class ConstantComparison: Evaluator {
   }
 
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
-    guard let place = operand.place else { return nil }
+    guard let columnIndex = operand.columnIndex else { return nil }
     let value = try value(of: constant, context)
-    let unpacked = RowTest(ofColumnAt: place) { [loops] in loops.rows(in: $0, among: $1, value) }
+    let unpacked = RowTest(ofColumnAt: columnIndex) { [loops] in
+      loops.rows(in: $0, among: $1, value)
+    }
     return RowTest { [loops] page, rows in
-      page.packedColumn(place).flatMap { loops.rows(in: $0, among: rows, value) }
+      page.packedColumn(columnIndex).flatMap { loops.rows(in: $0, among: rows, value) }
         ?? unpacked.rowsOfPage(&page, rows)
     }
   }

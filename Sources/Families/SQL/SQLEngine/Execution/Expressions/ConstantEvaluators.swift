@@ -10,7 +10,7 @@ final class OnceEvaluator: Evaluator {
     -> ColumnVector
   {
     let key = ObjectIdentifier(self)
-    if let known = context.notes.constants[key], known.count >= batch.count {
+    if let known = context.operatorState.constants[key], known.count >= batch.count {
       return known.slice(0..<batch.count)
     }
     guard batch.count > 0 else { return try inner.evaluate(batch, context) }
@@ -22,7 +22,7 @@ final class OnceEvaluator: Evaluator {
     }
     var column = ColumnVector(after: 0, nullsThen: value)
     if count > 1 { column = column.gathering(Array(repeating: 0, count: count)) }
-    context.notes.constants[key] = column
+    context.operatorState.constants[key] = column
     return column.slice(0..<batch.count)
   }
 
@@ -89,7 +89,7 @@ final class InListEvaluator: Evaluator {
 
   private func list(_ context: ExecutionContext) throws(EngineError) -> List {
     let key = ObjectIdentifier(self)
-    if let known = context.notes.lists[key] { return known }
+    if let known = context.operatorState.lists[key] { return known }
     var values = ColumnVector(emptyFor: type)
     var hasNull = false
     for element in elements {
@@ -99,7 +99,7 @@ final class InListEvaluator: Evaluator {
     var table = KeyTable(types: [type])
     _ = table.insert([values], count: values.count)
     let list = List(table, values, hasNull: hasNull, type: type)
-    context.notes.lists[key] = list
+    context.operatorState.lists[key] = list
     return list
   }
 
@@ -129,9 +129,9 @@ final class InListEvaluator: Evaluator {
   }
 
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
-    guard let place = operand.place else { return nil }
+    guard let columnIndex = operand.columnIndex else { return nil }
     let list = try list(context)
-    return RowTest(ofColumnAt: place) { [type, isNegated] column, rows in
+    return RowTest(ofColumnAt: columnIndex) { [type, isNegated] column, rows in
       if case .texts(let arena) = column.storage,
         let found = list.rows(arena, among: rows, isPadded: type == .bpchar, isNegated: isNegated)
       {
@@ -141,8 +141,8 @@ final class InListEvaluator: Evaluator {
       if isNegated, list.hasNull { return [] }
       let wanted = rows.map(column.gathering) ?? column
       let numbers = list.table.find([wanted], count: wanted.count)
-      let places = SelectionVector.rows(below: numbers.count) { (numbers[$0] >= 0) != isNegated }
-      return rows.map { rows in places.map { rows[$0] } } ?? places
+      let matches = SelectionVector.rows(below: numbers.count) { (numbers[$0] >= 0) != isNegated }
+      return rows.map { rows in matches.map { rows[$0] } } ?? matches
     }
   }
 }

@@ -23,11 +23,11 @@ final class LogicEvaluator: Evaluator {
         continue
       }
       var left: [Int] = []
-      for (place, row) in open.enumerated() {
-        if column.isNull(at: place) {
+      for (position, row) in open.enumerated() {
+        if column.isNull(at: position) {
           nulls[row] = true
           left.append(row)
-        } else if column.isTrue(at: place) == isAnd {
+        } else if column.isTrue(at: position) == isAnd {
           left.append(row)
         } else {
           values[row] = !isAnd
@@ -79,11 +79,11 @@ final class LogicEvaluator: Evaluator {
     _ open: [Int], _ flags: [Bool], _ values: inout [Bool], _ nulls: inout [Bool]
   ) -> [Int] {
     [Int](uninitializedCapacity: open.count) { left, count in
-      for place in open.indices {
-        let row = open[place]
+      for position in open.indices {
+        let row = open[position]
         // Branch-free: always write the row, and advance `count` only if it is still undecided.
         left[count] = row
-        let isOpen = flags[place] == isAnd
+        let isOpen = flags[position] == isAnd
         count += Int(counting: isOpen)
         if !isOpen {
           values[row] = !isAnd
@@ -118,8 +118,8 @@ final class NarrowEvaluator {
   {
     if rows.count == batch.count { return try evaluator.trueRows(batch, context) }
     if let found = try evaluator.trueRows(batch, among: rows, context) { return found }
-    let places = try evaluator.trueRows(batch.gathering(rows, only: columns), context)
-    return places.count == rows.count ? rows : places.map { rows[$0] }
+    let positions = try evaluator.trueRows(batch.gathering(rows, only: columns), context)
+    return positions.count == rows.count ? rows : positions.map { rows[$0] }
   }
 }
 
@@ -170,11 +170,12 @@ final class TestEvaluator: Evaluator {
   }
 
   func test(_ context: ExecutionContext) -> RowTest? {
-    guard case .isNull(let isNegated) = kind, !isRecord, let place = operand.place else {
+    guard case .isNull(let isNegated) = kind, !isRecord, let columnIndex = operand.columnIndex
+    else {
       return nil
     }
     return RowTest { page, rows in
-      let column = page.column(place)
+      let column = page.column(columnIndex)
       return SelectionVector.rows(among: rows ?? Array(0..<page.count)) {
         column.isNull(at: $0) != isNegated
       }
@@ -243,8 +244,8 @@ final class ConditionalEvaluator: Evaluator {
       let condition = try branch.condition.evaluate(batch, rows: open, context)
       var taken: [Int] = []
       var left: [Int] = []
-      for (place, row) in open.enumerated() {
-        if condition.isTrue(at: place) { taken.append(row) } else { left.append(row) }
+      for (position, row) in open.enumerated() {
+        if condition.isTrue(at: position) { taken.append(row) } else { left.append(row) }
       }
       if !taken.isEmpty {
         parts.append((taken, try branch.result.evaluate(batch, rows: taken, context)))
@@ -259,7 +260,7 @@ final class ConditionalEvaluator: Evaluator {
     }
     var results = [SQLValue](repeating: .null, count: batch.count)
     for (rows, values) in parts {
-      for (place, row) in rows.enumerated() { results[row] = values[place] }
+      for (position, row) in rows.enumerated() { results[row] = values[position] }
     }
     return ColumnVector(results, type: type)
   }
@@ -271,7 +272,7 @@ final class ConditionalEvaluator: Evaluator {
     var result = [Int64](repeating: 0, count: count)
     for (rows, values) in parts {
       guard case .ints(let numbers) = values.storage, !values.hasNulls else { return nil }
-      for (place, row) in rows.enumerated() { result[row] = numbers[place] }
+      for (position, row) in rows.enumerated() { result[row] = numbers[position] }
     }
     return result
   }
@@ -294,8 +295,8 @@ final class CoalesceEvaluator: Evaluator {
     for part in parts where !open.isEmpty {
       let values = try part.evaluate(batch, rows: open, context)
       var left: [Int] = []
-      for (place, row) in open.enumerated() {
-        results[row] = values[place]
+      for (position, row) in open.enumerated() {
+        results[row] = values[position]
         if results[row].isNull { left.append(row) }
       }
       open = left

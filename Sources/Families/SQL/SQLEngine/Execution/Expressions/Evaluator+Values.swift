@@ -33,7 +33,7 @@ final class RowwiseEvaluator: Evaluator {
 }
 
 /// Constructors and accessors for arrays and other values built from values.
-enum Composing {
+enum ValueConstructors {
   static func extreme(_ values: [SQLValue], isGreatest: Bool, type: TypeID) -> SQLValue {
     var best = SQLValue.null
     for value in values where !value.isNull {
@@ -81,14 +81,14 @@ enum Composing {
   /// `a[i][j]`: NULL if there is no such element.
   static func element(of array: SQLArray, at indices: [SQLValue]) -> SQLValue {
     guard indices.count == array.dimensions.count else { return .null }
-    var place = 0
+    var flatIndex = 0
     for (index, dimension) in zip(indices, array.dimensions) {
       guard case .int(let number) = index else { return .null }
       let offset = Int(number) - dimension.lowerBound
       guard offset >= 0, offset < dimension.count else { return .null }
-      place = place * dimension.count + offset
+      flatIndex = flatIndex * dimension.count + offset
     }
-    return place < array.elements.count ? array.elements[place] : .null
+    return flatIndex < array.elements.count ? array.elements[flatIndex] : .null
   }
 
   /// `a[low:high]`. A nil bound defaults to the array's bound.
@@ -113,11 +113,13 @@ enum Composing {
     guard bounds.count <= array.dimensions.count else {
       return .array(SQLArray([], of: array.elementType))
     }
-    var places = [0]
+    var flatIndexes = [0]
     for (range, dimension) in zip(ranges, array.dimensions) {
-      places = places.flatMap { place in range.map { place * dimension.count + $0 } }
+      flatIndexes = flatIndexes.flatMap { flatIndex in
+        range.map { flatIndex * dimension.count + $0 }
+      }
     }
-    let elements = places.compactMap { $0 < array.elements.count ? array.elements[$0] : nil }
+    let elements = flatIndexes.compactMap { $0 < array.elements.count ? array.elements[$0] : nil }
     return .array(
       SQLArray(
         elements, dimensions: ranges.map { SQLArray.Dimension(lowerBound: 1, count: $0.count) },

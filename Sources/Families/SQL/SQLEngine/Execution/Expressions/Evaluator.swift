@@ -17,7 +17,7 @@ protocol Evaluator: AnyObject {
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest?
 
   /// The batch column that holds the expression's values; nil if they must be computed.
-  var place: Int? { get }
+  var columnIndex: Int? { get }
 
   /// Evaluates the expression for a single row, for statements that touch only a few rows.
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue
@@ -34,7 +34,7 @@ extension Evaluator {
 
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? { nil }
 
-  var place: Int? { nil }
+  var columnIndex: Int? { nil }
 
   func value(_ row: [SQLValue], _ context: ExecutionContext) throws(EngineError) -> SQLValue {
     try evaluate(Batch(row: row), context)[0]
@@ -74,7 +74,7 @@ final class ColumnEvaluator: Evaluator {
 
   init(_ index: Int) { self.index = index }
 
-  var place: Int? { index }
+  var columnIndex: Int? { index }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) -> ColumnVector {
     batch.columns[index]
@@ -176,12 +176,12 @@ final class CallEvaluator: Evaluator {
   /// A row test for LIKE and NOT LIKE with a simple constant pattern.
   func test(_ context: ExecutionContext) throws(EngineError) -> RowTest? {
     guard call.isOperator, call.vectorBody != nil, call.name == "~~" || call.name == "!~~",
-      let place = arguments[0].place, call.arguments[1].isFixed,
+      let columnIndex = arguments[0].columnIndex, call.arguments[1].isFixed,
       case .text(let text) = try arguments[1].evaluate(.single, context)[0],
       let pattern = SimplePattern(text[...])
     else { return nil }
     let wanted = call.name == "~~"
-    return RowTest(ofColumnAt: place) { column, rows in
+    return RowTest(ofColumnAt: columnIndex) { column, rows in
       guard case .texts(let arena) = column.storage else { return nil }
       return arena.rows(among: rows) { pattern.matches($0, $1) == wanted }
     }
@@ -204,10 +204,10 @@ extension BoundCall {
     switch body {
     case .scalar(let body): return try body(values, &context.session.evaluation)
     case .typed(let body):
-      return try context.lending(toFunctionReturning: types.result.id) {
+      return try context.withEvaluation(toFunctionReturning: types.result.id) {
         (evaluation) throws(EngineError) in try body(values, types, &evaluation)
       }
-    case .asking(let body):
+    case .reentrant(let body):
       // Use a copy, because the body may run the binder, which uses the session's context.
       var evaluation = context.session.evaluation
       defer { context.session.evaluation.notices = evaluation.notices }
@@ -223,14 +223,14 @@ extension BoundCall {
 extension ColumnVector {
   /// Sets the result of a strict kernel to NULL wherever an argument is NULL.
   func withNulls(of arguments: [ColumnVector]) -> ColumnVector {
-    let places = count
+    let rowCount = count
     var result = self
     for argument in arguments {
       let hasAny: Bool
       if case .values = argument.storage { hasAny = true } else { hasAny = argument.hasNulls }
       guard hasAny else { continue }
-      for index in 0..<places where argument.isNull(at: index) {
-        if result.nulls.isEmpty { result.nulls = Array(repeating: false, count: places) }
+      for index in 0..<rowCount where argument.isNull(at: index) {
+        if result.nulls.isEmpty { result.nulls = Array(repeating: false, count: rowCount) }
         result.nulls[index] = true
       }
     }
@@ -253,7 +253,7 @@ final class CastEvaluator: Evaluator {
     kernel = CastKernel(from: source, to: target)
   }
 
-  var place: Int? { if case .same = kernel { operand.place } else { nil } }
+  var columnIndex: Int? { if case .same = kernel { operand.columnIndex } else { nil } }
 
   func evaluate(_ batch: Batch, _ context: ExecutionContext) throws(EngineError)
     -> ColumnVector

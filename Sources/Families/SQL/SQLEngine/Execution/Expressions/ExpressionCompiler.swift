@@ -49,7 +49,7 @@ struct ExpressionCompiler {
       return OuterEvaluator(id, type)
     case .parameter(let number, let type): return ParameterEvaluator(number, type)
     case .call(let written):
-      let call = StringOperators.joiningTexts(written) ?? written
+      let call = StringOperators.rewriteIntegerConcatenation(written) ?? written
       let general = CallEvaluator(call, try compile(call.arguments))
       if let comparison = ConstantComparison(call, general) { return comparison }
       return ColumnComparison(call, general) ?? general
@@ -112,7 +112,7 @@ struct ExpressionCompiler {
     switch expression {
     case .extreme(let isGreatest, let parts, let type):
       return RowwiseEvaluator(try compile(parts), type: type) { (values, _) in
-        Composing.extreme(values, isGreatest: isGreatest, type: type.comparedAs)
+        ValueConstructors.extreme(values, isGreatest: isGreatest, type: type.comparedAs)
       }
     case .nullIf(let value, let equality, let type):
       return RowwiseEvaluator(try compile([value, equality]), type: type) { (values, _) in
@@ -123,7 +123,7 @@ struct ExpressionCompiler {
       return RowwiseEvaluator(
         try compile([quantified.left, quantified.array]), type: .bool
       ) { (values, context) throws(EngineError) in
-        try Composing.quantified(
+        try ValueConstructors.quantified(
           values[0], values[1], quantified.call, isAll: quantified.isAll, context)
       }
     case .row(let parts, let fields, let type):
@@ -133,7 +133,7 @@ struct ExpressionCompiler {
     case .array(let parts, let type, let isNested):
       let element = planner.session.access.typeInfo(type.id)?.elementID ?? .text
       return RowwiseEvaluator(try compile(parts), type: type) { (values, _) throws(EngineError) in
-        try Composing.array(values, element: element, isNested: isNested)
+        try ValueConstructors.array(values, element: element, isNested: isNested)
       }
     case .field(let operand, let index, let type):
       return RowwiseEvaluator([try compile(operand)], type: type) { (values, _) in
@@ -153,7 +153,7 @@ struct ExpressionCompiler {
   ) throws(EngineError) -> any Evaluator {
     var operands = [try compile(base)]
     /// The operand indexes of each subscript's bounds.
-    var places: [(low: Int?, high: Int?, isSlice: Bool)] = []
+    var boundIndexes: [(low: Int?, high: Int?, isSlice: Bool)] = []
     func add(_ expression: BoundExpression?) throws(EngineError) -> Int? {
       guard let expression else { return nil }
       operands.append(try compile(expression))
@@ -162,22 +162,23 @@ struct ExpressionCompiler {
     for part in parts {
       switch part {
       case .element(let index), .member(let index):
-        places.append((nil, try add(index), false))
-      case .slice(let low, let high): places.append((try add(low), try add(high), true))
+        boundIndexes.append((nil, try add(index), false))
+      case .slice(let low, let high): boundIndexes.append((try add(low), try add(high), true))
       }
     }
-    let isSlice = places.contains(where: \.isSlice)
+    let isSlice = boundIndexes.contains(where: \.isSlice)
     return RowwiseEvaluator(operands, type: type) { (values, _) in
       guard case .array(let array) = values[0] else { return .null }
       guard isSlice else {
-        return Composing.element(of: array, at: places.map { $0.high.map { values[$0] } ?? .null })
+        return ValueConstructors.element(
+          of: array, at: boundIndexes.map { $0.high.map { values[$0] } ?? .null })
       }
-      return Composing.slice(
+      return ValueConstructors.slice(
         of: array,
-        places.map { place in
+        boundIndexes.map { bounds in
           (
-            place.isSlice ? place.low.map { values[$0] } : .int(1),
-            place.high.map { values[$0] }
+            bounds.isSlice ? bounds.low.map { values[$0] } : .int(1),
+            bounds.high.map { values[$0] }
           )
         })
     }
@@ -208,12 +209,12 @@ struct ExpressionCompiler {
     {
       isHashed = true
       return HashedSubqueryEvaluator(
-        try compile(left), plan, place: plan.outputs.firstIndex(of: column) ?? 0,
+        try compile(left), plan, columnIndex: plan.outputs.firstIndex(of: column) ?? 0,
         type: left.type.comparedAs)
     }
     return SubqueryEvaluator(
-      subquery, plan, test: test, free: free.sorted().map { ($0, layout[$0]) },
-      isVolatile: subquery.plan.plan.isVolatile, isClosed: isClosed && test == nil,
+      subquery, plan, test: test, outerReferences: free.sorted().map { ($0, layout[$0]) },
+      isVolatile: subquery.plan.plan.isVolatile, isUncorrelated: isClosed && test == nil,
       access: planner.session.access)
   }
 }

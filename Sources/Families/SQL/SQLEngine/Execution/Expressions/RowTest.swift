@@ -14,13 +14,14 @@ struct RowTest: Sendable {
 extension RowTest {
   /// A single-column predicate that rejects NULL. On a dictionary-encoded column, it tests each
   /// distinct string once.
-  init(ofColumnAt place: Int, _ rows: @escaping @Sendable (ColumnVector, [Int]?) -> [Int]?) {
+  init(ofColumnAt columnIndex: Int, _ rows: @escaping @Sendable (ColumnVector, [Int]?) -> [Int]?) {
     self.init { page, among in
-      if let packed = page.packedColumn(place), case .dictionary(let texts) = packed.encoding {
+      if let packed = page.packedColumn(columnIndex), case .dictionary(let texts) = packed.encoding
+      {
         return rows(texts.column, nil).map { packed.rows(among: among, withCodeIn: $0) }
       }
-      let column = page.column(place)
-      return rows(column, column.rowsWithValues(among: among))
+      let column = page.column(columnIndex)
+      return rows(column, column.nonNullRows(among: among))
     }
   }
 
@@ -78,7 +79,7 @@ extension PackedColumn {
 
 extension ColumnVector {
   /// Filters out the rows marked as NULL. In both the argument and the result, nil means all rows.
-  func rowsWithValues(among rows: [Int]?) -> [Int]? {
+  func nonNullRows(among rows: [Int]?) -> [Int]? {
     guard hasNulls else { return rows }
     if let rows { return SelectionVector.rows(among: rows) { !nulls[$0] } }
     return SelectionVector.rows(below: nulls.count) { !nulls[$0] }

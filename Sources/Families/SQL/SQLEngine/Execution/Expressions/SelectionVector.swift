@@ -20,8 +20,8 @@ enum SelectionVector {
     rows.withUnsafeBufferPointer { rows in
       [Int](uninitializedCapacity: rows.count) { target, size in
         var found = 0
-        for place in 0..<rows.count {
-          let row = rows[place]
+        for index in 0..<rows.count {
+          let row = rows[index]
           target[found] = row
           found &+= Int(counting: holds(row))
         }
@@ -45,10 +45,10 @@ enum SelectionVector {
     switch test {
     case .equal: return pick { left($0) == right($0) }
     case .notEqual: return pick { left($0) != right($0) }
-    case .below: return pick { left($0) < right($0) }
-    case .notAbove: return pick { left($0) <= right($0) }
-    case .above: return pick { left($0) > right($0) }
-    case .notBelow: return pick { left($0) >= right($0) }
+    case .less: return pick { left($0) < right($0) }
+    case .lessOrEqual: return pick { left($0) <= right($0) }
+    case .greater: return pick { left($0) > right($0) }
+    case .greaterOrEqual: return pick { left($0) >= right($0) }
     }
   }
 }

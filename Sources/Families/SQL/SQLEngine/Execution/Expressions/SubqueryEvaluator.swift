@@ -4,35 +4,35 @@ import EngineAPI
 /// once per distinct set of outer values.
 final class SubqueryEvaluator: Evaluator {
   /// The maximum number of results cached for repeated outer values.
-  static let rememberedCountMax = 4096
+  static let cachedResultCountMax = 4096
 
   let subquery: BoundSubquery
   let plan: PlanNode
   let test: (any Evaluator)?
   /// The outer columns that the subquery references, each with its index in the layout, or nil if
   /// it belongs to a query further out.
-  let free: [(id: ColumnID, place: Int?)]
+  let outerReferences: [(id: ColumnID, position: Int?)]
   let isVolatile: Bool
   /// True if the subquery has no outer references, so one result is valid for the whole execution.
-  let isClosed: Bool
+  let isUncorrelated: Bool
   let elementType: TypeID
 
   init(
     _ subquery: BoundSubquery, _ plan: PlanNode, test: (any Evaluator)?,
-    free: [(id: ColumnID, place: Int?)], isVolatile: Bool,
-    isClosed: Bool, access: any CatalogAccess
+    outerReferences: [(id: ColumnID, position: Int?)], isVolatile: Bool,
+    isUncorrelated: Bool, access: any CatalogAccess
   ) {
     self.subquery = subquery
     self.plan = plan
     self.test = test
-    self.free = free
+    self.outerReferences = outerReferences
     self.isVolatile = isVolatile
-    self.isClosed = isClosed
+    self.isUncorrelated = isUncorrelated
     elementType = access.typeInfo(subquery.type.id)?.elementID ?? .text
   }
 
   /// The cached result of a subquery.
-  enum Answer {
+  enum CachedResult {
     case value(SQLValue)
     /// The set of values in the subquery's output column.
     case set(KeyTable, hasNull: Bool)
@@ -42,18 +42,18 @@ final class SubqueryEvaluator: Evaluator {
     -> ColumnVector
   {
     guard batch.count > 0 else { return ColumnVector([], type: subquery.type) }
-    let local = free.filter { $0.place != nil }
+    let local = outerReferences.filter { $0.position != nil }
     if local.isEmpty, !isVolatile {
-      let value = try answer(context)
+      let value = try cachedValue(context)
       return try context.column(repeating: value, count: batch.count, type: subquery.type)
     }
     var results: [SQLValue] = []
     var remembered: [[UInt8]: SQLValue] = [:]
     for row in 0..<batch.count {
       var key: [UInt8] = []
-      for (id, place) in local {
-        guard let place else { continue }
-        let value = batch.columns[place][row]
+      for (id, columnIndex) in local {
+        guard let columnIndex else { continue }
+        let value = batch.columns[columnIndex][row]
         context.outer[id] = value
         if !isVolatile { key += Self.key(of: value) }
       }
@@ -62,20 +62,20 @@ final class SubqueryEvaluator: Evaluator {
         continue
       }
       let value = try run(context)
-      if !isVolatile, remembered.count < Self.rememberedCountMax { remembered[key] = value }
+      if !isVolatile, remembered.count < Self.cachedResultCountMax { remembered[key] = value }
       results.append(value)
     }
     return ColumnVector(results, type: subquery.type)
   }
 
-  private func answer(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
-    guard isClosed else { return try run(context) }
+  private func cachedValue(_ context: ExecutionContext) throws(EngineError) -> SQLValue {
+    guard isUncorrelated else { return try run(context) }
     // A condition may be compiled twice, as an index condition and as a recheck. Both must see the
     // same result.
     let key = ObjectIdentifier(subquery.plan)
-    if case .value(let value)? = context.notes.answers[key] { return value }
+    if case .value(let value)? = context.operatorState.subqueryResults[key] { return value }
     let value = try run(context)
-    context.notes.answers[key] = .value(value)
+    context.operatorState.subqueryResults[key] = .value(value)
     return value
   }
 
@@ -111,10 +111,10 @@ final class SubqueryEvaluator: Evaluator {
   }
 
   private func value(_ batch: Batch, _ row: Int) -> SQLValue {
-    guard let id = subquery.columns.first, let place = plan.outputs.firstIndex(of: id) else {
+    guard let id = subquery.columns.first, let columnIndex = plan.outputs.firstIndex(of: id) else {
       return .null
     }
-    return batch.columns[place][row]
+    return batch.columns[columnIndex][row]
   }
 
   private func gather(_ stream: BatchStream) throws(EngineError) -> SQLValue {
@@ -123,7 +123,7 @@ final class SubqueryEvaluator: Evaluator {
       for row in 0..<batch.count { elements.append(value(batch, row)) }
     }
     let isNested = elements.contains { if case .array = $0 { true } else { false } }
-    return try Composing.array(elements, element: elementType, isNested: isNested)
+    return try ValueConstructors.array(elements, element: elementType, isNested: isNested)
   }
 
   private func quantify(_ stream: BatchStream, _ context: ExecutionContext)
@@ -149,30 +149,32 @@ final class SubqueryEvaluator: Evaluator {
 final class HashedSubqueryEvaluator: Evaluator {
   private let operand: any Evaluator
   private let plan: PlanNode
-  private let place: Int
+  private let columnIndex: Int
   private let type: TypeID
 
-  init(_ operand: any Evaluator, _ plan: PlanNode, place: Int, type: TypeID) {
+  init(_ operand: any Evaluator, _ plan: PlanNode, columnIndex: Int, type: TypeID) {
     self.operand = operand
     self.plan = plan
-    self.place = place
+    self.columnIndex = columnIndex
     self.type = type
   }
 
   private func set(_ context: ExecutionContext) throws(EngineError) -> (KeyTable, Bool) {
     let key = ObjectIdentifier(self)
-    if case .set(let table, let hasNull)? = context.notes.answers[key] { return (table, hasNull) }
+    if case .set(let table, let hasNull)? = context.operatorState.subqueryResults[key] {
+      return (table, hasNull)
+    }
     var table = KeyTable(types: [type])
     var hasNull = false
     let stream = try plan.open(context)
     while let batch = try stream.next() {
       try context.budget.check(taking: table.growthBytes(rowCount: batch.count))
-      let column = batch.columns[place]
+      let column = batch.columns[columnIndex]
       let present = (0..<batch.count).filter { !column.isNull(at: $0) }
       hasNull = hasNull || present.count < batch.count
       _ = table.insert([column.gathering(present)], count: present.count)
     }
-    context.notes.answers[key] = .set(table, hasNull: hasNull)
+    context.operatorState.subqueryResults[key] = .set(table, hasNull: hasNull)
     return (table, hasNull)
   }
 

@@ -22,11 +22,11 @@ struct BatchJoin: PlanOperator {
   /// of that side may be filtered out.
   var sources: [JoinRuntimeFilter.Source?] = []
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
-    let origin = shape.origin(ofOutput: place)
+  func source(ofColumnAt columnIndex: Int) -> JoinRuntimeFilter.Source? {
+    let origin = shape.origin(ofOutput: columnIndex)
     // Filtering the nullable side of an outer join would produce extra NULL-extended rows.
     guard kind != .full, kind != (origin.isLeft ? .right : .left) else { return nil }
-    return (origin.isLeft ? left : right).source(ofColumnAt: origin.place)
+    return (origin.isLeft ? left : right).source(ofColumnAt: origin.position)
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {

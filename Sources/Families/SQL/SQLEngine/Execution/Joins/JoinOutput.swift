@@ -5,44 +5,45 @@ struct JoinShape {
   /// The columns of a joined row pair: those that the residual condition or the output needs.
   let pairs: [ColumnID]
   /// The indexes of a pair's columns in the left and right inputs.
-  let leftPlaces: [Int]
-  let rightPlaces: [Int]
+  let leftIndexes: [Int]
+  let rightIndexes: [Int]
   /// The output columns: a prefix of the left columns followed by a prefix of the right columns.
   let outputs: [ColumnID]
   /// The index of each output column within a pair, or within the left input for a semi or anti
   /// join.
-  let outputPlaces: [Int]
-  let isHalf: Bool
+  let outputIndexes: [Int]
+  let isSemiOrAnti: Bool
 
   init(
-    left: [ColumnID], right: [ColumnID], kept: Set<ColumnID>, tested: Set<ColumnID>, isHalf: Bool
+    left: [ColumnID], right: [ColumnID], kept: Set<ColumnID>, tested: Set<ColumnID>,
+    isSemiOrAnti: Bool
   ) {
-    self.isHalf = isHalf
-    func places(_ ids: [ColumnID]) -> [Int] {
+    self.isSemiOrAnti = isSemiOrAnti
+    func indexes(_ ids: [ColumnID]) -> [Int] {
       ids.indices.filter { kept.contains(ids[$0]) || tested.contains(ids[$0]) }
     }
-    leftPlaces = places(left)
-    rightPlaces = places(right)
-    pairs = leftPlaces.map { left[$0] } + rightPlaces.map { right[$0] }
-    if isHalf {
-      outputPlaces = left.indices.filter { kept.contains(left[$0]) }
-      outputs = outputPlaces.map { left[$0] }
+    leftIndexes = indexes(left)
+    rightIndexes = indexes(right)
+    pairs = leftIndexes.map { left[$0] } + rightIndexes.map { right[$0] }
+    if isSemiOrAnti {
+      outputIndexes = left.indices.filter { kept.contains(left[$0]) }
+      outputs = outputIndexes.map { left[$0] }
     } else {
       let pairs = pairs
-      outputPlaces = pairs.indices.filter { kept.contains(pairs[$0]) }
-      outputs = outputPlaces.map { pairs[$0] }
+      outputIndexes = pairs.indices.filter { kept.contains(pairs[$0]) }
+      outputs = outputIndexes.map { pairs[$0] }
     }
   }
 
   /// Returns the input that an output column comes from, and its index in that input.
-  func origin(ofOutput output: Int) -> (isLeft: Bool, place: Int) {
-    let place = outputPlaces[output]
-    if isHalf { return (true, place) }
-    return place < leftPlaces.count
-      ? (true, leftPlaces[place]) : (false, rightPlaces[place - leftPlaces.count])
+  func origin(ofOutput output: Int) -> (isLeft: Bool, position: Int) {
+    let index = outputIndexes[output]
+    if isSemiOrAnti { return (true, index) }
+    return index < leftIndexes.count
+      ? (true, leftIndexes[index]) : (false, rightIndexes[index - leftIndexes.count])
   }
 
-  var putsOutAll: Bool { outputPlaces.count == pairs.count }
+  var outputsAllColumns: Bool { outputIndexes.count == pairs.count }
 }
 
 /// Turns a join's candidate row pairs into output rows: applies the residual condition and tracks
@@ -62,19 +63,19 @@ struct JoinOutput {
   let shape: JoinShape
   let context: ExecutionContext
 
-  var isHalf: Bool { kind == .semi || kind == .anti }
+  var isSemiOrAnti: Bool { kind == .semi || kind == .anti }
 
   /// The candidate pairs and output rows collected so far for one left batch.
   struct Pairs {
     var lefts: [Int] = []
     /// Right-side row numbers, in a numbering chosen by the caller.
     var rights: [Int] = []
-    var hasPartner: [Bool]
+    var hasMatch: [Bool]
     var result: Batch?
     /// Left rows below this index are already in the result, matched or not.
     var completedCount = 0
 
-    init(_ count: Int) { hasPartner = Array(repeating: false, count: count) }
+    init(_ count: Int) { hasMatch = Array(repeating: false, count: count) }
 
     /// Removes and returns the accumulated output once it fills a batch.
     mutating func takeResult() -> Batch? {
@@ -97,7 +98,7 @@ struct JoinOutput {
     guard !pairs.lefts.isEmpty else { return }
     context.work.pairs += pairs.lefts.count
     var joined: Batch?
-    if residual != nil || !isHalf { joined = pair(batch, pairs.lefts, fetch(pairs.rights)) }
+    if residual != nil || !isSemiOrAnti { joined = pair(batch, pairs.lefts, fetch(pairs.rights)) }
     if let residual, let all = joined {
       let passing = try residual.trueRows(all, context)
       context.work.filteredPairs += all.count - passing.count
@@ -107,18 +108,18 @@ struct JoinOutput {
         pairs.rights = passing.map { pairs.rights[$0] }
       }
     }
-    if kind != .inner, kind != .right { for row in pairs.lefts { pairs.hasPartner[row] = true } }
+    if kind != .inner, kind != .right { for row in pairs.lefts { pairs.hasMatch[row] = true } }
     found(pairs.rights)
     defer {
       pairs.lefts.removeAll(keepingCapacity: true)
       pairs.rights.removeAll(keepingCapacity: true)
     }
-    guard !isHalf, var joined else { return }
-    if !shape.putsOutAll {
-      joined.columns = shape.outputPlaces.map { joined.columns[$0] }
+    guard !isSemiOrAnti, var joined else { return }
+    if !shape.outputsAllColumns {
+      joined.columns = shape.outputIndexes.map { joined.columns[$0] }
     }
     if kind == .left, let end {
-      let alone = (pairs.completedCount..<end).filter { !pairs.hasPartner[$0] }
+      let alone = (pairs.completedCount..<end).filter { !pairs.hasMatch[$0] }
       if !alone.isEmpty {
         joined.append(nullExtended(batch, alone))
         joined = joined.gathering(Self.mergeOrder(pairs.lefts, alone))
@@ -145,35 +146,35 @@ struct JoinOutput {
 
   /// Returns the given left rows with NULL in the right-side columns.
   private func nullExtended(_ batch: Batch, _ rows: [Int]) -> Batch {
-    let nulls = shape.rightPlaces.map { _ in ColumnVector(nullCount: rows.count) }
-    return pair(batch, rows, nulls).choosing(shape.outputPlaces)
+    let nulls = shape.rightIndexes.map { _ in ColumnVector(nullCount: rows.count) }
+    return pair(batch, rows, nulls).selectingColumns(shape.outputIndexes)
   }
 
   /// Combines left rows with their matching right rows, keeping only the needed columns.
   private func pair(_ batch: Batch, _ lefts: [Int], _ rights: [ColumnVector]) -> Batch {
     // If every left row has exactly one match, which is common, the left columns need no copying.
     let isSame = lefts.count == batch.count && lefts.indices.allSatisfy { lefts[$0] == $0 }
-    let left = shape.leftPlaces.map {
+    let left = shape.leftIndexes.map {
       isSame ? batch.columns[$0] : batch.columns[$0].gathering(lefts)
     }
     return Batch(columns: left + rights, count: lefts.count)
   }
 
   /// Returns the given left rows as the output of a semi or anti join.
-  func half(_ batch: Batch, _ rows: [Int]) -> Batch {
+  func projectLeft(_ batch: Batch, _ rows: [Int]) -> Batch {
     let isWhole = rows.count == batch.count
     return Batch(
-      columns: shape.outputPlaces.map {
+      columns: shape.outputIndexes.map {
         isWhole ? batch.columns[$0] : batch.columns[$0].gathering(rows)
       }, count: rows.count)
   }
 
   /// Returns the remaining output for `batch` once all its pairs have been tested.
   func finish(_ batch: Batch, _ pairs: Pairs) -> Batch {
-    let hasPartner = pairs.hasPartner
+    let hasPartner = pairs.hasMatch
     switch kind {
-    case .semi: return half(batch, hasPartner.indices.filter { hasPartner[$0] })
-    case .anti: return half(batch, hasPartner.indices.filter { !hasPartner[$0] })
+    case .semi: return projectLeft(batch, hasPartner.indices.filter { hasPartner[$0] })
+    case .anti: return projectLeft(batch, hasPartner.indices.filter { !hasPartner[$0] })
     case .inner, .right:
       return pairs.result ?? .empty(columnCount: shape.outputs.count)
     case .left, .full:

@@ -22,7 +22,7 @@ final class JoinRun {
   private let context: ExecutionContext
   private let output: JoinOutput
   private var table: KeyTable
-  private var walk: KeyWalk
+  private var mergeCursor: MergeJoinCursor
   /// Right row indexes, grouped by key. The rows of key `n` begin at `starts[n]`.
   private var rows: [Int] = []
   private var starts: [Int] = []
@@ -38,13 +38,13 @@ final class JoinRun {
     let batch: Batch
     /// The key number of each row, or −1 if it has no match. Nil for a nested loop, which has no
     /// keys.
-    let numbers: [Int]?
+    let keyNumbers: [Int]?
     /// The maximum number of row pairs tested at once.
     let pairCountMax: Int
     var pairs: JoinOutput.Pairs
     var row = 0
     /// The number of the current row's candidate matches processed so far.
-    var partnerCount = 0
+    var matchCount = 0
   }
 
   init(_ join: BatchJoin, _ context: ExecutionContext) {
@@ -56,30 +56,30 @@ final class JoinRun {
     output = JoinOutput(
       kind: join.kind, residual: join.residual, shape: join.shape, context: context)
     table = KeyTable(types: join.types)
-    walk = KeyWalk(types: join.types)
+    mergeCursor = MergeJoinCursor(types: join.types)
   }
 
-  private var keepsRightAlone: Bool { kind == .right || kind == .full }
+  private var emitsUnmatchedRight: Bool { kind == .right || kind == .full }
 
   func open() throws(EngineError) -> BatchStream {
-    let early = join.readsLeftFirst ? try readSmallSides() : nil
+    let early = join.readsLeftFirst ? try readLeftThenFilteredRight() : nil
     if !join.readsLeftFirst {
       right = try join.right.open(context).collect(
         columnCount: join.right.outputs.count, context.budget)
     }
     rightWidthBytes = right.sizeBytes / max(1, right.count)
-    if keepsRightAlone { isMatched = Array(repeating: false, count: right.count) }
+    if emitsUnmatchedRight { isMatched = Array(repeating: false, count: right.count) }
     try build()
     if right.count == 0, kind == .inner || kind == .semi || kind == .right {
       return .empty
     }
     let left: BatchStream
-    if let early { left = early } else { left = try open(join.left, wanting: table) }
+    if let early { left = early } else { left = try open(join.left, filteringBy: table) }
     var isLeftDone = false
     var isDone = false
     return BatchStream { () throws(EngineError) in
       while !isLeftDone {
-        if let result = try self.goOn(), result.count > 0 { return result }
+        if let result = try self.resume(), result.count > 0 { return result }
         guard let batch = try left.next() else {
           isLeftDone = true
           break
@@ -94,18 +94,21 @@ final class JoinRun {
   }
 
   /// Opens the input that is read second, allowing it to skip rows whose key is not in `keys`.
-  private func open(_ side: PlanNode, wanting keys: KeyTable) throws(EngineError) -> BatchStream {
+  private func open(_ side: PlanNode, filteringBy keys: KeyTable) throws(EngineError) -> BatchStream
+  {
     if let groups = join.groups {
-      context.notes.wantedGroups[groups.aggregate] = GroupKeyFilter(
-        table: keys, places: groups.places)
+      context.operatorState.groupKeyFilters[groups.aggregate] = GroupKeyFilter(
+        table: keys, keyPositions: groups.keyPositions)
     }
-    defer { if let groups = join.groups { context.notes.wantedGroups[groups.aggregate] = nil } }
-    return try context.open(side, join.sources, wanting: keys.columns)
+    defer {
+      if let groups = join.groups { context.operatorState.groupKeyFilters[groups.aggregate] = nil }
+    }
+    return try context.open(side, join.sources, filteringBy: keys.columns)
   }
 
   /// Reads the left input, then only the right rows that match one of its keys.
   /// - Returns: a stream of the buffered left rows.
-  private func readSmallSides() throws(EngineError) -> BatchStream {
+  private func readLeftThenFilteredRight() throws(EngineError) -> BatchStream {
     let left = try join.left.open(context).collect(
       columnCount: join.left.outputs.count, context.budget)
     var columns: [ColumnVector] = []
@@ -113,7 +116,7 @@ final class JoinRun {
     var wanted = KeyTable(types: join.types)
     _ = try wanted.insert(columns, count: left.count, context.budget)
     wanted.prepareForSearches()
-    let rows = try open(join.right, wanting: wanted)
+    let rows = try open(join.right, filteringBy: wanted)
     var parts: [Batch] = []
     while let batch = try rows.next() {
       try context.budget.check()
@@ -144,13 +147,13 @@ final class JoinRun {
       if kept.count < right.count { columns = columns.map { $0.gathering(kept) } }
     }
     if matching == .merge {
-      starts = walk.collect(columns, count: kept.count)
+      starts = mergeCursor.collect(columns, count: kept.count)
       rows = kept
       return
     }
     let numbers = try table.insert(columns, count: kept.count, context.budget)
     table.prepareForSearches()
-    context.meter?.note(
+    context.meter?.record(
       memorySizeBytes: table.sizeBytes + right.sizeBytes, bucketCount: table.bucketCount)
     if table.count == kept.count {
       // All keys are unique, so the key numbers follow the row order.
@@ -163,36 +166,36 @@ final class JoinRun {
     for number in 0..<table.count { starts[number + 1] += starts[number] }
     self.starts = starts
     var rows = [Int](repeating: 0, count: kept.count)
-    for place in numbers.indices {
-      if place & 0xF_FFFF == 0xF_FFFF { try context.checkInterrupt() }
-      let number = numbers[place]
-      rows[starts[number]] = kept[place]
+    for index in numbers.indices {
+      if index & 0xF_FFFF == 0xF_FFFF { try context.checkInterrupt() }
+      let number = numbers[index]
+      rows[starts[number]] = kept[index]
       starts[number] += 1
     }
     self.rows = rows
   }
 
   /// Looks up the key number of each left row, or −1 if it has no match. Nil for a nested loop.
-  private func numbers(_ batch: Batch) throws(EngineError) -> [Int]? {
+  private func keyNumbers(_ batch: Batch) throws(EngineError) -> [Int]? {
     guard matching != .loop else { return nil }
     var columns: [ColumnVector] = []
     for key in join.leftKeys { columns.append(try key.evaluate(batch, context)) }
     return matching == .merge
-      ? walk.find(columns, count: batch.count) : table.find(columns, count: batch.count)
+      ? mergeCursor.find(columns, count: batch.count) : table.find(columns, count: batch.count)
   }
 
   /// Starts joining a left batch.
   /// - Returns: the batch's output rows, if they are available immediately.
   private func begin(_ batch: Batch) throws(EngineError) -> Batch? {
-    let numbers = try numbers(batch)
-    if let numbers, output.residual == nil, output.isHalf {
+    let numbers = try keyNumbers(batch)
+    if let numbers, output.residual == nil, output.isSemiOrAnti {
       let wanted = kind == .semi
       let rows = SelectionVector.rows(below: numbers.count) { (numbers[$0] >= 0) == wanted }
-      return output.half(batch, rows)
+      return output.projectLeft(batch, rows)
     }
     let widthBytes = rightWidthBytes + batch.sizeBytes / max(1, batch.count)
     var progress = Progress(
-      batch: batch, numbers: numbers, pairCountMax: JoinOutput.pairCountMax(ofBytes: widthBytes),
+      batch: batch, keyNumbers: numbers, pairCountMax: JoinOutput.pairCountMax(ofBytes: widthBytes),
       pairs: JoinOutput.Pairs(batch.count))
     if let numbers, collect(numbers, &progress.pairs, countMax: progress.pairCountMax) {
       progress.row = batch.count
@@ -220,8 +223,8 @@ final class JoinRun {
       pairs.lefts = [Int](uninitializedCapacity: count) { lefts, leftCount in
         pairs.rights = [Int](uninitializedCapacity: count) { rights, rightCount in
           for row in met {
-            for place in starts[numbers[row]]..<starts[numbers[row] + 1] {
-              (lefts[rightCount], rights[rightCount]) = (row, rows[place])
+            for index in starts[numbers[row]]..<starts[numbers[row] + 1] {
+              (lefts[rightCount], rights[rightCount]) = (row, rows[index])
               rightCount &+= 1
             }
           }
@@ -233,23 +236,23 @@ final class JoinRun {
   }
 
   /// Returns the next output rows for the current left batch, or nil if no batch is in progress.
-  private func goOn() throws(EngineError) -> Batch? {
+  private func resume() throws(EngineError) -> Batch? {
     guard var progress else { return nil }
     self.progress = nil
     while progress.row < progress.batch.count {
-      let partners = partners(of: progress)
-      let start = partners.lowerBound + progress.partnerCount
+      let partners = candidates(of: progress)
+      let start = partners.lowerBound + progress.matchCount
       let room = progress.pairCountMax - progress.pairs.lefts.count
       let end = min(partners.upperBound, start + room)
-      for place in start..<end {
+      for index in start..<end {
         progress.pairs.lefts.append(progress.row)
-        progress.pairs.rights.append(rows[place])
+        progress.pairs.rights.append(rows[index])
       }
       if end < partners.upperBound {
-        progress.partnerCount += end - start
+        progress.matchCount += end - start
       } else {
         progress.row += 1
-        progress.partnerCount = 0
+        progress.matchCount = 0
       }
       guard progress.pairs.lefts.count >= progress.pairCountMax else { continue }
       try flush(progress.batch, &progress.pairs)
@@ -265,29 +268,29 @@ final class JoinRun {
 
   /// The range in `rows` of the current row's candidate matches. A semi or anti join stops at the
   /// first match.
-  private func partners(of progress: Progress) -> Range<Int> {
-    if output.isHalf, progress.partnerCount > 0, progress.pairs.hasPartner[progress.row] {
-      return 0..<progress.partnerCount
+  private func candidates(of progress: Progress) -> Range<Int> {
+    if output.isSemiOrAnti, progress.matchCount > 0, progress.pairs.hasMatch[progress.row] {
+      return 0..<progress.matchCount
     }
-    guard let number = progress.numbers?[progress.row] else { return 0..<rows.count }
+    guard let number = progress.keyNumbers?[progress.row] else { return 0..<rows.count }
     return number < 0 ? 0..<0 : starts[number]..<starts[number + 1]
   }
 
   private func flush(_ batch: Batch, _ pairs: inout JoinOutput.Pairs) throws(EngineError) {
     try output.flush(batch, &pairs) { rows in
-      shape.rightPlaces.map { right.columns[$0].gathering(rows) }
+      shape.rightIndexes.map { right.columns[$0].gathering(rows) }
     } found: { rows in
-      if keepsRightAlone { for row in rows { isMatched[row] = true } }
+      if emitsUnmatchedRight { for row in rows { isMatched[row] = true } }
     }
   }
 
   /// Returns the unmatched right rows, NULL-extended, for RIGHT and FULL joins.
   private func unmatched() -> Batch? {
-    guard keepsRightAlone else { return nil }
+    guard emitsUnmatchedRight else { return nil }
     let alone = isMatched.indices.filter { !isMatched[$0] }
     guard !alone.isEmpty else { return nil }
-    let nulls = shape.leftPlaces.map { _ in ColumnVector(nullCount: alone.count) }
-    let all = nulls + shape.rightPlaces.map { right.columns[$0].gathering(alone) }
-    return Batch(columns: shape.outputPlaces.map { all[$0] }, count: alone.count)
+    let nulls = shape.leftIndexes.map { _ in ColumnVector(nullCount: alone.count) }
+    let all = nulls + shape.rightIndexes.map { right.columns[$0].gathering(alone) }
+    return Batch(columns: shape.outputIndexes.map { all[$0] }, count: alone.count)
   }
 }

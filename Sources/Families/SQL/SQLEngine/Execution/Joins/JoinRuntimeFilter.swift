@@ -21,23 +21,25 @@ struct JoinRuntimeFilter {
   static let pageCountMin = 32
 
   let column: ColumnID
-  let bits: IntegerBits
+  let bits: IntegerBitmap
 }
 
 extension ExecutionContext {
   /// Opens one join input, pushing the other input's keys down to its scans as runtime filters.
   /// - Parameter sources: the scan column that supplies each join key.
-  func open(_ side: PlanNode, _ sources: [JoinRuntimeFilter.Source?], wanting keys: [ColumnVector])
+  func open(
+    _ side: PlanNode, _ sources: [JoinRuntimeFilter.Source?], filteringBy keys: [ColumnVector]
+  )
     throws(EngineError) -> BatchStream
   {
-    let count = notes.sieves.count
-    defer { notes.sieves.removeLast(notes.sieves.count - count) }
+    let count = operatorState.runtimeFilters.count
+    defer { operatorState.runtimeFilters.removeLast(operatorState.runtimeFilters.count - count) }
     for case (let source?, let column) in zip(sources, keys) where meter?.isExact != true {
       guard let heap = session.heap(of: source.relation),
         heap.pages.count >= JoinRuntimeFilter.pageCountMin, case .ints(let values) = column.storage,
-        let bits = IntegerBits(values, searchCount: heap.versionCount)
+        let bits = IntegerBitmap(values, searchCount: heap.versionCount)
       else { continue }
-      notes.sieves.append(JoinRuntimeFilter(column: source.column, bits: bits))
+      operatorState.runtimeFilters.append(JoinRuntimeFilter(column: source.column, bits: bits))
     }
     return try side.open(self)
   }

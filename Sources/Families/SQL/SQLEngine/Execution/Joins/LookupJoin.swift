@@ -13,9 +13,9 @@ struct LookupJoin: PlanOperator {
   /// The plan node to which EXPLAIN ANALYZE attributes the index lookups.
   let inner: PlanNode
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
-    let origin = shape.origin(ofOutput: place)
-    return origin.isLeft ? outer.source(ofColumnAt: origin.place) : nil
+  func source(ofColumnAt columnIndex: Int) -> JoinRuntimeFilter.Source? {
+    let origin = shape.origin(ofOutput: columnIndex)
+    return origin.isLeft ? outer.source(ofColumnAt: origin.position) : nil
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {

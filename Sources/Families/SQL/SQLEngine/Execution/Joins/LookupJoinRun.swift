@@ -37,7 +37,7 @@ final class LookupJoinRun {
     let left = try join.outer.open(context)
     return BatchStream { () throws(EngineError) in
       while true {
-        if let result = try self.goOn(heap, index, reader), result.count > 0 {
+        if let result = try self.resume(heap, index, reader), result.count > 0 {
           return result
         }
         guard let batch = try left.next() else { return nil }
@@ -50,7 +50,7 @@ final class LookupJoinRun {
   }
 
   /// Returns the next output rows for the current outer batch, or nil if no batch is in progress.
-  private func goOn(_ heap: Heap, _ index: BTreeIndex, _ reader: HeapReader) throws(EngineError)
+  private func resume(_ heap: Heap, _ index: BTreeIndex, _ reader: HeapReader) throws(EngineError)
     -> Batch?
   {
     guard var progress else { return nil }
@@ -65,7 +65,7 @@ final class LookupJoinRun {
       context.meter?.add(join.inner, work: lookups)
     }
     let pairCountMax = JoinOutput.pairCountMax(ofBytes: batch.sizeBytes / max(1, batch.count))
-    let (visibility, needsOne) = (context.visibility, output.isHalf && join.residual == nil)
+    let (visibility, needsOne) = (context.visibility, output.isSemiOrAnti && join.residual == nil)
     var found: [Int] = []
     var key: [UInt8] = []
     while progress.row < batch.count {
@@ -76,9 +76,9 @@ final class LookupJoinRun {
       for (column, term) in zip(progress.keys, terms) { column.appendOrdered(row, term, to: &key) }
       found.removeAll(keepingCapacity: true)
       index.collectAll(beginningWith: key, into: &found)
-      lookups.noteLookup(in: index, of: heap, found: found)
-      if let reads { try note(progress.keys.map { $0[row] }, found, heap, index, reads) }
-      for version in found where heap.shows(version, to: visibility) {
+      lookups.countLookup(in: index, of: heap, found: found)
+      if let reads { try record(progress.keys.map { $0[row] }, found, heap, index, reads) }
+      for version in found where heap.isVisible(version, to: visibility) {
         progress.pairs.lefts.append(row)
         progress.pairs.rights.append(version)
         if needsOne { break }
@@ -100,14 +100,14 @@ final class LookupJoinRun {
   }
 
   private func flush(_ progress: inout Progress, _ reader: HeapReader) throws(EngineError) {
-    let places = output.shape.rightPlaces
+    let rightIndexes = output.shape.rightIndexes
     try output.flush(progress.batch, &progress.pairs, completing: progress.row) { versions in
-      reader.columns(at: places, of: versions)
+      reader.columns(at: rightIndexes, of: versions)
     } found: { _ in
     }
   }
 
-  private func note(
+  private func record(
     _ key: [SQLValue], _ found: [Int], _ heap: Heap, _ index: BTreeIndex,
     _ reads: SerializableReads
   ) throws(EngineError) {

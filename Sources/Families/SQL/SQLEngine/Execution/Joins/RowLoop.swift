@@ -9,7 +9,7 @@ struct RowLoop: PlanOperator {
   /// The join condition, evaluated on the columns in `shape.pairs`.
   let condition: (any Evaluator)?
   /// The outer columns that the inner plan references, with their indexes in the outer input.
-  let bound: [(place: Int, id: ColumnID)]
+  let outerReferences: [(position: Int, id: ColumnID)]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     try RowLoopRun(self, context).open()

@@ -12,13 +12,13 @@ final class RowLoopRun {
   private let shape: JoinShape
   private let condition: (any Evaluator)?
   /// The outer columns that the inner plan references, with their indexes in the outer input.
-  private let bound: [(place: Int, id: ColumnID)]
+  private let outerReferences: [(position: Int, id: ColumnID)]
   private let context: ExecutionContext
   private var batch = Batch.empty(columnCount: 0)
   private var row = 0
   /// The inner stream for the current outer row, and whether that row has matched.
   private var inner: BatchStream?
-  private var hasPartner = false
+  private var hasMatch = false
 
   init(_ loop: RowLoop, _ context: ExecutionContext) {
     kind = loop.kind
@@ -26,7 +26,7 @@ final class RowLoopRun {
     innerNode = loop.inner
     shape = loop.shape
     condition = loop.condition
-    bound = loop.bound
+    outerReferences = loop.outerReferences
     self.context = context
   }
 
@@ -53,8 +53,8 @@ final class RowLoopRun {
   private func next() throws(EngineError) -> Batch? {
     try context.checkInterrupt()
     // Rebind the outer values, since other nodes may have overwritten them since the last call.
-    for (place, id) in bound where id < context.outer.count {
-      context.outer[id] = batch.columns[place][row]
+    for (columnIndex, id) in outerReferences where id < context.outer.count {
+      context.outer[id] = batch.columns[columnIndex][row]
     }
     let stream = if let inner { inner } else { try innerNode.open(context) }
     inner = stream
@@ -65,36 +65,37 @@ final class RowLoopRun {
         pairs = pairs.gathering(try condition.trueRows(pairs, context))
         if pairs.count == 0 { continue }
       }
-      hasPartner = true
-      if shape.isHalf { break }
-      return put(pairs)
+      hasMatch = true
+      if shape.isSemiOrAnti { break }
+      return project(pairs)
     }
     defer {
       inner = nil
-      hasPartner = false
+      hasMatch = false
       row += 1
     }
-    if shape.isHalf {
-      guard hasPartner == (kind == .semi) else { return nil }
+    if shape.isSemiOrAnti {
+      guard hasMatch == (kind == .semi) else { return nil }
       return Batch(
-        columns: shape.outputPlaces.map { batch.columns[$0].gathering([row]) }, count: 1)
+        columns: shape.outputIndexes.map { batch.columns[$0].gathering([row]) }, count: 1)
     }
-    guard kind == .left, !hasPartner else { return nil }
-    let nulls = shape.rightPlaces.map { _ in ColumnVector(nullCount: 1) }
-    return put(
-      Batch(columns: shape.leftPlaces.map { batch.columns[$0].gathering([row]) } + nulls, count: 1))
+    guard kind == .left, !hasMatch else { return nil }
+    let nulls = shape.rightIndexes.map { _ in ColumnVector(nullCount: 1) }
+    return project(
+      Batch(columns: shape.leftIndexes.map { batch.columns[$0].gathering([row]) } + nulls, count: 1)
+    )
   }
 
   /// Pairs the current outer row with each of the given inner rows.
   private func pairs(_ rights: Batch) -> Batch {
     let lefts = Array(repeating: row, count: rights.count)
     return Batch(
-      columns: shape.leftPlaces.map { batch.columns[$0].gathering(lefts) }
-        + shape.rightPlaces.map { rights.columns[$0] }, count: rights.count)
+      columns: shape.leftIndexes.map { batch.columns[$0].gathering(lefts) }
+        + shape.rightIndexes.map { rights.columns[$0] }, count: rights.count)
   }
 
-  private func put(_ pairs: Batch) -> Batch {
-    shape.putsOutAll
-      ? pairs : Batch(columns: shape.outputPlaces.map { pairs.columns[$0] }, count: pairs.count)
+  private func project(_ pairs: Batch) -> Batch {
+    shape.outputsAllColumns
+      ? pairs : Batch(columns: shape.outputIndexes.map { pairs.columns[$0] }, count: pairs.count)
   }
 }

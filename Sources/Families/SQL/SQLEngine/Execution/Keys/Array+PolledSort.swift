@@ -4,7 +4,7 @@ import EngineAPI
 extension Array {
   /// The number of elements that the standard library sorts without interruption, which takes a few
   /// milliseconds.
-  private static var pieceCount: Int { 1 << 15 }
+  private static var chunkSize: Int { 1 << 15 }
 
   /// Sorts the array in chunks and merges them, checking for cancellation between steps.
   ///
@@ -13,19 +13,19 @@ extension Array {
   mutating func sort(
     polling budget: StatementBudget, by isBefore: (Element, Element) -> Bool
   ) throws(EngineError) {
-    guard count > Self.pieceCount else { return sort(by: isBefore) }
+    guard count > Self.chunkSize else { return sort(by: isBefore) }
     try budget.check(taking: count * MemoryLayout<Element>.stride)
     var stop: StatementBudget.Stop?
     let end = count
     withUnsafeMutableBufferPointer { buffer in
-      for start in stride(from: 0, to: end, by: Self.pieceCount) where stop == nil {
-        let piece = start..<Swift.min(start + Self.pieceCount, end)
+      for start in stride(from: 0, to: end, by: Self.chunkSize) where stop == nil {
+        let piece = start..<Swift.min(start + Self.chunkSize, end)
         var part = UnsafeMutableBufferPointer(rebasing: buffer[piece])
         part.sort(by: isBefore)
         stop = budget.poll(taking: 0)
       }
     }
-    var width = Self.pieceCount
+    var width = Self.chunkSize
     while stop == nil, width < end {
       self = merged(width: width, budget, by: isBefore, &stop)
       width *= 2
@@ -51,7 +51,7 @@ extension Array {
             target.initializeElement(at: count, to: source[takesRight ? right : left])
             if takesRight { right += 1 } else { left += 1 }
             count += 1
-            if count % Self.pieceCount == 0 {
+            if count % Self.chunkSize == 0 {
               stop = budget.poll(taking: 0)
               if stop != nil { return }
             }

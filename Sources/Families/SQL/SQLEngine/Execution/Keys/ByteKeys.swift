@@ -34,48 +34,48 @@ struct ByteKeys {
 
   /// The upper half of a key's hash, positioned as in a slot. It also selects the first slot to
   /// probe.
-  private static func mark(_ key: [UInt8]) -> UInt64 {
+  private static func hashTag(_ key: [UInt8]) -> UInt64 {
     StableHash.hash(key) & 0xFFFF_FFFF_0000_0000
   }
 
   /// Probes for a key. Returns its number if present, and the slot where the probe ended.
   @inline(__always)
-  private func search(_ key: [UInt8], _ mark: UInt64) -> (number: Int?, place: Int) {
+  private func search(_ key: [UInt8], _ mark: UInt64) -> (number: Int?, slot: Int) {
     let mask = slots.count - 1
-    var place = Int(mark >> 32) & mask
-    while slots[place] != 0 {
-      let slot = slots[place]
+    var slotIndex = Int(mark >> 32) & mask
+    while slots[slotIndex] != 0 {
+      let slot = slots[slotIndex]
       if slot & 0xFFFF_FFFF_0000_0000 == mark {
         let number = Int(slot & 0xFFFF_FFFF) - 1
-        if isKey(number, key) { return (number, place) }
+        if isKey(number, key) { return (number, slotIndex) }
       }
-      place = (place + 1) & mask
+      slotIndex = (slotIndex + 1) & mask
     }
-    return (nil, place)
+    return (nil, slotIndex)
   }
 
   /// Returns the number of `key`, assigning the next one if the key is new.
   mutating func insert(_ key: [UInt8]) -> Int {
-    let mark = Self.mark(key)
-    let (number, place) = search(key, mark)
+    let mark = Self.hashTag(key)
+    let (number, slotIndex) = search(key, mark)
     if let number { return number }
     bytes += key
     ends.append(bytes.count)
-    slots[place] = mark | UInt64(count)
+    slots[slotIndex] = mark | UInt64(count)
     if count * 2 > slots.count { grow() }
     return count - 1
   }
 
   /// - Returns: nil if the key is not in the table.
-  func number(of key: [UInt8]) -> Int? { search(key, Self.mark(key)).number }
+  func number(of key: [UInt8]) -> Int? { search(key, Self.hashTag(key)).number }
 
   private mutating func grow() {
     var grown = [UInt64](repeating: 0, count: slots.count * 2)
     let mask = grown.count - 1
     for slot in slots where slot != 0 {
-      var place = Int(slot >> 32) & mask
-      while grown[place] != 0 { place = (place + 1) & mask }
-      grown[place] = slot
+      var slotIndex = Int(slot >> 32) & mask
+      while grown[slotIndex] != 0 { slotIndex = (slotIndex + 1) & mask }
+      grown[slotIndex] = slot
     }
     slots = grown
   }
@@ -84,26 +84,27 @@ struct ByteKeys {
 extension ColumnVector {
   /// Filters `rows` to those whose value equals, as a key, the corresponding value in `other`.
   /// - Parameter otherRows: for each row of this column, the corresponding row of `other`.
-  func agreeing(_ rows: [Int], with other: ColumnVector, at places: [Int], _ type: TypeID) -> [Int]
+  func matchingRows(_ rows: [Int], with other: ColumnVector, at otherRows: [Int], _ type: TypeID)
+    -> [Int]
   {
     var (mine, theirs): ([UInt8], [UInt8]) = ([], [])
     func agrees(_ row: Int) -> Bool {
       mine.removeAll(keepingCapacity: true)
       theirs.removeAll(keepingCapacity: true)
       appendKey(row, type, to: &mine)
-      other.appendKey(places[row], type, to: &theirs)
+      other.appendKey(otherRows[row], type, to: &theirs)
       return mine == theirs
     }
     guard !hasNulls, !other.hasNulls else { return rows.filter(agrees) }
     switch (storage, other.storage) {
-    case (.ints(let a), .ints(let b)): return rows.filter { a[$0] == b[places[$0]] }
+    case (.ints(let a), .ints(let b)): return rows.filter { a[$0] == b[otherRows[$0]] }
     case (.decimals(let a, let x), .decimals(let b, let y)) where x == y:
-      return rows.filter { a[$0] == b[places[$0]] }
+      return rows.filter { a[$0] == b[otherRows[$0]] }
     case (.texts(let a), .texts(let b)):
       return a.bytes.withUnsafeBufferPointer { bytes in
         b.bytes.withUnsafeBufferPointer { others in
           rows.filter { row in
-            let text = UnsafeBufferPointer(rebasing: others[b.range(at: places[row])])
+            let text = UnsafeBufferPointer(rebasing: others[b.range(at: otherRows[row])])
             return TextBytes.areEqual(bytes, a.range(at: row), text) || agrees(row)
           }
         }

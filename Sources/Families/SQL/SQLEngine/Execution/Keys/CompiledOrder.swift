@@ -16,8 +16,8 @@ struct CompiledOrder {
   }
 
   /// Returns the row indexes in sorted order. The sort is stable.
-  func places(of rows: Batch, _ context: ExecutionContext) throws(EngineError) -> [Int] {
+  func sortedIndexes(of rows: Batch, _ context: ExecutionContext) throws(EngineError) -> [Int] {
     try RowSorter(order: order)
-      .places(columns(of: rows, context), count: rows.count, context.budget)
+      .sortedIndexes(columns(of: rows, context), count: rows.count, context.budget)
   }
 }

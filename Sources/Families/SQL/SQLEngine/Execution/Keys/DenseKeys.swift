@@ -37,11 +37,11 @@ struct DenseKeys {
           var next = knownCount
           // Whether a key is new is unpredictable, so the loop has no branch for it.
           return SelectionVector.rows(below: new.count) { row in
-            let place = Int(truncatingIfNeeded: new[row] &- first)
-            let isFresh = slots[place] == 0
+            let slotIndex = Int(truncatingIfNeeded: new[row] &- first)
+            let isFresh = slots[slotIndex] == 0
             next &+= Int(counting: isFresh)
-            let number = Int(slots[place]) &+ next &* Int(counting: isFresh)
-            (slots[place], numbers[row]) = (Int32(truncatingIfNeeded: number), number &- 1)
+            let number = Int(slots[slotIndex]) &+ next &* Int(counting: isFresh)
+            (slots[slotIndex], numbers[row]) = (Int32(truncatingIfNeeded: number), number &- 1)
             return isFresh
           }
         }
@@ -56,8 +56,8 @@ struct DenseKeys {
   func find(_ wanted: [Int64]) -> [Int] {
     slots.withUnsafeBufferPointer { [first] slots in
       wanted.mapped { key in
-        let place = UInt64(bitPattern: key &- first)
-        return place < UInt64(slots.count) ? Int(slots[Int(place)]) &- 1 : -1
+        let slotIndex = UInt64(bitPattern: key &- first)
+        return slotIndex < UInt64(slots.count) ? Int(slots[Int(slotIndex)]) &- 1 : -1
       }
     }
   }

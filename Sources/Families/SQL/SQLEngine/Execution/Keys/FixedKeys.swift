@@ -3,12 +3,12 @@ import EngineAPI
 /// A fixed-size hash table key.
 protocol FixedKey: Equatable, Sendable {
   /// The key's hash. Its low bits select the first slot to probe.
-  var mark: UInt64 { get }
+  var keyHash: UInt64 { get }
 }
 
 extension Int64: FixedKey {
   @inline(__always)
-  var mark: UInt64 {
+  var keyHash: UInt64 {
     // Multiplication mixes best into the high bits, so fold them into the low bits.
     let product = UInt64(bitPattern: self) &* 0x9E37_79B9_7F4A_7C15
     return product ^ (product >> 32)
@@ -19,7 +19,7 @@ extension SIMD4<UInt64>: FixedKey {
   /// **Source:** W. Yi's wyhash. Both halves of a 128-bit product depend on all bits of both
   /// factors.
   @inline(__always)
-  var mark: UInt64 {
+  var keyHash: UInt64 {
     let one = (self[0] ^ 0xA076_1D64_78BD_642F).multipliedFullWidth(
       by: self[1] ^ 0xE703_7ED1_A0B4_28DB)
     let other = (self[2] ^ 0x8EBC_6AF0_9C88_C6E3).multipliedFullWidth(
@@ -36,7 +36,7 @@ struct FixedKeys<Key: FixedKey> {
   /// The largest slot count that still fits in the CPU cache.
   private static var cachedSlotCountMax: Int { 1 << 15 }
   /// The number of keys to look ahead when prefetching slots.
-  private static var lead: Int { 12 }
+  private static var prefetchDistance: Int { 12 }
 
   private var keys: [Key] = []
   /// Each slot holds the key number plus one, or 0 if free. The slot count is a power of two.
@@ -79,9 +79,9 @@ struct FixedKeys<Key: FixedKey> {
             let fetchedCount = slots.count > Self.cachedSlotCountMax ? new.count : 0
             var next = first
             return SelectionVector.rows(below: new.count) { row in
-              if row &+ Self.lead < fetchedCount {
+              if row &+ Self.prefetchDistance < fetchedCount {
                 UnsafeBufferPointer(slots).prefetch(
-                  Int(truncatingIfNeeded: new[row &+ Self.lead].mark) & mask)
+                  Int(truncatingIfNeeded: new[row &+ Self.prefetchDistance].keyHash) & mask)
               }
               var number: Int
               if !nulls.isEmpty, nulls[row] {
@@ -89,15 +89,15 @@ struct FixedKeys<Key: FixedKey> {
                 nullNumber = number
               } else {
                 let key = new[row]
-                var place = Int(truncatingIfNeeded: key.mark) & mask
-                number = Int(slots[place]) &- 1
+                var slotIndex = Int(truncatingIfNeeded: key.keyHash) & mask
+                number = Int(slots[slotIndex]) &- 1
                 while number >= 0, keys[number] != key {
-                  place = (place &+ 1) & mask
-                  number = Int(slots[place]) &- 1
+                  slotIndex = (slotIndex &+ 1) & mask
+                  number = Int(slots[slotIndex]) &- 1
                 }
                 if number < 0 {
                   (number, keys[next]) = (next, key)
-                  slots[place] = Int32(truncatingIfNeeded: next &+ 1)
+                  slots[slotIndex] = Int32(truncatingIfNeeded: next &+ 1)
                 }
               }
               numbers[row] = number
@@ -126,22 +126,22 @@ struct FixedKeys<Key: FixedKey> {
           let candidates =
             candidates
             ?? SelectionVector.rows(below: wanted.count) {
-              slots[Int(truncatingIfNeeded: wanted[$0].mark) & mask] != 0
+              slots[Int(truncatingIfNeeded: wanted[$0].keyHash) & mask] != 0
             }
           return [Int](uninitializedCapacity: wanted.count) { numbers, count in
             numbers.initialize(repeating: -1)
             if slots.count > Self.cachedSlotCountMax {
               for row in candidates {
-                keys.prefetch(Int(slots[Int(truncatingIfNeeded: wanted[row].mark) & mask]) &- 1)
+                keys.prefetch(Int(slots[Int(truncatingIfNeeded: wanted[row].keyHash) & mask]) &- 1)
               }
             }
             for row in candidates {
               let key = wanted[row]
-              var place = Int(truncatingIfNeeded: key.mark) & mask
-              var number = Int(slots[place]) &- 1
+              var slotIndex = Int(truncatingIfNeeded: key.keyHash) & mask
+              var number = Int(slots[slotIndex]) &- 1
               while number >= 0, keys[number] != key {
-                place = (place &+ 1) & mask
-                number = Int(slots[place]) &- 1
+                slotIndex = (slotIndex &+ 1) & mask
+                number = Int(slots[slotIndex]) &- 1
               }
               numbers[row] = number
             }
@@ -160,14 +160,14 @@ struct FixedKeys<Key: FixedKey> {
     var grown = [Int32](repeating: 0, count: slotCount)
     let mask = grown.count - 1
     for number in keys.indices where number != nullNumber {
-      if number + Self.lead < keys.count {
+      if number + Self.prefetchDistance < keys.count {
         grown.withUnsafeBufferPointer {
-          $0.prefetch(Int(truncatingIfNeeded: keys[number + Self.lead].mark) & mask)
+          $0.prefetch(Int(truncatingIfNeeded: keys[number + Self.prefetchDistance].keyHash) & mask)
         }
       }
-      var place = Int(truncatingIfNeeded: keys[number].mark) & mask
-      while grown[place] != 0 { place = (place + 1) & mask }
-      grown[place] = Int32(truncatingIfNeeded: number + 1)
+      var slotIndex = Int(truncatingIfNeeded: keys[number].keyHash) & mask
+      while grown[slotIndex] != 0 { slotIndex = (slotIndex + 1) & mask }
+      grown[slotIndex] = Int32(truncatingIfNeeded: number + 1)
     }
     slots = grown
   }

@@ -47,10 +47,10 @@ struct KeyLayout {
     var keys = [Key](repeating: .zero, count: count)
     keys.withUnsafeMutableBytes { target in
       guard let base = target.baseAddress else { return }
-      var place = base
+      var destination = base
       for (column, part) in zip(columns, parts) {
-        write(column, part, count, to: place, &unfit)
-        place += part.wordCount * MemoryLayout<UInt64>.stride
+        write(column, part, count, to: destination, &unfit)
+        destination += part.wordCount * MemoryLayout<UInt64>.stride
       }
     }
     for (number, column) in columns.enumerated() where column.containsNull {
@@ -68,11 +68,12 @@ struct KeyLayout {
   }
 
   private func write(
-    _ column: ColumnVector, _ part: Part, _ count: Int, to place: UnsafeMutableRawPointer,
+    _ column: ColumnVector, _ part: Part, _ count: Int, to destination: UnsafeMutableRawPointer,
     _ unfit: inout [Int]
   ) {
     func store(_ word: UInt64, at row: Int) {
-      place.storeBytes(of: word, toByteOffset: row &* MemoryLayout<Key>.stride, as: UInt64.self)
+      destination.storeBytes(
+        of: word, toByteOffset: row &* MemoryLayout<Key>.stride, as: UInt64.self)
     }
     switch (column.storage, part) {
     case (.ints(let values), .integer):
@@ -86,7 +87,7 @@ struct KeyLayout {
         for row in 0..<count { store(UInt64(bitPattern: values[row]), at: row) }
       }
     case (.texts(let arena), .text(let isPadded)):
-      Self.write(arena, isPadded: isPadded, count, to: place, &unfit)
+      Self.write(arena, isPadded: isPadded, count, to: destination, &unfit)
     default:
       // Slow path for mixed storage and for numbers with a different scale.
       for row in 0..<count where !column.isNull(at: row) {
@@ -104,7 +105,7 @@ struct KeyLayout {
           arena.append(text)
           var found: [Int] = []
           Self.write(
-            arena, isPadded: isPadded, 1, to: place + row * MemoryLayout<Key>.stride, &found)
+            arena, isPadded: isPadded, 1, to: destination + row * MemoryLayout<Key>.stride, &found)
           if !found.isEmpty { unfit.append(row) }
         default: unfit.append(row)
         }
@@ -114,17 +115,20 @@ struct KeyLayout {
 
   private static func write(
     _ arena: ColumnVector.TextArena, isPadded: Bool, _ count: Int,
-    to place: UnsafeMutableRawPointer, _ unfit: inout [Int]
+    to destination: UnsafeMutableRawPointer, _ unfit: inout [Int]
   ) {
     arena.bytes.withUnsafeBytes { bytes in
       arena.ends.withUnsafeBufferPointer { ends in
-        if bytes.count == count, writeLetters(bytes, ends, isPadded: isPadded, to: place) { return }
+        if bytes.count == count, writeSingleBytes(bytes, ends, isPadded: isPadded, to: destination)
+        {
+          return
+        }
         var start = 0
         for row in 0..<count {
           let next = Int(ends[row])
           var end = next
           if isPadded { while end > start, bytes[end &- 1] == 0x20 { end &-= 1 } }
-          let target = place + row &* MemoryLayout<Key>.stride
+          let target = destination + row &* MemoryLayout<Key>.stride
           if end &- start > textLengthMax {
             unfit.append(row)
           } else {
@@ -140,16 +144,16 @@ struct KeyLayout {
 
   /// Fast path for a column of one-byte strings, such as status flags.
   /// - Returns: false if any string has a different length.
-  private static func writeLetters(
+  private static func writeSingleBytes(
     _ bytes: UnsafeRawBufferPointer, _ ends: UnsafeBufferPointer<Int32>, isPadded: Bool,
-    to place: UnsafeMutableRawPointer
+    to destination: UnsafeMutableRawPointer
   ) -> Bool {
     var differences: Int32 = 0
     let padding: UInt64 = isPadded ? 0x20 : 0x100
     for row in 0..<bytes.count {
       differences |= ends[row] ^ Int32(truncatingIfNeeded: row &+ 1)
       let length = UInt64(Int(counting: UInt64(bytes[row]) != padding))
-      let target = place + row &* MemoryLayout<Key>.stride
+      let target = destination + row &* MemoryLayout<Key>.stride
       target.storeBytes(of: UInt64(bytes[row]) &* length, as: UInt64.self)
       target.storeBytes(of: length &<< 56, toByteOffset: 8, as: UInt64.self)
     }

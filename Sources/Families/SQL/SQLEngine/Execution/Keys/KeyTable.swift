@@ -14,7 +14,7 @@ struct KeyTable {
     case dense(DenseKeys)
     /// Wide keys in which one integer column functionally determines the others, as a primary key
     /// does.
-    case led(FixedKeys<Int64>, column: Int)
+    case determinant(FixedKeys<Int64>, column: Int)
     /// A few numeric or short string columns, packed into four words.
     case words(FixedKeys<KeyLayout.Key>, KeyLayout)
     case bytes(ByteKeys)
@@ -25,9 +25,9 @@ struct KeyTable {
   private(set) var columns: [ColumnVector]
   private(set) var count = 0
   private var keys = Keys.undecided
-  private var bits: IntegerBits?
+  private var bits: IntegerBitmap?
   /// The key count at which to check again whether integer keys are dense.
-  private var reviewCount = ColumnVector.batchRowCountMax
+  private var nextDensityCheckCount = ColumnVector.batchRowCountMax
 
   init(types: [TypeID]) {
     self.types = types.map(\.forEquality)
@@ -38,7 +38,7 @@ struct KeyTable {
   var bucketCount: Int {
     switch keys {
     case .undecided: 0
-    case .integers(let table), .led(let table, _): table.bucketCount
+    case .integers(let table), .determinant(let table, _): table.bucketCount
     case .dense(let table): table.bucketCount
     case .words(let table, _): table.bucketCount
     case .bytes(let table): table.bucketCount
@@ -49,7 +49,7 @@ struct KeyTable {
   var sizeBytes: Int {
     switch keys {
     case .undecided: 0
-    case .integers(let table), .led(let table, _): table.sizeBytes
+    case .integers(let table), .determinant(let table, _): table.sizeBytes
     case .dense(let table): table.sizeBytes
     case .words(let table, _): table.sizeBytes
     case .bytes(let table): table.sizeBytes
@@ -61,7 +61,7 @@ struct KeyTable {
     let growth =
       switch keys {
       case .undecided: 0
-      case .integers(let table), .led(let table, _): table.growthBytes(for: rowCount)
+      case .integers(let table), .determinant(let table, _): table.growthBytes(for: rowCount)
       case .dense(let table): table.growthBytes(for: rowCount)
       case .words(let table, _): table.growthBytes(for: rowCount)
       case .bytes(let table): table.growthBytes(for: rowCount)
@@ -91,37 +91,39 @@ struct KeyTable {
       return numbers
     }
     var fresh: [Int] = []
-    if case .undecided = keys { keys = Self.form(for: new, types) }
-    if count + rowCount >= reviewCount { review(before: new[0]) }
+    if case .undecided = keys { keys = Self.representation(for: new, types) }
+    if count + rowCount >= nextDensityCheckCount { checkDensity(before: new[0]) }
     if insertFixed(new, rowCount, &numbers, &fresh) {
       let before = count
-      keep(new, fresh)
-      guard case .led = keys, !has(new, as: numbers, from: before) else { return numbers }
+      storeNewKeys(new, fresh)
+      guard case .determinant = keys, !matchesStoredKeys(new, as: numbers, from: before) else {
+        return numbers
+      }
       columns = columns.map { $0.slice(0..<before) }
       (count, fresh) = (before, [])
     }
     insertBytes(new, rowCount, &numbers, &fresh)
-    keep(new, fresh)
+    storeNewKeys(new, fresh)
     return numbers
   }
 
-  private mutating func keep(_ new: [ColumnVector], _ fresh: [Int]) {
+  private mutating func storeNewKeys(_ new: [ColumnVector], _ fresh: [Int]) {
     guard !fresh.isEmpty else { return }
     count += fresh.count
     bits = nil
     for index in columns.indices { columns[index].append(new[index], at: fresh) }
   }
 
-  private static func form(for columns: [ColumnVector], _ types: [TypeID]) -> Keys {
+  private static func representation(for columns: [ColumnVector], _ types: [TypeID]) -> Keys {
     if types.count == 1, case .ints = columns[0].storage { return .integers(FixedKeys()) }
     if let layout = KeyLayout(for: columns, types) { return .words(FixedKeys(), layout) }
-    return columns.firstIndex { $0.integers != nil }.map { .led(FixedKeys(), column: $0) }
+    return columns.firstIndex { $0.integers != nil }.map { .determinant(FixedKeys(), column: $0) }
       ?? .bytes(ByteKeys())
   }
 
   /// Switches integer keys to the dense representation if the existing and incoming keys allow it.
-  private mutating func review(before new: ColumnVector) {
-    reviewCount = 2 * (count + new.count)
+  private mutating func checkDensity(before new: ColumnVector) {
+    nextDensityCheckCount = 2 * (count + new.count)
     guard case .integers = keys, let coming = new.integers,
       let known = count == 0 ? [] : columns[0].integers,
       let low = [known.min(), coming.min()].compactMap({ $0 }).min(),
@@ -142,7 +144,9 @@ struct KeyTable {
   /// Whether each row equals, in every column, the stored key with its assigned number.
   /// - Parameter firstFresh: the first newly assigned key number. Rows that introduced a key are
   ///   not compared.
-  private func has(_ new: [ColumnVector], as numbers: [Int], from firstFresh: Int) -> Bool {
+  private func matchesStoredKeys(_ new: [ColumnVector], as numbers: [Int], from firstFresh: Int)
+    -> Bool
+  {
     var next = firstFresh
     let rows = numbers.indices.filter { row in
       guard numbers[row] == next else { return true }
@@ -150,7 +154,7 @@ struct KeyTable {
       return false
     }
     return columns.indices.allSatisfy {
-      new[$0].agreeing(rows, with: columns[$0], at: numbers, types[$0]).count == rows.count
+      new[$0].matchingRows(rows, with: columns[$0], at: numbers, types[$0]).count == rows.count
     }
   }
 
@@ -173,11 +177,11 @@ struct KeyTable {
         return insertFixed(new, rowCount, &numbers, &fresh)
       }
       keys = .dense(table)
-    case .led(var table, let column):
+    case .determinant(var table, let column):
       guard let values = new[column].integers else { return false }
       keys = .undecided
       table.insert(values, &numbers, &fresh)
-      keys = .led(table, column: column)
+      keys = .determinant(table, column: column)
     case .words(var table, let layout):
       var unfit: [Int] = []
       let words = layout.keys(of: new, count: rowCount, unfit: &unfit)
@@ -220,7 +224,7 @@ struct KeyTable {
   }
 
   /// The number of rows inserted between two cancellation checks.
-  private static let pieceCount = 1 << 16
+  private static let chunkSize = 1 << 16
 
   /// Inserts any number of rows in chunks, checking the statement's budget between chunks.
   mutating func insert(_ keys: [ColumnVector], count rowCount: Int, _ budget: StatementBudget)
@@ -228,8 +232,8 @@ struct KeyTable {
   {
     var numbers: [Int] = []
     numbers.reserveCapacity(rowCount)
-    for start in stride(from: 0, to: rowCount, by: Self.pieceCount) {
-      let piece = start..<min(start + Self.pieceCount, rowCount)
+    for start in stride(from: 0, to: rowCount, by: Self.chunkSize) {
+      let piece = start..<min(start + Self.chunkSize, rowCount)
       try budget.check(taking: growthBytes(rowCount: piece.count))
       numbers += insert(keys.map { $0.slice(piece) }, count: piece.count)
     }
@@ -240,8 +244,8 @@ struct KeyTable {
     throws(EngineError) -> [Int]
   {
     var fresh: [Int] = []
-    for start in stride(from: 0, to: rowCount, by: Self.pieceCount) {
-      let piece = start..<min(start + Self.pieceCount, rowCount)
+    for start in stride(from: 0, to: rowCount, by: Self.chunkSize) {
+      let piece = start..<min(start + Self.chunkSize, rowCount)
       try budget.check(taking: growthBytes(rowCount: piece.count))
       fresh += insertNew(keys.map { $0.slice(piece) }, count: piece.count).map { start + $0 }
     }
@@ -270,7 +274,7 @@ struct KeyTable {
   /// Builds a bitmap that speeds up lookups until the next insertion.
   mutating func prepareForSearches() {
     guard case .integers = keys, case .ints(let values) = columns[0].storage else { return }
-    bits = IntegerBits(values)
+    bits = IntegerBitmap(values)
   }
 
   /// Returns each row's key number, or −1 if the key is absent or contains NULL.
@@ -280,13 +284,13 @@ struct KeyTable {
     case .integers(let table):
       return Self.numbers(of: wanted[0]) { table.find($0, among: bits?.rows(in: $0)) }
     case .dense(let table): return Self.numbers(of: wanted[0], table.find)
-    case .led(let table, let column):
+    case .determinant(let table, let column):
       let led = Self.numbers(of: wanted[column]) { table.find($0) }
       var rows = led.indices.filter { row in
         led[row] >= 0 && !wanted.contains { $0.isNull(at: row) }
       }
       for index in columns.indices {
-        rows = wanted[index].agreeing(rows, with: columns[index], at: led, types[index])
+        rows = wanted[index].matchingRows(rows, with: columns[index], at: led, types[index])
       }
       var numbers = [Int](repeating: -1, count: rowCount)
       for row in rows { numbers[row] = led[row] }

@@ -7,7 +7,7 @@ import EngineAPI
 struct RowSorter {
   let order: KeyOrder
   /// The number of keys encoded between two cancellation checks.
-  private static let pieceCount = 1 << 16
+  private static let chunkSize = 1 << 16
 
   private struct Item {
     /// The first eight bytes of the key.
@@ -29,7 +29,8 @@ struct RowSorter {
   }
 
   /// Returns the row indexes in sorted order. The sort is stable.
-  func places(_ keys: [ColumnVector], count: Int, _ budget: StatementBudget) throws(EngineError)
+  func sortedIndexes(_ keys: [ColumnVector], count: Int, _ budget: StatementBudget)
+    throws(EngineError)
     -> [Int]
   {
     try budget.check(taking: 2 * count * MemoryLayout<Item>.stride)
@@ -40,9 +41,9 @@ struct RowSorter {
     var items: [Item] = []
     items.reserveCapacity(count)
     var rest: [UInt8] = []
-    for start in stride(from: 0, to: count, by: Self.pieceCount) {
+    for start in stride(from: 0, to: count, by: Self.chunkSize) {
       try budget.check(taking: rest.capacity)
-      append(start..<min(start + Self.pieceCount, count), of: keys, to: &items, &rest)
+      append(start..<min(start + Self.chunkSize, count), of: keys, to: &items, &rest)
     }
     return try rest.withUnsafeBufferPointer { rest -> Result<[Int], EngineError> in
       Result { () throws(EngineError) in
@@ -53,7 +54,7 @@ struct RowSorter {
   }
 
   /// Returns the sorted row indexes for a small input, without cancellation checks.
-  func places(_ keys: [ColumnVector], count: Int) -> [Int] {
+  func sortedIndexes(_ keys: [ColumnVector], count: Int) -> [Int] {
     if let numbers = numbers(keys) { return numbers.sorted(by: Number.isBefore).map(\.row) }
     var items: [Item] = []
     var rest: [UInt8] = []

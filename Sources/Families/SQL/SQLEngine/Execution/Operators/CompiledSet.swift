@@ -28,7 +28,7 @@ struct CompiledSet {
       return SetRun(try context.session.routines.rows(of: id, call.types, values, context), type)
     }
     guard case .set(let body) = call.body else { return SetRun([values], type) }
-    var producer = try context.lending(toFunctionReturning: call.types.result.id) {
+    var producer = try context.withEvaluation(toFunctionReturning: call.types.result.id) {
       (evaluation) throws(EngineError) in try body(values, call.types, &evaluation)
     }
     if let rows = try producer.rows(in: context) { producer = ListProducer(rows) }
@@ -44,7 +44,7 @@ final class SetRun {
   private var producer: (any RowProducer)?
   /// Materialized result rows, and the number already returned.
   private var rows: [[SQLValue]]
-  private var givenCount = 0
+  private var returnedCount = 0
 
   init(_ producer: any RowProducer, _ type: SQLType, fields: [TypeInfo.Field]) {
     self.producer = producer
@@ -62,15 +62,16 @@ final class SetRun {
   /// Returns up to `wanted` rows. Fewer are returned only at the end of the set.
   func next(_ wanted: Int, _ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
     guard var producer else {
-      let end = min(givenCount + wanted, rows.count)
-      defer { givenCount = end }
-      return givenCount == 0 && end == rows.count ? rows : Array(rows[givenCount..<end])
+      let end = min(returnedCount + wanted, rows.count)
+      defer { returnedCount = end }
+      return returnedCount == 0 && end == rows.count ? rows : Array(rows[returnedCount..<end])
     }
     self.producer = nil
     var found: [[SQLValue]] = []
     while found.count < wanted {
       try context.checkInterrupt()
-      let more = try context.lending(toFunctionReturning: fields.isEmpty ? type.id : .record) {
+      let more = try context.withEvaluation(toFunctionReturning: fields.isEmpty ? type.id : .record)
+      {
         (evaluation) throws(EngineError) in
         try producer.next(count: wanted - found.count, &evaluation)
       }
@@ -83,7 +84,7 @@ final class SetRun {
 
   /// Returns the next rows as one column. A multicolumn row becomes a record.
   /// - Parameter firstColumnOnly: whether to return only the first column instead of a record.
-  func nextColumn(_ wanted: Int, _ context: ExecutionContext, takesFirst: Bool = false)
+  func nextColumn(_ wanted: Int, _ context: ExecutionContext, firstColumnOnly: Bool = false)
     throws(EngineError) -> ColumnVector
   {
     if var producer {
@@ -93,7 +94,7 @@ final class SetRun {
       if let column { return column }
     }
     let values = try next(wanted, context).map { row in
-      row.count == 1 || takesFirst
+      row.count == 1 || firstColumnOnly
         ? row[0] : .record(SQLRecord(type: .record, fields: fields, values: row))
     }
     return ColumnVector(values, type: type)

@@ -4,22 +4,24 @@ import EngineAPI
 struct Distinct: PlanOperator {
   let input: PlanNode
   /// The indexes of the key columns in the input.
-  let places: [Int]
+  let columnIndexes: [Int]
   let types: [TypeID]
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    try input.open(context).distinct(in: places, types, context)
+    try input.open(context).distinct(in: columnIndexes, types, context)
   }
 }
 
 extension BatchStream {
   /// Returns a stream of the first row for each distinct value of the given columns.
-  func distinct(in places: [Int], _ types: [TypeID], _ context: ExecutionContext) -> BatchStream {
+  func distinct(in columnIndexes: [Int], _ types: [TypeID], _ context: ExecutionContext)
+    -> BatchStream
+  {
     var seen = KeyTable(types: types)
     return BatchStream { () throws(EngineError) in
       while let batch = try self.next() {
         try context.budget.check(taking: seen.growthBytes(rowCount: batch.count))
-        let fresh = seen.insertNew(places.map { batch.columns[$0] }, count: batch.count)
+        let fresh = seen.insertNew(columnIndexes.map { batch.columns[$0] }, count: batch.count)
         if !fresh.isEmpty { return batch.gathering(fresh) }
       }
       return nil

@@ -6,15 +6,15 @@ struct Filter: PlanOperator {
   let condition: any Evaluator
   /// How to step through rows when the parent may not consume them all, or nil to process whole
   /// batches.
-  var pace: RowwiseRun.Pace?
+  var batchingMode: RowwiseRun.BatchingMode?
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
-    input.source(ofColumnAt: place)
+  func source(ofColumnAt columnIndex: Int) -> JoinRuntimeFilter.Source? {
+    input.source(ofColumnAt: columnIndex)
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let input = try input.open(context)
-    guard let pace else {
+    guard let batchingMode else {
       return BatchStream { () throws(EngineError) in
         while let batch = try input.next() {
           if let result = try passing(batch, context) { return result }
@@ -22,7 +22,7 @@ struct Filter: PlanOperator {
         return nil
       }
     }
-    let run = RowwiseRun(input, pace) { (batch) throws(EngineError) in
+    let run = RowwiseRun(input, batchingMode) { (batch) throws(EngineError) in
       try passing(batch, context)
     }
     return BatchStream { () throws(EngineError) in try run.next() }

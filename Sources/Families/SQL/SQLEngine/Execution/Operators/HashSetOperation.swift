@@ -3,30 +3,30 @@ import EngineAPI
 /// INTERSECT and EXCEPT: returns the left rows that do, or do not, occur in the right input.
 struct HashSetOperation: PlanOperator {
   /// An input and the indexes of the columns to compare.
-  typealias Side = (node: PlanNode, places: [Int])
+  typealias Side = (node: PlanNode, positions: [Int])
 
   let left: Side
   let right: Side
   let types: [TypeID]
   /// True for EXCEPT, false for INTERSECT.
-  let isExcluding: Bool
+  let isExcept: Bool
   /// True for the ALL variants, in which each right row matches only one equal left row.
   let isAll: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let lefts = try Self.rows(of: left, context)
     let rights = try Self.rows(of: right, context)
-    return .over(lefts.gathering(try kept(lefts, rights, context.budget)))
+    return .over(lefts.gathering(try outputRows(lefts, rights, context.budget)))
   }
 
   private static func rows(of side: Side, _ context: ExecutionContext) throws(EngineError) -> Batch
   {
     try side.node.open(context).collect(columnCount: side.node.outputs.count, context.budget)
-      .choosing(side.places)
+      .selectingColumns(side.positions)
   }
 
   /// Returns the indexes of the left rows to output.
-  private func kept(_ lefts: Batch, _ rights: Batch, _ budget: StatementBudget)
+  private func outputRows(_ lefts: Batch, _ rights: Batch, _ budget: StatementBudget)
     throws(EngineError) -> [Int]
   {
     var table = KeyTable(types: types)
@@ -42,8 +42,8 @@ struct HashSetOperation: PlanOperator {
       if isAll {
         let hasPartner = counts[number] > 0
         if hasPartner { counts[number] -= 1 }
-        if hasPartner != isExcluding { kept.append(row) }
-      } else if (number < rightCount) != isExcluding, !isSeen[number] {
+        if hasPartner != isExcept { kept.append(row) }
+      } else if (number < rightCount) != isExcept, !isSeen[number] {
         isSeen[number] = true
         kept.append(row)
       }

@@ -6,7 +6,7 @@ struct Limit: PlanOperator {
   let limit: CompiledLimit
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    var (skip, left) = try limit.amounts(context)
+    var (skip, left) = try limit.offsetAndLimit(context)
     let stream = try input.open(context)
     return BatchStream { () throws(EngineError) in
       while left != 0, let batch = try stream.next() {
@@ -34,15 +34,17 @@ struct CompiledLimit {
   }
 
   /// Returns the number of rows to skip and the number to return after them (nil for no limit).
-  func amounts(_ context: ExecutionContext) throws(EngineError) -> (skipped: Int, wanted: Int?) {
-    let skipped = try Self.amount(offset, context) {
+  func offsetAndLimit(_ context: ExecutionContext) throws(EngineError) -> (
+    skipped: Int, wanted: Int?
+  ) {
+    let skipped = try Self.rowCount(offset, context) {
       .sql("2201X", "OFFSET must not be negative")
     }
-    let wanted = try Self.amount(count, context) { .sql("2201W", "LIMIT must not be negative") }
+    let wanted = try Self.rowCount(count, context) { .sql("2201W", "LIMIT must not be negative") }
     return (skipped ?? 0, wanted)
   }
 
-  private static func amount(
+  private static func rowCount(
     _ evaluator: (any Evaluator)?, _ context: ExecutionContext, isNegative: () -> EngineError
   ) throws(EngineError) -> Int? {
     guard let evaluator, case .int(let value) = try evaluator.evaluate(.single, context)[0] else {

@@ -8,7 +8,7 @@ struct LimitWithTies: PlanOperator {
   let order: CompiledOrder
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    let (skip, count) = try limit.amounts(context)
+    let (skip, count) = try limit.offsetAndLimit(context)
     let rows = try self.rows(count.map { skip + $0 }, context)
     let start = min(skip, rows.count)
     var end = min(rows.count, start + (count ?? rows.count))

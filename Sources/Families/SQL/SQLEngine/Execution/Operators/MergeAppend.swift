@@ -6,19 +6,21 @@ import EngineAPI
 struct MergeAppend: PlanOperator {
   let inputs: [PlanNode]
   /// For each input, the indexes of the columns to output.
-  let places: [[Int]]
+  let columnIndexes: [[Int]]
   let keys: [any Evaluator]
   let order: KeyOrder
 
   /// The read position in one input.
   private final class Cursor {
     let stream: BatchStream
-    let places: [Int]
+    let columnIndexes: [Int]
     var batch = Batch.single
     var keys = Batch.single
     var row = 0
 
-    init(_ stream: BatchStream, _ places: [Int]) { (self.stream, self.places) = (stream, places) }
+    init(_ stream: BatchStream, _ columnIndexes: [Int]) {
+      (self.stream, self.columnIndexes) = (stream, columnIndexes)
+    }
 
     var key: [SQLValue] { keys.row(row) }
   }
@@ -28,15 +30,15 @@ struct MergeAppend: PlanOperator {
     // key last.
     var drained: [Cursor] = []
     var queue: [Cursor] = []
-    for (input, places) in zip(inputs, places) {
-      drained.append(Cursor(try input.open(context), places))
+    for (input, columnIndexes) in zip(inputs, columnIndexes) {
+      drained.append(Cursor(try input.open(context), columnIndexes))
     }
     return BatchStream { () throws(EngineError) in
       try context.checkInterrupt()
       for cursor in drained where try refill(cursor, context) { insert(cursor, into: &queue) }
       drained = []
       var output: Batch?
-      while drained.isEmpty, output?.isThin != false, let cursor = queue.popLast() {
+      while drained.isEmpty, output?.isUnderfilled != false, let cursor = queue.popLast() {
         let rows = takeRun(of: cursor, upTo: queue.last?.key)
         if output?.append(cursor.batch, at: rows) == nil { output = cursor.batch.gathering(rows) }
         if cursor.row < cursor.batch.count {
@@ -51,7 +53,7 @@ struct MergeAppend: PlanOperator {
 
   /// - Returns: false at the end of the input.
   private func refill(_ cursor: Cursor, _ context: ExecutionContext) throws(EngineError) -> Bool {
-    while let batch = try cursor.stream.next()?.choosing(cursor.places) {
+    while let batch = try cursor.stream.next()?.selectingColumns(cursor.columnIndexes) {
       guard batch.count > 0 else { continue }
       var columns: [ColumnVector] = []
       for key in keys { columns.append(try key.evaluate(batch, context)) }

@@ -5,8 +5,8 @@ import EngineAPI
 struct PassThrough: PlanOperator {
   let input: PlanNode
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
-    input.source(ofColumnAt: place)
+  func source(ofColumnAt columnIndex: Int) -> JoinRuntimeFilter.Source? {
+    input.source(ofColumnAt: columnIndex)
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {

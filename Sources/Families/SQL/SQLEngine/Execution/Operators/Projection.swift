@@ -6,19 +6,21 @@ struct Projection: PlanOperator {
   let items: [any Evaluator]
   /// How to step through rows when the parent may not consume them all or each must finish before
   /// the next starts. Nil processes whole batches.
-  var pace: RowwiseRun.Pace?
+  var batchingMode: RowwiseRun.BatchingMode?
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? { input.source(of: items[place]) }
+  func source(ofColumnAt columnIndex: Int) -> JoinRuntimeFilter.Source? {
+    input.source(of: items[columnIndex])
+  }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let input = try input.open(context)
-    guard let pace else {
+    guard let batchingMode else {
       return BatchStream { () throws(EngineError) in
         guard let batch = try input.next() else { return nil }
         return try batch.computing(items, context)
       }
     }
-    let run = RowwiseRun(input, pace) { (batch) throws(EngineError) in
+    let run = RowwiseRun(input, batchingMode) { (batch) throws(EngineError) in
       try batch.computing(items, context)
     }
     return BatchStream { () throws(EngineError) in try run.next() }

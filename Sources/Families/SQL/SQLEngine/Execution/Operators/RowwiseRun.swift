@@ -9,7 +9,7 @@ import EngineAPI
 /// the fourth.
 final class RowwiseRun {
   /// How the rows of a batch are evaluated.
-  enum Pace {
+  enum BatchingMode {
     /// Evaluates the whole batch at once, and falls back to row by row on an error.
     case batches
     /// Evaluates one row at a time, on demand.
@@ -19,17 +19,18 @@ final class RowwiseRun {
   }
 
   private let input: BatchStream
-  private let pace: Pace
+  private let batchingMode: BatchingMode
   private let work: (Batch) throws(EngineError) -> Batch?
   /// The batch being processed row by row, and the index of its next row.
   private var pending: (batch: Batch, row: Int)?
 
   /// - Parameter work: transforms a batch, returning nil if no rows remain.
   init(
-    _ input: BatchStream, _ pace: Pace, _ work: @escaping (Batch) throws(EngineError) -> Batch?
+    _ input: BatchStream, _ batchingMode: BatchingMode,
+    _ work: @escaping (Batch) throws(EngineError) -> Batch?
   ) {
     self.input = input
-    self.pace = pace
+    self.batchingMode = batchingMode
     self.work = work
   }
 
@@ -37,9 +38,9 @@ final class RowwiseRun {
     while true {
       if let result = try nextPending() { return result }
       guard let batch = try input.next() else { return nil }
-      switch pace {
+      switch batchingMode {
       case .rows: pending = (batch, 0)
-      case .rowsTogether: if let result = try together(batch) { return result }
+      case .rowsTogether: if let result = try processRowByRow(batch) { return result }
       case .batches:
         do throws(EngineError) {
           if let result = try work(batch) { return result }
@@ -63,7 +64,7 @@ final class RowwiseRun {
     return nil
   }
 
-  private func together(_ batch: Batch) throws(EngineError) -> Batch? {
+  private func processRowByRow(_ batch: Batch) throws(EngineError) -> Batch? {
     var result: Batch?
     for row in 0..<batch.count {
       guard let one = try work(batch.slice(row..<row + 1)) else { continue }

@@ -7,8 +7,8 @@ struct Sort: PlanOperator {
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     let rows = try input.open(context).collect(columnCount: input.outputs.count, context.budget)
-    let places = try order.places(of: rows, context)
-    context.meter?.note(memorySizeBytes: rows.sizeBytes + 32 * rows.count)
-    return .over(rows, at: places)
+    let sortedIndexes = try order.sortedIndexes(of: rows, context)
+    context.meter?.record(memorySizeBytes: rows.sizeBytes + 32 * rows.count)
+    return .over(rows, at: sortedIndexes)
   }
 }

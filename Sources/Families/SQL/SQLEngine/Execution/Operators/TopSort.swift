@@ -12,7 +12,7 @@ struct TopSort: PlanOperator {
   let limit: CompiledLimit
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    let (skipped, count) = try limit.amounts(context)
+    let (skipped, count) = try limit.offsetAndLimit(context)
     let wanted = count.map { $0 + skipped }
     let stream = try input.open(context)
     var rows = Batch.empty(columnCount: input.outputs.count)
@@ -20,12 +20,12 @@ struct TopSort: PlanOperator {
       try context.checkInterrupt()
       rows.append(batch)
       guard let wanted, rows.count > max(2 * wanted, Self.collectedCountMin) else { continue }
-      let first = try order.places(of: rows, context).prefix(wanted)
+      let first = try order.sortedIndexes(of: rows, context).prefix(wanted)
       // Keep the survivors in input order so that the sort stays stable.
       rows = rows.gathering(first.sorted())
     }
-    let places = try order.places(of: rows, context)
-    context.meter?.note(memorySizeBytes: rows.sizeBytes + 32 * rows.count)
-    return .over(rows, at: wanted.map { Array(places.prefix($0)) } ?? places)
+    let sortedIndexes = try order.sortedIndexes(of: rows, context)
+    context.meter?.record(memorySizeBytes: rows.sizeBytes + 32 * rows.count)
+    return .over(rows, at: wanted.map { Array(sortedIndexes.prefix($0)) } ?? sortedIndexes)
   }
 }

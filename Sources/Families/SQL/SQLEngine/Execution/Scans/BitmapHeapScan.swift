@@ -12,7 +12,7 @@ struct BitmapHeapScan: PlanOperator {
     guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
     let reader = reading.reader(heap)
     var versions = try source.versions(context)
-    context.work.noteFetch(of: versions, from: heap)
+    context.work.countFetch(of: versions, from: heap)
     versions.removeAll { $0 >= heap.versionCount || !context.visibility.sees(heap.version($0)) }
     var next = 0
     return BatchStream { () throws(EngineError) in

@@ -17,26 +17,26 @@ struct HeapReader {
   func batch(ofPage number: Int) -> PageBatch {
     let page = heap.pages[number]
     var packed: [PackedColumn?] = []
-    let columns = outputs.enumerated().map { place, output in
+    let columns = outputs.enumerated().map { columnIndex, output in
       let attribute = output.attribute
       guard attribute >= 0 else { return systemColumn(attribute, page, number, 0..<page.count) }
       guard let column = page.packedColumn(attribute) else { return page.column(attribute) }
       if packed.isEmpty { packed = Array(repeating: nil, count: outputs.count) }
-      packed[place] = column
+      packed[columnIndex] = column
       return ColumnVector(.values([]))
     }
     return PageBatch(Batch(columns: columns, count: page.count), packed: packed)
   }
 
   /// Returns the rows in the given slots of a page.
-  func batch(ofPage number: Int, places: [Int]) -> Batch {
+  func batch(ofPage number: Int, slots: [Int]) -> Batch {
     let page = heap.pages[number]
     return Batch(
       columns: outputs.map { output in
         output.attribute >= 0
-          ? page.column(output.attribute, at: places)
-          : systemColumn(output.attribute, page, number, places)
-      }, count: places.count)
+          ? page.column(output.attribute, at: slots)
+          : systemColumn(output.attribute, page, number, slots)
+      }, count: slots.count)
   }
 
   /// Fetches row versions from any pages.
@@ -45,10 +45,10 @@ struct HeapReader {
   }
 
   /// Fetches the given output columns for row versions from any pages.
-  func columns(at places: [Int], of versions: [Int]) -> [ColumnVector] {
+  func columns(at columnIndexes: [Int], of versions: [Int]) -> [ColumnVector] {
     // On a large table with several versions per page, it is faster to read in page order.
-    guard heap.pages.count >= 256, versions.count >= heap.pages.count, !places.isEmpty else {
-      return places.map { column(outputs[$0].attribute, versions) }
+    guard heap.pages.count >= 256, versions.count >= heap.pages.count, !columnIndexes.isEmpty else {
+      return columnIndexes.map { column(outputs[$0].attribute, versions) }
     }
     var starts = [Int](repeating: 0, count: heap.pages.count + 1)
     for version in versions { starts[version / HeapPage.rowCountMax + 1] += 1 }
@@ -60,7 +60,7 @@ struct HeapReader {
       starts[page] += 1
       return starts[page] - 1
     }
-    return places.map { column(outputs[$0].attribute, byPage).gathering(moved) }
+    return columnIndexes.map { column(outputs[$0].attribute, byPage).gathering(moved) }
   }
 
   private func column(_ attribute: Int, _ versions: [Int]) -> ColumnVector {
@@ -73,12 +73,12 @@ struct HeapReader {
     }
     if let typed = typedColumn(attribute, versions) { return typed }
     var result: ColumnVector?
-    for (place, version) in versions.enumerated() {
+    for (position, version) in versions.enumerated() {
       let value = heap.value(version, attribute)
       if result != nil {
         result?.append(value)
       } else if !value.isNull {
-        result = ColumnVector(after: place, nullsThen: value)
+        result = ColumnVector(after: position, nullsThen: value)
       }
     }
     return result ?? ColumnVector(nullCount: versions.count)
@@ -88,38 +88,38 @@ struct HeapReader {
   private func typedColumn(_ attribute: Int, _ versions: [Int]) -> ColumnVector? {
     guard versions.count > 4 else { return nil }
     var result = ColumnVector(.values([]))
-    var places: [Int] = []
+    var slots: [Int] = []
     var start = 0
     // Consecutive versions usually share a page, so gather each such run in one call.
     while start < versions.count {
       let number = versions[start] / HeapPage.rowCountMax
       let isFirst = start == 0
-      places.removeAll(keepingCapacity: true)
+      slots.removeAll(keepingCapacity: true)
       while start < versions.count, versions[start] / HeapPage.rowCountMax == number {
-        places.append(versions[start] % HeapPage.rowCountMax)
+        slots.append(versions[start] % HeapPage.rowCountMax)
         start += 1
       }
       if !isFirst {
-        heap.pages[number].append(attribute, at: places, to: &result)
+        heap.pages[number].append(attribute, at: slots, to: &result)
       } else if start == 1, versions.count >= 16 {
-        return scattered(attribute, versions)
+        return gatherScattered(attribute, versions)
       } else {
-        result = heap.pages[number].column(attribute, at: places)
+        result = heap.pages[number].column(attribute, at: slots)
       }
     }
     return result
   }
 
   /// Gathers a numeric column one value at a time, for versions scattered over many pages.
-  private func scattered(_ attribute: Int, _ versions: [Int]) -> ColumnVector? {
+  private func gatherScattered(_ attribute: Int, _ versions: [Int]) -> ColumnVector? {
     var integers: [Int64] = []
     var scale: Int16?
     integers.reserveCapacity(versions.count)
     for (index, version) in versions.enumerated() {
       if index + 8 < versions.count {
-        let (page, place) = versions[index + 8].quotientAndRemainder(
+        let (page, slot) = versions[index + 8].quotientAndRemainder(
           dividingBy: HeapPage.rowCountMax)
-        heap.pages[page].prefetchCode(place, attribute)
+        heap.pages[page].prefetchCode(slot, attribute)
       }
       let page = heap.pages[version / HeapPage.rowCountMax]
       guard let number = page.number(version % HeapPage.rowCountMax, attribute),
@@ -132,18 +132,18 @@ struct HeapReader {
   }
 
   private func systemColumn(
-    _ attribute: Int, _ page: HeapPage, _ number: Int, _ places: some Sequence<Int>
+    _ attribute: Int, _ page: HeapPage, _ number: Int, _ slots: some Sequence<Int>
   ) -> ColumnVector {
     let first = number * HeapPage.rowCountMax
     if attribute == TableScan.System.version {
-      return ColumnVector(.ints(places.map { Int64(first + $0) }))
+      return ColumnVector(.ints(slots.map { Int64(first + $0) }))
     }
     if attribute == TableScan.System.address {
       return ColumnVector(
-        .ints(places.map { Int64(RowAddress.encoded(relation, first + $0)) }))
+        .ints(slots.map { Int64(RowAddress.encoded(relation, first + $0)) }))
     }
     return ColumnVector(
-      places.map {
+      slots.map {
         page.versions[$0].systemValue(attribute, number: first + $0, in: relation, oid: oid)
       },
       type: .int8)

@@ -7,17 +7,17 @@ struct IndexOnlyScan: PlanOperator {
   /// The conditions that the index does not evaluate.
   private let filter: RowFilter
   /// The index key position of each output column.
-  private let places: [Int]
+  private let keyPositions: [Int]
   private let types: [SQLType]
 
   init(_ probe: IndexProbe, _ path: IndexPath, _ reading: TableReading, _ filter: RowFilter) {
     self.probe = probe
     self.filter = filter
     relationID = reading.relationID
-    places = reading.outputs.map { output in
+    keyPositions = reading.outputs.map { output in
       path.index.keys.firstIndex { $0.attribute == output.attribute } ?? 0
     }
-    types = places.map { path.index.keys[$0].bound.type }
+    types = keyPositions.map { path.index.keys[$0].bound.type }
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -35,11 +35,13 @@ struct IndexOnlyScan: PlanOperator {
   }
 
   private func batch(of entries: [TreeKey], _ order: KeyOrder) -> Batch {
-    var cells = [[SQLValue]](repeating: [], count: places.count)
-    if !places.isEmpty {
+    var cells = [[SQLValue]](repeating: [], count: keyPositions.count)
+    if !keyPositions.isEmpty {
       for entry in entries {
         let values = KeyDecoding.values(of: entry, order)
-        for (column, place) in places.enumerated() { cells[column].append(values[place]) }
+        for (column, keyPosition) in keyPositions.enumerated() {
+          cells[column].append(values[keyPosition])
+        }
       }
     }
     return Batch(

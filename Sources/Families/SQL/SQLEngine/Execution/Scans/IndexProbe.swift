@@ -2,7 +2,7 @@ import EngineAPI
 
 /// A range of an index to scan: an equality prefix, optionally followed by bounds on the next key
 /// columns. Lower and upper refer to index order.
-struct IndexStretch {
+struct IndexScanRange {
   var lower: [SQLValue]
   var isLowerInclusive: Bool
   var upper: [SQLValue]
@@ -59,23 +59,23 @@ struct IndexProbe {
   }
 
   /// Returns the index ranges in scan order. A comparison with NULL matches nothing.
-  func stretches(_ context: ExecutionContext) throws(EngineError) -> [IndexStretch] {
+  func ranges(_ context: ExecutionContext) throws(EngineError) -> [IndexScanRange] {
     var prefixes: [[SQLValue]] = [[]]
-    for (place, term) in equal.enumerated() {
+    for (keyPosition, term) in equal.enumerated() {
       let value = try term.value.value([], context)
       if value.isNull { return [] }
       guard term.isArray, case .array(let array) = value else {
         prefixes = prefixes.map { $0 + [value] }
         continue
       }
-      let values = distinct(array.elements, place)
+      let values = distinct(array.elements, keyPosition)
       // Several arrays produce the cross product of their elements.
       guard prefixes.count == 1 || prefixes.count * values.count < 1_000_000 else {
         throw .sql("53200", "out of memory")
       }
       prefixes = prefixes.flatMap { prefix in values.map { prefix + [$0] } }
     }
-    var result = prefixes.map(stretch(under:))
+    var result = prefixes.map(scanRange(under:))
     for bound in bounds {
       // In a row comparison, the columns before a NULL can still determine the result.
       let values = try bound.values.values([], context).prefix { !$0.isNull }
@@ -89,8 +89,8 @@ struct IndexProbe {
     return isBackward ? result.reversed() : result
   }
 
-  private func stretch(under prefix: [SQLValue]) -> IndexStretch {
-    var result = IndexStretch(
+  private func scanRange(under prefix: [SQLValue]) -> IndexScanRange {
+    var result = IndexScanRange(
       lower: prefix, isLowerInclusive: true, upper: prefix, isUpperInclusive: true)
     if excludesNulls {
       let isStart = order.terms[prefix.count].nullsFirst
@@ -100,8 +100,8 @@ struct IndexProbe {
   }
 
   /// Sorts `values` in index order and removes NULLs and duplicates.
-  private func distinct(_ values: [SQLValue], _ place: Int) -> [SQLValue] {
-    let term = order.terms[place]
+  private func distinct(_ values: [SQLValue], _ keyPosition: Int) -> [SQLValue] {
+    let term = order.terms[keyPosition]
     let sorted = values.filter { !$0.isNull }.sorted { KeyOrder.compare($0, $1, term) < 0 }
     var result: [SQLValue] = []
     for value in sorted {

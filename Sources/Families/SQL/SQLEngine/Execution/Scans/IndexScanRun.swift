@@ -3,7 +3,7 @@ import EngineAPI
 /// One execution of an index scan. Returns the visible row versions in index order, in batches that
 /// start small and grow.
 final class IndexScanRun {
-  private static let firstCount = 32
+  private static let initialBatchSize = 32
 
   private let heap: Heap
   private let index: BTreeIndex
@@ -11,11 +11,11 @@ final class IndexScanRun {
   private let isBackward: Bool
   private let context: ExecutionContext
   private let reads: SerializableReads?
-  private var stretches: ArraySlice<IndexStretch>
+  private var ranges: ArraySlice<IndexScanRange>
   /// The next key and the end key of the current index range.
   private var from: TreeKey?
   private var end: TreeKey?
-  private var wanted = firstCount
+  private var batchSize = initialBatchSize
 
   init?(_ probe: IndexProbe, _ heap: Heap, _ context: ExecutionContext) throws(EngineError) {
     guard let index = context.session.database.indexes[probe.storage] else { return nil }
@@ -24,7 +24,7 @@ final class IndexScanRun {
     self.context = context
     storage = probe.storage
     isBackward = probe.isBackward
-    stretches = try probe.stretches(context)[...]
+    ranges = try probe.ranges(context)[...]
     reads = SerializableReads(context)
     index.usage.scanCount += 1
   }
@@ -37,8 +37,8 @@ final class IndexScanRun {
         isBackward
         ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
         : index.collect(from: from, to: end, limit: limit, into: &found)
-      context.work.noteLookup(in: index, of: heap, found: found)
-      try note(found)
+      context.work.countLookup(in: index, of: heap, found: found)
+      try recordReads(found)
       found.removeAll { !isVisible($0) }
       return found
     }
@@ -52,8 +52,8 @@ final class IndexScanRun {
         isBackward
         ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
         : index.collect(from: from, to: end, limit: limit, into: &found)
-      context.work.noteEntries(in: index, count: found.count)
-      if reads != nil { try note(found.map(\.version)) }
+      context.work.countEntries(in: index, count: found.count)
+      if reads != nil { try recordReads(found.map(\.version)) }
       found.removeAll { !isVisible($0.version) }
       return found
     }
@@ -67,14 +67,14 @@ final class IndexScanRun {
     _ readLeaf: (_ from: TreeKey, _ end: TreeKey, _ limit: Int) throws(EngineError) -> [Item]
   ) throws(EngineError) -> [Item]? {
     var batch: [Item] = []
-    while batch.isEmpty || batch.count < wanted && from != nil {
+    while batch.isEmpty || batch.count < batchSize && from != nil {
       try context.checkInterrupt()
-      if from == nil, !begin() { return nil }
+      if from == nil, !beginNextRange() { return nil }
       guard let from, let end else { return nil }
-      let found = try readLeaf(from, end, wanted - batch.count)
+      let found = try readLeaf(from, end, batchSize - batch.count)
       if batch.isEmpty { batch = found } else { batch += found }
     }
-    wanted = min(wanted * 4, ColumnVector.batchRowCountMax)
+    batchSize = min(batchSize * 4, ColumnVector.batchRowCountMax)
     return batch
   }
 
@@ -85,7 +85,7 @@ final class IndexScanRun {
   /// Returns all row versions in the scanned ranges without checking visibility, for bitmap scans.
   func allVersions() throws(EngineError) -> [Int] {
     var found: [Int] = []
-    while from != nil || begin() {
+    while from != nil || beginNextRange() {
       guard let from, let end else { break }
       try context.checkInterrupt()
       self.from =
@@ -93,14 +93,14 @@ final class IndexScanRun {
         ? index.collectDescending(below: from, downTo: end, limit: Int.max, into: &found)
         : index.collect(from: from, to: end, limit: Int.max, into: &found)
     }
-    context.work.noteEntries(in: index, count: found.count)
-    try note(found)
+    context.work.countEntries(in: index, count: found.count)
+    try recordReads(found)
     return found
   }
 
   /// Advances to the next index range. Returns false if none is left.
-  private func begin() -> Bool {
-    guard let stretch = stretches.popFirst() else { return false }
+  private func beginNextRange() -> Bool {
+    guard let stretch = ranges.popFirst() else { return false }
     let lower = index.lowerKey(stretch.lower, isInclusive: stretch.isLowerInclusive)
     let upper = index.upperKey(stretch.upper, isInclusive: stretch.isUpperInclusive)
     from = isBackward ? upper : lower
@@ -112,7 +112,7 @@ final class IndexScanRun {
     return true
   }
 
-  private func note(_ versions: [Int]) throws(EngineError) {
+  private func recordReads(_ versions: [Int]) throws(EngineError) {
     guard let reads else { return }
     for version in versions where version < heap.versionCount {
       try reads.readRow(heap, version)

@@ -69,7 +69,7 @@ final class KeyedRow {
     let heap = plan.heap
     var count = 0
     for version in try versions(tree, heap, fetching: attributes, context)
-    where heap.shows(version, to: context.visibility) {
+    where heap.isVisible(version, to: context.visibility) {
       let row = attributes.map { heap.value(version, $0) }
       guard try accepts(row, context) else { continue }
       try take(try items.values(row, context))
@@ -105,7 +105,7 @@ final class KeyedRow {
       found = tree.versions(of: tree.key(values))
     }
     if let newest = found.last { heap.prefetch(newest, wanted) }
-    context.work.noteLookup(in: tree, of: heap, found: found)
+    context.work.countLookup(in: tree, of: heap, found: found)
     return found
   }
 
@@ -118,9 +118,10 @@ final class KeyedRow {
   }
 
   /// Evaluates one output column for `row`.
-  func output(_ place: Int, of row: [SQLValue], _ context: ExecutionContext) throws(EngineError)
+  func output(_ columnIndex: Int, of row: [SQLValue], _ context: ExecutionContext)
+    throws(EngineError)
     -> SQLValue
   {
-    try items[place].value(row, context)
+    try items[columnIndex].value(row, context)
   }
 }

@@ -14,26 +14,28 @@ struct PageBatch {
   var count: Int { batch.count }
 
   /// Makes a column available in ``batch``.
-  mutating func unpack(_ place: Int) {
-    guard place < packed.count, let column = packed[place].take() else { return }
-    batch.columns[place] = column.unpacked
+  mutating func unpack(_ columnIndex: Int) {
+    guard columnIndex < packed.count, let column = packed[columnIndex].take() else { return }
+    batch.columns[columnIndex] = column.unpacked
   }
 
   /// Returns a whole column, unpacking it once if necessary.
-  mutating func column(_ place: Int) -> ColumnVector {
-    unpack(place)
-    return batch.columns[place]
+  mutating func column(_ columnIndex: Int) -> ColumnVector {
+    unpack(columnIndex)
+    return batch.columns[columnIndex]
   }
 
   /// Nil unless the column is still packed.
-  func packedColumn(_ place: Int) -> PackedColumn? { place < packed.count ? packed[place] : nil }
+  func packedColumn(_ columnIndex: Int) -> PackedColumn? {
+    columnIndex < packed.count ? packed[columnIndex] : nil
+  }
 
   /// Returns the first `keptCount` columns of the given rows, or of all rows if `rows` is nil.
   func gathering(_ rows: [Int]?, firstColumns keptCount: Int) -> Batch {
     guard !packed.isEmpty else { return batch.gathering(rows, firstColumns: keptCount) }
-    let columns = (0..<keptCount).map { place in
-      guard let rows else { return packed[place]?.unpacked ?? batch.columns[place] }
-      return packed[place]?.gathering(rows) ?? batch.columns[place].gathering(rows)
+    let columns = (0..<keptCount).map { columnIndex in
+      guard let rows else { return packed[columnIndex]?.unpacked ?? batch.columns[columnIndex] }
+      return packed[columnIndex]?.gathering(rows) ?? batch.columns[columnIndex].gathering(rows)
     }
     return Batch(columns: columns, count: rows?.count ?? count)
   }
@@ -42,11 +44,11 @@ struct PageBatch {
   func append(_ rows: [Int]?, to target: inout Batch) {
     let rows = rows ?? Array(0..<count)
     guard !packed.isEmpty else { return target.append(batch, at: rows) }
-    for place in target.columns.indices {
-      if let column = packed[place] {
-        column.append(rows, to: &target.columns[place])
+    for columnIndex in target.columns.indices {
+      if let column = packed[columnIndex] {
+        column.append(rows, to: &target.columns[columnIndex])
       } else {
-        target.columns[place].append(batch.columns[place], at: rows)
+        target.columns[columnIndex].append(batch.columns[columnIndex], at: rows)
       }
     }
     target.count += rows.count

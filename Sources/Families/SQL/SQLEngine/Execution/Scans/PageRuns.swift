@@ -15,26 +15,26 @@ struct PageRuns {
   /// The page at which read-ahead starts. This limits the wasted work under a LIMIT to one eighth.
   static let firstPage = 8 * pagesPerRun
   private static let pagesPerRun = 8
-  private static let offerCountMax = 8
+  private static let pendingRunCountMax = 8
 
   /// The columns to read and the filters to apply on each page.
   struct Task: Sendable {
     /// The attributes to read. The first ``keptCount`` are output.
     let attributes: [Int]
     let keptCount: Int
-    let sieves: ScanRuntimeFilters
+    let runtimeFilters: ScanRuntimeFilters
     let test: RowTest?
   }
 
   /// The batches and work counters produced by one run of pages.
-  private struct Yield: Sendable {
+  private struct RunResult: Sendable {
     var batches: [Batch] = []
     var work = WorkCounts()
   }
 
   private let task: Task
   private let pages: [HeapPage]
-  private var offers: [() -> Yield?] = []
+  private var pendingRuns: [() -> RunResult?] = []
   /// The first page that has not been returned yet.
   private(set) var nextPage: Int
 
@@ -45,12 +45,14 @@ struct PageRuns {
   /// Returns the matching rows of the next run of pages.
   /// - Returns: nil, without advancing, if the predicate does not support a page's storage format.
   mutating func next(of heap: Heap, _ context: ExecutionContext) -> [Batch]? {
-    while offers.count < Self.offerCountMax, case let run = run(offers.count), !run.isEmpty {
+    while pendingRuns.count < Self.pendingRunCountMax, case let run = run(pendingRuns.count),
+      !run.isEmpty
+    {
       let contents = run.map { $0.content(for: context.visibility) }
-      offers.append(context.budget.offer { [task] in Self.read(contents, task) })
+      pendingRuns.append(context.budget.offer { [task] in Self.read(contents, task) })
     }
-    guard let yield = offers.removeFirst()() else { return nil }
-    for page in run(0) { context.work.notePage(page, of: heap) }
+    guard let yield = pendingRuns.removeFirst()() else { return nil }
+    for page in run(0) { context.work.countPage(page, of: heap) }
     context.work = context.work + yield.work
     nextPage += run(0).count
     return yield.batches
@@ -61,9 +63,9 @@ struct PageRuns {
     pages.dropFirst(nextPage + number * Self.pagesPerRun).prefix(Self.pagesPerRun)
   }
 
-  private static func read(_ contents: [HeapPage.Content], _ task: Task) -> Yield? {
-    var (yield, sieves) = (Yield(), task.sieves)
-    for content in contents where content.visiblePlaces?.isEmpty != true {
+  private static func read(_ contents: [HeapPage.Content], _ task: Task) -> RunResult? {
+    var (yield, sieves) = (RunResult(), task.runtimeFilters)
+    for content in contents where content.visibleSlots?.isEmpty != true {
       var page = content.batch(of: task.attributes)
       var rows = sieves.rows(of: &page, &yield.work)
       if let test = task.test, rows?.isEmpty != true {
@@ -72,7 +74,7 @@ struct PageRuns {
         rows = passing.count == page.count ? nil : passing
       }
       guard rows?.isEmpty != true else { continue }
-      if let last = yield.batches.indices.last, yield.batches[last].isThin {
+      if let last = yield.batches.indices.last, yield.batches[last].isUnderfilled {
         page.append(rows, to: &yield.batches[last])
       } else {
         yield.batches.append(page.gathering(rows, firstColumns: task.keptCount))

@@ -10,7 +10,9 @@ struct PinnedScan: PlanOperator {
   let filter: RowFilter
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
-    guard !context.notes.pins.isEmpty, let pin = context.notes.pins[column] else {
+    guard !context.operatorState.pinnedVersions.isEmpty,
+      let pin = context.operatorState.pinnedVersions[column]
+    else {
       return try scan.open(context)
     }
     guard let version = pin.flatMap({ RowAddress.version($0, in: reading.relationID) }),

@@ -11,10 +11,10 @@ struct RowFilter {
     let compiler = ExpressionCompiler(reading.outputs.map(\.id), planner)
     var named: Set<ColumnID> = []
     for condition in conditions { condition.collectDeep(into: &named) }
-    let places = reading.outputs.indices.filter { named.contains(reading.outputs[$0].id) }
+    let columnIndexes = reading.outputs.indices.filter { named.contains(reading.outputs[$0].id) }
     condition = try compiler.compile(
       ifAny: BoundExpression.conjunction(planner.inCheapestOrder(conditions))
-    ).map { NarrowEvaluator($0, columns: places) }
+    ).map { NarrowEvaluator($0, columns: columnIndexes) }
     keptCount = reading.keptCount
   }
 

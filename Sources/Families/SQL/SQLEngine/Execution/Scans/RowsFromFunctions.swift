@@ -48,7 +48,7 @@ final class FunctionScanRun {
   {
     let wanted = ColumnVector.batchRowCountMax
     if !item.isComposite, item.outputs.count == 1 {
-      return [try run.nextColumn(wanted, context, takesFirst: true)]
+      return [try run.nextColumn(wanted, context, firstColumnOnly: true)]
     }
     let rows = try run.next(wanted, context)
     return item.outputs.indices.map { index in

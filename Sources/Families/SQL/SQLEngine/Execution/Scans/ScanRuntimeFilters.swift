@@ -2,38 +2,40 @@
 /// ``JoinRuntimeFilter``.
 struct ScanRuntimeFilters: Sendable {
   /// The number of pages for which a filter is skipped after it passes nearly all rows.
-  private static let restPageCount = 16
+  private static let suspensionPageCount = 16
 
-  private struct Sieve {
+  private struct ColumnFilter {
     /// The index of the filtered column among the scanned columns.
-    let place: Int
-    let bits: IntegerBits
-    var restsUntil = 0
+    let columnIndex: Int
+    let bits: IntegerBitmap
+    var suspendedUntil = 0
 
     /// - Returns: nil if the column does not hold integers.
     func rows(of page: inout PageBatch, among rows: [Int]?) -> [Int]? {
-      if let packed = page.packedColumn(place) { return bits.rows(in: packed, among: rows) }
-      guard case .ints(let values) = page.column(place).storage else { return nil }
+      if let packed = page.packedColumn(columnIndex) { return bits.rows(in: packed, among: rows) }
+      guard case .ints(let values) = page.column(columnIndex).storage else { return nil }
       return bits.rows(in: values, among: rows)
     }
   }
 
-  private var sieves: [Sieve]
+  private var filters: [ColumnFilter]
   private var pageCount = 0
 
   init(_ offered: [JoinRuntimeFilter], for outputs: [TableScan.Output]) {
-    sieves = offered.compactMap { sieve in
-      outputs.firstIndex { $0.id == sieve.column }.map { Sieve(place: $0, bits: sieve.bits) }
+    filters = offered.compactMap { sieve in
+      outputs.firstIndex { $0.id == sieve.column }.map {
+        ColumnFilter(columnIndex: $0, bits: sieve.bits)
+      }
     }
-    if sieves.count > 1 { sieves.sort { $0.bits.density < $1.bits.density } }
+    if filters.count > 1 { filters.sort { $0.bits.density < $1.bits.density } }
   }
 
-  var isEmpty: Bool { sieves.isEmpty }
+  var isEmpty: Bool { filters.isEmpty }
 
   /// A copy in which every suspended filter is active again for the next page.
-  var rested: ScanRuntimeFilters {
+  var reactivated: ScanRuntimeFilters {
     var result = self
-    result.pageCount += Self.restPageCount
+    result.pageCount += Self.suspensionPageCount
     return result
   }
 
@@ -41,11 +43,11 @@ struct ScanRuntimeFilters: Sendable {
   mutating func rows(of page: inout PageBatch, _ work: inout WorkCounts) -> [Int]? {
     pageCount += 1
     var rows: [Int]?
-    for index in sieves.indices where sieves[index].restsUntil <= pageCount {
-      guard let kept = sieves[index].rows(of: &page, among: rows) else { continue }
+    for index in filters.indices where filters[index].suspendedUntil <= pageCount {
+      guard let kept = filters[index].rows(of: &page, among: rows) else { continue }
       let before = rows?.count ?? page.count
       if kept.count * 8 > before * 7, before >= 64 {
-        sieves[index].restsUntil = pageCount + Self.restPageCount
+        filters[index].suspendedUntil = pageCount + Self.suspensionPageCount
       } else {
         rows = kept
       }

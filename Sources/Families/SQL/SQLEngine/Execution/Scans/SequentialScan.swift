@@ -7,8 +7,8 @@ struct SequentialScan: PlanOperator {
   /// Whether the scan may read ahead to combine sparse results from several pages into one batch.
   let mayReadAhead: Bool
 
-  func source(ofColumnAt place: Int) -> JoinRuntimeFilter.Source? {
-    JoinRuntimeFilter.Source(relation: reading.relationID, column: reading.outputs[place].id)
+  func source(ofColumnAt columnIndex: Int) -> JoinRuntimeFilter.Source? {
+    JoinRuntimeFilter.Source(relation: reading.relationID, column: reading.outputs[columnIndex].id)
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -27,10 +27,10 @@ private final class SequentialScanRun {
   private let reader: HeapReader
   private let context: ExecutionContext
   private let pages: [HeapPage]
-  private var sieves: ScanRuntimeFilters
+  private var runtimeFilters: ScanRuntimeFilters
   private var nextPage = 0
   /// An error from a page that was read ahead. It is thrown only if that page's rows are requested.
-  private var failure: EngineError?
+  private var deferredError: EngineError?
 
   /// The parallel read-ahead. Nil before ``PageRuns/firstPage``, or if pages must be read one at a
   /// time.
@@ -46,11 +46,12 @@ private final class SequentialScanRun {
     (self.heap, self.context) = (heap, context)
     reader = scan.reading.reader(heap)
     pages = heap.pages
-    sieves = ScanRuntimeFilters(context.notes.sieves, for: scan.reading.outputs)
+    runtimeFilters = ScanRuntimeFilters(
+      context.operatorState.runtimeFilters, for: scan.reading.outputs)
   }
 
   func next() throws(EngineError) -> Batch? {
-    if let failure { throw failure }
+    if let deferredError { throw deferredError }
     while ready.isEmpty, nextPage < pages.count {
       if nextPage >= PageRuns.firstPage, !hasTriedRuns { beginRuns() }
       if let batches = runs?.next(of: heap, context) {
@@ -78,10 +79,10 @@ private final class SequentialScanRun {
     guard page.sizeBytes <= StatementBudget.batchSizeBytes else { return }
     // A failing constant expression must raise its error only when a row reaches it.
     let test = try? filter.condition?.evaluator.test(context)
-    guard test != nil || filter.condition == nil && !sieves.isEmpty else { return }
+    guard test != nil || filter.condition == nil && !runtimeFilters.isEmpty else { return }
     let task = PageRuns.Task(
       attributes: attributes, keptCount: scan.reading.keptCount,
-      sieves: sieves.rested, test: test)
+      runtimeFilters: runtimeFilters.reactivated, test: test)
     runs = PageRuns(task, of: pages, from: nextPage)
   }
 
@@ -92,14 +93,14 @@ private final class SequentialScanRun {
     let isAhead = scan.mayReadAhead && nextPage >= JoinRuntimeFilter.pageCountMin
     let end = isAhead ? min(pages.count, nextPage + nextPage / 8) : nextPage
     do throws(EngineError) {
-      while result.isThin, nextPage < end {
+      while result.isUnderfilled, nextPage < end {
         guard let (page, rows) = try readPage() else { continue }
         page.append(rows, to: &result)
       }
     } catch {
       // Do not defer an interrupt: a cursor would raise it in a later statement.
       if error.category == .interrupted { throw error }
-      failure = error
+      deferredError = error
     }
     return result
   }
@@ -110,17 +111,17 @@ private final class SequentialScanRun {
     try context.checkInterrupt()
     let number = nextPage
     nextPage += 1
-    context.work.notePage(pages[number], of: heap)
+    context.work.countPage(pages[number], of: heap)
     var page: PageBatch
-    if let places = pages[number].visiblePlaces(context.visibility) {
-      if places.isEmpty { return nil }
-      page = PageBatch(reader.batch(ofPage: number, places: places))
+    if let slots = pages[number].visibleSlots(context.visibility) {
+      if slots.isEmpty { return nil }
+      page = PageBatch(reader.batch(ofPage: number, slots: slots))
     } else {
       page = reader.batch(ofPage: number)
     }
-    let candidates = sieves.rows(of: &page, &context.work)
+    let candidates = runtimeFilters.rows(of: &page, &context.work)
     if candidates?.isEmpty == true { return nil }
-    for place in filter.condition?.columns ?? [] { page.unpack(place) }
+    for columnIndex in filter.condition?.columns ?? [] { page.unpack(columnIndex) }
     let rows = try filter.rows(of: page.batch, among: candidates, context)
     return rows?.count ?? page.count > 0 ? (page, rows) : nil
   }

@@ -29,8 +29,8 @@ struct SystemTableScan: PlanOperator {
 
   private func rows(_ context: ExecutionContext) throws(EngineError) -> [[SQLValue]] {
     guard let table = SystemTables.table(relation.id) else { return [] }
-    let source = context.notes.systemRows[table.id] ?? SystemRows(table)
-    context.notes.systemRows[table.id] = source
+    let source = context.operatorState.systemRows[table.id] ?? SystemRows(table)
+    context.operatorState.systemRows[table.id] = source
     guard let probe else { return source.all(context.session) }
     let values = try probe.values.values([], context).flatMap { value -> [SQLValue] in
       if case .array(let array) = value { array.elements } else { [value] }

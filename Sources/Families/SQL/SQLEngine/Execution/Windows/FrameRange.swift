@@ -95,9 +95,9 @@ struct FrameRange {
       sum = .int(
         try IntervalMath.add(moved, toLocal: TemporalCasts.timestamp(ofDate: day)))
       if case .int(let day) = value { value = .int(try TemporalCasts.timestamp(ofDate: day)) }
-    case (.timestamptz, .int(let moment)):
-      sum = .int(try IntervalMath.add(moved, to: moment, in: context.settings.timeZone))
-    case (_, .int(let moment)): sum = .int(try IntervalMath.add(moved, toLocal: moment))
+    case (.timestamptz, .int(let timestamp)):
+      sum = .int(try IntervalMath.add(moved, to: timestamp, in: context.settings.timeZone))
+    case (_, .int(let timestamp)): sum = .int(try IntervalMath.add(moved, toLocal: timestamp))
     default: return false
     }
     let order = ValueOrder.compare(value, sum, as: comparedAs)

@@ -6,8 +6,8 @@ import EngineAPI
 /// remove a row without changing the result's digits. PostgreSQL recomputes minima and maxima; here
 /// they keep a queue of candidate rows.
 protocol MovingAggregate {
-  mutating func add(_ place: Int) throws(EngineError)
-  mutating func remove(_ place: Int) throws(EngineError)
+  mutating func add(_ row: Int) throws(EngineError)
+  mutating func remove(_ row: Int) throws(EngineError)
   func value() throws(EngineError) -> SQLValue
 }
 
@@ -15,7 +15,7 @@ enum MovingAggregates {
   /// - Parameter removesOutOfOrder: whether rows may leave the frame in a different order than they
   ///   entered.
   /// - Returns: nil if the aggregate cannot remove rows.
-  static func make(_ call: WindowCall, _ arguments: [ColumnVector], leavesAnywhere: Bool)
+  static func make(_ call: WindowCall, _ arguments: [ColumnVector], removesOutOfOrder: Bool)
     -> (any MovingAggregate)?
   {
     let type = call.types.arguments.first?.comparedAs
@@ -32,11 +32,11 @@ enum MovingAggregates {
       }
     case "var_pop", "var_samp", "variance", "stddev_pop", "stddev_samp", "stddev":
       guard call.types.result.id == .numeric else { return nil }
-      return MovingSpread(
+      return MovingVariance(
         values: MovingSum(column: arguments[0], isAverage: false, isInteger: false),
-        isSample: !call.name.hasSuffix("_pop"), isRoot: call.name.hasPrefix("stddev"))
+        isSample: !call.name.hasSuffix("_pop"), isStandardDeviation: call.name.hasPrefix("stddev"))
     case "min", "max", "bool_and", "bool_or", "every":
-      guard !leavesAnywhere, let type else { return nil }
+      guard !removesOutOfOrder, let type else { return nil }
       // False sorts before true, so `bool_or` is a maximum.
       let isGreatest = call.name == "max" || call.name == "bool_or"
       return MovingExtreme(column: arguments[0], type: type, sign: isGreatest ? 1 : -1)
@@ -51,8 +51,8 @@ private struct MovingCount: MovingAggregate {
 
   init(column: ColumnVector?) { self.column = column }
 
-  mutating func add(_ place: Int) { if column?.isNull(at: place) != true { count += 1 } }
-  mutating func remove(_ place: Int) { if column?.isNull(at: place) != true { count -= 1 } }
+  mutating func add(_ row: Int) { if column?.isNull(at: row) != true { count += 1 } }
+  mutating func remove(_ row: Int) { if column?.isNull(at: row) != true { count -= 1 } }
   func value() -> SQLValue { .int(count) }
 }
 
@@ -79,17 +79,17 @@ private struct MovingSum: MovingAggregate {
     self.isInteger = isInteger
   }
 
-  mutating func add(_ place: Int) throws(EngineError) { try change(place, 1) }
-  mutating func remove(_ place: Int) throws(EngineError) { try change(place, -1) }
+  mutating func add(_ row: Int) throws(EngineError) { try change(row, 1) }
+  mutating func remove(_ row: Int) throws(EngineError) { try change(row, -1) }
 
-  private mutating func change(_ place: Int, _ sign: Int) throws(EngineError) {
-    guard !column.isNull(at: place) else { return }
+  private mutating func change(_ row: Int, _ sign: Int) throws(EngineError) {
+    guard !column.isNull(at: row) else { return }
     count += Int64(sign)
     switch column.storage {
     case .ints(let values), .decimals(let values, _):
-      coefficients += Int128(values[place]) * Int128(sign)
+      coefficients += Int128(values[row]) * Int128(sign)
     default:
-      switch column[place] {
+      switch column[row] {
       case .int(let value): coefficients += Int128(value) * Int128(sign)
       case .numeric(.nan): nanCount += sign
       case .numeric(.infinity): infinityCount += sign
@@ -126,25 +126,25 @@ private struct MovingSum: MovingAggregate {
 }
 
 /// The variance or standard deviation of exact numbers.
-private struct MovingSpread: MovingAggregate {
+private struct MovingVariance: MovingAggregate {
   var values: MovingSum
   let isSample: Bool
-  let isRoot: Bool
+  let isStandardDeviation: Bool
   /// The sum of squares of the finite values.
   var squares = Numeric.zero
 
-  mutating func add(_ place: Int) throws(EngineError) {
-    try values.add(place)
-    squares = try Numeric.add(squares, square(at: place))
+  mutating func add(_ row: Int) throws(EngineError) {
+    try values.add(row)
+    squares = try Numeric.add(squares, square(at: row))
   }
 
-  mutating func remove(_ place: Int) throws(EngineError) {
-    try values.remove(place)
-    squares = try Numeric.subtract(squares, square(at: place))
+  mutating func remove(_ row: Int) throws(EngineError) {
+    try values.remove(row)
+    squares = try Numeric.subtract(squares, square(at: row))
   }
 
-  private func square(at place: Int) throws(EngineError) -> Numeric {
-    switch values.column[place] {
+  private func square(at row: Int) throws(EngineError) -> Numeric {
+    switch values.column[row] {
     case .int(let number): try Numeric.multiply(Numeric(number), Numeric(number))
     case .numeric(let number) where number.decimal != nil: try Numeric.multiply(number, number)
     default: .zero
@@ -153,9 +153,9 @@ private struct MovingSpread: MovingAggregate {
 
   func value() throws(EngineError) -> SQLValue {
     let sum = try values.sum()
-    return try NumericSpreadState.result(
+    return try NumericVarianceState.result(
       count: values.count, sum: sum, squares: squares.truncated(toScale: 2 * sum.displayScale),
-      isSample: isSample, isRoot: isRoot)
+      isSample: isSample, isStandardDeviation: isStandardDeviation)
   }
 }
 
@@ -165,13 +165,13 @@ private struct MovingIntervalSum: MovingAggregate {
   var sum = Interval()
   var count = 0
 
-  mutating func add(_ place: Int) throws(EngineError) {
-    guard case .interval(let span) = column[place] else { return }
+  mutating func add(_ row: Int) throws(EngineError) {
+    guard case .interval(let span) = column[row] else { return }
     (sum, count) = (try IntervalMath.add(sum, span), count + 1)
   }
 
-  mutating func remove(_ place: Int) throws(EngineError) {
-    guard case .interval(let span) = column[place] else { return }
+  mutating func remove(_ row: Int) throws(EngineError) {
+    guard case .interval(let span) = column[row] else { return }
     (sum, count) = (try IntervalMath.subtract(sum, span), count - 1)
   }
 
@@ -187,7 +187,7 @@ private struct MovingExtreme: MovingAggregate {
   let type: TypeID
   let sign: Int
   /// The candidate rows in frame order. Each value is at least as extreme as the next.
-  private var places: [Int] = []
+  private var candidates: [Int] = []
   private var first = 0
 
   init(column: ColumnVector, type: TypeID, sign: Int) {
@@ -196,24 +196,24 @@ private struct MovingExtreme: MovingAggregate {
     self.sign = sign
   }
 
-  mutating func add(_ place: Int) {
-    guard !column.isNull(at: place) else { return }
-    let value = column[place]
-    while places.count > first,
-      ValueOrder.compare(value, column[places[places.count - 1]], as: type) * sign > 0
+  mutating func add(_ row: Int) {
+    guard !column.isNull(at: row) else { return }
+    let value = column[row]
+    while candidates.count > first,
+      ValueOrder.compare(value, column[candidates[candidates.count - 1]], as: type) * sign > 0
     {
-      places.removeLast()
+      candidates.removeLast()
     }
-    places.append(place)
+    candidates.append(row)
   }
 
-  mutating func remove(_ place: Int) {
-    if first < places.count, places[first] == place { first += 1 }
-    if first > 1024, first * 2 > places.count {
-      places.removeFirst(first)
+  mutating func remove(_ row: Int) {
+    if first < candidates.count, candidates[first] == row { first += 1 }
+    if first > 1024, first * 2 > candidates.count {
+      candidates.removeFirst(first)
       first = 0
     }
   }
 
-  func value() -> SQLValue { first < places.count ? column[places[first]] : .null }
+  func value() -> SQLValue { first < candidates.count ? column[candidates[first]] : .null }
 }

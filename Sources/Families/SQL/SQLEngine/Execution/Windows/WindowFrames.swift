@@ -25,7 +25,7 @@ struct WindowFrames {
         ? middle.lowerBound + rest : after.lowerBound + rest - middle.count
     }
 
-    var places: [Int32] {
+    var positions: [Int32] {
       [before, middle, after].flatMap { $0.map { Int32($0) } }
     }
   }
@@ -34,7 +34,7 @@ struct WindowFrames {
   private let rows: Range<Int>
   private let definition: WindowCall.Frame
   /// The rows with a non-NULL key. NULLs sort at one end and are never within a RANGE offset.
-  private let known: Range<Int>
+  private let nonNullRows: Range<Int>
   private var lastStart: Int
   private var lastEnd: Int
 
@@ -47,66 +47,66 @@ struct WindowFrames {
     guard definition.mode == .range, let keys = run.orderColumns.first,
       keys.hasNulls || keys.isMixed
     else {
-      known = rows
+      nonNullRows = rows
       return
     }
     let first = rows.first { !keys.isNull(at: $0) } ?? rows.upperBound
-    known = first..<max(first, (rows.last { !keys.isNull(at: $0) } ?? first - 1) + 1)
+    nonNullRows = first..<max(first, (rows.last { !keys.isNull(at: $0) } ?? first - 1) + 1)
   }
 
   /// Returns a row's frame before EXCLUDE is applied. An empty frame is an empty range at its
   /// start.
-  mutating func bounds(at place: Int) throws(EngineError) -> Range<Int> {
-    lastStart = try bound(definition.start, isStart: true, place)
-    lastEnd = try bound(definition.end, isStart: false, place)
+  mutating func bounds(at position: Int) throws(EngineError) -> Range<Int> {
+    lastStart = try bound(definition.start, isStart: true, position)
+    lastEnd = try bound(definition.end, isStart: false, position)
     let start = max(rows.lowerBound, min(lastStart, rows.upperBound))
     return start..<max(start, min(lastEnd, rows.upperBound))
   }
 
-  mutating func frame(at place: Int) throws(EngineError) -> Frame {
-    let range = try bounds(at: place)
-    guard let hole = excluded(at: place) else {
+  mutating func frame(at position: Int) throws(EngineError) -> Frame {
+    let range = try bounds(at: position)
+    guard let hole = excluded(at: position) else {
       return Frame(before: range, middle: 0..<0, after: 0..<0)
     }
-    let keepsRow = definition.exclusion == .ties && range.contains(place)
+    let keepsRow = definition.exclusion == .ties && range.contains(position)
     return Frame(
       before: range.clamped(to: rows.lowerBound..<hole.lowerBound),
-      middle: keepsRow ? place..<place + 1 : 0..<0,
+      middle: keepsRow ? position..<position + 1 : 0..<0,
       after: range.clamped(to: hole.upperBound..<rows.upperBound))
   }
 
   /// The rows that EXCLUDE removes, or nil if there are none. For TIES, the range includes the
   /// current row.
-  func excluded(at place: Int) -> Range<Int>? {
+  func excluded(at position: Int) -> Range<Int>? {
     switch definition.exclusion {
     case .none: nil
-    case .currentRow: place..<place + 1
-    case .group, .ties: peers(of: place)
+    case .currentRow: position..<position + 1
+    case .group, .ties: peers(of: position)
     }
   }
 
-  private func peers(of place: Int) -> Range<Int> {
-    run.peerStarts[run.peers[place]]..<run.peerStarts[run.peers[place] + 1]
+  private func peers(of position: Int) -> Range<Int> {
+    run.peerStarts[run.peers[position]]..<run.peerStarts[run.peers[position] + 1]
   }
 
   /// Returns the position of the frame's first row, or the position after its last row.
-  private func bound(_ bound: WindowCall.Frame.Bound, isStart: Bool, _ place: Int)
+  private func bound(_ bound: WindowCall.Frame.Bound, isStart: Bool, _ position: Int)
     throws(EngineError) -> Int
   {
     switch bound {
     case .unbounded: return isStart ? rows.lowerBound : rows.upperBound
     case .currentRow:
-      if definition.mode == .rows { return isStart ? place : place + 1 }
-      return isStart ? peers(of: place).lowerBound : peers(of: place).upperBound
+      if definition.mode == .rows { return isStart ? position : position + 1 }
+      return isStart ? peers(of: position).lowerBound : peers(of: position).upperBound
     case .offset(_, let isPreceding, let range):
-      let offset = try run.offset(isStart: isStart, place)
+      let offset = try run.offset(isStart: isStart, position)
       if definition.mode == .range {
-        return try rangeBound(offset, isPreceding, range, isStart: isStart, place)
+        return try rangeBound(offset, isPreceding, range, isStart: isStart, position)
       }
-      guard case .int(let wide) = offset else { return place }
+      guard case .int(let wide) = offset else { return position }
       let distance = Int(min(wide, Int64(Int32.max))) * (isPreceding ? -1 : 1)
-      if definition.mode == .rows { return isStart ? place + distance : place + distance + 1 }
-      return groupBound(run.peers[place] + distance + (isStart ? 0 : 1))
+      if definition.mode == .rows { return isStart ? position + distance : position + distance + 1 }
+      return groupBound(run.peers[position] + distance + (isStart ? 0 : 1))
     }
   }
 
@@ -119,12 +119,14 @@ struct WindowFrames {
 
   private func rangeBound(
     _ offset: SQLValue, _ isPreceding: Bool, _ range: WindowCall.Frame.RangeOffset?,
-    isStart: Bool, _ place: Int
+    isStart: Bool, _ position: Int
   ) throws(EngineError) -> Int {
-    guard let range, let term = run.keyOrder.terms.first else { return place }
+    guard let range, let term = run.keyOrder.terms.first else { return position }
     let keys = run.orderColumns[0]
-    let base = keys[place]
-    if base.isNull { return isStart ? peers(of: place).lowerBound : peers(of: place).upperBound }
+    let base = keys[position]
+    if base.isNull {
+      return isStart ? peers(of: position).lowerBound : peers(of: position).upperBound
+    }
     let test = FrameRange(key: range.key)
     func isBeyond(_ other: Int) throws(EngineError) -> Bool {
       let isWithin = try test.contains(
@@ -133,8 +135,8 @@ struct WindowFrames {
         &run.context.session.evaluation)
       return isWithin == isStart
     }
-    var low = known.lowerBound
-    var high = known.upperBound
+    var low = nonNullRows.lowerBound
+    var high = nonNullRows.upperBound
     let hint = max(low, min(isStart ? lastStart : lastEnd, high))
     if hint > low, try isBeyond(hint - 1) {
       high = hint - 1

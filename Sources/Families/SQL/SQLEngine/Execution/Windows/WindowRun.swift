@@ -53,7 +53,7 @@ final class WindowRun {
       let order =
         keys.isEmpty
         ? Array(0..<rows.count)
-        : try RowSorter(order: all).places(keys, count: rows.count, context.budget)
+        : try RowSorter(order: all).sortedIndexes(keys, count: rows.count, context.budget)
       let sorted = keys.map { $0.gathering(order) }
       let partitionCount = partition.terms.count
       partitionStarts = Self.starts(
@@ -80,19 +80,19 @@ final class WindowRun {
 
   /// Splits `boundaries` further at each row that differs from the previous row in `columns`.
   private static func starts(
-    _ columns: ArraySlice<ColumnVector>, _ terms: [KeyOrder.Term], within stretches: [Int]
+    _ columns: ArraySlice<ColumnVector>, _ terms: [KeyOrder.Term], within boundaries: [Int]
   ) -> [Int] {
-    guard !columns.isEmpty else { return stretches }
+    guard !columns.isEmpty else { return boundaries }
     var starts: [Int] = []
-    for (number, first) in stretches.dropLast().enumerated() {
-      for place in first..<stretches[number + 1] {
+    for (number, first) in boundaries.dropLast().enumerated() {
+      for position in first..<boundaries[number + 1] {
         let isNew =
-          place == first
-          || zip(columns, terms).contains { !$0.isSame(place - 1, place, $1) }
-        if isNew { starts.append(place) }
+          position == first
+          || zip(columns, terms).contains { !$0.isSame(position - 1, position, $1) }
+        if isNew { starts.append(position) }
       }
     }
-    return starts + [stretches[stretches.count - 1]]
+    return starts + [boundaries[boundaries.count - 1]]
   }
 
   /// Returns the function's value for every row, in input order.
@@ -108,13 +108,13 @@ final class WindowRun {
     return results
   }
 
-  func argument(_ index: Int, _ place: Int) -> SQLValue {
-    index < arguments.count ? arguments[index][place] : .null
+  func argument(_ index: Int, _ position: Int) -> SQLValue {
+    index < arguments.count ? arguments[index][position] : .null
   }
 
   /// Returns the start or end offset of a row's frame.
-  func offset(isStart: Bool, _ place: Int) throws(EngineError) -> SQLValue {
-    let value = (isStart ? startOffsets : endOffsets)?[place] ?? .null
+  func offset(isStart: Bool, _ position: Int) throws(EngineError) -> SQLValue {
+    let value = (isStart ? startOffsets : endOffsets)?[position] ?? .null
     let word = isStart ? "starting" : "ending"
     if value.isNull { throw .sql("22004", "frame \(word) offset must not be null") }
     let isNegative =

@@ -5,28 +5,28 @@ struct ColumnwiseInsert: PlanOperator {
   private let node: ModifyNode
   private let input: PlanNode
   /// The input column index that supplies each attribute.
-  private let places: [(attribute: Int, place: Int?)]
+  private let sourceColumns: [(attribute: Int, position: Int?)]
   /// Whether a batch is written before the next is read. Otherwise all are read first, because the
   /// input may scan the table or have side effects.
   private let isStreamed: Bool
   /// The general row-by-row operator, used when the table or transaction rules out this fast path.
-  private let general: RowChanges
+  private let fallback: RowChanges
 
   init(
     _ given: [(attribute: Int, value: ColumnID)], _ node: ModifyNode, _ input: PlanNode,
-    otherwise general: RowChanges
+    otherwise fallback: RowChanges
   ) {
     self.node = node
     self.input = input
-    self.general = general
+    self.fallback = fallback
     isStreamed = node.input.readsOnlyCopyData && !node.input.hasEffects
-    places = given.map { ($0.attribute, input.outputs.firstIndex(of: $0.value)) }
+    sourceColumns = given.map { ($0.attribute, input.outputs.firstIndex(of: $0.value)) }
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let plan = try context.session.writePlans.plan(node.relation, context.session),
-      RowWriter.takesColumns(plan, context.session)
-    else { return try general.open(context) }
+      RowWriter.supportsBulkInsert(plan, context.session)
+    else { return try fallback.open(context) }
     let writer = try RowWriter(plan, context)
     let stream = try input.open(context)
     var unwritten: [Batch] = []
@@ -36,7 +36,9 @@ struct ColumnwiseInsert: PlanOperator {
       try context.checkInterrupt()
       let empty = ColumnVector(nullCount: batch.count)
       var columns = [ColumnVector](repeating: empty, count: plan.columnCount)
-      for case (let attribute, let place?) in places { columns[attribute] = batch.columns[place] }
+      for case (let attribute, let columnIndex?) in sourceColumns {
+        columns[attribute] = batch.columns[columnIndex]
+      }
       try writer.insert(columns, count: batch.count)
       if node.isCounted { context.affectedCount += batch.count }
     }

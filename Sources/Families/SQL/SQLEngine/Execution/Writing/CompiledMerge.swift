@@ -53,18 +53,18 @@ struct CompiledMerge {
       switch branch.action {
       case .nothing, .insert: return nil
       case .update(let assignments):
-        try writer.checkPolicies(of: current, .mergedInto)
+        try writer.checkPolicies(of: current, .mergeUpdate)
         changes = try evaluated(assignments, source, writer)
-      case .delete: try writer.checkPolicies(of: current, .mergedAway)
+      case .delete: try writer.checkPolicies(of: current, .mergeDelete)
       }
-      guard touched.insert(current).inserted else { throw .secondMerge }
+      guard touched.insert(current).inserted else { throw .rowAffectedTwice }
       switch try writer.claim(current, toChange: changes) {
       case .current:
         guard let changes else { return try writer.delete(current) { _ in false } }
         return try writer.update(current, changes) { _ in nil }
       case .gone: version = nil
       case .changed(let newest):
-        version = try source.moves(to: newest, self.version) ? source.version(self.version) : nil
+        version = try source.advance(to: newest, self.version) ? source.version(self.version) : nil
       }
     }
     guard case .insert(let values)? = try branch(for: source, isMatched: false, writer)?.action
@@ -98,7 +98,7 @@ struct CompiledMerge {
 }
 
 extension EngineError {
-  fileprivate static let secondMerge = EngineError.sql(
+  fileprivate static let rowAffectedTwice = EngineError.sql(
     "21000", "MERGE command cannot affect row a second time",
     hint: "Ensure that not more than one source row matches any one target row.")
 }

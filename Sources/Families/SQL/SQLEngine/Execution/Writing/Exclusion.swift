@@ -17,27 +17,27 @@ struct Exclusion {
   struct Rows {
     var values: (_ version: Int) -> [SQLValue]
     /// Whether a row version is live. Throws if that depends on a transaction in progress.
-    var isThere: (_ version: Int) throws(EngineError) -> Bool
-    var isSurelyThere: (_ version: Int) -> Bool
+    var isLive: (_ version: Int) throws(EngineError) -> Bool
+    var isCertainlyLive: (_ version: Int) -> Bool
   }
 
   /// The constraint's operators, applied to an existing key and the new key.
   private let condition: any Evaluator
   private let equalCount: Int
-  private let isOfRanges: Bool
+  private let hasDisjointRanges: Bool
 
   /// - Parameter isImmediate: whether every row is checked as it is written.
   /// - Returns: nil if the index does not back an exclusion constraint.
-  init?(_ index: IndexDefinition, isHeld: Bool, _ session: SQLSession) throws(EngineError) {
+  init?(_ index: IndexDefinition, isImmediate: Bool, _ session: SQLSession) throws(EngineError) {
     guard !index.exclusion.isEmpty else { return nil }
     let binder = Binder(session: session)
     let count = index.keys.count
     var parts: [BoundExpression] = []
-    for (place, part) in index.exclusion.enumerated() where place < count {
-      let type = index.keys[place].bound.type
+    for (keyPosition, part) in index.exclusion.enumerated() where keyPosition < count {
+      let type = index.keys[keyPosition].bound.type
       parts.append(
         try binder.resolveOperator(
-          part.symbol, .column(place, type), .column(count + place, type), at: .none))
+          part.symbol, .column(keyPosition, type), .column(count + keyPosition, type), at: .none))
     }
     condition = try ExpressionCompiler(Array(0..<(2 * count)), session.plainPlanner())
       .compile(parts.count == 1 ? parts[0] : .and(parts))
@@ -45,15 +45,15 @@ struct Exclusion {
     let last = index.keys.last.map { session.access.baseType(of: $0.bound.type) }
     var isRange = false
     if let last, case .range? = session.access.typeInfo(last.id)?.kind { isRange = true }
-    isOfRanges =
-      isHeld && isRange && equalCount == count - 1 && index.exclusion.last?.symbol == "&&"
+    hasDisjointRanges =
+      isImmediate && isRange && equalCount == count - 1 && index.exclusion.last?.symbol == "&&"
   }
 
   /// Finds a row version that conflicts with `key`.
   /// - Parameters:
   ///   - key: the new key. A key that contains NULL never conflicts.
   ///   - old: the row version being replaced, which is ignored.
-  func rival(
+  func findConflict(
     of key: [SQLValue], _ index: WritePlan.Index, except old: Int?, _ rows: Rows,
     _ context: ExecutionContext
   ) throws(EngineError) -> Int? {
@@ -67,28 +67,28 @@ struct Exclusion {
     let prefix = KeyEncoding.encode(key.prefix(equalCount), tree.order)
     let own = tree.key(key, version: -1)
     var found: [Int] = []
-    var next: TreeKey? = isOfRanges ? own : .below(prefix)
+    var next: TreeKey? = hasDisjointRanges ? own : .below(prefix)
     up: while let from = next {
       try context.checkInterrupt()
       found.removeAll(keepingCapacity: true)
       next = tree.collect(from: from, to: .above(prefix), limit: Int.max, into: &found)
       for version in found where version != old {
         if try conflicts(version) {
-          if try rows.isThere(version) { return version }
-        } else if isOfRanges {
+          if try rows.isLive(version) { return version }
+        } else if hasDisjointRanges {
           break up
         }
       }
     }
-    next = isOfRanges ? own : nil
+    next = hasDisjointRanges ? own : nil
     while let from = next {
       found.removeAll(keepingCapacity: true)
       next = tree.collectDescending(
         below: from, downTo: .below(prefix), limit: Int.max, into: &found)
       for version in found {
         if try conflicts(version) {
-          if version != old, try rows.isThere(version) { return version }
-        } else if version == old || rows.isSurelyThere(version) {
+          if version != old, try rows.isLive(version) { return version }
+        } else if version == old || rows.isCertainlyLive(version) {
           return nil
         }
       }
@@ -98,67 +98,70 @@ struct Exclusion {
 }
 
 extension RowWriter {
-  private var rowsOfNow: Exclusion.Rows {
+  private var currentRows: Exclusion.Rows {
     Exclusion.Rows(
       values: { self.stored($0) },
-      isThere: { (version) throws(EngineError) in try self.isThere(version) },
-      isSurelyThere: { version in
+      isLive: { (version) throws(EngineError) in try self.isLive(version) },
+      isCertainlyLive: { version in
         let found = self.heap.version(version)
-        return self.fate(of: found.xmin) == .committed
-          && (found.xmax == TransactionManager.none || self.fate(of: found.xmax) == .aborted)
+        return self.effectiveStatus(of: found.xmin) == .committed
+          && (found.xmax == TransactionManager.none
+            || self.effectiveStatus(of: found.xmax) == .aborted)
       })
   }
 
   /// Finds a row version that conflicts with `row` under the index's exclusion constraint.
-  func rival(of row: [SQLValue], _ index: WritePlan.Index, except old: Int?)
+  func findConflict(of row: [SQLValue], _ index: WritePlan.Index, except old: Int?)
     throws(EngineError) -> Int?
   {
     guard let exclusion = index.exclusion, let key = try index.key(row, context) else { return nil }
-    return try exclusion.rival(of: key, index, except: old, rowsOfNow, context)
+    return try exclusion.findConflict(of: key, index, except: old, currentRows, context)
   }
 
   /// - Throws: 23P01 (`exclusion_violation`) if `row` conflicts with an existing row.
-  func requireAlone(_ row: [SQLValue], _ index: WritePlan.Index, except old: Int?)
+  func checkExclusion(_ row: [SQLValue], _ index: WritePlan.Index, except old: Int?)
     throws(EngineError)
   {
-    guard let rival = try rival(of: row, index, except: old) else { return }
-    let names = index.definition.writtenNames(of: relation)
+    guard let rival = try findConflict(of: row, index, except: old) else { return }
+    let names = index.definition.declaredKeyNames(of: relation)
     throw EngineError.sql(
       "23P01",
       "conflicting key value violates exclusion constraint \"\(index.definition.name)\"",
-      detail: "Key (\(names))=(\(try writtenKey(row, index))) conflicts with existing key "
-        + "(\(names))=(\(try writtenKey(stored(rival), index)))."
+      detail: "Key (\(names))=(\(try keyDescription(row, index))) conflicts with existing key "
+        + "(\(names))=(\(try keyDescription(stored(rival), index)))."
     ).about(relation, in: context.session, constraint: index.definition.name)
   }
 
-  private func writtenKey(_ row: [SQLValue], _ index: WritePlan.Index) throws(EngineError)
+  private func keyDescription(_ row: [SQLValue], _ index: WritePlan.Index) throws(EngineError)
     -> String
   {
-    try index.definition.writtenTexts(try index.key(row, context) ?? [], context)
+    try index.definition.declaredKeyTexts(try index.key(row, context) ?? [], context)
   }
 }
 
 extension IndexDefinition {
   /// The key positions in declaration order. An exclusion index stores its `=` keys first.
-  var writtenPlaces: [Int] {
+  var declaredKeyOrder: [Int] {
     exclusion.isEmpty
-      ? Array(keys.indices) : keys.indices.sorted { exclusion[$0].place < exclusion[$1].place }
+      ? Array(keys.indices)
+      : keys.indices.sorted { exclusion[$0].declaredPosition < exclusion[$1].declaredPosition }
   }
 
   /// The key names in declaration order, such as `room, int4range(a, b)`.
-  func writtenNames(of relation: Relation) -> String {
-    writtenPlaces.map { place in
-      keys[place].attribute.map { relation.columns[$0].name }
-        ?? keys[place].syntax.map { Deparser.text($0) } ?? "expr"
+  func declaredKeyNames(of relation: Relation) -> String {
+    declaredKeyOrder.map { keyPosition in
+      keys[keyPosition].attribute.map { relation.columns[$0].name }
+        ?? keys[keyPosition].syntax.map { Deparser.text($0) } ?? "expr"
     }.joined(separator: ", ")
   }
 
-  func writtenTexts(_ key: [SQLValue], _ context: ExecutionContext)
+  func declaredKeyTexts(_ key: [SQLValue], _ context: ExecutionContext)
     throws(EngineError) -> String
   {
     var texts: [String] = []
-    for place in writtenPlaces where place < key.count {
-      texts.append(try RowWriter.shown(key[place], keys[place].bound.type, context))
+    for keyPosition in declaredKeyOrder where keyPosition < key.count {
+      texts.append(
+        try RowWriter.displayText(key[keyPosition], keys[keyPosition].bound.type, context))
     }
     return texts.joined(separator: ", ")
   }

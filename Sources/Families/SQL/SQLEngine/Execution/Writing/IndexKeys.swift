@@ -39,35 +39,35 @@ struct IndexKeys {
   /// Appends the index entries for the row versions in the given slots of a page.
   /// - Parameter slots: slot numbers within the page, in ascending order.
   func append(
-    _ places: [Int], ofPage number: Int, of heap: Heap, _ context: ExecutionContext,
+    _ slots: [Int], ofPage number: Int, of heap: Heap, _ context: ExecutionContext,
     to entries: inout [TreeKey]
   ) throws(EngineError) {
     let page = heap.pages[number]
-    var places = places
-    let isWhole = places.count == page.count
+    var slots = slots
+    let isWhole = slots.count == page.count
     var batch = Batch.empty(columnCount: columnCount)
-    batch.count = places.count
+    batch.count = slots.count
     for attribute in attributes {
       batch.columns[attribute] =
-        isWhole ? page.column(attribute) : page.column(attribute, at: places)
+        isWhole ? page.column(attribute) : page.column(attribute, at: slots)
     }
     if let predicate {
       let isIn = try predicate.evaluate(batch, context)
-      let kept = places.indices.filter { isIn.isTrue(at: $0) }
+      let kept = slots.indices.filter { isIn.isTrue(at: $0) }
       batch = batch.gathering(kept, only: attributes)
-      places = kept.map { places[$0] }
+      slots = kept.map { slots[$0] }
     }
-    guard !places.isEmpty else { return }
+    guard !slots.isEmpty else { return }
     var columns: [ColumnVector] = []
     for evaluator in keys { columns.append(try evaluator.evaluate(batch, context)) }
     let first = number * HeapPage.rowCountMax
     var bytes: [UInt8] = []
-    for (row, place) in places.enumerated() {
+    for (row, slot) in slots.enumerated() {
       bytes.removeAll(keepingCapacity: true)
       for index in columns.indices {
         columns[index].appendOrdered(row, order.terms[index], to: &bytes)
       }
-      entries.append(TreeKey(bytes, version: first + place))
+      entries.append(TreeKey(bytes, version: first + slot))
     }
   }
 }

@@ -10,11 +10,11 @@ final class KeyedChange: PlanOperator {
   /// All attribute numbers, because a write reads the whole row.
   private let allAttributes: [Int]
   /// The general operator, used when the table or transaction rules out this fast path.
-  private let general: RowChanges
+  private let fallback: RowChanges
   private let noRows = BatchStream.empty
 
   /// - Returns: nil if the statement does not identify its row by a unique key.
-  init?(_ node: ModifyNode, _ input: PlanNode, otherwise general: RowChanges, _ planner: Planner)
+  init?(_ node: ModifyNode, _ input: PlanNode, otherwise fallback: RowChanges, _ planner: Planner)
     throws(EngineError)
   {
     var outputs: [ColumnID] = []
@@ -29,18 +29,18 @@ final class KeyedChange: PlanOperator {
     self.row = row
     self.node = node
     self.input = input
-    self.general = general
+    self.fallback = fallback
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard context.meter == nil, context.session.transaction?.serializable == nil,
       let plan = try context.session.writePlans.plan(node.relation, context.session), plan.isPlain,
       let tree = row.tree(in: plan)
-    else { return try general.open(context) }
+    else { return try fallback.open(context) }
     let writer = try RowWriter(plan, context)
     let versions = try row.versions(tree, plan.heap, fetching: allAttributes, context)
     if changed != nil { tree.prefetchForInsert() }
-    for version in versions where plan.heap.shows(version, to: context.visibility) {
+    for version in versions where plan.heap.isVisible(version, to: context.visibility) {
       if try change(version, writer), node.isCounted { context.affectedCount += 1 }
     }
     try writer.finish()
@@ -61,8 +61,8 @@ final class KeyedChange: PlanOperator {
     let named = row.attributes.map { before[$0] }
     guard try row.accepts(named, context) else { return false }
     var after = before
-    for place in changed.indices {
-      after[changed[place]] = try row.output(place, of: named, context)
+    for index in changed.indices {
+      after[changed[index]] = try row.output(index, of: named, context)
     }
     return try writer.update(version, from: before, to: after) { (newest) throws(EngineError) in
       try changes(movedTo: newest, context)

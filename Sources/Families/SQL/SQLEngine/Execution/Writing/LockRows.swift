@@ -30,7 +30,7 @@ final class LockRun {
     outputs = node.outputs
     input = try node.open(context)
     isStepwise = locks.contains(where: \.isStepwise)
-    recheck = RowRecheck(node, context, locks.flatMap { [$0.version] + $0.others })
+    recheck = RowRecheck(node, context, locks.flatMap { [$0.version] + $0.otherVersions })
     self.locks = locks
     session = context.session
   }
@@ -46,7 +46,7 @@ final class LockRun {
         continue
       }
       // Advance only after locking succeeds, so that the same row is retried after a lock wait.
-      let locked = try locked()
+      let locked = try lockCurrentRow()
       row += 1
       guard let locked else { continue }
       if isStepwise { return locked }
@@ -56,15 +56,15 @@ final class LockRun {
 
   /// Locks the current row in each of its tables.
   /// - Returns: the latest version of the row, or nil if it is skipped.
-  private func locked() throws(EngineError) -> Batch? {
+  private func lockCurrentRow() throws(EngineError) -> Batch? {
     var changed: [ColumnID: Int] = [:]
     for lock in locks {
-      guard let place = outputs.firstIndex(of: lock.version),
-        case .int(let address) = batch.columns[place][row]
+      guard let columnIndex = outputs.firstIndex(of: lock.version),
+        case .int(let address) = batch.columns[columnIndex][row]
       else { continue }
       let (table, version) = RowAddress.decoded(Int(address))
       guard let claims = claims(for: table ?? lock.relation) else { continue }
-      switch try claims.claim(version, lock.strength, wait: lock.wait, keeps: true) {
+      switch try claims.claim(version, lock.strength, wait: lock.wait, keepsLock: true) {
       case .current: break
       case .changed(let newest):
         changed[lock.version] = table.map { RowAddress.encoded($0, newest) } ?? newest

@@ -29,12 +29,14 @@ struct ReferenceBatch {
   }
 
   /// Returns the first row whose key is missing from the referenced table, with its error.
-  private func missing(_ references: References) throws(EngineError) -> (row: Int, EngineError)? {
+  private func firstViolation(_ references: References) throws(EngineError) -> (
+    row: Int, EngineError
+  )? {
     let finder = try references.finder(constraint, key)
     for number in firstRows.indices {
       if number % ColumnVector.batchRowCountMax == 0 { try references.context.checkInterrupt() }
       let values = keys.columns.map { $0[number] }
-      if let finder, try finder.has(values) { continue }
+      if let finder, try finder.containsKey(values) { continue }
       do throws(EngineError) {
         try references.checkPresent(constraint, key, values)
       } catch {
@@ -48,7 +50,7 @@ struct ReferenceBatch {
   static func check(_ batches: [ReferenceBatch], _ references: References) throws(EngineError) {
     var first: (row: Int, error: EngineError)?
     for batch in batches {
-      guard let found = try batch.missing(references) else { continue }
+      guard let found = try batch.firstViolation(references) else { continue }
       if found.row < first?.row ?? .max { first = found }
     }
     if let first { throw first.error }
@@ -62,17 +64,17 @@ struct KeyFinder {
   let visibility: Visibility
   let claims: RowClaims
   /// For each index column, the position of its value in the foreign key.
-  let places: [Int]
+  let valuePositions: [Int]
 
   /// Whether a row with this key exists. The row is locked FOR KEY SHARE so that the key cannot
   /// disappear.
   /// - Returns: false also if the row was changed concurrently, in which case the caller must run
   ///   the full check.
-  func has(_ values: [SQLValue]) throws(EngineError) -> Bool {
+  func containsKey(_ values: [SQLValue]) throws(EngineError) -> Bool {
     guard !values.contains(where: \.isNull) else { return false }
-    for version in index.versions(equalTo: places.map { values[$0] })
+    for version in index.versions(equalTo: valuePositions.map { values[$0] })
     where visibility.sees(heap.version(version)) {
-      if case .current = try claims.claim(version, .keyShare, keeps: true) { return true }
+      if case .current = try claims.claim(version, .keyShare, keepsLock: true) { return true }
     }
     return false
   }

@@ -47,11 +47,12 @@ struct References {
   /// Returns a visibility that includes the statement's own writes and everything committed so far.
   /// With `keepingView`, it uses the transaction's snapshot instead, if there is one.
   private func visibility(keepingView: Bool) throws(EngineError) -> Visibility {
-    let kept = keepingView ? session.transaction?.readView : nil
-    let view: ReadView
-    if let kept { view = kept } else { view = try session.freshView() }
+    let kept = keepingView ? session.transaction?.snapshot : nil
+    let view: MVCCSnapshot
+    if let kept { view = kept } else { view = try session.freshSnapshot() }
     return Visibility(
-      manager: session.database.transactions, view: view, own: context.visibility.own,
+      manager: session.database.transactions, snapshot: view,
+      transactionID: context.visibility.transactionID,
       command: (session.transaction?.commandID ?? 0) + 1)
   }
 
@@ -75,25 +76,25 @@ struct References {
   private func run(_ check: ReferenceCheck, _ queue: inout [DeferredCheck]) throws(EngineError) {
     switch check {
     case .present(let constraint, let key, let values, let version):
-      if postpones(constraint, check) { return }
+      if deferIfNeeded(constraint, check) { return }
       if let version, isReplaced(version) { return }
       try checkPresent(constraint, key, values)
     case .unique(let constraint, let index, let key):
-      if postpones(constraint, check) { return }
+      if deferIfNeeded(constraint, check) { return }
       try RowWriter(parent.id, context).requireUnique(index, key)
     case .excluded(let constraint, let index, let version):
-      if postpones(constraint, check) || isReplaced(version) { return }
-      try RowWriter(parent.id, context).requireAlone(index, version)
+      if deferIfNeeded(constraint, check) || isReplaced(version) { return }
+      try RowWriter(parent.id, context).checkExclusion(index, version)
     case .released(let constraint, let key, let child, let old, let new):
       let action = new == nil ? key.onDelete : key.onUpdate
-      if action == .noAction, postpones(constraint, check) { return }
-      try release(constraint, key, child, old, new, action, &queue)
+      if action == .noAction, deferIfNeeded(constraint, check) { return }
+      try handleRemovedKey(constraint, key, child, old, new, action, &queue)
     case .trigger(let trigger, let event):
       _ = try session.triggers.fire(trigger, event, parent)
     }
   }
 
-  private func postpones(_ constraint: Constraint, _ check: ReferenceCheck) -> Bool {
+  private func deferIfNeeded(_ constraint: Constraint, _ check: ReferenceCheck) -> Bool {
     guard !isAtCommit, constraint.isDeferrable, let transaction = session.transaction else {
       return false
     }
@@ -113,7 +114,7 @@ struct References {
     switch manager.status(of: xmax) {
     case .committed: return true
     case .aborted: return false
-    case .running: return manager.top(of: xmax) == session.transaction?.id
+    case .running: return manager.topLevelID(of: xmax) == session.transaction?.id
     }
   }
 
@@ -123,13 +124,13 @@ struct References {
     let nullCount = values.filter(\.isNull).count
     if nullCount == values.count || nullCount > 0 && !key.isFull { return }
     guard let target = session.catalog.relation(key.target) else { return }
-    if nullCount == 0, try isHeld(values, key.targetColumns, in: target) { return }
+    if nullCount == 0, try lockReferencedRow(values, key.targetColumns, in: target) { return }
     throw .missingKey(
       constraint.name, of: parent,
       detail: nullCount > 0
         ? "MATCH FULL does not allow mixing of null and nonnull key values."
         : "Key (\(names(constraint.columns, parent)))=("
-          + "\(try shown(values, constraint.columns, parent)))"
+          + "\(try displayText(values, constraint.columns, parent)))"
           + " is not present in table \"\(target.name)\".", session)
   }
 
@@ -147,48 +148,48 @@ struct References {
         index.hasEquality(of: target),
         let tree = session.database.indexes[index.storage]
       else { continue }
-      let places = attributes.compactMap { key.targetColumns.firstIndex(of: $0) }
-      guard places.count == attributes.count else { continue }
+      let valuePositions = attributes.compactMap { key.targetColumns.firstIndex(of: $0) }
+      guard valuePositions.count == attributes.count else { continue }
       return KeyFinder(
         heap: heap, index: tree, visibility: try visibility(keepingView: true), claims: claims,
-        places: places)
+        valuePositions: valuePositions)
     }
     return nil
   }
 
   /// Returns the tables that store a relation's rows (its leaf partitions, if partitioned), each
   /// with its attribute numbers for `columns`.
-  private func members(_ relation: Relation, _ columns: [Int]) -> [(Relation, [Int])] {
+  private func storageTables(_ relation: Relation, _ columns: [Int]) -> [(Relation, [Int])] {
     guard relation.isPartitioned else { return [(relation, columns)] }
-    return session.catalog.family(of: relation.id).filter { !$0.isPartitioned }.map { member in
+    return session.catalog.hierarchy(of: relation.id).filter { !$0.isPartitioned }.map { member in
       (member, columns.compactMap { member.attribute(named: relation.columns[$0].name) })
     }
   }
 
   /// Whether a row with the referenced key exists. The row is locked FOR KEY SHARE so that the key
   /// cannot disappear.
-  private func isHeld(_ values: [SQLValue], _ columns: [Int], in relation: Relation)
+  private func lockReferencedRow(_ values: [SQLValue], _ columns: [Int], in relation: Relation)
     throws(EngineError) -> Bool
   {
     // For a partitioned table, PostgreSQL checks the latest committed rows rather than the
     // transaction's snapshot.
     let visibility = try visibility(keepingView: !relation.isPartitioned)
-    for (member, columns) in members(relation, columns) {
+    for (member, columns) in storageTables(relation, columns) {
       let found = try rows(values, columns, in: member, visibility)
-      if try !held(found, values, columns, in: member).isEmpty { return true }
+      if try !lockMatching(found, values, columns, in: member).isEmpty { return true }
     }
     return false
   }
 
   /// Locks rows FOR KEY SHARE, which blocks changes to their keys.
   /// - Returns: the row versions that still have the given values.
-  private func held(
+  private func lockMatching(
     _ versions: [Int], _ values: [SQLValue], _ columns: [Int], in relation: Relation
   ) throws(EngineError) -> [Int] {
     guard let claims = RowClaims(relation, session) else { return [] }
     var result: [Int] = []
     for version in versions {
-      switch try claims.claim(version, .keyShare, keeps: true) {
+      switch try claims.claim(version, .keyShare, keepsLock: true) {
       case .current: result.append(version)
       case .gone: continue
       case .changed(let newest):
@@ -215,7 +216,7 @@ struct References {
     _ values: [SQLValue], _ columns: [Int], in relation: Relation, _ visibility: Visibility
   ) throws(EngineError) -> [Int] {
     guard let heap = session.database.heaps[relation.heap] else { return [] }
-    let values = zip(values, columns).map { $0.aligned(with: relation.columns[$1].type.id) }
+    let values = zip(values, columns).map { $0.coerced(to: relation.columns[$1].type.id) }
     func isFound(_ version: Int) -> Bool {
       visibility.sees(heap.version(version)) && matches(heap, version, values, columns, relation)
     }
@@ -232,7 +233,7 @@ struct References {
     return (0..<heap.versionCount).filter(isFound)
   }
 
-  private func release(
+  private func handleRemovedKey(
     _ constraint: Constraint, _ key: ForeignKey, _ childID: ObjectID, _ old: [SQLValue],
     _ new: [SQLValue]?, _ action: ForeignKey.Action, _ queue: inout [DeferredCheck]
   ) throws(EngineError) {
@@ -248,7 +249,7 @@ struct References {
     }
     let visibility = try visibility(keepingView: false)
     if action == .noAction {
-      for (member, columns) in members(target, key.targetColumns)
+      for (member, columns) in storageTables(target, key.targetColumns)
       where try !rows(old, columns, in: member, visibility).isEmpty {
         return
       }
@@ -256,14 +257,14 @@ struct References {
     let referring = try rows(old, constraint.columns, in: child, visibility)
     guard !referring.isEmpty else { return }
     guard action != .noAction, action != .restrict else {
-      if try held(referring, old, constraint.columns, in: child).isEmpty { return }
+      if try lockMatching(referring, old, constraint.columns, in: child).isEmpty { return }
       throw .keyStillUsed(
         constraint.name, on: target.name, by: child,
         detail: "Key (\(names(key.targetColumns, target)))="
-          + "(\(try shown(old, key.targetColumns, target))) is still referenced from table "
+          + "(\(try displayText(old, key.targetColumns, target))) is still referenced from table "
           + "\"\(child.name)\".", session)
     }
-    try requireSeen(referring, in: child)
+    try requireVisible(referring, in: child)
     session.transaction?.commandID += 1
     let inner = ExecutionContext(
       session: session, visibility: visibility, parameters: [], columnCount: 0)
@@ -282,7 +283,7 @@ struct References {
     try writer.finish(into: &queue)
     // After SET DEFAULT, a row whose default equals the removed key still references it.
     if action == .setDefault {
-      try release(constraint, key, childID, old, new, .noAction, &queue)
+      try handleRemovedKey(constraint, key, childID, old, new, .noAction, &queue)
     }
   }
 
@@ -295,9 +296,9 @@ struct References {
     if action == .cascade, new == nil { return nil }
     let columns = new == nil && !key.setColumns.isEmpty ? key.setColumns : constraint.columns
     var changes: [(Int, SQLValue)] = []
-    for (place, attribute) in columns.enumerated() {
+    for (position, attribute) in columns.enumerated() {
       let column = child.columns[attribute]
-      var value = action == .cascade ? new?[place] ?? .null : SQLValue.null
+      var value = action == .cascade ? new?[position] ?? .null : SQLValue.null
       let base = session.access.baseType(of: column.type)
       if action == .setDefault {
         value = try session.evaluate(try Binder(session: session).defaultValue(of: column))
@@ -313,8 +314,8 @@ struct References {
   }
 
   /// A transaction that keeps one snapshot cannot modify rows that are invisible to that snapshot.
-  private func requireSeen(_ versions: [Int], in child: Relation) throws(EngineError) {
-    guard session.transaction?.isolation.keepsReadView == true,
+  private func requireVisible(_ versions: [Int], in child: Relation) throws(EngineError) {
+    guard session.transaction?.isolation.usesTransactionSnapshot == true,
       let heap = session.database.heaps[child.heap]
     else { return }
     let visibility = try visibility(keepingView: true)
@@ -327,7 +328,7 @@ struct References {
     columns.map { relation.columns[$0].name }.joined(separator: ", ")
   }
 
-  private func shown(_ values: [SQLValue], _ columns: [Int], _ relation: Relation)
+  private func displayText(_ values: [SQLValue], _ columns: [Int], _ relation: Relation)
     throws(EngineError) -> String
   {
     var parts: [String] = []
@@ -346,7 +347,7 @@ struct References {
 extension SQLValue {
   /// Converts a number to the type it is compared with, since the two sides of a foreign key may
   /// have different types.
-  fileprivate func aligned(with type: TypeID) -> SQLValue {
+  fileprivate func coerced(to type: TypeID) -> SQLValue {
     switch (self, type) {
     case (.int(let number), .numeric): .numeric(Numeric(number))
     case (.int(let number), .float8), (.int(let number), .float4): .double(Double(number))

@@ -47,14 +47,14 @@ struct RowChanges: PlanOperator {
     let writer = try TableWriter(
       node.relation, operations, changed: changedColumns, policies, context)
     let stream = try input.open(context)
-    let recheck = RowRecheck(input, context, node.others)
+    let recheck = RowRecheck(input, context, node.otherVersions)
     let rows =
       isInterleaved
       ? stream : .over(try stream.collect(columnCount: input.outputs.count, context.budget))
     var touched: Set<Int> = []
     let (columns, none) = (
       node.rowColumns + node.systemColumns,
-      Written(sources: .empty(columnCount: input.outputs.count))
+      WrittenRows(sources: .empty(columnCount: input.outputs.count))
     )
     var written = none
     var returned = Batch.empty(columnCount: returning.count)
@@ -97,10 +97,10 @@ struct RowChanges: PlanOperator {
       try triggers.fireStatement(.before, operation, changed: changedColumns)
     }
     let stream = try input.open(context)
-    let recheck = RowRecheck(input, context, node.others)
+    let recheck = RowRecheck(input, context, node.otherVersions)
     let rows = BatchStream.over(
       try stream.collect(columnCount: input.outputs.count, context.budget))
-    var written = Written(sources: .empty(columnCount: input.outputs.count))
+    var written = WrittenRows(sources: .empty(columnCount: input.outputs.count))
     while let batch = try rows.next() {
       try context.checkInterrupt()
       for row in 0..<batch.count {
@@ -145,20 +145,20 @@ struct RowChanges: PlanOperator {
       guard let version = source.version(id) else { return nil }
       return try writer.update(version, changes.map { ($0.attribute, source[$0.value]) }) {
         (newest) throws(EngineError) in
-        guard try source.moves(to: newest, id) else { return nil }
+        guard try source.advance(to: newest, id) else { return nil }
         return changes.map { ($0.attribute, source[$0.value]) }
       }
     case .delete(let id):
       guard let version = source.version(id) else { return nil }
       return try writer.delete(version) { (newest) throws(EngineError) in
-        try source.moves(to: newest, id)
+        try source.advance(to: newest, id)
       }
     case .merge: throw .internalError("a merge out of place")
     }
   }
 
   /// The written rows and their source rows, from which RETURNING is evaluated.
-  private struct Written {
+  private struct WrittenRows {
     /// The rows as written.
     var rows: [[SQLValue]] = []
     /// The input row that produced each written row.

@@ -28,16 +28,16 @@ struct RowRecheck {
       session: context.session, visibility: context.visibility, parameters: context.parameters,
       columnCount: 0)
     again.outer = context.outer
-    again.notes.commonTables = context.notes.commonTables
+    again.operatorState.commonTables = context.operatorState.commonTables
     for column in versions {
-      guard let place = input.outputs.firstIndex(of: column) else { continue }
-      if case .int(let version) = batch.columns[place][row] {
-        again.notes.pins[column] = .some(Int(version))
+      guard let columnIndex = input.outputs.firstIndex(of: column) else { continue }
+      if case .int(let version) = batch.columns[columnIndex][row] {
+        again.operatorState.pinnedVersions[column] = .some(Int(version))
       } else {
-        again.notes.pins[column] = .some(nil)
+        again.operatorState.pinnedVersions[column] = .some(nil)
       }
     }
-    for (column, version) in changed { again.notes.pins[column] = .some(version) }
+    for (column, version) in changed { again.operatorState.pinnedVersions[column] = .some(version) }
     let stream = try input.open(again)
     while let result = try stream.next() {
       if result.count > 0 { return result.slice(0..<1) }
@@ -74,7 +74,7 @@ final class ModifiedRow {
 
   /// Switches to a newer version of the row and rechecks it.
   /// - Returns: true if the row still matches the statement's conditions.
-  func moves(to newest: Int, _ id: ColumnID) throws(EngineError) -> Bool {
+  func advance(to newest: Int, _ id: ColumnID) throws(EngineError) -> Bool {
     guard let again = try recheck.run(rows, row, [id: newest]) else { return false }
     rows = again
     row = 0
@@ -89,10 +89,10 @@ final class ModifiedRow {
   {
     switch node.action {
     case .update(let id, let changes):
-      guard try moves(to: address(of: newest, like: id), id) else { return nil }
+      guard try advance(to: address(of: newest, like: id), id) else { return nil }
       return changes.map { ($0.attribute, self[$0.value]) }
     case .delete(let id):
-      return try moves(to: address(of: newest, like: id), id) ? [] : nil
+      return try advance(to: address(of: newest, like: id), id) ? [] : nil
     case .insert, .merge: throw .internalError("a change out of place")
     }
   }

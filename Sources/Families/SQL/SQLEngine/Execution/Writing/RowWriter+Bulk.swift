@@ -4,7 +4,7 @@ import EngineAPI
 extension RowWriter {
   /// Whether rows can be inserted in columnar batches, which requires that only the table's
   /// immediate constraints apply to them.
-  static func takesColumns(_ plan: WritePlan, _ session: SQLSession) -> Bool {
+  static func supportsBulkInsert(_ plan: WritePlan, _ session: SQLSession) -> Bool {
     guard let transaction = session.transaction, transaction.serializable == nil else {
       return false
     }
@@ -61,7 +61,7 @@ extension RowWriter {
       columns[item.attribute] = try item.value.evaluate(
         Batch(columns: columns, count: count), context)
     }
-    for column in plan.required where columns[column.attribute].containsNull { return nil }
+    for column in plan.notNullColumns where columns[column.attribute].containsNull { return nil }
     for check in plan.checks {
       let holds = try check.condition.evaluate(Batch(columns: columns, count: count), context)
       for row in 0..<count {
@@ -99,7 +99,7 @@ extension RowWriter {
     if !isAscending, zip(sorted, sorted.dropFirst()).contains(where: { $0.hasKey(of: $1) }) {
       return nil
     }
-    guard let first = sorted.first, !index.tree.isBelow(first) else { return keys }
+    guard let first = sorted.first, !index.tree.isEntirelyBelow(first) else { return keys }
     for key in keys where !index.tree.versions(of: key).isEmpty { return nil }
     return keys
   }

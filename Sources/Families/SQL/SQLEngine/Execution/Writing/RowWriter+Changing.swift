@@ -24,13 +24,13 @@ extension RowWriter {
     recheck: (Int) throws(EngineError) -> [(Int, SQLValue)]?
   ) throws(EngineError) -> [SQLValue]? {
     let (row, claims) = (try complete(after), claims)
-    switch try claims.claim(version, claims.strength(of: before, row), keeps: false) {
+    switch try claims.claim(version, claims.strength(of: before, row), keepsLock: false) {
     case .gone: return nil
     case .current:
-      return try replace(Seen(index: version, row: before), row, moves: moves)
+      return try replace(VersionedRow(index: version, row: before), row, moves: moves)
     case .changed(let newest):
       guard let changes = try recheck(newest) else { return nil }
-      let old = Seen(index: newest, row: stored(newest))
+      let old = VersionedRow(index: newest, row: stored(newest))
       return try replace(old, try complete(Self.merged(old.row, changes)), moves: moves)
     }
   }
@@ -44,7 +44,7 @@ extension RowWriter {
     var version = version
     var changes = changes
     let strength = claims.strength(of: before, Self.merged(before, changes))
-    switch try claims.claim(version, strength, keeps: true) {
+    switch try claims.claim(version, strength, keepsLock: true) {
     case .gone: return nil
     case .current: break
     case .changed(let newest):
@@ -54,15 +54,15 @@ extension RowWriter {
     }
     let old = stored(version)
     guard
-      let row = try firedUpdate(
+      let row = try fireBeforeUpdate(
         version, old, Self.merged(old, changes), Set(changes.map(\.0)))
     else { return nil }
-    return try replace(Seen(index: version, row: old), try complete(row), moves: moves)
+    return try replace(VersionedRow(index: version, row: old), try complete(row), moves: moves)
   }
 
   /// Fires BEFORE UPDATE row triggers and returns the resulting row, or nil if a trigger skips the
   /// update.
-  func firedUpdate(
+  func fireBeforeUpdate(
     _ version: Int, _ old: [SQLValue], _ new: [SQLValue], _ changed: Set<Int>
   ) throws(EngineError) -> [SQLValue]? {
     guard let triggers, triggers.has(.before, .update) else { return new }
@@ -78,7 +78,7 @@ extension RowWriter {
   private func requireUntouched(_ version: Int, _ word: String) throws(EngineError) {
     guard context.session.run?.journal.isReplaying != true else { return }
     let xmax = heap.version(version).xmax
-    guard xmax != TransactionManager.none, fate(of: xmax) == .committed else { return }
+    guard xmax != TransactionManager.none, effectiveStatus(of: xmax) == .committed else { return }
     throw .sql(
       "27000",
       "tuple to be \(word) was already modified by an operation triggered by the current command",
@@ -93,7 +93,7 @@ extension RowWriter {
   }
 
   /// Replaces a row version that the transaction has locked with a new version.
-  func replace(_ old: Seen, _ row: [SQLValue], moves: Mover?) throws(EngineError)
+  func replace(_ old: VersionedRow, _ row: [SQLValue], moves: Mover?) throws(EngineError)
     -> [SQLValue]
   {
     try requireSameShardKey(old.row, row)
@@ -106,8 +106,8 @@ extension RowWriter {
       return row
     }
     try write(row, replacing: old)
-    try noteReferences(before: old.row, after: row)
-    triggers?.note(.update, old: old.row, new: row)
+    try queueReferenceChecks(before: old.row, after: row)
+    triggers?.queueEvent(.update, old: old.row, new: row)
     return row
   }
 
@@ -121,9 +121,9 @@ extension RowWriter {
     if let triggers, triggers.has(.before, .delete) {
       guard try triggers.fireRow(.before, .delete, old: before, new: nil) != nil else { return }
     }
-    try end(version, isMove: true)
-    try noteReferences(before: before, after: row)
-    triggers?.note(.delete, old: before, new: nil)
+    try expire(version, isMove: true)
+    try queueReferenceChecks(before: before, after: row)
+    triggers?.queueEvent(.delete, old: before, new: nil)
   }
 
   /// Locks a row that the statement has read, before MERGE commits to an action for it.
@@ -131,7 +131,7 @@ extension RowWriter {
   func claim(_ version: Int, toChange changes: [(Int, SQLValue)]?) throws(EngineError) -> RowClaim {
     let before = stored(version)
     let strength = changes.map { claims.strength(of: before, Self.merged(before, $0)) }
-    return try claims.claim(version, strength ?? .update, keeps: false)
+    return try claims.claim(version, strength ?? .update, keepsLock: false)
   }
 
   /// Deletes a row that the statement has read.
@@ -142,7 +142,7 @@ extension RowWriter {
     -> [SQLValue]?
   {
     var version = version
-    switch try claims.claim(version, .update, keeps: false) {
+    switch try claims.claim(version, .update, keepsLock: false) {
     case .gone: return nil
     case .current: break
     case .changed(let newest):
@@ -156,10 +156,10 @@ extension RowWriter {
       }
       try requireUntouched(version, "deleted")
     }
-    try end(version)
+    try expire(version)
     lastVersion = version
-    try noteReferences(before: before, after: nil)
-    triggers?.note(.delete, old: before, new: nil)
+    try queueReferenceChecks(before: before, after: nil)
+    triggers?.queueEvent(.delete, old: before, new: nil)
     return before
   }
 }

@@ -11,12 +11,12 @@ extension RowWriter {
   {
     var parts: [String] = []
     for (index, column) in relation.liveColumns {
-      parts.append(try shown(row[index], column.type, context))
+      parts.append(try displayText(row[index], column.type, context))
     }
     return parts.joined(separator: ", ")
   }
 
-  static func shown(_ value: SQLValue, _ type: SQLType, _ context: ExecutionContext)
+  static func displayText(_ value: SQLValue, _ type: SQLType, _ context: ExecutionContext)
     throws(EngineError) -> String
   {
     value.isNull
@@ -26,18 +26,18 @@ extension RowWriter {
         as: UTF8.self)
   }
 
-  func taken(_ key: [SQLValue], _ definition: IndexDefinition) throws(EngineError)
+  func uniqueViolation(_ key: [SQLValue], _ definition: IndexDefinition) throws(EngineError)
     -> EngineError
   {
-    .unique(definition, of: relation, values: try shown(key, definition), context.session)
+    .unique(definition, of: relation, values: try displayText(key, definition), context.session)
   }
 
-  func shown(_ key: [SQLValue], _ definition: IndexDefinition) throws(EngineError)
+  func displayText(_ key: [SQLValue], _ definition: IndexDefinition) throws(EngineError)
     -> String
   {
     var parts: [String] = []
     for (value, part) in zip(key, definition.keys) {
-      parts.append(try Self.shown(value, part.bound.type, context))
+      parts.append(try Self.displayText(value, part.bound.type, context))
     }
     return parts.joined(separator: ", ")
   }

@@ -27,23 +27,23 @@ extension RowWriter {
         try requireVisible(existing)
         return nil
       }
-      if isOwn(existing) { throw .secondConflict() }
+      if isCreatedByStatement(existing) { throw .secondConflict() }
       let changed = conflict.values.map(\.attribute)
       let strength: RowLockStrength =
         plan.claimed.keyColumns.contains(where: changed.contains) ? .update : .noKeyUpdate
-      guard case .current = try claims.claim(existing, strength, keeps: true) else { continue }
+      guard case .current = try claims.claim(existing, strength, keepsLock: true) else { continue }
       try requireVisible(existing)
       return try resolve(conflict, existing, row)
     }
     try write(row, replacing: nil)
-    triggers?.note(.insert, old: nil, new: row)
+    triggers?.queueEvent(.insert, old: nil, new: row)
     return row
   }
 
   /// Whether the current statement created this row version.
-  private func isOwn(_ index: Int) -> Bool {
+  private func isCreatedByStatement(_ index: Int) -> Bool {
     let version = heap.version(index)
-    return database.transactions.top(of: version.xmin) == transaction.id
+    return database.transactions.topLevelID(of: version.xmin) == transaction.id
       && version.cmin >= context.visibility.command
   }
 
@@ -57,7 +57,7 @@ extension RowWriter {
         && (arbiters.isEmpty || arbiters.contains(index.definition.id))
       {
         if index.exclusion != nil {
-          if let found = try rival(of: row, index, except: nil) { return .version(found) }
+          if let found = try findConflict(of: row, index, except: nil) { return .version(found) }
           continue
         }
         guard let key = try index.treeKey(row, context) else { continue }
@@ -74,8 +74,8 @@ extension RowWriter {
   /// A transaction that keeps one snapshot must not act on a row that is invisible to that
   /// snapshot.
   private func requireVisible(_ version: Int) throws(EngineError) {
-    guard transaction.isolation.keepsReadView else { return }
-    let isOwn = database.transactions.top(of: heap.version(version).xmin) == transaction.id
+    guard transaction.isolation.usesTransactionSnapshot else { return }
+    let isOwn = database.transactions.topLevelID(of: heap.version(version).xmin) == transaction.id
     guard isOwn || context.visibility.sees(heap.version(version)) else {
       throw .serialization("could not serialize access due to concurrent update")
     }
@@ -90,14 +90,14 @@ extension RowWriter {
     if let filter = conflict.filter {
       guard case .bool(true) = try filter.value(input, context) else { return nil }
     }
-    try policies?.check(before, .inTheWay, context)
+    try policies?.check(before, .conflicting, context)
     var row = before
     for (attribute, value) in conflict.values {
       row[attribute] = try value.value(input, context)
     }
     let changed = Set(conflict.values.map(\.attribute))
-    guard let row = try firedUpdate(existing, before, row, changed) else { return nil }
+    guard let row = try fireBeforeUpdate(existing, before, row, changed) else { return nil }
     lastHadConflict = true
-    return try replace(Seen(index: existing, row: before), try complete(row), moves: nil)
+    return try replace(VersionedRow(index: existing, row: before), try complete(row), moves: nil)
   }
 }

@@ -4,8 +4,11 @@ import EngineAPI
 extension RowWriter {
   /// Whether a foreign key must be checked. It can be skipped if it is unchanged and the old row
   /// version was written, and thus checked, by an earlier transaction.
-  func refersAnew(_ constraint: Constraint, _ old: Seen?, _ row: [SQLValue]) -> Bool {
-    guard let old, database.transactions.top(of: heap.version(old.index).xmin) != transaction.id
+  func needsForeignKeyCheck(_ constraint: Constraint, _ old: VersionedRow?, _ row: [SQLValue])
+    -> Bool
+  {
+    guard let old,
+      database.transactions.topLevelID(of: heap.version(old.index).xmin) != transaction.id
     else { return true }
     return constraint.columns.contains { column in
       let before = old.row[column]
@@ -17,7 +20,7 @@ extension RowWriter {
 
   /// Queues a check for each foreign key that references a deleted or updated key, in this table or
   /// a partitioned ancestor.
-  func noteReferences(before: [SQLValue], after: [SQLValue]?) throws(EngineError) {
+  func queueReferenceChecks(before: [SQLValue], after: [SQLValue]?) throws(EngineError) {
     for reference in plan.references {
       let old = reference.columns.map { before[$0] }
       let new = after.map { row in reference.columns.map { row[$0] } }
@@ -35,11 +38,11 @@ extension RowWriter {
 
   /// Runs the queued checks after all rows have been written.
   func finish() throws(EngineError) {
-    database.noteEnds(in: heap, of: plan.relationID)
+    database.noteDeletions(in: heap, of: plan.relationID)
     if references.isEmpty, pending.isEmpty, plan.isPlain { return }
-    if trustsReferences {
+    if skipsForeignKeyChecks {
       references = []
-      pending.removeAll(where: \.isOfReference)
+      pending.removeAll(where: \.isForeignKeyCheck)
     }
     if insertedCount > 0, !references.isEmpty {
       let batches = references
@@ -59,8 +62,8 @@ extension RowWriter {
   /// queue instead of running them.
   func finish(into queue: inout [DeferredCheck]) throws(EngineError) {
     let relation = plan.relation.id
-    if trustsReferences {
-      pending.removeAll(where: \.isOfReference)
+    if skipsForeignKeyChecks {
+      pending.removeAll(where: \.isForeignKeyCheck)
     }
     queue += pending.map { DeferredCheck(check: $0, relation: relation) }
     pending = []
@@ -68,15 +71,15 @@ extension RowWriter {
   }
 
   /// Whether foreign keys go unchecked, by DISABLE TRIGGER ALL or `session_replication_role`.
-  private var trustsReferences: Bool {
-    plan.relation.skipsReferences
+  private var skipsForeignKeyChecks: Bool {
+    plan.relation.skipsForeignKeyChecks
       || context.session.settings.values["session_replication_role"] == "replica"
   }
 }
 
 extension ReferenceCheck {
   /// Whether this is a foreign key check.
-  fileprivate var isOfReference: Bool {
+  fileprivate var isForeignKeyCheck: Bool {
     switch self {
     case .present, .released: true
     case .unique, .excluded, .trigger: false

@@ -4,7 +4,7 @@ import EngineAPI
 extension RowWriter {
   /// Whether a write needs new index entries. As with PostgreSQL's HOT updates, either all indexes
   /// get an entry or, if no key changed, none does.
-  func changesKeys(_ old: Seen?, _ row: [SQLValue]) throws(EngineError) -> Bool {
+  func changesKeys(_ old: VersionedRow?, _ row: [SQLValue]) throws(EngineError) -> Bool {
     guard let before = old?.row else { return true }
     for index in plan.indexes {
       let order = index.definition.order
@@ -18,7 +18,8 @@ extension RowWriter {
   }
 
   /// Whether an update leaves this index key unchanged, in which case it cannot create a duplicate.
-  func keeps(_ key: WritePlan.Key, of old: Seen?, in index: WritePlan.Index) throws(EngineError)
+  func isUnchanged(_ key: WritePlan.Key, of old: VersionedRow?, in index: WritePlan.Index)
+    throws(EngineError)
     -> Bool
   {
     guard let old, index.hasEveryRow else { return false }
@@ -33,26 +34,26 @@ extension RowWriter {
     throws(EngineError) -> Int?
   {
     if key.hasNull, definition.isNullsDistinct { return nil }
-    if definition.tree.isBelow(key.bytes) { return nil }
+    if definition.tree.isEntirelyBelow(key.bytes) { return nil }
     for index in definition.tree.versions(of: key.bytes) where index != old {
-      if try isThere(index) { return index }
+      if try isLive(index) { return index }
     }
     return nil
   }
 
   /// Whether a row version is live: its insert has committed and no delete of it has.
   /// - Throws: `mustWait` if the result depends on a transaction in progress.
-  func isThere(_ index: Int) throws(EngineError) -> Bool {
+  func isLive(_ index: Int) throws(EngineError) -> Bool {
     let version = heap.version(index)
-    switch fate(of: version.xmin) {
+    switch effectiveStatus(of: version.xmin) {
     case .aborted: return false
-    case .running: throw context.session.wait(forParts: [version.xmin])
+    case .running: throw context.session.wait(forTransactions: [version.xmin])
     case .committed: break
     }
     guard version.xmax != TransactionManager.none else { return true }
-    switch fate(of: version.xmax) {
+    switch effectiveStatus(of: version.xmax) {
     case .aborted: return true
-    case .running: throw context.session.wait(forParts: [version.xmax])
+    case .running: throw context.session.wait(forTransactions: [version.xmax])
     case .committed: return false
     }
   }
@@ -67,20 +68,20 @@ extension RowWriter {
     guard let found = try duplicate(of: encoded, index, except: nil),
       try duplicate(of: encoded, index, except: found) != nil
     else { return }
-    throw try taken(key, index.definition)
+    throw try uniqueViolation(key, index.definition)
   }
 
   /// Checks a deferrable exclusion constraint for one row version.
-  func requireAlone(_ id: ObjectID, _ version: Int) throws(EngineError) {
+  func checkExclusion(_ id: ObjectID, _ version: Int) throws(EngineError) {
     guard let index = plan.indexes.first(where: { $0.definition.id == id }) else { return }
-    try requireAlone(stored(version), index, except: version)
+    try checkExclusion(stored(version), index, except: version)
   }
 
   /// Returns a transaction's status, treating the current transaction and its subtransactions as
   /// committed.
-  func fate(of id: TransactionID) -> TransactionManager.Status {
+  func effectiveStatus(of id: TransactionID) -> TransactionManager.Status {
     let status = database.transactions.status(of: id)
-    let isOwn = status == .running && database.transactions.top(of: id) == transaction.id
+    let isOwn = status == .running && database.transactions.topLevelID(of: id) == transaction.id
     return isOwn ? .committed : status
   }
 }

@@ -64,9 +64,10 @@ final class RowWriter {
       row[item.attribute] = try item.value.value(row, context)
     }
     try policies?.check(row, event, context)
-    for index in plan.required.indices where row[plan.required[index].attribute].isNull {
+    for index in plan.notNullColumns.indices where row[plan.notNullColumns[index].attribute].isNull
+    {
       throw .notNull(
-        plan.required[index].name, of: relation, row: try describe(row), context.session)
+        plan.notNullColumns[index].name, of: relation, row: try describe(row), context.session)
     }
     for check in plan.checks {
       if case .bool(false) = try check.condition.value(row, context) {
@@ -76,14 +77,14 @@ final class RowWriter {
     return row
   }
 
-  func end(_ version: Int, isMove: Bool = false) throws(EngineError) {
+  func expire(_ version: Int, isMove: Bool = false) throws(EngineError) {
     _ = try context.session.once { () throws(EngineError) in
       try tracker?.change(version)
       heap.usage.deleteCount += 1
       if isMove {
-        heap.endElsewhere(version, by: transaction.writerID, command: transaction.commandID)
+        heap.markMoved(version, by: transaction.writerID, command: transaction.commandID)
       } else {
-        heap.end(version, by: transaction.writerID, command: transaction.commandID)
+        heap.markDeleted(version, by: transaction.writerID, command: transaction.commandID)
       }
       return .done
     }
@@ -98,12 +99,12 @@ final class RowWriter {
   }
 
   /// A row version's number and values.
-  struct Seen {
+  struct VersionedRow {
     var index: Int
     var row: [SQLValue]
   }
 
-  func write(_ row: [SQLValue], replacing old: Seen?) throws(EngineError) {
+  func write(_ row: [SQLValue], replacing old: VersionedRow?) throws(EngineError) {
     let entry = try context.session.once { () throws(EngineError) in
       // Most tables have only one index, so avoid allocating an array for the first.
       var first: (tree: BTreeIndex, key: TreeKey)?
@@ -114,17 +115,17 @@ final class RowWriter {
       for index in plan.indexes {
         guard let key = try index.treeKey(row, context) else { continue }
         var isTaken = false
-        if index.isUniqueAtOnce, try !keeps(key, of: old, in: index) {
+        if index.isImmediateUnique, try !isUnchanged(key, of: old, in: index) {
           isTaken = try duplicate(of: key, index, except: old?.index) != nil
         }
         if isTaken || entersIndexes {
           let values = try index.key(row, context) ?? []
           // A serialization failure takes precedence over a unique violation.
           if entersIndexes { try tracker?.insert(values, into: index.storage) }
-          if isTaken { throw try taken(values, index.definition) }
+          if isTaken { throw try uniqueViolation(values, index.definition) }
         }
-        if index.excludesAtOnce {
-          try requireAlone(row, index, except: old?.index)
+        if index.isImmediateExclusion {
+          try checkExclusion(row, index, except: old?.index)
         }
         if first == nil {
           first = (index.tree, key.bytes)
@@ -151,11 +152,13 @@ final class RowWriter {
     transaction.hasWritten = true
     guard case .version(let written) = entry else { return }
     lastVersion = written
-    if plan.hasLateChecks { try noteChecks(of: row, written, old) }
+    if plan.hasLateChecks { try queueChecks(of: row, written, old) }
   }
 
   /// Queues the checks that run after all rows have been written.
-  private func noteChecks(of row: [SQLValue], _ version: Int, _ old: Seen?) throws(EngineError) {
+  private func queueChecks(of row: [SQLValue], _ version: Int, _ old: VersionedRow?)
+    throws(EngineError)
+  {
     for index in plan.indexes {
       guard let constraint = index.deferrable, let key = try index.key(row, context) else {
         continue
@@ -166,7 +169,7 @@ final class RowWriter {
           ? .unique(constraint, index: id, key: key)
           : .excluded(constraint, index: id, version: version))
     }
-    for (constraint, key) in plan.foreignKeys where refersAnew(constraint, old, row) {
+    for (constraint, key) in plan.foreignKeys where needsForeignKeyCheck(constraint, old, row) {
       pending.append(
         .present(constraint, key, constraint.columns.map { row[$0] }, version: version))
     }

@@ -5,38 +5,41 @@ final class SingleRowInsert: PlanOperator {
   private let node: ModifyNode
   private let row: SingleRow
   /// The index in the VALUES row that supplies each attribute.
-  private let places: [(attribute: Int, place: Int?)]
+  private let sourceColumns: [(attribute: Int, position: Int?)]
   /// Whether the row has exactly the table's first attributes, in their order.
   private let isInTableOrder: Bool
 
   /// The general operator, used when the table rules out this fast path.
-  private let general: RowChanges
+  private let fallback: RowChanges
   private let noRows = BatchStream.empty
 
   init(
     _ row: SingleRow, _ given: [(attribute: Int, value: ColumnID)], _ node: ModifyNode,
-    otherwise general: RowChanges
+    otherwise fallback: RowChanges
   ) {
     self.row = row
     self.node = node
-    self.general = general
-    places = given.map { ($0.attribute, row.outputs.firstIndex(of: $0.value)) }
+    self.fallback = fallback
+    sourceColumns = given.map { ($0.attribute, row.outputs.firstIndex(of: $0.value)) }
     isInTableOrder =
-      places.count == row.outputs.count && places.allSatisfy { $0.attribute == $0.place }
+      sourceColumns.count == row.outputs.count
+      && sourceColumns.allSatisfy { $0.attribute == $0.position }
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let plan = try context.session.writePlans.plan(node.relation, context.session),
       plan.isPlain
     else {
-      return try general.open(context)
+      return try fallback.open(context)
     }
     let writer = try RowWriter(plan, context)
     var values = try row.values(context)
     if !isInTableOrder || values.count != plan.columnCount {
       let computed = values
       values = [SQLValue](repeating: .null, count: plan.columnCount)
-      for case (let attribute, let place?) in places { values[attribute] = computed[place] }
+      for case (let attribute, let columnIndex?) in sourceColumns {
+        values[attribute] = computed[columnIndex]
+      }
     }
     let written = try writer.insert(values, conflict: nil)
     try writer.finish()

@@ -30,23 +30,23 @@ final class TableWriter {
     /// This table's attribute number for each column of the target table.
     var attributes: [Int?]
     /// True if this table has the target's row layout, so no conversion is needed.
-    var isSame: Bool
+    var hasSameLayout: Bool
 
-    func turned(_ row: [SQLValue]) -> [SQLValue] {
-      if isSame { return row }
+    func toMemberLayout(_ row: [SQLValue]) -> [SQLValue] {
+      if hasSameLayout { return row }
       var result = [SQLValue](repeating: .null, count: writer.relation.columns.count)
-      for (place, attribute) in attributes.enumerated() {
-        if let attribute { result[attribute] = row[place] }
+      for (columnIndex, attribute) in attributes.enumerated() {
+        if let attribute { result[attribute] = row[columnIndex] }
       }
       return result
     }
 
-    func turnedBack(_ row: [SQLValue]) -> [SQLValue] {
-      isSame ? row : attributes.map { $0.map { row[$0] } ?? .null }
+    func toTargetLayout(_ row: [SQLValue]) -> [SQLValue] {
+      hasSameLayout ? row : attributes.map { $0.map { row[$0] } ?? .null }
     }
 
-    func turned(_ changes: [(Int, SQLValue)]) -> [(Int, SQLValue)] {
-      if isSame { return changes }
+    func toMemberLayout(_ changes: [(Int, SQLValue)]) -> [(Int, SQLValue)] {
+      if hasSameLayout { return changes }
       return changes.compactMap { change in attributes[change.0].map { ($0, change.1) } }
     }
   }
@@ -82,8 +82,8 @@ final class TableWriter {
       isOwn
       || writer.relation.columns.count == relation.columns.count
         && attributes.enumerated().allSatisfy { $0.element == nil || $0.element == $0.offset }
-    let member = Member(writer: writer, attributes: attributes, isSame: isSame)
-    writer.policies = policies?.turned(isSame ? nil : attributes)
+    let member = Member(writer: writer, attributes: attributes, hasSameLayout: isSame)
+    writer.policies = policies?.remapped(isSame ? nil : attributes)
     writer.changedColumns =
       isSame ? changed : Set(changed.compactMap { attributes[$0] })
     members[id] = member
@@ -110,8 +110,8 @@ final class TableWriter {
       if next.isPartitioned {
         let attributes = next.attributes(matching: current)
         var turned = [SQLValue](repeating: .null, count: next.columns.count)
-        for (place, attribute) in attributes.enumerated() {
-          if let attribute { turned[attribute] = values[place] }
+        for (columnIndex, attribute) in attributes.enumerated() {
+          if let attribute { turned[attribute] = values[columnIndex] }
         }
         values = turned
       }
@@ -136,14 +136,14 @@ final class TableWriter {
     let member = try member(try leaf(for: values))
     last = member.writer
     let turned = try conflict.map { (conflict) throws(EngineError) in
-      try self.turned(conflict, member)
+      try self.toMemberLayout(conflict, member)
     }
-    return try member.writer.insert(member.turned(values), conflict: turned, as: event)
-      .map(member.turnedBack)
+    return try member.writer.insert(member.toMemberLayout(values), conflict: turned, as: event)
+      .map(member.toTargetLayout)
   }
 
   /// Translates an ON CONFLICT clause to a partition's indexes and columns.
-  private func turned(_ conflict: CompiledConflict, _ member: Member)
+  private func toMemberLayout(_ conflict: CompiledConflict, _ member: Member)
     throws(EngineError) -> CompiledConflict
   {
     var result = conflict
@@ -161,7 +161,7 @@ final class TableWriter {
     if conflict.action.indexes.count > result.action.indexes.count {
       throw .internalError("a partition without an index of its table")
     }
-    guard !member.isSame else { return result }
+    guard !member.hasSameLayout else { return result }
     result.attributes = conflict.attributes.compactMap { member.attributes[$0] }
     result.values = conflict.values.compactMap { item in
       member.attributes[item.attribute].map { (attribute: $0, value: item.value) }
@@ -180,17 +180,17 @@ final class TableWriter {
     var moved: [SQLValue]?
     var isMoved = false
     let result = try member.writer.update(
-      version, member.turned(changes),
+      version, member.toMemberLayout(changes),
       moves: relation.isPartitioned
         ? { (row) throws(EngineError) in
           isMoved = true
-          moved = try self.insert(member.turnedBack(row), conflict: nil, as: .updated)
+          moved = try self.insert(member.toTargetLayout(row), conflict: nil, as: .updated)
         } : nil
     ) { (newest) throws(EngineError) in
       let newest = table.map { RowAddress.encoded($0, newest) } ?? newest
-      return try recheck(newest).map { member.turned($0) }
+      return try recheck(newest).map { member.toMemberLayout($0) }
     }
-    return isMoved ? moved : result.map(member.turnedBack)
+    return isMoved ? moved : result.map(member.toTargetLayout)
   }
 
   /// Throws if a row security policy forbids updating or deleting the row.
@@ -205,7 +205,8 @@ final class TableWriter {
   func claim(_ address: Int, toChange changes: [(Int, SQLValue)]?) throws(EngineError) -> RowClaim {
     let (table, version) = RowAddress.decoded(address)
     let member = try member(table ?? relation.id)
-    let claim = try member.writer.claim(version, toChange: changes.map { member.turned($0) })
+    let claim = try member.writer.claim(
+      version, toChange: changes.map { member.toMemberLayout($0) })
     guard case .changed(let newest) = claim, let table else { return claim }
     return .changed(RowAddress.encoded(table, newest))
   }
@@ -218,7 +219,7 @@ final class TableWriter {
     last = member.writer
     return try member.writer.delete(version) { (newest) throws(EngineError) in
       try recheck(table.map { RowAddress.encoded($0, newest) } ?? newest)
-    }.map(member.turnedBack)
+    }.map(member.toTargetLayout)
   }
 
   /// Runs the end-of-statement constraint checks and fires the AFTER triggers.

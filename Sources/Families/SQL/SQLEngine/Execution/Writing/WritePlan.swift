@@ -18,9 +18,9 @@ final class WritePlan {
     /// The deferrable constraint that this index backs, if any.
     let deferrable: Constraint?
     /// True if uniqueness is checked immediately for each row.
-    let isUniqueAtOnce: Bool
+    let isImmediateUnique: Bool
     /// True if the index's exclusion constraint is checked immediately for each row.
-    let excludesAtOnce: Bool
+    let isImmediateExclusion: Bool
     let isNullsDistinct: Bool
     /// The compiled EXCLUDE constraint, if the index backs one.
     let exclusion: Exclusion?
@@ -40,8 +40,8 @@ final class WritePlan {
       storage = definition.storage
       isUnique = definition.isUnique
       deferrable = relation.constraints.first { $0.isDeferrable && $0.index == definition.id }
-      isUniqueAtOnce = isUnique && deferrable == nil
-      excludesAtOnce = exclusion != nil && deferrable == nil
+      isImmediateUnique = isUnique && deferrable == nil
+      isImmediateExclusion = exclusion != nil && deferrable == nil
       isNullsDistinct = definition.isNullsDistinct
       attributes = definition.attributes
       singleAttribute = attributes?.count == 1 ? attributes?.first : nil
@@ -109,7 +109,7 @@ final class WritePlan {
   let checks: [(name: String, condition: any Evaluator)]
   let generated: [(attribute: Int, value: any Evaluator)]
   /// The NOT NULL columns.
-  let required: [(attribute: Int, name: String)]
+  let notNullColumns: [(attribute: Int, name: String)]
   /// The foreign keys declared on this table.
   let foreignKeys: [(constraint: Constraint, key: ForeignKey)]
   let references: [Reference]
@@ -140,7 +140,7 @@ final class WritePlan {
         Index(
           definition, tree, of: relation, keys: try compiler.compile(definition.keys.map(\.bound)),
           predicate: predicate,
-          exclusion: try Exclusion(definition, isHeld: !isDeferrable, session)))
+          exclusion: try Exclusion(definition, isImmediate: !isDeferrable, session)))
     }
     self.indexes = indexes
     var checks: [(name: String, condition: any Evaluator)] = []
@@ -163,7 +163,7 @@ final class WritePlan {
       generated.append((index, try compiler.compile(value.bound)))
     }
     self.generated = generated
-    self.required = required
+    self.notNullColumns = required
     references = Self.references(to: relation, session.catalog)
     claimed = RowClaims.Table(relation, session)
     hasLateChecks = !foreignKeys.isEmpty || indexes.contains { $0.deferrable != nil }

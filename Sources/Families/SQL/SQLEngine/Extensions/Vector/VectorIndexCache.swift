@@ -22,7 +22,7 @@ final class VectorIndexCache {
   private init(_ index: IndexDefinition, _ distance: VectorDistance) {
     vectors = VectorSet(distance.metric)
     let options = VectorIndexRules.graphOptions(of: index)
-    graph = HNSWIndex(linkCountMax: options.linkCountMax, choiceCount: options.choiceCount)
+    graph = HNSWIndex(linkCountMax: options.linkCountMax, candidateCount: options.choiceCount)
   }
 
   static func current(

@@ -40,19 +40,19 @@ struct DateTimeFormat {
             "22007", "invalid format specification for an interval value",
             hint: "Intervals are not tied to specific calendar dates.")
         }
-        result += writer.written(pattern, modifiers)
+        result += writer.formatted(pattern, modifiers)
       }
     }
     return result
   }
 
-  private func written(_ pattern: DateTimePattern, _ modifiers: Template.Modifiers) -> [UInt8] {
+  private func formatted(_ pattern: DateTimePattern, _ modifiers: Template.Modifiers) -> [UInt8] {
     let fills = modifiers.contains(.fill)
     if let text = word(pattern, fills) { return text }
     let text = number(pattern, fills)
     guard modifiers.hasOrdinal, let last = text.last, ASCII.isDigit(last) else { return text }
     return text
-      + FormatText.ordinalEnding(text, isUpper: modifiers.contains(.upperOrdinal))
+      + FormatText.ordinalSuffix(text, isUpper: modifiers.contains(.upperOrdinal))
   }
 
   /// Formats a textual pattern, such as a month name. These patterns take no ordinal suffix.
@@ -157,7 +157,7 @@ struct DateTimeFormat {
     case .year(let digits): return year(fields.year, digits, padded)
     case .isoYear(let digits): return year(iso.year, digits, padded)
     case .yearWithComma:
-      let year = shown(fields.year)
+      let year = displayYear(fields.year)
       return plain(year / 1000) + [UInt8(ascii: ",")]
         + FormatText.zeroPadded(year % 1000, width: 3)
     default: return []
@@ -165,7 +165,7 @@ struct DateTimeFormat {
   }
 
   private func year(_ year: Int, _ digits: Int, _ padded: (Int, Int, Int?) -> [UInt8]) -> [UInt8] {
-    let year = shown(year)
+    let year = displayYear(year)
     switch digits {
     case 4: return padded(year, 4, nil)
     case 3: return padded(year % 1000, 3, year)
@@ -175,7 +175,7 @@ struct DateTimeFormat {
   }
 
   /// Converts a year for display: 1 BC is stored as year 0 but printed as 1.
-  private func shown(_ year: Int) -> Int {
+  private func displayYear(_ year: Int) -> Int {
     fields.isInterval || year > 0 ? year : 1 - year
   }
 
@@ -240,7 +240,7 @@ enum RomanNumerals {
   ]
 
   /// Formats a Roman numeral, or returns 15 `#` characters for a number outside 1...3999.
-  static func written(_ number: Int) -> [UInt8] {
+  static func formatted(_ number: Int) -> [UInt8] {
     guard (1...3999).contains(number) else { return [UInt8](repeating: 35, count: 15) }
     var rest = number
     var result: [UInt8] = []

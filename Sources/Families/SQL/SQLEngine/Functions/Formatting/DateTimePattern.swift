@@ -34,8 +34,8 @@ enum DateTimePattern: FormatPattern, Equatable {
   static var takesModifiers: Bool { true }
 
   static let byFirstByte: [UInt8: [(name: String, pattern: DateTimePattern)]] = {
-    let lower = both.map { (name: $0.name.lowercased(), pattern: $0.pattern) }
-    let all = cased + both + lower
+    let lower = caseInsensitive.map { (name: $0.name.lowercased(), pattern: $0.pattern) }
+    let all = cased + caseInsensitive + lower
     return Dictionary(grouping: all.filter { !$0.name.isEmpty }) { $0.name.utf8.first ?? 0 }
       .mapValues { list in
         // Longer names first, so that DDD is not read as DD and D.
@@ -78,7 +78,7 @@ enum DateTimePattern: FormatPattern, Equatable {
   }()
 
   /// Patterns that mean the same in uppercase and lowercase.
-  private static let both: [(name: String, pattern: DateTimePattern)] = [
+  private static let caseInsensitive: [(name: String, pattern: DateTimePattern)] = [
     ("CC", .century), ("DDD", .dayOfYear), ("DD", .dayOfMonth), ("D", .dayOfWeek),
     ("FF1", .fraction(digits: 1)), ("FF2", .fraction(digits: 2)), ("FF3", .fraction(digits: 3)),
     ("FF4", .fraction(digits: 4)), ("FF5", .fraction(digits: 5)), ("FF6", .fraction(digits: 6)),

@@ -14,26 +14,26 @@ extension DateTimeScanner {
     switch pattern {
     case .hour12:
       try read(\.hour, field, digits: 2)
-      found.isTwelveHourClock = true
+      fields.isTwelveHourClock = true
     case .hour24: try read(\.hour, field, digits: 2)
     case .minute: try read(\.minute, field)
     case .second: try read(\.second, field)
     case .secondOfDay: try read(\.secondOfDay, field)
     case .milliseconds:
       let length = try read(\.milliseconds, field, digits: 3)
-      found.milliseconds *= Self.scale(length, of: 3)
+      fields.milliseconds *= Self.scale(length, of: 3)
     case .microseconds:
       let length = try read(\.microseconds, field, digits: 6)
-      found.microseconds *= Self.scale(length, of: 6)
+      fields.microseconds *= Self.scale(length, of: 6)
     case .fraction(let digits):
-      found.fractionDigits = digits
+      fields.fractionDigits = digits
       let length = try read(\.microseconds, field, digits: digits)
-      found.microseconds *= Self.scale(length, of: 6)
+      fields.microseconds *= Self.scale(length, of: 6)
     case .zoneHour:
       readZoneSign()
       try read(\.zoneHour, field, digits: 2)
     case .zoneMinute:
-      if found.zoneSign == 0 { found.zoneSign = 1 }
+      if fields.zoneSign == 0 { fields.zoneSign = 1 }
       try read(\.zoneMinute, field, digits: 2)
     case .month: try read(\.month, field)
     case .dayOfYear: try read(\.dayOfYear, field)
@@ -42,7 +42,7 @@ extension DateTimeScanner {
     case .dayOfWeek: try read(\.weekday, field)
     case .isoDayOfWeek:
       try read(\.weekday, field, digits: 1)
-      found.weekday = found.weekday >= 7 ? 1 : found.weekday + 1
+      fields.weekday = fields.weekday >= 7 ? 1 : fields.weekday + 1
     case .week, .isoWeek: try read(\.week, field)
     case .weekOfMonth: try read(\.weekOfMonth, field)
     case .century: try read(\.century, field)
@@ -53,8 +53,8 @@ extension DateTimeScanner {
     case .yearWithComma: try readYearWithComma(field)
     case .year(let digits), .isoYear(let digits):
       let length = try read(\.year, field, digits: digits)
-      if digits < 4, length < 4 { found.year = Self.near2020(found.year) }
-      found.yearDigits = digits
+      if digits < 4, length < 4 { fields.year = Self.near2020(fields.year) }
+      fields.yearDigits = digits
     case .zoneName, .zoneOffset:
       throw .sql("0A000", "formatting field \"\(field.name)\" is only supported in to_char")
     default: break
@@ -86,7 +86,7 @@ extension DateTimeScanner {
     case .meridiem(let dotted, _):
       let words = dotted ? ["a.m.", "p.m."] : ["am", "pm"]
       try set(\.isAfternoon, to: word(among: words, field), field)
-      found.isTwelveHourClock = true
+      fields.isTwelveHourClock = true
     case .era(let dotted, _):
       let words = dotted ? ["a.d.", "b.c."] : ["ad", "bc"]
       try set(\.isBeforeChrist, to: word(among: words, field), field)
@@ -96,7 +96,7 @@ extension DateTimeScanner {
     case .dayName(_, let isShort):
       let names = Calendar.dayNames.map { isShort ? String($0.prefix(3)) : $0 }
       try set(\.weekday, to: word(among: names, field), field)
-      found.weekday += 1
+      fields.weekday += 1
     case .romanMonth:
       // Try the numerals from XII down, so that XII is not read as X.
       try set(
@@ -123,22 +123,24 @@ extension DateTimeScanner {
       detail: "The given value did not match any of the allowed values for this field.")
   }
 
-  private mutating func set(_ path: WritableKeyPath<Found, Int>, to value: Int, _ field: Field)
+  private mutating func set(
+    _ path: WritableKeyPath<ParsedFields, Int>, to value: Int, _ field: Field
+  )
     throws(EngineError)
   {
-    let before = found[keyPath: path]
+    let before = fields[keyPath: path]
     guard before == 0 || before == value else {
       throw .sql(
         "22007", "conflicting values for \"\(field.name)\" field in formatting string",
         detail: "This value contradicts a previous setting for the same field type.")
     }
-    found[keyPath: path] = value
+    fields[keyPath: path] = value
   }
 
   /// - Returns: the number of bytes consumed.
   @discardableResult
   private mutating func read(
-    _ path: WritableKeyPath<Found, Int>, _ field: Field, digits: Int? = nil
+    _ path: WritableKeyPath<ParsedFields, Int>, _ field: Field, digits: Int? = nil
   ) throws(EngineError) -> Int {
     let (value, length) = try number(field, digits: digits ?? field.name.utf8.count)
     try set(path, to: value, field)
@@ -208,7 +210,7 @@ extension DateTimeScanner {
     let (rest, restLength) = Self.integer(in: text[(comma + 1)...].prefix(3))
     guard restLength > 0, let rest, thousands.magnitude < 1 << 31 else { throw invalid }
     try set(\.year, to: rest + thousands * 1000, field)
-    found.yearDigits = 4
+    fields.yearDigits = 4
     offset = comma + 1 + restLength
   }
 }

@@ -6,7 +6,7 @@ import EngineAPI
 /// **Source:** PostgreSQL 15, formatting.c: DCH_from_char.
 struct DateTimeScanner {
   /// The field values parsed from the input. Zero means that the field was not set.
-  struct Found {
+  struct ParsedFields {
     var convention: DateTimePattern.Convention?
     var hour = 0
     var isTwelveHourClock = false
@@ -41,11 +41,11 @@ struct DateTimeScanner {
   let text: [UInt8]
   let nodes: [Template.Node]
   var offset = 0
-  var found = Found()
+  var fields = ParsedFields()
   /// Whether the text must follow the template character by character.
   private var isFixed = false
   /// The number of input spaces skipped beyond those in the template.
-  private var surplus = 0
+  private var extraSpaceCount = 0
   /// Strict mode for jsonpath's `datetime()`: separators must match exactly and no input may
   /// remain.
   private let isStandard: Bool
@@ -59,14 +59,14 @@ struct DateTimeScanner {
 
   var byte: UInt8? { offset < text.count ? text[offset] : nil }
 
-  mutating func scan() throws(EngineError) -> Found {
+  mutating func scan() throws(EngineError) -> ParsedFields {
     var index = 0
     while index < nodes.count, offset < text.count {
       let node = nodes[index]
       defer { index += 1 }
       guard case .pattern(let pattern, let name, let modifiers) = node else {
         if index == 0, !isFixed { skipBlanks() }
-        try pass(node)
+        try skip(node)
         continue
       }
       if pattern == .fixed {
@@ -75,21 +75,21 @@ struct DateTimeScanner {
       }
       if !isFixed { skipBlanks() }
       if let convention = pattern.convention {
-        if let before = found.convention, before != convention { throw Self.mixedConventions }
-        found.convention = convention
+        if let before = fields.convention, before != convention { throw Self.mixedConventions }
+        fields.convention = convention
       }
       let takesAll =
-        modifiers.contains(.fill) || modifiers.hasOrdinal || isFollowedByNoDigit(index)
+        modifiers.contains(.fill) || modifiers.hasOrdinal || isFollowedByNonDigit(index)
       let field = Field(name: name, takesAllDigits: takesAll)
       try read(pattern, field)
       if modifiers.hasOrdinal, pattern.mayHaveOrdinal { skipCharacters(2) }
       if !isFixed {
-        surplus = 0
+        extraSpaceCount = 0
         skipBlanks()
       }
     }
     if isStandard { try checkEnd(index) }
-    return found
+    return fields
   }
 
   private static let mixedConventions = EngineError.sql(
@@ -109,7 +109,7 @@ struct DateTimeScanner {
   private mutating func skipBlanks() {
     while let byte, Blanks.contains(byte) {
       offset += 1
-      surplus += 1
+      extraSpaceCount += 1
     }
   }
 
@@ -120,22 +120,22 @@ struct DateTimeScanner {
   }
 
   /// Skips the input that corresponds to a space, separator, or literal in the template.
-  private mutating func pass(_ node: Template.Node) throws(EngineError) {
+  private mutating func skip(_ node: Template.Node) throws(EngineError) {
     switch node {
     case .pattern: break
-    case .space(let blank): try passSeparator(blank[0])
-    case .separator(let separator): try passSeparator(separator)
+    case .space(let blank): try skipSeparator(blank[0])
+    case .separator(let separator): try skipSeparator(separator)
     case .literal(let letter):
       if isStandard, !text[offset...].starts(with: letter) {
         let shown = String(decoding: letter, as: UTF8.self)
         throw .sql("22007", "unmatched format character \"\(shown)\"")
       }
       // An extra space that was already skipped counts as this literal character.
-      if !isFixed, surplus > 0 { surplus -= 1 } else { skipCharacters(1) }
+      if !isFixed, extraSpaceCount > 0 { extraSpaceCount -= 1 } else { skipCharacters(1) }
     }
   }
 
-  private mutating func passSeparator(_ separator: UInt8) throws(EngineError) {
+  private mutating func skipSeparator(_ separator: UInt8) throws(EngineError) {
     if isStandard {
       guard byte == separator else {
         let shown = String(decoding: [separator], as: UTF8.self)
@@ -145,17 +145,17 @@ struct DateTimeScanner {
     } else if isFixed {
       skipCharacters(1)
     } else {
-      surplus -= 1
+      extraSpaceCount -= 1
       if let byte, Blanks.contains(byte) || FormatText.isSeparator(byte) {
         offset += 1
-        surplus += 1
+        extraSpaceCount += 1
       }
     }
   }
 
   /// Whether the next template node cannot start with a digit, so that this field may have any
   /// width.
-  private func isFollowedByNoDigit(_ index: Int) -> Bool {
+  private func isFollowedByNonDigit(_ index: Int) -> Bool {
     guard index + 1 < nodes.count else { return true }
     switch nodes[index + 1] {
     case .pattern(let pattern, _, _): return !pattern.isDigits
@@ -168,14 +168,14 @@ struct DateTimeScanner {
   mutating func readZoneSign() {
     switch byte {
     case UInt8(ascii: "+"), UInt8(ascii: " "):
-      found.zoneSign = 1
+      fields.zoneSign = 1
       offset += 1
     case UInt8(ascii: "-"):
-      found.zoneSign = -1
+      fields.zoneSign = -1
       offset += 1
     default:
       let before = offset > 0 ? text[offset - 1] : 0
-      found.zoneSign = surplus > 0 && before == UInt8(ascii: "-") ? -1 : 1
+      fields.zoneSign = extraSpaceCount > 0 && before == UInt8(ascii: "-") ? -1 : 1
     }
   }
 }

@@ -39,7 +39,7 @@ struct FormatTemplate<Pattern: FormatPattern> {
       }
       if let (pattern, name) = Self.pattern(in: text, at: offset) {
         offset += name.utf8.count
-        if Pattern.takesModifiers { offset += Self.readEnding(text, offset, &modifiers) }
+        if Pattern.takesModifiers { offset += Self.readSuffix(text, offset, &modifiers) }
         nodes.append(.pattern(pattern, name: name, modifiers))
       } else if offset < text.count {
         offset = readLiteral(text, from: offset)
@@ -65,7 +65,7 @@ struct FormatTemplate<Pattern: FormatPattern> {
   }
 
   /// - Returns: the length of the suffix in bytes, or 0 if there is none.
-  private static func readEnding(_ text: [UInt8], _ offset: Int, _ modifiers: inout Modifiers)
+  private static func readSuffix(_ text: [UInt8], _ offset: Int, _ modifiers: inout Modifiers)
     -> Int
   {
     guard offset + 1 < text.count else { return 0 }
@@ -127,7 +127,7 @@ enum FormatText {
   }
 
   /// The ordinal suffix `st`, `nd`, `rd`, or `th` for a number's digits. The teens all take `th`.
-  static func ordinalEnding(_ number: [UInt8], isUpper: Bool) -> [UInt8] {
+  static func ordinalSuffix(_ number: [UInt8], isUpper: Bool) -> [UInt8] {
     let isTeen = number.count > 1 && number[number.count - 2] == UInt8(ascii: "1")
     let ending =
       switch isTeen ? 0 : number.last ?? 0 {

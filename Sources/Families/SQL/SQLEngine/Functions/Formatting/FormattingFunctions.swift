@@ -3,10 +3,10 @@ import EngineAPI
 
 /// The formatting functions `to_char`, `to_date`, `to_timestamp`, and `to_number`.
 enum FormattingFunctions {
-  static var functions: [FunctionDefinition] { moments + numbers + readers }
+  static var functions: [FunctionDefinition] { dateTimeFormatters + numberFormatters + parsers }
 
   /// Formats a timestamp. Returns NULL for an empty template or an infinite timestamp.
-  private static func moment(
+  private static func formatTimestamp(
     _ value: SQLValue, _ template: SQLValue,
     _ fields: (Int64) -> DateTimeFormat.Fields
   ) throws(EngineError) -> SQLValue {
@@ -16,16 +16,16 @@ enum FormattingFunctions {
     return .text(try DateTimeFormat.format(fields(value.integer), template.bytes))
   }
 
-  private static let moments: [FunctionDefinition] = [
+  private static let dateTimeFormatters: [FunctionDefinition] = [
     function("to_char(timestamp, text) text", .stable) { a, _ throws(EngineError) in
-      try moment(a[0], a[1]) { DateTimeFormat.Fields(local: $0) }
+      try formatTimestamp(a[0], a[1]) { DateTimeFormat.Fields(local: $0) }
     },
     function("to_char(timestamptz, text) text", .stable) { a, context throws(EngineError) in
       let zone = context.settings.timeZone
-      return try moment(a[0], a[1]) { moment in
-        let kind = zone.kind(at: moment)
+      return try formatTimestamp(a[0], a[1]) { timestamp in
+        let kind = zone.kind(at: timestamp)
         var fields = DateTimeFormat.Fields(
-          local: moment + Int64(kind.secondsEast) * Calendar.microsecondsPerSecond)
+          local: timestamp + Int64(kind.secondsEast) * Calendar.microsecondsPerSecond)
         fields.secondsEast = kind.secondsEast
         fields.zoneName = kind.abbreviation
         return fields
@@ -37,7 +37,7 @@ enum FormattingFunctions {
     },
   ]
 
-  private static let numbers: [FunctionDefinition] = [
+  private static let numberFormatters: [FunctionDefinition] = [
     function("to_char(int4, text) text", .stable) { a, _ throws(EngineError) in
       .text(try NumberFormat.text(of: a[0].integer, isLong: false, a[1].bytes))
     },
@@ -55,7 +55,7 @@ enum FormattingFunctions {
     },
   ]
 
-  private static let readers: [FunctionDefinition] = [
+  private static let parsers: [FunctionDefinition] = [
     function("to_number(text, text) numeric", .stable) { a, _ throws(EngineError) in
       try NumberScanner.scan(a[0].bytes, a[1].bytes).map { .numeric($0) } ?? .null
     },
@@ -71,15 +71,15 @@ enum FormattingFunctions {
       guard let local = scanned.fields.timestamp else {
         throw .sql("22008", "timestamp out of range")
       }
-      var moment = context.settings.timeZone.moment(ofLocal: local)
+      var timestamp = context.settings.timeZone.instant(ofLocal: local)
       if let seconds = scanned.secondsEast {
-        moment = local - Int64(seconds) * Calendar.microsecondsPerSecond
+        timestamp = local - Int64(seconds) * Calendar.microsecondsPerSecond
       }
-      guard DateTimeRange.isValid(timestamp: moment) else {
+      guard DateTimeRange.isValid(timestamp: timestamp) else {
         throw .sql("22008", "timestamp out of range")
       }
-      guard scanned.fractionDigits > 0 else { return .int(moment) }
-      return .int(DateTimeText.rounded(moment, modifier: Int32(scanned.fractionDigits)))
+      guard scanned.fractionDigits > 0 else { return .int(timestamp) }
+      return .int(DateTimeText.rounded(timestamp, modifier: Int32(scanned.fractionDigits)))
     },
   ]
 }

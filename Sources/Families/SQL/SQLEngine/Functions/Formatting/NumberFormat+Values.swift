@@ -6,15 +6,15 @@ extension NumberFormat {
     var layout = try NumberLayout(template)
     if layout.isRoman {
       let number = try roman(value.rounded(toScale: 0))
-      return write(Digits(text: RomanNumerals.written(number)), layout)
+      return write(Digits(text: RomanNumerals.formatted(number)), layout)
     }
     if layout.isExponential {
       return write(Digits(text: scientific(value, layout)), layout)
     }
     var scaled = value
-    if layout.hasFold {
-      scaled = try Numeric.multiply(value, .power(ofTen: layout.foldedDigits))
-      layout.wholeDigits += layout.foldedDigits
+    if layout.hasShift {
+      scaled = try Numeric.multiply(value, .power(ofTen: layout.shiftDigits))
+      layout.wholeDigits += layout.shiftDigits
     }
     let rounded = scaled.rounded(toScale: layout.decimals)
     return write(fitted(rounded.text, layout), layout)
@@ -26,15 +26,15 @@ extension NumberFormat {
     var layout = try NumberLayout(template)
     if layout.isRoman {
       guard Int64(Int32.min)...Int64(Int32.max) ~= value else { throw .outOfRange("integer") }
-      return write(Digits(text: RomanNumerals.written(Int(value))), layout)
+      return write(Digits(text: RomanNumerals.formatted(Int(value))), layout)
     }
     if layout.isExponential {
       return write(Digits(text: scientific(Numeric(value), layout)), layout)
     }
     var number = value
-    if layout.hasFold {
-      layout.wholeDigits += layout.foldedDigits
-      for _ in 0..<layout.foldedDigits {
+    if layout.hasShift {
+      layout.wholeDigits += layout.shiftDigits
+      for _ in 0..<layout.shiftDigits {
         let (product, overflow) = number.multipliedReportingOverflow(by: 10)
         let isTooLarge = !isLong && !(Int64(Int32.min)...Int64(Int32.max) ~= product)
         if overflow || isTooLarge { throw .outOfRange(isLong ? "bigint" : "integer") }
@@ -55,7 +55,7 @@ extension NumberFormat {
     if layout.isRoman {
       // An out-of-range value becomes 0, which prints as `#` characters.
       let number = Int32(exactly: value.rounded(.toNearestOrEven)) ?? 0
-      return write(Digits(text: RomanNumerals.written(Int(number))), layout)
+      return write(Digits(text: RomanNumerals.formatted(Int(number))), layout)
     }
     if layout.isExponential {
       guard value.isFinite else { return write(Digits(text: notExponential(layout)), layout) }
@@ -63,10 +63,10 @@ extension NumberFormat {
       return write(Digits(text: exponential(mantissa, decimals: layout.decimals)), layout)
     }
     var number = value
-    if layout.hasFold {
-      number *= Math.pow(10, Double(layout.foldedDigits))
+    if layout.hasShift {
+      number *= Math.pow(10, Double(layout.shiftDigits))
       if isReal { number = Double(Float(number)) }
-      layout.wholeDigits += layout.foldedDigits
+      layout.wholeDigits += layout.shiftDigits
     }
     let whole = Math.format(number.magnitude, decimals: 0).utf8.count
     if whole >= digitsMax {

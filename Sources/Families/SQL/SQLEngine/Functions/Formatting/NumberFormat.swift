@@ -14,7 +14,7 @@ struct NumberFormat {
   private let digits: Digits
   private var result: [UInt8] = []
   /// The index of the next digit to write.
-  private var place = 0
+  private var digitIndex = 0
   /// The index of the last digit that `FM` keeps, or nil to keep all digits.
   private var lastRelevant: Int?
   private var wroteSign = false
@@ -56,8 +56,8 @@ struct NumberFormat {
     }
     if !digits.isNegative, layout.fills { layout.hasBrackets = false }
     wroteSign = !digits.isNegative && layout.fills && !layout.hasSign
-    if layout.signPlace == .before, layout.wholeDigits == layout.digitsBeforeSign {
-      layout.signPlace = .after
+    if layout.signPosition == .before, layout.wholeDigits == layout.digitsBeforeSign {
+      layout.signPosition = .after
     }
   }
 
@@ -97,7 +97,7 @@ struct NumberFormat {
     case .ordinal(let isUpper):
       let isPlain = !layout.isRoman && !layout.hasDecimalPoint && !digits.isNegative
       guard isPlain, digits.text.first != 35 else { return }
-      result += FormatText.ordinalEnding(digits.text, isUpper: isUpper)
+      result += FormatText.ordinalSuffix(digits.text, isUpper: isUpper)
     case .minus: writeMark(digits.isNegative ? 45 : nil)
     case .plus: writeMark(digits.isNegative ? nil : 43)
     case .plusMinus: result.append(digits.isNegative ? 45 : 43)
@@ -113,7 +113,7 @@ struct NumberFormat {
 
   /// Whether a zero before the decimal point is replaced by a space, as when `9.9` prints ` .1`.
   private var isZeroBeforePoint: Bool {
-    !layout.hasZero && place == 0 && digits.text.first == 48 && layout.decimals != 0
+    !layout.hasZero && digitIndex == 0 && digits.text.first == 48 && layout.decimals != 0
   }
 
   private var lastRelevantIsPoint: Bool {
@@ -124,12 +124,12 @@ struct NumberFormat {
     if layout.isRoman { return }
     isInNumber = false
     let isBeforeNumber = patternCount < digits.leadingBlanks
-    let isZeroPlace = layout.hasZero && layout.zeroStart <= patternCount
+    let isZeroPadded = layout.hasZero && layout.zeroStart <= patternCount
     let startsHere =
       !isBeforeNumber || (layout.hasZero && layout.zeroStart == patternCount)
     if !wroteSign, startsHere, !isZeroBeforePoint || lastRelevantIsPoint { writeSign() }
     if isBeforeNumber {
-      if isZeroPlace {
+      if isZeroPadded {
         result.append(48)
         isInNumber = true
       } else if !layout.fills {
@@ -137,18 +137,18 @@ struct NumberFormat {
       }
     } else {
       writeNextDigit(isZero: isZero)
-      if place < digits.text.count { place += 1 }
+      if digitIndex < digits.text.count { digitIndex += 1 }
     }
     var end =
       lastPattern + (digits.leadingBlanks > 0 ? 1 : 0) + (layout.hasDecimalPoint ? 1 : 0)
-    if let lastRelevant, lastRelevant == place { end = patternCount }
-    if patternCount + 1 == end { writeSignBehind() }
+    if let lastRelevant, lastRelevant == digitIndex { end = patternCount }
+    if patternCount + 1 == end { writeTrailingSign() }
     patternCount += 1
   }
 
   private mutating func writeSign() {
     if layout.hasSign {
-      guard layout.signPlace == .before else { return }
+      guard layout.signPosition == .before else { return }
       result.append(signByte)
     } else if layout.hasBrackets {
       result.append(UInt8(ascii: digits.isNegative ? "<" : " "))
@@ -161,16 +161,16 @@ struct NumberFormat {
   }
 
   private mutating func writeNextDigit(isZero: Bool) {
-    guard place < digits.text.count else {
+    guard digitIndex < digits.text.count else {
       // After the last digit, PostgreSQL copies the C string's terminating NUL, which truncates the
       // output.
       if end == nil, lastRelevant == nil || isZero { end = result.count }
       return
     }
-    let digit = digits.text[place]
+    let digit = digits.text[digitIndex]
     if digit == UInt8(ascii: ".") {
       if !lastRelevantIsPoint || layout.fills { result.append(digit) }
-    } else if let lastRelevant, place > lastRelevant, !isZero {
+    } else if let lastRelevant, digitIndex > lastRelevant, !isZero {
       return
     } else if isZeroBeforePoint {
       if !layout.fills {
@@ -184,10 +184,10 @@ struct NumberFormat {
     }
   }
 
-  private mutating func writeSignBehind() {
+  private mutating func writeTrailingSign() {
     if wroteSign, layout.hasBrackets {
       result.append(UInt8(ascii: digits.isNegative ? ">" : " "))
-    } else if layout.hasSign, layout.signPlace == .after {
+    } else if layout.hasSign, layout.signPosition == .after {
       result.append(signByte)
     }
   }
@@ -196,8 +196,8 @@ struct NumberFormat {
 extension NumberLayout {
   /// Clears the other pattern flags, which do not apply to Roman numerals.
   fileprivate mutating func resetForRoman() {
-    (signPlace, digitsBeforeSign, decimals, wholeDigits) = (.none, 0, 0, 0)
+    (signPosition, digitsBeforeSign, decimals, wholeDigits) = (.none, 0, 0, 0)
     (hasDecimalPoint, hasZero, hasSign, hasPlus) = (false, false, false, false)
-    (hasMinus, hasBrackets, hasFold, isBlank) = (false, false, false, false)
+    (hasMinus, hasBrackets, hasShift, isBlank) = (false, false, false, false)
   }
 }

@@ -5,7 +5,7 @@ import EngineAPI
 /// **Source:** PostgreSQL 15, manual table 9.28.
 enum NumberPattern: FormatPattern, Equatable {
   case comma, point, zero, nine, blank, decimalPoint, exponent, fill, group, currency
-  case minus, plus, angleBrackets, sign, plusMinus, spelled, fold
+  case minus, plus, angleBrackets, sign, plusMinus, spelled, shift
   case roman(isUpper: Bool)
   case ordinal(isUpper: Bool)
   /// The `C` pattern, which PostgreSQL accepts but ignores.
@@ -18,7 +18,7 @@ enum NumberPattern: FormatPattern, Equatable {
       ("B", .blank), ("C", .isoCurrency), ("D", .decimalPoint), ("EEEE", .exponent),
       ("FM", .fill), ("G", .group), ("L", .currency), ("MI", .minus), ("PL", .plus),
       ("PR", .angleBrackets), ("RN", .roman(isUpper: true)), ("SG", .plusMinus),
-      ("SP", .spelled), ("S", .sign), ("TH", .ordinal(isUpper: true)), ("V", .fold),
+      ("SP", .spelled), ("S", .sign), ("TH", .ordinal(isUpper: true)), ("V", .shift),
     ]
     let lower = upper.map { name, pattern in
       switch pattern {
@@ -39,7 +39,7 @@ enum NumberPattern: FormatPattern, Equatable {
 /// **Source:** PostgreSQL 15, formatting.c: NUMDesc_prepare.
 struct NumberLayout {
   /// The position of the `S` sign relative to the digits.
-  enum SignPlace { case none, before, after }
+  enum SignPosition { case none, before, after }
 
   typealias Template = FormatTemplate<NumberPattern>
 
@@ -50,21 +50,21 @@ struct NumberLayout {
   var decimals = 0
   /// The number of digit positions after `V`. The value is shifted left by this many decimal
   /// digits.
-  var foldedDigits = 0
+  var shiftDigits = 0
   var fills = false
   var hasDecimalPoint = false
   var hasZero = false
   /// The 1-based position of the first `0` pattern, or 0 if there is none.
   var zeroStart = 0
   var zeroEnd = 0
-  var signPlace = SignPlace.none
+  var signPosition = SignPosition.none
   /// The number of digit positions before `S`.
   var digitsBeforeSign = 0
   var hasSign = false
   var hasPlus = false
   var hasMinus = false
   var hasBrackets = false
-  var hasFold = false
+  var hasShift = false
   var isBlank = false
   var isRoman = false
   var isExponential = false
@@ -77,23 +77,23 @@ struct NumberLayout {
     }
   }
 
-  private static func refuse(_ message: String) -> EngineError { .sql("42601", message) }
+  private static func syntaxError(_ message: String) -> EngineError { .sql("42601", message) }
 
   private mutating func add(_ pattern: NumberPattern) throws(EngineError) {
     if isExponential, pattern != .exponent {
-      throw Self.refuse("\"EEEE\" must be the last pattern used")
+      throw Self.syntaxError("\"EEEE\" must be the last pattern used")
     }
     switch pattern {
     case .nine, .zero: try addDigit(pattern)
     case .blank: isBlank = isBlank || (wholeDigits == 0 && decimals == 0 && !hasZero)
     case .point, .decimalPoint:
-      if hasDecimalPoint { throw Self.refuse("multiple decimal points") }
-      if hasFold { throw Self.refuse("cannot use \"V\" and decimal point together") }
+      if hasDecimalPoint { throw Self.syntaxError("multiple decimal points") }
+      if hasShift { throw Self.syntaxError("cannot use \"V\" and decimal point together") }
       hasDecimalPoint = true
     case .fill: fills = true
-    case .fold:
-      if hasDecimalPoint { throw Self.refuse("cannot use \"V\" and decimal point together") }
-      hasFold = true
+    case .shift:
+      if hasDecimalPoint { throw Self.syntaxError("cannot use \"V\" and decimal point together") }
+      hasShift = true
     case .roman: isRoman = true
     case .exponent: try addExponent()
     default: try addSign(pattern)
@@ -102,10 +102,10 @@ struct NumberLayout {
 
   private mutating func addDigit(_ pattern: NumberPattern) throws(EngineError) {
     if hasBrackets {
-      throw Self.refuse("\"\(pattern == .zero ? "0" : "9")\" must be ahead of \"PR\"")
+      throw Self.syntaxError("\"\(pattern == .zero ? "0" : "9")\" must be ahead of \"PR\"")
     }
-    if pattern == .nine, hasFold {
-      foldedDigits += 1
+    if pattern == .nine, hasShift {
+      shiftDigits += 1
       return
     }
     if pattern == .zero, !hasZero, !hasDecimalPoint {
@@ -120,17 +120,17 @@ struct NumberLayout {
     let name: String
     switch pattern {
     case .sign:
-      if hasSign { throw Self.refuse("cannot use \"S\" twice") }
+      if hasSign { throw Self.syntaxError("cannot use \"S\" twice") }
       if hasPlus || hasMinus || hasBrackets {
-        throw Self.refuse("cannot use \"S\" and \"PL\"/\"MI\"/\"SG\"/\"PR\" together")
+        throw Self.syntaxError("cannot use \"S\" and \"PL\"/\"MI\"/\"SG\"/\"PR\" together")
       }
       hasSign = true
-      signPlace = hasDecimalPoint ? .after : .before
+      signPosition = hasDecimalPoint ? .after : .before
       digitsBeforeSign = hasDecimalPoint ? 0 : wholeDigits
       return
     case .angleBrackets:
       if hasSign || hasPlus || hasMinus {
-        throw Self.refuse("cannot use \"PR\" and \"S\"/\"PL\"/\"MI\"/\"SG\" together")
+        throw Self.syntaxError("cannot use \"PR\" and \"S\"/\"PL\"/\"MI\"/\"SG\" together")
       }
       hasBrackets = true
       return
@@ -145,12 +145,12 @@ struct NumberLayout {
       name = "SG"
     default: return
     }
-    if hasSign { throw Self.refuse("cannot use \"S\" and \"\(name)\" together") }
+    if hasSign { throw Self.syntaxError("cannot use \"S\" and \"\(name)\" together") }
   }
 
   private mutating func addExponent() throws(EngineError) {
-    if isExponential { throw Self.refuse("cannot use \"EEEE\" twice") }
-    if isBlank || fills || hasSign || hasBrackets || hasMinus || hasPlus || isRoman || hasFold {
+    if isExponential { throw Self.syntaxError("cannot use \"EEEE\" twice") }
+    if isBlank || fills || hasSign || hasBrackets || hasMinus || hasPlus || isRoman || hasShift {
       throw .sql(
         "42601", "\"EEEE\" is incompatible with other formats",
         detail: "\"EEEE\" may only be used together with digit and decimal point patterns.")

@@ -22,11 +22,11 @@ struct NumberScanner {
     var scanner = NumberScanner(layout, text)
     scanner.run()
     if scanner.number.last == UInt8(ascii: ".") { scanner.number.removeLast() }
-    let precision = layout.wholeDigits + layout.foldedDigits + scanner.decimals
+    let precision = layout.wholeDigits + layout.shiftDigits + scanner.decimals
     let modifier = SQLType.numeric(precision: precision, scale: scanner.decimals).modifier
     let value = try Numeric(parsing: scanner.number).applying(modifier: modifier)
-    if !layout.hasFold { return value }
-    let factor = Numeric(BigDecimal(1, scale: layout.foldedDigits)).rounded(toScale: 16)
+    if !layout.hasShift { return value }
+    let factor = Numeric(BigDecimal(1, scale: layout.shiftDigits)).rounded(toScale: 16)
     return try Numeric.multiply(value, factor)
   }
 
@@ -83,7 +83,7 @@ struct NumberScanner {
 
   private mutating func readDigit(isDigit: Bool) {
     if byte == 0x20 { offset += 1 }
-    if number[0] == 0x20, isDigit, wholeDigits + decimals == 0 { readSignBefore() }
+    if number[0] == 0x20, isDigit, wholeDigits + decimals == 0 { readLeadingSign() }
     guard let byte else { return }
     var hasRead = false
     if ASCII.isDigit(byte) {
@@ -96,14 +96,14 @@ struct NumberScanner {
       sawPoint = true
       hasRead = true
     }
-    if number[0] == 0x20, wholeDigits + decimals > 0 { readSignBehind(hasRead, byte) }
+    if number[0] == 0x20, wholeDigits + decimals > 0 { readTrailingSign(hasRead, byte) }
     offset += 1
   }
 
-  private mutating func readSignBefore() {
+  private mutating func readLeadingSign() {
     guard let byte else { return }
     let isBracket = layout.hasBrackets && byte == UInt8(ascii: "<")
-    if byte == 45 || (isBracket && !(layout.hasSign && layout.signPlace == .before)) {
+    if byte == 45 || (isBracket && !(layout.hasSign && layout.signPosition == .before)) {
       number[0] = 45
       offset += 1
     } else if byte == 43 {
@@ -112,7 +112,7 @@ struct NumberScanner {
     }
   }
 
-  private mutating func readSignBehind(_ hasRead: Bool, _ byte: UInt8) {
+  private mutating func readTrailingSign(_ hasRead: Bool, _ byte: UInt8) {
     if layout.hasSign, hasRead {
       let next = offset + 1
       guard next < text.count, text[next] == 45 || text[next] == 43 else { return }

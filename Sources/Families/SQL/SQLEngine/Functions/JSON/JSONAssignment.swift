@@ -25,7 +25,7 @@ enum JSONAssignment {
   static func assign(_ value: JSONNode, at steps: [Step], in node: JSONNode?)
     throws(EngineError) -> JSONNode
   {
-    try place(value, steps[...], node)
+    try setPath(value, steps[...], node)
   }
 
   /// - Parameter values: the value to modify, one integer or text per subscript, and the new
@@ -47,26 +47,26 @@ enum JSONAssignment {
     return .jsonb(try assign(member, at: steps, in: node))
   }
 
-  private static func place(_ value: JSONNode, _ steps: ArraySlice<Step>, _ node: JSONNode?)
+  private static func setPath(_ value: JSONNode, _ steps: ArraySlice<Step>, _ node: JSONNode?)
     throws(EngineError) -> JSONNode
   {
     guard let step = steps.first else { return value }
     let rest = steps.dropFirst()
     switch (node, step) {
-    case (nil, .key): return try place(value, steps, .object([]))
-    case (nil, .index): return try place(value, steps, .array([]))
+    case (nil, .key): return try setPath(value, steps, .object([]))
+    case (nil, .index): return try setPath(value, steps, .array([]))
     case (.object(var members), _):
       let key = key(of: step)
       if let index = members.firstIndex(where: { $0.key == key }) {
-        members[index].value = try place(value, rest, members[index].value)
+        members[index].value = try setPath(value, rest, members[index].value)
         return .object(members)
       }
-      let made = try place(value, rest, nil)
+      let made = try setPath(value, rest, nil)
       return JSONNode(members: members + [JSONNode.Member(key: key, value: made)])
     case (.array(var elements), _):
       let index = try index(of: step, at: steps.startIndex, count: elements.count)
       if index < elements.count {
-        elements[index] = try place(value, rest, elements[index])
+        elements[index] = try setPath(value, rest, elements[index])
         return .array(elements)
       }
       guard index < elementCountMax else {
@@ -74,7 +74,7 @@ enum JSONAssignment {
           "54000",
           "number of jsonb array elements exceeds the maximum allowed (\(elementCountMax))")
       }
-      let made = try place(value, rest, nil)
+      let made = try setPath(value, rest, nil)
       elements += Array(repeating: .null, count: index - elements.count)
       elements.append(made)
       return .array(elements)
@@ -92,7 +92,8 @@ enum JSONAssignment {
     }
   }
 
-  private static func index(of step: Step, at place: Int, count: Int) throws(EngineError) -> Int {
+  private static func index(of step: Step, at position: Int, count: Int) throws(EngineError) -> Int
+  {
     let given: Int
     switch step {
     case .index(let index): given = index
@@ -100,13 +101,13 @@ enum JSONAssignment {
       let text = String(decoding: key, as: UTF8.self)
       guard let index = Int32(text) else {
         throw .sql(
-          "22P02", "path element at position \(place + 1) is not an integer: \"\(text)\"")
+          "22P02", "path element at position \(position + 1) is not an integer: \"\(text)\"")
       }
       given = Int(index)
     }
     let index = given < 0 ? count + given : given
     guard index >= 0 else {
-      throw .invalidParameter("path element at position \(place + 1) is out of range: \(given)")
+      throw .invalidParameter("path element at position \(position + 1) is out of range: \(given)")
     }
     return index
   }

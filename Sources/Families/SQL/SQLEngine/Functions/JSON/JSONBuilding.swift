@@ -3,7 +3,7 @@ import EngineAPI
 /// `json_object`, `json_strip_nulls`, `jsonb_set_lax`, and the function forms of the jsonb
 /// operators.
 enum JSONBuilding {
-  static var functions: [FunctionDefinition] { objects + others + named }
+  static var functions: [FunctionDefinition] { objects + others + operatorAliases }
 
   /// Extracts key/value pairs from one array that holds both, or from separate key and value
   /// arrays.
@@ -147,7 +147,7 @@ enum JSONBuilding {
   ]
 
   /// The functions that are aliases of jsonb operators.
-  private static var named: [FunctionDefinition] {
+  private static var operatorAliases: [FunctionDefinition] {
     let table: [(name: String, signature: String, symbol: String, operands: String)] = [
       ("jsonb_contains", "jsonb, jsonb", "@>", "bool"),
       ("jsonb_contained", "jsonb, jsonb", "<@", "bool"),

@@ -62,8 +62,8 @@ enum JSONConversion {
   ) throws(EngineError) -> [UInt8] {
     var result: [UInt8] = [91]
     let count = depth < array.dimensions.count ? array.dimensions[depth].count : 0
-    for place in 0..<count {
-      if place > 0 { result += Array((hasLineFeeds ? ",\n " : ",").utf8) }
+    for position in 0..<count {
+      if position > 0 { result += Array((hasLineFeeds ? ",\n " : ",").utf8) }
       if depth + 1 < array.dimensions.count {
         result += try arrayText(array, depth: depth + 1, false, &index, &context)
       } else {

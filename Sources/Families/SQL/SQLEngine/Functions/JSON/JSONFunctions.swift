@@ -3,10 +3,11 @@ import EngineAPI
 /// Functions for the json and jsonb types.
 enum JSONFunctions {
   static var functions: [FunctionDefinition] {
-    makers + facts + changes + sets + JSONBuilding.functions + JSONRecordFunctions.functions
+    constructors + properties + changes + setReturningFunctions + JSONBuilding.functions
+      + JSONRecordFunctions.functions
   }
 
-  private static let makers: [FunctionDefinition] = [
+  private static let constructors: [FunctionDefinition] = [
     typedFunction("to_json(anyelement) json", .stable) { a, types, context throws(EngineError) in
       .text(try JSONConversion.text(a[0], types.arguments[0], &context))
     },
@@ -38,7 +39,7 @@ enum JSONFunctions {
     function("jsonb_build_object() jsonb") { _, _ in .jsonb(.object([])) },
     typedFunction("json_build_array(variadic any) json", strict: false, .stable) {
       a, types, context throws(EngineError) in
-      let (values, types) = spread(a, types)
+      let (values, types) = expandVariadic(a, types)
       var result: [UInt8] = [91]
       for (index, value) in values.enumerated() {
         if index > 0 { result += Array(", ".utf8) }
@@ -48,7 +49,7 @@ enum JSONFunctions {
     },
     typedFunction("jsonb_build_array(variadic any) jsonb", strict: false, .stable) {
       a, types, context throws(EngineError) in
-      let (values, types) = spread(a, types)
+      let (values, types) = expandVariadic(a, types)
       var nodes: [JSONNode] = []
       for (index, value) in values.enumerated() {
         nodes.append(try JSONConversion.node(value, types[index], &context))
@@ -57,7 +58,7 @@ enum JSONFunctions {
     },
     typedFunction("json_build_object(variadic any) json", strict: false, .stable) {
       a, types, context throws(EngineError) in
-      let (values, types) = spread(a, types)
+      let (values, types) = expandVariadic(a, types)
       try checkPairs(values)
       var result: [UInt8] = [123]
       for index in stride(from: 0, to: values.count, by: 2) {
@@ -71,7 +72,7 @@ enum JSONFunctions {
     },
     typedFunction("jsonb_build_object(variadic any) jsonb", strict: false, .stable) {
       a, types, context throws(EngineError) in
-      let (values, types) = spread(a, types)
+      let (values, types) = expandVariadic(a, types)
       try checkPairs(values)
       var members: [JSONNode.Member] = []
       for index in stride(from: 0, to: values.count, by: 2) {
@@ -84,7 +85,8 @@ enum JSONFunctions {
     },
   ]
 
-  private static func spread(_ a: [SQLValue], _ types: CallTypes) -> ([SQLValue], [SQLType]) {
+  private static func expandVariadic(_ a: [SQLValue], _ types: CallTypes) -> ([SQLValue], [SQLType])
+  {
     guard types.isVariadicArray, case .array(let array) = a.last else {
       return (a, types.arguments)
     }
@@ -102,7 +104,7 @@ enum JSONFunctions {
     }
   }
 
-  private static let facts: [FunctionDefinition] = [
+  private static let properties: [FunctionDefinition] = [
     function("json_typeof(json) text") { a, _ in .text(JSONRaw.typeName(a[0].bytes)) },
     function("jsonb_typeof(jsonb) text") { a, _ in .text(a[0].json.typeName) },
     function("jsonb_array_length(jsonb) int4") { a, _ throws(EngineError) in
@@ -186,7 +188,7 @@ enum JSONFunctions {
 
   private static func optional(_ text: [UInt8]?) -> SQLValue { text.map { .text($0) } ?? .null }
 
-  private static let sets: [FunctionDefinition] = [
+  private static let setReturningFunctions: [FunctionDefinition] = [
     setFunction("jsonb_object_keys(jsonb) setof text") { a, _, _ throws(EngineError) in
       guard case .object(let members) = a[0].json else {
         throw keyError("jsonb_object_keys", isArray: a[0].json.typeName == "array")

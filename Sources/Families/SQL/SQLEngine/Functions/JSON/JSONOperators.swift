@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The json and jsonb operators, such as `->`, `->>`, `#>`, `@>`, and `?`.
 enum JSONOperators {
-  static var operators: [OperatorDefinition] { raw + binary + tests + changes }
+  static var operators: [OperatorDefinition] { raw + binary + predicates + changes }
 
   private static func wrap(_ text: [UInt8]?) -> SQLValue { text.map { .text($0) } ?? .null }
   private static func wrap(_ node: JSONNode?) -> SQLValue { node.map { .jsonb($0) } ?? .null }
@@ -67,7 +67,7 @@ enum JSONOperators {
     return false
   }
 
-  private static let tests: [OperatorDefinition] = [
+  private static let predicates: [OperatorDefinition] = [
     operation("jsonb @> jsonb = bool") { a, context throws(EngineError) in
       .bool(try a[0].json.contains(a[1].json, context.budget))
     },

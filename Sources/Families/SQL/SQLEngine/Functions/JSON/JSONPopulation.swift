@@ -107,10 +107,11 @@ struct JSONPopulation {
   }
 
   private func expectedArray(_ name: String, _ path: [Int]) -> EngineError {
-    let place = path.map { "[\($0)]" }.joined()
+    let subscripts = path.map { "[\($0)]" }.joined()
     let hint =
       path.isEmpty
-      ? "See the value of key \"\(name)\"." : "See the array element \(place) of key \"\(name)\"."
+      ? "See the value of key \"\(name)\"."
+      : "See the array element \(subscripts) of key \"\(name)\"."
     return .sql("22P02", "expected JSON array", hint: hint)
   }
 }

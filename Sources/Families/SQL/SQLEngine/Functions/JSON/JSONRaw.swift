@@ -96,8 +96,8 @@ enum JSONRaw {
   static func element(_ text: [UInt8], _ index: Int) throws(EngineError) -> [UInt8]? {
     guard kind(text) == .array else { return nil }
     let parts = try parts(text)
-    let place = index < 0 ? parts.count + index : index
-    return parts.indices.contains(place) ? parts[place].text : nil
+    let position = index < 0 ? parts.count + index : index
+    return parts.indices.contains(position) ? parts[position].text : nil
   }
 
   static func path(_ text: [UInt8], _ path: SQLArray) throws(EngineError) -> [UInt8]? {
@@ -122,8 +122,8 @@ extension JSONNode {
   /// Returns an array element. A negative index counts from the end.
   subscript(index: Int) -> JSONNode? {
     guard case .array(let elements) = self else { return nil }
-    let place = index < 0 ? elements.count + index : index
-    return elements.indices.contains(place) ? elements[place] : nil
+    let position = index < 0 ? elements.count + index : index
+    return elements.indices.contains(position) ? elements[position] : nil
   }
 
   /// Like PostgreSQL's `->`, which treats a top-level scalar as a one-element array.

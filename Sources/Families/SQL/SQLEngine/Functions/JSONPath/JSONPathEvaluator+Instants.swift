@@ -11,25 +11,25 @@ extension JSONPathEvaluator {
     "yyyy-mm-dd\"T\"HH24:MI:SS",
   ].map { Array($0.utf8) }
 
-  func moment(_ item: Item, _ template: [UInt8]?) throws(JSONPathFault) -> JSONPathDateTime {
+  func parseDateTime(_ item: Item, _ template: [UInt8]?) throws(JSONPathError) -> JSONPathDateTime {
     guard let text = item.string else {
       throw Self.soft(
         "22031", "jsonpath item method .datetime() can only be applied to a string")
     }
     if let template {
-      do throws(EngineError) { return try Self.moment(text, template) } catch {
+      do throws(EngineError) { return try Self.parseDateTime(text, template) } catch {
         throw .soft(error)
       }
     }
     for template in Self.templates {
-      if let moment = try? Self.moment(text, template) { return moment }
+      if let parsed = try? Self.parseDateTime(text, template) { return parsed }
     }
     throw Self.soft(
       "22031", "datetime format is not recognized: \"\(String(decoding: text, as: UTF8.self))\"",
       hint: "Use a datetime template argument to specify the input data format.")
   }
 
-  private static func moment(_ text: [UInt8], _ template: [UInt8]) throws(EngineError)
+  private static func parseDateTime(_ text: [UInt8], _ template: [UInt8]) throws(EngineError)
     -> JSONPathDateTime
   {
     let scanned = try ScannedDateTime(text, template, isStandard: true)
@@ -49,12 +49,12 @@ extension JSONPathEvaluator {
         return JSONPathDateTime(type: .timestamp, value: .int(rounded(local)))
       }
       let seconds = try zone(.timestamptz)
-      let moment = local - Int64(seconds) * Calendar.microsecondsPerSecond
-      guard DateTimeRange.isValid(timestamp: moment) else {
+      let utc = local - Int64(seconds) * Calendar.microsecondsPerSecond
+      guard DateTimeRange.isValid(timestamp: utc) else {
         throw .sql("22008", "timestamptz out of range")
       }
       return JSONPathDateTime(
-        type: .timestamptz, value: .int(rounded(moment)), secondsEast: seconds)
+        type: .timestamptz, value: .int(rounded(utc)), secondsEast: seconds)
     case (true, false):
       if scanned.hasZone { throw .sql("22007", "datetime format is zoned but not timed") }
       guard DateTimeRange.isValid(date: scanned.fields.date) else {
@@ -73,7 +73,7 @@ extension JSONPathEvaluator {
   }
 
   /// Compares two datetime values, or returns nil if their types are not comparable.
-  func compare(_ a: JSONPathDateTime, _ b: JSONPathDateTime) throws(JSONPathFault) -> Int? {
+  func compare(_ a: JSONPathDateTime, _ b: JSONPathDateTime) throws(JSONPathError) -> Int? {
     if a.type == .time || a.type == .timetz {
       guard b.type == .time || b.type == .timetz else { return nil }
       return ValueOrder.compare(
@@ -82,11 +82,11 @@ extension JSONPathEvaluator {
     }
     if b.type == .time || b.type == .timetz { return nil }
     let hasZone = a.type == .timestamptz || b.type == .timestamptz
-    let (x, y) = (try moment(of: a, hasZone), try moment(of: b, hasZone))
+    let (x, y) = (try comparableTimestamp(of: a, hasZone), try comparableTimestamp(of: b, hasZone))
     return x < y ? -1 : x > y ? 1 : 0
   }
 
-  private func requireZone(_ from: String, _ to: String) throws(JSONPathFault) {
+  private func requireZone(_ from: String, _ to: String) throws(JSONPathError) {
     if usesZone { return }
     throw .hard(
       .sql(
@@ -94,17 +94,19 @@ extension JSONPathEvaluator {
         hint: "Use *_tz() function for time zone support."))
   }
 
-  private func timeWithZone(_ moment: JSONPathDateTime, _ converts: Bool)
-    throws(JSONPathFault) -> SQLValue
+  private func timeWithZone(_ dateTime: JSONPathDateTime, _ converts: Bool)
+    throws(JSONPathError) -> SQLValue
   {
-    guard converts, case .int(let time) = moment.value else { return moment.value }
+    guard converts, case .int(let time) = dateTime.value else { return dateTime.value }
     try requireZone("time", "timetz")
     let east = context.settings.timeZone.secondsEast(at: context.transactionTime)
     return .timetz(TimeTZ(microseconds: time, zoneSecondsWest: Int32(-east)))
   }
 
   /// Converts a date or timestamp to a common timestamp scale for comparison.
-  private func moment(of value: JSONPathDateTime, _ hasZone: Bool) throws(JSONPathFault) -> Int64 {
+  private func comparableTimestamp(of value: JSONPathDateTime, _ hasZone: Bool)
+    throws(JSONPathError) -> Int64
+  {
     guard case .int(let number) = value.value else { return 0 }
     var local = number
     if value.type == .date {
@@ -115,6 +117,6 @@ extension JSONPathEvaluator {
     }
     if !hasZone || value.type == .timestamptz { return local }
     try requireZone(value.type == .date ? "date" : "timestamp", "timestamptz")
-    return context.settings.timeZone.moment(ofLocal: local)
+    return context.settings.timeZone.instant(ofLocal: local)
   }
 }

@@ -4,10 +4,10 @@ import EngineAPI
 extension JSONPathEvaluator {
   mutating func calculated(
     _ sign: JSONPath.Operator, _ left: Chain, _ right: Chain, _ item: Item
-  ) throws(JSONPathFault) -> Numeric {
+  ) throws(JSONPathError) -> Numeric {
     let lefts = try values(left, item, unwraps: true)
     let rights = try values(right, item, unwraps: true)
-    func single(_ values: [Item], _ side: String) throws(JSONPathFault) -> Numeric {
+    func single(_ values: [Item], _ side: String) throws(JSONPathError) -> Numeric {
       guard values.count == 1, let number = values[0].number else {
         throw Self.soft(
           "22038",
@@ -29,10 +29,10 @@ extension JSONPathEvaluator {
     }
   }
 
-  mutating func takeSign(
+  mutating func applySign(
     _ isMinus: Bool, _ operand: Chain, _ rest: ArraySlice<Step>, _ item: Item,
     _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     for value in try values(operand, item, unwraps: true) {
       guard let number = value.number else {
         throw Self.soft(
@@ -45,14 +45,14 @@ extension JSONPathEvaluator {
 
   mutating func call(
     _ method: JSONPath.Method, _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     let name = "jsonpath item method .\(method.rawValue)()"
     switch method {
     case .type: try next(rest, .node(.string(Array(item.typeName.utf8))), &found)
     case .size:
       guard let elements = item.elements else {
         if !isLax {
-          if ignoresStructure { return }
+          if ignoresStructuralErrors { return }
           throw Self.soft("22039", "\(name) can only be applied to an array")
         }
         return try next(rest, .node(.number(Numeric(1))), &found)
@@ -64,11 +64,11 @@ extension JSONPathEvaluator {
       }
       try next(rest, .node(.number(method.apply(to: number))), &found)
     case .double: try next(rest, .node(.number(try double(item, name))), &found)
-    case .keyvalue: try takePairs(name, rest, item, &found)
+    case .keyvalue: try applyKeyValue(name, rest, item, &found)
     }
   }
 
-  private func double(_ item: Item, _ name: String) throws(JSONPathFault) -> Numeric {
+  private func double(_ item: Item, _ name: String) throws(JSONPathError) -> Numeric {
     let infinite = Self.soft("22036", "NaN or Infinity is not allowed for \(name)")
     if let number = item.number {
       guard number.double.isFinite else {
@@ -91,9 +91,9 @@ extension JSONPathEvaluator {
   }
 
   /// Implements `keyvalue()`, producing `{"key": …, "value": …, "id": …}` for each member.
-  private mutating func takePairs(
+  private mutating func applyKeyValue(
     _ name: String, _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     guard case .node(.object(let members)) = item else {
       throw Self.soft("2203C", "\(name) can only be applied to an object")
     }

@@ -3,12 +3,12 @@ import RegularExpressions
 
 /// Predicate evaluation, with three-valued logic. An error inside a predicate yields unknown.
 extension JSONPathEvaluator {
-  mutating func truth(ofFilter predicate: Chain, _ item: Item) throws(JSONPathFault) -> Truth {
+  mutating func truth(ofFilter predicate: Chain, _ item: Item) throws(JSONPathError) -> Truth {
     guard let step = predicate.first, predicate.count == 1 else { return nil }
     return try truth(of: step, item)
   }
 
-  mutating func truth(of step: Step, _ item: Item) throws(JSONPathFault) -> Truth {
+  mutating func truth(of step: Step, _ item: Item) throws(JSONPathError) -> Truth {
     switch step {
     case .and(let left, let right):
       let first = try truth(ofFilter: left, item)
@@ -25,18 +25,18 @@ extension JSONPathEvaluator {
     case .exists(let operand): return try exists(operand, item)
     case .comparison(let sign, let left, let right):
       return try test(left, right, item, unwrapsRight: true) {
-        (evaluator, a, b) throws(JSONPathFault) in
+        (evaluator, a, b) throws(JSONPathError) in
         try evaluator.compared(a, b.first ?? a, sign)
       }
     case .startsWith(let left, let right):
       return try test(left, right, item, unwrapsRight: false) {
-        (_, a, b) throws(JSONPathFault) in
+        (_, a, b) throws(JSONPathError) in
         guard let text = a.string, let start = b.first?.string else { return nil }
         return text.starts(with: start)
       }
     case .likeRegex(let operand, let pattern, let flags):
       return try test(operand, nil, item, unwrapsRight: false) {
-        (evaluator, a, _) throws(JSONPathFault) in
+        (evaluator, a, _) throws(JSONPathError) in
         guard let text = a.string else { return nil }
         return try evaluator.isLike(text, pattern, flags)
       }
@@ -46,10 +46,10 @@ extension JSONPathEvaluator {
 
   private mutating func isLike(
     _ text: [UInt8], _ pattern: [UInt8], _ flags: JSONPath.RegexFlags
-  ) throws(JSONPathFault) -> Bool {
+  ) throws(JSONPathError) -> Bool {
     do throws(EngineError) {
       let options = try flags.options()
-      return try searching { () throws(RegularExpressionFault) in
+      return try withRegularExpressionErrors { () throws(RegularExpressionError) in
         let expression = try context.regularExpressions.expression(pattern, options)
         return try expression.matches(UTF8Text.scalars(text), budget: context.budget)
       }
@@ -58,9 +58,9 @@ extension JSONPathEvaluator {
     }
   }
 
-  private mutating func exists(_ operand: Chain, _ item: Item) throws(JSONPathFault) -> Truth {
+  private mutating func exists(_ operand: Chain, _ item: Item) throws(JSONPathError) -> Truth {
     var found: [Item] = []
-    do throws(JSONPathFault) { try run(operand, item, &found) } catch {
+    do throws(JSONPathError) { try run(operand, item, &found) } catch {
       guard case .soft = error else { throw error }
       // In lax mode, an item found before the error is enough to return true.
       return isLax && !found.isEmpty ? true : nil
@@ -70,9 +70,9 @@ extension JSONPathEvaluator {
 
   /// Returns an operand's values, or nil if evaluation raised a suppressible error.
   private mutating func operands(_ chain: Chain, _ item: Item, unwraps: Bool)
-    throws(JSONPathFault) -> [Item]?
+    throws(JSONPathError) -> [Item]?
   {
-    do throws(JSONPathFault) { return try values(chain, item, unwraps: unwraps) } catch {
+    do throws(JSONPathError) { return try values(chain, item, unwraps: unwraps) } catch {
       guard case .soft = error else { throw error }
       return nil
     }
@@ -82,8 +82,8 @@ extension JSONPathEvaluator {
   /// makes the result unknown.
   private mutating func test(
     _ left: Chain, _ right: Chain?, _ item: Item, unwrapsRight: Bool,
-    _ predicate: (inout JSONPathEvaluator, Item, [Item]) throws(JSONPathFault) -> Truth
-  ) throws(JSONPathFault) -> Truth {
+    _ predicate: (inout JSONPathEvaluator, Item, [Item]) throws(JSONPathError) -> Truth
+  ) throws(JSONPathError) -> Truth {
     guard let lefts = try operands(left, item, unwraps: true) else { return nil }
     var rights: [[Item]] = [[]]
     if let right {
@@ -109,11 +109,11 @@ extension JSONPathEvaluator {
   }
 
   private func compared(_ a: Item, _ b: Item, _ sign: JSONPath.Comparison)
-    throws(JSONPathFault) -> Truth
+    throws(JSONPathError) -> Truth
   {
     let order: Int
     switch (a, b) {
-    case (.moment(let x), .moment(let y)):
+    case (.dateTime(let x), .dateTime(let y)):
       guard let result = try compare(x, y) else { return nil }
       order = result
     case (.node(.null), .node(.null)): order = 0

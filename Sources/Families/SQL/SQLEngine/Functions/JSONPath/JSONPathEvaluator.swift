@@ -24,7 +24,7 @@ struct JSONPathEvaluator {
   var current: Item
   /// Whether structural errors such as missing keys are ignored: always in lax mode, and after
   /// `**`.
-  var ignoresStructure: Bool
+  var ignoresStructuralErrors: Bool
   /// The size of the innermost array being subscripted, used to evaluate `last`.
   var arraySize: Int?
   private var depth = 0
@@ -40,20 +40,20 @@ struct JSONPathEvaluator {
     self.usesZone = usesZone
     self.context = context
     current = .node(root)
-    ignoresStructure = path.isLax
+    ignoresStructuralErrors = path.isLax
   }
 
-  static func soft(_ code: String, _ message: String, hint: String? = nil) -> JSONPathFault {
+  static func soft(_ code: String, _ message: String, hint: String? = nil) -> JSONPathError {
     .soft(.sql(code, message, hint: hint))
   }
 
   /// Evaluates a chain and appends its results to `found`.
-  mutating func run(_ chain: Chain, _ item: Item, _ found: inout [Item]) throws(JSONPathFault) {
+  mutating func run(_ chain: Chain, _ item: Item, _ found: inout [Item]) throws(JSONPathError) {
     try follow(chain[...], item, unwraps: isLax, &found)
   }
 
   /// Returns a chain's results. With `unwraps`, arrays are replaced by their elements in lax mode.
-  mutating func values(_ chain: Chain, _ item: Item, unwraps: Bool) throws(JSONPathFault)
+  mutating func values(_ chain: Chain, _ item: Item, unwraps: Bool) throws(JSONPathError)
     -> [Item]
   {
     var found: [Item] = []
@@ -65,7 +65,7 @@ struct JSONPathEvaluator {
   /// Evaluates the first step of a chain, then the remaining steps on each of its results.
   mutating func follow(
     _ chain: ArraySlice<Step>, _ item: Item, unwraps: Bool, _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     guard let step = chain.first else {
       found.append(item)
       return
@@ -86,18 +86,18 @@ struct JSONPathEvaluator {
       for element in elements { try follow(chain, .node(element), unwraps: false, &found) }
       return
     }
-    try take(step, rest, item, &found)
+    try applyStep(step, rest, item, &found)
   }
 
   mutating func next(_ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item])
-    throws(JSONPathFault)
+    throws(JSONPathError)
   {
     if rest.isEmpty { found.append(item) } else { try follow(rest, item, unwraps: isLax, &found) }
   }
 
-  private mutating func take(
+  private mutating func applyStep(
     _ step: Step, _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     switch step {
     case .root: try next(rest, .node(root), &found)
     case .current: try next(rest, current, &found)
@@ -105,18 +105,18 @@ struct JSONPathEvaluator {
       try next(rest, .node(.number(Numeric(Int64((arraySize ?? 0) - 1)))), &found)
     case .literal(let node): try next(rest, .node(node), &found)
     case .variable(let name): try next(rest, .node(try variable(name)), &found)
-    case .key(let key): try takeKey(key, rest, item, &found)
+    case .key(let key): try applyKey(key, rest, item, &found)
     case .anyKey:
       guard case .node(.object(let members)) = item else {
-        if ignoresStructure { return }
+        if ignoresStructuralErrors { return }
         throw Self.soft(
           "2203C", "jsonpath wildcard member accessor can only be applied to an object")
       }
       for member in members { try next(rest, .node(member.value), &found) }
-    case .anyElement: try takeElements(rest, item, &found)
-    case .subscripts(let list): try take(list, rest, item, &found)
+    case .anyElement: try applyWildcard(rest, item, &found)
+    case .subscripts(let list): try applySubscripts(list, rest, item, &found)
     case .anyLevel(let first, let last):
-      try takeLevels(first, last, rest, item, &found)
+      try applyRecursiveWildcard(first, last, rest, item, &found)
     case .filter(let predicate):
       let before = current
       current = item
@@ -127,67 +127,67 @@ struct JSONPathEvaluator {
       }
     case .method(let method): try call(method, rest, item, &found)
     case .datetime(let template):
-      try next(rest, .moment(try moment(item, template)), &found)
+      try next(rest, .dateTime(try parseDateTime(item, template)), &found)
     case .arithmetic(let sign, let left, let right):
       let result = try calculated(sign, left, right, item)
       try next(rest, .node(.number(result)), &found)
     case .sign(let isMinus, let operand):
-      try takeSign(isMinus, operand, rest, item, &found)
+      try applySign(isMinus, operand, rest, item, &found)
     default: break
     }
   }
 
-  private func variable(_ name: [UInt8]) throws(JSONPathFault) -> JSONNode {
+  private func variable(_ name: [UInt8]) throws(JSONPathError) -> JSONNode {
     if let member = variables.first(where: { $0.key == name }) { return member.value }
     let shown = String(decoding: name, as: UTF8.self)
     throw .hard(.sql("42704", "could not find jsonpath variable \"\(shown)\""))
   }
 
-  private mutating func takeKey(
+  private mutating func applyKey(
     _ key: [UInt8], _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     guard case .node(.object(let members)) = item else {
-      if ignoresStructure { return }
+      if ignoresStructuralErrors { return }
       throw Self.soft("2203A", "jsonpath member accessor can only be applied to an object")
     }
     if let member = members.first(where: { $0.key == key }) {
       try next(rest, .node(member.value), &found)
-    } else if !ignoresStructure {
+    } else if !ignoresStructuralErrors {
       let shown = String(decoding: key, as: UTF8.self)
       throw Self.soft("2203A", "JSON object does not contain key \"\(shown)\"")
     }
   }
 
-  private mutating func takeElements(
+  private mutating func applyWildcard(
     _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     if let elements = item.elements {
       for element in elements { try next(rest, .node(element), &found) }
     } else if isLax {
       try next(rest, item, &found)
-    } else if !ignoresStructure {
+    } else if !ignoresStructuralErrors {
       throw Self.soft(
         "22039", "jsonpath wildcard array accessor can only be applied to an array")
     }
   }
 
-  private mutating func take(
+  private mutating func applySubscripts(
     _ list: [JSONPath.Subscript], _ rest: ArraySlice<Step>, _ item: Item,
     _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     guard item.elements != nil || isLax else {
-      if ignoresStructure { return }
+      if ignoresStructuralErrors { return }
       throw Self.soft("22039", "jsonpath array accessor can only be applied to an array")
     }
     let before = arraySize
     let size = item.elements?.count ?? 1
     defer { arraySize = before }
-    for place in list {
+    for range in list {
       arraySize = size
-      let from = try position(place.from, item)
-      let to = try place.to.map { (chain) throws(JSONPathFault) in try position(chain, item) }
+      let from = try position(range.from, item)
+      let to = try range.to.map { (chain) throws(JSONPathError) in try position(chain, item) }
       let end = to ?? from
-      if !ignoresStructure, from < 0 || from > end || end >= size {
+      if !ignoresStructuralErrors, from < 0 || from > end || end >= size {
         throw Self.soft("22033", "jsonpath array subscript is out of bounds")
       }
       let (low, high) = (max(from, 0), min(end, size - 1))
@@ -198,7 +198,7 @@ struct JSONPathEvaluator {
     }
   }
 
-  private mutating func position(_ chain: Chain, _ item: Item) throws(JSONPathFault) -> Int {
+  private mutating func position(_ chain: Chain, _ item: Item) throws(JSONPathError) -> Int {
     let found = try values(chain, item, unwraps: false)
     guard found.count == 1, let number = found[0].number else {
       throw Self.soft("22033", "jsonpath array subscript is not a single numeric value")
@@ -209,12 +209,12 @@ struct JSONPathEvaluator {
     return Int(index)
   }
 
-  private mutating func takeLevels(
+  private mutating func applyRecursiveWildcard(
     _ first: Int, _ last: Int, _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
-  ) throws(JSONPathFault) {
-    let before = ignoresStructure
-    ignoresStructure = true
-    defer { ignoresStructure = before }
+  ) throws(JSONPathError) {
+    let before = ignoresStructuralErrors
+    ignoresStructuralErrors = true
+    defer { ignoresStructuralErrors = before }
     if first == 0 { try next(rest, item, &found) }
     try descend(item, 1, first, last, rest, &found)
   }
@@ -222,7 +222,7 @@ struct JSONPathEvaluator {
   private mutating func descend(
     _ item: Item, _ level: Int, _ first: Int, _ last: Int, _ rest: ArraySlice<Step>,
     _ found: inout [Item]
-  ) throws(JSONPathFault) {
+  ) throws(JSONPathError) {
     guard level <= last, case .node(let node) = item else { return }
     let children: [JSONNode]
     switch node {

@@ -69,7 +69,7 @@ enum JSONPathFunctions {
     var evaluator = JSONPathEvaluator(
       path, root: a[0].json, variables: variables, usesZone: usesZone, context)
     var found: [JSONPathItem] = []
-    do throws(JSONPathFault) {
+    do throws(JSONPathError) {
       try evaluator.run(path.expression, .node(a[0].json), &found)
     } catch {
       guard case .soft(let error) = error else { throw error.error }

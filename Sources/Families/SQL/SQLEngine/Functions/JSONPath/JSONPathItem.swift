@@ -3,20 +3,20 @@ import EngineAPI
 /// An SQL/JSON item: a JSON value, or a result of `datetime()`, which JSON cannot represent.
 enum JSONPathItem: Sendable {
   case node(JSONNode)
-  case moment(JSONPathDateTime)
+  case dateTime(JSONPathDateTime)
 
   /// The item as a JSON query result. A datetime becomes a string.
   var node: JSONNode {
     switch self {
     case .node(let node): node
-    case .moment(let moment): .string(moment.text)
+    case .dateTime(let dateTime): .string(dateTime.text)
     }
   }
 
   var typeName: String {
     switch self {
     case .node(let node): node.typeName
-    case .moment(let moment): moment.typeName
+    case .dateTime(let dateTime): dateTime.typeName
     }
   }
 
@@ -71,7 +71,7 @@ extension DateTimeText {
 }
 
 /// An error raised while evaluating a path.
-enum JSONPathFault: Error {
+enum JSONPathError: Error {
   /// A suppressible error. It becomes unknown inside a predicate, and `silent` discards it.
   case soft(EngineError)
   /// An error that is always reported.

@@ -24,7 +24,7 @@ struct JSONPathLexer {
 
   init(_ text: [UInt8]) { self.text = text }
 
-  private func at(_ place: Int) -> UInt8 { place < text.count ? text[place] : 0 }
+  private func at(_ position: Int) -> UInt8 { position < text.count ? text[position] : 0 }
 
   func failure(_ reason: String = "syntax error") -> EngineError {
     // A trailing identifier is recognized only at the end of input, so the error is reported there.
@@ -208,14 +208,14 @@ struct JSONPathLexer {
       digits()
     }
     if at(offset) | 32 == UInt8(ascii: "e") {
-      var place = offset + 1
-      if at(place) == UInt8(ascii: "+") || at(place) == UInt8(ascii: "-") { place += 1 }
-      if ASCII.isDigit(at(place)) {
+      var position = offset + 1
+      if at(position) == UInt8(ascii: "+") || at(position) == UInt8(ascii: "-") { position += 1 }
+      if ASCII.isDigit(at(position)) {
         isDecimal = true
-        offset = place
+        offset = position
         digits()
-      } else if place > offset + 1 {
-        offset = place
+      } else if position > offset + 1 {
+        offset = position
         throw failure("invalid numeric literal")
       }
     }

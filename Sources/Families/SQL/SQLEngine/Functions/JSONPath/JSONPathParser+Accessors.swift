@@ -122,7 +122,8 @@ extension JSONPathParser {
     }
     // Reject an invalid pattern at parse time rather than during evaluation.
     let options = try flags.options()
-    _ = try searching { () throws(RegularExpressionFault) in try RegularExpression(pattern, options)
+    _ = try withRegularExpressionErrors { () throws(RegularExpressionError) in
+      try RegularExpression(pattern, options)
     }
     return .likeRegex(operand, pattern: pattern, flags: flags)
   }

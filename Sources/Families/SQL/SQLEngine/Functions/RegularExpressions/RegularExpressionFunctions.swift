@@ -4,7 +4,7 @@ import RegularExpressions
 /// The regular expression operators such as `~`, and the `regexp_*` functions.
 enum RegularExpressionFunctions {
   static var functions: [FunctionDefinition] {
-    searches + sets + RegularExpressionReplacement.functions + counts + parts
+    searches + setReturningFunctions + RegularExpressionReplacement.functions + counts + parts
   }
 
   static var operators: [OperatorDefinition] {
@@ -16,7 +16,7 @@ enum RegularExpressionFunctions {
         operation("\(type) \(name) text = bool") { a, context throws(EngineError) in
           var options = RegularExpression.Options()
           options.ignoresCase = ignoresCase
-          return try searching { () throws(RegularExpressionFault) in
+          return try withRegularExpressionErrors { () throws(RegularExpressionError) in
             let expression = try context.regularExpressions.expression(a[1].bytes, options)
             let found = try expression.matches(
               UTF8Text.scalars(a[0].bytes), budget: context.budget)
@@ -44,14 +44,14 @@ enum RegularExpressionFunctions {
         throw .invalidParameter("\(function) does not support the \"global\" option", hint: hint)
       }
       self.text = UTF8Text.scalars(text.bytes)
-      expression = try searching { [options] () throws(RegularExpressionFault) in
+      expression = try withRegularExpressionErrors { [options] () throws(RegularExpressionError) in
         try context.regularExpressions.expression(pattern.bytes, options)
       }
       budget = context.budget
     }
 
     func first(from start: Int = 0) throws(EngineError) -> RegularExpression.Match? {
-      try searching { () throws(RegularExpressionFault) in
+      try withRegularExpressionErrors { () throws(RegularExpressionError) in
         try expression.firstMatch(in: text, from: start, budget: budget)
       }
     }
@@ -59,13 +59,13 @@ enum RegularExpressionFunctions {
     func all(from start: Int = 0, limit: Int = .max) throws(EngineError)
       -> [RegularExpression.Match]
     {
-      try searching { () throws(RegularExpressionFault) in
+      try withRegularExpressionErrors { () throws(RegularExpressionError) in
         try expression.matches(in: text, from: start, limit: limit, budget: budget)
       }
     }
 
     func hasMatch() throws(EngineError) -> Bool {
-      try searching { () throws(RegularExpressionFault) in
+      try withRegularExpressionErrors { () throws(RegularExpressionError) in
         try expression.matches(text, budget: budget)
       }
     }
@@ -142,7 +142,7 @@ enum RegularExpressionFunctions {
     ]
   }
 
-  private static var sets: [FunctionDefinition] {
+  private static var setReturningFunctions: [FunctionDefinition] {
     ["text, text", "text, text, text"].flatMap { arguments in
       [
         setFunction("regexp_matches(\(arguments)) setof text[]") {

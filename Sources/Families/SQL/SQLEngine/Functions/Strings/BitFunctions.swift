@@ -69,7 +69,7 @@ enum BitFunctions {
     return .bits(result)
   }
 
-  private static func place(_ value: SQLValue, _ count: Int) throws(EngineError) -> Int {
+  private static func checkedBitIndex(_ value: SQLValue, _ count: Int) throws(EngineError) -> Int {
     guard value.integer >= 0, value.integer < Int64(count) else {
       throw .sql("2202E", "bit index \(value.integer) out of valid range (0..\(count - 1))")
     }
@@ -105,19 +105,20 @@ enum BitFunctions {
     },
     function("get_bit(bit, int4) int4") { a, _ throws(EngineError) in
       let bits = a[0].bitString
-      return .int(bits[try place(a[1], bits.count)] ? 1 : 0)
+      return .int(bits[try checkedBitIndex(a[1], bits.count)] ? 1 : 0)
     },
     function("set_bit(bit, int4, int4) bit") { a, _ throws(EngineError) in
       let bits = a[0].bitString
-      let index = try place(a[1], bits.count)
+      let index = try checkedBitIndex(a[1], bits.count)
       let bit = try newBit(a[2])
       var result = BitString(bytes: [], count: 0)
-      for place in 0..<bits.count { result.append(place == index ? bit : bits[place]) }
+      for position in 0..<bits.count { result.append(position == index ? bit : bits[position]) }
       return .bits(result)
     },
   ]
 
-  private static func bytePlace(_ value: SQLValue, _ count: Int) throws(EngineError) -> Int {
+  private static func checkedByteaIndex(_ value: SQLValue, _ count: Int) throws(EngineError) -> Int
+  {
     guard value.integer >= 0, value.integer < Int64(count) else {
       throw .sql("2202E", "index \(value.integer) out of valid range, 0..\(count - 1)")
     }
@@ -128,12 +129,12 @@ enum BitFunctions {
   private static let bytes: [FunctionDefinition] = [
     function("get_bit(bytea, int8) int4") { a, _ throws(EngineError) in
       let bytes = a[0].bytes
-      let index = try bytePlace(a[1], bytes.count * 8)
+      let index = try checkedByteaIndex(a[1], bytes.count * 8)
       return .int(Int64(bytes[index / 8] >> UInt8(index % 8) & 1))
     },
     function("set_bit(bytea, int8, int4) bytea") { a, _ throws(EngineError) in
       var bytes = a[0].bytes
-      let index = try bytePlace(a[1], bytes.count * 8)
+      let index = try checkedByteaIndex(a[1], bytes.count * 8)
       let mask = UInt8(1) << UInt8(index % 8)
       if try newBit(a[2]) { bytes[index / 8] |= mask } else { bytes[index / 8] &= ~mask }
       return .text(bytes)

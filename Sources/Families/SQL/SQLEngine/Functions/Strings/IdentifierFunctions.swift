@@ -193,10 +193,10 @@ enum IdentifierFunctions {
     }
     guard count > 0 else { throw .invalidParameter("invalid size: \"\(shown)\"") }
     if end < body.count, body[end] | 32 == 101 {
-      var place = end + 1
-      if place < body.count, body[place] == 43 || body[place] == 45 { place += 1 }
-      if place < body.count, ASCII.isDigit(body[place]) {
-        end = place
+      var position = end + 1
+      if position < body.count, body[position] == 43 || body[position] == 45 { position += 1 }
+      if position < body.count, ASCII.isDigit(body[position]) {
+        end = position
         digits()
       }
     }

@@ -30,14 +30,14 @@ enum OverlapFunctions {
     _ start: SQLValue, _ end: SQLValue, _ type: TypeID, _ context: inout EvaluationContext
   ) throws(EngineError) -> SQLValue {
     guard case .interval(let span) = end else { return end }
-    guard case .int(let moment) = start else { return .null }
+    guard case .int(let startValue) = start else { return .null }
     switch type {
     case .time:
-      let sum = moment + span.microseconds % Calendar.microsecondsPerDay
+      let sum = startValue + span.microseconds % Calendar.microsecondsPerDay
       return .int(Calendar.floorDivide(sum, Calendar.microsecondsPerDay).remainder)
     case .timestamptz:
-      return .int(try IntervalMath.add(span, to: moment, in: context.settings.timeZone))
-    default: return .int(try IntervalMath.add(span, toLocal: moment))
+      return .int(try IntervalMath.add(span, to: startValue, in: context.settings.timeZone))
+    default: return .int(try IntervalMath.add(span, toLocal: startValue))
     }
   }
 

@@ -24,17 +24,17 @@ struct ProofTable: Equatable, Sendable {
       Catalog.isTemporary(relation.schema)
       ? engine.sessions.first { $0.temporarySchema == relation.schema }?.name ?? "a closed session"
       : nil
-    lockedBy = Self.rivals(of: .accessShare, relation, engine)
-    vacuumWaitsFor = Self.rivals(of: .shareUpdateExclusive, relation, engine)
+    lockedBy = Self.blockers(of: .accessShare, relation, engine)
+    vacuumWaitsFor = Self.blockers(of: .shareUpdateExclusive, relation, engine)
   }
 
-  private static func rivals(of mode: LockMode, _ relation: Relation, _ engine: SQLEngine)
+  private static func blockers(of mode: LockMode, _ relation: Relation, _ engine: SQLEngine)
     -> [String]
   {
     guard let state = engine.database.locks.states[.relation(relation.id)] else { return [] }
     let owners =
       state.blockers(of: mode, owner: 0)
-      + state.line.filter { $0.mode.conflicts(with: mode) }.map(\.owner)
+      + state.queue.filter { $0.mode.conflicts(with: mode) }.map(\.owner)
     return engine.holders.filter { owners.contains($0.number) }.map(\.name)
   }
 

@@ -15,7 +15,7 @@ struct Waits: Equatable, Sendable {
   }
 
   /// The maximum number of waits described from one chain.
-  private static let linksToldMax = 3
+  private static let describedWaitCountMax = 3
 
   /// All waits, in the order they began.
   var all: [Wait]
@@ -29,14 +29,14 @@ struct Waits: Equatable, Sendable {
     guard let chain = waits.map({ self.chain(from: $0) }).max(by: { $0.count < $1.count }) else {
       return nil
     }
-    var words = chain.prefix(Self.linksToldMax).map { Self.words($0, isAlone: false) }
+    var words = chain.prefix(Self.describedWaitCountMax).map { Self.describe($0, isAlone: false) }
     if let last = words.popLast(), !words.isEmpty {
       words = [words.joined(separator: ", ") + ", and " + last]
     } else {
-      words = [Self.words(chain[0], isAlone: true)]
+      words = [Self.describe(chain[0], isAlone: true)]
     }
     if let left = chain[0].millisecondsLeft {
-      words.append("; the wait will time out in \(LocksSnapshot.time(left))")
+      words.append("; the wait will time out in \(LocksViewModel.time(left))")
     }
     return Claim(words.joined(), shownBy: steps(chain))
   }
@@ -57,7 +57,7 @@ struct Waits: Equatable, Sendable {
     return found
   }
 
-  private static func words(_ wait: Wait, isAlone: Bool) -> String {
+  private static func describe(_ wait: Wait, isAlone: Bool) -> String {
     let blockers = wait.blockers.joined(separator: " and ")
     guard isAlone else { return "\(wait.session) is blocked by \(blockers)" }
     let isOne = wait.blockers.count == 1
@@ -80,8 +80,8 @@ struct Waits: Equatable, Sendable {
     }
     let others = sessions.filter { $0 != chain[0].session && !blockers.contains($0) }
     return others.map(Experiment.Step.close)
-      + [.look("waitCount", of: "sql.locks", due: chain.count)]
-      + blockers.map(Experiment.Step.ending) + [.look("waitCount", of: "sql.locks", due: 0)]
+      + [.inspect("waitCount", of: "sql.locks", due: chain.count)]
+      + blockers.map(Experiment.Step.ending) + [.inspect("waitCount", of: "sql.locks", due: 0)]
   }
 }
 
@@ -110,7 +110,7 @@ extension Wait {
   fileprivate var isForAdvisoryLock: Bool {
     switch self {
     case .lock(.advisory, _), .lock(.advisoryPair, _): true
-    case .lock, .parts, .safeSnapshot, .time, .departure: false
+    case .lock, .transactions, .safeSnapshot, .time, .disconnection: false
     }
   }
 }

@@ -16,7 +16,7 @@ struct DumpOrder {
   private mutating func add(_ object: CatalogObject) {
     guard schemas.contains(object.schemaID), isDefined(object), seen.insert(object.id).inserted
     else { return }
-    for id in needs(of: object).sorted() where id != object.id {
+    for id in dependencies(of: object).sorted() where id != object.id {
       if let needed = catalog.objects[id] { add(needed) }
     }
     objects.append(object)
@@ -39,7 +39,7 @@ struct DumpOrder {
     }
   }
 
-  private func needs(of object: CatalogObject) -> Set<ObjectID> {
+  private func dependencies(of object: CatalogObject) -> Set<ObjectID> {
     var needs = Set(catalog.objectsNamedInDefaults(of: object))
     let oids = catalog.oids(around: object.id)
     func note(_ type: TypeID) {
@@ -66,7 +66,7 @@ struct DumpOrder {
     case .routine(let routine):
       for parameter in routine.parameters { note(parameter.type.id) }
       note(routine.result.id)
-      needs.formUnion(routine.named.union(routine.needs.objects))
+      needs.formUnion(routine.referencedObjects.union(routine.dependencies.objects))
       if case .aggregate(let aggregate) = routine.body {
         for name in [aggregate.transition, aggregate.final].compactMap({ $0 }) {
           needs.formUnion(catalog.routines(named: name.name.text).map(\.id))

@@ -10,14 +10,14 @@ extension DumpScript {
 
   /// A NOT VALID check is added after the rows, because they may violate it.
   func isDeferred(_ constraint: Constraint) -> Bool {
-    constraint.words == "CHECK" && !constraint.isValidated
+    constraint.sqlName == "CHECK" && !constraint.isValidated
   }
 
   mutating func addUnvalidatedChecks(of type: UserType) {
-    for (place, check) in (type.domain?.checks ?? []).enumerated() where !check.isValidated {
+    for (position, check) in (type.domain?.checks ?? []).enumerated() where !check.isValidated {
       var context = session.evaluation
-      let query = CatalogQuery.constraintDefinition(CatalogReader.checkID(type, place), .catalog)
-      guard let text = try? session.access.answer(query, &context) else { continue }
+      let query = CatalogQuery.constraintDefinition(CatalogReader.checkID(type, position), .catalog)
+      guard let text = try? session.access.evaluate(query, &context) else { continue }
       add(
         "ALTER DOMAIN \(session.printer.qualifiedName(.type(type))) ADD CONSTRAINT "
           + "\(Deparser.quoted(check.name)) \(text.string)")
@@ -27,7 +27,7 @@ extension DumpScript {
   mutating func addSettings(of column: RelationColumn, in table: Relation) {
     var actions: [String] = []
     if !isWritten(column, of: table) {
-      if !column.isComputed {
+      if !column.isGenerated {
         actions.append(
           session.printer.defaultText(of: column, in: table).map { "SET DEFAULT " + $0 }
             ?? "DROP DEFAULT")
@@ -107,7 +107,7 @@ extension DumpScript {
     case .routine(let routine):
       let isBare = routine.kind == .aggregate && routine.parameters.isEmpty
       let name = isBare ? session.printer.qualifiedName(object) + "(*)" : signature(of: routine)
-      comment(routine.comment, on: "\(routine.kind.words.uppercased()) \(name)")
+      comment(routine.comment, on: "\(routine.kind.displayName.uppercased()) \(name)")
     case .schema(let schema) where schema.comment != Catalog.publicComment:
       comment(schema.comment, on: "SCHEMA " + Deparser.quoted(schema.name))
     case .entry(let entry): comment(entry.comment, on: title(of: entry))

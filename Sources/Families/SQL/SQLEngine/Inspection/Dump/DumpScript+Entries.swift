@@ -6,7 +6,7 @@ extension DumpScript {
   /// Returns the statements that create a schema's collations and text search objects.
   func searchObjects(in schema: ObjectID) -> [String] {
     session.catalog.sorted.flatMap { object -> [String] in
-      guard case .entry(let entry) = object, entry.isInSchema, entry.home == schema else {
+      guard case .entry(let entry) = object, entry.isInSchema, entry.container == schema else {
         return []
       }
       let name = session.printer.qualifiedName(object)
@@ -18,7 +18,7 @@ extension DumpScript {
       }
       guard entry.kind == .searchDictionary else { return [] }
       let owner = entry.searchTemplate == "unaccent" ? "unaccent" : nil
-      let template = session.extensions.shownName(entry.searchTemplate, ofMemberOf: owner)
+      let template = session.extensions.displayName(entry.searchTemplate, ofMemberOf: owner)
       let options = entry.searchOptions.map { ", " + $0 } ?? ""
       return ["CREATE TEXT SEARCH DICTIONARY \(name) (TEMPLATE = \(template)\(options))"]
     }
@@ -57,9 +57,9 @@ extension DumpScript {
     return [creation]
       + publication.members(in: session.catalog).map { member in
         var text = "ALTER PUBLICATION \(name) ADD "
-        guard let table = session.catalog.relation(member.home) else {
+        guard let table = session.catalog.relation(member.container) else {
           return text + "TABLES IN SCHEMA "
-            + Deparser.quoted(session.catalog.schemaName(member.home))
+            + Deparser.quoted(session.catalog.schemaName(member.container))
         }
         text += "TABLE ONLY " + self.name(table)
         let columns = member.listedColumns.map { Deparser.quoted(table.columns[$0].name) }
@@ -97,9 +97,9 @@ extension DumpScript {
       }
       let things = rules.kind.rawValue.uppercased() + "S"
       let revoked =
-        rules.isWithoutPublic ? ["\(start) REVOKE ALL ON \(things) FROM PUBLIC"] : []
+        rules.isRevokedFromPublic ? ["\(start) REVOKE ALL ON \(things) FROM PUBLIC"] : []
       return revoked
-        + rules.withheld.map {
+        + rules.revokedFromOwner.map {
           "\(start) REVOKE \($0.rawValue.uppercased()) ON \(things) FROM \(role(rules.owner))"
         }.sorted()
         + rules.grants.map { grant in

@@ -27,7 +27,7 @@ struct DumpScript {
       else { return nil }
       return schema
     }
-    preamble()
+    addHeader()
     let objects = DumpOrder(catalog, schemas: Set(schemas.map(\.id))).objects
     for schema in schemas {
       for statement in searchObjects(in: schema.id) { add(statement) }
@@ -41,7 +41,7 @@ struct DumpScript {
       // Emit each cast as soon as its types and function are defined, because later objects may
       // depend on it.
       casts.removeAll { cast in
-        guard cast.entry(in: 0).needs.isSubset(of: defined) else { return false }
+        guard cast.entry(in: 0).requiredObjects.isSubset(of: defined) else { return false }
         add(text(of: cast))
         return true
       }
@@ -54,7 +54,7 @@ struct DumpScript {
       parts.append(.rows(relation.id))
     }
     parts += try largeObjects()
-    for relation in relations where relation.kind == .sequence { position(of: relation) }
+    for relation in relations where relation.kind == .sequence { addSequenceState(of: relation) }
     for relation in relations { finish(relation) }
     for relation in relations { references(of: relation) }
     for relation in relations where relation.kind == .materializedView && relation.isPopulated {
@@ -71,8 +71,8 @@ struct DumpScript {
     }
     let entries = catalog.sorted.filter { object in
       guard case .entry(let entry) = object else { return false }
-      if entry.kind == .publication { return entry.home == session.databaseID }
-      return entry.isInSchema && schemas.contains { $0.id == entry.home }
+      if entry.kind == .publication { return entry.container == session.databaseID }
+      return entry.isInSchema && schemas.contains { $0.id == entry.container }
     }
     for object in schemas.map({ CatalogObject.schema($0) }) + objects + entries {
       access(to: object)
@@ -94,7 +94,7 @@ struct DumpScript {
 
   // Emits the statements at the start of the dump.
 
-  private mutating func preamble() {
+  private mutating func addHeader() {
     parts.append(
       .text(
         """
@@ -244,7 +244,7 @@ struct DumpScript {
       + "MAXVALUE \(sequence.maximum) CACHE \(sequence.cache)\(sequence.cycles ? " CYCLE" : "")"
   }
 
-  private func isOfIdentity(_ relation: Relation) -> Bool {
+  private func isIdentitySequence(_ relation: Relation) -> Bool {
     guard let owner = relation.owner, let table = catalog.relation(owner.relation) else {
       return false
     }
@@ -252,7 +252,7 @@ struct DumpScript {
   }
 
   private mutating func defineSequence(_ relation: Relation) {
-    guard let sequence = relation.sequence, !isOfIdentity(relation) else { return }
+    guard let sequence = relation.sequence, !isIdentitySequence(relation) else { return }
     let type = typeName(sequence.type)
     add(
       "CREATE \(relation.isUnlogged ? "UNLOGGED " : "")SEQUENCE \(name(relation)) "
@@ -265,7 +265,7 @@ struct DumpScript {
       "    " + column($0.column, of: relation)
     }
     for constraint in relation.constraints
-    where constraint.words == "CHECK" && !isDeferred(constraint) {
+    where constraint.sqlName == "CHECK" && !isDeferred(constraint) {
       let isInherited = !catalog.parents(of: constraint, in: relation).isEmpty
       guard relation.isPartition || constraint.isAlsoLocal || !isInherited else { continue }
       lines.append(
@@ -297,16 +297,16 @@ struct DumpScript {
         text += " (SEQUENCE NAME \(name(sequence)) \(options(parameters)))"
       }
     } else if let value = session.printer.defaultText(of: column, in: relation) {
-      text += column.isComputed ? " GENERATED ALWAYS AS (\(value)) STORED" : " DEFAULT \(value)"
+      text += column.isGenerated ? " GENERATED ALWAYS AS (\(value)) STORED" : " DEFAULT \(value)"
     }
     return column.isNotNull ? text + " NOT NULL" : text
   }
 
   // Statements that follow the table data.
 
-  private mutating func position(of relation: Relation) {
+  private mutating func addSequenceState(of relation: Relation) {
     if let owner = relation.owner, let table = catalog.relation(owner.relation),
-      !isOfIdentity(relation)
+      !isIdentitySequence(relation)
     {
       let column = Deparser.quoted(table.columns[owner.attribute].name)
       add("ALTER SEQUENCE \(name(relation)) OWNED BY \(name(table)).\(column)")
@@ -351,10 +351,10 @@ struct DumpScript {
 
   private mutating func references(of relation: Relation) {
     for constraint in relation.constraints
-    where constraint.words == "FOREIGN KEY" || isDeferred(constraint) {
+    where constraint.sqlName == "FOREIGN KEY" || isDeferred(constraint) {
       guard catalog.parents(of: constraint, in: relation).isEmpty else { continue }
       add(
-        "ALTER TABLE \(relation.isPartitioned || constraint.words == "CHECK" ? "" : "ONLY ")"
+        "ALTER TABLE \(relation.isPartitioned || constraint.sqlName == "CHECK" ? "" : "ONLY ")"
           + "\(name(relation))\n    ADD CONSTRAINT "
           + "\(Deparser.quoted(constraint.name)) "
           + session.printer.constraintDefinition(of: constraint, in: relation))

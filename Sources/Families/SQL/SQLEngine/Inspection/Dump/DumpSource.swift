@@ -65,7 +65,7 @@ final class DumpSource: RowSource {
       return try read()
     case .rows(let id):
       guard let relation = session.catalog.relation(id) else { return lines("") }
-      let names = relation.liveColumns.filter { !$0.column.isComputed }.map {
+      let names = relation.liveColumns.filter { !$0.column.isGenerated }.map {
         Deparser.quoted($0.column.name)
       }
       let list = names.isEmpty ? "" : " (\(names.joined(separator: ", ")))"

@@ -31,7 +31,9 @@ final class InformationReader {
   /// Whether the current role owns an object or has any of `privileges` on it.
   func sees(_ object: ObjectID, column: Int? = nil, by privileges: [Privilege]) -> Bool {
     owns(object)
-      || privileges.contains { session.privileges.mayUse($0, object, as: role, column: column) }
+      || privileges.contains {
+        session.privileges.hasPrivilege($0, object, as: role, column: column)
+      }
   }
 
   static let columnPrivileges: [Privilege] = [.insert, .select, .update, .references]

@@ -89,9 +89,9 @@ extension InformationReader {
         condition: bound)
     }
     return ofTables
-      + objects.domainChecks.map { type, place, check in
+      + objects.domainChecks.map { type, position, check in
         Check(
-          id: CatalogReader.checkID(type, place), holder: type.id,
+          id: CatalogReader.checkID(type, position), holder: type.id,
           name: name(check.name, in: type.schema), condition: check.bound)
       }
   }
@@ -107,7 +107,7 @@ extension InformationReader {
   fileprivate func clause(ofCheck id: ObjectID) -> SQLValue {
     var context = session.evaluation
     guard
-      case .text(let text)? = try? session.access.answer(
+      case .text(let text)? = try? session.access.evaluate(
         .constraintDefinition(id, .catalog), &context)
     else { return .null }
     return .text(Array(text.dropFirst("CHECK ".utf8.count)))
@@ -130,7 +130,7 @@ extension InformationReader {
       return joinedRow(
         name(constraint.name, in: table.schema), name(of: table),
         [
-          .text(constraint.words), CatalogReader.yesNo(constraint.isDeferrable),
+          .text(constraint.sqlName), CatalogReader.yesNo(constraint.isDeferrable),
           CatalogReader.yesNo(constraint.isInitiallyDeferred), nullsDistinct,
         ])
     }
@@ -168,7 +168,10 @@ extension InformationReader {
     return joinedRow(
       name(constraint.name, in: table.schema),
       unique.map { name($0.name, in: target.schema) } ?? Self.noName,
-      [.text(key.isFull ? "FULL" : "NONE"), .text(key.onUpdate.words), .text(key.onDelete.words)])
+      [
+        .text(key.isFull ? "FULL" : "NONE"), .text(key.onUpdate.keywords),
+        .text(key.onDelete.keywords),
+      ])
   }
 
   /// The columns that a constraint uses, if the role owns their table. For a foreign key, these are
@@ -187,7 +190,7 @@ extension InformationReader {
 
 extension Constraint {
   /// The constraint type as written in SQL.
-  var words: String {
+  var sqlName: String {
     switch kind {
     case .check: "CHECK"
     case .primaryKey: "PRIMARY KEY"

@@ -95,9 +95,9 @@ extension InformationReader {
     var holder = object.id
     if case .type(let type) = object, let relation = type.relation { holder = relation }
     let owner = session.privileges.owner(of: holder)
-    let withheld = session.privileges.accessRules(of: object.id)?.withheld ?? []
-    let possible = AccessControl.possible(on: object)
-    let own = Privilege.printed.filter { possible.contains($0) && !withheld.contains($0) }.map {
+    let withheld = session.privileges.accessRules(of: object.id)?.revokedFromOwner ?? []
+    let possible = AccessControl.applicablePrivileges(on: object)
+    let own = Privilege.aclOrder.filter { possible.contains($0) && !withheld.contains($0) }.map {
       AccessRules.Grant(grantee: owner, grantor: owner, privilege: $0)
     }
     let granted = session.privileges.grants(on: object.id).map { grant in

@@ -99,13 +99,13 @@ extension InformationReader {
       return joinedRow(
         name(of: table),
         [
-          .text(column.name), .int(index + 1), column.isComputed ? .null : text,
+          .text(column.name), .int(index + 1), column.isGenerated ? .null : text,
           CatalogReader.yesNo(!column.isNotNull && domain?.isNotNull != true), dataType(type.id),
         ], TypeMeasures(type).lengths, TypeMeasures(type).precisions, collation(of: column.type),
         domain == nil ? Self.noName : name(of: column.type.id), name(of: type.id),
         [.text(String(index + 1))], identity(of: column),
         [
-          .text(column.isComputed ? "ALWAYS" : "NEVER"), column.isComputed ? text : .null,
+          .text(column.isGenerated ? "ALWAYS" : "NEVER"), column.isGenerated ? text : .null,
           CatalogReader.yesNo(updatability.isUpdatable(column: index)),
         ])
     }
@@ -157,8 +157,8 @@ extension InformationReader {
     let triggers = table.triggers.filter { $0.rule == nil }
     return triggers.flatMap { trigger -> [[SQLValue]] in
       let definition = session.printer.triggerDefinition(of: trigger, in: table)
-      let action = "EXECUTE FUNCTION " + definition.part(behind: " EXECUTE FUNCTION ")
-      let condition = String(definition.part(behind: " WHEN (").dropLast(action.count + 2))
+      let action = "EXECUTE FUNCTION " + definition.part(after: " EXECUTE FUNCTION ")
+      let condition = String(definition.part(after: " WHEN (").dropLast(action.count + 2))
       let earlier = triggers.filter {
         $0.timing == trigger.timing && $0.isForEachRow == trigger.isForEachRow
           && $0.name.utf8.lexicographicallyPrecedes(trigger.name.utf8)

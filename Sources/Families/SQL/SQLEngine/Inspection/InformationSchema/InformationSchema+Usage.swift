@@ -3,7 +3,7 @@
 extension InformationSchema {
   static let usageViews: [SystemTable] = [
     view(12_150, "column_column_usage", "table_*, column_name, dependent_column") { reader in
-      reader.ownedColumns.filter(\.column.isComputed).flatMap { table, column in
+      reader.ownedColumns.filter(\.column.isGenerated).flatMap { table, column in
         (column.defaultValue?.bound.columns ?? []).sorted().map {
           reader.name(of: table) + [.text(table.columns[$0].name), .text(column.name)]
         }
@@ -50,7 +50,8 @@ extension InformationSchema {
     },
     view(12_157, "routine_routine_usage", "specific_*, routine_*") { reader in
       reader.objects.routines.filter { reader.owns($0.id) }.flatMap { routine in
-        reader.ownedRoutines(among: routine.named).filter { $0.kind != .aggregate }.map {
+        reader.ownedRoutines(among: routine.referencedObjects).filter { $0.kind != .aggregate }.map
+        {
           reader.specificName(of: routine) + reader.specificName(of: $0)
         }
       }
@@ -101,7 +102,7 @@ extension InformationReader {
 
   fileprivate func routineUsage(of kinds: [Relation.Kind]) -> [[SQLValue]] {
     objects.routines.flatMap { routine in
-      ownedRelations(among: routine.named, kinds).map {
+      ownedRelations(among: routine.referencedObjects, kinds).map {
         joinedRow(specificName(of: routine), name(of: routine), name(of: $0))
       }
     }
@@ -109,7 +110,9 @@ extension InformationReader {
 
   /// Only a body that is written as SQL, rather than as a string, has dependencies.
   fileprivate func columns(readBy routine: Routine) -> Set<ColumnAddress> {
-    guard !routine.named.isEmpty, case .statements(let statements) = routine.body else { return [] }
+    guard !routine.referencedObjects.isEmpty, case .statements(let statements) = routine.body else {
+      return []
+    }
     let inputs = routine.parameters.filter(\.isInput)
     let scope = ParameterScope(
       routine: routine.name, names: inputs.map(\.name), types: inputs.map(\.type))

@@ -10,14 +10,14 @@ struct ExplainCommand {
     let options = try ExplainOptions(statement.options)
     let time = session.engine.environment.time
     let start = time.monotonicNanoseconds
-    let (plan, parameters) = try explained(statement.statement, values, isRun: options.isRun)
+    let (plan, parameters) = try planToExplain(statement.statement, values, isRun: options.analyzes)
     let planned = time.monotonicNanoseconds
     let logBefore = session.engine.logPosition
-    let meter = options.isRun ? PlanMeter(time, isExact: true) : nil
+    let meter = options.analyzes ? PlanMeter(time, isExact: true) : nil
     let context = plan.context(parameters, session)
     context.meter = meter
     var rowCount = 0
-    if options.isRun {
+    if options.analyzes {
       try plan.write?.check(in: session)
       let stream = try plan.node.open(context)
       while let batch = try stream.next() {
@@ -36,16 +36,16 @@ struct ExplainCommand {
     if options.showsLog {
       tree.details += Self.logDetails(session.engine.logPosition, since: logBefore)
     }
-    return Self.answer(
+    return Self.result(
       tree, options,
       ExplainSummary(
         planningNanoseconds: planned - start,
-        executionNanoseconds: options.isRun ? ended - planned : nil,
+        executionNanoseconds: options.analyzes ? ended - planned : nil,
         settings: options.showsSettings ? changedPlannerSettings : nil))
   }
 
   /// Plans the statement being explained and returns the plan with its parameter values.
-  private func explained(_ statement: Statement, _ values: [SQLValue], isRun: Bool)
+  private func planToExplain(_ statement: Statement, _ values: [SQLValue], isRun: Bool)
     throws(EngineError) -> (StatementPlan, [SQLValue])
   {
     switch statement {
@@ -56,18 +56,19 @@ struct ExplainCommand {
       let (found, values) = try session.prepared.resolve(execute)
       return (try StatementPlan(found.statement, session, parameterTypes: found.types), values)
     case .declareCursor(let declare):
-      return try explained(.query(declare.query), values, isRun: isRun)
+      return try planToExplain(.query(declare.query), values, isRun: isRun)
     case .createTableAs(let table):
       if isRun { throw .unsupported("EXPLAIN ANALYZE of CREATE TABLE AS") }
-      return try explained(table.source, values, isRun: false)
-    default: throw .unsupported("EXPLAIN of \(statement.words)")
+      return try planToExplain(table.source, values, isRun: false)
+    default: throw .unsupported("EXPLAIN of \(statement.commandName)")
     }
   }
 
   /// The planner settings that differ from their defaults, sorted by name.
   private var changedPlannerSettings: [(name: String, value: String)] {
     session.settings.values.sorted { $0.key < $1.key }.compactMap { name, value in
-      SettingNames.isOfPlanner(name) && SettingNames.defaults[name] != value ? (name, value) : nil
+      SettingNames.isPlannerSetting(name) && SettingNames.defaults[name] != value
+        ? (name, value) : nil
     }
   }
 
@@ -81,7 +82,7 @@ struct ExplainCommand {
     ]
   }
 
-  private static func answer(
+  private static func result(
     _ tree: PlanTree, _ options: ExplainOptions, _ summary: ExplainSummary
   ) -> Outcome {
     var batch = RowBatch(columnCount: 1)
@@ -117,7 +118,7 @@ extension ExplainOptions {
     return Column(
       "QUERY PLAN", type: BuiltinTypes.byID[type]?.name ?? "text",
       kind: format == .json ? .json : .text,
-      numbers: ColumnNumbers(type: type.rawValue, sizeBytes: -1))
+      typeIDs: ColumnTypeIDs(type: type.rawValue, sizeBytes: -1))
   }
 }
 

@@ -74,12 +74,15 @@ struct ExplainFormatter {
     add("Merge Cond", detail.mergeConditions.map { oriented($0) })
     add("Hash Cond", detail.hashConditions.map { oriented($0) })
     add("Join Filter", detail.joinFilter)
-    addRemoved("Rows Removed by Join Filter", actual?.ownWork.filteredPairs, detail.joinFilter)
+    addRemoved(
+      "Rows Removed by Join Filter", actual?.exclusiveWork.filteredPairs, detail.joinFilter)
     add("Filter", filter)
-    addRemoved("Rows Removed by Filter", actual?.ownWork.filtered, filter)
+    addRemoved("Rows Removed by Filter", actual?.exclusiveWork.filtered, filter)
     if name == "Index Only Scan", let actual, actual.loops > 0 {
       details.append(
-        .init(name: "Heap Fetches", value: .number(Double(actual.ownWork.heapFetches), decimals: 0))
+        .init(
+          name: "Heap Fetches",
+          value: .number(Double(actual.exclusiveWork.heapFetches), decimals: 0))
       )
     }
     addMemory(to: &details)

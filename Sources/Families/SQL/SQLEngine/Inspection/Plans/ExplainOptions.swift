@@ -5,7 +5,7 @@ import SQLSyntax
 struct ExplainOptions {
   enum Format: String { case text, json, xml, yaml }
 
-  var isRun = false
+  var analyzes = false
   var isVerbose = false
   var showsCosts = true
   var showsTiming = true
@@ -29,7 +29,7 @@ struct ExplainOptions {
       }
       let isOn = try option.flag()
       switch name {
-      case "analyze": isRun = isOn
+      case "analyze": analyzes = isOn
       case "verbose": isVerbose = isOn
       case "costs": showsCosts = isOn
       case "timing": timing = isOn
@@ -41,10 +41,12 @@ struct ExplainOptions {
         throw .syntax("unrecognized EXPLAIN option \"\(name)\"", at: option.name.span)
       }
     }
-    if showsLog, !isRun { throw .invalidParameter("EXPLAIN option WAL requires ANALYZE") }
-    if timing == true, !isRun { throw .invalidParameter("EXPLAIN option TIMING requires ANALYZE") }
+    if showsLog, !analyzes { throw .invalidParameter("EXPLAIN option WAL requires ANALYZE") }
+    if timing == true, !analyzes {
+      throw .invalidParameter("EXPLAIN option TIMING requires ANALYZE")
+    }
     showsTiming = timing ?? true
-    showsSummary = summary ?? isRun
+    showsSummary = summary ?? analyzes
   }
 
   private static func format(_ option: OptionSetting) throws(EngineError) -> Format {

@@ -13,9 +13,9 @@ struct ExpressionText {
   let origins: [ColumnID: ColumnOrigin]
   let names: PlanNames
   /// The alias of the table whose columns are printed unqualified.
-  var ownAlias: String?
+  var unqualifiedAlias: String?
   /// True in an aggregate node, whose own aggregate calls are printed without parentheses.
-  var isOfGroup = false
+  var isInAggregateNode = false
   var nameOfSubplan: SubplanName = { _ in "(SubPlan)" }
   /// The recursion depth, which guards against cyclic column definitions in a malformed plan.
   private var depth = 0
@@ -35,7 +35,7 @@ struct ExpressionText {
     guard depth < Self.depthMax else { return "…" }
     var deeper = self
     deeper.depth += 1
-    return deeper.words(expression)
+    return deeper.format(expression)
   }
 
   func text(_ conditions: [BoundExpression]) -> String {
@@ -53,7 +53,7 @@ struct ExpressionText {
     return text
   }
 
-  private func words(_ expression: BoundExpression) -> String {
+  private func format(_ expression: BoundExpression) -> String {
     switch expression {
     case .constant(let value, let type): return literal(value, type)
     case .column(let id, _): return column(id)
@@ -80,11 +80,11 @@ struct ExpressionText {
     case .coalesce(let parts, _): return "COALESCE(\(commas(parts)))"
     case .extreme(let isGreatest, let parts, _):
       return "\(isGreatest ? "GREATEST" : "LEAST")(\(commas(parts)))"
-    default: return others(expression)
+    default: return formatOther(expression)
     }
   }
 
-  private func others(_ expression: BoundExpression) -> String {
+  private func formatOther(_ expression: BoundExpression) -> String {
     switch expression {
     case .nullIf(let value, .call(let equality), _) where equality.arguments.count == 2:
       return "NULLIF(\(text(value)), \(text(equality.arguments[1])))"
@@ -131,11 +131,12 @@ struct ExpressionText {
     case .table(let alias, let name):
       let column = Deparser.quoted(name)
       let table = names.alias(of: id) ?? alias
-      return table.isEmpty || table == ownAlias ? column : "\(Deparser.quoted(table)).\(column)"
+      return table.isEmpty || table == unqualifiedAlias
+        ? column : "\(Deparser.quoted(table)).\(column)"
     case .expression(let expression):
       if case .column = expression { return text(expression) }
       return "(\(text(expression)))"
-    case .aggregate(let call): return isOfGroup ? text(of: call) : "(\(text(of: call)))"
+    case .aggregate(let call): return isInAggregateNode ? text(of: call) : "(\(text(of: call)))"
     case .window(let call):
       return "(\(call.name)(\(call.arguments.isEmpty ? "" : commas(call.arguments))) OVER (?))"
     case nil: return "?"

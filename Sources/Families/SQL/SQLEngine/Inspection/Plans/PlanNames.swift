@@ -5,7 +5,7 @@
 struct PlanNames {
   private var nodes: [ObjectIdentifier: String] = [:]
   /// For each node below a bitmap heap scan, the alias of that scan.
-  private var lookups: [ObjectIdentifier: String] = [:]
+  private var bitmapInputAliases: [ObjectIdentifier: String] = [:]
   private var columns: [ColumnID: String] = [:]
   private var used: Set<String> = []
   /// The number of distinct aliases in the plan.
@@ -35,14 +35,14 @@ struct PlanNames {
         name = "\(target.alias)_\(number)"
       }
       nodes[ObjectIdentifier(node)] = name
-      if node.detail.name == "Bitmap Heap Scan" { noteLookups(below: node, for: name) }
+      if node.detail.name == "Bitmap Heap Scan" { recordBitmapInputs(below: node, for: name) }
       var ids = Set(node.outputs)
       for expression in node.detail.expressions { expression.collectColumns(into: &ids) }
       for id in ids where columns[id] == nil {
         if case .table(target.alias, _)? = origins[id] { columns[id] = name }
       }
     }
-    if let alias = Self.family(node) {
+    if let alias = Self.parentAlias(node) {
       // Reserve the plain alias for the parent table and its columns; its partitions get suffixes.
       used.insert(alias)
       for id in node.outputs where columns[id] == nil { columns[id] = alias }
@@ -52,15 +52,15 @@ struct PlanNames {
     for input in node.inputs { add(input, origins) }
   }
 
-  private mutating func noteLookups(below node: PlanNode, for name: String) {
+  private mutating func recordBitmapInputs(below node: PlanNode, for name: String) {
     for input in node.inputs {
-      lookups[ObjectIdentifier(input)] = name
-      noteLookups(below: input, for: name)
+      bitmapInputAliases[ObjectIdentifier(input)] = name
+      recordBitmapInputs(below: input, for: name)
     }
   }
 
   /// The parent table's alias, if the node is an Append over the partitions of one table.
-  private static func family(_ node: PlanNode) -> String? {
+  private static func parentAlias(_ node: PlanNode) -> String? {
     guard node.detail.name.hasSuffix("Append"), node.inputs.count > 1,
       let alias = node.inputs.first?.detail.target?.alias,
       node.inputs.allSatisfy({ $0.detail.target?.alias == alias })
@@ -74,7 +74,7 @@ struct PlanNames {
     var tested: Set<ColumnID> = []
     for expression in node.detail.expressions { expression.collectColumns(into: &tested) }
     ids += tested.sorted()
-    let name = alias(of: node) ?? lookups[ObjectIdentifier(node)]
+    let name = alias(of: node) ?? bitmapInputAliases[ObjectIdentifier(node)]
     let base = node.detail.target?.alias
     return ids.lazy.compactMap { columns[$0] }.first { $0 == name || $0 == base } ?? name
   }

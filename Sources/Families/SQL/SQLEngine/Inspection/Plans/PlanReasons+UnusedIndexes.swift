@@ -5,7 +5,7 @@ extension PlanReasons {
   /// Up to this many rows, the size of the table explains a sequential scan.
   private static let smallRowCountMax = 200.0
   /// At or above this selectivity, the fraction of matching rows explains a sequential scan.
-  private static let largeShareMin = 0.05
+  private static let highSelectivityMin = 0.05
 
   /// One sentence for each index on a column that the scan's conditions use.
   func unusedIndexes(of node: PlanNode, _ relation: Relation) -> [String] {
@@ -64,8 +64,8 @@ extension PlanReasons {
     let cause =
       if size.rows <= Self.smallRowCountMax {
         "the table is small"
-      } else if share >= Self.largeShareMin {
-        "the condition is not selective (an estimated \(PlanText.whole(share * 100))% of the rows)"
+      } else if share >= Self.highSelectivityMin {
+        "the condition is not selective (an estimated \(PlanText.integerText(share * 100))% of the rows)"
       } else {
         "the planner estimated that it would not be faster"
       }
@@ -109,7 +109,7 @@ extension PlanReasons {
     default: return "the condition uses \(name) inside an expression"
     }
     if ["~~", "~~*"].contains(call.name) { return pattern(call.arguments[1]) }
-    if call.arguments.allSatisfy({ !$0.columns.isDisjoint(with: table.own) }) {
+    if call.arguments.allSatisfy({ !$0.columns.isDisjoint(with: table.columnIDs) }) {
       return "the condition compares \(name) with a value from the same row"
     }
     return ["=", "<", "<=", ">", ">="].contains(call.name)

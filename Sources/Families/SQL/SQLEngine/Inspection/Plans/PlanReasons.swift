@@ -15,14 +15,14 @@ struct PlanReasons {
     planner.origins = last.plan.columnSources
   }
 
-  var steps: [WhySnapshot.Step] {
-    var steps: [WhySnapshot.Step] = []
+  var steps: [WhyViewModel.Step] {
+    var steps: [WhyViewModel.Step] = []
     collect(last.plan.node, into: &steps)
     for subplan in last.plan.subplans { add(subplan, to: &steps) }
     let order = Self.joinedTables(last.plan.node).filter { $0.count > 2 }
     steps.insert(
       contentsOf: order.map { tables in
-        WhySnapshot.Step(
+        WhyViewModel.Step(
           label: "join order",
           sentences: [
             "\(tables.joined(separator: ", ")): the cheapest join order that the planner found"
@@ -31,15 +31,15 @@ struct PlanReasons {
     return steps
   }
 
-  private func collect(_ node: PlanNode, into steps: inout [WhySnapshot.Step]) {
+  private func collect(_ node: PlanNode, into steps: inout [WhyViewModel.Step]) {
     let sentences = self.sentences(for: node)
     if !sentences.isEmpty {
-      steps.append(WhySnapshot.Step(label: node.label, sentences: sentences))
+      steps.append(WhyViewModel.Step(label: node.label, sentences: sentences))
     }
     for input in node.inputs { collect(input, into: &steps) }
   }
 
-  private func add(_ subplan: SubplanNode, to steps: inout [WhySnapshot.Step]) {
+  private func add(_ subplan: SubplanNode, to steps: inout [WhyViewModel.Step]) {
     let reading = last.meter?.reading(of: subplan.node)
     let times = reading.map { $0.loops == 1 ? "once" : "\($0.loops) times" }
     let sentence: String
@@ -54,14 +54,15 @@ struct PlanReasons {
         + (times.map { ": \($0)" } ?? "")
     }
     steps.append(
-      WhySnapshot.Step(label: "subquery: \(Self.shown(subplan.node).label)", sentences: [sentence]))
+      WhyViewModel.Step(
+        label: "subquery: \(Self.firstVisibleNode(subplan.node).label)", sentences: [sentence]))
     collect(subplan.node, into: &steps)
   }
 
   /// The topmost node that EXPLAIN shows, skipping Project and Filter nodes.
-  private static func shown(_ node: PlanNode) -> PlanNode {
+  private static func firstVisibleNode(_ node: PlanNode) -> PlanNode {
     let isFolded = ["Project", "Filter"].contains(node.detail.name)
-    return isFolded ? node.inputs.first.map { shown($0) } ?? node : node
+    return isFolded ? node.inputs.first.map { firstVisibleNode($0) } ?? node : node
   }
 
   /// The tables of each join tree, starting with the outermost table.
@@ -115,7 +116,7 @@ struct PlanReasons {
 
   /// An estimate can be too large for an integer.
   private func estimated(_ count: Double, _ singular: String, _ plural: String? = nil) -> String {
-    let text = PlanText.whole(count)
+    let text = PlanText.integerText(count)
     return "\(text) \(agreeing(Int(text) ?? .max, singular, plural))"
   }
 
@@ -166,7 +167,7 @@ struct PlanReasons {
 
   /// How closely the physical order of the rows follows a column.
   func correlation(_ relation: Relation, _ attribute: Int) -> Double {
-    session.database.statistics.known(relation.heap)?.columns[attribute]?.correlation ?? 0
+    session.database.statistics.cached(relation.heap)?.columns[attribute]?.correlation ?? 0
   }
 
   /// Whether a condition compares the bare column with an operator that an index supports.
@@ -209,7 +210,7 @@ struct PlanReasons {
     }
     let found = max(1, all * planner.selectivity(conditions))
     var sentence =
-      "\(index) looks up \(columns): about \(PlanText.whole(found)) of "
+      "\(index) looks up \(columns): about \(PlanText.integerText(found)) of "
       + "\(estimated(all, "row")), at a cost of \(PlanText.cost(node.facts.cost)); a "
       + "sequential scan would cost \(PlanText.cost(full))"
     if detail.name == "Index Only Scan" {
@@ -233,7 +234,7 @@ struct PlanReasons {
     let inner = node.inputs[1]
     let pairs = estimated(outer.facts.rows * inner.facts.rows, "pair")
     let isOnePair = pairs == "1 pair"
-    let outerCount = PlanText.whole(outer.facts.rows)
+    let outerCount = PlanText.integerText(outer.facts.rows)
     var sentences: [String]
     switch detail.name {
     case "Hash Join":

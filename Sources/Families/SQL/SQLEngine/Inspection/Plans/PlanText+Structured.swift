@@ -30,7 +30,7 @@ extension PlanText {
     for detail in tree.details where !detail.isVerbose || options.isVerbose {
       members.append((Self.name(of: detail, in: tree), Self.item(detail.value)))
     }
-    if options.showsBuffers, options.isRun, let actual = tree.actual {
+    if options.showsBuffers, options.analyzes, let actual = tree.actual {
       add("Shared Hit Blocks", number: "\(actual.work.pages)")
     }
     if !tree.children.isEmpty {
@@ -72,7 +72,7 @@ extension PlanText {
   }
 
   private func addActual(of tree: PlanTree, to members: inout [(String, StructuredText)]) {
-    guard options.isRun, let actual = tree.actual else { return }
+    guard options.analyzes, let actual = tree.actual else { return }
     let loops = Double(max(1, actual.loops))
     if options.showsTiming {
       members.append(
@@ -83,7 +83,7 @@ extension PlanText {
       members.append(
         ("Actual Total Time", .number(Self.milliseconds(Double(actual.nanoseconds) / loops))))
     }
-    members.append(("Actual Rows", .number(Self.whole(Double(actual.rows) / loops))))
+    members.append(("Actual Rows", .number(Self.integerText(Double(actual.rows) / loops))))
     members.append(("Actual Loops", .number("\(actual.loops)")))
   }
 

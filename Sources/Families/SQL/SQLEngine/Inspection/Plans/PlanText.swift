@@ -18,7 +18,7 @@ struct PlanText {
     let arrow = indentation.map { String(repeating: " ", count: $0) + "->  " } ?? ""
     let inner = indentation.map { $0 + 6 } ?? 2
     let blanks = String(repeating: " ", count: inner)
-    var lines = [arrow + tree.label(isVerbose: options.isVerbose) + figures(of: tree)]
+    var lines = [arrow + tree.label(isVerbose: options.isVerbose) + costsAndActuals(of: tree)]
     lines += details(of: tree).map { blanks + $0 }
     for child in tree.children {
       switch child.relationship {
@@ -31,7 +31,7 @@ struct PlanText {
     return lines
   }
 
-  private func figures(of tree: PlanTree) -> String {
+  private func costsAndActuals(of tree: PlanTree) -> String {
     var text = ""
     if options.showsCosts {
       let estimate = tree.estimate
@@ -39,7 +39,7 @@ struct PlanText {
         "  (cost=\(Self.cost(estimate.startCost))..\(Self.cost(estimate.cost))"
         + " rows=\(Self.rows(estimate)) width=\(estimate.widthBytes))"
     }
-    guard options.isRun, let actual = tree.actual else { return text }
+    guard options.analyzes, let actual = tree.actual else { return text }
     if actual.loops == 0 { return text + " (never executed)" }
     let loops = Double(actual.loops)
     var parts: [String] = []
@@ -48,7 +48,7 @@ struct PlanText {
         "time=\(Self.milliseconds(Double(actual.startNanoseconds) / loops))"
           + "..\(Self.milliseconds(Double(actual.nanoseconds) / loops))")
     }
-    parts.append("rows=\(Self.whole(Double(actual.rows) / loops))")
+    parts.append("rows=\(Self.integerText(Double(actual.rows) / loops))")
     parts.append("loops=\(actual.loops)")
     return text + " (actual \(parts.joined(separator: " ")))"
   }
@@ -70,7 +70,7 @@ struct PlanText {
       default: lines.append("\(detail.name): \(value)")
       }
     }
-    if options.showsBuffers, options.isRun, let actual = tree.actual, actual.work.pages > 0 {
+    if options.showsBuffers, options.analyzes, let actual = tree.actual, actual.work.pages > 0 {
       lines.append("Buffers: shared hit=\(actual.work.pages)")
     }
     return lines
@@ -87,10 +87,12 @@ struct PlanText {
   static func cost(_ value: Double) -> String { Math.format(value, decimals: 2) }
 
   static func rows(_ estimate: PlanTree.Estimate) -> String {
-    estimate.widthBytes == 0 && estimate.rows == 0 ? "0" : whole(max(1, estimate.rows))
+    estimate.widthBytes == 0 && estimate.rows == 0 ? "0" : integerText(max(1, estimate.rows))
   }
 
-  static func whole(_ value: Double) -> String { "\(Int(max(0, min(value, 1e15)).rounded()))" }
+  static func integerText(_ value: Double) -> String {
+    "\(Int(max(0, min(value, 1e15)).rounded()))"
+  }
 
   static func milliseconds(_ nanoseconds: Double) -> String {
     Math.format(nanoseconds / 1e6, decimals: 3)

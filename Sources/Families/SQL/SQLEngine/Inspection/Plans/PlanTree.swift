@@ -18,7 +18,7 @@ struct PlanTree: Equatable, Sendable {
     /// The work of this node and its descendants.
     var work: WorkCounts
     /// The work of this node, excluding its descendants.
-    var ownWork: WorkCounts
+    var exclusiveWork: WorkCounts
     var memorySizeBytes: Int
     var bucketCount: Int
   }

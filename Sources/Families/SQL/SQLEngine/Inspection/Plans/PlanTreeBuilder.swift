@@ -9,7 +9,7 @@ final class PlanTreeBuilder {
   /// The names assigned so far to subplans, which are numbered as they are encountered.
   private var subplanNames: [ObjectIdentifier: String] = [:]
   private var subplanCount = 0
-  private var initialCount = 0
+  private var initPlanCount = 0
   private let isVerbose: Bool
   /// A unique alias for each scanned relation, such as `orders` and `orders_1`.
   private let names: PlanNames
@@ -43,20 +43,20 @@ final class PlanTreeBuilder {
     case "Project" where node.inputs.count == 1:
       folded.outputs = folded.outputs ?? node.outputs
       return tree(of: node.inputs[0], as: relationship, folded)
-    case "Filter" where node.inputs.count == 1 && Self.takesFilter(node.inputs[0]):
+    case "Filter" where node.inputs.count == 1 && Self.supportsFilter(node.inputs[0]):
       folded.outputs = folded.outputs ?? node.outputs
       folded.filter += detail.filter
       return tree(of: node.inputs[0], as: relationship, folded)
     case "CTE": return commonTables(of: node, as: relationship, folded)
-    default: return shown(node, as: relationship, folded)
+    default: return visibleNode(node, as: relationship, folded)
     }
   }
 
   /// Whether the corresponding PostgreSQL node evaluates a filter itself.
-  private static func takesFilter(_ node: PlanNode) -> Bool {
+  private static func supportsFilter(_ node: PlanNode) -> Bool {
     let name = node.detail.name
     if name == "Project" || name == "Filter" || name == "CTE" {
-      return node.inputs.last.map { takesFilter($0) } ?? false
+      return node.inputs.last.map { supportsFilter($0) } ?? false
     }
     return name.contains("Scan") || name.contains("Join") || name == "Nested Loop"
       || name.contains("Aggregate") || name == "Result" || name == "Group"
@@ -89,13 +89,13 @@ final class PlanTreeBuilder {
       below.relationship = .initPlan("CTE \(table.name)")
       tables.append(below)
     }
-    guard let main = inputs.last else { return shown(node, as: relationship, folded) }
+    guard let main = inputs.last else { return visibleNode(node, as: relationship, folded) }
     var tree = tree(of: main, as: relationship, folded)
     tree.children.insert(contentsOf: tables, at: 0)
     return tree
   }
 
-  private func shown(
+  private func visibleNode(
     _ node: PlanNode, as relationship: PlanTree.Relationship, _ folded: Folded
   ) -> PlanTree {
     let detail = node.detail
@@ -105,18 +105,18 @@ final class PlanTreeBuilder {
         if case .expression(let expression)? = plan.columnOrigins[id] { expression } else { nil }
       }
     let subplans = self.subplans(in: detail.expressions + folded.filter + computed)
-    var children = node.inputs.enumerated().map { place, input in
-      tree(of: input, as: place == 0 ? .outer : .inner)
+    var children = node.inputs.enumerated().map { position, input in
+      tree(of: input, as: position == 0 ? .outer : .inner)
     }
     if detail.name == "Append" || detail.name == "Merge Append" {
-      for place in children.indices { children[place].relationship = .member }
+      for position in children.indices { children[position].relationship = .member }
     }
     describeHash(in: &children, of: node)
     if detail.name == "Insert" { children = children.map { Self.singleRow($0) } }
-    if detail.hasInitialInputs { children = children.map { initial($0) } }
+    if detail.hasInitialInputs { children = children.map { initPlan($0) } }
     let isDistinctUnion = detail.name == "Append" && !detail.groupKeys.isEmpty
-    if isDistinctUnion { children = [appended(node, children)] }
-    let actual = self.actual(of: node, folded, beside: subplans.initial + subplans.others)
+    if isDistinctUnion { children = [appendNode(node, children)] }
+    let actual = self.actual(of: node, folded, excluding: subplans.initial + subplans.others)
     let text = expressionText(of: node)
     let scribe = ExplainFormatter(node, detail, folded.filter, text, actual)
     let target = detail.target
@@ -131,7 +131,7 @@ final class PlanTreeBuilder {
         startCost: top.startCost, cost: max(top.cost, node.facts.cost), rows: top.rows,
         widthBytes: outputs.reduce(0) { $0 + plan.widthBytes(of: $1, session) }),
       actual: actual, details: scribe.details,
-      outputs: self.words(for: outputs, of: node),
+      outputs: self.outputTexts(for: outputs, of: node),
       conditionText: scribe.conditionText, conditionCount: scribe.conditionCount,
       children: subplans.initial + children + subplans.others)
   }
@@ -169,7 +169,7 @@ final class PlanTreeBuilder {
   }
 
   /// For UNION, the Append node that concatenates the inputs before duplicates are removed.
-  private func appended(_ node: PlanNode, _ children: [PlanTree]) -> PlanTree {
+  private func appendNode(_ node: PlanNode, _ children: [PlanTree]) -> PlanTree {
     var below = children[0]
     (below.name, below.relationship, below.children) = ("Append", .outer, children)
     (below.joinKind, below.strategy, below.index) = (nil, nil, nil)
@@ -184,7 +184,7 @@ final class PlanTreeBuilder {
 
   /// - Parameter subplans: the subplans in the node's expressions, whose work is counted
   ///   separately.
-  private func actual(of node: PlanNode, _ folded: Folded, beside subplans: [PlanTree])
+  private func actual(of node: PlanNode, _ folded: Folded, excluding subplans: [PlanTree])
     -> PlanTree.Actual?
   {
     guard let meter else { return nil }
@@ -195,18 +195,18 @@ final class PlanTreeBuilder {
       .reduce(WorkCounts(), +)
     return PlanTree.Actual(
       loops: top.loops, rows: top.rows, startNanoseconds: top.startNanoseconds,
-      nanoseconds: top.nanoseconds, work: top.work, ownWork: (top.work - below).clamped,
+      nanoseconds: top.nanoseconds, work: top.work, exclusiveWork: (top.work - below).clamped,
       memorySizeBytes: own.memorySizeBytes, bucketCount: own.bucketCount)
   }
 
   // MARK: - Subqueries in expressions
 
   /// Labels a tree as an InitPlan, which runs once and returns one value.
-  private func initial(_ tree: PlanTree) -> PlanTree {
+  private func initPlan(_ tree: PlanTree) -> PlanTree {
     var tree = tree
     subplanCount += 1
-    tree.relationship = .initPlan("InitPlan \(subplanCount) (returns $\(initialCount))")
-    initialCount += 1
+    tree.relationship = .initPlan("InitPlan \(subplanCount) (returns $\(initPlanCount))")
+    initPlanCount += 1
     return tree
   }
 
@@ -220,9 +220,9 @@ final class PlanTreeBuilder {
       guard let subplan = plan.subplans.first(where: { $0.query === box }) else { continue }
       subplanCount += 1
       if subplan.isInitial, !subplan.isHashed {
-        let name = "InitPlan \(subplanCount) (returns $\(initialCount))"
-        subplanNames[ObjectIdentifier(box)] = "$\(initialCount)"
-        initialCount += 1
+        let name = "InitPlan \(subplanCount) (returns $\(initPlanCount))"
+        subplanNames[ObjectIdentifier(box)] = "$\(initPlanCount)"
+        initPlanCount += 1
         initial.append(tree(of: subplan.node, as: .initPlan(name)))
       } else {
         let name = "SubPlan \(subplanCount)"
@@ -234,10 +234,10 @@ final class PlanTreeBuilder {
   }
 
   /// The `Output` list of EXPLAIN VERBOSE. Expressions computed by an input appear in parentheses.
-  private func words(for outputs: [ColumnID], of node: PlanNode) -> [String] {
+  private func outputTexts(for outputs: [ColumnID], of node: PlanNode) -> [String] {
     guard isVerbose else { return [] }
     var text = expressionText(of: node)
-    text.ownAlias = names.count > 1 ? nil : names.onlyAlias
+    text.unqualifiedAlias = names.count > 1 ? nil : names.onlyAlias
     return outputs.map { id in
       let isHandedOn = node.inputs.contains { $0.outputs.contains(id) }
       return isHandedOn ? text.text(.column(id, .unknown)) : text.definition(of: id)
@@ -249,10 +249,10 @@ final class PlanTreeBuilder {
     var text = ExpressionText(session: session, origins: plan.columnOrigins, names: names) {
       subplans[ObjectIdentifier($0)] ?? "(SubPlan)"
     }
-    text.isOfGroup = node.detail.name.contains("Aggregate")
+    text.isInAggregateNode = node.detail.name.contains("Aggregate")
     // Omit the table qualifier for a scan's own columns and in single-table statements.
     if !isVerbose, names.count <= 1 || node.detail.name.contains("Scan") {
-      text.ownAlias = names.columnAlias(of: node) ?? names.onlyAlias
+      text.unqualifiedAlias = names.columnAlias(of: node) ?? names.onlyAlias
     }
     return text
   }

@@ -6,7 +6,7 @@ extension StatementPlan {
       let relation = session.catalog.relation(source.relation),
       source.attribute < relation.columns.count
     {
-      let known = session.database.statistics.known(relation.heap)?.columns[source.attribute]
+      let known = session.database.statistics.cached(relation.heap)?.columns[source.attribute]
       return known?.averageWidth ?? relation.columns[source.attribute].type.typicalWidthBytes
     }
     switch columnOrigins[id] {

@@ -46,8 +46,9 @@ extension SystemTables {
         }
       }
       let ofComposites = reader.composites.flatMap { type, fields in
-        fields.enumerated().map { place, field in
-          attributeRow(reader, type.id, place, RelationColumn(name: field.name, type: field.type))
+        fields.enumerated().map { position, field in
+          attributeRow(
+            reader, type.id, position, RelationColumn(name: field.name, type: field.type))
         }
       }
       return ofRelations + reader.indexes.flatMap { attributeRows(reader, $0) } + ofComposites
@@ -83,14 +84,14 @@ extension SystemTables {
         + " conpfeqop _oid=null, conppeqop _oid=null, conffeqop _oid=null,"
         + " confdelsetcols _int2, conexclop _oid=null, conbin pg_node_tree"
     ) { reader in
-      let ofDomains = reader.domainChecks.map { type, place, check -> [SQLValue] in
+      let ofDomains = reader.domainChecks.map { type, position, check -> [SQLValue] in
         [
-          CatalogReader.id(CatalogReader.checkID(type, place)), .text(check.name),
+          CatalogReader.id(CatalogReader.checkID(type, position)), .text(check.name),
           CatalogReader.id(type.schema), .text("c"), .bool(false), .bool(false),
           .bool(check.isValidated), .int(0), CatalogReader.id(type.id), .int(0), .int(0), .int(0),
           .text(" "), .text(" "), .text(" "), .bool(true), .int(0), .bool(false), .null, .null,
           .null,
-          StoredExpression.value(.domainCheck, of: type.id, place),
+          StoredExpression.value(.domainCheck, of: type.id, position),
         ]
       }
       return reader.relations.flatMap { relation in
@@ -170,7 +171,7 @@ extension SystemTables {
       CatalogReader.id(id), .text(name), CatalogReader.id(schema), CatalogReader.id(type), .int(0),
       reader.owner(of: id), .int(isTable ? 2 : 0), CatalogReader.id(heap),
       .int(0), .int(pages?.pages.count ?? 0),
-      .double(pages.map { Double(max(0, $0.versionCount - $0.endedCount)) } ?? -1), .int(0),
+      .double(pages.map { Double(max(0, $0.versionCount - $0.deletedCount)) } ?? -1), .int(0),
       .bool(false),
       .bool(false),
       .text(Catalog.isTemporary(schema) ? "t" : "p"), .text(kind), .int(attributes), .int(0),
@@ -185,17 +186,17 @@ extension SystemTables {
   {
     guard let relation = reader.catalog.relation(index.relation) else { return [] }
     let types =
-      index.writtenPlaces.map { place in
-        let key = index.keys[place]
+      index.declaredKeyOrder.map { position in
+        let key = index.keys[position]
         let stored = reader.session.operatorClasses.operatorClass(of: key, in: index)?.storedType
         guard let stored, stored != .none else { return key.bound.type }
         guard stored == .anyElement else { return SQLType(stored) }
         return SQLType(reader.session.access.typeInfo(key.bound.type.id)?.elementID ?? stored)
       } + index.included.map { relation.columns[$0].type }
-    return zip(index.attributeNames(of: relation), types).enumerated().map { place, part in
+    return zip(index.attributeNames(of: relation), types).enumerated().map { position, part in
       var column = RelationColumn(name: part.0, type: part.1)
-      column.statisticsTarget = index.statisticsTargets[place + 1]
-      return attributeRow(reader, index.id, place, column)
+      column.statisticsTarget = index.statisticsTargets[position + 1]
+      return attributeRow(reader, index.id, position, column)
     }
   }
 
@@ -231,7 +232,7 @@ extension SystemTables {
       .text(String((column.compression ?? "").prefix(1))),
       .bool(column.isNotNull || isOfCatalog && isRequired(column, layout)),
       .bool(column.hasDefault),
-      .bool(false), .text(identity), .text(column.isComputed ? "s" : ""),
+      .bool(false), .text(identity), .text(column.isGenerated ? "s" : ""),
       .bool(column.isDropped), .bool(parentCount == 0 || column.isAlsoLocal), .int(parentCount),
       CatalogReader.id(isOfCatalog && isCollatable ? Collation.cID : collation),
       reader.accessList(relation, column: index),
@@ -250,7 +251,7 @@ extension SystemTables {
     let constraint = relation?.declaredConstraints.first { $0.index == index.id }
     var isPrimary = false
     if case .primaryKey? = constraint?.kind { isPrimary = true }
-    let written = index.writtenPlaces.map { index.keys[$0] }
+    let written = index.declaredKeyOrder.map { index.keys[$0] }
     let keys = written.map { $0.attribute.map { $0 + 1 } ?? 0 } + index.included.map { $0 + 1 }
     return [
       CatalogReader.id(index.id), CatalogReader.id(index.relation), .int(keys.count),
@@ -293,7 +294,7 @@ extension SystemTables {
     let inherited = reader.catalog.parents(of: constraint, in: relation)
     var columns = constraint.columns
     if case .exclude(let id) = constraint.kind, let index = reader.catalog.index(id) {
-      columns = index.writtenPlaces.map { index.keys[$0].attribute ?? -1 }
+      columns = index.declaredKeyOrder.map { index.keys[$0].attribute ?? -1 }
     }
     return [
       CatalogReader.id(constraint.id), .text(constraint.name), CatalogReader.id(relation.schema),
@@ -327,7 +328,7 @@ extension ForeignKey.Action {
   }
 
   /// The action's SQL keywords, as information_schema and `\d` show them.
-  var words: String {
+  var keywords: String {
     switch self {
     case .noAction: "NO ACTION"
     case .restrict: "RESTRICT"

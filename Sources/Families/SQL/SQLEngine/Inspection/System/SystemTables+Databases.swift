@@ -72,10 +72,10 @@ extension SystemTables {
       .int(session.number), CatalogReader.id(user.id), .text(user.name),
       CatalogReader.optional(session.setting("application_name")),
     ]
-    let view = transaction?.readView ?? session.run?.readView
+    let view = transaction?.snapshot ?? session.run?.snapshot
     let horizon: [SQLValue] = [
       transaction.map { $0.hasWritten ? .int(Int64($0.id)) : .null } ?? .null,
-      view.map { .int(Int64($0.running.first ?? $0.end)) } ?? .null,
+      view.map { .int(Int64($0.running.first ?? $0.xmax)) } ?? .null,
     ]
     let held = viewer.roles.rolesHeld(by: viewer.roles.current.id)
     guard viewer.roles.isSuperuser || held.contains(user.id) || held.contains(Role.readAllStatsID)
@@ -107,10 +107,10 @@ extension Wait {
     switch self {
     case .lock(.relation, _): ("Lock", "relation")
     case .lock: ("Lock", "advisory")
-    case .parts: ("Lock", "transactionid")
+    case .transactions: ("Lock", "transactionid")
     case .safeSnapshot: ("IPC", "SafeSnapshot")
     case .time: ("Timeout", "PgSleep")
-    case .departure: nil
+    case .disconnection: nil
     }
   }
 }

@@ -118,7 +118,7 @@ extension SystemTables {
   /// A partition's keys and foreign keys depend on those of its table.
   private static func partitionRows(of object: CatalogObject, _ catalog: Catalog) -> [[SQLValue]] {
     guard case .relation(let table) = object, table.isPartition else { return [] }
-    return table.constraints.filter { $0.words != "CHECK" }.flatMap { constraint in
+    return table.constraints.filter { $0.sqlName != "CHECK" }.flatMap { constraint in
       catalog.parents(of: constraint, in: table).map {
         row((2606, constraint.id, 0), (2606, $0.id, 0), "P")
       }
@@ -143,9 +143,9 @@ extension SystemTables {
     case .column(let id, let index), .field(let id, let index): return (1259, id, index + 1)
     case .domainCheck(let id, let name):
       guard case .type(let type)? = catalog.objects[id],
-        let place = type.domain?.checks.firstIndex(where: { $0.name == name })
+        let position = type.domain?.checks.firstIndex(where: { $0.name == name })
       else { return (2606, 0, 0) }
-      return (2606, CatalogReader.checkID(type, place), 0)
+      return (2606, CatalogReader.checkID(type, position), 0)
     case .object(let id): return (catalog.objects[id].map(catalogID) ?? 0, id, 0)
     }
   }
@@ -194,12 +194,12 @@ extension CatalogObject {
     case .entry(let entry): add(entry.comment)
     case .type(let type):
       add(type.comment)
-      for (place, check) in (type.domain?.checks ?? []).enumerated() {
-        add(type.partComments[check.name], 2606, CatalogReader.checkID(type, place))
+      for (position, check) in (type.domain?.checks ?? []).enumerated() {
+        add(type.partComments[check.name], 2606, CatalogReader.checkID(type, position))
       }
       guard case .composite(let fields) = type.info.kind else { break }
-      for (place, field) in fields.enumerated() {
-        add(type.partComments[field.name], 1259, part: place + 1)
+      for (position, field) in fields.enumerated() {
+        add(type.partComments[field.name], 1259, part: position + 1)
       }
     case .relation(let relation):
       add(relation.comment)
@@ -218,7 +218,7 @@ extension CatalogReader {
   var objectsOfDatabase: [CatalogObject] {
     objects.filter { object in
       if case .entry(let entry) = object, [.role, .database].contains(entry.kind) { return false }
-      return session.names.isHere(object)
+      return session.names.isInCurrentDatabase(object)
     }
   }
 

@@ -52,14 +52,14 @@ extension SystemTables {
   {
     reader.session.publications.all.flatMap { publication in
       publication.members(in: reader.catalog).filter { $0.kind == kind }.map {
-        ($0, [$0.id, publication.entry.id, $0.home].map(CatalogReader.id))
+        ($0, [$0.id, publication.entry.id, $0.container].map(CatalogReader.id))
       }
     }
   }
 
   private static func filter(of member: CatalogEntry, _ reader: CatalogReader) -> SQLValue {
     CatalogReader.optional(
-      reader.session.printer.text(of: member.expressions.first, on: member.home))
+      reader.session.printer.text(of: member.expressions.first, on: member.container))
   }
 
   private static func publishedRow(
@@ -68,7 +68,7 @@ extension SystemTables {
     guard let top = publication.publishedAncestor(of: table, in: reader.catalog),
       publication.isViaRoot ? top.id == table.id : !table.isPartitioned
     else { return nil }
-    let member = publication.members(in: reader.catalog).first { $0.home == table.id }
+    let member = publication.members(in: reader.catalog).first { $0.container == table.id }
     let listed = member?.listedColumns ?? []
     let names = table.liveColumns.filter { listed.isEmpty || listed.contains($0.index) }
     return [
@@ -88,7 +88,7 @@ extension SystemTables {
       + (expressions.isEmpty ? [] : ["e"])
     return [
       CatalogReader.id(entry.id), CatalogReader.id(table), .text(entry.name),
-      CatalogReader.id(entry.home), reader.owner(of: entry.id),
+      CatalogReader.id(entry.container), reader.owner(of: entry.id),
       .int(Int(entry["target"] ?? "") ?? -1),
       CatalogReader.vector(entry.listedColumns.map { $0 + 1 }),
       .array(SQLArray(letters.map { .text($0) }, of: .internalChar)),

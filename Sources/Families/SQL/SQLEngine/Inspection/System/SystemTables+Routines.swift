@@ -94,7 +94,7 @@ extension SystemTables {
       reader.owner(of: routine.id), .int(language),
       .double(routine.cost ?? (routine.language == .internal ? 1 : 100)),
       .double(routine.rows ?? (routine.returnsSet ? 1000 : 0)),
-      CatalogReader.id(element?.rawValue ?? 0), .text(String(routine.kind.words.prefix(1))),
+      CatalogReader.id(element?.rawValue ?? 0), .text(String(routine.kind.displayName.prefix(1))),
       .bool(routine.isSecurityDefiner), .bool(routine.isLeakproof), .bool(routine.isStrict),
       .bool(routine.returnsSet), .text(routine.volatility.letter),
       .text(String(routine.parallel.rawValue.prefix(1))),

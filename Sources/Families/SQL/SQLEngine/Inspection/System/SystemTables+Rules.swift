@@ -56,8 +56,11 @@ extension SystemTables {
       2611, "pg_inherits", "inhrelid oid, inhparent oid, inhseqno int4, inhdetachpending bool"
     ) { reader in
       reader.relations.flatMap { relation in
-        relation.parents.enumerated().map { place, parent in
-          [CatalogReader.id(relation.id), CatalogReader.id(parent), .int(place + 1), .bool(false)]
+        relation.parents.enumerated().map { position, parent in
+          [
+            CatalogReader.id(relation.id), CatalogReader.id(parent), .int(position + 1),
+            .bool(false),
+          ]
         }
       }
         + reader.indexes.compactMap { index in

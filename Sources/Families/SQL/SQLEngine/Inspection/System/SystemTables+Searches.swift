@@ -52,9 +52,9 @@ extension SystemTables {
     -> [[SQLValue]]
   {
     SearchTokenType.all.enumerated().flatMap { number, type in
-      (mappings[type.alias] ?? []).enumerated().map { place, dictionary in
+      (mappings[type.alias] ?? []).enumerated().map { position, dictionary in
         [
-          .int(id), .int(number + 1), .int(place + 1),
+          .int(id), .int(number + 1), .int(position + 1),
           .text(reader.session.textSearch.shownName(ofDictionary: dictionary)),
         ]
       }
@@ -87,16 +87,16 @@ extension SystemTables {
   private static func rows(
     _ reader: CatalogReader, _ kind: CatalogEntry.Kind, from first: Int, suffix: String
   ) -> [[SQLValue]] {
-    let builtin = SearchConfiguration.names.enumerated().map { place, name -> [SQLValue] in
+    let builtin = SearchConfiguration.names.enumerated().map { position, name -> [SQLValue] in
       [
-        .int(first + place), .text(name == "simple" ? name : name + suffix),
+        .int(first + position), .text(name == "simple" ? name : name + suffix),
         CatalogReader.id(Catalog.systemSchema), CatalogReader.ownerID,
       ]
     }
     return builtin
       + reader.session.names.entries(of: kind).map { entry in
         [
-          CatalogReader.id(entry.id), .text(entry.name), CatalogReader.id(entry.home),
+          CatalogReader.id(entry.id), .text(entry.name), CatalogReader.id(entry.container),
           reader.owner(of: entry.id),
         ]
       }

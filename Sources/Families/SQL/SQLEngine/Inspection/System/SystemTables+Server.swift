@@ -39,9 +39,11 @@ extension SystemTables {
     },
   ]
 
-  private static func zoneKind(_ name: String, _ reader: CatalogReader) -> TimeZoneRules.Kind? {
+  private static func zoneKind(_ name: String, _ reader: CatalogReader) -> TimeZoneRules
+    .LocalTimeType?
+  {
     let now = (reader.session.evaluation.statementTime + SQLSession.epochMicroseconds) / 1_000_000
-    return TimeZoneTable.zone(named: name)?.rules.kind(atUnixSeconds: Int(now))
+    return TimeZoneTable.zone(named: name)?.rules.localTimeType(atUnixSeconds: Int(now))
   }
 
   private static func offset(_ secondsEast: Int, _ isDaylightSaving: Bool) -> [SQLValue] {

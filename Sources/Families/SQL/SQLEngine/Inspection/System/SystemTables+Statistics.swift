@@ -37,7 +37,7 @@ extension SystemTables {
           + " most_common_elem_freqs _float4=null, elem_count_histogram _float4=null"
       ) { reader in
         reader.tables.flatMap { relation, heap -> [[SQLValue]] in
-          guard let known = reader.session.database.statistics.known(heap.id) else { return [] }
+          guard let known = reader.session.database.statistics.cached(heap.id) else { return [] }
           return relation.liveColumns.compactMap { attribute, column in
             known.columns[attribute].map { found in
               reader.statistics(found, of: column, relation, known.rowCount)
@@ -77,11 +77,11 @@ private struct SystemLocks {
     }
     switch session.run?.wait {
     case .lock(let target, let mode): rows.append(row(Key(target), mode, isGranted: false))
-    case .parts(let parts):
-      let id = parts.first.map { session.database.transactions.top(of: $0) } ?? 0
+    case .transactions(let parts):
+      let id = parts.first.map { session.database.transactions.topLevelID(of: $0) } ?? 0
       rows.append(
         row(Key(kind: "transactionid", transaction: .int(Int64(id))), .share, isGranted: false))
-    case .safeSnapshot, .time, .departure, nil: break
+    case .safeSnapshot, .time, .disconnection, nil: break
     }
     return rows
   }
@@ -159,14 +159,14 @@ extension CatalogReader {
   ) -> [SQLValue] {
     // As in n_distinct, a count that grows with the table is a negated fraction of the row count.
     let distinct =
-      found.distinctGrows ? -found.distinctCount / max(rows, 1) : found.distinctCount
+      found.distinctCountScales ? -found.distinctCount / max(rows, 1) : found.distinctCount
     return [
       schemaName(relation.schema), .text(relation.name), .text(column.name), .bool(false),
       .double(found.nullFraction), .int(found.averageWidth), .double(distinct),
-      list(found.common.map(\.value), column.type),
-      found.common.isEmpty
-        ? .null : .array(SQLArray(found.common.map { .double($0.share) }, of: .float4)),
-      list(found.bounds, column.type),
+      list(found.mostCommon.map(\.value), column.type),
+      found.mostCommon.isEmpty
+        ? .null : .array(SQLArray(found.mostCommon.map { .double($0.share) }, of: .float4)),
+      list(found.histogramBounds, column.type),
       found.correlation.map { .double($0) } ?? .null,
     ]
   }

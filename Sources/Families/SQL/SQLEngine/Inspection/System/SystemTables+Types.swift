@@ -56,7 +56,7 @@ extension SystemTables {
     }
     return [
       CatalogReader.id(cast.id), CatalogReader.id(cast.source.rawValue),
-      CatalogReader.id(cast.target.rawValue), CatalogReader.id(function), .text(cast.letter),
+      CatalogReader.id(cast.target.rawValue), CatalogReader.id(function), .text(cast.contextCode),
       .text(letter),
     ]
   }

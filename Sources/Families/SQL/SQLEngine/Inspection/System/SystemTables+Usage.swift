@@ -76,7 +76,7 @@ extension SystemTables {
     -> [SQLValue]
   {
     let usage = heap.usage
-    let known = reader.session.database.statistics.known(heap.id)
+    let known = reader.session.database.statistics.cached(heap.id)
     let sampled: SQLValue = known.map { .int($0.sampledMicroseconds) } ?? .null
     let counts = [
       usage.insertCount, usage.updateCount, usage.deleteCount, heap.currentRowCount,
@@ -109,8 +109,8 @@ extension CatalogReader {
 }
 
 extension Heap {
-  var currentRowCount: Int { max(0, versionCount - endedCount) }
-  var deadVersionCount: Int { max(0, endedCount - vacuumMark.removedCount) }
+  var currentRowCount: Int { max(0, versionCount - deletedCount) }
+  var deadVersionCount: Int { max(0, deletedCount - vacuumMark.removedCount) }
 }
 
 extension SQLSession {

@@ -39,13 +39,13 @@ struct SystemTable: Sendable {
     return varyingRows(reader).map { row in
       var whole = row
       // Insert the constants in ascending column order, so that each lands at its final position.
-      for (place, value) in constants { whole.insert(value, at: min(place, whole.count)) }
+      for (position, value) in constants { whole.insert(value, at: min(position, whole.count)) }
       return whole
     }
   }
 
-  fileprivate var constants: [(place: Int, value: SQLValue)] {
-    columns.enumerated().compactMap { place, column in column.constant.map { (place, $0) } }
+  fileprivate var constants: [(index: Int, value: SQLValue)] {
+    columns.enumerated().compactMap { position, column in column.constant.map { (position, $0) } }
   }
 
   private var columns: [(name: String, type: SQLType, constant: SQLValue?)] {
@@ -137,20 +137,20 @@ struct CatalogReader {
   /// User and system relations, oldest first.
   var relations: [Relation] {
     objects.compactMap {
-      if case .relation(let relation) = $0, isHere(relation.schema) { relation } else { nil }
+      if case .relation(let relation) = $0, isInDatabase(relation.schema) { relation } else { nil }
     }
   }
 
   var indexes: [IndexDefinition] {
     (scope == nil ? SystemIndex.all.map(\.definition) : [])
       + objects.compactMap {
-        if case .index(let index) = $0, isHere(index.schema) { index } else { nil }
+        if case .index(let index) = $0, isInDatabase(index.schema) { index } else { nil }
       }
   }
 
   var types: [UserType] {
     objects.compactMap {
-      if case .type(let type) = $0, isHere(type.schema) { type } else { nil }
+      if case .type(let type) = $0, isInDatabase(type.schema) { type } else { nil }
     }
   }
 
@@ -164,15 +164,15 @@ struct CatalogReader {
   }
 
   /// The CHECK constraints of domains, each with its position within its domain.
-  var domainChecks: [(type: UserType, place: Int, check: UserType.Domain.Check)] {
+  var domainChecks: [(type: UserType, index: Int, check: UserType.Domain.Check)] {
     types.flatMap { type in
       (type.domain?.checks ?? []).enumerated().map { (type, $0.offset, $0.element) }
     }
   }
 
   /// Derives a unique OID for a domain's CHECK constraint, which has no stored OID.
-  static func checkID(_ type: UserType, _ place: Int) -> ObjectID {
-    0x8000_0000 | type.id << 5 | ObjectID(min(place, 31))
+  static func checkID(_ type: UserType, _ position: Int) -> ObjectID {
+    0x8000_0000 | type.id << 5 | ObjectID(min(position, 31))
   }
 
   /// The inverse of ``checkID(_:_:)``.
@@ -188,21 +188,25 @@ struct CatalogReader {
   /// All schemas of the database, whatever the scope.
   var schemas: [SchemaDefinition] {
     catalog.objects(with: .schema).compactMap {
-      if case .schema(let schema)? = catalog.objects[$0], isHere(schema.id) { schema } else { nil }
+      if case .schema(let schema)? = catalog.objects[$0], isInDatabase(schema.id) {
+        schema
+      } else {
+        nil
+      }
     }
   }
 
   var routines: [Routine] {
     objects.compactMap {
-      if case .routine(let routine) = $0, isHere(routine.schema) { routine } else { nil }
+      if case .routine(let routine) = $0, isInDatabase(routine.schema) { routine } else { nil }
     }
   }
 
-  private func isHere(_ id: ObjectID) -> Bool {
+  private func isInDatabase(_ id: ObjectID) -> Bool {
     guard id >= Catalog.publicSchema, case .schema(let schema)? = catalog.objects[id] else {
       return true
     }
-    if Catalog.isTemporary(id) { return session.names.isHere(id) }
+    if Catalog.isTemporary(id) { return session.names.isInCurrentDatabase(id) }
     return schema.database == database && !schema.isHidden
   }
 

@@ -189,7 +189,8 @@ struct EmptyResult {
       guard !version.isRemoved, manager.status(of: version.xmin) != .aborted,
         version.xmax == 0 || manager.status(of: version.xmax) == .aborted
       else { return false }
-      return manager.top(of: version.xmin) != visibility.own && !visibility.sees(version)
+      return manager.topLevelID(of: version.xmin) != visibility.transactionID
+        && !visibility.sees(version)
     }
     guard let index = (try? matching(scan.conditions, among: hidden, scan))?.first else {
       return nil
@@ -201,7 +202,7 @@ struct EmptyResult {
       ? "committed after this transaction took its snapshot" : "has not committed"
     return Finding(
       cause: "a row in \(scan.name)\(row) is not visible because its writer, "
-        + "T\(manager.top(of: writer)), \(state)")
+        + "T\(manager.topLevelID(of: writer)), \(state)")
   }
 
   /// Finds a value that an equality misses only because of letter case or surrounding spaces.
@@ -283,7 +284,7 @@ extension BoundExpression {
       case .call(let call):
         switch call.body {
         case .scalar, .typed: return call.volatility == .volatile
-        case .asking, .set, .routine: return true
+        case .reentrant, .set, .routine: return true
         }
       case .quantified(let list):
         if case .routine = list.call.body { return true }

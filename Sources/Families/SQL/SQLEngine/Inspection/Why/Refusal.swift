@@ -10,7 +10,7 @@ struct Refusal: Equatable, Sendable {
     /// Statements to run first, after ending the transactions of other sessions.
     case statements([String])
     /// Disabling this timeout makes the statement keep waiting.
-    case patience(String)
+    case disableTimeout(String)
     /// No fix is known that an experiment could verify.
     case unknown
   }
@@ -59,7 +59,7 @@ struct Refusal: Equatable, Sendable {
     case "55P03" where error.message.contains("timeout"):
       self = Refusal(
         "lock_timeout (\(session.setting("lock_timeout") ?? "")) expired; without it, the "
-          + "statement would keep waiting", .patience("lock_timeout"))
+          + "statement would keep waiting", .disableTimeout("lock_timeout"))
     case "55P03":
       self = Refusal(
         "another session holds the lock, and the statement is configured not to wait for locks",
@@ -69,7 +69,7 @@ struct Refusal: Equatable, Sendable {
     where error.message.contains("statement timeout") && session.recorder.last.hasWaited:
       self = Refusal(
         "statement_timeout (\(session.setting("statement_timeout") ?? "")) expired; without "
-          + "it, the statement would keep waiting", .patience("statement_timeout"))
+          + "it, the statement would keep waiting", .disableTimeout("statement_timeout"))
     case "57014", "53100", "53200", "54001", "58030":
       self = Refusal("the statement was interrupted, and its changes were rolled back", .unknown)
     default: self = Self.other
@@ -113,7 +113,7 @@ struct Refusal: Equatable, Sendable {
           "ALTER TABLE \(name(of: relation, session)) DROP CONSTRAINT "
           + "\(Deparser.quoted(constraint.name)) CASCADE"
         return Refusal(
-          words(constraint, relation, error, key, session),
+          explanation(constraint, relation, error, key, session),
           // An inherited constraint cannot be dropped from the child table alone.
           relation.parents.isEmpty ? .statements([drop]) : .unknown,
           names: [constraint.name])
@@ -131,11 +131,11 @@ struct Refusal: Equatable, Sendable {
   private static func index(named name: String, _ session: SQLSession) -> IndexDefinition? {
     session.catalog.sorted.lazy.compactMap { object -> IndexDefinition? in
       guard case .index(let index) = object, index.name == name else { return nil }
-      return session.names.isHere(object) ? index : nil
+      return session.names.isInCurrentDatabase(object) ? index : nil
     }.first
   }
 
-  private static func words(
+  private static func explanation(
     _ constraint: Constraint, _ relation: Relation, _ error: EngineError, _ key: String,
     _ session: SQLSession
   ) -> String {
@@ -179,4 +179,8 @@ struct Refusal: Equatable, Sendable {
     }
     return "the same key"
   }
+}
+
+extension Refusal.Remedy: RenamedJSONKeys {
+  static let jsonKeys = ["disableTimeout": "patience"]
 }

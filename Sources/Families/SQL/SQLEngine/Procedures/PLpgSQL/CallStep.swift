@@ -37,7 +37,7 @@ final class CallStep: PLpgSQLStep {
       targets.append(target)
     }
     let result = try frame.session.routines.call(routine, bound.types, inputs)
-    frame.forgetContext()
+    frame.invalidateContext()
     guard !targets.isEmpty, case .record(let record) = result else { return .next }
     let columns = record.fields.map { PlanColumn(id: 0, name: $0.name, type: $0.type) }
     try frame.assign(record.values, columns, to: targets)

@@ -92,7 +92,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     defer { runner.leave() }
     let flow: PLpgSQLFlow
     do throws(EngineError) { flow = try body.run(frame) } catch {
-      runner.note(contextLine(frame))
+      runner.addErrorContext(contextLine(frame))
       throw error
     }
     switch flow {
@@ -110,8 +110,8 @@ final class CompiledPLpgSQL: CompiledRoutine {
 
   /// An error context line, such as `PL/pgSQL function f(integer) line 3 at RAISE`.
   func contextLine(_ frame: PLpgSQLFrame) -> String {
-    let place = frame.line > 0 ? " line \(frame.line) at \(frame.activity)" : ""
-    return "PL/pgSQL function \(name)\(place)"
+    let location = frame.line > 0 ? " line \(frame.line) at \(frame.activity)" : ""
+    return "PL/pgSQL function \(name)\(location)"
   }
 }
 

@@ -15,7 +15,7 @@ extension PLpgSQLCompiler {
     return code.variable
   }
 
-  func openStep(_ cursor: PLpgSQLTarget, _ opening: PLpgSQLStatement.Opening)
+  func openStep(_ cursor: PLpgSQLTarget, _ opening: PLpgSQLStatement.OpenQuery)
     throws(EngineError) -> any PLpgSQLStep
   {
     let variable = try cursorVariable(cursor)
@@ -36,18 +36,18 @@ extension PLpgSQLCompiler {
     }
     var values = [PLpgSQLCode?](repeating: nil, count: bound.parameters.count)
     for (index, argument) in arguments.enumerated() {
-      var place = index
+      var position = index
       if let given = argument.name {
         guard let found = bound.parameters.firstIndex(where: { $0.name == given.text }) else {
           throw .sql(
             "42601", "cursor \"\(name)\" has no argument named \"\(given.text)\"")
         }
-        place = found
+        position = found
       }
-      guard place < values.count, values[place] == nil else {
+      guard position < values.count, values[position] == nil else {
         throw .sql("42601", "too many arguments for cursor \"\(name)\"")
       }
-      values[place] = code(argument.value)
+      values[position] = code(argument.value)
     }
     var inputs: [(variable: Int, value: PLpgSQLCode)] = []
     for (parameter, value) in zip(bound.parameters, values) {
@@ -71,7 +71,7 @@ extension PLpgSQLCompiler {
     let direction: FetchStep.Direction =
       switch fetch.direction {
       case .relative(let count, let isBackward): .relative(code(count), isBackward: isBackward)
-      case .absolute(let place): .absolute(code(place))
+      case .absolute(let position): .absolute(code(position))
       case .first: .first
       case .last: .last
       case .forward(let count): .counted(code(count), isBackward: false)
@@ -200,8 +200,8 @@ final class FetchStep: PLpgSQLStep {
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     let cursor = try frame.cursor(variable)
     let rows: [[SQLValue]]
-    do throws(EngineError) { rows = try cursor.move(try way(frame)) } catch {
-      throw error.withoutPlace
+    do throws(EngineError) { rows = try cursor.move(try resolvedDirection(frame)) } catch {
+      throw error.withoutPosition
     }
     if let targets { try frame.assign(rows.first, cursor.columns, to: targets) }
     frame.rowCount = targets == nil ? rows.count : min(rows.count, 1)
@@ -209,7 +209,9 @@ final class FetchStep: PLpgSQLStep {
     return .next
   }
 
-  private func way(_ frame: PLpgSQLFrame) throws(EngineError) -> FetchStatement.Direction {
+  private func resolvedDirection(_ frame: PLpgSQLFrame) throws(EngineError)
+    -> FetchStatement.Direction
+  {
     func number(_ code: PLpgSQLCode?) throws(EngineError) -> Int64 {
       guard let code else { return 1 }
       guard case .int(let number) = try frame.value(code, as: .int4) else {

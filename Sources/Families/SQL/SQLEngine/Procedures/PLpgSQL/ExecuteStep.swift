@@ -28,7 +28,7 @@ final class ExecuteStep: PLpgSQLStep {
         // An error with a position reports the statement as its internal query, not as a context
         // line.
         guard error.span == nil else { throw error.inInternalQuery(text) }
-        if !error.isWait { frame.session.routines.note("SQL statement \"\(text)\"") }
+        if !error.isWait { frame.session.routines.addErrorContext("SQL statement \"\(text)\"") }
         throw error
       }
     }

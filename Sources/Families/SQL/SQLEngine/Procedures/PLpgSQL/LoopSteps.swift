@@ -36,7 +36,7 @@ extension PLpgSQLCompiler {
   }
 
   func body(_ loop: PLpgSQLStatement.Loop) throws(EngineError) -> (Int, PLpgSQLSequence) {
-    try labelled(loop.label, isLoop: true) { (number) throws(EngineError) in
+    try withLabel(loop.label, isLoop: true) { (number) throws(EngineError) in
       (number, try sequence(loop.body))
     }
   }

@@ -24,7 +24,7 @@ final class PLpgSQLCode {
 
   enum Body {
     /// A simple expression without subqueries, which is evaluated directly without a plan.
-    case expression(any Evaluator, SQLType, Appending?)
+    case expression(any Evaluator, SQLType, AppendExpression?)
     case plan(PreparedPlan)
   }
 
@@ -80,7 +80,7 @@ final class PLpgSQLCode {
       if isPlain, !bound.hasSubquery {
         let compiler = ExpressionCompiler([], session.plainPlanner())
         return .expression(
-          try compiler.compile(bound), bound.type, try Appending(bound, compiler))
+          try compiler.compile(bound), bound.type, try AppendExpression(bound, compiler))
       }
     }
     let plan = try PreparedPlan(
@@ -112,7 +112,7 @@ final class PLpgSQLCode {
   private func converted(_ value: BoundExpression, to target: SQLType?, _ binder: Binder)
     throws(EngineError) -> BoundExpression
   {
-    guard let target else { return try binder.decided(value) }
+    guard let target else { return try binder.resolvingUnknown(value) }
     if let result = try binder.coerced(value, to: target, in: .assignment) { return result }
     if let text = try binder.coerced(value, to: .text, in: .explicit),
       let result = try binder.coerced(text, to: target, in: .explicit)

@@ -5,11 +5,11 @@ import SQLSyntax
 extension PLpgSQLCompiler {
   func compile(_ block: PLpgSQLBlock) throws(EngineError) -> any PLpgSQLStep {
     try inNamespace(block.label?.text) { () throws(EngineError) in
-      var initials: [PLpgSQLBlockStep.Initial] = []
+      var initials: [PLpgSQLBlockStep.Initializer] = []
       for declaration in block.declarations {
         if let initial = try declare(declaration) { initials.append(initial) }
       }
-      return try labelled(block.label, isLoop: false) { (number) throws(EngineError) in
+      return try withLabel(block.label, isLoop: false) { (number) throws(EngineError) in
         let body = try sequence(block.statements)
         guard !block.handlers.isEmpty else {
           return PLpgSQLBlockStep(number: number, initials, body, handlers: [], names: nil)
@@ -58,7 +58,7 @@ extension PLpgSQLCompiler {
   }
 
   private func declare(_ declaration: PLpgSQLDeclaration) throws(EngineError)
-    -> PLpgSQLBlockStep.Initial?
+    -> PLpgSQLBlockStep.Initializer?
   {
     let name = declaration.name.text
     if namespace.variables[name] != nil {
@@ -74,7 +74,7 @@ extension PLpgSQLCompiler {
       return nil
     case .cursor(let cursor):
       let index = try declare(cursor, name)
-      return PLpgSQLBlockStep.Initial(variable: index, value: nil)
+      return PLpgSQLBlockStep.Initializer(variable: index, value: nil)
     case .variable(let variable):
       let type = try session.collations.declared(try type(variable.type), variable.collation)
       // Compile the initializer before declaring the variable, whose name may shadow one that it
@@ -90,8 +90,8 @@ extension PLpgSQLCompiler {
           name: name, type: type, isComposite: isComposite(type),
           isConstant: variable.isConstant, isNotNull: variable.isNotNull))
       defer { namespace.declare(name, index) }
-      guard let initial else { return PLpgSQLBlockStep.Initial(variable: index, value: nil) }
-      return PLpgSQLBlockStep.Initial(variable: index, value: initial)
+      guard let initial else { return PLpgSQLBlockStep.Initializer(variable: index, value: nil) }
+      return PLpgSQLBlockStep.Initializer(variable: index, value: initial)
     }
   }
 
@@ -123,7 +123,7 @@ extension PLpgSQLCompiler {
 /// A block: `DECLARE … BEGIN … EXCEPTION … END`.
 final class PLpgSQLBlockStep: PLpgSQLStep {
   /// A variable's initializer, which runs on entry to the block.
-  struct Initial {
+  struct Initializer {
     var variable: Int
     var value: PLpgSQLCode?
   }
@@ -142,18 +142,18 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
   }
 
   private let number: Int
-  private let initials: [Initial]
+  private let initializers: [Initializer]
   private let body: PLpgSQLSequence
   private let handlers: [Handler]
   /// The variable indices of SQLSTATE and SQLERRM.
   private let names: (state: Int, message: Int)?
 
   init(
-    number: Int, _ initials: [Initial], _ body: PLpgSQLSequence, handlers: [Handler],
+    number: Int, _ initializers: [Initializer], _ body: PLpgSQLSequence, handlers: [Handler],
     names: (state: Int, message: Int)?
   ) {
     self.number = number
-    self.initials = initials
+    self.initializers = initializers
     self.body = body
     self.handlers = handlers
     self.names = names
@@ -161,7 +161,7 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
 
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     let activity = frame.activity
-    for initial in initials {
+    for initial in initializers {
       frame.activity = "during statement block local variable initialization"
       try initialize(initial, frame)
     }
@@ -171,7 +171,7 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
     return flow
   }
 
-  private func initialize(_ initial: Initial, _ frame: PLpgSQLFrame) throws(EngineError) {
+  private func initialize(_ initial: Initializer, _ frame: PLpgSQLFrame) throws(EngineError) {
     let variable = frame.code.variables[initial.variable]
     guard let code = initial.value else {
       frame[initial.variable] = .null
@@ -192,14 +192,14 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
     frame.subtransactionCount += 1
     do throws(EngineError) {
       let flow = try body.run(frame)
-      try session.journal.repeatLockTimeout()
+      try session.journal.replayLockTimeout()
       frame.subtransactionCount -= 1
       session.endSubtransaction(mark)
       return flow
     } catch {
       frame.subtransactionCount -= 1
       guard error.isCatchable else {
-        session.run?.waitsInGuardedBlock = true
+        session.run?.waitsInExceptionBlock = true
         throw error
       }
       try session.rollBackSubtransaction(mark)
@@ -217,7 +217,7 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
     let inner = runner.takeErrorContext(from: contextCount)
     frame.handled.append(
       PLpgSQLFrame.HandledError(
-        error: error, innerContext: inner, place: (frame.line, frame.activity),
+        error: error, innerContext: inner, location: (frame.line, frame.activity),
         context: (inner + [runner.callStack]).joined(separator: "\n")))
     defer { frame.handled.removeLast() }
     if let names {

@@ -125,7 +125,7 @@ final class PLpgSQLCompiler {
   }
 
   /// Runs `work` with a loop or block pushed on the label stack, and passes it the new number.
-  func labelled<T>(
+  func withLabel<T>(
     _ label: Identifier?, isLoop: Bool, _ work: (Int) throws(EngineError) -> T
   ) throws(EngineError) -> T {
     labelCount += 1

@@ -57,9 +57,9 @@ extension PLpgSQLFrame {
       return
     }
     for (index, target) in targets.enumerated() {
-      let isThere = index < columns.count
-      let value = isThere ? row?[index] ?? .null : .null
-      try target.assign(value, of: isThere ? columns[index].type : .unknown, self)
+      let hasColumn = index < columns.count
+      let value = hasColumn ? row?[index] ?? .null : .null
+      try target.assign(value, of: hasColumn ? columns[index].type : .unknown, self)
     }
   }
 

@@ -31,7 +31,7 @@ final class PLpgSQLFrame {
     /// The context lines from the statements and functions that this function had called.
     var innerContext: [String]
     /// The line and statement at which the error occurred in this function.
-    var place: (line: Int, activity: String)
+    var location: (line: Int, activity: String)
     var context: String
   }
 
@@ -87,9 +87,9 @@ final class PLpgSQLFrame {
     case .expression(let evaluator, let type, _):
       let column: ColumnVector
       do throws(EngineError) {
-        column = try evaluator.evaluate(.single, changedContext())
+        column = try evaluator.evaluate(.single, freshContext())
       } catch {
-        throw error.withoutPlace
+        throw error.withoutPosition
       }
       return (column[0], type)
     case .plan(let plan):
@@ -113,10 +113,10 @@ final class PLpgSQLFrame {
   }
 
   /// The current context with its cached constants cleared, because variables may have changed.
-  func changedContext() -> ExecutionContext {
+  func freshContext() -> ExecutionContext {
     let context = currentContext()
-    if !context.notes.constants.isEmpty { context.notes.constants = [:] }
-    if !context.notes.lists.isEmpty { context.notes.lists = [:] }
+    if !context.operatorState.constants.isEmpty { context.operatorState.constants = [:] }
+    if !context.operatorState.lists.isEmpty { context.operatorState.lists = [:] }
     return context
   }
 
@@ -133,12 +133,12 @@ final class PLpgSQLFrame {
   }
 
   /// Forces a new context, so that the first expression after COMMIT takes a new snapshot.
-  func forgetContext() { contextCommand = UInt32.max }
+  func invalidateContext() { contextCommand = UInt32.max }
 
   /// Evaluates an expression that was bound for this frame.
   func evaluate(_ bound: BoundExpression) throws(EngineError) -> SQLValue {
     let evaluator = try ExpressionCompiler([], session.plainPlanner()).compile(bound)
-    return try evaluator.evaluate(.single, changedContext())[0]
+    return try evaluator.evaluate(.single, freshContext())[0]
   }
 
   /// Runs a plan as a separate command.
@@ -152,9 +152,10 @@ final class PLpgSQLFrame {
       }
     } catch {
       if !error.isWait, let text = plan.text {
-        session.routines.note("SQL \(isExpression ? "expression" : "statement") \"\(text)\"")
+        session.routines.addErrorContext(
+          "SQL \(isExpression ? "expression" : "statement") \"\(text)\"")
       }
-      throw error.withoutPlace
+      throw error.withoutPosition
     }
   }
 

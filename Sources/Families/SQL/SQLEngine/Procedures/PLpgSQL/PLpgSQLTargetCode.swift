@@ -169,7 +169,7 @@ struct PLpgSQLTargetCode {
         try array.replacingSlice(
           lower, upper, try frame.converted(value, from: valueType, to: actual), frame.session))
     }
-    let before = Composing.element(of: array, at: indices.map { .int($0) })
+    let before = ValueConstructors.element(of: array, at: indices.map { .int($0) })
     let new = try changed(
       before, SQLType(element, modifier: actual.modifier), rest, value, valueType, name, frame)
     try array.replace(new, at: indices, frame.session)
@@ -199,15 +199,15 @@ extension SQLArray {
       elements[indices[0] - dimensions[0].lowerBound] = value
       return
     }
-    var place = 0
+    var flatIndex = 0
     for (index, dimension) in zip(indices, dimensions) {
       let offset = index - dimension.lowerBound
       guard offset >= 0, offset < dimension.count else {
         throw .sql("2202E", "array subscript out of range")
       }
-      place = place * dimension.count + offset
+      flatIndex = flatIndex * dimension.count + offset
     }
-    elements[place] = value
+    elements[flatIndex] = value
   }
 
   private mutating func extend(to index: Int, _ session: SQLSession) throws(EngineError) {

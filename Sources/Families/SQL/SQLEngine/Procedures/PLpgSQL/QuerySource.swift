@@ -19,7 +19,7 @@ extension PLpgSQLFrame {
   {
     let visibility = try visibility(for: plan)
     do throws(EngineError) { return try plan.open(parameters, session, visibility) } catch {
-      throw error.withoutPlace
+      throw error.withoutPosition
     }
   }
 
@@ -28,7 +28,7 @@ extension PLpgSQLFrame {
     let (plan, parameters) = try plan(of: source)
     let visibility = try visibility(for: plan)
     do throws(EngineError) { return try CursorQuery(plan, parameters, session, visibility) } catch {
-      throw error.withoutPlace
+      throw error.withoutPosition
     }
   }
 
@@ -39,7 +39,7 @@ extension PLpgSQLFrame {
     case .dynamic(let text, let using):
       let (statement, values, types) = try dynamic(text, using)
       guard statement.isPlanned else {
-        throw .sql("42P11", "cannot open \(statement.words) query as cursor")
+        throw .sql("42P11", "cannot open \(statement.commandName) query as cursor")
       }
       let plan = try PreparedPlan(
         statement, session, scope: nil, parameterTypes: types.map { $0 })
@@ -49,7 +49,7 @@ extension PLpgSQLFrame {
 
   private func visibility(for plan: PreparedPlan) throws(EngineError) -> Visibility {
     if plan.columns.isEmpty, !plan.isQuery {
-      throw .sql("42P11", "cannot open \(plan.statement.words) query as cursor")
+      throw .sql("42P11", "cannot open \(plan.statement.commandName) query as cursor")
     }
     if let sharedVisibility { return sharedVisibility }
     session.transaction?.commandID += 1

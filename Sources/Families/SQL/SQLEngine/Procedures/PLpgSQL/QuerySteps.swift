@@ -44,7 +44,7 @@ final class QueryStep: PLpgSQLStep {
         plan.isQuery ? nil : "Use INTO, or leave RETURNING out.")
     }
     if frame.sharedVisibility != nil, !plan.isQuery {
-      let word = plan.statement.tagWord.split(separator: " ").first ?? ""
+      let word = plan.statement.tagPrefix.split(separator: " ").first ?? ""
       throw .sql("0A000", "\(word) is not allowed in a non-volatile function")
     }
     frame.rowCount = try frame.run(plan) { (cursor) throws(EngineError) in

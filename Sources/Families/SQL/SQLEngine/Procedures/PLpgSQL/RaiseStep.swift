@@ -40,20 +40,20 @@ final class RaiseStep: PLpgSQLStep {
   }
 
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
-    if syntax.isAgain {
+    if syntax.isRethrow {
       guard let handled = frame.handled.last else {
         throw .sql(
           "0Z002",
           "RAISE without parameters cannot be used outside an exception handler")
       }
-      for line in handled.innerContext { frame.session.routines.note(line) }
-      (frame.line, frame.activity) = handled.place
+      for line in handled.innerContext { frame.session.routines.addErrorContext(line) }
+      (frame.line, frame.activity) = handled.location
       throw handled.error
     }
     var code = state
     var name = self.name
     var message = try syntax.format.map { (format) throws(EngineError) in
-      try filled(format, frame)
+      try formatted(format, frame)
     }
     var texts: [PLpgSQLStatement.Raise.Option: String] = [:]
     for (option, value) in options {
@@ -118,7 +118,7 @@ final class RaiseStep: PLpgSQLStep {
   }
 
   /// Replaces each `%` in the format with an argument, and `%%` with a literal `%`.
-  private func filled(_ format: String, _ frame: PLpgSQLFrame) throws(EngineError) -> String {
+  private func formatted(_ format: String, _ frame: PLpgSQLFrame) throws(EngineError) -> String {
     var result: [UInt8] = []
     var next = 0
     let bytes = Array(format.utf8)

@@ -31,7 +31,7 @@ final class TransactionStep: PLpgSQLStep {
     } else {
       try session.begin(isExplicit: false)
     }
-    frame.forgetContext()
+    frame.invalidateContext()
     return .next
   }
 }

@@ -20,7 +20,7 @@ final class UtilityStep: PLpgSQLStep {
 extension PLpgSQLFrame {
   func performUtility(_ statement: Statement, into: IntoCode?) throws(EngineError) {
     if sharedVisibility != nil {
-      throw .sql("0A000", "\(statement.words) is not allowed in a non-volatile function")
+      throw .sql("0A000", "\(statement.commandName) is not allowed in a non-volatile function")
     }
     let outcome: Outcome
     do throws(EngineError) {
@@ -28,7 +28,7 @@ extension PLpgSQLFrame {
         try session.perform(statement, [])
       }
     } catch {
-      throw error.withoutPlace
+      throw error.withoutPosition
     }
     guard case .rows(let source) = outcome else {
       rowCount = outcome.affectedCount

@@ -42,19 +42,19 @@ enum BuiltinTrigger: String, CaseIterable {
         "39P01",
         "tsvector_update_trigger: arguments must be tsvector_field, ts_config, text_field1, ...)")
     }
-    func place(_ name: String) throws(EngineError) -> Int {
+    func fieldIndex(_ name: String) throws(EngineError) -> Int {
       guard let found = new.fields.firstIndex(where: { $0.name == name }) else {
         throw .undefinedColumn(name, at: .none)
       }
       return found
     }
-    let target = try place(arguments[0])
+    let target = try fieldIndex(arguments[0])
     guard new.fields[target].type.id == .tsvector else {
       throw .sql("42804", "column \"\(arguments[0])\" is not of tsvector type")
     }
     var name = arguments[1]
     if self == .searchUpdateByColumn {
-      let value = new.values[try place(name)]
+      let value = new.values[try fieldIndex(name)]
       guard case .text(let text) = value else {
         throw .sql("22004", "configuration column \"\(name)\" must not be null")
       }
@@ -66,7 +66,7 @@ enum BuiltinTrigger: String, CaseIterable {
     var position = 0
     var lexemes: [SearchConfiguration.Lexeme] = []
     for column in arguments[2...] {
-      guard case .text(let text) = new.values[try place(column)] else { continue }
+      guard case .text(let text) = new.values[try fieldIndex(column)] else { continue }
       lexemes += configuration.lexemes(in: text, after: &position)
     }
     new.values[target] = .text(TextVector(lexemes).text)

@@ -40,7 +40,7 @@ struct RuleCommands {
       of: statement.actions.map { (action) throws(EngineError) in
         try resolver.resolved(action, context)
       })
-    trigger.needs = resolver.needs
+    trigger.dependencies = resolver.needs
     _ = try RuleDefinition.routine(of: trigger)
     if let existing {
       relation.triggers[existing] = trigger

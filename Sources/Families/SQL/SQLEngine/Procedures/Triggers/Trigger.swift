@@ -47,7 +47,7 @@ struct Trigger {
   /// ``RuleDefinition``.
   var rule: String?
   /// The objects that the WHEN condition and a rule's statements reference.
-  var needs = DefinitionNeeds()
+  var dependencies = DefinitionDependencies()
 
   /// Whether the statement's rows must be collected for transition tables.
   var hasTransitionTables: Bool { oldTable != nil || newTable != nil }

@@ -28,7 +28,7 @@ struct TriggerCommands {
     session.catalogEditor.put(.relation(relation))
     if relation.isPartitioned, trigger.isForEachRow {
       for child in session.catalog.children(of: relation.id) {
-        try session.partitions.equipPartition(child, from: relation.id, indexes: [])
+        try session.partitions.cloneDefinitions(child, from: relation.id, indexes: [])
       }
     }
     return session.tag("CREATE TRIGGER")
@@ -122,7 +122,7 @@ struct TriggerCommands {
       try check(condition, of: trigger, relation)
       var resolver = DefinitionResolver(session)
       trigger.condition = try resolver.resolved(condition, DefinitionContext(triggerOn: relation))
-      trigger.needs = resolver.needs
+      trigger.dependencies = resolver.needs
     }
     try applyTransitions(statement, to: &trigger)
   }
@@ -228,7 +228,7 @@ struct TriggerCommands {
       }
       let trigger = relation.triggers.remove(at: index)
       session.catalogEditor.put(.relation(relation))
-      dropCopies(of: trigger.id, below: relation.id)
+      dropClones(of: trigger.id, below: relation.id)
     }
     return session.tag("DROP TRIGGER")
   }
@@ -238,13 +238,13 @@ struct TriggerCommands {
   }
 
   /// Recursively drops a trigger's clones from the partitions of a table.
-  private func dropCopies(of trigger: ObjectID, below id: ObjectID) {
+  private func dropClones(of trigger: ObjectID, below id: ObjectID) {
     for child in session.catalog.children(of: id) {
       guard var relation = session.catalog.relation(child) else { continue }
       let copies = relation.triggers.filter { $0.parent == trigger }
       relation.triggers.removeAll { $0.parent == trigger }
       session.catalogEditor.put(.relation(relation))
-      for copy in copies { dropCopies(of: copy.id, below: child) }
+      for copy in copies { dropClones(of: copy.id, below: child) }
     }
   }
 
@@ -266,7 +266,7 @@ extension TableAlteration {
     }
     if case .all = scope {
       try requireReferenceTriggers()
-      builder.relation.skipsReferences = new == .disabled || new == .replica
+      builder.relation.skipsForeignKeyChecks = new == .disabled || new == .replica
     }
     for (index, trigger) in builder.relation.triggers.enumerated() where trigger.rule == nil {
       builder.relation.triggers[index].state = new

@@ -66,7 +66,9 @@ final class TriggerSet {
   ) throws(EngineError) -> [SQLValue]? {
     var row = new
     for trigger in matching(timing, operation, isForEachRow: true) {
-      guard trigger.concerns(operation, changed), try passes(trigger, old, row) else { continue }
+      guard trigger.matchesColumns(operation, changed), try passes(trigger, old, row) else {
+        continue
+      }
       let event = TriggerEvent(operation: operation, relation: relation.id, old: old, new: row)
       let result = try context.session.triggers.fire(trigger, event, relation)
       guard case .record(let record) = result else { return nil }
@@ -86,10 +88,10 @@ final class TriggerSet {
         "Number of returned columns (\(record.values.count)) does not match expected column count "
           + "(\(live.count)).")
     }
-    for (place, (index, column)) in live.enumerated() {
-      let source = place < record.fields.count ? record.fields[place].type : column.type
+    for (position, (index, column)) in live.enumerated() {
+      let source = position < record.fields.count ? record.fields[position].type : column.type
       row[index] = try context.session.converter.converted(
-        record.values[place], from: source, to: column.type)
+        record.values[position], from: source, to: column.type)
     }
     return row
   }
@@ -109,7 +111,9 @@ final class TriggerSet {
     _ timing: Trigger.Timing, _ operation: Trigger.Operation, changed: Set<Int> = []
   ) throws(EngineError) {
     for trigger in matching(timing, operation, isForEachRow: false) {
-      guard trigger.concerns(operation, changed), try passes(trigger, nil, nil) else { continue }
+      guard trigger.matchesColumns(operation, changed), try passes(trigger, nil, nil) else {
+        continue
+      }
       let event = TriggerEvent(operation: operation, relation: relation.id)
       try fire(trigger, event, operation)
     }
@@ -117,7 +121,7 @@ final class TriggerSet {
 
   // MARK: - AFTER triggers
 
-  func note(_ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?) {
+  func queueEvent(_ operation: Trigger.Operation, old: [SQLValue]?, new: [SQLValue]?) {
     guard keepsEvents else { return }
     events.append(
       TriggerEvent(operation: operation, relation: relation.id, old: old, new: new))
@@ -128,7 +132,7 @@ final class TriggerSet {
     let due = events
     for event in due {
       for trigger in matching(.after, event.operation, isForEachRow: true) {
-        guard trigger.concerns(event.operation, changed),
+        guard trigger.matchesColumns(event.operation, changed),
           try passes(trigger, event.old, event.new)
         else { continue }
         if let transaction = context.session.transaction, transaction.defers(trigger) {
@@ -168,7 +172,7 @@ final class TriggerSet {
 
 extension Trigger {
   /// Whether the changed columns satisfy the trigger's UPDATE OF list.
-  func concerns(_ operation: Operation, _ changed: Set<Int>) -> Bool {
+  func matchesColumns(_ operation: Operation, _ changed: Set<Int>) -> Bool {
     operation != .update || columns.isEmpty || columns.contains(where: changed.contains)
   }
 }

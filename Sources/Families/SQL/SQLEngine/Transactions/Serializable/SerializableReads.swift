@@ -2,7 +2,7 @@ import EngineAPI
 
 /// Takes SIREAD locks and detects rw-conflicts for a serializable transaction's scans.
 struct SerializableReads {
-  let all: SerializableTransactions
+  let tracker: SerializableTransactions
   let transaction: SerializableTransaction
   let visibility: Visibility
 
@@ -12,14 +12,14 @@ struct SerializableReads {
     guard let transaction = context.session.transaction?.serializable,
       transaction.safety != .safe
     else { return nil }
-    all = context.session.database.serializable
+    tracker = context.session.database.serializable
     self.transaction = transaction
     visibility = context.visibility
   }
 
   /// Records a sequential scan of a table.
   func readTable(_ heap: Heap) throws(EngineError) {
-    all.note(.heap(heap.id), by: transaction)
+    tracker.addLock(.heap(heap.id), by: transaction)
     for page in heap.pages {
       for version in page.versions { _ = try read(version) }
     }
@@ -33,9 +33,9 @@ struct SerializableReads {
     to upper: [SQLValue]?, isUpperInclusive: Bool
   ) {
     guard entryCount > SerializableTransactions.keysPerIndexPage else {
-      return all.note(.index(id), by: transaction)
+      return tracker.addLock(.index(id), by: transaction)
     }
-    all.noteRange(
+    tracker.addRangeLock(
       id,
       SerializableTransactions.KeyRange(
         reader: transaction, lower: lower, isLowerInclusive: isLowerInclusive, upper: upper,
@@ -44,7 +44,7 @@ struct SerializableReads {
 
   /// Records a row version fetched through an index.
   func readRow(_ heap: Heap, _ version: Int) throws(EngineError) {
-    if try read(heap.version(version)) { all.noteRow(heap.id, version, by: transaction) }
+    if try read(heap.version(version)) { tracker.addRowLock(heap.id, version, by: transaction) }
   }
 
   /// Checks for an rw-conflict with the xmin of an invisible version, or the xmax of a visible one.
@@ -54,8 +54,8 @@ struct SerializableReads {
     let other = isSeen ? version.xmax : version.xmin
     let manager = visibility.manager
     if other != TransactionManager.none, manager.status(of: other) != .aborted {
-      let top = manager.top(of: other)
-      if top != visibility.own { try all.read(transaction, past: top) }
+      let top = manager.topLevelID(of: other)
+      if top != visibility.transactionID { try tracker.checkConflictOut(transaction, past: top) }
     }
     return isSeen
   }

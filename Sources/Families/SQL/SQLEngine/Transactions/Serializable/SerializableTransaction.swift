@@ -20,7 +20,7 @@ final class SerializableTransaction {
 
   let id: TransactionID
   /// The sequence number of the last commit that the snapshot sees.
-  let snapshotMoment: Int
+  let lastCommitBeforeSnapshot: Int
   /// Whether the transaction is declared READ ONLY, or committed without writing.
   var isReadOnly: Bool
   var stage = Stage.running
@@ -28,7 +28,7 @@ final class SerializableTransaction {
   var isPrepared = false
   /// Whether the transaction was prepared before a restart. Its conflicts are unknown, so any
   /// transaction that conflicts with it must abort.
-  var isOfEarlierOpening = false
+  var isRecovered = false
   /// Whether the transaction must abort at its next read, write or commit.
   var isDoomed = false
   var hasWritten = false
@@ -41,27 +41,29 @@ final class SerializableTransaction {
   /// committed.
   var earliestWriterCommit: Int?
   /// The read-write transactions that were in progress when this READ ONLY one took its snapshot.
-  var overlappedWriters: [SerializableTransaction] = []
+  var concurrentWriters: [SerializableTransaction] = []
   /// The targets of the transaction's SIREAD locks.
   var targets: [ReadTarget] = []
   /// The number of row locks on each page, for promotion to a page lock.
   var rowCounts: [ReadTarget: Int] = [:]
   var pageCounts: [ObjectID: Int] = [:]
 
-  init(id: TransactionID, snapshotMoment: Int, isReadOnly: Bool) {
+  init(id: TransactionID, lastCommitBeforeSnapshot: Int, isReadOnly: Bool) {
     self.id = id
-    self.snapshotMoment = snapshotMoment
+    self.lastCommitBeforeSnapshot = lastCommitBeforeSnapshot
     self.isReadOnly = isReadOnly
   }
 
-  var commitMoment: Int? {
-    if case .committed(let moment) = stage { moment } else { nil }
+  var commitSequenceNumber: Int? {
+    if case .committed(let sequenceNumber) = stage { sequenceNumber } else { nil }
   }
 
-  var isCommitted: Bool { commitMoment != nil }
+  var isCommitted: Bool { commitSequenceNumber != nil }
 
   /// Whether the transaction has committed with a lower sequence number.
-  func committed(before moment: Int) -> Bool { commitMoment.map { $0 < moment } ?? false }
+  func committed(before sequenceNumber: Int) -> Bool {
+    commitSequenceNumber.map { $0 < sequenceNumber } ?? false
+  }
 }
 
 /// The target of an SIREAD (predicate) lock. Coarser targets also cover rows that do not exist yet.

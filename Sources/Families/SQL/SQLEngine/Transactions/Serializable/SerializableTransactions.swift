@@ -50,13 +50,14 @@ final class SerializableTransactions {
     -> SerializableTransaction
   {
     let new = SerializableTransaction(
-      id: id, snapshotMoment: exporter?.snapshotMoment ?? clock, isReadOnly: isReadOnly)
+      id: id, lastCommitBeforeSnapshot: exporter?.lastCommitBeforeSnapshot ?? clock,
+      isReadOnly: isReadOnly)
     // The writers that overlap an older snapshot are unknown, so it never counts as safe.
     if isReadOnly, exporter == nil {
-      new.overlappedWriters = all.filter {
+      new.concurrentWriters = all.filter {
         $0.stage == .running && !$0.isDoomed && !$0.isReadOnly
       }
-      if new.overlappedWriters.isEmpty { new.safety = .safe }
+      if new.concurrentWriters.isEmpty { new.safety = .safe }
     }
     all.append(new)
     byID[id] = new
@@ -73,18 +74,18 @@ final class SerializableTransactions {
 
   /// Tracks a transaction that was prepared before a restart.
   /// - Parameter heaps: the tables that it may have read, which are all locked in full.
-  func takeUp(_ id: TransactionID, reading heaps: [ObjectID]) -> SerializableTransaction {
+  func recover(_ id: TransactionID, reading heaps: [ObjectID]) -> SerializableTransaction {
     let transaction = begin(id, isReadOnly: false)
     transaction.isPrepared = true
-    transaction.isOfEarlierOpening = true
+    transaction.isRecovered = true
     transaction.hasWritten = true
-    for heap in heaps { note(.heap(heap), by: transaction) }
+    for heap in heaps { addLock(.heap(heap), by: transaction) }
     return transaction
   }
 
   // MARK: - SIREAD locks
 
-  func note(_ target: ReadTarget, by reader: SerializableTransaction) {
+  func addLock(_ target: ReadTarget, by reader: SerializableTransaction) {
     guard readers[target]?.contains(where: { $0 === reader }) != true else { return }
     readers[target, default: []].append(reader)
     reader.targets.append(target)
@@ -94,53 +95,60 @@ final class SerializableTransactions {
     readers[target]?.contains { $0 === reader } == true
   }
 
-  func noteRow(_ heap: ObjectID, _ version: Int, by reader: SerializableTransaction) {
+  func addRowLock(_ heap: ObjectID, _ version: Int, by reader: SerializableTransaction) {
     let page = ReadTarget.page(heap, version / Self.versionsPerPage)
     let row = ReadTarget.row(heap, version)
     guard !holds(.heap(heap), reader), !holds(page, reader), !holds(row, reader) else { return }
     reader.rowCounts[page, default: 0] += 1
     guard reader.rowCounts[page, default: 0] > Self.rowsPerPageMax else {
-      return note(row, by: reader)
+      return addLock(row, by: reader)
     }
     reader.pageCounts[heap, default: 0] += 1
     let isMany = reader.pageCounts[heap, default: 0] > Self.pagesPerTableMax
-    note(isMany ? .heap(heap) : page, by: reader)
+    addLock(isMany ? .heap(heap) : page, by: reader)
   }
 
-  func noteRange(_ index: ObjectID, _ range: KeyRange) { ranges[index, default: []].append(range) }
+  func addRangeLock(_ index: ObjectID, _ range: KeyRange) {
+    ranges[index, default: []].append(range)
+  }
 
   // MARK: - Conflicts
 
   /// Checks for an rw-conflict when a reader does not see another transaction's write.
-  func read(_ reader: SerializableTransaction, past writerID: TransactionID) throws(EngineError) {
+  func checkConflictOut(_ reader: SerializableTransaction, past writerID: TransactionID)
+    throws(EngineError)
+  {
     if reader.isDoomed {
       throw .notSerializable("identification as a pivot, during conflict out checking")
     }
     guard let writer = byID[writerID], writer !== reader, !writer.isDoomed else { return }
     if reader.isReadOnly, writer.isCommitted {
-      guard let earliest = writer.earliestWriterCommit, reader.snapshotMoment >= earliest else {
+      guard let earliest = writer.earliestWriterCommit, reader.lastCommitBeforeSnapshot >= earliest
+      else {
         return
       }
     }
     // A writer that committed before the reader's snapshot does not conflict with it.
-    guard !writer.committed(before: reader.snapshotMoment + 1) else { return }
-    try flag(reader, writer, by: reader)
+    guard !writer.committed(before: reader.lastCommitBeforeSnapshot + 1) else { return }
+    try flagConflict(reader, writer, by: reader)
   }
 
   /// Checks a write for rw-conflicts with the holders of SIREAD locks on its targets.
-  func write(_ writer: SerializableTransaction, _ targets: [ReadTarget]) throws(EngineError) {
-    try checkDoom(writer)
+  func checkConflictIn(_ writer: SerializableTransaction, _ targets: [ReadTarget])
+    throws(EngineError)
+  {
+    try checkNotDoomed(writer)
     writer.hasWritten = true
     for target in targets {
-      for reader in readers[target] ?? [] { try meet(reader, writer) }
+      for reader in readers[target] ?? [] { try checkConflict(reader, writer) }
     }
   }
 
   /// Checks an index insert for rw-conflicts with the holders of index and key range locks.
-  func write(
+  func checkConflictIn(
     _ writer: SerializableTransaction, key: [SQLValue], to index: ObjectID, _ order: KeyOrder
   ) throws(EngineError) {
-    try write(writer, [.index(index)])
+    try checkConflictIn(writer, [.index(index)])
     for range in ranges[index] ?? [] {
       if let lower = range.lower {
         let result = order.comparePrefix(key, lower)
@@ -150,27 +158,27 @@ final class SerializableTransactions {
         let result = order.comparePrefix(key, upper)
         if range.isUpperInclusive ? result > 0 : result >= 0 { continue }
       }
-      try meet(range.reader, writer)
+      try checkConflict(range.reader, writer)
     }
   }
 
-  private func checkDoom(_ transaction: SerializableTransaction) throws(EngineError) {
+  private func checkNotDoomed(_ transaction: SerializableTransaction) throws(EngineError) {
     if transaction.isDoomed {
       throw .notSerializable("identification as a pivot, during conflict in checking")
     }
   }
 
-  private func meet(_ reader: SerializableTransaction, _ writer: SerializableTransaction)
+  private func checkConflict(_ reader: SerializableTransaction, _ writer: SerializableTransaction)
     throws(EngineError)
   {
     guard reader !== writer, !reader.isDoomed, reader.safety != .safe,
-      !reader.committed(before: writer.snapshotMoment + 1)
+      !reader.committed(before: writer.lastCommitBeforeSnapshot + 1)
     else { return }
-    try flag(reader, writer, by: writer)
+    try flagConflict(reader, writer, by: writer)
   }
 
   /// Records the conflict `reader ──rw──► writer`.
-  private func flag(
+  private func flagConflict(
     _ reader: SerializableTransaction, _ writer: SerializableTransaction,
     by active: SerializableTransaction
   ) throws(EngineError) {
@@ -193,22 +201,22 @@ final class SerializableTransactions {
   private func isDangerous(
     _ reader: SerializableTransaction, _ writer: SerializableTransaction
   ) -> Bool {
-    if reader.isOfEarlierOpening || writer.isOfEarlierOpening { return true }
+    if reader.isRecovered || writer.isRecovered { return true }
     if writer.isCommitted, writer.earliestWriterCommit != nil { return true }
     // The writer is the pivot: reader → writer → last.
     for last in writer.writers {
-      guard let moment = last.commitMoment else { continue }
-      if !reader.committed(before: moment), !writer.committed(before: moment),
-        !reader.isReadOnly || moment <= reader.snapshotMoment
+      guard let sequenceNumber = last.commitSequenceNumber else { continue }
+      if !reader.committed(before: sequenceNumber), !writer.committed(before: sequenceNumber),
+        !reader.isReadOnly || sequenceNumber <= reader.lastCommitBeforeSnapshot
       {
         return true
       }
     }
     // The reader is the pivot: first → reader → writer.
-    guard let moment = writer.commitMoment, !reader.isReadOnly else { return false }
+    guard let sequenceNumber = writer.commitSequenceNumber, !reader.isReadOnly else { return false }
     return reader.readers.contains { first in
-      !first.isDoomed && !first.committed(before: moment)
-        && (!first.isReadOnly || first.snapshotMoment >= moment)
+      !first.isDoomed && !first.committed(before: sequenceNumber)
+        && (!first.isReadOnly || first.lastCommitBeforeSnapshot >= sequenceNumber)
     }
   }
 
@@ -240,67 +248,71 @@ final class SerializableTransactions {
       // A recovered transaction's conflicts out are unknown, so assume the earliest possible
       // commit.
       transaction.earliestWriterCommit =
-        transaction.isOfEarlierOpening
-        ? 0 : transaction.writers.compactMap(\.commitMoment).min()
+        transaction.isRecovered
+        ? 0 : transaction.writers.compactMap(\.commitSequenceNumber).min()
     }
-    for writer in transaction.writers where writer.isCommitted { unflag(transaction, writer) }
+    for writer in transaction.writers where writer.isCommitted {
+      removeConflict(transaction, writer)
+    }
     for reader in transaction.readers where reader.isCommitted || reader.isReadOnly {
-      unflag(reader, transaction)
+      removeConflict(reader, transaction)
     }
-    tellOverlapped(transaction)
-    forgetOld()
+    updateSnapshotSafety(transaction)
+    discardOld()
   }
 
   func rollBack(_ transaction: SerializableTransaction) {
     guard transaction.stage == .running else { return }
     transaction.stage = .rolledBack
     transaction.isDoomed = true
-    for writer in transaction.writers { unflag(transaction, writer) }
-    for reader in transaction.readers { unflag(reader, transaction) }
-    tellOverlapped(transaction)
-    forget(transaction)
-    forgetOld()
+    for writer in transaction.writers { removeConflict(transaction, writer) }
+    for reader in transaction.readers { removeConflict(reader, transaction) }
+    updateSnapshotSafety(transaction)
+    discard(transaction)
+    discardOld()
   }
 
-  private func unflag(_ reader: SerializableTransaction, _ writer: SerializableTransaction) {
+  private func removeConflict(_ reader: SerializableTransaction, _ writer: SerializableTransaction)
+  {
     reader.writers.removeAll { $0 === writer }
     writer.readers.removeAll { $0 === reader }
   }
 
   /// When a writer finishes, updates the snapshot safety of the READ ONLY transactions concurrent
   /// with it.
-  private func tellOverlapped(_ writer: SerializableTransaction) {
-    for reader in all where reader.overlappedWriters.contains(where: { $0 === writer }) {
-      reader.overlappedWriters.removeAll { $0 === writer }
+  private func updateSnapshotSafety(_ writer: SerializableTransaction) {
+    for reader in all where reader.concurrentWriters.contains(where: { $0 === writer }) {
+      reader.concurrentWriters.removeAll { $0 === writer }
       if writer.isCommitted, writer.hasWritten, let earliest = writer.earliestWriterCommit,
-        earliest <= reader.snapshotMoment
+        earliest <= reader.lastCommitBeforeSnapshot
       {
         reader.safety = .unsafe
-        reader.overlappedWriters = []
-      } else if reader.overlappedWriters.isEmpty, reader.safety == .unknown {
+        reader.concurrentWriters = []
+      } else if reader.concurrentWriters.isEmpty, reader.safety == .unknown {
         reader.safety = .safe
-        forgetReads(of: reader)
+        releaseLocks(of: reader)
       }
     }
   }
 
   /// Discards committed transactions that are not concurrent with any running one.
-  private func forgetOld() {
-    let oldest = all.filter { $0.stage == .running }.map(\.snapshotMoment).min() ?? Int.max
+  private func discardOld() {
+    let oldest =
+      all.filter { $0.stage == .running }.map(\.lastCommitBeforeSnapshot).min() ?? Int.max
     for transaction in all where transaction.committed(before: oldest == .max ? .max : oldest + 1) {
-      forget(transaction)
+      discard(transaction)
     }
   }
 
-  private func forget(_ transaction: SerializableTransaction) {
-    for writer in transaction.writers { unflag(transaction, writer) }
-    for reader in transaction.readers { unflag(reader, transaction) }
-    forgetReads(of: transaction)
+  private func discard(_ transaction: SerializableTransaction) {
+    for writer in transaction.writers { removeConflict(transaction, writer) }
+    for reader in transaction.readers { removeConflict(reader, transaction) }
+    releaseLocks(of: transaction)
     byID[transaction.id] = nil
     all.removeAll { $0 === transaction }
   }
 
-  private func forgetReads(of transaction: SerializableTransaction) {
+  private func releaseLocks(of transaction: SerializableTransaction) {
     for target in transaction.targets {
       readers[target]?.removeAll { $0 === transaction }
       if readers[target]?.isEmpty == true { readers[target] = nil }

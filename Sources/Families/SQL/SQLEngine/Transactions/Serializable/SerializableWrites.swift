@@ -16,18 +16,18 @@ struct SerializableWrites {
 
   /// Checks an insert, which conflicts only with table-level SIREAD locks.
   func insert() throws(EngineError) {
-    try database.serializable.write(transaction, [.heap(heap)])
+    try database.serializable.checkConflictIn(transaction, [.heap(heap)])
   }
 
   /// Checks an update or a delete against the SIREAD locks on the row, its page and its table.
   func change(_ version: Int) throws(EngineError) {
     let page = version / SerializableTransactions.versionsPerPage
-    try database.serializable.write(
+    try database.serializable.checkConflictIn(
       transaction, [.row(heap, version), .page(heap, page), .heap(heap)])
   }
 
   func insert(_ key: [SQLValue], into index: ObjectID) throws(EngineError) {
     guard let order = database.indexes[index]?.order else { return }
-    try database.serializable.write(transaction, key: key, to: index, order)
+    try database.serializable.checkConflictIn(transaction, key: key, to: index, order)
   }
 }

@@ -27,7 +27,7 @@ extension BinaryForm {
       bytes += word.lexeme + [0]
       bytes.append(bigEndian: UInt16(truncatingIfNeeded: word.positions.count))
       for position in word.positions {
-        bytes.append(bigEndian: UInt16(truncatingIfNeeded: position.weight << 14 | position.place))
+        bytes.append(bigEndian: UInt16(truncatingIfNeeded: position.weight << 14 | position.number))
       }
     }
   }

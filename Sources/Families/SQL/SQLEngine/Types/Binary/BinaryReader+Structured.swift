@@ -40,9 +40,9 @@ extension BinaryReader {
       var word = TextVector.Word(lexeme: try terminatedText(), positions: [])
       for _ in 0..<(try integer(UInt16.self)) {
         let packed = Int(try integer(UInt16.self))
-        word.positions.append(TextVector.Position(place: packed & 0x3FFF, weight: packed >> 14))
+        word.positions.append(TextVector.Position(number: packed & 0x3FFF, weight: packed >> 14))
       }
-      guard !word.lexeme.isEmpty, word.positions.allSatisfy({ $0.place > 0 }) else {
+      guard !word.lexeme.isEmpty, word.positions.allSatisfy({ $0.number > 0 }) else {
         throw Self.invalid("tsvector")
       }
       words.append(word)

@@ -16,10 +16,10 @@ struct BinaryReader {
     throws(EngineError) -> SQLValue
   {
     var reader = BinaryReader(bytes, 0..<bytes.count)
-    return try reader.whole(type, &context)
+    return try reader.readComplete(type, &context)
   }
 
-  private mutating func whole(_ type: SQLType, _ context: inout EvaluationContext)
+  private mutating func readComplete(_ type: SQLType, _ context: inout EvaluationContext)
     throws(EngineError) -> SQLValue
   {
     let value = try read(type, &context)
@@ -63,7 +63,7 @@ struct BinaryReader {
     let start = offset
     _ = try take(size)
     var inner = BinaryReader(bytes, start..<offset)
-    return try inner.whole(type, &context)
+    return try inner.readComplete(type, &context)
   }
 
   // MARK: - Values
@@ -86,7 +86,7 @@ struct BinaryReader {
     case .float4: return .double(Double(Float(bitPattern: try integer())))
     case .float8: return .double(try double())
     case .numeric: return .numeric(try numeric())
-    case .date, .time, .timetz, .timestamp, .timestamptz, .interval: return try moment(type.id)
+    case .date, .time, .timetz, .timestamp, .timestamptz, .interval: return try dateTime(type.id)
     case .uuid: return .uuid(UUIDValue(high: try integer(), low: try integer()))
     case .bit, .varbit:
       let count = Int(try integer(Int32.self))
@@ -208,7 +208,7 @@ struct BinaryReader {
     return Numeric(value.exactScale > scale ? value.truncated(toScale: scale) : value)
   }
 
-  private mutating func moment(_ type: TypeID) throws(EngineError) -> SQLValue {
+  private mutating func dateTime(_ type: TypeID) throws(EngineError) -> SQLValue {
     func refuse(_ isRight: Bool, _ what: String) throws(EngineError) {
       if !isRight { throw .sql("22008", "\(what) out of range") }
     }

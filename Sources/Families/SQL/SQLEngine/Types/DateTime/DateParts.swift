@@ -23,7 +23,7 @@ struct DateParts {
 
   var isEmpty: Bool { year == nil && month == nil && day == nil }
 
-  var isWhole: Bool {
+  var isComplete: Bool {
     julianDay != nil || (year != nil && dayOfYear != nil)
       || (year != nil && month != nil && day != nil)
   }
@@ -35,12 +35,12 @@ struct DateParts {
     self.yearHasTwoDigits = yearHasTwoDigits
   }
 
-  mutating func takeJulianDay(_ number: Int) throws(DateTimeFault) {
+  mutating func takeJulianDay(_ number: Int) throws(DateTimeError) {
     if julianDay != nil || year != nil { throw .format }
     julianDay = number
   }
 
-  mutating func takeMonth(named number: Int) throws(DateTimeFault) {
+  mutating func takeMonth(named number: Int) throws(DateTimeError) {
     // A number that was read as the month before the month name appeared is really the day.
     if let taken = month, !hasTextMonth, day == nil, (1...31).contains(taken) {
       day = taken
@@ -52,7 +52,7 @@ struct DateParts {
   }
 
   /// Parses a delimited date such as `1999-01-08`, `8-Jan-1999` or `1999.008`.
-  mutating func take(_ text: [UInt8]) throws(DateTimeFault) {
+  mutating func take(_ text: [UInt8]) throws(DateTimeError) {
     if year != nil && month != nil { throw .format }
     var parts: [[UInt8]] = []
     var index = 0
@@ -79,15 +79,15 @@ struct DateParts {
       hasTextMonth = true
     }
     for part in parts where DateTimeToken.isDigit(part[0]) {
-      if isWhole { throw .format }
+      if isComplete { throw .format }
       _ = try takeNumber(part)
     }
-    if !isWhole { throw .format }
+    if !isComplete { throw .format }
   }
 
   /// Assigns a number to a date field, depending on which fields are already set.
   /// - Returns: false if the year, month and day are all set already.
-  mutating func takeNumber(_ text: [UInt8]) throws(DateTimeFault) -> Bool {
+  mutating func takeNumber(_ text: [UInt8]) throws(DateTimeError) -> Bool {
     guard let value = Int(String(decoding: text, as: UTF8.self)), value <= Int(Int32.max) else {
       if text.contains(46) { throw .format }
       throw .fieldOverflow
@@ -135,7 +135,7 @@ struct DateParts {
 
   /// Validates the date and stores it in `fields`.
   /// - Returns: whether the input contained a date.
-  func finish(in fields: inout DateTimeFields) throws(DateTimeFault) -> Bool {
+  func finish(in fields: inout DateTimeFields) throws(DateTimeError) -> Bool {
     if let julianDay {
       (fields.year, fields.month, fields.day) = Calendar.date(julianDay: julianDay)
       return true

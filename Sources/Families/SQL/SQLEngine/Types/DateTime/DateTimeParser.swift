@@ -1,7 +1,7 @@
 import DateTime
 
 /// The reason why a date or time could not be parsed. The caller adds the type and the input text.
-enum DateTimeFault: Error {
+enum DateTimeError: Error {
   case format, fieldOverflow, monthDayOverflow, zoneOverflow
   case unknownZone(String)
 }
@@ -13,7 +13,7 @@ enum DateTimeFault: Error {
 struct DateTimeParser {
   /// The parsed input: a date and time, or a special value such as `infinity`.
   enum Result {
-    case moment(DateTimeFields, hasDate: Bool, hasTime: Bool, zone: Zone?)
+    case dateTime(DateTimeFields, hasDate: Bool, hasTime: Bool, zone: Zone?)
     case special(DateTimeWords.Meaning)
   }
 
@@ -35,7 +35,7 @@ struct DateTimeParser {
     self.isTimeOnly = isTimeOnly
   }
 
-  mutating func parse(_ tokens: [DateTimeToken]) throws(DateTimeFault) -> Result {
+  mutating func parse(_ tokens: [DateTimeToken]) throws(DateTimeError) -> Result {
     guard !tokens.isEmpty else { throw .format }
     for token in tokens { try take(token) }
     if pending != nil { throw .format }
@@ -45,20 +45,20 @@ struct DateTimeParser {
       } else {
         if !date.isEmpty, ![.now].contains(special) { throw .format }
         if [.today, .tomorrow, .yesterday].contains(special), hasTime {
-          return .moment(fields, hasDate: false, hasTime: true, zone: zone)
+          return .dateTime(fields, hasDate: false, hasTime: true, zone: zone)
         }
         return .special(special)
       }
     }
     try finishTime()
     let hasDate = try date.finish(in: &fields)
-    return .moment(fields, hasDate: hasDate, hasTime: hasTime, zone: zone)
+    return .dateTime(fields, hasDate: hasDate, hasTime: hasTime, zone: zone)
   }
 
   /// The relative day given with a time, as in `tomorrow 04:00`.
   var dayWord: DateTimeWords.Meaning? { special }
 
-  private mutating func take(_ token: DateTimeToken) throws(DateTimeFault) {
+  private mutating func take(_ token: DateTimeToken) throws(DateTimeError) {
     if let meaning = pending {
       pending = nil
       if meaning == .julian { return try takeJulian(token) }
@@ -76,7 +76,7 @@ struct DateTimeParser {
     }
   }
 
-  private mutating func takeJulian(_ token: DateTimeToken) throws(DateTimeFault) {
+  private mutating func takeJulian(_ token: DateTimeToken) throws(DateTimeError) {
     guard token.kind == .number || token.kind == .date,
       let whole = Int(String(decoding: token.text.prefix { $0 != 46 }, as: UTF8.self)), whole >= 0
     else { throw .format }
@@ -88,8 +88,8 @@ struct DateTimeParser {
     }
   }
 
-  private mutating func takeDateToken(_ text: [UInt8]) throws(DateTimeFault) {
-    guard date.isWhole || (DateTimeToken.isLetter(text[0]) && !startsWithMonth(text)) else {
+  private mutating func takeDateToken(_ text: [UInt8]) throws(DateTimeError) {
+    guard date.isComplete || (DateTimeToken.isLetter(text[0]) && !startsWithMonth(text)) else {
       return try date.take(text)
     }
     if DateTimeToken.isDigit(text[0]) {
@@ -110,14 +110,16 @@ struct DateTimeParser {
     return false
   }
 
-  private mutating func takeNumberToken(_ text: [UInt8]) throws(DateTimeFault) {
+  private mutating func takeNumberToken(_ text: [UInt8]) throws(DateTimeError) {
     let point = text.firstIndex(of: UInt8(ascii: "."))
-    if point != nil, !date.isWhole, !isTimeOnly { return try date.take(text) }
+    if point != nil, !date.isComplete, !isTimeOnly { return try date.take(text) }
     if let point, point > 2 {
       guard try takeNumberField(text) else { throw .format }
       return
     }
-    if text.count >= 6 || isTimeOnly && text.count == 4 && date.isEmpty, !date.isWhole || !hasTime {
+    if text.count >= 6 || isTimeOnly && text.count == 4 && date.isEmpty,
+      !date.isComplete || !hasTime
+    {
       guard try takeNumberField(text) else { throw .format }
       return
     }
@@ -126,12 +128,12 @@ struct DateTimeParser {
   }
 
   /// Parses concatenated fields: `YYYYMMDD`, `YYMMDD`, `HHMMSS[.fff]` or `HHMM`.
-  private mutating func takeNumberField(_ text: [UInt8]) throws(DateTimeFault) -> Bool {
+  private mutating func takeNumberField(_ text: [UInt8]) throws(DateTimeError) -> Bool {
     var digits = text[...]
     if let point = text.firstIndex(of: UInt8(ascii: ".")) {
       fields.microsecond = try fraction(text[point...])
       digits = text[..<point]
-    } else if !date.isWhole, !isTimeOnly, text.count >= 6 {
+    } else if !date.isComplete, !isTimeOnly, text.count >= 6 {
       let head = text.count - 4
       date.take(
         year: number(text[..<head]), month: number(text[head..<(head + 2)]),
@@ -152,7 +154,7 @@ struct DateTimeParser {
   }
 
   /// Parses `.ffffff` as microseconds. Rounding can yield 1,000,000.
-  private func fraction(_ text: ArraySlice<UInt8>) throws(DateTimeFault) -> Int {
+  private func fraction(_ text: ArraySlice<UInt8>) throws(DateTimeError) -> Int {
     guard text.first == 46, text.dropFirst().allSatisfy(DateTimeToken.isDigit) else {
       throw .format
     }
@@ -161,13 +163,13 @@ struct DateTimeParser {
   }
 
   /// Parses `hh:mm` or `hh:mm:ss[.ffffff]`.
-  private mutating func takeTime(_ text: ArraySlice<UInt8>) throws(DateTimeFault) {
+  private mutating func takeTime(_ text: ArraySlice<UInt8>) throws(DateTimeError) {
     if hasTime { throw .format }
     let parts = text.split(separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
     guard parts.count <= 3, parts.count >= 2 else { throw .format }
     guard parts[0].allSatisfy(DateTimeToken.isDigit), parts[1].count > 0 else { throw .format }
     fields.hour = number(parts[0].suffix(9))
-    func seconds(_ part: ArraySlice<UInt8>) throws(DateTimeFault) {
+    func seconds(_ part: ArraySlice<UInt8>) throws(DateTimeError) {
       let whole = part.prefix { $0 != 46 }
       fields.second = number(whole.suffix(9))
       if whole.count < part.count { fields.microsecond = try fraction(part[whole.endIndex...]) }
@@ -185,13 +187,13 @@ struct DateTimeParser {
     hasTime = true
   }
 
-  private func checkTime() throws(DateTimeFault) {
+  private func checkTime() throws(DateTimeError) {
     guard fields.minute < 60, fields.second <= 60, fields.timeOfDay <= Calendar.microsecondsPerDay
     else { throw .fieldOverflow }
   }
 
   /// Parses a UTC offset such as `-08`, `+05:30`, `-0800` or `+01:02:03`.
-  private mutating func takeOffset(_ text: [UInt8]) throws(DateTimeFault) {
+  private mutating func takeOffset(_ text: [UInt8]) throws(DateTimeError) {
     let parts = text.dropFirst().split(
       separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
     guard parts.allSatisfy({ $0.allSatisfy(DateTimeToken.isDigit) }), parts.count <= 3 else {
@@ -217,7 +219,7 @@ struct DateTimeParser {
     }
   }
 
-  private mutating func takeWord(_ word: String) throws(DateTimeFault) {
+  private mutating func takeWord(_ word: String) throws(DateTimeError) {
     if let meaning = DateTimeWords.meaning(of: word) { return try takeMeaning(meaning) }
     if let fixed = TimeZoneTable.fixedAbbreviations[word] {
       if zone != nil { throw .format }
@@ -232,7 +234,7 @@ struct DateTimeParser {
     }
   }
 
-  private mutating func takeMeaning(_ meaning: DateTimeWords.Meaning) throws(DateTimeFault) {
+  private mutating func takeMeaning(_ meaning: DateTimeWords.Meaning) throws(DateTimeError) {
     switch meaning {
     case .month(let number): try date.takeMonth(named: number)
     case .weekday, .ignored: break
@@ -251,7 +253,7 @@ struct DateTimeParser {
     }
   }
 
-  private mutating func finishTime() throws(DateTimeFault) {
+  private mutating func finishTime() throws(DateTimeError) {
     if let isAfternoon {
       guard hasTime, fields.hour <= 12 else { throw .fieldOverflow }
       if isAfternoon, fields.hour != 12 { fields.hour += 12 }

@@ -30,14 +30,14 @@ extension DateTimeText {
     return Array((text + offsetText(secondsEast: -Int(time.zoneSecondsWest))).utf8)
   }
 
-  static func two(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
+  static func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
 
   static func padded(_ number: Int, width: Int) -> String {
     (number < 0 ? "-" : "") + zeroPadded(number.magnitude, width: width)
   }
 
   static func timeText(_ fields: DateTimeFields) -> String {
-    "\(two(fields.hour)):\(two(fields.minute)):\(two(fields.second))"
+    "\(twoDigits(fields.hour)):\(twoDigits(fields.minute)):\(twoDigits(fields.second))"
       + fractionText(fields.microsecond)
   }
 
@@ -51,17 +51,17 @@ extension DateTimeText {
 
   static func offsetText(secondsEast: Int) -> String {
     let magnitude = abs(secondsEast)
-    var text = (secondsEast < 0 ? "-" : "+") + two(magnitude / 3600)
-    if magnitude % 3600 != 0 { text += ":" + two(magnitude / 60 % 60) }
-    if magnitude % 60 != 0 { text += ":" + two(magnitude % 60) }
+    var text = (secondsEast < 0 ? "-" : "+") + twoDigits(magnitude / 3600)
+    if magnitude % 3600 != 0 { text += ":" + twoDigits(magnitude / 60 % 60) }
+    if magnitude % 60 != 0 { text += ":" + twoDigits(magnitude % 60) }
     return text
   }
 
   /// Formats a date without its BC suffix.
   static func dateText(_ fields: DateTimeFields, _ settings: SQLSettings) -> String {
     let year = padded(fields.year > 0 ? fields.year : 1 - fields.year, width: 4)
-    let month = two(fields.month)
-    let day = two(fields.day)
+    let month = twoDigits(fields.month)
+    let day = twoDigits(fields.day)
     let isDayFirst = settings.dateOrder == .dayMonthYear
     switch settings.dateStyle {
     case .iso: return "\(year)-\(month)-\(day)"
@@ -72,9 +72,9 @@ extension DateTimeText {
   }
 
   private static func timestampText(
-    _ moment: Int64, _ kind: TimeZoneRules.Kind?, _ settings: SQLSettings
+    _ timestamp: Int64, _ kind: TimeZoneRules.LocalTimeType?, _ settings: SQLSettings
   ) -> String {
-    let fields = DateTimeFields(timestamp: moment + Int64(kind?.secondsEast ?? 0) * 1_000_000)
+    let fields = DateTimeFields(timestamp: timestamp + Int64(kind?.secondsEast ?? 0) * 1_000_000)
     let time = timeText(fields)
     var result: String
     switch settings.dateStyle {
@@ -85,7 +85,7 @@ extension DateTimeText {
       let month = Calendar.monthNames[fields.month - 1].prefix(3)
       let date =
         settings.dateOrder == .dayMonthYear
-        ? "\(two(fields.day)) \(month)" : "\(month) \(two(fields.day))"
+        ? "\(twoDigits(fields.day)) \(month)" : "\(month) \(twoDigits(fields.day))"
       let year = padded(fields.year > 0 ? fields.year : 1 - fields.year, width: 4)
       result = "\(weekday) \(date) \(time) \(year)"
     }

@@ -9,7 +9,7 @@ enum DateTimeText {
     if type.id == .interval {
       return .interval(try IntervalText.parse(text, modifier: type.modifier, context.settings))
     }
-    do throws(DateTimeFault) {
+    do throws(DateTimeError) {
       guard let tokens = DateTimeToken.tokens(of: text) else { throw .format }
       var parser = DateTimeParser(
         order: context.settings.dateOrder, isTimeOnly: type.id == .time || type.id == .timetz)
@@ -20,11 +20,11 @@ enum DateTimeText {
     }
   }
 
-  private static func error(_ fault: DateTimeFault, _ text: [UInt8], _ type: TypeID)
+  private static func error(_ reason: DateTimeError, _ text: [UInt8], _ type: TypeID)
     -> EngineError
   {
     let shown = String(decoding: text, as: UTF8.self)
-    switch fault {
+    switch reason {
     case .format:
       return .sql(
         "22007",
@@ -56,15 +56,15 @@ enum DateTimeText {
   }
 
   /// A sentinel that ``error(_:_:_:)`` reports as `… out of range: "…"`.
-  private static let outOfRange = DateTimeFault.unknownZone("")
+  private static let outOfRange = DateTimeError.unknownZone("")
 
   private static func value(
     of result: DateTimeParser.Result, dayWord: DateTimeWords.Meaning?, _ type: SQLType,
     _ context: inout EvaluationContext
-  ) throws(DateTimeFault) -> SQLValue {
+  ) throws(DateTimeError) -> SQLValue {
     switch result {
     case .special(let meaning): return try special(meaning, type, context)
-    case .moment(var fields, var hasDate, let hasTime, let zone):
+    case .dateTime(var fields, var hasDate, let hasTime, let zone):
       if let dayWord, !hasDate, let base = dayOffset(dayWord) {
         let today = today(context)
         let date = DateTimeFields(date: today + base)
@@ -81,12 +81,12 @@ enum DateTimeText {
       default:
         guard hasDate else { throw .format }
         guard let local = fields.timestamp else { throw outOfRange }
-        var moment = local
+        var timestamp = local
         if type.id == .timestamptz {
-          moment = self.moment(local, zone, context.settings.timeZone)
-          guard DateTimeRange.isValid(timestamp: moment) else { throw outOfRange }
+          timestamp = self.utcTimestamp(local, zone, context.settings.timeZone)
+          guard DateTimeRange.isValid(timestamp: timestamp) else { throw outOfRange }
         }
-        return .int(rounded(moment, modifier: type.modifier))
+        return .int(rounded(timestamp, modifier: type.modifier))
       }
     }
   }
@@ -105,19 +105,19 @@ enum DateTimeText {
     return Calendar.floorDivide(local, Calendar.microsecondsPerDay).quotient
   }
 
-  private static func moment(
+  private static func utcTimestamp(
     _ local: Int64, _ zone: DateTimeParser.Zone?, _ session: SQLTimeZone
   ) -> Int64 {
     switch zone {
     case .secondsEast(let seconds): local - Int64(seconds) * 1_000_000
-    case .named(let zone): zone.moment(ofLocal: local)
-    case nil: session.moment(ofLocal: local)
+    case .named(let zone): zone.instant(ofLocal: local)
+    case nil: session.instant(ofLocal: local)
     }
   }
 
   private static func special(
     _ meaning: DateTimeWords.Meaning, _ type: SQLType, _ context: EvaluationContext
-  ) throws(DateTimeFault) -> SQLValue {
+  ) throws(DateTimeError) -> SQLValue {
     let zone = context.settings.timeZone
     if type.id == .time || type.id == .timetz {
       guard meaning == .now else { throw .format }
@@ -140,20 +140,20 @@ enum DateTimeText {
     case .now:
       if isDate { return .int(today(context)) }
       let now = context.transactionTime
-      let moment = type.id == .timestamptz ? now : zone.local(of: now)
-      return .int(rounded(moment, modifier: type.modifier))
+      let timestamp = type.id == .timestamptz ? now : zone.local(of: now)
+      return .int(rounded(timestamp, modifier: type.modifier))
     default:
       let day = today(context) + (dayOffset(meaning) ?? 0)
       if isDate { return .int(day) }
       let local = day * Calendar.microsecondsPerDay
-      return .int(type.id == .timestamptz ? zone.moment(ofLocal: local) : local)
+      return .int(type.id == .timestamptz ? zone.instant(ofLocal: local) : local)
     }
   }
 
   private static func time(
     _ fields: DateTimeFields, hasDate: Bool, hasTime: Bool, _ zone: DateTimeParser.Zone?,
     _ type: SQLType, _ context: EvaluationContext
-  ) throws(DateTimeFault) -> SQLValue {
+  ) throws(DateTimeError) -> SQLValue {
     guard hasTime else { throw .format }
     let time = rounded(fields.timeOfDay, modifier: type.modifier)
     if case .named(let named) = zone, !hasDate, !named.hasConstantOffset { throw .format }
@@ -163,12 +163,12 @@ enum DateTimeText {
     case .secondsEast(let seconds): west = -seconds
     case .named(let named):
       let local = fields.timestamp ?? 0
-      west = -named.secondsEast(at: named.moment(ofLocal: local))
+      west = -named.secondsEast(at: named.instant(ofLocal: local))
     case nil:
       let session = context.settings.timeZone
-      let moment =
-        hasDate ? session.moment(ofLocal: fields.timestamp ?? 0) : context.transactionTime
-      west = -session.secondsEast(at: moment)
+      let instant =
+        hasDate ? session.instant(ofLocal: fields.timestamp ?? 0) : context.transactionTime
+      west = -session.secondsEast(at: instant)
     }
     return .timetz(TimeTZ(microseconds: time, zoneSecondsWest: Int32(west)))
   }

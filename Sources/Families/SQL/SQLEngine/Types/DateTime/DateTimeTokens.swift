@@ -53,7 +53,7 @@ struct DateTimeToken {
 
   private static func numeric(_ text: [UInt8], _ index: inout Int) -> DateTimeToken {
     let start = index
-    func at(_ place: Int) -> UInt8 { place < text.count ? text[place] : 0 }
+    func at(_ offset: Int) -> UInt8 { offset < text.count ? text[offset] : 0 }
     while isDigit(at(index)) { index += 1 }
     var kind = Kind.number
     let delimiter = at(index)
@@ -82,7 +82,7 @@ struct DateTimeToken {
 
   private static func word(_ text: [UInt8], _ index: inout Int) -> DateTimeToken {
     let start = index
-    func at(_ place: Int) -> UInt8 { place < text.count ? text[place] : 0 }
+    func at(_ offset: Int) -> UInt8 { offset < text.count ? text[offset] : 0 }
     while isLetter(at(index)) { index += 1 }
     var isDate = false
     if [UInt8(ascii: "-"), UInt8(ascii: "/"), UInt8(ascii: ".")].contains(at(index)) {
@@ -101,7 +101,7 @@ struct DateTimeToken {
   }
 
   private static func signed(_ text: [UInt8], _ index: inout Int) -> DateTimeToken? {
-    func at(_ place: Int) -> UInt8 { place < text.count ? text[place] : 0 }
+    func at(_ offset: Int) -> UInt8 { offset < text.count ? text[offset] : 0 }
     var token = [text[index]]
     index += 1
     while Blanks.contains(at(index)) { index += 1 }

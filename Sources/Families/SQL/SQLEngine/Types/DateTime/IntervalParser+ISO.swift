@@ -4,7 +4,7 @@ import DateTime
 ///
 /// **Source:** PostgreSQL 15, datetime.c: DecodeISO8601Interval.
 extension IntervalParser {
-  mutating func parseISO(_ text: [UInt8]) throws(DateTimeFault) -> Interval {
+  mutating func parseISO(_ text: [UInt8]) throws(DateTimeError) -> Interval {
     let duration = ISODuration(text[...], [.exponent, .emptyTime], magnitudeMax: 1e15)
     // A component that overflows is reported before a later syntax error.
     for component in duration.components {

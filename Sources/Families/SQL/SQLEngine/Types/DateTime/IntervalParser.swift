@@ -42,7 +42,7 @@ struct IntervalParser {
     return table
   }()
 
-  mutating func parse(_ tokens: [DateTimeToken]) throws(DateTimeFault) -> Interval {
+  mutating func parse(_ tokens: [DateTimeToken]) throws(DateTimeError) -> Interval {
     var unit: Unit?
     var isBefore = false
     var hasNumber = false
@@ -77,14 +77,14 @@ struct IntervalParser {
   }
 
   /// In the SQL standard style, a leading minus sign applies to all fields.
-  private mutating func negateAfterFirstSign(_ first: DateTimeToken) throws(DateTimeFault) {
+  private mutating func negateAfterFirstSign(_ first: DateTimeToken) throws(DateTimeError) {
     years = -Int64(years.magnitude)
     months = -Int64(months.magnitude)
     days = -Int64(days.magnitude)
     microseconds = -Int64(microseconds.magnitude)
   }
 
-  private mutating func negate() throws(DateTimeFault) {
+  private mutating func negate() throws(DateTimeError) {
     if microseconds == .min || years == .min || months == .min || days == .min {
       throw .fieldOverflow
     }
@@ -94,7 +94,7 @@ struct IntervalParser {
     microseconds = -microseconds
   }
 
-  func result() throws(DateTimeFault) -> Interval {
+  func result() throws(DateTimeError) -> Interval {
     guard Int32(exactly: years) != nil, Int32(exactly: months) != nil,
       let days = Int32(exactly: days)
     else { throw .fieldOverflow }
@@ -103,11 +103,11 @@ struct IntervalParser {
   }
 
   // Records a unit. PostgreSQL rejects a unit that occurs twice.
-  private mutating func mark(_ unit: Unit) throws(DateTimeFault) {
+  private mutating func mark(_ unit: Unit) throws(DateTimeError) {
     guard seen.insert(unit).inserted else { throw .format }
   }
 
-  private mutating func takeTime(_ text: [UInt8], isNegative: Bool) throws(DateTimeFault) {
+  private mutating func takeTime(_ text: [UInt8], isNegative: Bool) throws(DateTimeError) {
     let parts = text.split(separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
     guard (2...3).contains(parts.count), !parts[0].isEmpty else { throw .format }
     var hours = try integer(parts[0])
@@ -141,13 +141,13 @@ struct IntervalParser {
     try add(Int64(fraction), times: 1, negated: isNegative)
   }
 
-  private func integer(_ text: ArraySlice<UInt8>) throws(DateTimeFault) -> Int64 {
+  private func integer(_ text: ArraySlice<UInt8>) throws(DateTimeError) -> Int64 {
     guard text.allSatisfy(DateTimeToken.isDigit), !text.isEmpty else { throw .format }
     guard let value = Int64(String(decoding: text, as: UTF8.self)) else { throw .fieldOverflow }
     return value
   }
 
-  private func decimal(_ text: ArraySlice<UInt8>) throws(DateTimeFault) -> Double {
+  private func decimal(_ text: ArraySlice<UInt8>) throws(DateTimeError) -> Double {
     guard
       let value = Double(
         "0" + String(decoding: text, as: UTF8.self) + (text.contains(46) ? "0" : ""))
@@ -156,7 +156,7 @@ struct IntervalParser {
   }
 
   private mutating func add(_ value: Int64, times factor: Int64, negated: Bool)
-    throws(DateTimeFault)
+    throws(DateTimeError)
   {
     if negated, value == .min { throw .fieldOverflow }
     let (product, high) = (negated ? -value : value).multipliedReportingOverflow(by: factor)
@@ -165,7 +165,7 @@ struct IntervalParser {
     microseconds = sum
   }
 
-  private mutating func takeNumber(_ text: [UInt8], _ unit: inout Unit?) throws(DateTimeFault) {
+  private mutating func takeNumber(_ text: [UInt8], _ unit: inout Unit?) throws(DateTimeError) {
     let isNegative = text.first == UInt8(ascii: "-")
     let body = text[(isNegative || text.first == 43 ? 1 : 0)...]
     let whole = body.prefix(while: DateTimeToken.isDigit)
@@ -209,7 +209,7 @@ struct IntervalParser {
   }
 
   private mutating func take(_ value: Int64, _ fraction: Double, _ unit: Unit)
-    throws(DateTimeFault)
+    throws(DateTimeError)
   {
     try addUnit(value, fraction, unit)
     // An overflow is reported before a duplicate unit.
@@ -217,7 +217,7 @@ struct IntervalParser {
   }
 
   private mutating func addUnit(_ value: Int64, _ fraction: Double, _ unit: Unit)
-    throws(DateTimeFault)
+    throws(DateTimeError)
   {
     switch unit {
     case .microsecond: try addTime(value, fraction, 1)
@@ -237,13 +237,13 @@ struct IntervalParser {
   }
 
   mutating func addTime(_ value: Int64, _ fraction: Double, _ unit: Int64)
-    throws(DateTimeFault)
+    throws(DateTimeError)
   {
     try add(value, times: unit, negated: false)
     try add(Int64((fraction * Double(unit)).rounded(.toNearestOrEven)), times: 1, negated: false)
   }
 
-  private static func sum(_ a: Int64, _ b: Int64, times factor: Int64) throws(DateTimeFault)
+  private static func sum(_ a: Int64, _ b: Int64, times factor: Int64) throws(DateTimeError)
     -> Int64
   {
     let (product, high) = b.multipliedReportingOverflow(by: factor)
@@ -253,7 +253,7 @@ struct IntervalParser {
   }
 
   mutating func addDays(_ value: Int64, _ fraction: Double, _ unit: Int64)
-    throws(DateTimeFault)
+    throws(DateTimeError)
   {
     days = try Self.sum(days, value, times: unit)
     let extra = fraction * Double(unit)
@@ -265,14 +265,14 @@ struct IntervalParser {
   }
 
   mutating func addMonths(_ value: Int64, _ fraction: Double, _ unit: Int64)
-    throws(DateTimeFault)
+    throws(DateTimeError)
   {
     months = try Self.sum(months, value, times: unit)
     try addDays(0, fraction, 30 * unit)
   }
 
   mutating func addYears(_ value: Int64, _ fraction: Double, _ unit: Int64)
-    throws(DateTimeFault)
+    throws(DateTimeError)
   {
     years = try Self.sum(years, value, times: unit)
     let extra = (fraction * Double(unit) * 12).rounded(.toNearestOrEven)

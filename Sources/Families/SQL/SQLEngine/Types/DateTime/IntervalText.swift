@@ -7,7 +7,7 @@ enum IntervalText {
     throws(EngineError) -> Interval
   {
     let shown = String(decoding: text, as: UTF8.self)
-    do throws(DateTimeFault) {
+    do throws(DateTimeError) {
       let result = try parts(of: text, modifier, settings)
       return result.applying(modifier: modifier)
     } catch {
@@ -21,14 +21,14 @@ enum IntervalText {
 
   /// Tries the ISO 8601 format if the text starts with `P`, and falls back to the other formats.
   private static func parts(of text: [UInt8], _ modifier: Int32, _ settings: SQLSettings)
-    throws(DateTimeFault) -> Interval
+    throws(DateTimeError) -> Interval
   {
     let parser = IntervalParser(
       mask: modifier >= 0 ? modifier >> 16 & 0x7fff : 0x7fff,
       isSQLStandard: settings.intervalStyle == .sqlStandard)
     if text.first == UInt8(ascii: "P"), text.count > 1 {
       var iso = parser
-      do throws(DateTimeFault) { return try iso.parseISO(text) } catch {
+      do throws(DateTimeError) { return try iso.parseISO(text) } catch {
         guard case .format = error else { throw error }
       }
     }
@@ -67,8 +67,8 @@ enum IntervalText {
 
   private static func clock(_ p: IntervalParts, padded: Bool = true) -> String {
     let hours = Int(p.hours.magnitude)
-    return (padded ? DateTimeText.two(hours) : "\(hours)") + ":"
-      + DateTimeText.two(abs(p.minutes)) + ":" + DateTimeText.two(abs(p.seconds))
+    return (padded ? DateTimeText.twoDigits(hours) : "\(hours)") + ":"
+      + DateTimeText.twoDigits(abs(p.minutes)) + ":" + DateTimeText.twoDigits(abs(p.seconds))
       + DateTimeText.fractionText(abs(p.microseconds))
   }
 

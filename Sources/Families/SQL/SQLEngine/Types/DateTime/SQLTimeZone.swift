@@ -73,14 +73,14 @@ enum SQLTimeZone: Sendable, Equatable {
 
   /// The UTC offset and abbreviation in effect at an instant, given in microseconds since
   /// 2000-01-01 UTC.
-  func kind(at moment: Int64) -> TimeZoneRules.Kind {
+  func kind(at instant: Int64) -> TimeZoneRules.LocalTimeType {
     switch self {
     case .fixed(let secondsEast, let name):
-      return TimeZoneRules.Kind(
+      return TimeZoneRules.LocalTimeType(
         abbreviation: Self.abbreviation(of: name, secondsEast), secondsEast: secondsEast,
         isDaylightSaving: false)
     case .named(_, let rules):
-      return rules.kind(atUnixSeconds: Self.unixSeconds(moment))
+      return rules.localTimeType(atUnixSeconds: Self.unixSeconds(instant))
     }
   }
 
@@ -91,7 +91,7 @@ enum SQLTimeZone: Sendable, Equatable {
     return String(name.prefix { $0.isLetter })
   }
 
-  func secondsEast(at moment: Int64) -> Int { kind(at: moment).secondsEast }
+  func secondsEast(at instant: Int64) -> Int { kind(at: instant).secondsEast }
 
   /// Whether the offset is the same in winter and summer and before standard time, as in `UTC+3`.
   var hasConstantOffset: Bool {
@@ -100,7 +100,7 @@ enum SQLTimeZone: Sendable, Equatable {
   }
 
   /// Converts a local time in this zone to UTC.
-  func moment(ofLocal local: Int64) -> Int64 {
+  func instant(ofLocal local: Int64) -> Int64 {
     switch self {
     case .fixed(let secondsEast, _): local - Int64(secondsEast) * 1_000_000
     case .named(_, let rules):
@@ -108,10 +108,10 @@ enum SQLTimeZone: Sendable, Equatable {
     }
   }
 
-  private static func unixSeconds(_ moment: Int64) -> Int {
-    Int(Calendar.floorDivide(moment, 1_000_000).quotient) + 946_684_800
+  private static func unixSeconds(_ instant: Int64) -> Int {
+    Int(Calendar.floorDivide(instant, 1_000_000).quotient) + 946_684_800
   }
 
   /// Converts a UTC instant to local time in this zone.
-  func local(of moment: Int64) -> Int64 { moment + Int64(secondsEast(at: moment)) * 1_000_000 }
+  func local(of instant: Int64) -> Int64 { instant + Int64(secondsEast(at: instant)) * 1_000_000 }
 }

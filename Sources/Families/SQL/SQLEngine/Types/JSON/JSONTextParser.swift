@@ -64,15 +64,15 @@ struct JSONTextParser {
     case UInt8(ascii: "["): return try parseArray()
     case UInt8(ascii: "\""): return .string(try parseString())
     case UInt8(ascii: "-"), .some(48...57): return .number(try parseNumber())
-    case UInt8(ascii: "t") where isWhole("true"): return .bool(true)
-    case UInt8(ascii: "f") where isWhole("false"): return .bool(false)
-    case UInt8(ascii: "n") where isWhole("null"): return .null
+    case UInt8(ascii: "t") where consumeKeyword("true"): return .bool(true)
+    case UInt8(ascii: "f") where consumeKeyword("false"): return .bool(false)
+    case UInt8(ascii: "n") where consumeKeyword("null"): return .null
     default: throw unexpected(expected)
     }
   }
 
   /// Consumes a keyword if it appears at the current offset as a whole word.
-  private mutating func isWhole(_ word: StaticString) -> Bool {
+  private mutating func consumeKeyword(_ word: StaticString) -> Bool {
     let end = offset + word.utf8CodeUnitCount
     return (end >= text.count || !Self.isWord(text[end])) && scanner.skip(word: word)
   }
@@ -125,12 +125,12 @@ struct JSONTextParser {
 
   private mutating func parseString() throws(EngineError) -> [UInt8] {
     let start = offset
-    do throws(JSONScanner.Fault) {
-      return try scanner.takeString(decodes ? .strict : .checked)
+    do throws(JSONScanner.ScanError) {
+      return try scanner.takeString(decodes ? .strict : .validateOnly)
     } catch { throw self.error(error, inStringAt: start) }
   }
 
-  private func error(_ fault: JSONScanner.Fault, inStringAt start: Int) -> EngineError {
+  private func error(_ fault: JSONScanner.ScanError, inStringAt start: Int) -> EngineError {
     switch fault {
     case .unfinishedEscape: return invalid("The input string ended unexpectedly.")
     case .control(let byte):

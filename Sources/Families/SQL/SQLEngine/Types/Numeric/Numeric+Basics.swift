@@ -86,9 +86,9 @@ extension Numeric {
     return Array(unsafeUninitializedCapacity: length) { text, count in
       let point = scale > 0 ? length - scale - 1 : length
       var rest = coefficient.magnitude
-      for place in (signCount..<length).reversed() {
-        text[place] = place == point ? UInt8(ascii: ".") : UInt8(ascii: "0") + UInt8(rest % 10)
-        if place != point { rest /= 10 }
+      for offset in (signCount..<length).reversed() {
+        text[offset] = offset == point ? UInt8(ascii: ".") : UInt8(ascii: "0") + UInt8(rest % 10)
+        if offset != point { rest /= 10 }
       }
       if coefficient < 0 { text[0] = UInt8(ascii: "-") }
       count = length

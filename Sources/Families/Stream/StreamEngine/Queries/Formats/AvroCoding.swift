@@ -33,7 +33,7 @@ struct AvroReader {
         let bits = UInt64(littleEndian: bytes.loadUnaligned(as: UInt64.self))
         return QueryValue.double(Double(bitPattern: bits)).json
       }
-    case .text, .bytes: return sized().map { .string(String(decoding: $0, as: UTF8.self)) }
+    case .text, .bytes: return lengthPrefixed().map { .string(String(decoding: $0, as: UTF8.self)) }
     case .fixed(let size): return take(size).map { .string(String(decoding: $0, as: UTF8.self)) }
     case .enumeration(let symbols):
       guard let index = number(), symbols.indices.contains(Int(index)) else { return nil }
@@ -59,7 +59,9 @@ struct AvroReader {
     case .map(let type):
       var members: [JSON.Member] = []
       let isWhole = blocks { reader in
-        guard let name = reader.sized(), let value = reader.value(type) else { return false }
+        guard let name = reader.lengthPrefixed(), let value = reader.value(type) else {
+          return false
+        }
         members.append(.init(String(decoding: name, as: UTF8.self), value))
         return true
       }
@@ -82,7 +84,7 @@ struct AvroReader {
 
   private mutating func number() -> Int64? { Varint.readSigned(bytes, at: &offset) }
 
-  private mutating func sized() -> UnsafeRawBufferPointer? {
+  private mutating func lengthPrefixed() -> UnsafeRawBufferPointer? {
     number().flatMap { $0 >= 0 && $0 <= Int64(bytes.count) ? take(Int($0)) : nil }
   }
 

@@ -35,7 +35,7 @@ indirect enum AvroSchema: Equatable, Sendable {
       json.flatMap { schema($0, &named, depth: depth + 1) }
     }
     switch json {
-    case .string(let name): return plain(name) ?? named[name]
+    case .string(let name): return primitive(name) ?? named[name]
     case .array(let branches):
       let types = branches.compactMap { part($0) }
       return types.count == branches.count ? .union(types) : nil
@@ -73,7 +73,7 @@ indirect enum AvroSchema: Equatable, Sendable {
     return result
   }
 
-  private static func plain(_ name: String) -> AvroSchema? {
+  private static func primitive(_ name: String) -> AvroSchema? {
     switch name {
     case "null": .null
     case "boolean": .boolean

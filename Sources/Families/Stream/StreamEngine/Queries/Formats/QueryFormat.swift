@@ -86,7 +86,7 @@ enum QueryFormat: String, CaseIterable, Sendable {
       let members = zip(columns, values).map { JSON.Member($0.name, $1.json) }
       return Array(JSON.object(members).serialized().utf8)
     case .avro:
-      var output = SchemaRegistry.head(schema)
+      var output = SchemaRegistry.header(schema)
       for (column, value) in zip(columns, values) {
         AvroWriter.append(value, column.type, to: &output)
       }

@@ -3,11 +3,11 @@ import EngineAPI
 
 /// The properties of a `WITH` clause.
 extension QuerySource {
-  private static let known = [
+  private static let supportedProperties = [
     "FORMAT", "KAFKA_TOPIC", "KEY_FORMAT", "PARTITIONS", "REPLICAS", "RETENTION_MS", "TIMESTAMP",
     "TIMESTAMP_FORMAT", "VALUE_FORMAT", "WINDOW_SIZE", "WINDOW_TYPE",
   ]
-  private static let missing = [
+  private static let unsupportedProperties = [
     "KEY_DELIMITER", "KEY_SCHEMA_FULL_NAME", "KEY_SCHEMA_ID", "VALUE_DELIMITER",
     "VALUE_SCHEMA_FULL_NAME", "VALUE_SCHEMA_ID", "WRAP_SINGLE_VALUE",
   ]
@@ -38,11 +38,13 @@ extension QuerySource {
 
   /// Applies the format and timestamp properties.
   mutating func apply(_ properties: [String: String]) throws(EngineError) {
-    for name in properties.keys.sorted() where !Self.known.contains(name) {
-      guard !Self.missing.contains(name) else { throw .query("\(name) is not supported") }
+    for name in properties.keys.sorted() where !Self.supportedProperties.contains(name) {
+      guard !Self.unsupportedProperties.contains(name) else {
+        throw .query("\(name) is not supported")
+      }
       throw .query(
         "Invalid config variable(s) in the WITH clause: \(name)",
-        hint: NearestName.hint(name, among: Self.known))
+        hint: NearestName.hint(name, among: Self.supportedProperties))
     }
     if let name = properties["VALUE_FORMAT"] ?? properties["FORMAT"] {
       format = try QueryFormat(named: name)

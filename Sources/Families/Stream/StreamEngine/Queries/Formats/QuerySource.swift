@@ -27,7 +27,7 @@ struct QuerySource: Equatable {
   var window: Window?
   /// The schema registry, used for Avro values.
   var registry: SchemaRegistry?
-  var schemaNumber: Int32 = 0
+  var schemaID: Int32 = 0
 
   var kind: String { isTable ? "TABLE" : "STREAM" }
   var isWindowed: Bool { window != nil }
@@ -39,7 +39,7 @@ struct QuerySource: Equatable {
     ["ROWTIME", "ROWPARTITION", "ROWOFFSET"] + (isWindowed ? ["WINDOWSTART", "WINDOWEND"] : [])
   }
 
-  var rowCount: Int { columns.count + pseudoColumns.count }
+  var rowWidth: Int { columns.count + pseudoColumns.count }
 
   // MARK: - Reading
 
@@ -67,12 +67,12 @@ struct QuerySource: Equatable {
     guard let timestampColumn else { return message.timestamp }
     guard let value = columns.firstIndex(where: { $0.name == timestampColumn }).map({ row[$0] })
     else { return nil }
-    guard let timestampPattern else { return QueryType.timestamp.convert(value).wholeNumber }
+    guard let timestampPattern else { return QueryType.timestamp.convert(value).integerValue }
     return value.plainText.flatMap { timestampPattern.milliseconds(of: $0, in: .utc) }
   }
 
   /// Returns a row's `ROWTIME`.
-  func time(_ row: [QueryValue]) -> Int64 { row[columns.count].wholeNumber ?? 0 }
+  func time(_ row: [QueryValue]) -> Int64 { row[columns.count].integerValue ?? 0 }
 
   /// Deserializes a key into one value per key column.
   func keyValues(_ key: [UInt8]?) -> [QueryValue] {
@@ -92,7 +92,7 @@ struct QuerySource: Equatable {
 
   /// Serializes a record value from one value per value column.
   func encoded(_ values: [QueryValue]) -> [UInt8] {
-    format.encoded(values, valueColumns, schemaNumber)
+    format.encoded(values, valueColumns, schemaID)
   }
 
   /// - Returns: nil if every key column is null.

@@ -10,7 +10,7 @@ final class SchemaRegistry {
   static let topicName = "_schemas"
 
   private struct Entry {
-    var number: Int32
+    var id: Int32
     /// The subject name, such as `orders-value`.
     var subject: String
     var version: Int
@@ -35,18 +35,18 @@ final class SchemaRegistry {
     while offset < log.lastStableOffset {
       let fetched = try log.fetch(
         from: max(offset, log.startOffset), isCommittedOnly: true, limit: .init(recordCount: 1000))
-      for message in fetched.messages { note(message) }
+      for message in fetched.messages { load(message) }
       guard fetched.nextOffset > offset else { return }
       offset = fetched.nextOffset
     }
   }
 
-  private func note(_ message: Message) {
+  private func load(_ message: Message) {
     guard let value = message.value, let json = try? JSON(parsing: value),
       let subject = json["subject"]?.stringValue, let text = json["schema"]?.stringValue,
       case .number(let id)? = json["id"], let number = Int32(id)
     else { return }
-    var entry = Entry(number: number, subject: subject, version: 1, text: text)
+    var entry = Entry(id: number, subject: subject, version: 1, text: text)
     if case .number(let version)? = json["version"] { entry.version = Int(version) ?? 1 }
     entry.schema = (try? JSON(parsing: text)).flatMap { AvroSchema($0) }
     entries.append(entry)
@@ -59,8 +59,8 @@ final class SchemaRegistry {
     return members
   }
 
-  func number(of text: String, topic: String) -> Int32? {
-    entries.last { $0.subject == Self.subject(topic) && $0.text == text }?.number
+  func schemaID(of text: String, topic: String) -> Int32? {
+    entries.last { $0.subject == Self.subject(topic) && $0.text == text }?.id
   }
 
   private static func subject(_ topic: String) -> String { "\(topic)-value" }
@@ -69,10 +69,10 @@ final class SchemaRegistry {
   func stage(
     _ text: String, topic: String, _ broker: Broker, in set: inout ChangeSet
   ) throws(EngineError) -> Int32 {
-    if let number = number(of: text, topic: topic) { return number }
+    if let number = schemaID(of: text, topic: topic) { return number }
     let subject = Self.subject(topic)
     let number =
-      entries.first { $0.text == text }?.number ?? (entries.map(\.number).max() ?? 0) &+ 1
+      entries.first { $0.text == text }?.id ?? (entries.map(\.id).max() ?? 0) &+ 1
     let version = (entries.filter { $0.subject == subject }.map(\.version).max() ?? 0) + 1
     let key: JSON = [
       "keytype": "SCHEMA", "subject": .string(subject), "version": .int(version), "magic": 1,
@@ -101,12 +101,12 @@ final class SchemaRegistry {
   func json(of bytes: [UInt8]) -> JSON? {
     guard bytes.count >= 5, bytes[0] == 0 else { return nil }
     let number = bytes[1..<5].reduce(Int32(0)) { $0 << 8 | Int32($1) }
-    guard let schema = entries.first(where: { $0.number == number })?.schema else { return nil }
+    guard let schema = entries.first(where: { $0.id == number })?.schema else { return nil }
     return AvroReader.value(bytes[5...], schema)
   }
 
   /// Returns the prefix of an Avro value: a zero magic byte and the schema ID.
-  static func head(_ number: Int32) -> [UInt8] {
+  static func header(_ number: Int32) -> [UInt8] {
     [0] + (0..<4).map { UInt8(truncatingIfNeeded: number >> (24 - 8 * $0)) }
   }
 }

@@ -1,18 +1,18 @@
 import EngineAPI
 
 extension QueryFunction {
-  private static let element: Typing = { $0.first?.part() ?? .text }
+  private static let element: TypeRule = { $0.first?.componentType() ?? .text }
 
   /// Collection functions. `ARRAY[1, 2]`, `MAP('a' := 1)` and `STRUCT(A := 1)` have special syntax.
   static let collections: [QueryFunction] = [
     QueryFunction(
-      "ARRAY", 0...1000, { .array($0.first ?? .text) }, "an array: ARRAY[1, 2]", takesNull: true
+      "ARRAY", 0...1000, { .array($0.first ?? .text) }, "an array: ARRAY[1, 2]", acceptsNull: true
     ) { .list($0) },
     QueryFunction(
       "MAP", 0...1000, { .map($0.dropFirst().first ?? .text) }, "a map: MAP('a' := 1)",
-      takesNull: true, members),
+      acceptsNull: true, members),
     QueryFunction(
-      "STRUCT", 0...1000, always(.structure([])), "a structure: STRUCT(A := 1)", takesNull: true,
+      "STRUCT", 0...1000, always(.structure([])), "a structure: STRUCT(A := 1)", acceptsNull: true,
       members),
     QueryFunction("ARRAY_LENGTH", 1...1, always(.integer), "the number of elements") {
       $0[0].elements.map { .integer(Int64($0.count)) } ?? .null
@@ -41,8 +41,9 @@ extension QueryFunction {
       guard case .nested(.object(let members)) = $0[0] else { return .null }
       return .list(members.map { .text($0.name) })
     },
-    QueryFunction("MAP_VALUES", 1...1, { .array($0.first?.part() ?? .text) }, "the values of a map")
-    {
+    QueryFunction(
+      "MAP_VALUES", 1...1, { .array($0.first?.componentType() ?? .text) }, "the values of a map"
+    ) {
       guard case .nested(.object(let members)) = $0[0] else { return .null }
       return .list(members.map { QueryValue($0.value) })
     },

@@ -42,14 +42,14 @@ extension QueryFunction {
     return real(value) { $0.rounded(rule) }
   }
 
-  private static let roundedType: Typing = { $0.count > 1 ? .double : .bigint }
+  private static let roundedType: TypeRule = { $0.count > 1 ? .double : .bigint }
 
   private static let rounded: Body = { values in
     guard let number = values[0].number else { return .null }
     guard values.count > 1 else {
       return Int64(exactly: number.rounded()).map { .integer($0) } ?? .null
     }
-    guard let digits = values[1].wholeNumber, (0...15).contains(digits) else { return .null }
+    guard let digits = values[1].integerValue, (0...15).contains(digits) else { return .null }
     let scale = (0..<digits).reduce(1.0) { scale, _ in scale * 10 }
     return .double((number * scale).rounded() / scale)
   }

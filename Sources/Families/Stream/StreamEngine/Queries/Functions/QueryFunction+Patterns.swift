@@ -4,32 +4,32 @@ extension QueryFunction {
   static let patterns: [QueryFunction] = [
     QueryFunction(
       "REGEXP_EXTRACT", 2...3, always(.text), "the first match of a pattern",
-      metered: firstFinding),
+      metered: firstMatch),
     QueryFunction(
       "REGEXP_EXTRACT_ALL", 2...3, always(.array(.text)), "all matches of a pattern",
-      metered: allFindings),
+      metered: allMatches),
     QueryFunction(
       "REGEXP_REPLACE", 3...3, always(.text),
       "the string with each match replaced; `$1` is a group",
       metered: replaced),
     QueryFunction(
       "REGEXP_SPLIT_TO_ARRAY", 2...2, always(.array(.text)), "the string split at each match",
-      metered: gaps),
+      metered: splitByPattern),
   ]
 
-  private static let firstFinding: MeteredBody = { values, meter in
+  private static let firstMatch: MeteredBody = { values, meter in
     search(values[1], for: values[0], meter, limit: 1) { text, matches, _ in
       matches.first.map { group(values.dropFirst(2).first, of: $0, in: text) } ?? .null
     }
   }
 
-  private static let allFindings: MeteredBody = { values, meter in
+  private static let allMatches: MeteredBody = { values, meter in
     search(values[1], for: values[0], meter) { text, matches, _ in
       .list(matches.map { group(values.dropFirst(2).first, of: $0, in: text) })
     }
   }
 
-  private static let gaps: MeteredBody = { values, meter in
+  private static let splitByPattern: MeteredBody = { values, meter in
     search(values[0], for: values[1], meter) { text, matches, _ in
       // Java does not split at an empty match at the start.
       let ranges = matches.compactMap { $0[0] }.drop { $0.upperBound == 0 }
@@ -41,7 +41,7 @@ extension QueryFunction {
   private static let replaced: MeteredBody = { values, meter in
     guard let template = values[2].plainText else { return .null }
     return search(values[0], for: values[1], meter) {
-      (text, matches, pattern) throws(RegularExpressionFault) in
+      (text, matches, pattern) throws(RegularExpressionError) in
       guard !matches.isEmpty else { return values[0] }
       let replacement = try JavaReplacement(template, for: pattern)
       guard meter.allowsText(matches.reduce(0) { $0 + replacement.sizeBytes(for: $1) }) else {
@@ -60,7 +60,7 @@ extension QueryFunction {
   private static func group(_ number: QueryValue?, of match: PCREPattern.Match, in text: [UInt8])
     -> QueryValue
   {
-    let index = Int(number?.wholeNumber ?? 0)
+    let index = Int(number?.integerValue ?? 0)
     guard match.indices.contains(index), let range = match[index] else { return .null }
     return .text(String(decoding: text[range], as: UTF8.self))
   }
@@ -68,13 +68,13 @@ extension QueryFunction {
   /// As in ksqlDB, an invalid pattern yields null. Exceeding a limit fails the statement.
   private static func search(
     _ value: QueryValue, for source: QueryValue, _ meter: QueryMeter, limit: Int = .max,
-    _ body: ([UInt8], [PCREPattern.Match], PCREPattern) throws(RegularExpressionFault) -> QueryValue
+    _ body: ([UInt8], [PCREPattern.Match], PCREPattern) throws(RegularExpressionError) -> QueryValue
   ) -> QueryValue {
     guard let source = source.plainText, let text = value.plainText.map({ Array($0.utf8) }),
       // At worst, every character is a match.
       meter.allows(min(limit, text.count) * 128)
     else { return .null }
-    do throws(RegularExpressionFault) {
+    do throws(RegularExpressionError) {
       let pattern = try PCREPattern(source, .java)
       let matches = try pattern.matches(in: text, limit: limit, budget: meter.budget)
       return try body(text, matches, pattern)

@@ -19,7 +19,7 @@ extension QueryFunction {
         }.joined(separator: " ")
       }
     },
-    QueryFunction("CONCAT", 1...99, always(.text), "the strings concatenated", takesNull: true) {
+    QueryFunction("CONCAT", 1...99, always(.text), "the strings concatenated", acceptsNull: true) {
       .text($0.compactMap(\.plainText).joined())
     },
     QueryFunction(
@@ -33,7 +33,7 @@ extension QueryFunction {
     QueryFunction(
       "INSTR", 2...2, always(.integer),
       "the 1-based position of a substring, or "
-        + "0", metered: place),
+        + "0", metered: substringPosition),
     QueryFunction(
       "REPLACE", 3...3, always(.text), "the string with a substring replaced", metered: replacement
     ),
@@ -59,13 +59,13 @@ extension QueryFunction {
 
   /// `SUBSTRING`. Positions start at 1, and negative positions count from the end.
   private static let substring: Body = { values in
-    guard let start = values[1].wholeNumber, start != 0 else { return .null }
+    guard let start = values[1].integerValue, start != 0 else { return .null }
     let letters = Array(values[0].plainText ?? "")
     let first = start > 0 ? start - 1 : max(0, Int64(letters.count) + start)
     guard first < Int64(letters.count) else { return .text("") }
     let rest = letters[Int(first)...]
     guard values.count > 2 else { return .text(String(rest)) }
-    guard let count = values[2].wholeNumber else { return .null }
+    guard let count = values[2].integerValue else { return .null }
     return .text(String(rest.prefix(Int(max(0, min(count, Int64(rest.count)))))))
   }
 
@@ -76,7 +76,7 @@ extension QueryFunction {
     return .text(parts.joined(separator: separator))
   }
 
-  private static let place: MeteredBody = { values, meter in
+  private static let substringPosition: MeteredBody = { values, meter in
     guard let text = values[0].plainText, let part = values[1].plainText,
       let found = meter.positions(of: Array(part.utf8), in: Array(text.utf8), limit: 1)
     else { return .null }
@@ -113,7 +113,7 @@ extension QueryFunction {
   }
 
   private static func padded(_ values: [QueryValue], isInFront: Bool) -> QueryValue {
-    guard let count = values[1].wholeNumber, (0...100_000).contains(count),
+    guard let count = values[1].integerValue, (0...100_000).contains(count),
       let filling = values[2].plainText.map({ Array($0) }), !filling.isEmpty
     else { return .null }
     return text(values) { text in
@@ -140,7 +140,7 @@ extension QueryFunction {
     QueryFunction(
       "MASK", 1...5, always(.text), "with X, x and n for letters and digits",
       metered: {
-        mask($0, signsFrom: 1, $1) { _, _ in true }
+        mask($0, masksFrom: 1, $1) { _, _ in true }
       }),
     partialMask("MASK_LEFT", "the first letters masked") { index, _, length in index < length },
     partialMask("MASK_RIGHT", "the last letters masked") { index, count, length in
@@ -161,14 +161,14 @@ extension QueryFunction {
     QueryFunction(
       name, 2...6, always(.text), summary,
       metered: { values, meter in
-        mask(values, signsFrom: 2, meter) { isMasked($0, $1, values[1].wholeNumber ?? 0) }
+        mask(values, masksFrom: 2, meter) { isMasked($0, $1, values[1].integerValue ?? 0) }
       })
   }
 
   /// - Parameter first: the index of the first mask argument. The masks are for uppercase letters,
   ///   lowercase letters, digits and other characters.
   private static func mask(
-    _ values: [QueryValue], signsFrom first: Int, _ meter: QueryMeter,
+    _ values: [QueryValue], masksFrom first: Int, _ meter: QueryMeter,
     _ isMasked: (Int64, Int64) -> Bool
   ) -> QueryValue {
     var signs = ["X", "x", "n", "-"]

@@ -3,13 +3,13 @@ import DateTime
 extension QueryFunction {
   static let times: [QueryFunction] = [
     QueryFunction(
-      "FORMAT_TIMESTAMP", 1...3, always(.text), "a timestamp formatted with a pattern", written),
+      "FORMAT_TIMESTAMP", 1...3, always(.text), "a timestamp formatted with a pattern", formatTime),
     QueryFunction(
-      "TIMESTAMPTOSTRING", 1...3, always(.text), "a timestamp formatted with a pattern", written),
+      "TIMESTAMPTOSTRING", 1...3, always(.text), "a timestamp formatted with a pattern", formatTime),
     QueryFunction(
-      "PARSE_TIMESTAMP", 2...3, always(.timestamp), "a timestamp parsed with a pattern", read),
+      "PARSE_TIMESTAMP", 2...3, always(.timestamp), "a timestamp parsed with a pattern", parseTime),
     QueryFunction(
-      "STRINGTOTIMESTAMP", 2...3, always(.bigint), "a timestamp parsed with a pattern", read),
+      "STRINGTOTIMESTAMP", 2...3, always(.bigint), "a timestamp parsed with a pattern", parseTime),
     QueryFunction(
       "FROM_UNIXTIME", 1...1, always(.timestamp), "the timestamp for a Unix time in milliseconds"
     ) {
@@ -31,7 +31,7 @@ extension QueryFunction {
 
   /// Returns a value as epoch milliseconds; nil if it is outside the supported date range.
   private static func time(_ value: QueryValue) -> Int64? {
-    value.wholeNumber.flatMap { $0.magnitude < 1 << 55 ? $0 : nil }
+    value.integerValue.flatMap { $0.magnitude < 1 << 55 ? $0 : nil }
   }
 
   /// - Returns: nil for an unknown time zone.
@@ -40,7 +40,7 @@ extension QueryFunction {
     return values[index].plainText.flatMap { TimeZone($0) }
   }
 
-  private static let written: Body = { values in
+  private static let formatTime: Body = { values in
     guard let time = time(values[0]), let zone = zone(values, 2) else { return .null }
     guard values.count > 1 else { return .text(InstantText.text(ofMilliseconds: time)) }
     guard let pattern = values[1].plainText.flatMap({ DatePattern(query: $0) }) else {
@@ -51,7 +51,7 @@ extension QueryFunction {
       pattern.text(seconds: seconds, nanosecond: Int(rest) * 1_000_000, in: zone, utcName: "UTC"))
   }
 
-  private static let read: Body = { values in
+  private static let parseTime: Body = { values in
     guard let text = values[0].plainText, let zone = zone(values, 2),
       let pattern = values[1].plainText.flatMap({ DatePattern(query: $0) })
     else { return .null }

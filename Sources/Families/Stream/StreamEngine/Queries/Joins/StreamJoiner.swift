@@ -43,19 +43,19 @@ struct StreamJoiner {
         let found = join.leftKey.value(item.row, meter).plainText.flatMap { tables[index][$0] }
         guard found != nil || join.keepsLeft else { return nil }
         return Joined(
-          row: item.row + (found ?? Self.nothing(join.source)), time: item.time)
+          row: item.row + (found ?? Self.nullRow(join.source)), time: item.time)
       }
     }
     return rows
   }
 
-  static func nothing(_ source: QuerySource) -> [QueryValue] {
-    [QueryValue](repeating: .null, count: source.rowCount)
+  static func nullRow(_ source: QuerySource) -> [QueryValue] {
+    [QueryValue](repeating: .null, count: source.rowWidth)
   }
 
   /// Restores an already processed record to the join window without joining it again.
-  mutating func remember(_ row: [QueryValue], at time: Int64, isRight: Bool) {
-    guard let join = plan.joins.first, case .stream(let span) = join.kind, isInTime(time, span),
+  mutating func restore(_ row: [QueryValue], at time: Int64, isRight: Bool) {
+    guard let join = plan.joins.first, case .stream(let span) = join.kind, advanceTime(time, span),
       let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
     else { return }
     add(row, at: time, for: key, isRight: isRight)
@@ -69,20 +69,20 @@ struct StreamJoiner {
 
   /// Advances stream time and evicts the records that can no longer match.
   /// - Returns: false for a late record.
-  private mutating func isInTime(_ time: Int64, _ span: QuerySelect.Span) -> Bool {
+  private mutating func advanceTime(_ time: Int64, _ span: QuerySelect.Span) -> Bool {
     let kept = span.beforeMilliseconds.later(by: span.afterMilliseconds)
       .later(by: span.graceMilliseconds ?? QuerySelect.defaultGraceMilliseconds)
     self.time = max(self.time, time)
     let oldest = self.time.subtractingClamped(kept)
-    left.forget(before: oldest, every: kept / 4)
-    right.forget(before: oldest, every: kept / 4)
+    left.evict(before: oldest, every: kept / 4)
+    right.evict(before: oldest, every: kept / 4)
     return time >= oldest
   }
 
   private mutating func pair(
     _ row: [QueryValue], at time: Int64, isRight: Bool, _ join: JoinPlan, _ span: QuerySelect.Span
   ) -> [Joined] {
-    guard isInTime(time, span) else { return [] }
+    guard advanceTime(time, span) else { return [] }
     let key = (isRight ? join.rightKey : join.leftKey).value(row, meter).plainText
     let partners = key.map { key in
       isRight
@@ -104,7 +104,7 @@ struct StreamJoiner {
     guard isRight ? join.keepsRight : join.keepsLeft else { return [] }
     return [
       Joined(
-        row: isRight ? Self.nothing(plan.source) + row : row + Self.nothing(join.source),
+        row: isRight ? Self.nullRow(plan.source) + row : row + Self.nullRow(join.source),
         time: time)
     ]
   }

@@ -14,7 +14,7 @@ struct StreamWindow {
   /// Each list is sorted by time.
   private var entries: NameTable<[Entry]> = [:]
   /// The cutoff time of the last eviction.
-  private var tidied: Int64 = .min
+  private var lastEvictionTime: Int64 = .min
 
   mutating func add(_ row: [QueryValue], at time: Int64, for key: String) {
     let position = entries[key]?.partitionPoint { $0.time <= time } ?? 0
@@ -31,9 +31,11 @@ struct StreamWindow {
   }
 
   /// Evicts records older than `time`, at most once per `interval` to amortize the cost.
-  mutating func forget(before time: Int64, every interval: Int64) {
-    guard tidied == .min || time.subtractingClamped(tidied) > interval else { return }
-    tidied = time
+  mutating func evict(before time: Int64, every interval: Int64) {
+    guard lastEvictionTime == .min || time.subtractingClamped(lastEvictionTime) > interval else {
+      return
+    }
+    lastEvictionTime = time
     entries = entries.compactMapValues { list in
       let rest = list.filter { $0.time >= time }
       return rest.isEmpty ? nil : rest

@@ -22,13 +22,13 @@ struct TableJoiner {
   private var rows: NameTable<Left> = [:]
   private var tables: [NameTable<[QueryValue]>]
   /// For each joined table, maps a key to the left rows that look it up.
-  private var readers: [NameTable<Set<ExactText>>]
+  private var dependents: [NameTable<Set<ExactText>>]
 
   init(_ plan: QueryPlan, _ meter: QueryMeter) {
     self.meter = meter
     self.plan = plan
     tables = plan.joins.map { _ in [:] }
-    readers = plan.joins.map { _ in [:] }
+    dependents = plan.joins.map { _ in [:] }
   }
 
   /// - Parameter input: 0 for the `FROM` table, followed by the joined tables.
@@ -43,7 +43,7 @@ struct TableJoiner {
     if input > 0 {
       tables[input - 1][name] = row
       var changes: [Change] = []
-      for reader in (readers[input - 1][name] ?? []).sorted() {
+      for reader in (dependents[input - 1][name] ?? []).sorted() {
         if let change = join(reader) { changes.append(change) }
       }
       return changes
@@ -55,13 +55,13 @@ struct TableJoiner {
       return join(name).map { [$0] } ?? []
     }
     guard let left = rows.removeValue(forKey: name) else { return [] }
-    forget(left.lookups, of: name)
+    removeLookups(left.lookups, of: name)
     return left.isJoined ? [Change(keys: keys, row: nil)] : []
   }
 
-  private mutating func forget(_ lookups: [String?], of name: ExactText) {
+  private mutating func removeLookups(_ lookups: [String?], of name: ExactText) {
     for (index, key) in lookups.enumerated() {
-      if let key { readers[index][key]?.remove(name) }
+      if let key { dependents[index][key]?.remove(name) }
     }
   }
 
@@ -69,17 +69,17 @@ struct TableJoiner {
   /// - Returns: nil if the row had no result before and has none now.
   private mutating func join(_ name: ExactText) -> Change? {
     guard var left = rows[name] else { return nil }
-    forget(left.lookups, of: name)
+    removeLookups(left.lookups, of: name)
     left.lookups = []
     var joined: [QueryValue]? = left.row
     for (index, join) in plan.joins.enumerated() {
       guard let row = joined else { break }
       let key = join.leftKey.value(row, meter).plainText
       left.lookups.append(key)
-      if let key { readers[index][ExactText(key), default: []].insert(name) }
+      if let key { dependents[index][ExactText(key), default: []].insert(name) }
       let found = key.flatMap { tables[index][$0] }
       joined =
-        found != nil || join.keepsLeft ? row + (found ?? StreamJoiner.nothing(join.source)) : nil
+        found != nil || join.keepsLeft ? row + (found ?? StreamJoiner.nullRow(join.source)) : nil
     }
     let isChange = joined != nil || left.isJoined
     left.isJoined = joined != nil

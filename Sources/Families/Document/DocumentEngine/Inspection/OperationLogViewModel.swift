@@ -1,0 +1,69 @@
+import EngineAPI
+
+/// `\view doc.oplog`: the newest oplog entries, which change streams read.
+struct OperationLogViewModel: ViewModel {
+  private static let operationsShownMax = 10
+
+  struct Entry: Equatable, Sendable {
+    var timestamp: String
+    var operation: String
+    var namespace: String
+    var content: String
+  }
+
+  var operationCount: Int
+  var sizeBytes: Int
+  var newest: [Entry]
+  /// A collection name that is not in use.
+  var freeName: String
+
+  init(_ engine: DocumentEngine) {
+    let log = engine.operations
+    operationCount = log.live.reduce(0) { $0 + $1.count }
+    sizeBytes = log.sizeBytes
+    var entries: [Entry] = []
+    for entry in log.live.suffix(Self.operationsShownMax) {
+      for document in OperationLog.documents(of: entry) {
+        guard case .timestamp(let time)? = document["ts"] else { continue }
+        entries.append(
+          Entry(
+            timestamp: "\(time.seconds):\(time.increment)", operation: document["op"]?.text ?? "",
+            namespace: document["ns"]?.text ?? "",
+            content: Excerpt.of(document["o"].map { ExtendedJSONWriter.text(of: $0) } ?? "")))
+      }
+    }
+    newest = entries.suffix(Self.operationsShownMax)
+    var number = 0
+    while engine.catalog.collection(Namespace(database: "proof", collection: "c\(number)")) != nil {
+      number += 1
+    }
+    freeName = "c\(number)"
+  }
+
+  func figure() -> Figure {
+    let rows = newest.map {
+      FigureTable.Row([$0.timestamp, $0.operation, $0.namespace, $0.content])
+    }
+    let table = FigureTable(
+      [.init("time"), .init("op"), .init("collection"), .init("change")], rows: rows,
+      omittedCount: operationCount - newest.count, omittedWhat: "older operations")
+    return .panel(
+      Figure.Panel(
+        title: "oplog", subject: "doc",
+        facts: [counted(operationCount, "operation"), "\(sizeBytes) B"],
+        body: .table(table), claim: claim))
+  }
+
+  var claim: Claim? {
+    // Near its size limit, the oplog would evict old operations to make room for new ones.
+    guard sizeBytes < OperationLog.sizeBytesMax / 2 else {
+      return Claim("a change stream can resume after any of these operations", .observation)
+    }
+    return Claim(
+      "the first insert into a new collection logs 2 operations: a create and an insert",
+      shownBy: [
+        .run("db.getSiblingDB(\"proof\").\(freeName).insertOne({_id: 1})"),
+        .inspect("operationCount", of: "doc.oplog", due: operationCount + 2),
+      ])
+  }
+}

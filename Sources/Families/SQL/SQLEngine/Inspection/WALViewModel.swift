@@ -1,0 +1,133 @@
+import EngineAPI
+import Storage
+
+/// `\view sql.wal`: the most recent WAL records, and which of them a power failure would lose.
+struct WALViewModel: ViewModel {
+  static let recordsShownMax = 9
+  /// The maximum number of open transactions listed by ID. Beyond it, only a count is shown.
+  static let namesShownMax = 4
+
+  struct Record: Equatable, Sendable {
+    var lsn: UInt64
+    var sizeBytes: Int
+    var text: LogRecordSummary
+    /// For a COMMIT record, its durability level, if still known.
+    var promise: Durability?
+    var isDurable: Bool
+  }
+
+  var segmentFile: String
+  var segmentSizeBytes: Int
+  var endLSN: UInt64
+  var durableLSN: UInt64
+  var bufferedSizeBytes: Int
+  /// The distinct durability levels of the open sessions.
+  var durabilities: [Durability]
+  var records: [Record]
+  var olderRecordCount: Int
+  /// The open transactions that have written, which a crash would roll back.
+  var openTransactions: [TransactionID]
+  /// The number of COMMIT records since the last checkpoint, and how many of them are not yet
+  /// durable.
+  var commitCount: Int
+  var lostCommitCount: Int
+  var checkpointFile: String?
+  var failure: String?
+
+  func figure() -> Figure {
+    .log(
+      subject: "sql",
+      facts: [
+        "end \(Self.text(endLSN))", "flushed \(Self.text(durableLSN))",
+        "durability " + durabilities.map(\.rawValue).joined(separator: ", "),
+      ], segmentFile: segmentFile, segmentSizeBytes: segmentSizeBytes,
+      undurableSizeBytes: Int(endLSN - durableLSN),
+      columns: [
+        .lsn, .recordLength,
+        .init("txn", alignsRight: true, meaning: "the transaction that wrote the record"),
+        .init("record"),
+      ],
+      records: records.map { record in
+        let transaction = record.text.transaction.isEmpty ? "" : "T\(record.text.transaction)"
+        return (
+          [Self.text(record.lsn), "\(record.sizeBytes)", transaction, Self.describe(record)],
+          record.isDurable
+        )
+      }, olderRecordCount: olderRecordCount, claim: claim)
+  }
+
+  /// Formats a record as, for example, `UPDATE stock (A1) qty 9 → 8`.
+  private static func describe(_ record: Record) -> String {
+    let text = record.text
+    guard text.operation != "COMMIT" else {
+      guard let promise = record.promise, promise != .fsync else { return text.operation }
+      return "COMMIT (durability \(promise.rawValue))"
+    }
+    return [text.operation, text.target, text.change].filter { !$0.isEmpty }.joined(separator: " ")
+  }
+
+  var claim: Claim? {
+    if let failure {
+      return Claim("no statement can run until the database is reopened: \(failure)", .observation)
+    }
+    var parts: [String] = []
+    if lostCommitCount > 0 {
+      parts.append(
+        lostCommitCount == 1
+          ? "lose 1 acknowledged commit"
+          : "lose \(lostCommitCount) acknowledged commits")
+    }
+    if openTransactions.count > Self.namesShownMax {
+      parts.append("roll back \(openTransactions.count) open transactions")
+    } else if !openTransactions.isEmpty {
+      let names = openTransactions.map { "T\($0)" }.joined(separator: ", ")
+      parts.append("roll back \(names)")
+    }
+    if parts.isEmpty { parts = ["lose nothing"] }
+    return Claim(
+      "a power failure now would " + parts.joined(separator: " and "),
+      afterPowerCut: [
+        .inspect("endLSN", of: "sql.wal", due: durableLSN),
+        .inspect("committedCount", of: "sql.recovery", due: commitCount - lostCommitCount),
+      ])
+  }
+
+  /// Formats an LSN in PostgreSQL's notation.
+  static func text(_ lsn: UInt64) -> String {
+    String(lsn >> 32, radix: 16, uppercase: true) + "/"
+      + String(lsn & 0xFFFF_FFFF, radix: 16, uppercase: true)
+  }
+}
+
+extension WALViewModel {
+  /// Returns nil if the WAL is not open yet.
+  init?(_ engine: SQLEngine) {
+    let database = engine.database
+    guard let log = database.log.log else { return nil }
+    let session = SQLSession(name: "wal", number: 0, engine: engine)
+    segmentFile = log.fileName
+    segmentSizeBytes = log.segmentSizeBytes
+    endLSN = log.endLSN
+    durableLSN = log.durableLSN
+    bufferedSizeBytes = log.bufferedSizeBytes
+    durabilities = Durability.allCases.filter { level in
+      engine.sessions.contains { $0.settings.durability == level }
+    }
+    if durabilities.isEmpty { durabilities = [session.settings.durability] }
+    records = log.newestPayloads(Self.recordsShownMax).compactMap { written, payload in
+      guard let record = try? LogRecord(payload) else { return nil }
+      return Record(
+        lsn: written.lsn, sizeBytes: written.sizeBytes,
+        text: LogRecordSummary(record, database, session),
+        promise: database.log.recentCommits.first { $0.lsn == written.lsn }?.durability,
+        isDurable: written.lsn < log.durableLSN)
+    }
+    olderRecordCount = log.segmentRecordCount - records.count
+    let prepared = engine.prepared.compactMap(\.holder.transaction?.id)
+    openTransactions = database.log.writing.subtracting(prepared).sorted()
+    commitCount = database.log.commitCount
+    lostCommitCount = database.log.lostCommitCount
+    checkpointFile = engine.recoveryReport.checkpointFile
+    failure = engine.failure?.message
+  }
+}

@@ -1,0 +1,216 @@
+import EngineAPI
+
+/// `\why`: explains the plan of the last statement, in a sentence or two for each important node.
+struct WhyViewModel: ViewModel {
+  static let stepsShownMax = 6
+
+  struct Step: Equatable, Sendable {
+    var label: String
+    /// The planner's choice, its reason and the alternatives.
+    var sentences: [String]
+  }
+
+  var session: String
+  var rowCount: Int
+  var work: WorkCounts
+  var isMeasured: Bool
+  var steps: [Step]
+  var omittedCount: Int
+  /// Why the statement found no rows, if it found none.
+  var emptiness: String?
+  /// The facts in the data that support ``emptiness``.
+  var evidence: [String] = []
+  /// Whether EXPLAIN planned the statement without running it.
+  var isOnlyPlanned: Bool
+  /// The worst row estimate and its likely cause.
+  var misestimate: Misestimate?
+  var spared: IndexSavings?
+  var missing: MissingIndex?
+  /// The statement text, if it can be rerun from the previous state.
+  var repeatable: String?
+  /// Whether a rerun in a copy of the engine would read the same pages and row versions.
+  var isCountedAlike: Bool
+
+  /// A missing index that would save a single-table query most of its work.
+  struct MissingIndex: Equatable, Sendable {
+    /// The table and column, as in CREATE INDEX: `public.orders (customer)`.
+    var keys: String
+    var column: String
+    /// The number of row versions that a lookup in the index would read.
+    var versionCount: Int
+  }
+
+  /// The work that an index saved a single-table query.
+  struct IndexSavings: Equatable, Sendable {
+    var index: String
+    /// The table's size in pages, all of which a sequential scan would read.
+    var pageCount: Int
+    var versionCount: Int
+  }
+
+  init?(_ session: SQLSession) {
+    guard let last = session.recorder.lastPlan else { return nil }
+    let tree = last.tree(session)
+    let reasons = PlanReasons(last, session).steps
+    self.session = session.name
+    rowCount = last.rowCount
+    work = last.work
+    isMeasured = last.meter != nil
+    isOnlyPlanned = last.isExplained && last.meter == nil
+    steps = Array(reasons.prefix(Self.stepsShownMax))
+    omittedCount = reasons.count - steps.count
+    misestimate = Misestimate(tree, session)
+    spared = Self.indexSavings(last, session)
+    missing = Self.onlyScan(last).flatMap { PlanReasons(last, session).missingIndex(for: $0) }
+    if last.step == session.recorder.last.step {
+      repeatable = session.recorder.last.repeatableText(in: session.engine)
+    }
+    isCountedAlike = last.work.indexPages == 0 || !session.database.pageCountsMayDifferInCopies
+    guard last.rowCount == 0, !last.isExplained else { return }
+    if let finding = EmptyResult(last, session)?.finding {
+      (emptiness, evidence) = (finding.cause, finding.evidence)
+    } else if last.plan.statement.isQuery {
+      emptiness = Self.emptiness(of: tree)
+    }
+  }
+
+  /// Nodes that read their whole input.
+  private static let exhaustiveNodes: Set<String> = [
+    "Project", "Filter", "Aggregate", "HashAggregate", "GroupAggregate", "Sort",
+  ]
+
+  /// The scan node of a single-table query that consumes the whole scan; nil for other statements.
+  private static func onlyScan(_ last: LastPlan) -> PlanNode? {
+    guard last.plan.statement.isQuery, last.plan.subplans.isEmpty, !last.isExplained else {
+      return nil
+    }
+    var node = last.plan.node
+    while node.inputs.count == 1, exhaustiveNodes.contains(node.detail.name) {
+      node = node.inputs[0]
+    }
+    return node.detail.name.hasSuffix(" Scan") ? node : nil
+  }
+
+  private static func indexSavings(_ last: LastPlan, _ session: SQLSession) -> IndexSavings? {
+    guard let node = onlyScan(last), node.detail.name != "Seq Scan",
+      let relation = node.detail.target?.relation.flatMap({ session.catalog.relation($0) }),
+      let heap = session.database.heaps[relation.heap], last.work.versions < heap.versionCount,
+      let index = node.detail.index?.name ?? node.inputs.first?.detail.index?.name
+    else { return nil }
+    return IndexSavings(index: index, pageCount: heap.pages.count, versionCount: heap.versionCount)
+  }
+
+  /// Describes the lowest node that returned no rows although its inputs did.
+  private static func emptiness(of tree: PlanTree) -> String? {
+    let found = emptyNodes(tree).filter { node in
+      // A sort removes no rows: it returns none only if none were requested.
+      guard let actual = node.actual, actual.loops > 0, node.name != "Sort" else { return false }
+      return actual.exclusiveWork.filtered + actual.exclusiveWork.filteredPairs > 0
+        || !node.children.isEmpty && node.children.allSatisfy { ($0.actual?.rows ?? 0) > 0 }
+        || node.children.isEmpty
+    }
+    guard let node = found.last, let actual = node.actual else { return nil }
+    // Under LIMIT 0 the node never ran, so its row count says nothing about the data.
+    if node.mayStopEarly, actual.work.units == 0 { return nil }
+    let condition = node.conditionText
+    if node.name == "Limit" { return "LIMIT or OFFSET discarded every row" }
+    if actual.exclusiveWork.sieved > 0, actual.exclusiveWork.filtered == 0 {
+      return "no rows from '\(node.label())' have a match in the join"
+    }
+    if actual.exclusiveWork.filtered > 0 {
+      let count = actual.exclusiveWork.filtered
+      return "no rows were returned: the filter \(condition) in '\(node.label())' removed "
+        + (count == 1 ? "the only remaining row" : "the remaining \(count) rows")
+    }
+    if node.joinKind != nil { return "no pair of rows in '\(node.label())' satisfies \(condition)" }
+    return condition.isEmpty
+      ? "'\(node.label())' returned no rows" : "'\(node.label())' found no rows for \(condition)"
+  }
+
+  /// The nodes that returned no rows and thereby left the result empty, from the root down.
+  private static func emptyNodes(_ node: PlanTree) -> [PlanTree] {
+    guard (node.actual?.rows ?? 0) == 0 else { return [] }
+    let required = node.children.filter { child in
+      switch (node.joinKind, child.relationship) {
+      case ("Left"?, .inner), ("Anti"?, .inner), ("Right"?, .outer), (_, .subplan): false
+      default: true
+      }
+    }
+    return [node] + required.flatMap(emptyNodes)
+  }
+
+  func figure() -> Figure {
+    var parts: [Figure] = []
+    for step in steps {
+      parts.append(.text("● \(step.label)"))
+      parts += step.sentences.map { .text($0) }
+    }
+    if steps.isEmpty { parts.append(.text("The plan has no scan, join or sort to explain.")) }
+    if omittedCount > 0 {
+      parts.append(.text("… \(counted(omittedCount, "more node")): \\view sql.plan"))
+    }
+    if !evidence.isEmpty { parts += (["● rows after each condition"] + evidence).map { .text($0) } }
+    return .panel(
+      Figure.Panel(
+        title: "why", subject: "sql/\(session)",
+        facts: isOnlyPlanned
+          ? ["not run"] : [counted(rowCount, "row"), "\(counted(work.units, "unit")) of work"],
+        body: .stack(parts), claim: claim))
+  }
+
+  var claim: Claim? {
+    if isOnlyPlanned {
+      return Claim(
+        "EXPLAIN without ANALYZE planned the statement, but did not run it",
+        .rule(source: "PostgreSQL 15, EXPLAIN"))
+    }
+    if let emptiness { return claim(emptiness, [], expectation("rowCount", 0)) }
+    if let misestimate {
+      return claim(misestimate.sentence, [], expectation("rowCount", rowCount))
+    }
+    if let missing {
+      return claim(
+        "with an index on \(missing.column), the query would read "
+          + "\(counted(missing.versionCount, "row version")) instead of \(work.versions)",
+        [.run("CREATE INDEX ON \(missing.keys)", in: session)],
+        expectation("work.versions", missing.versionCount))
+    }
+    guard let spared else {
+      let pages = [(work.indexPages, "index page"), (work.heapPages, "table page")]
+        .filter { $0.0 > 0 }.map { counted($0, $1) }
+      let written = work.written > 0 ? "wrote \(counted(work.written, "row")) and " : ""
+      let words =
+        pages.isEmpty
+        ? "the statement \(written)read no table pages"
+        : "the statement \(written)read \(pages.joined(separator: " and ")), examining "
+          + "\(counted(work.versions, "row version"))"
+      guard isCountedAlike else { return Claim(words, .observation) }
+      return claim(
+        words, [],
+        expectation("work.indexPages", work.indexPages),
+        expectation("work.heapPages", work.heapPages),
+        expectation("work.versions", work.versions))
+    }
+    let switches = ["indexscan = off", "indexonlyscan = off", "bitmapscan = off", "seqscan = on"]
+    return claim(
+      "without \(spared.index), the query would read "
+        + (spared.versionCount == 1 ? "" : "all ")
+        + "\(counted(spared.versionCount, "row version")) instead of \(work.versions)",
+      switches.map { .run("SET enable_\($0)", in: session) },
+      expectation("work.versions", spared.versionCount),
+      expectation("work.heapPages", spared.pageCount))
+  }
+
+  private func expectation(_ value: String, _ due: Int) -> Experiment.Step {
+    Experiment.Step(.why(session: session, value: value), due: "\(due)")
+  }
+
+  /// A claim that is checked by running the statement again after some preparation.
+  private func claim(
+    _ words: String, _ preparation: [Experiment.Step], _ findings: Experiment.Step...
+  ) -> Claim {
+    guard let repeatable else { return Claim(words, .observation) }
+    let steps = preparation + [.run(repeatable, in: session)]
+    return Claim(words, .experiment(Experiment(start: .beforeLast, steps: steps + findings)))
+  }
+}

@@ -1,0 +1,64 @@
+import EngineAPI
+
+/// Kafka's protocol error codes.
+///
+/// **Source:** Kafka's protocol guide, "Error Codes".
+enum DriverError {
+  private static let names = [
+    1: "OffsetOutOfRange", 2: "CorruptRecord", 3: "UnknownTopicOrPartition",
+    5: "LeaderNotAvailable",
+    6: "NotLeaderOrFollower", 7: "RequestTimedOut", 8: "BrokerNotAvailable",
+    9: "ReplicaNotAvailable", 10: "RecordTooLarge", 12: "OffsetMetadataTooLarge",
+    13: "Network", 14: "CoordinatorLoadInProgress", 15: "CoordinatorNotAvailable",
+    16: "NotCoordinator", 17: "InvalidTopic", 18: "RecordBatchTooLarge", 19: "NotEnoughReplicas",
+    20: "NotEnoughReplicasAfterAppend", 21: "InvalidRequiredAcks", 22: "IllegalGeneration",
+    23: "InconsistentGroupProtocol", 24: "InvalidGroupId", 25: "UnknownMemberId",
+    26: "InvalidSessionTimeout", 27: "RebalanceInProgress", 29: "TopicAuthorization",
+    30: "GroupAuthorization", 31: "ClusterAuthorization", 32: "InvalidTimestamp",
+    33: "UnsupportedSaslMechanism", 35: "UnsupportedVersion", 36: "TopicExists",
+    37: "InvalidPartitions", 38: "InvalidReplicationFactor", 39: "InvalidReplicaAssignment",
+    40: "InvalidConfiguration", 41: "NotController", 42: "InvalidRequest", 44: "PolicyViolation",
+    45: "OutOfOrderSequence", 46: "DuplicateSequence", 47: "InvalidProducerEpoch",
+    48: "InvalidTxnState", 49: "InvalidPidMapping", 50: "InvalidTxnTimeout",
+    51: "ConcurrentTransactions", 52: "TransactionCoordinatorFenced",
+    53: "TransactionalIdAuthorization", 55: "OperationNotAttempted", 56: "KafkaStorage",
+    58: "SaslAuthentication", 59: "UnknownProducerId", 68: "GroupNotEmpty", 69: "GroupIdNotFound",
+    74: "FencedLeaderEpoch", 75: "UnknownLeaderEpoch", 78: "OffsetNotAvailable",
+    80: "PreferredLeaderNotAvailable", 83: "EligibleLeadersNotAvailable", 84: "ElectionNotNeeded",
+    85: "NoReassignmentInProgress",
+    76: "UnsupportedCompressionType", 82: "FencedInstanceId", 86: "GroupSubscribedToTopic",
+    87: "InvalidRecord", 88: "UnstableOffsetCommit", 89: "ThrottlingQuotaExceeded",
+    43: "UnsupportedForMessageFormat", 54: "SecurityDisabled", 57: "LogDirNotFound",
+    64: "UnsupportedByAuthentication", 73: "TopicDeletionDisabled", 81: "GroupMaxSizeReached",
+    91: "ResourceNotFound", 100: "UnknownTopicId", 114: "MismatchedEndpointType",
+    115: "UnsupportedEndpointType", 90: "ProducerFenced", 105: "TransactionalIdNotFound",
+  ]
+
+  private static let numbers = Dictionary(
+    names.map { (normalized($0.value), Int16($0.key)) }, uniquingKeysWith: { first, _ in first })
+
+  /// Normalizes an error name, so that `NotLeaderOrFollowerException` equals
+  /// `NOT_LEADER_OR_FOLLOWER`.
+  private static func normalized(_ name: String) -> String {
+    name.filter { $0 != "_" }.lowercased().replacingSuffix("exception", with: "")
+  }
+
+  /// Returns an error's protocol code; -1 (`UNKNOWN_SERVER_ERROR`) if it has none.
+  static func code(_ error: EngineError) -> Int16 {
+    Int16(error.code) ?? numbers[normalized(error.code)] ?? -1
+  }
+
+  /// Converts an error code from a real broker to an error; nil for 0.
+  static func error(_ number: Int64, about subject: String, message: String? = nil) -> EngineError?
+  {
+    guard number != 0 else { return nil }
+    let name = (names[Int(number)] ?? "UnknownServer") + "Exception"
+    return .kafka(
+      name, number == 3 ? .reference : .usage,
+      message ?? "the broker returned error \(number) for \(subject)")
+  }
+
+  static func fields(of error: EngineError) -> [Value.Field] {
+    [.init("error", .int32(Int32(code(error)))), .init("message", .text(error.message))]
+  }
+}

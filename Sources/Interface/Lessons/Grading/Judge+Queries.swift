@@ -1,0 +1,76 @@
+import EngineAPI
+
+/// Query exercises: the learner's rows against the solution's, on visible and on hidden data.
+extension Judge {
+  func queryMismatch(of last: Input?, on stage: LessonSandbox) throws(EngineError) -> Verdict? {
+    guard !exercise.queries.isEmpty else { return nil }
+    guard let last else { return .failed("This exercise is answered with a query.") }
+    for (index, query) in exercise.queries.enumerated() {
+      let copy = try stage.copied()
+      for isHidden in [false, true] where !isHidden || !query.hiddenData.isEmpty {
+        if isHidden { for input in query.hiddenData { _ = copy.run(input) } }
+        let answer = copy.run(last)
+        let dataSetText = isHidden ? "on a second, hidden data set" : "on the lesson's data"
+        guard !answer.hasFailed else {
+          return .failed(
+            "Your statement fails \(dataSetText).",
+            evidence: isHidden ? Verdict.excerpt(answer.lines) : [])
+        }
+        let expected = try solutionRows(query: index, isHidden: isHidden)
+        guard let (problem, evidence) = query.difference(query.rows(answer.lines), from: expected)
+        else { continue }
+        let want = isHidden ? query.want.map { " Expected: \($0)" } ?? "" : ""
+        return .failed("Your statement \(problem) \(dataSetText).\(want)", evidence: evidence)
+      }
+    }
+    return nil
+  }
+
+  private func solutionRows(query index: Int, isHidden: Bool) throws(EngineError) -> [String] {
+    let key = 2 * index + (isHidden ? 1 : 0)
+    if let known = expectedRows[key] { return known }
+    guard let statement = exercise.solution.inputs.last(where: { !$0.isCommand }) else { return [] }
+    let (query, copy) = (exercise.queries[index], try solvedState().copied())
+    expectedRows[2 * index] = query.rows(copy.run(statement).lines)
+    for input in query.hiddenData { _ = copy.run(input) }
+    expectedRows[2 * index + 1] = query.rows(copy.run(statement).lines)
+    return expectedRows[key] ?? []
+  }
+}
+
+extension Exercise.Query {
+  /// The rows to compare, normalized to ignore row positions and numeric scale.
+  fileprivate func rows(_ output: [String]) -> [String] {
+    output.resultRows.filter { only?.matches($0) != false }.map { row in
+      let words = row.trimmingSuffix { $0 == "," }.split(separator: " ")
+      let isIndex = { (word: Substring) in word.hasSuffix(")") && Int(word.dropLast()) != nil }
+      return words.drop(while: isIndex).map { word in
+        guard word.contains("."), !word.contains(where: \.isLetter), Double(word) != nil else {
+          return String(word)
+        }
+        return String(word.trimmingSuffix { $0 == "0" }.trimmingSuffix { $0 == "." })
+      }.joined(separator: " ")
+    }
+  }
+
+  fileprivate func difference(_ rows: [String], from expected: [String])
+    -> (problem: String, evidence: [String])?
+  {
+    func surplus(of rows: [String], over others: [String]) -> [String] {
+      var counts = Dictionary(others.map { ($0, 1) }, uniquingKeysWith: +)
+      return rows.filter { row in
+        counts[row, default: 0] -= 1
+        return counts[row, default: 0] < 0
+      }
+    }
+    let missing = surplus(of: expected, over: rows).map { "missing: \($0)" }
+    let extra = surplus(of: rows, over: expected).map { "extra:   \($0)" }
+    if !missing.isEmpty || !extra.isEmpty {
+      return ("gives a different result", Verdict.excerpt(missing) + Verdict.excerpt(extra))
+    }
+    guard isOrdered, rows != expected else { return nil }
+    return (
+      "gives the right rows in the wrong order", Verdict.excerpt(["expected order:"] + expected)
+    )
+  }
+}

@@ -1,0 +1,140 @@
+import EngineAPI
+
+/// Decides whether the statements typed since an exercise began solve it.
+///
+/// Invariants:
+/// 1. Every test runs on a copy, so judging changes nothing that the learner can see.
+/// 2. A verdict other than `passed` gives its reason.
+/// 3. Tests run from the cheapest to the most expensive, and the first failure ends them.
+final class Judge {
+  /// The output of each check, by which a known answer is recognized.
+  typealias Findings = [[LessonSandbox.StatementOutput]]
+
+  let exercise: Exercise
+  /// The state in which the exercise began. Nothing runs on it.
+  let start: LessonSandbox
+  // Computed on first use.
+  private var solved: LessonSandbox?
+  private var initialOutputs: [Int: [LessonSandbox.StatementOutput]] = [:]
+  var wrongFindings: [Findings] = []
+  /// The checks' output at intermediate stages of a correct answer.
+  var promisingFindings: [Findings]?
+  var expectedRows: [Int: [String]] = [:]
+
+  init(_ exercise: Exercise, startingAt stage: LessonSandbox) throws(EngineError) {
+    self.exercise = exercise
+    start = try stage.copied()
+  }
+
+  /// - Parameter stage: the sandbox's state after the attempt.
+  func verdict(on attempt: [TypedStatement], leaving stage: LessonSandbox) throws(EngineError)
+    -> Verdict
+  {
+    let kept = attempt.withoutUndone
+    if let verdict = prohibition(in: kept) { return verdict }
+    if exercise.isQuiet, kept.contains(where: \.restoresEarlierState) {
+      return .failed("An incident cannot be undone. Fix the system as it is now. \(Self.retry)")
+    }
+    let open = stage.openTransactions
+    let allowedCount = open.isEmpty ? 0 : try solvedState().openTransactions.count
+    let hasSurplus = open.count > allowedCount
+    if hasSurplus, let label = open.first(where: { !start.openTransactions.contains($0) }) {
+      return Self.pending(label)
+    }
+    if let verdict = missingObservation(in: attempt.withLateOutput) { return verdict }
+    let last = attempt.lastStatement
+    if let verdict = try queryMismatch(of: last, on: stage) { return verdict }
+    for group in exercise.checkGroups {
+      if let verdict = try failure(of: group, on: stage.copied(), last: last) { return verdict }
+    }
+    if hasSurplus, let label = open.first { return Self.pending(label) }
+    return try brokenSchedule(of: kept) ?? .passed
+  }
+
+  /// The sandbox's state after the solution. Nothing runs on it.
+  func solvedState() throws(EngineError) -> LessonSandbox {
+    if let solved { return solved }
+    let state = try start.copied()
+    _ = state.run(exercise.solution)
+    solved = state
+    return state
+  }
+
+  private static func pending(_ label: String) -> Verdict {
+    .pending("The transaction in `\(label)` is still open. Your answer is checked when it ends.")
+  }
+
+  // MARK: - The learner's own statements
+
+  private func prohibition(in attempt: [TypedStatement]) -> Verdict? {
+    // Queries have no side effects, so earlier attempts do not count against a query exercise.
+    let isQuery = !exercise.queries.isEmpty
+    for typed in (isQuery ? attempt.suffix(1) : attempt[...]) where !typed.hasFailed {
+      let found = exercise.prohibitions.first { $0.statement.matches(typed.input.text) }
+      guard let reply = found?.reply else { continue }
+      return .failed(isQuery || reply.contains("`reset`") ? reply : "\(reply) \(Self.retry)")
+    }
+    return nil
+  }
+
+  static let retry = "Type `reset` to try again."
+
+  private func missingObservation(in attempt: [TypedStatement]) -> Verdict? {
+    let missing = exercise.observations.first { observation in
+      !attempt.contains { typed in
+        let line = "\(typed.input.address?.label ?? "")> \(typed.input.text.collapsingWhitespace)"
+        return observation.statement?.matches(line) != false
+          && observation.tests.allSatisfy {
+            $0.passes(typed.output, initial: nil, inAnyOrder: false)
+          }
+      }
+    }
+    guard let missing else { return nil }
+    let expected = missing.want.map { "Expected: \($0) " } ?? ""
+    return .failed("\(expected)None of your statements has had that result so far.")
+  }
+
+  // MARK: - Checks
+
+  /// Runs checks on a copy that the caller has made.
+  /// - Returns: the first failure, or nil.
+  func failure(of checks: [Exercise.Check], on copy: LessonSandbox, last: Input?)
+    throws(EngineError) -> Verdict?
+  {
+    for (index, var check) in checks.enumerated() {
+      check.input = check.input.substituting(last: last)
+      let answer = copy.run(check.input)
+      let initial = try check.tests.contains(.unchanged) ? initialOutput(of: checks)[index] : nil
+      let passes = check.tests.allSatisfy {
+        $0.passes(answer.lines, initial: initial?.lines, inAnyOrder: check.input.hasAnyOrder)
+      }
+      guard passes, check.input.isAsMarked(hasFailed: answer.hasFailed) else {
+        return .mismatch(check, found: answer.lines)
+      }
+    }
+    return nil
+  }
+
+  private func initialOutput(of checks: [Exercise.Check]) throws(EngineError)
+    -> [LessonSandbox.StatementOutput]
+  {
+    let line = checks.first?.input.line ?? 0
+    if let known = initialOutputs[line] { return known }
+    let copy = try start.copied()
+    let answers = checks.map { copy.run($0.input) }
+    initialOutputs[line] = answers
+    return answers
+  }
+
+}
+
+extension Input {
+  /// Replaces `$last` with the learner's last statement.
+  func substituting(last: Input?) -> Input {
+    guard let last, text.contains("$last") else { return self }
+    var input = self
+    let bare = last.text.trimmingSuffix { $0 == ";" || $0.isWhitespace }
+    input.text = text.replacing("$last", with: bare)
+    return input
+  }
+}

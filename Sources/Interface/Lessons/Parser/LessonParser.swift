@@ -1,0 +1,269 @@
+import EngineAPI
+
+/// Reads a lesson's file line by line. It continues after a mistake, to report all of them at once.
+///
+///     ---            front matter
+///     # …            the introduction
+///     ## 1. …        a step
+///     ## Recap       the closing page
+///     ```console     a transcript
+///     <!-- word …    setup, view, predict, variant, or a block of an exercise
+///     - [ ] …        an exercise
+///     <details>      a hint, or the solution
+///
+/// Everything else is prose.
+struct LessonParser {
+  static let closingTitle = "Recap"
+  static let variantCountMax = 20
+  private static let comments =
+    ["setup", "view", "predict", "variant", "quiet"] + exerciseBlocks.keys.sorted()
+
+  let lines: [String]
+  private(set) var lesson: Lesson
+  private var mistakes: [LessonMistakes.Mistake] = []
+  /// The zero-based index of the next line to read.
+  private var index = 0
+  /// The variant that is being read, from 1.
+  private let variant: Int
+  /// Every variant that a marker names.
+  private(set) var namedVariants: Set<Int> = []
+
+  init(_ text: String, path: String, variant: Int = 1) {
+    self.variant = variant
+    lines = Self.lines(of: text).map(\.trimmedRight)
+    lesson = Lesson(path: path)
+  }
+
+  /// The lines of a file, without line feeds or a byte order mark.
+  static func lines(of text: String) -> [String] {
+    text.utf8.dropFirst(text.unicodeScalars.first == "\u{FEFF}" ? 3 : 0).split(
+      separator: 0x0A, omittingEmptySubsequences: false
+    ).map { String($0) ?? "" }
+  }
+
+  mutating func parse() throws(LessonMistakes) -> Lesson {
+    readFrontMatter()
+    lesson.steps = [Step(title: lesson.title)]
+    while index < lines.count { readPart() }
+    checkExercises()
+    guard mistakes.isEmpty else {
+      throw LessonMistakes(path: lesson.path, mistakes: mistakes.sorted { $0.line < $1.line })
+    }
+    return lesson
+  }
+
+  private mutating func readFrontMatter() {
+    var matter = FrontMatter(lines)
+    index = matter.lineCount
+    if index == 0 {
+      recordMistake("a lesson must start with front matter between two '---' lines", at: 0)
+    }
+    lesson.name = matter.required("lesson")
+    lesson.title = matter.required("title")
+    lesson.topics = matter.list("topics")
+    lesson.part = matter.text("part") ?? ""
+    lesson.families = matter.list("families")
+    if lesson.families.isEmpty {
+      recordMistake("the front matter needs a list of 'families'", at: 0)
+    }
+    lesson.minutes = Int(matter.number("minutes") ?? 0)
+    lesson.seed = matter.number("seed") ?? 0
+    lesson.needs = matter.list("needs")
+    mistakes += matter.mistakes
+  }
+
+  private mutating func readPart() {
+    let line = lines[index]
+    if line.hasPrefix("## "), lesson.steps.count > 1, lesson.steps.last?.title == Self.closingTitle
+    {
+      appendProse(line)
+      index += 1
+    } else if line.hasPrefix("## ") {
+      let number = "\(lesson.steps.count). "
+      if !line.dropFirst(3).hasPrefix(number), line.dropFirst(3) != Self.closingTitle {
+        recordMistake(
+          "expected the heading '## \(number)TITLE' or '## \(Self.closingTitle)'", at: index)
+      }
+      lesson.steps.append(Step(title: String(line.dropFirst(3))))
+      index += 1
+    } else if line.hasPrefix("# ") {
+      index += 1
+    } else if line == "```console" {
+      let range = skipFence()
+      append(.transcript(consoleBlock(range)))
+    } else if line.hasPrefix("```") {
+      let start = index
+      let end = skipFence().upperBound + 1
+      for line in lines[start..<min(end, lines.count)] { appendProse(line) }
+    } else if line.hasPrefix("<!--") {
+      readComment()
+    } else if line.hasPrefix("- [ ] ") {
+      readExercise()
+    } else if line.hasPrefix("<details>") {
+      readDetails()
+    } else {
+      appendProse(line)
+      index += 1
+    }
+  }
+
+  mutating func recordMistake(_ message: String, at index: Int) {
+    mistakes.append(.init(line: index + 1, message: message))
+  }
+
+  // MARK: - Parts
+
+  private mutating func append(_ part: Step.Part) {
+    lesson.steps[lesson.steps.count - 1].parts.append(part)
+  }
+
+  private mutating func appendProse(_ line: String) {
+    let step = lesson.steps.count - 1
+    if case .prose(var text)? = lesson.steps[step].parts.last {
+      text.append(line)
+      lesson.steps[step].parts[lesson.steps[step].parts.count - 1] = .prose(text)
+    } else if !line.isEmpty {
+      lesson.steps[step].parts.append(.prose([line]))
+    }
+  }
+
+  /// Moves past a code block.
+  /// - Returns: the lines in it.
+  private mutating func skipFence() -> Range<Int> {
+    let start = index + 1
+    guard let end = lines[start...].firstIndex(of: "```") else {
+      recordMistake("this code block is not closed", at: index)
+      index = lines.count
+      return start..<lines.count
+    }
+    index = end + 1
+    return start..<end
+  }
+
+  private mutating func readComment() {
+    let start = index
+    let words = lines[start].dropFirst(4).split(separator: " ").map(String.init)
+    guard
+      let end = lines[start...].firstIndex(where: {
+        $0.hasSuffix("-->") || $0 == lines[start] && $0.contains("-->")
+      })
+    else {
+      recordMistake("this comment is not closed by '-->'", at: start)
+      index = lines.count
+      return
+    }
+    index = end + 1
+    let body = start + 1..<max(start + 1, end)
+    guard let kind = words.first, Self.comments.contains(kind) else {
+      let meant = words.first.flatMap { NearestName.find($0, among: Self.comments) }
+      // A comment with more words on its first line is a remark, not a misspelled block.
+      if let meant, words.count == 1 {
+        recordMistake("unknown block '\(words[0])'. Did you mean `\(meant)`?", at: start)
+      }
+      if let mark = lines[end].firstRange(of: "-->"), mark.upperBound < lines[end].endIndex {
+        appendProse(lines[end][mark.upperBound...].trimmed)
+      }
+      return
+    }
+    if end > start, lines[end] != "-->" {
+      recordMistake("'-->' must be on a line of its own", at: end)
+    }
+    let option = words.dropFirst().filter { $0 != "-->" }.joined(separator: " ")
+    if kind == "variant" || kind == "quiet" {
+      if end > start { recordMistake("'<!-- \(kind) -->' must be on a single line", at: start) }
+      if kind == "variant" { return readVariantMarker(option, at: start) }
+      if !option.isEmpty { recordMistake("expected '<!-- quiet -->'", at: start) }
+      return changeExercise(at: start) { $1.isQuiet = true }
+    }
+    if kind == "view" ? option.isEmpty : end == start {
+      let form = kind == "view" ? "the name of a view" : "its contents on separate lines"
+      return recordMistake("the '\(kind)' block needs \(form)", at: start)
+    }
+    switch kind {
+    case "setup": append(.setup(consoleBlock(body)))
+    case "view": append(.view(option, line: start + 1))
+    case "predict": append(.prediction(prediction(body)))
+    default: changeExercise(at: start) { $0.readBlock(kind, option: option, body, into: &$1) }
+    }
+  }
+
+  /// Skips to the next marker or step, unless the marker names the variant that is being read.
+  private mutating func readVariantMarker(_ option: String, at start: Int) {
+    guard option != "all" else { return }
+    let numbers = option.split(separator: " ").map { Int($0) ?? 0 }
+    guard !numbers.isEmpty, numbers.allSatisfy((1...Self.variantCountMax).contains) else {
+      return recordMistake("expected 'all' or numbers from 1 to \(Self.variantCountMax)", at: start)
+    }
+    namedVariants.formUnion(numbers)
+    guard !numbers.contains(variant) else { return }
+    while index < lines.count, !lines[index].hasPrefix("<!-- variant"),
+      !lines[index].hasPrefix("## ")
+    {
+      if lines[index].hasPrefix("```") { _ = skipFence() } else { index += 1 }
+    }
+  }
+
+  // MARK: - Exercises
+
+  private mutating func readExercise() {
+    let start = index
+    var text = String(lines[index].dropFirst(6))
+    index += 1
+    while index < lines.count, lines[index].hasPrefix("  ") {
+      text += " " + lines[index].trimmed
+      index += 1
+    }
+    append(.exercise(Exercise(text: text, number: lesson.exercises.count + 1, line: start + 1)))
+  }
+
+  /// Changes the last exercise of the current step.
+  private mutating func changeExercise(
+    at index: Int, _ change: (inout LessonParser, inout Exercise) -> Void
+  ) {
+    let step = lesson.steps.count - 1
+    for position in lesson.steps[step].parts.indices.reversed() {
+      guard case .exercise(var exercise) = lesson.steps[step].parts[position] else { continue }
+      change(&self, &exercise)
+      lesson.steps[step].parts[position] = .exercise(exercise)
+      return
+    }
+    recordMistake("this block must follow an exercise ('- [ ] …') in the same step", at: index)
+  }
+
+  private mutating func readDetails() {
+    let start = index
+    guard let end = lines[start...].firstIndex(where: { $0.hasSuffix("</details>") }) else {
+      recordMistake("'<details>' is not closed", at: start)
+      index = lines.count
+      return
+    }
+    let text = lines[start...end].joined(separator: "\n").dropLast("</details>".count)
+    let title = text.dropFirst("<details><summary>".count).prefix { $0 != "<" }
+    let fence = lines[start...end].firstIndex(of: "```console")
+    if title == "Solution", let fence {
+      index = fence
+      let range = skipFence()
+      let remark = lines[min(index, end)..<end].joined(separator: " ").collapsingWhitespace
+      changeExercise(at: start) { ($1.solution, $1.remark) = ($0.consoleBlock(range), remark) }
+    } else if title.hasPrefix("Hint") {
+      let hint = text.dropFirst("<details><summary></summary>".count + title.count)
+      changeExercise(at: start) { $1.hints.append(hint.collapsingWhitespace) }
+    } else {
+      recordMistake(
+        "'<details>' must hold a 'Hint …', or a 'Solution' with a console block", at: start)
+    }
+    index = end + 1
+  }
+
+  private mutating func checkExercises() {
+    for exercise in lesson.exercises {
+      if !exercise.canBeJudged {
+        recordMistake(
+          "an exercise needs a check, query, survives or observe block", at: exercise.line - 1)
+      }
+      if exercise.solution.exchanges.isEmpty {
+        recordMistake("an exercise needs a solution", at: exercise.line - 1)
+      }
+    }
+  }
+}

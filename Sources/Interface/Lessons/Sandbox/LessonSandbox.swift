@@ -1,0 +1,186 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Shell
+import Workbench
+
+/// Runs a lesson's statements in an in-memory workbench with a virtual clock. Every run of a lesson
+/// therefore gives the same output, and none touches the learner's own data.
+final class LessonSandbox {
+  struct StatementOutput: Equatable {
+    var lines: [String]
+    var hasFailed: Bool
+  }
+
+  /// A width large enough that no value is truncated before a check sees it.
+  private static let checkWidth = 2000
+
+  let console: Console
+  private let output: TextBuffer
+
+  private init(_ console: Console, _ output: TextBuffer) {
+    self.console = console
+    self.output = output
+  }
+
+  /// The state before a part of a step, with every earlier exercise solved by its solution.
+  convenience init(
+    for lesson: Lesson, before step: Int, part: Int = 0, with configuration: SandboxConfiguration
+  ) {
+    self.init(for: lesson, with: configuration)
+    for part in lesson.parts(before: step, part: part) {
+      switch part {
+      case .transcript(let block), .setup(let block): _ = run(block)
+      case .exercise(let exercise): _ = run(exercise.solution)
+      case .prose, .view, .prediction: break
+      }
+    }
+  }
+
+  /// An empty sandbox.
+  convenience init(for lesson: Lesson, with configuration: SandboxConfiguration) {
+    let output = TextBuffer()
+    let workbench = Workbench(
+      families: configuration.families, disks: .memory,
+      clock: WorkbenchClock(virtual: VirtualClock()),
+      budget: configuration.budget,
+      options: Workbench.Options(seed: lesson.seed, callDepthMax: configuration.callDepthMax))
+    let index = lesson.families.first.flatMap(workbench.families.index(named:))
+    if let index { workbench.switchTo(family: index) }
+    let console = Console(
+      workbench: workbench, presentation: configuration.presentation, output: output,
+      errors: output,
+      files: LessonFiles(configuration.files, besides: lesson.path))
+    console.errorRenderer = Renderer(configuration.presentation)
+    console.glossary = configuration.glossary
+    self.init(console, output)
+  }
+
+  /// An independent copy for checks. Its output does not depend on the learner's terminal or
+  /// display settings.
+  func copied() throws(EngineError) -> LessonSandbox {
+    let output = TextBuffer()
+    let copy = try console.copied(output: output, errors: output)
+    copy.glossary = console.glossary
+    let sandbox = LessonSandbox(copy, output)
+    sandbox.resetDisplay()
+    return sandbox
+  }
+
+  /// Undoes commands such as `\format` and `\watch`, which would change what a check sees.
+  func resetDisplay() {
+    console.presentation = SandboxConfiguration.page
+    console.presentation.width = Self.checkWidth
+    console.errorRenderer = Renderer(console.presentation)
+    console.showsTiming = false
+    console.stopWatching()
+  }
+
+  // MARK: - Running
+
+  /// Runs an input at its own prompt.
+  func run(_ input: Input) -> StatementOutput {
+    do throws(EngineError) { try go(to: input) } catch {
+      return StatementOutput(lines: [error.message], hasFailed: true)
+    }
+    return run(input.text)
+  }
+
+  /// Makes the session of an input the current one.
+  func go(to input: Input) throws(EngineError) {
+    guard let address = input.address else { return }
+    console.switchTo(
+      family: try console.workbench.familyIndex(named: address.family),
+      session: address.session ?? Workbench.mainSession)
+  }
+
+  /// Runs a text at the current prompt.
+  func run(_ text: String) -> StatementOutput {
+    let status = console.runText(text, keepsGoing: true)
+    return StatementOutput(lines: Self.lines(of: output.take()), hasFailed: status != .ok)
+  }
+
+  /// Runs every statement of a console block.
+  /// - Returns: the first statement that did not succeed or fail as marked, with its output.
+  func run(_ block: ConsoleBlock) -> (input: Input, answer: StatementOutput)? {
+    var unexpected: (Input, StatementOutput)?
+    for input in block.inputs {
+      let answer = run(input)
+      if !input.isAsMarked(hasFailed: answer.hasFailed) {
+        unexpected = unexpected ?? (input, answer)
+      }
+    }
+    return unexpected
+  }
+
+  /// Runs an input as if a learner had typed it, and reports each statement in it.
+  func type(_ input: Input) -> (answer: StatementOutput, statements: [TypedStatement]) {
+    var (statements, shown, isInResult) = ([TypedStatement](), "", false)
+    func endResult() {
+      let text = output.take()
+      shown += text
+      if isInResult { statements[statements.count - 1].output = Self.lines(of: text.withoutColors) }
+      isInResult = false
+    }
+    console.observer = { event in
+      switch event {
+      case .started(let text, let label):
+        endResult()
+        statements.append(.init(input: Input(address: .init(label: label), text: text.trimmed)))
+        isInResult = true
+      case .failed: if isInResult { statements[statements.count - 1].hasFailed = true }
+      case .willShowWatched: endResult()
+      }
+    }
+    defer { console.observer = nil }
+    do throws(EngineError) { try go(to: input) } catch {
+      return (StatementOutput(lines: [error.message], hasFailed: true), [])
+    }
+    let status = console.runText(input.text, keepsGoing: true)
+    endResult()
+    return (StatementOutput(lines: Self.lines(of: shown), hasFailed: status != .ok), statements)
+  }
+
+  // MARK: - State
+
+  var familyName: String { console.workbench.familyNames[console.workbench.currentFamilyIndex] }
+
+  private var sessions: [HostedSession] { console.workbench.activeHosts.flatMap(\.hostedSessions) }
+
+  /// The labels of the sessions that are in a transaction.
+  var openTransactions: [String] { sessions.filter(\.isInTransaction).map(\.label) }
+
+  /// Whether the session of an input is still waiting for its previous statement.
+  func isWaiting(_ input: Input) -> Bool {
+    sessions.contains { $0.isWaiting && $0.label == input.address?.label }
+  }
+
+  /// The file that a statement has written to the scratch folder since the last call.
+  func takeWrittenFile() -> String? { (console.files as? LessonFiles)?.takeWritten() }
+
+  private static func lines(of text: String) -> [String] {
+    guard !text.isEmpty else { return [] }
+    return LessonParser.lines(of: text.hasSuffix("\n") ? String(text.dropLast()) : text)
+      .map(\.trimmedRight)
+  }
+}
+
+extension Lesson {
+  /// Everything that precedes a part of a step.
+  func parts(before step: Int, part: Int) -> [Step.Part] {
+    steps[..<step].flatMap(\.parts) + (part == 0 ? [] : steps[step].parts[..<part])
+  }
+}
+
+extension String {
+  /// The text without terminal escape sequences.
+  var withoutColors: String {
+    guard utf8.contains(0x1B) else { return self }
+    var isInEscape = false
+    return filter { character in
+      let wasInEscape = isInEscape || character == "\u{1B}"
+      isInEscape = wasInEscape && !character.isLetter
+      return !wasInEscape
+    }
+  }
+}

@@ -1,0 +1,52 @@
+import EngineAPI
+
+/// A statement that a learner typed, and its result.
+struct TypedStatement: Equatable {
+  var input: Input
+  /// The statement's output, without colors or watched views.
+  var output: [String] = []
+  var hasFailed = false
+
+  /// Whether the statement restored an earlier state, which may precede the lesson's hidden setup.
+  var restoresEarlierState: Bool {
+    let name = input.text.dropFirst().prefix(while: \.isLetter)
+    return input.isCommand && !hasFailed && ["undo", "rewind", "back", "reset"].contains(name)
+  }
+}
+
+extension [TypedStatement] {
+  /// The last statement that is not a backslash command.
+  var lastStatement: Input? { last { !$0.input.isCommand }?.input }
+
+  /// The statements without each `\undo` and the statement that it reversed.
+  var withoutUndone: [TypedStatement] {
+    reduce(into: []) { kept, typed in
+      let reports = typed.input.text.hasPrefix("\\undo") ? typed.output : []
+      var isMatched = false
+      for line in reports where line.hasPrefix("undone: ") {
+        let text = line.dropFirst("undone: ".count).trimmingSuffix(while: "…;".contains)
+        let index = kept.lastIndex { $0.input.text.collapsingWhitespace.hasPrefix(text) }
+        guard let index else { continue }
+        kept.remove(at: index)
+        isMatched = true
+      }
+      if !isMatched { kept.append(typed) }
+    }
+  }
+
+  /// A statement that waited for a lock prints its result later, after its session's label and
+  /// among another statement's output. This adds such lines to the statement that waited.
+  var withLateOutput: [TypedStatement] {
+    var statements = self
+    for (index, typed) in enumerated() {
+      for line in typed.output {
+        let prompt = { (typed: TypedStatement) in "\(typed.input.address?.label ?? "")> " }
+        guard let owner = self[..<index].lastIndex(where: { line.hasPrefix(prompt($0)) }) else {
+          continue
+        }
+        statements[owner].output.append(String(line.dropFirst(prompt(self[owner]).count)))
+      }
+    }
+    return statements
+  }
+}

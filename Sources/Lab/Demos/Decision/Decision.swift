@@ -1,0 +1,109 @@
+import ChangeCapture
+import EngineAPI
+
+/// Recommends a family for an application.
+///
+/// 1. Candidates that fail a requirement are excluded, by the real system's documented properties
+///    or by a measurement of Loupe's engine.
+/// 2. The others are ranked by how well the real system handles the workload's dominant cost.
+///
+/// For the measurement, each candidate writes and reads 200 records per second and then crashes.
+/// The result depends only on the seed.
+public struct Decision: ViewModel {
+  struct Assessment: Equatable, Sendable {
+    var family: String
+    var system: String
+    var fit: Candidate.Fit
+    var reason: String
+    var lostCount: Int
+    var bytesPerRecord: Int
+    var isSpread: Bool
+    /// Reads on a cluster that missed the last write; nil if that was not measured.
+    var oldReadCount: Int?
+    var measurementNote: String?
+    /// The caveat.
+    var remark: String
+    /// The configuration or application work that the requirements make necessary.
+    var conditions: [String]
+    /// The reason that the candidate is excluded; nil if it meets the requirements.
+    var objection: String?
+  }
+
+  static let recordCount = 300
+  static let replicaReadCount = 20
+
+  var workload: String
+  var summary: String
+  var dominantCost: String
+  var needs: Requirements
+  /// The candidates from best to worst, with the excluded ones last.
+  var sides: [Assessment]
+  var command: String
+
+  /// The workload names that ``init(_:families:)`` accepts, each with a one-line summary.
+  public static var workloads: [(name: String, summary: String)] {
+    Workload.all.map { ($0.name, $0.summary) }
+  }
+
+  /// - Parameter words: a workload, and options such as `loss=none` or `machines=many`.
+  public init(_ words: [String], families: [Family]) throws(EngineError) {
+    guard let workload = Workload.all.first(where: { $0.name == words.first }) else {
+      let names = Workload.all.map(\.name)
+      throw EngineError(
+        "decide", .usage, "there is no workload '\(words.first ?? "")'",
+        hint: "Choose one of: \(names.joined(separator: ", ")).")
+    }
+    let needs = try Requirements(words.dropFirst(), for: workload)
+    (self.workload, summary, self.needs) = (workload.name, workload.summary, needs)
+    dominantCost = workload.dominantCost
+    command = "\\decide " + ([workload.name] + words.dropFirst()).joined(separator: " ")
+    var measured: [Assessment] = []
+    for candidate in workload.candidates
+    where families.contains(where: { $0.name == candidate.family }) {
+      measured.append(try Self.measure(candidate, needs, families))
+    }
+    let ranked = Candidate.Fit.allCases.flatMap { fit in measured.filter { $0.fit == fit } }
+    sides = ranked.filter { $0.objection == nil } + ranked.filter { $0.objection != nil }
+  }
+
+  private static func measure(_ candidate: Candidate, _ needs: Requirements, _ families: [Family])
+    throws(EngineError) -> Assessment
+  {
+    let databases = MemoryDatabases(families: families, seed: needs.seed)
+    var random = SeededRandom(seed: needs.seed)
+    let syncing = needs.losesNothing ? candidate.system.syncSetting?.statement : nil
+    for statement in [syncing].compactMap(\.self) + candidate.setupStatements {
+      _ = try databases.run(statement, in: candidate.family)
+    }
+    let emptySizeBytes = try databases.sizeBytes(of: candidate.family)
+    for number in 1...recordCount {
+      func run(_ text: String, _ number: Int) throws(EngineError) {
+        _ = try databases.run(text.replacing("#", with: "\(number)"), in: candidate.family)
+        databases.clock.advance(byMilliseconds: 5)
+      }
+      try run(candidate.write, number)
+      if random.chance(1, in: 2) { try run(candidate.read, random.below(number)) }
+    }
+    let sizeBytes = try databases.sizeBytes(of: candidate.family) - emptySizeBytes
+    try databases.restart()
+    let lostCount = recordCount - (try count(candidate, databases))
+    var oldReadCount: Int?
+    // A single machine has no replica that could be stale.
+    if needs.isSpread, let reads = needs.reads {
+      oldReadCount = try self.staleReadCount(candidate, reads, needs.seed, families)
+    }
+    var objection = needs.objection(to: candidate)
+    if needs.losesNothing, lostCount > 0 { objection = objection ?? "lost writes in the test" }
+    if needs.reads == .latest, oldReadCount ?? 0 > 0 {
+      objection = objection ?? "returned stale reads in the test"
+    }
+    let handicap = candidate.handicap(isSpread: needs.isSpread)
+    return Assessment(
+      family: candidate.family, system: candidate.system.name,
+      fit: handicap == nil ? candidate.fit : .poor, reason: handicap ?? candidate.reason,
+      lostCount: lostCount, bytesPerRecord: sizeBytes / recordCount, isSpread: candidate.scalesOut,
+      oldReadCount: oldReadCount, measurementNote: candidate.system.measurementNote,
+      remark: candidate.caveat,
+      conditions: needs.conditions(for: candidate), objection: objection)
+  }
+}

@@ -1,0 +1,64 @@
+import EngineAPI
+import Simulation
+
+/// The file `@cluster`, which lists the nodes of a ``NativeCluster``:
+/// `{"version":1,"elapsed":0,"nodes":4,"left":[2]}`.
+///
+/// The names of all of a cluster's files start with `@`. Other files belong to the single engine
+/// that the cluster starts from. Writing this file commits the change from one to the other.
+struct ClusterFile {
+  static let prefix = "@"
+  private static let name = "@cluster"
+  private static let version = 1
+
+  var elapsed: Tick
+  var nodeCount: Int
+  /// The zero-based numbers of the nodes that have left.
+  var left: [Int]
+
+  /// - Returns: nil if the disk holds no cluster.
+  static func read(from disk: any Disk) throws(EngineError) -> ClusterFile? {
+    let bytes: [UInt8]?
+    do throws(DiskError) { bytes = try disk.bytes(of: name) } catch { throw .device(error) }
+    guard let bytes else { return nil }
+    guard let json = try? JSON(parsing: bytes), json["version"]?.intValue == version,
+      let elapsed = json["elapsed"]?.intValue, let count = json["nodes"]?.intValue,
+      (1...NativeCluster.nodeCountMax).contains(count), case .array(let left)? = json["left"]
+    else {
+      throw EngineError(
+        "corruption", .corruption, "the file '\(name)' is damaged or from a newer release")
+    }
+    return ClusterFile(
+      elapsed: elapsed, nodeCount: count, left: left.compactMap { $0.intValue.map { $0 - 1 } })
+  }
+
+  func write(to disk: any Disk) throws(EngineError) {
+    let json = JSON.object([
+      .init("version", .int(Self.version)), .init("elapsed", .int(elapsed)),
+      .init("nodes", .int(nodeCount)), .init("left", .array(left.map { .int($0 + 1) })),
+    ])
+    do throws(DiskError) { try disk.replace(Self.name, with: Array(json.serialized().utf8)) } catch
+    { throw .device(error) }
+  }
+
+  /// The files of the standalone engine. Leftovers of an incompletely created cluster are removed.
+  static func standaloneFiles(on disk: any Disk) throws(EngineError) -> DiskImage {
+    try removeFiles(ofCluster: true, from: disk)
+    var image: DiskImage
+    do throws(DiskError) { image = try disk.contents() } catch { throw .device(error) }
+    // A `replicas` cluster saved by an earlier release has this member list next to the engine's
+    // files.
+    for name in [LogShippingEngine.membersName, LogShippingEngine.membersName + ".new"] {
+      image.files[name] = nil
+    }
+    return image
+  }
+
+  static func removeFiles(ofCluster: Bool, from disk: any Disk) throws(EngineError) {
+    do throws(DiskError) {
+      let names = try disk.names().filter { $0.hasPrefix(prefix) == ofCluster }
+      for name in names { try disk.remove(name) }
+      if !names.isEmpty { try disk.syncNames() }
+    } catch { throw .device(error) }
+  }
+}

@@ -1,0 +1,44 @@
+import EngineAPI
+import Simulation
+
+/// A client's statement from its start until its result.
+///
+/// At the prompt, the network runs until the statement finishes or ``timeout`` expires. A statement
+/// that is not finished by then is blocked, and its result arrives as an event. A served driver
+/// does not advance time, so its statement is blocked unless it finishes within milliseconds.
+package final class PendingStatement {
+  package let statement: ClientStatement
+  package let client: ClusterClient
+  /// How long the prompt lets the cluster run for this statement. Set it to 0 for a wait that only
+  /// another client or command can end.
+  package var timeout = 60 * Ticks.second
+  /// The name of the session that a blocked statement is waiting for, if any.
+  package var waitsFor: String?
+  /// Runs if the client cancels the wait. The statement then gets no result.
+  package var onCancel: (() -> Void)?
+  /// The node that has the client's connection. If it stops, the statement fails.
+  package internal(set) var node: Int?
+  package private(set) var isFinished = false
+  var done: Completion<Outcome>?
+
+  init(_ statement: ClientStatement, of client: ClusterClient) {
+    (self.statement, self.client) = (statement, client)
+  }
+
+  /// Delivers the result. Only the first call has an effect.
+  package func finish(_ result: Result<Outcome, EngineError>) {
+    guard !isFinished else { return }
+    (isFinished, onCancel) = (true, nil)
+    done.take()?(result)
+  }
+
+  package func finish(_ outcome: Outcome) { finish(.success(outcome)) }
+
+  package func fail(_ error: EngineError) { finish(.failure(error)) }
+
+  func cancel() {
+    guard !isFinished else { return }
+    (isFinished, done) = (true, nil)
+    onCancel.take()?()
+  }
+}

@@ -1,0 +1,160 @@
+import EngineAPI
+import Simulation
+
+/// Roles, election timers, logs and messages in flight: `\view raft`.
+struct RaftStateViewModel: ViewModel {
+  struct Node: Equatable, Sendable {
+    var name: String
+    /// `running`, `paused` or `stopped`.
+    var state: String
+    var role: String
+    var term: Int
+    var lastIndex: Int
+    var commitIndex: Int
+    /// The terms of its entries from ``RaftStateViewModel/firstIndex`` on; nil for an entry that a
+    /// snapshot has replaced.
+    var logTerms: [Int?]
+    /// The time left on the election timer, and its full length. Nil unless the timer runs.
+    var timerNanoseconds: Tick?
+    var timeoutNanoseconds: Tick?
+    /// The time until a leader's next heartbeat.
+    var heartbeatNanoseconds: Tick?
+    /// The nodes that have granted this node a vote or pre-vote.
+    var votes: [String]
+    var cutOff: [String]
+  }
+
+  struct Message: Equatable, Sendable {
+    var sender: String
+    var receiver: String
+    var name: String
+    var fields: String
+    /// How far the message has traveled, in `0 ... 1`.
+    var progress: Double
+    var remainingNanoseconds: Tick
+    /// Whether the link is cut or the receiver is stopped, so that the message will be lost unless
+    /// that changes.
+    var isUndeliverable: Bool
+  }
+
+  static let entryCountMax = 6
+  private static let messageCountMax = 12
+  private static let countedMessagesMax = 1000
+
+  var family: String
+  var timeNanoseconds: Tick
+  var leader: String?
+  var majority: Int
+  var firstIndex: Int
+  var nodes: [Node]
+  var messages: [Message]
+  var omittedMessageCount: Int
+  var conclusion = ""
+
+  init(_ engine: LogShippingEngine) {
+    let (world, present) = (engine.world, engine.present.nodes)
+    let (name, overview) = (World<RaftNode>.name, NodesViewModel(engine))
+    (family, timeNanoseconds, majority) = (engine.family.name, world.now, overview.majority)
+    leader = world.leader.map(name)
+    let first = max(1, (overview.rows.map(\.lastIndex).max() ?? 0) - Self.entryCountMax + 1)
+    firstIndex = first
+    nodes = zip(present, overview.rows).map { number, row in
+      let (node, isRunning) = (world.members[number].node, row.state == "running")
+      let timer = isRunning ? world.electionTimer(of: number) : nil
+      return Node(
+        name: row.name, state: row.state, role: node.role.words, term: row.term,
+        lastIndex: row.lastIndex, commitIndex: row.commitIndex,
+        logTerms: stride(from: first, through: row.lastIndex, by: 1).map {
+          node.log.term(at: $0) ?? engine.committed[$0]?.term
+        }, timerNanoseconds: timer?.remaining, timeoutNanoseconds: timer?.timeout,
+        heartbeatNanoseconds: isRunning ? world.timeToHeartbeat(of: number) : nil,
+        votes: isRunning ? node.supporters.map(name) : [], cutOff: row.cutOff)
+    }
+    let flights = world.flights(countMax: Self.countedMessagesMax)
+    omittedMessageCount = max(0, flights.count - Self.messageCountMax)
+    messages = flights.prefix(Self.messageCountMax).map { flight in
+      let (elapsed, duration) = (world.now - flight.departure, flight.arrival - flight.departure)
+      return Message(
+        sender: name(flight.sender), receiver: name(flight.receiver), name: flight.message.name,
+        fields: flight.message.fields,
+        progress: Double(max(0, elapsed)) / Double(max(1, duration)),
+        remainingNanoseconds: flight.arrival - world.now,
+        isUndeliverable: world.network.isCut(from: flight.sender, to: flight.receiver)
+          || world.members[flight.receiver].state == .stopped)
+    }
+    conclusion =
+      overview.spareCount < 0
+      ? overview.words
+      : electionWords(hasLeader: leader != nil)
+        ?? world.leader.map { replicationWords(world, leader: $0, present) } ?? overview.words
+  }
+
+  var claim: Claim? { Claim(conclusion, .observation) }
+
+  /// Describes the election; nil if there is a leader that no candidate challenges.
+  private func electionWords(hasLeader: Bool) -> String? {
+    let term = nodes.filter { $0.state == "running" }.map(\.term).max() ?? 0
+    let campaigning = nodes.filter { !$0.votes.isEmpty }
+    let candidates = campaigning.filter { $0.role == "candidate" && $0.term == term }
+    if !hasLeader, candidates.count > 1 {
+      return
+        "\(candidates.count) candidates are competing in term \(term); if none gets \(majority) "
+        + "votes, the vote will be split and the next timeout will start a new election"
+    }
+    let leaderTerm = nodes.first { $0.name == leader }?.term ?? 0
+    if let node = candidates.first, term > leaderTerm {
+      guard node.votes.count < majority else {
+        return "\(node.name) has a majority, but semi-synchronous replication needs more votes"
+      }
+      return "\(node.name) has \(node.votes.count) of the \(majority) votes that it needs to "
+        + "become leader in term \(term)"
+    }
+    guard !hasLeader else { return nil }
+    if let node = campaigning.filter({ $0.role != "candidate" }).max(by: {
+      $0.votes.count < $1.votes.count
+    }) {
+      return "\(node.name) has \(counted(node.votes.count, "pre-vote")) and needs "
+        + "\(node.votes.count < majority ? "\(majority)" : "more") to start an election for term "
+        + "\(node.term + 1)"
+    }
+    let timers = nodes.compactMap { node in node.timerNanoseconds.map { (node.name, $0) } }
+    return timers.min { $0.1 < $1.1 }.map {
+      "there is no leader; \($0.0)'s election timer will expire first, in \(Ticks.text($0.1))"
+    }
+  }
+
+  private func replicationWords(_ world: World<RaftNode>, leader: Int, _ present: [Int]) -> String {
+    let (leading, name) = (world.members[leader].node, World<RaftNode>.name)
+    let reachedCount = present.count { node in
+      world.members[node].state == .running && !world.network.isCut(from: leader, to: node)
+        && !world.network.isCut(from: node, to: leader)
+    }
+    if reachedCount < majority {
+      return "\(name(leader)) can reach only \(reachedCount) of the \(majority) nodes needed "
+        + "for a majority, so it cannot commit new entries and will step down"
+    }
+    let last = leading.log.lastIndex
+    if leading.commitIndex < last {
+      let count = present.count {
+        $0 == leader || leading.membership[$0]?.matchIndex ?? 0 >= last
+      }
+      return "entry \(last) will be committed after "
+        + counted(max(1, majority - count), "more acknowledgment")
+    }
+    for node in present {
+      let log = world.members[node].node.log
+      let index = min(log.lastIndex, last)
+      guard let own = log.term(at: index), let committed = leading.log.term(at: index),
+        own != committed
+      else { continue }
+      return "entry \(index) on \(name(node)) conflicts with the committed entry at that "
+        + "index, so the leader "
+        + "will overwrite it"
+    }
+    if let node = nodes.min(by: { $0.lastIndex < $1.lastIndex }), node.lastIndex < last {
+      return "entry \(last) is committed on a majority; \(node.name) is "
+        + "\(counted(last - node.lastIndex, "entry", "entries")) behind"
+    }
+    return "every entry is committed; the leader's heartbeats keep resetting the election timers"
+  }
+}

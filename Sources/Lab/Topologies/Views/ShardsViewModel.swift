@@ -1,0 +1,103 @@
+import EngineAPI
+import Simulation
+
+/// The shards of a family, with their keys and their load: `\nodes` and `\view shards`.
+struct ShardsViewModel: ViewModel {
+  struct Row: Equatable, Sendable {
+    var name: String
+    var state: String
+    /// A description of the keys that the shard owns.
+    var has: String
+    /// The number of rows; nil while the shard is unavailable, or if rows are not counted.
+    var rowCount: Int?
+    var requestCount: Int
+    /// The shard's fraction of all requests.
+    var share: Double
+  }
+
+  var family: String
+  var topology: String
+  var time: String
+  /// The shard map's epoch, which increases with each change.
+  var epoch: Int
+  var rows: [Row]
+  var hot: ShardLoad.Hot?
+  var countsRows: Bool
+
+  /// - Parameter countsRows: counting runs a query on each shard, which is too slow for a pane.
+  init(_ cluster: ShardedEngine, countsRows: Bool = true) {
+    self.countsRows = countsRows
+    (family, topology) = (cluster.family.name, cluster.topology.summary(for: cluster.family))
+    (time, epoch) = (Ticks.text(cluster.world.now), cluster.map.epoch)
+    let load = cluster.load
+    rows = cluster.shards.indices.filter { cluster.shards[$0].status != .removed }.map { node in
+      let isStaging = cluster.shards[node].status == .staging
+      let state = "\(cluster.world.members[node].state)"
+      return Row(
+        name: "n\(node + 1)", state: isStaging ? "receiving rows" : state,
+        has: isStaging ? "" : cluster.map.summary(for: node),
+        rowCount: isStaging || !countsRows
+          ? nil : try? cluster.router.rowCount(at: node, of: cluster),
+        requestCount: load.count(of: node), share: load.share(of: node))
+    }
+    hot = load.hottest(of: cluster.serving)
+  }
+
+  private var words: String? {
+    let down = rows.filter { $0.state != "running" && !$0.has.isEmpty }.map(\.name)
+    if !down.isEmpty {
+      return "the rows on \(down.inProse) are unavailable; the other shards are still available"
+    }
+    if let hot {
+      let start = "n\(hot.node + 1) gets \(hot.share.percent) of the requests"
+      if let key = hot.key {
+        return "\(start), most of them for '\(key)': a split cannot divide one key"
+      }
+      return "\(start): \\split n\(hot.node + 1) would move half of them to a new shard"
+    }
+    guard countsRows else { return nil }
+    let counts = rows.compactMap(\.rowCount)
+    guard let most = counts.max(), most > 0 else { return "there are no rows yet" }
+    let share = Double(most) / Double(counts.reduce(0, +))
+    if share == 1, let full = rows.first(where: { $0.rowCount == most }) {
+      return "all rows are on \(full.name)"
+    }
+    return "if one shard fails, at most \(share.percent) of the rows will be unavailable"
+  }
+
+  private func isHot(_ row: Row) -> Bool { hot.map { row.name == "n\($0.node + 1)" } ?? false }
+
+  var claim: Claim? { words.map { Claim($0, .observation) } }
+
+  func figure() -> Figure {
+    var headings: [FigureTable.Heading] = [
+      .init("node"), .init("state"), .init("keys", meaning: "the shard keys that it owns"),
+      .init("requests", alignsRight: true),
+      .init("share", alignsRight: true, meaning: "its share of all requests"),
+      .init("", isOptional: true),
+    ]
+    if countsRows { headings.insert(.init("rows", alignsRight: true), at: 3) }
+    let keys: [Figure.Key] =
+      Figure.Key.nodeFaults.prefix(2) + [
+        .init("d", "split", "\\split {}"), .init("m", "merge", "\\merge {} ", isDraft: true), .wait,
+      ]
+    return .panel(
+      Figure.Panel(
+        title: countsRows ? "nodes" : "shards", subject: family, facts: [topology, "t=\(time)"],
+        body: .table(FigureTable(headings, rows: rows.map(tableRow))), claim: claim, keys: keys,
+        participants: rows.map(\.name)))
+  }
+
+  private func tableRow(_ row: Row) -> FigureTable.Row {
+    let role: Figure.Role = row.state == "running" ? .good : row.has.isEmpty ? .warning : .bad
+    let isIdle = row.requestCount == 0
+    var cells = [
+      FigureText(row.name), FigureText(row.state, role), FigureText(row.has),
+      FigureText("\(row.requestCount)"),
+      FigureText(isIdle ? "" : row.share.percent, isHot(row) ? .warning : .plain),
+      isIdle ? "" : .bar(row.share, columns: 10, isHot(row) ? .warning : .participant(row.name)),
+    ]
+    if countsRows { cells.insert(FigureText(row.rowCount.map { "\($0)" } ?? ""), at: 3) }
+    return .init(styled: cells, item: row.name)
+  }
+}

@@ -1,9 +1,0 @@
-import EngineAPI
-
-/// The reason that a script stopped executing.
-public enum ScriptFault: Error {
-  /// A JavaScript exception, which `catch` can handle. Its value is in ``Realm/thrown``.
-  case thrown
-  /// The statement was canceled. Scripts cannot catch this.
-  case ended(EngineError)
-}

@@ -1,0 +1,41 @@
+import EngineAPI
+
+/// `\why` after a failed statement: the error and its position.
+struct FailureViewModel: ViewModel {
+  private static let excerptLengthMax = 400
+
+  var statement: String
+  var code: String
+  var message: String
+  /// The part of the statement that the error points to.
+  var errorText: String?
+  var detail: String?
+  var hint: String?
+  var context: String?
+
+  init(_ statement: [UInt8], _ error: EngineError) {
+    self.statement = Excerpt.line(of: statement[...], lengthMax: Self.excerptLengthMax)
+    code = error.code
+    message = error.message
+    detail = error.detail
+    hint = error.hint
+    context = error.context
+    if let span = error.span, span.start < span.end, span.end <= statement.count {
+      errorText = Excerpt.line(
+        of: statement[span.start..<span.end], lengthMax: Self.excerptLengthMax)
+    }
+  }
+
+  func figure() -> Figure {
+    var children = [FigureTree("failed with \(code)", role: .bad, children: [FigureTree(message)])]
+    if let errorText { children.append(FigureTree("at \(errorText)")) }
+    for part in [detail, context, hint] {
+      if let part { children.append(FigureTree(part)) }
+    }
+    return .tree(FigureTree(statement, children: children))
+  }
+}
+
+extension FailureViewModel: RenamedJSONKeys {
+  static let jsonKeys = ["errorText": "place"]
+}
