@@ -190,27 +190,35 @@ extension FamilyHarness {
 
   /// Checks that no acknowledged write is lost or partially applied, after a failure of any disk
   /// operation or a crash at any point.
+  /// - Parameter normalize: removes from a result the effects of background work, such as log
+  ///   compaction, which a failed disk operation may postpone. Crashes alone are compared exactly.
   /// - Returns: the number of faults and crash points tested.
   @discardableResult public static func checkFaults(
     _ family: Family, _ workload: Workload, seed: UInt64 = 1, oneIn stride: Int = 1,
-    postponesWork: Bool = false,
+    ignoringBackgroundWork normalize: @escaping (_ query: String, _ result: String) -> String = {
+      $1
+    },
     sourceLocation: SourceLocation = #_sourceLocation
   ) throws -> Int {
     let refused = "refused by the disk: "
     var random = SeededRandom(seed: seed)
     let lines = workload.setup + (0..<30).map { _ in workload.statement(&random) }
-    var loop = FaultLoop<[String]>(lines, isRefusal: { $0.hasPrefix(refused) }) { disk in
-      let harness = try FamilyHarness(family, disk: disk)
-      return .init(
-        run: { line in
-          let output = harness.run(line)
-          return harness.hadDiskError ? refused + output : output
-        }, contents: { (workload.sessionSetup + workload.queries).map(harness.run) })
+    func loop(_ normalize: @escaping (String, String) -> String) -> FaultLoop<[String]> {
+      FaultLoop(lines, isRefusal: { $0.hasPrefix(refused) }) { disk in
+        let harness = try FamilyHarness(family, disk: disk)
+        return .init(
+          run: { line in
+            let output = harness.run(line)
+            return harness.hadDiskError ? refused + output : output
+          },
+          contents: {
+            (workload.sessionSetup + workload.queries).map { normalize($0, harness.run($0)) }
+          })
+      }
     }
-    loop.postponesWork = postponesWork
     let reports = [
-      try loop.failEveryOperation(oneIn: stride),
-      try loop.crashEverywhere(tearCount: 3, oneIn: stride),
+      try loop(normalize).failEveryOperation(oneIn: stride),
+      try loop { $1 }.crashEverywhere(tearCount: 3, oneIn: stride),
     ]
     for failure in reports.compactMap(\.failure) {
       Issue.record(

@@ -33,9 +33,6 @@ public struct FaultLoop<Contents: Equatable> {
     public var rejectedCount = 0
   }
 
-  /// Whether a failed read may postpone background work whose result is visible, such as log
-  /// compaction. If no line fails, a crash must then preserve the state that the engine showed.
-  public var postponesWork = false
   private let workload: [String]
   private let open: (any Disk) throws -> Trial
   private let isRefusal: (String) -> Bool
@@ -92,18 +89,12 @@ public struct FaultLoop<Contents: Equatable> {
   {
     let memory = MemoryDisk()
     let faulty = FaultyDisk(memory, fault: fault)
-    var (acknowledged, states) = (0, states)
+    var acknowledged = 0
     var operation: String { faulty.hasTriggered ? faulty.operations[number] : "no operation" }
     if let trial = try? open(faulty) {
       for line in workload {
         if isRefusal(trial.run(line)) { break }
         acknowledged += 1
-      }
-      if postponesWork, acknowledged == workload.count,
-        operation.hasPrefix("read ") || operation.hasPrefix("open ")
-      {
-        faulty.fault = nil
-        states[acknowledged] = trial.contents()
       }
     }
     try memory.crash()

@@ -71,8 +71,8 @@ final class StreamEngine: Engine {
 
   /// Runs after a statement or a clock advance: resumes the queries and serves the waiting polls.
   func finishStatement() {
-    if !broker.appendedPartitions.isEmpty, !broker.definitions.isEmpty, coordinatesGroups,
-      broker.gateway?.needsQueryReload != true
+    if !broker.definitions.isEmpty, coordinatesGroups, broker.gateway?.needsQueryReload != true,
+      !broker.appendedPartitions.isEmpty || queries.hasDiskFailure
     {
       queries.runUntilIdle()
     }

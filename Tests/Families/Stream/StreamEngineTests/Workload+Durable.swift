@@ -15,6 +15,7 @@ extension Workload {
       "topic list", "log offsets t/0", "log offsets t/1", "log offsets c/0", "log offsets x/0",
       "fetch t/0 isolation=read_committed", "fetch t/1 isolation=read_committed", "group offsets g",
       "consume c", "topic describe x", "log producers t/0", "SELECT * FROM n;", "consume N",
+      "kafka-get-offsets.sh --topic c",
     ], nondeterministic: { _ in "topic list" },
     statement: { random in
       let (key, partition, producer) = (random.below(4), random.below(2), 1 + random.below(2))

@@ -35,6 +35,9 @@ final class QueryRunner {
 
   var broker: Broker { engine.broker }
 
+  /// Whether a disk error stopped a query, which must then be retried even without new records.
+  var hasDiskFailure: Bool { running.contains { failures[$0.id]?.category == .device } }
+
   private func load(definition name: String, _ statement: String) throws(EngineError) {
     try schemas.refresh(broker)
     switch try QueryParser.statement(Array(statement.utf8)) {
