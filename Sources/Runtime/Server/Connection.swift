@@ -132,9 +132,9 @@ public final class Connection {
       if client.isLost { end() }
       guard isFree, !isClosing, start < input.count else { break }
       let all = input
-      let used = handler.receive(all.span.extracting(start..<all.count))
-      guard used > 0 else { break }
-      start += used
+      let result = handler.receive(all.span.extracting(start..<all.count))
+      guard case .consumed(let count) = result, count > 0 else { break }
+      start += count
       if client.isLost { end() }
     }
     if client.isLost { end() }

@@ -7,9 +7,11 @@ import Workbench
 /// called while a statement of its client is waiting, unless it sets ``isConcurrent``. Its
 /// ``Connection`` owns it and outlives it.
 public protocol ProtocolHandler: AnyObject {
-  /// Processes the first message in `input`.
-  /// - Returns: the number of bytes consumed; 0 if the message is incomplete.
-  func receive(_ input: Span<UInt8>) -> Int
+  /// Processes the first message in `input`, which is never empty.
+  ///
+  /// The connection calls this in a loop until the input is used up or the result is not
+  /// `consumed`. After a framing error, a handler ends the connection and consumes everything.
+  func receive(_ input: Span<UInt8>) -> ReceiveResult
   /// Delivers an unsolicited message for one of the client's sessions.
   func take(_ push: Push, for session: ClientSession)
   /// Resumes a partly processed message. Called before each message, when a wait ends, and when the
@@ -25,6 +27,16 @@ public protocol ProtocolHandler: AnyObject {
   func pollPending()
   /// The real system's rule for the current request. It may be read while a call is suspended.
   var disconnectRule: DisconnectRule { get }
+}
+
+/// The result of offering input to a ``ProtocolHandler``.
+public enum ReceiveResult {
+  /// This many bytes were processed.
+  case consumed(Int)
+  /// The first message is incomplete. It is offered again when more bytes have arrived.
+  case needsMoreData
+  /// A delayed response must be sent first. The input is offered again after that.
+  case busy
 }
 
 /// What happens to a request that is in progress when its client disconnects.

@@ -44,12 +44,13 @@ final class MongoHandler: ProtocolHandler {
   private var client: Client { connection.client }
   private var now: Int64 { client.nowMilliseconds }
 
-  func receive(_ input: Span<UInt8>) -> Int {
-    guard held == nil, input.count >= 4 else { return 0 }
+  func receive(_ input: Span<UInt8>) -> ReceiveResult {
+    guard held == nil else { return .busy }
+    guard input.count >= 4 else { return .needsMoreData }
     do throws(ClientMessage.FramingError) {
-      guard let (message, sizeBytes) = try ClientMessage.read(input) else { return 0 }
+      guard let (message, sizeBytes) = try ClientMessage.read(input) else { return .needsMoreData }
       take(message)
-      return sizeBytes
+      return .consumed(sizeBytes)
     } catch {
       if (0..<4).map({ input[$0] }) == Array("GET ".utf8) {
         connection.output += ServerMessage.httpResponse
@@ -58,7 +59,7 @@ final class MongoHandler: ProtocolHandler {
         write(refusal.bytes, to: ClientMessage(id: error.id, opCode: .message))
       }
       connection.end()
-      return input.count
+      return .consumed(input.count)
     }
   }
 

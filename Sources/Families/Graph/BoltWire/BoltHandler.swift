@@ -31,35 +31,35 @@ final class BoltHandler: ProtocolHandler {
 
   init(_ connection: Connection) { self.connection = connection }
 
-  func receive(_ input: Span<UInt8>) -> Int {
+  func receive(_ input: Span<UInt8>) -> ReceiveResult {
     guard version != nil else { return greet(input) }
     do throws(EngineError) {
-      guard let (message, sizeBytes) = try Self.message(in: input) else { return 0 }
+      guard let (message, sizeBytes) = try Self.message(in: input) else { return .needsMoreData }
       if !message.isEmpty { try take(message) }
-      return sizeBytes
+      return .consumed(sizeBytes)
     } catch {
       fail(code: "Neo.ClientError.Request.Invalid", error.message)
       connection.end()
-      return input.count
+      return .consumed(input.count)
     }
   }
 
-  private func greet(_ input: Span<UInt8>) -> Int {
+  private func greet(_ input: Span<UInt8>) -> ReceiveResult {
     let bytes = (0..<min(input.count, BoltVersion.sizeBytes)).map { input[$0] }
-    guard bytes.count >= 4 else { return 0 }
+    guard bytes.count >= 4 else { return .needsMoreData }
     guard BoltVersion.isHandshake(bytes) else {
       connection.output += Array(
         ("HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Type: text/plain\r\n\r\n"
           + "This is the Bolt port. Connect with a Neo4j driver, as in bolt://localhost.\r\n")
           .utf8)
       connection.end()
-      return input.count
+      return .consumed(input.count)
     }
-    guard bytes.count == BoltVersion.sizeBytes else { return 0 }
+    guard bytes.count == BoltVersion.sizeBytes else { return .needsMoreData }
     version = BoltVersion(choosingFrom: bytes)
     connection.output += version?.bytes ?? [0, 0, 0, 0]
     if version == nil { connection.end() }
-    return bytes.count
+    return .consumed(bytes.count)
   }
 
   /// Reassembles the first message in `input` from its chunks.

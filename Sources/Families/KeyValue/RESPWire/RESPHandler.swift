@@ -22,23 +22,23 @@ final class RESPHandler: ProtocolHandler {
 
   init(_ connection: Connection) { self.connection = connection }
 
-  func receive(_ input: Span<UInt8>) -> Int {
+  func receive(_ input: Span<UInt8>) -> ReceiveResult {
     do throws(EngineError) {
       if self.session == nil, input[0] == UInt8(ascii: "*") {
-        guard let count = try request.extent(in: input) else { return 0 }
+        guard let count = try request.extent(in: input) else { return .needsMoreData }
         request = RESPRequest()
-        if try logInToCopy(input.extracting(0..<count)) { return count }
+        if try logInToCopy(input.extracting(0..<count)) { return .consumed(count) }
       }
       let session = try openSession()
-      if !request.isStarted, let count = runPipeline(input, in: session) { return count }
-      guard let count = try extent(of: input, in: session) else { return 0 }
+      if !request.isStarted, let count = runPipeline(input, in: session) { return .consumed(count) }
+      guard let count = try extent(of: input, in: session) else { return .needsMoreData }
       if !request.isEmpty { run(input.extracting(0..<count), in: session) }
       request = RESPRequest()
-      return count
+      return .consumed(count)
     } catch {
       RESPWriter.write(.error(error.message), to: &connection.output)
       connection.end()
-      return input.count
+      return .consumed(input.count)
     }
   }
 

@@ -33,37 +33,37 @@ final class AMQPHandler: ProtocolHandler {
 
   // MARK: - Incoming frames
 
-  func receive(_ input: Span<UInt8>) -> Int {
+  func receive(_ input: Span<UInt8>) -> ReceiveResult {
     guard hasReceivedHeader else { return handleProtocolHeader(input) }
     heartbeat?.hasTraffic = true
     do throws(AMQPReader.FrameError) { return try handleFrame(input) } catch {
       fail(error.code, error.text)
-      return input.count
+      return .consumed(input.count)
     }
   }
 
-  private func handleProtocolHeader(_ input: Span<UInt8>) -> Int {
-    guard input.count >= Self.protocolHeader.count else { return 0 }
+  private func handleProtocolHeader(_ input: Span<UInt8>) -> ReceiveResult {
+    guard input.count >= Self.protocolHeader.count else { return .needsMoreData }
     let isKnown = Self.protocolHeader.indices.allSatisfy { input[$0] == Self.protocolHeader[$0] }
     guard isKnown else {
       connection.output += Self.protocolHeader
       connection.end()
-      return input.count
+      return .consumed(input.count)
     }
     hasReceivedHeader = true
     sendStart()
-    return Self.protocolHeader.count
+    return .consumed(Self.protocolHeader.count)
   }
 
   /// - Returns: the size of the frame; 0 if it is incomplete.
-  private func handleFrame(_ input: Span<UInt8>) throws(AMQPReader.FrameError) -> Int {
-    guard input.count >= 7 else { return 0 }
+  private func handleFrame(_ input: Span<UInt8>) throws(AMQPReader.FrameError) -> ReceiveResult {
+    guard input.count >= 7 else { return .needsMoreData }
     var size = 0
     for index in 3..<7 { size = size << 8 | Int(input[index]) }
     guard size <= Self.frameSizeMax else {
       throw .init(code: 501, text: "FRAME_ERROR - frame is larger than the negotiated maximum")
     }
-    guard input.count >= size + 8 else { return 0 }
+    guard input.count >= size + 8 else { return .needsMoreData }
     guard input[size + 7] == Self.frameEnd, let type = FrameType(rawValue: input[0]) else {
       throw .init(code: 501, text: "FRAME_ERROR - invalid frame")
     }
@@ -77,7 +77,7 @@ final class AMQPHandler: ProtocolHandler {
       spareReader = reader
     case .header, .body: try handleContent(type, payload, on: number)
     }
-    return size + 8
+    return .consumed(size + 8)
   }
 
   private func takeReader(for payload: Span<UInt8>) -> AMQPReader {

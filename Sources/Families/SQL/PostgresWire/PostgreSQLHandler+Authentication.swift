@@ -41,8 +41,8 @@ extension PostgreSQLHandler {
     return records.first
   }
 
-  func receivePassword(_ input: Span<UInt8>) -> Int {
-    guard input.count >= 5 else { return 0 }
+  func receivePassword(_ input: Span<UInt8>) -> ReceiveResult {
+    guard input.count >= 5 else { return .needsMoreData }
     let size = (1..<5).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard input[0] == MessageKind.password.rawValue else {
       let message = "expected password response, got message type \(input[0])"
@@ -51,10 +51,10 @@ extension PostgreSQLHandler {
     guard (4...Self.passwordMessageSizeMax).contains(size) else {
       return end(EngineError("08P01", .usage, "invalid message length"), input)
     }
-    guard input.count > size else { return 0 }
+    guard input.count > size else { return .needsMoreData }
     let body = input.extracting(5..<(size + 1)).withUnsafeBufferPointer { Array($0) }
     do throws(EngineError) { try handlePassword(body) } catch { return end(error, input) }
-    return size + 1
+    return .consumed(size + 1)
   }
 
   private func handlePassword(_ body: [UInt8]) throws(EngineError) {

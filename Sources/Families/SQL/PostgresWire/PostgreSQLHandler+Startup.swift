@@ -9,16 +9,16 @@ extension PostgreSQLHandler {
   /// Protocol version 3.0, the only one supported. Clients may request a later minor version.
   private static let version: UInt32 = 3 << 16
 
-  func receiveStartup(_ input: Span<UInt8>) -> Int {
-    guard input.count >= 8 else { return 0 }
+  func receiveStartup(_ input: Span<UInt8>) -> ReceiveResult {
+    guard input.count >= 8 else { return .needsMoreData }
     let size = (0..<4).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard (8...Self.startupSizeMax).contains(size) else {
       return end(EngineError("08P01", .usage, "invalid length of startup packet"), input)
     }
-    guard input.count >= size else { return 0 }
+    guard input.count >= size else { return .needsMoreData }
     let body = input.extracting(4..<size).withUnsafeBufferPointer { Array($0) }
     do throws(EngineError) { try start(body) } catch { return end(error, input) }
-    return size
+    return .consumed(size)
   }
 
   private func start(_ body: [UInt8]) throws(EngineError) {

@@ -59,11 +59,11 @@ final class PostgreSQLHandler: ProtocolHandler {
 
   // MARK: - Messages
 
-  func receive(_ input: Span<UInt8>) -> Int {
+  func receive(_ input: Span<UInt8>) -> ReceiveResult {
     guard session != nil else {
       return login == nil ? receiveStartup(input) : receivePassword(input)
     }
-    guard input.count >= 5 else { return 0 }
+    guard input.count >= 5 else { return .needsMoreData }
     let size = (1..<5).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard let kind = MessageKind(rawValue: input[0]) else {
       return end(EngineError("08P01", .usage, "invalid frontend message type \(input[0])"), input)
@@ -71,12 +71,12 @@ final class PostgreSQLHandler: ProtocolHandler {
     guard size >= 4, size - 4 <= kind.sizeMax else {
       return end(EngineError("08P01", .usage, "invalid message length"), input)
     }
-    guard input.count > size else { return 0 }
+    guard input.count > size else { return .needsMoreData }
     let body = input.extracting(5..<(size + 1)).withUnsafeBufferPointer { Array($0) }
     do throws(EngineError) {
       try handle(kind, body, before: input.extracting((size + 1)..<input.count))
     } catch { fail(error) }
-    return size + 1
+    return .consumed(size + 1)
   }
 
   private func handle(_ kind: MessageKind, _ body: [UInt8], before rest: Span<UInt8>)
@@ -177,10 +177,10 @@ final class PostgreSQLHandler: ProtocolHandler {
   }
 
   /// Closes the connection because of an error.
-  func end(_ error: EngineError, _ input: Span<UInt8>) -> Int {
+  func end(_ error: EngineError, _ input: Span<UInt8>) -> ReceiveResult {
     MessageWriter.write(error, severity: "FATAL", to: &connection.output)
     connection.end()
-    return input.count
+    return .consumed(input.count)
   }
 
   func interrupt() {

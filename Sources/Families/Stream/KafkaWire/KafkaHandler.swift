@@ -34,17 +34,18 @@ final class KafkaHandler: ProtocolHandler {
 
   private var client: Client { connection.client }
 
-  func receive(_ input: Span<UInt8>) -> Int {
-    guard delayed == nil, input.count >= 4 else { return 0 }
+  func receive(_ input: Span<UInt8>) -> ReceiveResult {
+    guard delayed == nil else { return .busy }
+    guard input.count >= 4 else { return .needsMoreData }
     let size = (0..<4).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard size <= Self.sizeBytesMax else { return closeOnInvalidFrame(input) }
-    guard input.count >= 4 + size else { return 0 }
+    guard input.count >= 4 + size else { return .needsMoreData }
     let frame = input.extracting(4..<4 + size).withUnsafeBufferPointer { Array($0) }
     if expectsRawToken {
       expectsRawToken = false
       guard (try? logIn(token: frame)) != nil else { return closeOnInvalidFrame(input) }
       connection.output.append(bigEndian: Int32(0))
-      return 4 + size
+      return .consumed(4 + size)
     }
     guard
       let (request, number) = try? KafkaRequest.decode(
@@ -58,13 +59,13 @@ final class KafkaHandler: ProtocolHandler {
     } else {
       finish(request, request.unsupportedVersionResponse)
     }
-    return 4 + size
+    return .consumed(4 + size)
   }
 
   /// A frame that is not a request has no response format, so it closes the connection.
-  private func closeOnInvalidFrame(_ input: Span<UInt8>) -> Int {
+  private func closeOnInvalidFrame(_ input: Span<UInt8>) -> ReceiveResult {
     connection.end()
-    return input.count
+    return .consumed(input.count)
   }
 
   private func handle(_ request: KafkaRequest) {

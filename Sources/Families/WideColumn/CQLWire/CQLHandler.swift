@@ -34,20 +34,20 @@ final class CQLHandler: ProtocolHandler {
 
   private var isFramed: Bool { isReady && version >= 5 }
 
-  func receive(_ input: Span<UInt8>) -> Int {
+  func receive(_ input: Span<UInt8>) -> ReceiveResult {
     do throws(CQLError) {
       guard !isFramed else {
         guard let (payload, sizeBytes) = try CQLFrame.read(input, usesLZ4: compression != nil)
-        else { return 0 }
+        else { return .needsMoreData }
         pending += payload
-        return sizeBytes
+        return .consumed(sizeBytes)
       }
-      guard let (envelope, sizeBytes) = try CQLEnvelope.read(input) else { return 0 }
+      guard let (envelope, sizeBytes) = try CQLEnvelope.read(input) else { return .needsMoreData }
       try handle(envelope)
-      return sizeBytes
+      return .consumed(sizeBytes)
     } catch {
       reject(error)
-      return error.endsConnection ? input.count : CQLEnvelope.sizeBytes(of: input)
+      return .consumed(error.endsConnection ? input.count : CQLEnvelope.sizeBytes(of: input))
     }
   }
 

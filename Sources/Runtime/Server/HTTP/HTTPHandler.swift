@@ -34,7 +34,7 @@ package final class HTTPHandler: ProtocolHandler {
     request.map(application.disconnectRule) ?? .finish
   }
 
-  package func receive(_ input: Span<UInt8>) -> Int {
+  package func receive(_ input: Span<UInt8>) -> ReceiveResult {
     do throws(HTTPRefusal) {
       switch part {
       case .head: return try receiveHead(input)
@@ -42,27 +42,27 @@ package final class HTTPHandler: ProtocolHandler {
         let count = take(min(left, input.count), of: input)
         part = .body(left: left - count)
         if count == left { respond() }
-        return count
+        return .consumed(count)
       case .chunk(let left):
         let count = take(min(left, input.count), of: input)
         part = count == left ? .chunkHead : .chunk(left: left - count)
-        return count
+        return .consumed(count)
       case .chunkHead: return try receiveChunkHead(input)
       case .trailer:
-        guard let line = Self.line(of: input) else { return 0 }
+        guard let line = Self.line(of: input) else { return .needsMoreData }
         if line.text.isEmpty { respond() }
-        return line.sizeBytes
+        return .consumed(line.sizeBytes)
       }
     } catch {
       // Close the connection afterward, because the start of the next request cannot be found.
       request?.isKeptAlive = false
       refuse(error)
-      return input.count
+      return .consumed(input.count)
     }
   }
 
-  private func receiveHead(_ input: Span<UInt8>) throws(HTTPRefusal) -> Int {
-    guard let (request, count) = try HTTPRequest.read(input) else { return 0 }
+  private func receiveHead(_ input: Span<UInt8>) throws(HTTPRefusal) -> ReceiveResult {
+    guard let (request, count) = try HTTPRequest.read(input) else { return .needsMoreData }
     self.request = request
     body.removeAll(keepingCapacity: body.capacity < 1 << 20)
     let size = try request.bodySizeBytes()
@@ -72,21 +72,21 @@ package final class HTTPHandler: ProtocolHandler {
     }
     part = size.map { .body(left: $0) } ?? .chunkHead
     if size == 0 { respond() }
-    return count
+    return .consumed(count)
   }
 
-  private func receiveChunkHead(_ input: Span<UInt8>) throws(HTTPRefusal) -> Int {
+  private func receiveChunkHead(_ input: Span<UInt8>) throws(HTTPRefusal) -> ReceiveResult {
     guard let line = Self.line(of: input) else {
       guard input.count <= Self.chunkHeadSizeMax else { throw Self.invalidChunk }
-      return 0
+      return .needsMoreData
     }
     // Skip the line break that ends the previous chunk.
-    if line.text.isEmpty, !body.isEmpty { return line.sizeBytes }
+    if line.text.isEmpty, !body.isEmpty { return .consumed(line.sizeBytes) }
     let digits = line.text.prefix { $0 != ";" && $0 != " " }
     guard let size = Int(digits, radix: 16), size >= 0 else { throw Self.invalidChunk }
     guard size <= Self.bodySizeMax - body.count else { throw Self.tooLarge }
     part = size == 0 ? .trailer : .chunk(left: size)
-    return line.sizeBytes
+    return .consumed(line.sizeBytes)
   }
 
   private func take(_ count: Int, of input: Span<UInt8>) -> Int {
