@@ -46,8 +46,8 @@ extension Program {
         finish(console, status)
       }
       console.flushBeforeWaiting()
-      console.familyHints = nil
-      console.progress = nil
+      console.hints.familyHints = nil
+      console.printer.progress = nil
     }
     do throws(EngineError) { try gateway.openControlSocket(options) } catch {
       errors.write("loupe: --control: \(error.message)\n")

@@ -112,9 +112,11 @@ struct Program {
     let console = makeConsole(
       workbench, options, output: isHeadless ? errors : output, errors: errors,
       files: DirectoryFiles(interrupt: Signals.interrupt))
-    if isHeadless { console.presentation = TerminalState.presentation(of: STDERR_FILENO) }
+    if isHeadless { console.printer.presentation = TerminalState.presentation(of: STDERR_FILENO) }
     do throws(EngineError) {
-      if let name = options.format { console.presentation.format = try OutputFormat.named(name) }
+      if let name = options.format {
+        console.printer.presentation.format = try OutputFormat.named(name)
+      }
     } catch {
       return reportUsageError(error.message, hint: error.hint)
     }
@@ -209,15 +211,15 @@ struct Program {
       workbench: workbench, presentation: TerminalState.presentation(of: STDOUT_FILENO),
       output: output, errors: errors, files: files,
       stopwatch: SystemClock(), timeLimit: Signals.timeLimit)
-    console.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
-    console.keepsGoing = options.keepsGoing
-    for variable in options.variables { console.variables[variable.name] = variable.value }
-    console.glossary = { Glossary(markdown: BundledLessons.glossary) }
-    console.finalizeDraft = { [unowned console, output, errors] (path) throws(EngineError) in
+    console.printer.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
+    console.script.keepsGoing = options.keepsGoing
+    for variable in options.variables { console.script.variables[variable.name] = variable.value }
+    console.hooks.glossary = { Glossary(markdown: BundledLessons.glossary) }
+    console.hooks.finalizeDraft = { [unowned console, output, errors] (path) throws(EngineError) in
       try LessonRunner(with: SandboxConfiguration(of: console), output: output, errors: errors)
         .finalizeDraft(path)
     }
-    console.sleep = { milliseconds in
+    console.hooks.sleep = { milliseconds in
       // A signal ends the sleep early.
       poll(nil, 0, Int32(clamping: max(1, milliseconds)))
     }
@@ -254,13 +256,15 @@ struct Program {
 
   func play(_ options: Arguments, _ console: Console) -> ExitStatus {
     let inputs = options.inputs.isEmpty ? [Arguments.Input.file("-")] : options.inputs
-    console.familyHints = FamilyHints()
-    console.picksFamilyByExtension = options.family == nil
+    console.hints.familyHints = FamilyHints()
+    console.script.picksFamilyByExtension = options.family == nil
     var worst = ExitStatus.ok
     var previous: Arguments.Input?
     for input in inputs where !console.isQuitting {
       // `-f schema.sql -c 'SELECT …'`: a text continues in the family of the script before it.
-      if case .text = input, case .file? = previous, let family = console.lastScriptFamilyIndex {
+      if case .text = input, case .file? = previous,
+        let family = console.script.lastScriptFamilyIndex
+      {
         console.workbench.switchTo(family: family)
       }
       previous = input
@@ -283,13 +287,13 @@ struct Program {
     case .file(let path):
       if LessonPaths.isLesson(path) {
         return LessonRunner(
-          with: SandboxConfiguration(of: console), output: console.output, errors: errors
+          with: SandboxConfiguration(of: console), output: console.printer.output, errors: errors
         ).transcribe(
-          path, castPath: options.castPath, sleep: options.hasHumanPace ? console.sleep : nil)
+          path, castPath: options.castPath, sleep: options.hasHumanPace ? console.hooks.sleep : nil)
       }
       do throws(EngineError) {
         if isatty(STDERR_FILENO) == 1, path != "-", options.picturePath == nil {
-          console.progress = Progress(
+          console.printer.progress = Progress(
             stopwatch: SystemClock(), width: TerminalState.size(of: STDERR_FILENO).width)
         }
         return try console.play(path)

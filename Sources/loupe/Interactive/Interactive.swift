@@ -34,14 +34,15 @@ struct Interactive {
     rewriter = InputRewriter(console)
     console.suggestsEquivalents = true
     let history = history
-    console.history = { Array(history.entries.suffix($0)) }
-    console.keyBindings = KeyBinding.all.map { ($0.keys, $0.summary) }
+    console.hooks.history = { Array(history.entries.suffix($0)) }
+    console.hooks.keyBindings = KeyBinding.all.map { ($0.keys, $0.summary) }
     source = Self.makeSource(history)
     let editor = source as? LineEditor
     terminal = editor == nil ? nil : ScreenTerminal(console, streams: streams)
     editor?.surface = terminal
-    if console.presentation.palette == .neutral, editor?.background ?? .unknown != .unknown {
-      console.presentation.palette = editor?.background == .dark ? .dark : .light
+    if console.printer.presentation.palette == .neutral, editor?.background ?? .unknown != .unknown
+    {
+      console.printer.presentation.palette = editor?.background == .dark ? .dark : .light
     }
   }
 
@@ -74,18 +75,18 @@ struct Interactive {
     terminal?.screen.followsClients = gateway != nil
     defer { terminal?.screen.close() }
     greet()
-    for line in gateway?.summary ?? [] { console.output.write(line + "\n") }
-    for line in gateway?.otherAddresses ?? [] { console.output.write(line + "\n") }
+    for line in gateway?.summary ?? [] { console.printer.output.write(line + "\n") }
+    for line in gateway?.otherAddresses ?? [] { console.printer.output.write(line + "\n") }
     installTerminalCallbacks()
     setUpSessionRecovery()
     defer {
       // Keep the session file for `\recover` if a signal or a closed terminal ended the session.
       if Signals.terminationStatus == nil, TerminalState.isInteractive {
-        console.statementLog?.end()
+        console.recoveryLog.statementLog?.end()
       }
     }
     let (console, terminal) = (console, terminal)
-    console.learn = { (arguments) throws(EngineError) in
+    console.hooks.learn = { (arguments) throws(EngineError) in
       try LessonLoop(console, source, terminal).run(arguments)
     }
     let assistant = AssistantBridge(rewriter)
@@ -98,14 +99,14 @@ struct Interactive {
         return console.takeIdleLines()
       })
     idle = terminal?.extending(idle) ?? idle
-    let sleep = console.sleep
-    console.sleep = { milliseconds in
+    let sleep = console.hooks.sleep
+    console.hooks.sleep = { milliseconds in
       gateway?.serve()
       terminal?.repaintIfDue()
       sleep(milliseconds)
     }
     console.workbench.fiberScheduler?.mayWait = false
-    while !console.isQuitting, !console.output.isClosed {
+    while !console.isQuitting, !console.printer.output.isClosed {
       Signals.interrupt.clear()
       console.flushBeforeWaiting()
       gateway?.serve()
@@ -128,9 +129,9 @@ struct Interactive {
   /// Installs the console callbacks that need a terminal: prompts, paging and the progress line.
   private func installTerminalCallbacks() {
     let runningLine = progressIndicator
-    let output = console.output
-    console.presentation.hasPrompt = true
-    console.runMeter = runningLine
+    let output = console.printer.output
+    console.printer.presentation.hasPrompt = true
+    console.printer.runMeter = runningLine
     let (source, terminal) = (source, terminal)
     let readReply = { (prompt: String, choices: [String]) -> String? in
       runningLine.hide()
@@ -141,8 +142,8 @@ struct Interactive {
       if case .statement(let text) = entry { return text }
       return nil
     }
-    console.readReply = readReply
-    console.confirm = { question in
+    console.hooks.readReply = readReply
+    console.hooks.confirm = { question in
       if terminal?.isOpen == true {
         return readReply(question + " [y/N] ", [])?.lowercased().hasPrefix("y") ?? false
       }
@@ -150,7 +151,7 @@ struct Interactive {
       output.flush()
       return TerminalState.readInputLine().lowercased().hasPrefix("y")
     }
-    console.page = { (write) throws(EngineError) in
+    console.hooks.page = { (write) throws(EngineError) in
       runningLine.hide()
       guard let terminal else { return try Pager().show(write) }
       try terminal.whileSuspended { () throws(EngineError) in try Pager().show(write) }
@@ -163,19 +164,19 @@ struct Interactive {
     let (console, files) = (console, console.files)
     if console.workbench.isInMemory {
       if let lost = LostSession.newest(beside: historyPath, files: files) {
-        console.output.write(
+        console.printer.output.write(
           "\\recover restores the \(lost.summary) of a session that ended unexpectedly.\n")
       }
-      console.statementLog = SessionFile(beside: historyPath)
+      console.recoveryLog.statementLog = SessionFile(beside: historyPath)
       CrashReport.isRecoverable = true
     }
-    console.recover = { (isDropped) throws(EngineError) in
+    console.hooks.recover = { (isDropped) throws(EngineError) in
       guard let lost = LostSession.newest(beside: historyPath, files: files) else {
         throw EngineError("reference", .reference, "there is no session to recover")
       }
       defer { lost.remove() }
       if isDropped { return .tag("discarded \(lost.summary)", notices: []) }
-      if let log = console.statementLog {
+      if let log = console.recoveryLog.statementLog {
         // Copy the entries to this session's file before removing the old one.
         log.append(lost.entries)
         lost.remove()
@@ -194,19 +195,20 @@ struct Interactive {
     if !isFromKey { source.addHistory(text, isSensitive: rewriter.isSensitive(text)) }
     let size = TerminalState.size(of: STDOUT_FILENO)
     if terminal?.isOpen != true,
-      size.width != console.presentation.width || size.height != console.presentation.height
+      size.width != console.printer.presentation.width
+        || size.height != console.printer.presentation.height
     {
-      console.presentation.fit(width: size.width, height: size.height)
-      console.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
+      console.printer.presentation.fit(width: size.width, height: size.height)
+      console.printer.errorRenderer = Renderer(TerminalState.presentation(of: STDERR_FILENO))
     }
     // Run every statement of a pasted block even after an error, as if each had been typed
     // separately.
     console.workbench.fiberScheduler?.mayWait = true
     progressIndicator.showWhileRunning { _ = console.runText(text, keepsGoing: true) }
     console.workbench.fiberScheduler?.mayWait = false
-    if let problem = console.statementLog?.takeProblem() {
-      console.errors.write(problem + "\n")
-      console.errors.flush()
+    if let problem = console.recoveryLog.statementLog?.takeProblem() {
+      console.printer.errors.write(problem + "\n")
+      console.printer.errors.flush()
     }
   }
 
@@ -214,10 +216,10 @@ struct Interactive {
     let workbench = console.workbench
     let greeting = Greeting(
       families: builtFamilies, folder: workbench.folderPath, isNarrow: terminal?.isOpen == true)
-    for line in greeting.lines { console.output.write(line + "\n") }
+    for line in greeting.lines { console.printer.output.write(line + "\n") }
     if let problem = history.problem {
-      console.errors.write("history: \(problem)\n")
-      console.errors.flush()
+      console.printer.errors.write("history: \(problem)\n")
+      console.printer.errors.flush()
     }
   }
 }

@@ -35,9 +35,9 @@ struct LessonLoop {
   /// Plays a lesson, or shows the list of lessons, until the learner quits.
   /// - Parameter seed: selects the variant of an incident.
   func run(_ arguments: [String], seed: UInt64? = nil) throws(EngineError) {
-    let output = console.output
+    let output = console.printer.output
     let isTerminal = isTerminal
-    let page = Page(output, width: console.presentation.width, rowsMax: nil) {
+    let page = Page(output, width: console.printer.presentation.width, rowsMax: nil) {
       output.flush()
       terminal?.screen.scrollback.take()
       if isTerminal { output.write(controls: "\u{1B}[H\u{1B}[2J") }
@@ -54,7 +54,7 @@ struct LessonLoop {
       terminal?.screen.attach(console)
       terminal?.screen.lessonLines = nil
     }
-    var presentation = console.presentation
+    var presentation = console.printer.presentation
     (presentation.format, presentation.isTerminal) = (.aligned, true)
     presentation.hasPrompt = false
     let tutor = try Tutor(with: SandboxConfiguration(of: console, presentation), on: page)
@@ -98,14 +98,14 @@ struct LessonLoop {
 
   /// - Returns: the lines that were printed; none if the screen shows them.
   private func showFooter(of tutor: Tutor, _ width: Int) -> [String] {
-    defer { console.output.flush() }
+    defer { console.printer.output.flush() }
     if let terminal, terminal.isOpen {
       terminal.screen.lessonLines = footer(of: tutor, .max)
       terminal.refresh()
       return []
     }
     let footer = isTerminal ? footer(of: tutor, width) : []
-    for line in footer { console.output.write(line + "\n") }
+    for line in footer { console.printer.output.write(line + "\n") }
     return footer
   }
 
@@ -124,7 +124,7 @@ struct LessonLoop {
   }
 
   private func footer(of tutor: Tutor, _ width: Int) -> [String] {
-    let palette = console.presentation.palette
+    let palette = console.printer.presentation.palette
     let lines = tutor.footer
     return lines.enumerated().map { index, line in
       palette.painted(
@@ -141,8 +141,8 @@ struct LessonLoop {
     }
     guard rows + footerCount < size.height else { return }
     let isBlank = text.allSatisfy(\.isWhitespace)
-    console.output.write(controls: "\u{1B}[\(rows + footerCount)A")
-    console.output.write(
+    console.printer.output.write(controls: "\u{1B}[\(rows + footerCount)A")
+    console.printer.output.write(
       controls: isBlank ? "\u{1B}[J" : "\u{1B}[\(footerCount)M\u{1B}[\(rows)B")
   }
 }
@@ -189,7 +189,7 @@ extension SandboxConfiguration {
     self.init(
       families: console.workbench.families, budget: console.workbench.budget,
       callDepthMax: StackLimit.callDepthMax(), files: console.files, presentation: presentation)
-    glossary = console.glossary
+    glossary = console.hooks.glossary
   }
 }
 

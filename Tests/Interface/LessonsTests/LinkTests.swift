@@ -20,7 +20,7 @@ import Workbench
     var lesson = Lesson(path: "")
     lesson.families = ["kv"]
     let sandbox = LessonSandbox(for: lesson, with: LessonFixture().configuration)
-    sandbox.console.glossary = { LessonFixture.glossary }
+    sandbox.console.hooks.glossary = { LessonFixture.glossary }
     return sandbox
   }
 

@@ -9,9 +9,9 @@ struct PromptTests {
   private let harness = ShellHarness()
 
   init() {
-    harness.console.presentation = Presentation(format: .box, isTerminal: true)
-    harness.console.presentation.fit(width: 80, height: 16)
-    harness.console.presentation.hasPrompt = true
+    harness.console.printer.presentation = Presentation(format: .box, isTerminal: true)
+    harness.console.printer.presentation.fit(width: 80, height: 16)
+    harness.console.printer.presentation.hasPrompt = true
   }
 
   @Test func `the last command shows truncated output in full`() {
@@ -37,7 +37,7 @@ struct PromptTests {
     check(quiet.hasPrefix("here\nlong.toy: 802 statements in 0.0 s, then stopped"), "\(quiet)")
     check(quiet.contains("long.toy:803: ERROR ERR: unknown command 'bad'"), "\(quiet)")
     check(harness.run("\\run --echo long.toy").hasPrefix("OK\n\"1\"\nOK\n"), "all is asked for")
-    harness.console.presentation.hasPrompt = false
+    harness.console.printer.presentation.hasPrompt = false
     check(harness.run("\\run long.toy").hasPrefix("OK\n\"1\"\nOK\n"), "a script is as it was")
   }
 
@@ -45,7 +45,7 @@ struct PromptTests {
     _ = harness.run("\\record s.toy\nset a 1\n\\record off")
     check(harness.run("\\record s.toy").contains("'s.toy' already exists"), "nobody to ask")
     var isConfirmed = false
-    harness.console.confirm = { _ in isConfirmed }
+    harness.console.hooks.confirm = { _ in isConfirmed }
     check(harness.run("\\record s.toy") == "recording was not started\n", "no")
     check(harness.files.written["s.toy"]?.text == "toy set a 1\n", "it is as it was")
     isConfirmed = true

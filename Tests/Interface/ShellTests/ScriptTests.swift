@@ -283,7 +283,7 @@ import Testing
         families: [toyFamily, makeToyFamily("locked")], disks: disks,
         clock: WorkbenchClock(virtual: VirtualClock()), interrupt: InterruptFlag()),
       presentation: Presentation(), output: TextBuffer(), errors: errors, files: MemoryFiles())
-    console.keepsGoing = example.keepsGoing
+    console.script.keepsGoing = example.keepsGoing
     var runner = ScriptRunner(console, source: MemoryInput(example.script), name: "s")
     check(runner.run() == example.status, "status of \(example.script)")
     // Compare only the first line of each error, since the caret line comes from the renderer.
@@ -294,7 +294,7 @@ import Testing
 
   @Test func `a recording can be replayed, and a recorded lesson includes the output`() {
     let harness = ShellHarness()
-    harness.console.keepsGoing = true
+    harness.console.script.keepsGoing = true
     _ = harness.run("\\record s.toy\nset a 1\ntoy/B get a\nbad\n\\timing off\n\\record off")
     check(
       harness.files.written["s.toy"]?.text == "toy set a 1\ntoy/B get a\ntoy bad\n\\timing off\n",

@@ -69,12 +69,12 @@ import Testing
       }
       if case .play(let tickCount) = operation {
         _ = harness.run("\\play")
-        for _ in 0..<tickCount { harness.console.tick() }
+        for _ in 0..<tickCount { harness.console.player.tick() }
         _ = harness.run("\\play off")
       } else {
         _ = harness.run(operation.description)
       }
-      let timeline = harness.console.timeline
+      let timeline = harness.console.player.timeline
       switch operation {
       case .back, .forward:
         let found = observableState()
@@ -118,9 +118,9 @@ import Testing
   @Test func `many single steps back keep the whole redo history`() {
     let harness = ShellHarness()
     for _ in 0..<300 { _ = harness.run("incr a") }
-    #expect(harness.console.timeline.earlierCount == 100)
+    #expect(harness.console.player.timeline.earlierCount == 100)
     for _ in 0..<150 { _ = harness.run("\\back") }
-    let timeline = harness.console.timeline
+    let timeline = harness.console.player.timeline
     #expect((timeline.earlierCount, timeline.position, timeline.laterCount) == (50, 100, 50))
     _ = harness.run("\\forward 149")
     #expect(harness.reply("get a") == "299")
@@ -130,13 +130,13 @@ import Testing
     let harness = ShellHarness()
     harness.console.player.isDriven = true
     _ = harness.run("\\record out.toy\n\\topology toy raft\n\\stop n1\n\\speed 0.2\n\\play")
-    #expect(harness.console.millisecondsToTick == 50)
-    for _ in 0..<60 { harness.console.tick() }
+    #expect(harness.console.player.millisecondsToTick == 50)
+    for _ in 0..<60 { harness.console.player.tick() }
     #expect(harness.console.takeIdleLines().contains { $0.hasSuffix("becomes leader in term 2") })
     _ = harness.run("\\play off\n\\record off")
-    #expect(harness.console.millisecondsToTick == nil)
+    #expect(harness.console.player.millisecondsToTick == nil)
     #expect(
-      harness.console.timeline.entries == [
+      harness.console.player.timeline.entries == [
         .init(kind: .fault, text: "\\stop n1", label: "n1"),
         .init(kind: .clock, text: "\\advance 600ms"),
       ])
@@ -146,7 +146,7 @@ import Testing
     _ = replay.run(script)
     #expect(replay.run("\\view raft") == harness.run("\\view raft"))
     #expect(harness.reply("\\undo") == "undone: \\advance 600ms")
-    #expect(harness.console.clusterTimeMilliseconds == 100)
+    #expect(harness.console.player.clusterTimeMilliseconds == 100)
   }
 
   @Test func `at the default speed, a message stays in flight for several ticks`() {
@@ -155,7 +155,7 @@ import Testing
     _ = harness.run("\\topology toy raft\n\\stop n1\n\\play")
     var tickCount = 0
     for _ in 0..<200 {
-      harness.console.tick()
+      harness.console.player.tick()
       if harness.run("\\view raft").contains("RequestVote granted") { tickCount += 1 }
     }
     #expect(tickCount >= 4)
@@ -167,15 +167,15 @@ import Testing
     harness.console.player.isDriven = true
     _ = harness.run("set a 1\n\\record out.toy")
     let frames = ["one", "two", "three"].map { Playback.Frame($0, .text($0)) }
-    harness.console.load(Playback("split", frames: frames))
+    harness.console.player.load(Playback("split", frames: frames))
     #expect(harness.reply("\\step") == "frame 2 of 3: two")
     #expect(harness.reply("\\forward 9") == "frame 3 of 3: three")
     #expect(harness.reply("\\back 9") == "frame 1 of 3: one")
     _ = harness.run("\\speed faster\n\\play")
-    #expect(harness.console.millisecondsToTick == 500)
-    for _ in 0..<2 { harness.console.tick() }
-    #expect(harness.console.timeline.position == 3 && !harness.console.player.isPlaying)
-    harness.console.unloadPlayback()
+    #expect(harness.console.player.millisecondsToTick == 500)
+    for _ in 0..<2 { harness.console.player.tick() }
+    #expect(harness.console.player.timeline.position == 3 && !harness.console.player.isPlaying)
+    harness.console.player.unloadPlayback()
     #expect(harness.reply("get a") == "1")
     #expect(harness.files.written["out.toy"]?.text == "toy get a\n")
   }

@@ -262,7 +262,7 @@ public final class Tutor {
   public func resize(width: Int, rowsMax: Int?) {
     page.width = width
     page.rowsMax = rowsMax
-    guard let console, console.presentation.width != width else { return }
-    console.presentation.width = width
+    guard let console, console.printer.presentation.width != width else { return }
+    console.printer.presentation.width = width
   }
 }

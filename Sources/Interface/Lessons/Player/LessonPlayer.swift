@@ -44,7 +44,7 @@ final class LessonPlayer {
   var stepNumber: Int { progress.step }
   var variant: Int { min(progress.variant, lesson.variantCount) }
   var step: Step { lesson.steps[stepNumber] }
-  var presentation: Presentation { sandbox.console.presentation }
+  var presentation: Presentation { sandbox.console.printer.presentation }
 
   init(
     _ lesson: Lesson, with configuration: SandboxConfiguration, on page: Page,
@@ -72,8 +72,8 @@ final class LessonPlayer {
   func restore(beforePart index: Int) {
     let size = presentation
     sandbox = LessonSandbox(for: lesson, before: stepNumber, part: index, with: configuration)
-    sandbox.console.presentation.width = size.width
-    sandbox.console.presentation.height = size.height
+    sandbox.console.printer.presentation.width = size.width
+    sandbox.console.printer.presentation.height = size.height
     partIndex = index
     page.attach(sandbox.console)
     let views = lesson.parts(before: stepNumber, part: index).compactMap { part in

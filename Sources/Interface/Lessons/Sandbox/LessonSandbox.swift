@@ -51,8 +51,8 @@ final class LessonSandbox {
       workbench: workbench, presentation: configuration.presentation, output: output,
       errors: output,
       files: LessonFiles(configuration.files, besides: lesson.path))
-    console.errorRenderer = Renderer(configuration.presentation)
-    console.glossary = configuration.glossary
+    console.printer.errorRenderer = Renderer(configuration.presentation)
+    console.hooks.glossary = configuration.glossary
     self.init(console, output)
   }
 
@@ -61,7 +61,7 @@ final class LessonSandbox {
   func copied() throws(EngineError) -> LessonSandbox {
     let output = TextBuffer()
     let copy = try console.copied(output: output, errors: output)
-    copy.glossary = console.glossary
+    copy.hooks.glossary = console.hooks.glossary
     let sandbox = LessonSandbox(copy, output)
     sandbox.resetDisplay()
     return sandbox
@@ -69,10 +69,10 @@ final class LessonSandbox {
 
   /// Undoes commands such as `\format` and `\watch`, which would change what a check sees.
   func resetDisplay() {
-    console.presentation = SandboxConfiguration.page
-    console.presentation.width = Self.checkWidth
-    console.errorRenderer = Renderer(console.presentation)
-    console.showsTiming = false
+    console.printer.presentation = SandboxConfiguration.page
+    console.printer.presentation.width = Self.checkWidth
+    console.printer.errorRenderer = Renderer(console.printer.presentation)
+    console.printer.showsTiming = false
     console.stopWatching()
   }
 

@@ -29,9 +29,10 @@ final class ComparedSide {
     let parsed = try SideSetting(setting, for: current)
     (self.setting, family) = (setting, original.workbench.currentFamilyIndex)
     console = try original.copied(output: written, errors: written)
-    console.presentation = Presentation(format: .aligned)
+    console.printer.presentation = Presentation(format: .aligned)
     console.watch = Watch()
-    console.player = Player(isDriven: original.presentation.hasPrompt, isInLockstep: true)
+    console.player.isDriven = original.printer.presentation.hasPrompt
+    console.player.isInLockstep = true
     if parsed.topology != nil { _ = try console.workbench.leaveCluster(family) }
     let origin = try Self.reference(for: console)
     if let topology = parsed.topology, topology != "standalone" {
@@ -170,7 +171,7 @@ final class ComparedSide {
       RecordedOperation.Completion(
         time: 0, step: step, value: result.value, failure: result.failure,
         isInTransaction: session?.isInTransaction ?? false),
-      in: session?.name, clusterMilliseconds: console.clusterTimeMilliseconds ?? 0)
+      in: session?.name, clusterMilliseconds: console.player.clusterTimeMilliseconds ?? 0)
   }
 }
 

@@ -124,7 +124,7 @@ final class Comparison {
 
   /// - Parameter results: nil for a side that has nothing to show.
   func step(_ line: String, number: Int?, results: [RecordedResult?]) -> Step {
-    let presentation = console.presentation
+    let presentation = console.printer.presentation
     func lines(as format: OutputFormat) -> [[String]] {
       zip(sides, results).map { side, result in
         result.map { side.lines(of: $0, as: format, usesASCII: presentation.usesASCII) } ?? []
@@ -178,8 +178,9 @@ final class Comparison {
       side.shownAnomaly = verdict.violation?.name
     }
     if collected != nil { return collect(viewModel) }
-    if [.json, .jsonl].contains(console.presentation.format) {
-      try? console.renderer.render(.view(name: "compare", viewModel), to: console.target)
+    if [.json, .jsonl].contains(console.printer.presentation.format) {
+      try? console.printer.renderer.render(
+        .view(name: "compare", viewModel), to: console.printer.target)
       return
     }
     // A script does not echo its statements.
@@ -191,7 +192,7 @@ final class Comparison {
       let name = FigureText("✗ \(violation.name) under \(sides[index].setting)", .bad)
       parts.append(.notes([FigureNote("", "\(name)\(hint, .dim)")]))
     }
-    console.renderer.render(.stack(parts), to: console.target)
+    console.printer.renderer.render(.stack(parts), to: console.printer.target)
   }
 
   private func collect(_ viewModel: ComparisonViewModel) {

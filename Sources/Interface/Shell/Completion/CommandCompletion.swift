@@ -77,7 +77,7 @@ struct CommandCompletion {
       guard let last = words.last else { return names(word, after: Self.beforeRelation) }
       return directions.contains(last.lowercased()) ? paths(word) : directions.map { .init($0) }
     case .help: return helpTopics(after: words)
-    case .variable: return console.variables.sorted.map { .init($0.name, summary: $0.value) }
+    case .variable: return console.script.variables.sorted.map { .init($0.name, summary: $0.value) }
     case .fork:
       let names =
         workbench.families.isEmpty ? [] : workbench.forks(of: workbench.currentFamilyIndex).names

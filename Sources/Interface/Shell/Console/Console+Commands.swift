@@ -7,32 +7,33 @@ import Workbench
 extension Console {
   /// Runs a backslash command.
   func runCommand(_ line: String, at location: ScriptLocation?) -> ExitStatus {
-    if runDepth <= 1 { echo?(line, nil) }
+    if script.runDepth <= 1 { echo?(line, nil) }
     observer?(.started(line, label: workbench.currentLabel))
     defer { workbench.didChangeCluster?() }
     var recording: Recorder?
     do throws(EngineError) {
       let call = try MetaCall(
-        parsing: variables.substituting(line), workbench: workbench, console: self, files: files)
-      if restriction == nil, try comparison?.run(call, at: location) == true { return .ok }
+        parsing: script.variables.substituting(line), workbench: workbench, console: self,
+        files: files)
+      if script.restriction == nil, try comparison?.run(call, at: location) == true { return .ok }
       let isRecording = call.command.name != "record"
       if isRecording { recording = recorder }
       recording?.record(command: line, call, of: self)
       let label = workbench.currentLabel
       defer { if workbench.currentLabel != label { recording?.forgetCurrentSession() } }
-      let isLogged = log(call)
-      if isLogged { statementLog?.note(isRunning: true) }
-      defer { if isLogged { statementLog?.note(isRunning: false) } }
+      let isLogged = !player.isControl(call) && recoveryLog.append(call)
+      if isLogged { recoveryLog.statementLog?.note(isRunning: true) }
+      defer { if isLogged { recoveryLog.statementLog?.note(isRunning: false) } }
       if let outcome = try call.run() {
-        showNotices(of: outcome)
-        try render(outcome, to: isRecording ? target : output)
+        printer.showNotices(of: outcome)
+        try render(outcome, to: isRecording ? printer.target : printer.output)
       }
-      endLogIfPersistent()
+      recoveryLog.endIfPersistent()
       show(afterCommand: call)
-      return fileFailure.take() ?? .ok
+      return script.fileFailure.take() ?? .ok
     } catch {
       recording?.note(success: false)
-      let shown = aliases?.addingHint(error, of: line, in: workbench.currentFamily) ?? error
+      let shown = hints.aliases?.addingHint(error, of: line, in: workbench.currentFamily) ?? error
       return report(shown, in: "", at: location)
     }
   }
@@ -45,27 +46,28 @@ extension Console {
   /// Runs a script file. At the prompt, the results of a long script are hidden.
   /// - Returns: a summary of the run if its results were hidden.
   func runFile(_ path: String, showsResults: Bool) throws(EngineError) -> Outcome? {
-    guard runDepth < Self.runDepthMax else {
-      throw .usage("scripts are nested more than \(Self.runDepthMax) levels deep")
-    }
+    try script.checkDepth()
     let name = "\\run \(path)"
     workbench.steps.hold(as: name)
-    statementLog?.append([LoggedStatement(session: "", text: name)])
+    recoveryLog.statementLog?.append([LoggedStatement(session: "", text: name)])
     defer {
       workbench.steps.release()
-      statementLog?.append([LoggedStatement(session: "", text: "")])
+      recoveryLog.statementLog?.append([LoggedStatement(session: "", text: "")])
     }
     let source = try openScript(path)
     let isLong = source.sizeBytes.map { $0 >= QuietRun.fileSizeBytesMin } ?? true
-    let isQuiet = presentation.hasPrompt && quietRun == nil && !showsResults && isLong
-    if isQuiet { quietRun = QuietRun(path, startNanoseconds: stopwatch.monotonicNanoseconds) }
+    let isQuiet =
+      printer.presentation.hasPrompt && printer.quietRun == nil && !showsResults && isLong
+    if isQuiet {
+      printer.quietRun = QuietRun(path, startNanoseconds: stopwatch.monotonicNanoseconds)
+    }
     let recorder = recorder
     recorder?.runDepth += 1
     let status = play(source, named: path)
     recorder?.runDepth -= 1
-    if status != .ok { fileFailure.status = status }
-    guard isQuiet, let quietRun else { return nil }
-    self.quietRun = nil
+    if status != .ok { script.fileFailure.status = status }
+    guard isQuiet, let quietRun = printer.quietRun else { return nil }
+    self.printer.quietRun = nil
     return .message(quietRun.summary(of: status, nowNanoseconds: stopwatch.monotonicNanoseconds))
   }
 
@@ -85,22 +87,17 @@ extension Console {
   }
 
   func play(_ source: any InputSource, named path: String) -> ExitStatus {
-    runDepth += 1
-    scriptPaths.append(path)
-    let depth = conditions.depth
-    defer {
-      conditions.close(to: depth)
-      scriptPaths.removeLast()
-      runDepth -= 1
-    }
+    let conditionDepth = script.enter(path)
+    defer { script.leave(closingConditionsTo: conditionDepth) }
     var runner = ScriptRunner(self, source: source, name: path == "-" ? "stdin" : path)
     let origin = (family: workbench.currentFamilyIndex, session: workbench.currentSessionName)
     let implied =
-      picksFamilyByExtension ? ScriptFamily(workbench).index(for: path) { runner.peek() } : nil
+      script.picksFamilyByExtension
+      ? ScriptFamily(workbench).index(for: path) { runner.peek() } : nil
     if let implied { workbench.switchTo(family: implied) }
     let status = runner.run()
-    lastScriptFamilyIndex = implied == workbench.currentFamilyIndex ? implied : nil
-    if lastScriptFamilyIndex != nil {
+    script.lastScriptFamilyIndex = implied == workbench.currentFamilyIndex ? implied : nil
+    if script.lastScriptFamilyIndex != nil {
       workbench.switchTo(family: origin.family, session: origin.session)
     }
     return status
@@ -117,19 +114,11 @@ extension Console {
 }
 
 extension Console {
-  /// Resolves a relative path against the directory of the running script.
-  func resolveAgainstScript(_ path: String) -> String {
-    guard !path.hasPrefix("/"), let script = scriptPaths.last,
-      let slash = script.lastIndex(of: "/")
-    else { return path }
-    return String(script[...slash]) + path
-  }
-
   /// Applies the side effect of setting a special variable, such as `ON_ERROR_STOP`.
   func apply(variable name: String) throws(EngineError) {
-    let isOn = Conditions.boolean(of: variables[name] ?? "") ?? false
+    let isOn = Conditions.boolean(of: script.variables[name] ?? "") ?? false
     switch name {
-    case "ON_ERROR_STOP": stopsOnError = isOn
+    case "ON_ERROR_STOP": script.stopsOnError = isOn
     case "AUTOCOMMIT":
       let session = try workbench.currentSession()
       let text = Array("SET loupe.autocommit = \(isOn ? "on" : "off")".utf8)
@@ -144,26 +133,16 @@ extension Console {
   /// affect this one.
   public func copied(output: any TextOutput, errors: any TextOutput) throws(EngineError) -> Console
   {
-    var presentation = presentation
+    var presentation = printer.presentation
     presentation.hasPrompt = false
     let copy = Console(
       workbench: try workbench.copied(), presentation: presentation, output: output, errors: errors,
       files: files, stopwatch: stopwatch, timeLimit: timeLimit)
-    copy.errorRenderer = errorRenderer
-    copy.variables = variables
+    copy.printer.errorRenderer = printer.errorRenderer
+    copy.script.variables = script.variables
     copy.watch = watch
-    copy.keepsGoing = keepsGoing
-    copy.picksFamilyByExtension = picksFamilyByExtension
+    copy.script.keepsGoing = script.keepsGoing
+    copy.script.picksFamilyByExtension = script.picksFamilyByExtension
     return copy
-  }
-}
-
-/// The failure of a file that a command ran. The command itself succeeded.
-struct FileFailure {
-  var status: ExitStatus?
-
-  mutating func take() -> ExitStatus? {
-    defer { status = nil }
-    return status
   }
 }

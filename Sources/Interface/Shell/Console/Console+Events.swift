@@ -22,9 +22,9 @@ extension Console {
   /// - Returns: the resulting output, as lines to show above the prompt.
   public func takeIdleLines() -> [String] {
     let buffer = TextBuffer()
-    showPlayedLines(to: buffer)
+    player.showPlayedLines(to: buffer)
     do throws(EngineError) { try workbench.advanceDue() } catch {
-      errorRenderer.render(error, in: "", to: buffer)
+      printer.errorRenderer.render(error, in: "", to: buffer)
     }
     show(workbench.takeEvents(), beside: nil, to: buffer)
     // The line editor writes these itself.
@@ -37,12 +37,12 @@ extension Console {
   ) {
     if !workbench.servers.isEmpty { showServerNotices(to: output) }
     guard !events.isEmpty else { return }
-    let output = output ?? target
+    let output = output ?? printer.target
     for event in events {
-      if case .finished(let session, _) = event { logEndOfWait(of: session) }
+      if case .finished(let session, _) = event { recoveryLog.logEndOfWait(of: session) }
       switch event {
       case .pushed(let session, let push):
-        write(of: session, current, to: output) { renderer.render(push, to: $0) }
+        write(of: session, current, to: output) { printer.renderer.render(push, to: $0) }
       case .dropped(let session, let count):
         write(of: session, current, to: output) {
           $0.write(
@@ -51,10 +51,10 @@ extension Console {
         }
       case .finished(let session, .success(let outcome)):
         write(of: session, nil, to: output) { (buffer) throws(EngineError) in
-          try renderer.render(outcome, to: buffer)
+          try printer.renderer.render(outcome, to: buffer)
         }
       case .finished(let session, .failure(let error)):
-        write(of: session, nil, to: output) { renderer.render(error, in: "", to: $0) }
+        write(of: session, nil, to: output) { printer.renderer.render(error, in: "", to: $0) }
       }
     }
   }
@@ -62,9 +62,10 @@ extension Console {
   /// - Parameter output: nil means the error output.
   private func showServerNotices(to output: (any TextOutput)?) {
     for remark in workbench.servers.flatMap({ $0.engine.takeNotices() }) {
-      self.output.flush()
-      errorRenderer.render(noticesOf: .tag("", notices: [remark]), to: output ?? errors)
-      errors.flush()
+      self.printer.output.flush()
+      printer.errorRenderer.render(
+        noticesOf: .tag("", notices: [remark]), to: output ?? printer.errors)
+      printer.errors.flush()
     }
   }
 
@@ -75,7 +76,7 @@ extension Console {
   ) {
     let buffer = TextBuffer()
     do throws(EngineError) { try write(buffer) } catch {
-      renderer.render(error, in: "", to: buffer)
+      printer.renderer.render(error, in: "", to: buffer)
     }
     guard session !== current else { return output.write(buffer.bytes) }
     for line in buffer.text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
@@ -86,8 +87,8 @@ extension Console {
   /// Closes the file of `\o` at the end of a run.
   /// - Returns: false if not everything was written; the error has been reported.
   public func endRedirection() -> Bool {
-    defer { redirection = nil }
-    do throws(EngineError) { try redirection?.finish() } catch {
+    defer { printer.redirection = nil }
+    do throws(EngineError) { try printer.redirection?.finish() } catch {
       report(error, in: "", at: nil)
       return false
     }
@@ -105,11 +106,11 @@ extension Console {
       }
       if workbench.interrupt.isSet {
         workbench.cancelWait(of: session)
-        logEndOfWait(of: session)
+        recoveryLog.logEndOfWait(of: session)
         return report(.interrupted(), in: "", at: location)
       }
-      output.flush()
-      sleep(milliseconds)
+      printer.output.flush()
+      hooks.sleep(milliseconds)
       showIdleEvents()
     }
     return nil

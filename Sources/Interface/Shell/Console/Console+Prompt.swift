@@ -54,7 +54,7 @@ extension Console {
       return
     }
     workbench.cancelWait(of: hostedSession)
-    logEndOfWait(of: hostedSession)
+    recoveryLog.logEndOfWait(of: hostedSession)
     show(workbench.takeEvents(), beside: nil)
   }
 }

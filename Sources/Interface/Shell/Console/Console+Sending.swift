@@ -18,7 +18,7 @@ extension Console {
     _ statement: Span<UInt8>, as line: String, in session: HostedSession,
     at location: ScriptLocation?
   ) -> ExitStatus? {
-    let words = MetaCall.words(of: variables.substituting(line))
+    let words = MetaCall.words(of: script.variables.substituting(line))
     let argument = words.count > 1 ? words[1] : nil
     let text = statement.withUnsafeBufferPointer(Array.init)
     func run(into consumer: @escaping Consumer) -> ExitStatus? {
@@ -27,7 +27,7 @@ extension Console {
     let command = words.first ?? ""
     if argument == nil, command == "\\g" { return self.run(statement, in: session, at: location) }
     if argument == nil, command == "\\gx" {
-      return withVerticalFormat { self.run(statement, in: session, at: location) }
+      return printer.withVerticalFormat { self.run(statement, in: session, at: location) }
     }
     do throws(EngineError) {
       guard command != "\\watch" else {
@@ -53,23 +53,15 @@ extension Console {
         guard !word.hasPrefix("|") else { throw .notSupportedYet("\\g into a program") }
         let write: Consumer = { [self] outcome throws(EngineError) in
           let file = try files.create(word)
-          try renderCheckingFormulas(outcome, to: file)
+          try printer.renderCheckingFormulas(outcome, to: file)
           try file.finish()
         }
-        return command == "\\gx" ? withVerticalFormat { run(into: write) } : run(into: write)
+        return command == "\\gx"
+          ? printer.withVerticalFormat { run(into: write) } : run(into: write)
       }
     } catch {
       return report(error, in: "", at: location)
     }
-  }
-
-  /// Runs `work` with tables in the vertical format, one line per column.
-  private func withVerticalFormat<T, Failure>(_ work: () throws(Failure) -> T) throws(Failure) -> T
-  {
-    let before = presentation.format
-    if [.aligned, .box, .tsv].contains(before) { presentation.format = .vertical }
-    defer { presentation.format = before }
-    return try work()
   }
 
   private func rows(of outcome: Outcome) throws(EngineError) -> any RowSource {
@@ -95,7 +87,7 @@ extension Console {
       guard Variables.isName(prefix + column.name) else {
         throw .usage("invalid variable name: \"\(prefix + column.name)\"")
       }
-      variables[prefix + column.name] = value
+      script.variables[prefix + column.name] = value
     }
   }
 
@@ -119,7 +111,7 @@ extension Console {
     for text in texts {
       guard let failure = run(text.span, in: session, at: location) else { continue }
       worst = failure
-      guard stopsOnError.map({ !$0 }) ?? keepsGoing else { break }
+      guard script.continuesAfterFailure else { break }
     }
     return worst
   }
@@ -132,7 +124,7 @@ extension Console {
       batch.append(column.type)
     }
     let columns = ["Column", "Type"].map { Column($0, type: "text", kind: .text) }
-    try render(.rows(RowList(columns: columns, batch: batch)), to: target)
+    try render(.rows(RowList(columns: columns, batch: batch)), to: printer.target)
   }
 
   /// Repeats a statement until Ctrl-C, a failure or a closed output.
@@ -143,10 +135,10 @@ extension Console {
     guard let seconds = Double(text), seconds >= 0, seconds < 1e6 else {
       throw .usage("\\watch: incorrect interval value \"\(text)\"")
     }
-    while !workbench.interrupt.isSet, !output.isClosed {
+    while !workbench.interrupt.isSet, !printer.output.isClosed {
       if let failure = run(statement, in: session, at: location) { return failure }
-      output.flush()
-      sleep(Int(seconds * 1000))
+      printer.output.flush()
+      hooks.sleep(Int(seconds * 1000))
       showIdleEvents()
     }
     return nil

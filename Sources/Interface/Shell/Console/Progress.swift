@@ -43,20 +43,3 @@ public struct Progress {
     return isShown ? "\r\u{1B}[K" : nil
   }
 }
-
-extension Console {
-  func showProgress(done: Int, of total: Int?, name: String?) {
-    guard progress != nil, let text = progress?.text(name ?? "running", done: done, of: total)
-    else {
-      return
-    }
-    errors.write(controls: text)
-    errors.flush()
-  }
-
-  func endProgress() {
-    guard let text = progress?.end() else { return }
-    errors.write(controls: text)
-    errors.flush()
-  }
-}

@@ -96,7 +96,7 @@ final class Recorder {
 
   func record(command line: String, _ call: MetaCall, of console: Console) {
     writePlayed()
-    guard !console.isPlaybackControl(call) else {
+    guard !console.player.isControl(call) else {
       writePending(failed: false)
       isOmitting = true
       return
@@ -150,9 +150,10 @@ final class Recorder {
     writePending(failed: false)
     isOmitting = true
     if form == .script { file.write(Self.omission) }
-    console.output.flush()
-    console.errors.write("The statement has a password, so it is not recorded in \(path).\n")
-    console.errors.flush()
+    console.printer.output.flush()
+    console.printer.errors.write(
+      "The statement has a password, so it is not recorded in \(path).\n")
+    console.printer.errors.flush()
   }
 
   private func begin(_ prompt: String, _ text: String) {
@@ -275,11 +276,11 @@ extension Console {
       self.recorder = nil
       workbench.recordClient = nil
       try recorder.end()
-      let words = recorder.form == .lesson ? try finalizeDraft?(recorder.path) : nil
+      let words = recorder.form == .lesson ? try hooks.finalizeDraft?(recorder.path) : nil
       return .message("recording ended" + (words.map { ": \($0)" } ?? ""))
     }
     if files.hasContent(name) {
-      guard let confirm else {
+      guard let confirm = hooks.confirm else {
         throw .usage("'\(name)' already exists", hint: "Record to another file.")
       }
       guard confirm("'\(name)' already exists. Replace it?") else {
@@ -289,7 +290,7 @@ extension Console {
     let file = try files.create(name)
     endRecording()
     recorder = Recorder(
-      name.hasSuffix(".lesson.md") ? .lesson : .script, file: file, output: output,
+      name.hasSuffix(".lesson.md") ? .lesson : .script, file: file, output: printer.output,
       families: workbench.familyNames, path: name)
     if let recorder, recorder.form == .script {
       workbench.recordClient = { [unowned workbench] in recorder.record($1, of: $0, in: workbench) }
@@ -305,7 +306,7 @@ extension Console {
     workbench.recordClient = nil
     do throws(EngineError) {
       try recorder.end()
-      if recorder.form == .lesson { _ = try finalizeDraft?(recorder.path) }
+      if recorder.form == .lesson { _ = try hooks.finalizeDraft?(recorder.path) }
     } catch {
       hasLostRecording = true
       report(error, in: "", at: nil)

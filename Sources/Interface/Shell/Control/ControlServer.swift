@@ -70,14 +70,14 @@ public final class ControlServer {
 
   private func makeTerminal() -> Terminal {
     let terminal = Terminal(makeConsole)
-    terminal.console.errorRenderer = Renderer(Presentation())
-    terminal.console.familyHints = FamilyHints()
+    terminal.console.printer.errorRenderer = Renderer(Presentation())
+    terminal.console.hints.familyHints = FamilyHints()
     terminal.output.willFlush = { [unowned workbench, unowned terminal] in
       do throws(EngineError) { try workbench.flushChanges() } catch {
         (terminal.output.bytes, terminal.logFailure) = ([], error)
       }
     }
-    terminal.console.sleep = { [unowned self, unowned terminal] milliseconds in
+    terminal.console.hooks.sleep = { [unowned self, unowned terminal] milliseconds in
       serveClients(milliseconds)
       if !calls.contains(where: { $0 === terminal.call }) { workbench.interrupt.set() }
     }
@@ -159,7 +159,7 @@ public final class ControlServer {
         step(call, on: shared)
       } else if mayUseTemporaryConsole(call, beside: shared.console) {
         let terminal = makeTerminal()
-        terminal.console.variables = shared.console.variables
+        terminal.console.script.variables = shared.console.script.variables
         step(call, on: terminal)
       } else {
         continue
@@ -172,7 +172,7 @@ public final class ControlServer {
   /// False for a command that depends on more of the shared console than its variables, or that may
   /// change it.
   private func mayUseTemporaryConsole(_ call: Call, beside shared: Console) -> Bool {
-    guard shared.recorder == nil, shared.redirection == nil else { return false }
+    guard shared.recorder == nil, shared.printer.redirection == nil else { return false }
     let lines = call.request?.commands.first?.split(whereSeparator: \.isNewline) ?? []
     return lines.allSatisfy { line in
       let words = line.split(whereSeparator: \.isWhitespace).prefix(2)
@@ -187,9 +187,9 @@ public final class ControlServer {
   private func step(_ call: Call, on terminal: Terminal) {
     let (console, output, errors) = (terminal.console, terminal.output, terminal.errors)
     (terminal.call, call.isRunning) = (call, true)
-    call.presentation.isRedirected = console.redirection != nil
-    console.presentation = call.presentation
-    console.keepsGoing = call.request?.keepsGoing == true
+    call.presentation.isRedirected = console.printer.redirection != nil
+    console.printer.presentation = call.presentation
+    console.script.keepsGoing = call.request?.keepsGoing == true
     var route = call.route
     workbench.lendShell(to: &route, isAbandoned: { [unowned self] in !owns(call.id) }) {
       workbench.interrupt.clear()
@@ -207,7 +207,7 @@ public final class ControlServer {
         in: console)
     }
     call.route = route
-    call.presentation = console.presentation
+    call.presentation = console.printer.presentation
     call.response.output += output.bytes
     call.response.errors += errors.bytes
     (output.bytes, errors.bytes, terminal.call, call.isRunning) = ([], [], nil, false)
@@ -216,11 +216,11 @@ public final class ControlServer {
   private func runNextCommand(of call: Call, in console: Console) {
     showEndedWaits(of: call, in: console)
     let status = call.response.status
-    guard status == .ok || console.keepsGoing && status == .statementFailed,
+    guard status == .ok || console.script.keepsGoing && status == .statementFailed,
       let command = call.request?.commands.first
     else {
       // An unclosed `\if` must not skip the commands of later requests.
-      console.conditions.close(to: 0)
+      console.script.conditions.close(to: 0)
       if status == .ok, call.request?.wantsAddresses == true {
         call.response.output += (describeAddresses().serialized() + "\n").utf8
       }

@@ -51,7 +51,7 @@ struct Versus: ViewModel {
       for line in ["\\sample \(intention.sample)"] + way.preparation { try run(line) }
       let statement = Array(way.statement.utf8)
       let outcome = try workbench.execute(statement.span, in: try workbench.currentSession())
-      try console.renderer.render(outcome, to: output)
+      try console.printer.renderer.render(outcome, to: output)
       let lines = output.take().split(separator: "\n")
       var rows = lines.map { line in
         line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)

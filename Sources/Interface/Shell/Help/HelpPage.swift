@@ -16,7 +16,7 @@ extension Outcome {
 extension MetaCall {
   /// Whether a list of choices is shown as a page. Scripts and data formats get rows.
   var showsListsAsPages: Bool {
-    guard let presentation = console?.presentation else { return false }
+    guard let presentation = console?.printer.presentation else { return false }
     return presentation.isTerminal && presentation.linesShownMax != nil
       && [.aligned, .box].contains(presentation.format)
   }

@@ -15,7 +15,7 @@ struct HelpSystem {
   func page(_ words: [String]) throws(EngineError) -> Outcome {
     guard !words.isEmpty else { return view(overview) }
     let (glossary, term) = (
-      console?.glossary() ?? Glossary(markdown: ""), words.joined(separator: " ")
+      console?.hooks.glossary() ?? Glossary(markdown: ""), words.joined(separator: " ")
     )
     if term == "glossary" { return view(glossary.index) }
     let definition = glossary.entry(for: term)?.page
@@ -216,7 +216,7 @@ struct HelpSystem {
   }
 
   private var keys: [String] {
-    let bindings = console?.keyBindings ?? []
+    let bindings = console?.hooks.keyBindings ?? []
     guard !bindings.isEmpty else {
       return ["Keyboard shortcuts work only at the interactive prompt."]
     }
@@ -232,7 +232,7 @@ struct HelpSystem {
     let known =
       topics.map(\.name) + manual.map(\.name) + manual.map(\.group)
       + workbench.families.flatMap(\.names.aliases)
-      + (console?.glossary().entries.map(\.term) ?? [])
+      + (console?.hooks.glossary().entries.map(\.term) ?? [])
     let hint =
       NearestName.hint(name, among: NearestName.nonDestructive(known))
       ?? "\\help lists the topics"

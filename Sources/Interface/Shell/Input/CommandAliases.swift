@@ -117,7 +117,7 @@ extension String {
 extension Console {
   /// Whether errors suggest an equivalent command. They do for statements typed at the prompt.
   public var suggestsEquivalents: Bool {
-    get { aliases != nil }
-    set { aliases = newValue ? CommandAliases(workbench) : nil }
+    get { hints.aliases != nil }
+    set { hints.aliases = newValue ? CommandAliases(workbench) : nil }
   }
 }

@@ -51,7 +51,7 @@ public final class InputRewriter {
       // Keep the line as part of the statement, since `help` may be an ordinary identifier.
       draft = whole + "\n"
       let command = PlainWord(aside.line) == .quit ? "\\q to leave" : "\\help for help"
-      console.output.write("Use \(command), or Ctrl-C to discard the statement\n")
+      console.printer.output.write("Use \(command), or Ctrl-C to discard the statement\n")
       return nil
     }
     if let word = plainWord(whole) { return word.command }

@@ -146,7 +146,7 @@ struct MetaCall {
   }
 
   func run() throws(EngineError) -> Outcome? {
-    if console?.restriction != nil, command.name != "unrestrict" {
+    if console?.script.restriction != nil, command.name != "unrestrict" {
       throw .usage("commands are restricted; only \\unrestrict KEY is allowed")
     }
     if !command.runsBesideStatements { try workbench.waitForStatements() }

@@ -46,7 +46,7 @@ extension MetaCommand {
     }
     guard let path = call.arguments.first else {
       guard let console = call.console else { return listing }
-      try write(rows, to: console.renderer.dataOutput(console.target))
+      try write(rows, to: console.printer.renderer.dataOutput(console.printer.target))
       return nil
     }
     let file = try call.files.replaceCompressing(path)

@@ -68,7 +68,7 @@ private enum CompareCommand {
     if settings.sorted() == ["here", "there"] {
       guard let path else { throw call.usageError() }
       let comparison = try ServerComparison(playing: path, at: console)
-      if !comparison.differences.isEmpty { console.fileFailure.status = .statementFailed }
+      if !comparison.differences.isEmpty { console.script.fileFailure.status = .statementFailed }
       return .view(name: "compare", comparison)
     }
     if let path { return try play(path, under: settings, at: console) }
@@ -79,8 +79,8 @@ private enum CompareCommand {
     let comparison = try Comparison(settings, at: console)
     console.comparison = comparison
     console.offerScreen()
-    if ![.json, .jsonl].contains(console.presentation.format) {
-      console.renderer.render(comparison.viewModel.header, to: console.target)
+    if ![.json, .jsonl].contains(console.printer.presentation.format) {
+      console.printer.renderer.render(comparison.viewModel.header, to: console.printer.target)
     }
     return nil
   }
@@ -91,27 +91,33 @@ private enum CompareCommand {
     let workbench = console.workbench
     let head = try console.openScript(path).readAll()
     let (family, session) = (workbench.currentFamilyIndex, workbench.currentSessionName)
-    let (keepsGoing, recorder) = (console.keepsGoing, console.recorder.take())
+    let (keepsGoing, recorder) = (console.script.keepsGoing, console.recorder.take())
     // The file runs on copies, so its settings, and `\quit`, end with it.
-    let saved = (console.variables, console.redirection, console.presentation, console.showsTiming)
+    let saved = (
+      console.script.variables, console.printer.redirection, console.printer.presentation,
+      console.printer.showsTiming
+    )
     defer {
-      (console.keepsGoing, console.recorder) = (keepsGoing, recorder)
-      if console.redirection !== saved.1 { _ = console.endRedirection() }
-      (console.variables, console.redirection, console.presentation, console.showsTiming) = saved
+      (console.script.keepsGoing, console.recorder) = (keepsGoing, recorder)
+      if console.printer.redirection !== saved.1 { _ = console.endRedirection() }
+      (
+        console.script.variables, console.printer.redirection, console.printer.presentation,
+        console.printer.showsTiming
+      ) = saved
       console.isQuitting = false
       console.screen?.fitPresentation()
       workbench.switchTo(family: family, session: session)
     }
-    if console.picksFamilyByExtension,
+    if console.script.picksFamilyByExtension,
       let implied = ScriptFamily(workbench).index(for: path, head: { head[...] })
     {
       workbench.switchTo(family: implied)
     }
     let comparison = try Comparison(settings, at: console)
     comparison.collected = comparison.viewModel
-    (console.comparison, console.keepsGoing) = (comparison, true)
+    (console.comparison, console.script.keepsGoing) = (comparison, true)
     let status = console.play(MemoryInput(head), named: path)
-    if status != .ok { console.fileFailure.status = status }
+    if status != .ok { console.script.fileFailure.status = status }
     var viewModel = comparison.collected ?? comparison.viewModel
     viewModel.verdicts = comparison.viewModel.verdicts
     comparison.close()

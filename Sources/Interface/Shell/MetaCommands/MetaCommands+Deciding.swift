@@ -35,8 +35,8 @@ extension MetaCommand {
   ) { (call) throws(EngineError) in
     var words = call.arguments
     if words.isEmpty {
-      guard let console = call.console, let read = console.readReply else { return choices }
-      guard let arguments = Questionnaire(output: console.output, read: read).run() else {
+      guard let console = call.console, let read = console.hooks.readReply else { return choices }
+      guard let arguments = Questionnaire(output: console.printer.output, read: read).run() else {
         return .message("canceled; no recommendation was made")
       }
       words = arguments

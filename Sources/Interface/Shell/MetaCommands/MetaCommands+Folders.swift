@@ -52,7 +52,7 @@ extension MetaCommand {
       for server in call.workbench.servers {
         try call.workbench.expectLocalEngine(server.familyIndex)
       }
-      guard let recover = call.console?.recover else {
+      guard let recover = call.console?.hooks.recover else {
         throw .usage("there is nothing to recover: this session has no recovery file")
       }
       return try recover(!call.arguments.isEmpty)

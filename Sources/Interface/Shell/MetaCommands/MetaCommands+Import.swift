@@ -58,12 +58,12 @@ extension MetaCommand {
 
 extension MetaCall {
   fileprivate var isReadByProgram: Bool {
-    console.map { [.json, .jsonl, .csv, .tsv].contains($0.presentation.format) } ?? true
+    console.map { [.json, .jsonl, .csv, .tsv].contains($0.printer.presentation.format) } ?? true
   }
 
   /// Reports notices along with a result that has no field for them.
   fileprivate func result(_ outcome: Outcome, notices: [String]) -> Outcome {
-    console?.warn(notices)
+    console?.printer.warn(notices)
     guard console == nil, !notices.isEmpty else { return outcome }
     return .printed(notices.map { $0 + "\n" }.joined(), then: outcome)
   }

@@ -32,21 +32,21 @@ extension Console {
 
   /// Shows the last result again. Only content wider than the window is hidden.
   fileprivate func showLast(as format: OutputFormat?, inPager: Bool) throws(EngineError) {
-    guard presentation.hasPrompt else {
+    guard printer.presentation.hasPrompt else {
       throw .usage("\\last works only at the prompt; other output is never truncated")
     }
-    let result = try last.replay()
-    var whole = presentation
+    let result = try printer.last.replay()
+    var whole = printer.presentation
     whole.linesShownMax = nil
     if let format { whole.format = format }
     if inPager {
-      guard let page else { throw .usage("no pager is available here") }
+      guard let page = hooks.page else { throw .usage("no pager is available here") }
       whole.width = Self.pagerWidth
       whole.isRedirected = false
       let renderer = Renderer(whole, interrupt: workbench.interrupt)
       try page { (output) throws(EngineError) in try renderer.render(result, to: output) }
     } else {
-      try Renderer(whole, interrupt: workbench.interrupt).render(result, to: target)
+      try Renderer(whole, interrupt: workbench.interrupt).render(result, to: printer.target)
       if workbench.interrupt.isSet { throw .interrupted() }
     }
   }

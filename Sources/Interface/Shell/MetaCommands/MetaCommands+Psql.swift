@@ -27,7 +27,7 @@ extension MetaCommand {
         try call.expect(1...1)
         let console = try call.requireConsole()
         return try console.runFile(
-          console.resolveAgainstScript(call.arguments[0]), showsResults: false)
+          console.script.resolve(call.arguments[0]), showsResults: false)
       },
       MetaCommand(
         name: "o", aliases: ["out"], group: .results, syntax: "[FILE]",
@@ -42,8 +42,8 @@ extension MetaCommand {
         let next = try call.arguments.first.map { (path) throws(EngineError) in
           try console.files.create(path)
         }
-        let before = console.redirection
-        console.redirection = next
+        let before = console.printer.redirection
+        console.printer.redirection = next
         try before?.finish()
         return nil
       },
@@ -52,7 +52,7 @@ extension MetaCommand {
         summary: "print text to the query output stream (see \\o)"
       ) { (call) throws(EngineError) in
         let console = try call.requireConsole()
-        console.renderer.dataOutput(console.target).write(
+        console.printer.renderer.dataOutput(console.printer.target).write(
           call.arguments.joined(separator: " ") + "\n")
         return nil
       },
@@ -60,10 +60,10 @@ extension MetaCommand {
         name: "warn", group: .scripts, syntax: "TEXT", summary: "print text to standard error"
       ) { (call) throws(EngineError) in
         let console = try call.requireConsole()
-        console.output.flush()
-        console.errorRenderer.dataOutput(console.errors).write(
+        console.printer.output.flush()
+        console.printer.errorRenderer.dataOutput(console.printer.errors).write(
           call.arguments.joined(separator: " ") + "\n")
-        console.errors.flush()
+        console.printer.errors.flush()
         return nil
       },
       MetaCommand(
@@ -135,20 +135,20 @@ private enum PrintSetting {
     let value = call.arguments.count > 1 ? call.arguments[1] : nil
     switch call.arguments[0] {
     case "null":
-      if let value { console.presentation.nullText = value }
-      return .message("Null display is \"\(console.presentation.nullText)\".")
+      if let value { console.printer.presentation.nullText = value }
+      return .message("Null display is \"\(console.printer.presentation.nullText)\".")
     case "format":
       if let value {
         let names = ["unaligned": "tsv", "wrapped": "aligned", "asciidoc": "markdown"]
-        console.presentation.format = try OutputFormat.named(names[value] ?? value)
+        console.printer.presentation.format = try OutputFormat.named(names[value] ?? value)
       }
-      return .message("Output format is \(console.presentation.format.rawValue).")
+      return .message("Output format is \(console.printer.presentation.format.rawValue).")
     case "expanded", "x":
       let isOn =
         value.map { Conditions.boolean(of: $0) ?? false }
-        ?? (console.presentation.format != .vertical)
-      let plain: OutputFormat = console.presentation.isTerminal ? .box : .tsv
-      console.presentation.format = isOn ? .vertical : plain
+        ?? (console.printer.presentation.format != .vertical)
+      let plain: OutputFormat = console.printer.presentation.isTerminal ? .box : .tsv
+      console.printer.presentation.format = isOn ? .vertical : plain
       return .message("Expanded display is \(isOn ? "on" : "off").")
     case let name where withoutEffect.contains(name):
       return .message("'\(name)' has no effect in Loupe; use \\format to choose the output format")

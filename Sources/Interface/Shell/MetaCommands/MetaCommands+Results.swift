@@ -13,9 +13,9 @@ extension MetaCommand {
       try call.expect(0...1)
       let console = try call.requireConsole()
       guard let name = call.arguments.first else {
-        return .message(console.presentation.format.rawValue)
+        return .message(console.printer.presentation.format.rawValue)
       }
-      console.presentation.format = try OutputFormat.named(name)
+      console.printer.presentation.format = try OutputFormat.named(name)
       return nil
     },
     MetaCommand(
@@ -23,9 +23,9 @@ extension MetaCommand {
       summary: "toggle expanded output (one line per column) for wide rows", argument: .onOff
     ) { (call) throws(EngineError) in
       let console = try call.requireConsole()
-      let isOn = try call.flag(now: console.presentation.format == .vertical)
-      let plain: OutputFormat = console.presentation.isTerminal ? .box : .tsv
-      console.presentation.format = isOn ? .vertical : plain
+      let isOn = try call.flag(now: console.printer.presentation.format == .vertical)
+      let plain: OutputFormat = console.printer.presentation.isTerminal ? .box : .tsv
+      console.printer.presentation.format = isOn ? .vertical : plain
       return .message(isOn ? "one line per column" : "format \(plain.rawValue)")
     },
     lastCommand,
@@ -34,8 +34,8 @@ extension MetaCommand {
       summary: "toggle the display of each statement's execution time", argument: .onOff
     ) { (call) throws(EngineError) in
       let console = try call.requireConsole()
-      console.showsTiming = try call.flag(now: console.showsTiming)
-      return .message("timing is \(console.showsTiming ? "on" : "off")")
+      console.printer.showsTiming = try call.flag(now: console.printer.showsTiming)
+      return .message("timing is \(console.printer.showsTiming ? "on" : "off")")
     },
   ]
 }

@@ -54,7 +54,7 @@ extension MetaCommand {
       ],
       examples: [.init("\\learn mvcc", "starts the lesson on MVCC")], argument: .file
     ) { (call) throws(EngineError) in
-      guard let learn = call.console?.learn else {
+      guard let learn = call.console?.hooks.learn else {
         throw .usage("\\learn needs a prompt", hint: "loupe run plays a lesson without one")
       }
       try learn(call.arguments)
@@ -71,11 +71,11 @@ extension MetaCommand {
       examples: [.init("\\set key user:1", "GET :key now reads user:1")], argument: .variable
     ) { (call) throws(EngineError) in
       let console = try call.requireConsole()
-      guard let name = call.arguments.first else { return variableList(console.variables) }
+      guard let name = call.arguments.first else { return variableList(console.script.variables) }
       guard Variables.isName(name) else {
         throw .usage("a variable name can contain only letters, digits and '_'")
       }
-      console.variables[name] = call.arguments.dropFirst().joined(separator: " ")
+      console.script.variables[name] = call.arguments.dropFirst().joined(separator: " ")
       try console.apply(variable: name)
       return nil
     },
@@ -86,18 +86,18 @@ extension MetaCommand {
       try call.expect(1...1)
       let console = try call.requireConsole()
       let name = call.arguments[0]
-      guard console.variables[name] != nil else {
-        let known = console.variables.sorted.map(\.name)
+      guard console.script.variables[name] != nil else {
+        let known = console.script.variables.sorted.map(\.name)
         throw .usage("there is no variable '\(name)'", hint: NearestName.hint(name, among: known))
       }
-      console.variables[name] = nil
+      console.script.variables[name] = nil
       return nil
     },
     MetaCommand(
       name: "echo", group: .scripts, syntax: "TEXT", summary: "print a line of text"
     ) { (call) throws(EngineError) in
       let console = try call.requireConsole()
-      console.renderer.dataOutput(console.target)
+      console.printer.renderer.dataOutput(console.printer.target)
         .write(call.arguments.joined(separator: " ") + "\n")
       return nil
     },
@@ -110,7 +110,7 @@ extension MetaCommand {
       ]
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
-      try call.requireConsole().restriction = call.arguments[0]
+      try call.requireConsole().script.restriction = call.arguments[0]
       return nil
     },
     MetaCommand(
@@ -119,12 +119,12 @@ extension MetaCommand {
     ) { (call) throws(EngineError) in
       try call.expect(1...1)
       let console = try call.requireConsole()
-      guard console.restriction == call.arguments[0] else {
+      guard console.script.restriction == call.arguments[0] else {
         throw .usage(
-          console.restriction == nil
+          console.script.restriction == nil
             ? "commands are not restricted" : "the key does not match the one given to \\restrict")
       }
-      console.restriction = nil
+      console.script.restriction = nil
       return nil
     },
     MetaCommand(
@@ -136,7 +136,7 @@ extension MetaCommand {
       let console = try call.requireConsole()
       let count = call.arguments.first.map { Int($0) } ?? 50
       guard let count, count > 0 else { throw call.usageError() }
-      for entry in console.history(count) { console.target.write(entry + "\n") }
+      for entry in console.hooks.history(count) { console.printer.target.write(entry + "\n") }
       return nil
     },
   ]

@@ -132,7 +132,7 @@ private enum ViewCommand {
       views.append(
         Watch.View(familyIndex: found.familyIndex, topic: found.topic.name, arguments: arguments))
     }
-    console.watch = Watch(views: views, runDepth: console.runDepth)
+    console.watch = Watch(views: views, runDepth: console.script.runDepth)
     console.showWatched()
     return nil
   }

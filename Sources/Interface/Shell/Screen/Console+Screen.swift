@@ -4,7 +4,7 @@ import Workbench
 extension Console {
   /// Opens the screen for a command that is best seen there, unless a script runs the command.
   func offerScreen() {
-    if runDepth == 0 || screen?.isPicture == true { screen?.open() }
+    if script.runDepth == 0 || screen?.isPicture == true { screen?.open() }
   }
 
   /// `--panes`: opens the screen, or watches the default views where there is none.

@@ -74,13 +74,13 @@ private enum PaneCommand {
     default: throw call.usageError()
     }
     guard let screen = console.screen else {
-      console.watch = Watch(defaults: defaults, runDepth: console.runDepth)
+      console.watch = Watch(defaults: defaults, runDepth: console.script.runDepth)
       return nil
     }
     // Watched views, such as those that a lesson names, become the first panes.
     if screen.isOpen || !names.isEmpty { console.watch = Watch() }
     screen.sessions = names.isEmpty ? nil : (family, names)
-    console.unloadPlayback()
+    console.player.unloadPlayback()
     screen.open()
     return nil
   }
@@ -114,8 +114,8 @@ private enum PaneCommand {
       }
       views.append(view)
     }
-    console.watch = Watch(views: views, runDepth: console.runDepth)
-    console.unloadPlayback()
+    console.watch = Watch(views: views, runDepth: console.script.runDepth)
+    console.player.unloadPlayback()
     if views.isEmpty, console.comparison == nil {
       console.screen?.close()
     } else if let screen = console.screen {

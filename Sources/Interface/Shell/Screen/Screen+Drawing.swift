@@ -6,7 +6,7 @@ extension Screen {
   /// Draws one frame.
   /// - Parameter prompt: nil while a statement runs.
   public func draw(_ prompt: PromptRows?) -> Canvas {
-    var canvas = Canvas(rows: size.rows, columns: size.columns, like: console.presentation)
+    var canvas = Canvas(rows: size.rows, columns: size.columns, like: console.printer.presentation)
     drawn = layOut()
     let lastRow = size.split(rows: size.rows - 1).1
     guard drawn.panes != nil else {
@@ -18,7 +18,7 @@ extension Screen {
     canvas.write("\(clock.text) ", in: size, alignsRight: true)
     if showsKeys {
       let help = Pane(keysFigure, title: "keys")
-      help.layOut(in: drawn.body, usesASCII: console.presentation.usesASCII)
+      help.layOut(in: drawn.body, usesASCII: console.printer.presentation.usesASCII)
       help.draw(in: drawn.body, on: &canvas, isFocused: true)
     } else {
       if !isZoomed { drawTranscript(prompt, on: &canvas) }
@@ -32,7 +32,7 @@ extension Screen {
 
   private func layOut() -> ScreenLayout {
     var layout = ScreenLayout(size, mode: mode)
-    let usesASCII = console.presentation.usesASCII
+    let usesASCII = console.printer.presentation.usesASCII
     let states = slots.map(\.pane)
     guard let room = layout.panes else { return layout }
     if isZoomed, let focus {

@@ -24,14 +24,14 @@ extension Screen {
 
   private var promptHints: [Hint] {
     var hints: [Hint] = []
-    if console.playback != nil {
+    if console.player.playback != nil {
       hints += [playHint, ("←→", "back, forward"), ("+-", "speed")]
     }
     if columns.count > 1 { hints.append(("Tab", "next session")) }
     hints.append(("Ctrl-O", "focus panes"))
     if mode == .comparison { hints.append(("\\compare off", "end")) }
     hints += [("PgUp", "scroll"), ("\\pane VIEW", "add")]
-    let leave = console.playback == nil ? ("\\panes off", "leave") : ("Esc", "close")
+    let leave = console.player.playback == nil ? ("\\panes off", "leave") : ("Esc", "close")
     return hints + [leave, ("Ctrl-D", "quit")]
   }
 

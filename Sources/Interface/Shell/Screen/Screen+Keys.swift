@@ -35,13 +35,13 @@ extension Screen {
     case .tab where columns.count > 1, .backTab where columns.count > 1:
       let current = columns.firstIndex(where: \.isCurrent) ?? -1
       return enterColumn((current + (key == .tab ? 1 : columns.count - 1)) % columns.count)
-    case .escape where console.playback != nil:
-      console.unloadPlayback()
+    case .escape where console.player.playback != nil:
+      console.player.unloadPlayback()
       refresh()
       return .handled
     // A playback changes no data, so its keys are safe at the prompt.
     case .left, .right, .character(" "), .character("+"), .character("-"), .character("."):
-      return console.playback == nil ? .ignored : timeCommand(for: key) ?? .ignored
+      return console.player.playback == nil ? .ignored : timeCommand(for: key) ?? .ignored
     default: return .ignored
     }
   }
@@ -126,7 +126,7 @@ extension Screen {
     isZoomed = false
     let figure = Figure.Panel(
       title: pane.panel.title, subject: "selected row", body: .text(row.explanation), claim: nil)
-    for line in console.renderer.lines(of: .panel(figure)) { scrollback.append(line) }
+    for line in console.printer.renderer.lines(of: .panel(figure)) { scrollback.append(line) }
   }
 
   private func moveFocus(to index: Int?) -> KeyResponse {

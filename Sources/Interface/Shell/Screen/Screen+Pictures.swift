@@ -12,9 +12,9 @@ extension Screen {
   public static func forPicture(of console: Console, rows: Int, columns: Int) -> Screen {
     let screen = Screen(console, rows: rows, columns: columns)
     screen.isPicture = true
-    console.presentation = picturePresentation(format: console.presentation.format)
-    console.presentation.fit(width: columns, height: transcriptRowsMax)
-    console.errorRenderer = Renderer(console.presentation)
+    console.printer.presentation = picturePresentation(format: console.printer.presentation.format)
+    console.printer.presentation.fit(width: columns, height: transcriptRowsMax)
+    console.printer.errorRenderer = Renderer(console.printer.presentation)
     console.echo = { [unowned screen] in screen.echo($0, at: $1) }
     return screen
   }
@@ -31,7 +31,7 @@ extension Screen {
     let typed = prefix + text.trimmed
     guard !typed.hasPrefix("\\screenshot") else { return }
     let assistant = PromptAssistant(console)
-    let palette = console.presentation.palette
+    let palette = console.printer.presentation.palette
     let prompt = label.map { $0 + "> " } ?? console.prompt
     // A picture is made to be shared.
     let shown =
@@ -75,15 +75,15 @@ extension Screen {
 
   /// Writes the screen, or the transcript of a picture without panes, to an SVG file.
   public func savePicture(to path: String) throws(EngineError) {
-    console.output.flush()
-    console.errors.flush()
+    console.printer.output.flush()
+    console.printer.errors.flush()
     refresh()
     var canvas: Canvas
     if isOpen {
       canvas = draw(PromptRows([console.prompt], cursorRow: 0, cursorColumn: 0))
     } else {
       let rows = scrollback.rowCount(columns: size.columns, countMax: Self.transcriptRowsMax)
-      canvas = Canvas(rows: max(1, rows), columns: size.columns, like: console.presentation)
+      canvas = Canvas(rows: max(1, rows), columns: size.columns, like: console.printer.presentation)
       _ = scrollback.draw(in: [canvas.area], on: &canvas)
     }
     try Self.save(canvas, to: path, of: console)

@@ -13,7 +13,7 @@ extension Screen {
   }
 
   var currentMode: ScreenLayout.Mode {
-    if console.playback != nil { return lessonLines == nil ? .playback : .lesson }
+    if console.player.playback != nil { return lessonLines == nil ? .playback : .lesson }
     if console.comparison != nil { return .comparison }
     if let sessions { return .sessions(sessions.names.count) }
     return lessonLines == nil ? .panes : .lesson
@@ -35,7 +35,7 @@ extension Screen {
     if let index = focus, index >= panes.count { (focus, isZoomed) = (nil, false) }
     startsStep = false
     let timed = timedConsoles.first ?? console
-    (timeline, clock, heading) = (timed.timeline, Self.clockState(of: timed), currentHeading)
+    (timeline, clock, heading) = (timed.player.timeline, Self.clockState(of: timed), currentHeading)
     columns = sessionColumns
     scrollback.sessions = columns.map(\.label)
   }
@@ -51,7 +51,8 @@ extension Screen {
 
   /// Whether a pane's engine has a paused statement. The panes then keep their last picture.
   private var showsBusyFamily: Bool {
-    guard console.workbench.hasPausedStatements, console.playback == nil, console.comparison == nil
+    guard console.workbench.hasPausedStatements, console.player.playback == nil,
+      console.comparison == nil
     else { return false }
     guard console.watch.views.isEmpty else {
       return console.watch.views.contains { isBusy($0.familyIndex) }
@@ -79,7 +80,7 @@ extension Screen {
   }
 
   private func figures() -> [(name: String, title: String, figure: Figure, familyIndex: Int?)] {
-    if let (playback, index) = console.playback {
+    if let (playback, index) = console.player.playback {
       return [("playback", playback.title, Self.figure(of: playback, at: index), nil)]
     }
     if let comparison = console.comparison {
@@ -158,8 +159,8 @@ extension Screen {
   }
 
   private static func clockState(of console: Console) -> ClockState {
-    let milliseconds = console.playback == nil ? console.clusterTimeMilliseconds : nil
-    guard milliseconds != nil || console.playback != nil else { return ClockState() }
+    let milliseconds = console.player.playback == nil ? console.player.clusterTimeMilliseconds : nil
+    guard milliseconds != nil || console.player.playback != nil else { return ClockState() }
     let time = milliseconds.map { "t=\(Math.format(Double($0) / 1000, decimals: 3)) s  " } ?? ""
     let isPlaying = console.player.isPlaying
     let state: FigureText =

@@ -106,8 +106,8 @@ public final class Screen {
   func showLive(_ view: Watch.View) {
     let others = isOpen ? views.filter { $0.name != view.name } : []
     let wasOpen = isOpen
-    console.watch = Watch(views: [view] + others, runDepth: console.runDepth)
-    console.unloadPlayback()
+    console.watch = Watch(views: [view] + others, runDepth: console.script.runDepth)
+    console.player.unloadPlayback()
     open()
     refresh()
     (focus, isZoomed, closesWithFocus) = (0, true, !wasOpen)
@@ -118,7 +118,7 @@ public final class Screen {
     guard isOpen else { return }
     (isOpen, slots, sessions, focus) = (false, [], nil, nil)
     (isZoomed, showsKeys, closesWithFocus) = (false, false, false)
-    console.unloadPlayback()
+    console.player.unloadPlayback()
     console.watch = Watch()
     fit(to: size)
     didToggle()
@@ -142,15 +142,15 @@ public final class Screen {
   }
 
   private func fit(to area: Area) {
-    console.presentation.fit(width: max(1, area.columns), height: area.rows)
-    console.errorRenderer = Renderer(console.presentation)
+    console.printer.presentation.fit(width: max(1, area.columns), height: area.rows)
+    console.printer.errorRenderer = Renderer(console.printer.presentation)
   }
 
   // Statement execution.
 
   /// Called before typed text runs, with its lines as the prompt has shown them.
   public func begin(_ text: String, shownAs lines: [String]) {
-    console.output.flush()
+    console.printer.output.flush()
     let typed = text.trimmed
     scrollback.session =
       scrollback.sessions.first { typed.hasPrefix($0 + " ") } ?? console.workbench.currentLabel
@@ -165,7 +165,7 @@ public final class Screen {
       return
     }
     (startsStep, followedFamilyIndex) = (true, nil)
-    if !Self.timeCommands.contains(command) { console.unloadPlayback() }
+    if !Self.timeCommands.contains(command) { console.player.unloadPlayback() }
   }
 
   /// These commands change only the display, so the last statement's changes stay highlighted.
@@ -179,8 +179,8 @@ public final class Screen {
   func intercepts(_ outcome: Outcome) -> Bool {
     guard isOpen else { return false }
     if case .blocked(let holder) = outcome { blockers[scrollback.session] = holder }
-    guard case .view(let name, let viewModel) = outcome, console.redirection == nil,
-      ![.json, .jsonl].contains(console.presentation.format)
+    guard case .view(let name, let viewModel) = outcome, console.printer.redirection == nil,
+      ![.json, .jsonl].contains(console.printer.presentation.format)
     else { return false }
     // A lesson's text refers to the printed figure, and a recorded lesson must contain it.
     let needsFigure = lessonLines != nil || console.recorder?.form == .lesson
@@ -189,9 +189,9 @@ public final class Screen {
       console.watch.views.isEmpty && workbench.isReplicated(workbench.currentFamilyIndex)
     if name == "nodes", runsClusterCommand, showsNodes, !needsFigure { return true }
     guard let playback = viewModel.playback, playback.frames.count > 1 else { return false }
-    console.load(playback)
+    console.player.load(playback)
     guard !needsFigure else { return false }
-    console.output.write(
+    console.printer.output.write(
       "\(playback.title): \(playback.frames.count) steps. Space plays them, and the arrow keys "
         + "go back and forward.\n")
     return true
@@ -201,18 +201,21 @@ public final class Screen {
 
   /// The consoles whose time the keys control.
   var timedConsoles: [Console] {
-    console.playback == nil ? console.comparison?.sides.map(\.console) ?? [console] : [console]
+    console.player.playback == nil
+      ? console.comparison?.sides.map(\.console) ?? [console] : [console]
   }
 
   /// The real time until ``tick()`` is due; nil while paused.
-  public var millisecondsToTick: Int? { timedConsoles.compactMap(\.millisecondsToTick).min() }
+  public var millisecondsToTick: Int? {
+    timedConsoles.compactMap(\.player.millisecondsToTick).min()
+  }
 
   /// Advances cluster time or a playback, if that is due.
   public func tick() {
     guard millisecondsToTick == 0 else { return }
-    for console in timedConsoles { console.tick() }
+    for console in timedConsoles { console.player.tick() }
     // Timers change in every tick, and marking them would hide the changes that matter.
-    if console.playback == nil {
+    if console.player.playback == nil {
       slots.forEach { $0.pane.clearChangeMarks() }
     } else {
       startsStep = true

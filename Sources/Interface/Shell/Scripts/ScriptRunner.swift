@@ -29,7 +29,7 @@ public struct ScriptRunner {
     _ console: Console, source: any InputSource, name: String?, keepsGoing: Bool? = nil
   ) {
     self.console = console
-    self.keepsGoing = keepsGoing ?? console.keepsGoing
+    self.keepsGoing = keepsGoing ?? console.script.keepsGoing
     reader = LineReader(source)
     self.name = name
   }
@@ -51,10 +51,11 @@ public struct ScriptRunner {
         if status == .ok { status = console.report(.interrupted(), in: "", at: location) }
         break
       }
-      guard let lineEnd, runLine(to: lineEnd), !console.output.isClosed else { break }
-      console.showProgress(done: reader.readSizeBytes, of: reader.source.sizeBytes, name: name)
+      guard let lineEnd, runLine(to: lineEnd), !console.printer.output.isClosed else { break }
+      console.printer.showProgress(
+        done: reader.readSizeBytes, of: reader.source.sizeBytes, name: name)
     }
-    console.endProgress()
+    console.printer.endProgress()
     if let failure = reader.source.failure { _ = fail(failure) }
     return status
   }
@@ -69,7 +70,7 @@ public struct ScriptRunner {
     console.comparison?.endLine()
     let byte = reader.buffer[first]
     if byte == UInt8(ascii: "\\") { return runCommand(first..<lineEnd) }
-    guard console.conditions.isActive else {
+    guard console.script.conditions.isActive else {
       reader.consume(to: lineEnd)
       lineNumber += 1
       return true
@@ -110,7 +111,7 @@ public struct ScriptRunner {
     lineNumber += 1
     let word = line.drop { $0.isWhitespace }.prefix { !$0.isWhitespace }
     if Conditions.isCondition(word) { return runConditional(word, line, at: location) }
-    guard console.conditions.isActive else { return true }
+    guard console.script.conditions.isActive else { return true }
     switch console.runCommand(line, at: location) {
     case .ok: return true
     case let failure: return recordFailure(failure)
@@ -121,21 +122,21 @@ public struct ScriptRunner {
   private mutating func runConditional(
     _ word: Substring, _ line: String, at location: ScriptLocation?
   ) -> Bool {
-    let text = MetaCall.words(of: console.variables.substituting(line)).dropFirst()
+    let text = MetaCall.words(of: console.script.variables.substituting(line)).dropFirst()
       .joined(separator: " ")
     let isAsked = word == "\\if" || word == "\\elif"
     let truth = isAsked ? Conditions.boolean(of: text) : true
-    if truth == nil, console.conditions.isActive {
-      console.errors.write("\"\(text)\" is neither true nor false, and counts as false\n")
-      console.errors.flush()
+    if truth == nil, console.script.conditions.isActive {
+      console.printer.errors.write("\"\(text)\" is neither true nor false, and counts as false\n")
+      console.printer.errors.flush()
     }
     let isPlaced: Bool
     switch word {
     case "\\if":
-      console.conditions.begin(truth ?? false)
+      console.script.conditions.begin(truth ?? false)
       isPlaced = true
-    case "\\endif": isPlaced = console.conditions.end()
-    default: isPlaced = console.conditions.else(truth ?? false, isLast: word == "\\else")
+    case "\\endif": isPlaced = console.script.conditions.end()
+    default: isPlaced = console.script.conditions.else(truth ?? false, isLast: word == "\\else")
     }
     guard !isPlaced else { return true }
     return recordFailure(console.report(.usage("\(word): no matching \\if"), in: "", at: location))
@@ -381,7 +382,7 @@ public struct ScriptRunner {
   /// - Returns: whether the script continues.
   private mutating func recordFailure(_ failure: ExitStatus) -> Bool {
     if status == .ok || failure != .statementFailed { status = failure }
-    let goesOn = console.stopsOnError.map { !$0 } ?? keepsGoing
+    let goesOn = console.script.stopsOnError.map { !$0 } ?? keepsGoing
     return goesOn && failure == .statementFailed
   }
 }

@@ -80,10 +80,10 @@ struct ServerComparison: ViewModel {
       let player = Console(
         workbench: workbench, presentation: Presentation(), output: run.output,
         errors: TextBuffer(), files: console.files, timeLimit: console.timeLimit)
-      (player.comparedRun, player.variables) = (run, console.variables)
-      (player.keepsGoing, player.sleep) = (true, console.sleep)
-      player.picksFamilyByExtension = false
-      player.statementLog = console.statementLog
+      (player.comparedRun, player.script.variables) = (run, console.script.variables)
+      (player.script.keepsGoing, player.hooks.sleep) = (true, console.hooks.sleep)
+      player.script.picksFamilyByExtension = false
+      player.recoveryLog.statementLog = console.recoveryLog.statementLog
       defer {
         workbench.switchTo(family: family, session: session)
         try? workbench.choose(server: connected.isChosen)

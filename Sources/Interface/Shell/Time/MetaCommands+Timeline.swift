@@ -1,4 +1,5 @@
 import EngineAPI
+import Rendering
 import Topologies
 import Workbench
 
@@ -15,13 +16,14 @@ extension MetaCommand {
       try call.expect(0...0)
       let count = TimelineViewModel.entryCountMax
       var timeline =
-        call.console?.timeline(entryCountMax: count)
+        call.console?.player.timeline(entryCountMax: count)
         ?? Timeline(call.workbench, entryCountMax: count)
       for index in timeline.entries.indices {
         timeline.entries[index].text = call.workbench.hidingPassword(timeline.entries[index].text)
       }
       let viewModel = TimelineViewModel(
-        subject: call.console?.playback?.playback.title ?? "all families", timeline: timeline)
+        subject: call.console?.player.playback?.playback.title ?? "all families", timeline: timeline
+      )
       return .view(name: "timeline", viewModel)
     },
     MetaCommand(
@@ -83,8 +85,8 @@ enum TimelineCommand {
       throw call.usageError()
     }
     guard !call.workbench.families.isEmpty else { throw .noFamilies() }
-    call.console?.pause()
-    if let console = call.console, let (playback, index) = console.playback {
+    call.console?.player.pause()
+    if let console = call.console, let (playback, index) = console.player.playback {
       let last = playback.frames.count - 1
       let next = isForward ? index + min(count, last - index) : max(0, index - count)
       console.player.playback?.index = next
@@ -100,26 +102,26 @@ enum TimelineCommand {
 
   /// `\step`: the next frame of a playback, or the next event of the cluster.
   static func step(_ call: MetaCall) throws(EngineError) -> Outcome {
-    if call.console?.playback != nil { return try move(call, isForward: true) }
-    call.console?.pause()
+    if call.console?.player.playback != nil { return try move(call, isForward: true) }
+    call.console?.player.pause()
     return try call.workbench.runClusterCommand("step \(call.rest)")
   }
 
   fileprivate static func play(_ call: MetaCall) throws(EngineError) -> Outcome {
     let console = try call.requireConsole()
     guard try call.flag(now: false) else {
-      console.pause()
-      let time = console.playback == nil ? console.workbench.clusterTime : nil
+      console.player.pause()
+      let time = console.player.playback == nil ? console.workbench.clusterTime : nil
       return .message("paused" + (time.map { " at \($0.text)" } ?? ""))
     }
-    try console.startPlaying()
+    try console.player.start(hasPrompt: console.printer.presentation.hasPrompt)
     return .message("playing at \(speedWords(console))")
   }
 
   fileprivate static func speed(_ call: MetaCall) throws(EngineError) -> Outcome {
     try call.expect(0...1)
     let console = try call.requireConsole()
-    let hasPlayback = console.playback != nil
+    let hasPlayback = console.player.playback != nil
     let range = hasPlayback ? Player.frameSpeedRange : Player.speedRange
     let current =
       hasPlayback
@@ -143,7 +145,7 @@ enum TimelineCommand {
       if !hasPlayback { console.player.slowsForMessages = false }
     }
     if hasPlayback { console.player.frameSpeed = speed ?? 1 } else { console.player.speed = speed }
-    console.scheduleTick()
+    console.player.scheduleTick()
     return .message("speed \(speedWords(console))")
   }
 

@@ -1,9 +1,11 @@
 import EngineAPI
 import Simulation
 import Topologies
+import Workbench
 
-/// The state of the time controls.
-struct Player {
+/// The time controls: plays cluster time, or the frames of a playback, in real time. The prompt
+/// calls ``tick()``.
+public final class Player {
   /// Consecutive ticks, which form one step of the timeline.
   struct Run {
     var step: UInt64
@@ -25,6 +27,10 @@ struct Player {
   private static let messageSlowdown = 20.0
   private static let messageTimeMax = 4 * Ticks.millisecond
 
+  let workbench: Workbench
+  let stopwatch: any TimeSource
+  /// The active recording, to which played time is added.
+  var recorder: Recorder?
   var isPlaying = false
   /// Whether another console's screen calls `tick()`, so that `\play` works without a prompt.
   var isDriven = false
@@ -35,14 +41,20 @@ struct Player {
   var speed: Double?
   var slowsForMessages = true
   var frameSpeed = 1.0
+  /// The loaded playback, with the index of the frame to show.
   var playback: (playback: Playback, index: Int)?
   var run: Run?
-  /// When the next tick is due, by the console's stopwatch.
+  /// When the next tick is due, by ``stopwatch``.
   var dueNanoseconds: UInt64 = 0
   /// The speed of the last tick.
   var currentSpeed = 1.0
   /// The nodes' events during ticks, buffered until the prompt shows them.
   var lines: [String] = []
+
+  init(_ workbench: Workbench, stopwatch: any TimeSource) {
+    self.workbench = workbench
+    self.stopwatch = stopwatch
+  }
 
   var speedText: String {
     if playback != nil { return Self.text(ofSpeed: frameSpeed) }

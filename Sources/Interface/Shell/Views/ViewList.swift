@@ -22,7 +22,7 @@ struct ViewList {
     let others = all.dropFirst(own.count).map(\.name).joined(separator: ", ")
     if !others.isEmpty {
       let more = [""] + HelpColumns.wrap("Other open families: \(others)", to: HelpColumns.width)
-      let linesMax = call.console?.presentation.linesShownMax ?? .max
+      let linesMax = call.console?.printer.presentation.linesShownMax ?? .max
       if lines.count + more.count + advice.count <= linesMax { lines += more }
     }
     return .page(lines + advice)

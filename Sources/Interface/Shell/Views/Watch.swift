@@ -66,19 +66,21 @@ extension Console {
   /// Redraws the watched views that have changed.
   func showWatched() {
     observer?(.willShowWatched)
-    guard runDepth <= watch.runDepth, screen?.isOpen != true else { return }
+    guard script.runDepth <= watch.runDepth, screen?.isOpen != true else { return }
     if let defaults = watch.defaults {
       let old = watch.views
       watch.views = Watch.defaultViews(of: workbench.currentFamilyIndex, defaults, in: workbench)
         .map { view in old.first { $0.name == view.name } ?? view }
     }
-    var marked = presentation
+    var marked = printer.presentation
     // Reserve one column for the change marks.
     marked.width -= 1
     for (index, view) in watch.views.enumerated() {
       let lines = Renderer(marked).lines(of: view.figure(in: workbench))
       guard lines != view.lines else { continue }
-      for line in FrameDiff.marked(from: view.lines, to: lines) { target.write(line + "\n") }
+      for line in FrameDiff.marked(from: view.lines, to: lines) {
+        printer.target.write(line + "\n")
+      }
       watch.views[index].lines = lines
     }
   }

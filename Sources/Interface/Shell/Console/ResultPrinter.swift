@@ -1,0 +1,165 @@
+import EngineAPI
+import EngineHost
+import ImportExport
+import Rendering
+import Workbench
+
+/// Writes results, errors, notices and progress for a ``Console``.
+///
+/// Only results go to `output`; errors, timing and progress go to `errors`. `output` is flushed
+/// before anything is written to `errors`, so that a terminal shows both in order.
+public final class ResultPrinter {
+  public let output: any TextOutput
+  public let errors: any TextOutput
+  private let interrupt: InterruptFlag
+  /// The display settings for results; `\format` and `\x` change them.
+  public var presentation: Presentation {
+    didSet { renderer = Renderer(presentation, interrupt: interrupt) }
+  }
+  public private(set) var renderer: Renderer
+  /// A separate renderer for errors, because standard error may be a terminal when standard output
+  /// is not.
+  public var errorRenderer: Renderer
+  /// The output that `\o` redirects results to.
+  var redirection: (any TextOutput)? {
+    didSet { presentation.isRedirected = redirection != nil }
+  }
+  /// Set while `\record` copies the results into a file.
+  var tee: (any TextOutput)?
+  /// Set while a file runs with its results hidden.
+  var quietRun: QuietRun?
+  let last = LastResult()
+  public var showsTiming = false
+  public var progress: Progress?
+  /// Shows the elapsed time of a running statement in interactive sessions.
+  public var runMeter: (any RunMeter)?
+  private var hasWarnedAboutEncoding = false
+
+  init(
+    _ presentation: Presentation, output: any TextOutput, errors: any TextOutput,
+    interrupt: InterruptFlag
+  ) {
+    self.presentation = presentation
+    self.output = output
+    self.errors = errors
+    self.interrupt = interrupt
+    renderer = Renderer(presentation, interrupt: interrupt)
+    errorRenderer = Renderer(presentation)
+  }
+
+  // MARK: - Results
+
+  /// The destination of results: standard output, plus any recording.
+  var target: any TextOutput { redirection ?? tee ?? output }
+
+  /// Writes a result, unless a file is running quietly. At the prompt, it is kept for `\last`.
+  func render(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
+    if quietRun != nil {
+      try quietRun?.drain(outcome, interrupt: interrupt)
+      return
+    }
+    guard presentation.hasPrompt else { return try renderCheckingFormulas(outcome, to: output) }
+    defer { last.end() }
+    try renderCheckingFormulas(last.retaining(outcome, runMeter), to: output)
+  }
+
+  /// Writes a result. In the `csv` format, it then warns about cells that a spreadsheet would
+  /// evaluate.
+  func renderCheckingFormulas(_ outcome: Outcome, to output: any TextOutput) throws(EngineError) {
+    guard presentation.format == .csv, case .rows(let source) = outcome,
+      source.columns.first?.kind != .line
+    else { return try renderer.render(outcome, to: output) }
+    var formulas = FormulaCheck()
+    formulas.add(header: source.columns)
+    let rows = ObservedRows(source) { formulas.add($0, source.columns) }
+    try renderer.render(.rows(rows), to: output)
+    warn(formulas.notices)
+  }
+
+  /// Runs `work` with tables in the vertical format, one line per column.
+  func withVerticalFormat<T, Failure>(_ work: () throws(Failure) -> T) throws(Failure) -> T {
+    let before = presentation.format
+    if [.aligned, .box, .tsv].contains(before) { presentation.format = .vertical }
+    defer { presentation.format = before }
+    return try work()
+  }
+
+  // MARK: - Errors and notices
+
+  /// Writes an error, after the file and line that it refers to.
+  func render(_ error: EngineError, in statement: String, at location: ScriptLocation?) {
+    output.flush()
+    errorRenderer.render(noticesOf: error, to: errors)
+    if let location {
+      let statementStart = statement.utf8.prefix { Whitespace.contains($0) }
+      let before = error.span.map { statement.utf8.prefix($0.start) } ?? statementStart
+      let line = location.line + before.count { $0 == 0x0A }
+      errors.write("\(location.file):\(line): ")
+    }
+    errorRenderer.render(error, in: statement, to: errors)
+    errors.flush()
+  }
+
+  /// Writes the engine's notices to standard error when results are not being read interactively.
+  func showNotices(of outcome: Outcome) {
+    if !presentation.isTerminal || quietRun != nil { warn(outcome.notices) }
+  }
+
+  /// Writes notices to standard error, after the results so far.
+  func warn(_ notices: [String]) {
+    guard !notices.isEmpty else { return }
+    output.flush()
+    errorRenderer.render(noticesOf: .tag("", notices: notices), to: errors)
+    errors.flush()
+  }
+
+  /// Warns once that a file is not UTF-8. Each family interprets the bytes itself, so a name may be
+  /// garbled.
+  func warnAboutEncoding(
+    _ text: Span<UInt8>, in hostedSession: HostedSession, at location: ScriptLocation
+  ) {
+    guard !hasWarnedAboutEncoding else { return }
+    let isWrong = text.withUnsafeBufferPointer { bytes in
+      bytes.reduce(0, |) >= 0x80 && String(validating: bytes, as: UTF8.self) == nil
+    }
+    guard isWrong, !hostedSession.host.family.shellSupport.checksEncoding else { return }
+    hasWarnedAboutEncoding = true
+    output.flush()
+    errors.write(
+      "\(location.file):\(location.line): this line is not valid UTF-8; "
+        + "convert the file with iconv -f WINDOWS-1252 -t UTF-8\n")
+    errors.flush()
+  }
+
+  // MARK: - Time and progress
+
+  func beginStatement() {
+    guard let runMeter else { return }
+    output.flush()
+    runMeter.begin()
+  }
+
+  func showTiming(nanoseconds: UInt64) {
+    guard quietRun == nil else { return }
+    let microseconds = nanoseconds / 1000
+    let fraction = String(1000 + microseconds % 1000).dropFirst()
+    output.flush()
+    errors.write("Time: \(microseconds / 1000).\(fraction) ms\n")
+    errors.flush()
+  }
+
+  func showProgress(done: Int, of total: Int?, name: String?) {
+    guard progress != nil, let text = progress?.text(name ?? "running", done: done, of: total)
+    else {
+      return
+    }
+    errors.write(controls: text)
+    errors.flush()
+  }
+
+  func endProgress() {
+    guard let text = progress?.end() else { return }
+    errors.write(controls: text)
+    errors.flush()
+  }
+}

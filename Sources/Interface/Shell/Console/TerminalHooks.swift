@@ -1,0 +1,28 @@
+import EngineAPI
+
+/// The services that the executable provides to a ``Console``. The defaults suit a session without
+/// a terminal.
+public struct TerminalHooks {
+  /// The keys and their effects, for `\help keys`.
+  public var keyBindings: [(keys: String, effect: String)] = []
+  /// The entries for `\history`, oldest first.
+  public var history: (_ countMax: Int) -> [String] = { _ in [] }
+  /// The terms that `\help` defines. They are parsed on first use.
+  public var glossary: () -> Glossary = { Glossary(markdown: "") }
+  /// Asks the user a yes-or-no question.
+  public var confirm: ((_ question: String) -> Bool)?
+  /// Reads a reply from the user, completing from `choices`. It returns nil after Ctrl-C.
+  public var readReply: ((_ prompt: String, _ choices: [String]) -> String?)?
+  /// Shows long output in a pager, for `\last --pager`.
+  public var page:
+    ((_ write: (any TextOutput) throws(EngineError) -> Void) throws(EngineError) -> Void)?
+  /// Runs lessons until the learner quits, for `\learn`.
+  public var learn: ((_ arguments: [String]) throws(EngineError) -> Void)?
+  /// Replays a recorded lesson draft to update its results, and returns a summary of the outcome.
+  public var finalizeDraft: ((_ path: String) throws(EngineError) -> String)?
+  /// Restores or discards the statements of a lost session, for `\recover`.
+  public var recover: ((_ isDropped: Bool) throws(EngineError) -> Outcome)?
+  /// Sleeps until the timeout, input or an interrupt. Used when a script's statement blocks with a
+  /// timeout.
+  public var sleep: (_ milliseconds: Int) -> Void = { _ in }
+}

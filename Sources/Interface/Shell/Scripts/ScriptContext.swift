@@ -1,0 +1,65 @@
+import EngineAPI
+import Workbench
+
+/// The state that scripts share: variables, `\if` blocks, error handling and the stack of files.
+public final class ScriptContext {
+  /// The maximum nesting depth of `\run`.
+  private static let runDepthMax = 16
+
+  public var variables = Variables()
+  /// The `\if` stack, which determines whether script lines are run or skipped.
+  var conditions = Conditions()
+  /// The key given to `\restrict`. While it is set, `\unrestrict` is the only command allowed.
+  var restriction: String?
+  /// Set by `--keep-going`.
+  public var keepsGoing = false
+  /// The value of `\set ON_ERROR_STOP`, which overrides ``keepsGoing``; nil if it is not set.
+  var stopsOnError: Bool?
+  /// Whether a script's file extension selects its family; `--family` turns that off.
+  public var picksFamilyByExtension = true
+  /// The family that the last script's extension selected, if the script did not leave it.
+  public internal(set) var lastScriptFamilyIndex: Int?
+  var fileFailure = FileFailure()
+  /// The paths of the running scripts, outermost first.
+  private(set) var paths: [String] = []
+
+  /// The number of running scripts; 0 at the prompt.
+  var runDepth: Int { paths.count }
+
+  var continuesAfterFailure: Bool { stopsOnError.map { !$0 } ?? keepsGoing }
+
+  func checkDepth() throws(EngineError) {
+    guard runDepth < Self.runDepthMax else {
+      throw .usage("scripts are nested more than \(Self.runDepthMax) levels deep")
+    }
+  }
+
+  /// - Returns: the number of `\if` blocks that are open outside the script.
+  func enter(_ path: String) -> Int {
+    paths.append(path)
+    return conditions.depth
+  }
+
+  func leave(closingConditionsTo depth: Int) {
+    conditions.close(to: depth)
+    paths.removeLast()
+  }
+
+  /// Resolves a relative path against the directory of the running script.
+  func resolve(_ path: String) -> String {
+    guard !path.hasPrefix("/"), let script = paths.last,
+      let slash = script.lastIndex(of: "/")
+    else { return path }
+    return String(script[...slash]) + path
+  }
+}
+
+/// The failure of a file that a command ran. The command itself succeeded.
+struct FileFailure {
+  var status: ExitStatus?
+
+  mutating func take() -> ExitStatus? {
+    defer { status = nil }
+    return status
+  }
+}
