@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Buffers the data of a COPY FROM STDIN until the client sends CopyDone.
 final class CopyLoader {
@@ -18,14 +19,14 @@ final class CopyLoader {
     case .copyFail:
       let reason = String(decoding: body.prefix { $0 != 0 }, as: UTF8.self)
       result = .failure(
-        EngineError("57014", .interrupted, "COPY from stdin failed: \(reason)"))
+        EngineError(.queryCanceled, .interrupted, "COPY from stdin failed: \(reason)"))
     // Ignored, because clients may send these before they learn that the statement is a COPY.
     case .flush, .sync: break
     default:
       let letter = Hexadecimal.text(of: kind.rawValue).uppercased()
       result = .failure(
         EngineError(
-          "08P01", .usage, "unexpected message type 0x\(letter) during COPY from stdin"))
+          .protocolViolation, .usage, "unexpected message type 0x\(letter) during COPY from stdin"))
     }
   }
 
@@ -44,7 +45,7 @@ final class CopyLoader {
   {
     var reader = MessageReader(data)
     guard data.starts(with: Self.signature) else {
-      throw EngineError("22P04", .usage, "COPY file signature not recognized")
+      throw EngineError(.badCopyFileFormat, .usage, "COPY file signature not recognized")
     }
     _ = try reader.take(Self.signature.count + 4)
     _ = try reader.take(Int(try reader.integer(Int32.self)))
@@ -54,7 +55,8 @@ final class CopyLoader {
       if count == -1 { break }
       guard count == transfer.types.count else {
         throw EngineError(
-          "22P04", .usage, "row field count is \(count), expected \(transfer.types.count)")
+          .badCopyFileFormat, .usage,
+          "row field count is \(count), expected \(transfer.types.count)")
       }
       for (index, type) in transfer.types.enumerated() {
         if index > 0 { lines.append(0x09) }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Server
 import Workbench
 
@@ -117,7 +118,8 @@ final class Execution {
       stage = .sending(source)
       describe(source.columns)
     default:
-      return EngineError("0A000", .unsupported, "this statement is supported only at the prompt")
+      return EngineError(
+        .featureNotSupported, .unsupported, "this statement is supported only at the prompt")
     }
     return nil
   }
@@ -148,7 +150,7 @@ final class Execution {
       MessageWriter.write("s", to: &connection.output)
       return .suspended
     }
-    if isInterrupted { throw EngineError("57014", .interrupted, MessageWriter.cancelled) }
+    if isInterrupted { throw EngineError(.queryCanceled, .interrupted, MessageWriter.cancelled) }
     if let next = try handler.session?.next(of: source) {
       (batch, row) = (next, 0)
       return nil

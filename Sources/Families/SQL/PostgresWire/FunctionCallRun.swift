@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 import Server
 import Workbench
 
@@ -26,7 +27,7 @@ final class FunctionCallRun: Activity {
     let format = try reader.integer(Int16.self)
     try reader.finish()
     guard (0...1).contains(format) else {
-      throw EngineError("22023", .usage, "unsupported format code: \(format)")
+      throw EngineError(.invalidParameterValue, .usage, "unsupported format code: \(format)")
     }
     let signature = try handler.preparer?.text(
       of: function.span, type: Self.regprocedure, isBinary: true)
@@ -36,7 +37,7 @@ final class FunctionCallRun: Activity {
       [1, types.count].contains(formats.areBinary.count)
     else {
       throw EngineError(
-        "08P01", .usage,
+        .protocolViolation, .usage,
         "function call message contains \(values.count) arguments but function requires "
           + "\(types?.count ?? 0)")
     }
@@ -48,7 +49,8 @@ final class FunctionCallRun: Activity {
   /// - Parameter signature: as `regprocedure` prints it, which is the bare OID if it is unknown.
   private static func statement(calling signature: String) throws(EngineError) -> [UInt8] {
     guard signature.hasSuffix(")") else {
-      throw EngineError("42883", .reference, "function with OID \(signature) does not exist")
+      throw EngineError(
+        .undefinedFunction, .reference, "function with OID \(signature) does not exist")
     }
     var text = Array("SELECT ".utf8)
     var (isQuoted, count) = (false, 0)

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Reads the fields of a message in order. Integers are big-endian and strings are null-terminated.
 struct MessageReader {
@@ -14,7 +15,7 @@ struct MessageReader {
   var isAtEnd: Bool { offset == bytes.count }
 
   private static var truncatedError: EngineError {
-    EngineError("08P01", .usage, "insufficient data left in message")
+    EngineError(.protocolViolation, .usage, "insufficient data left in message")
   }
 
   mutating func take(_ count: Int) throws(EngineError) -> ArraySlice<UInt8> {
@@ -37,7 +38,7 @@ struct MessageReader {
   /// Reads a null-terminated string as bytes.
   mutating func bytesOfText() throws(EngineError) -> [UInt8] {
     guard let end = bytes[offset...].firstIndex(of: 0) else {
-      throw EngineError("08P01", .usage, "invalid string in message")
+      throw EngineError(.protocolViolation, .usage, "invalid string in message")
     }
     defer { offset = end + 1 }
     return Array(bytes[offset..<end])
@@ -58,6 +59,6 @@ struct MessageReader {
 
   /// - Throws: 08P01 if unread bytes remain.
   func finish() throws(EngineError) {
-    if !isAtEnd { throw EngineError("08P01", .usage, "invalid message format") }
+    if !isAtEnd { throw EngineError(.protocolViolation, .usage, "invalid message format") }
   }
 }

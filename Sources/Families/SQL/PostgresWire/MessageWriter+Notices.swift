@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 
 /// ErrorResponse and NoticeResponse: lists of fields, each a code byte and a string.
 ///
@@ -76,34 +77,39 @@ extension MessageWriter {
   /// The error's SQLSTATE, or a generic one for its category if it has none.
   private static func state(of error: EngineError) -> String {
     if isSQLState(error.code) { return error.code }
-    return switch error.category {
-    case .syntax: "42601"
-    case .reference: "42704"
-    case .constraint: "23000"
-    case .conflict: "40001"
-    case .corruption: "XX001"
-    case .device: "58030"
-    case .limit: "54000"
-    case .unsupported: "0A000"
-    case .interrupted: "57014"
-    case .usage: "XX000"
+    return genericState(of: error.category).rawValue
+  }
+
+  private static func genericState(of category: EngineError.Category) -> SQLState {
+    switch category {
+    case .syntax: .syntaxError
+    case .reference: .undefinedObject
+    case .constraint: .integrityConstraintViolation
+    case .conflict: .serializationFailure
+    case .corruption: .dataCorrupted
+    case .device: .ioError
+    case .limit: .programLimitExceeded
+    case .unsupported: .featureNotSupported
+    case .interrupted: .queryCanceled
+    case .usage: .internalError
     }
   }
 
   /// The SQLSTATEs of specific engine notices, matched by message prefix and suffix.
-  private static let noticeStates: [(start: String, end: String, state: String)] = [
-    ("there is already a transaction in progress", "", "25001"),
-    ("there is no transaction in progress", "", "25P01"),
-    ("", "can only be used in transaction blocks", "25P01"),
-    ("relation", "already exists, skipping", "42P07"),
-    ("schema", "already exists, skipping", "42P06"),
-    ("column", "already exists, skipping", "42701"),
-    ("", "already exists, skipping", "42710"),
+  private static let noticeStates: [(start: String, end: String, state: SQLState)] = [
+    ("there is already a transaction in progress", "", .activeSQLTransaction),
+    ("there is no transaction in progress", "", .noActiveSQLTransaction),
+    ("", "can only be used in transaction blocks", .noActiveSQLTransaction),
+    ("relation", "already exists, skipping", .duplicateTable),
+    ("schema", "already exists, skipping", .duplicateSchema),
+    ("column", "already exists, skipping", .duplicateColumn),
+    ("", "already exists, skipping", .duplicateObject),
   ]
 
   private static func state(of notice: Notice) -> String {
     let message = notice.message
     let known = noticeStates.first { message.hasPrefix($0.start) && message.hasSuffix($0.end) }
-    return known?.state ?? (notice.severity == "WARNING" ? "01000" : "00000")
+    let generic: SQLState = notice.severity == "WARNING" ? .warning : .successfulCompletion
+    return (known?.state ?? generic).rawValue
   }
 }

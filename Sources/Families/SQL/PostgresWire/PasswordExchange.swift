@@ -1,5 +1,6 @@
 import Digests
 import EngineAPI
+import SQLSyntax
 import TLS
 
 /// The server's side of password authentication, by the method that a role's verifier allows.
@@ -42,12 +43,13 @@ struct PasswordExchange {
       return .accepted
     }
     guard try reader.text() == SCRAMServer.mechanism else {
-      throw EngineError("08P01", .usage, "client selected an invalid SASL authentication mechanism")
+      throw EngineError(
+        .protocolViolation, .usage, "client selected an invalid SASL authentication mechanism")
     }
     let size = Int(try reader.integer(Int32.self))
     let (first, text) = (Array(try reader.take(size)), Base64.text(of: Array(nonce.prefix(18))))
     guard let challenge = scram?.challenge(for: first, nonce: text) else {
-      throw EngineError("08P01", .usage, "malformed SCRAM message")
+      throw EngineError(.protocolViolation, .usage, "malformed SCRAM message")
     }
     Self.write(11, challenge, to: &output)
     return .continues

@@ -1,5 +1,6 @@
 import EngineAPI
 import RemoteClient
+import SQLSyntax
 
 /// `\dump` for a real server: catalog queries generate the statements, all in one snapshot.
 extension PostgreSQLClient {
@@ -149,7 +150,8 @@ extension PostgreSQLClient {
 
   func dump() throws(EngineError) -> RowBatch? {
     guard !isInTransaction else {
-      throw EngineError("25001", .usage, "\\dump cannot run inside a transaction block")
+      throw EngineError(
+        .activeSQLTransaction, .usage, "\\dump cannot run inside a transaction block")
     }
     _ = try run("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
     do throws(EngineError) {

@@ -1,5 +1,6 @@
 import EngineAPI
 import RemoteClient
+import SQLSyntax
 
 /// The client side of the PostgreSQL protocol: simple queries and COPY, as psql uses them.
 ///
@@ -30,7 +31,7 @@ final class PostgreSQLClient: ProtocolClient {
   /// Connects, and waits for a server that is still starting.
   convenience init(_ dialer: Dialer) throws(EngineError) {
     func isStarting(_ error: EngineError, _: Int) -> Bool {
-      error.code == PostgreSQLLogin.notReadyCode
+      error.sqlState == .cannotConnectNow
     }
     let found = try dialer.retrying(while: isStarting) { () throws(EngineError) in
       try Self.connectToTarget(dialer)
@@ -130,7 +131,8 @@ final class PostgreSQLClient: ProtocolClient {
 
   private func send(_ text: [UInt8], data: [UInt8]?) throws(EngineError) {
     guard !text.contains(0) else {
-      throw EngineError("22021", .usage, "invalid byte sequence for encoding \"UTF8\": 0x00")
+      throw EngineError(
+        .characterNotInRepertoire, .usage, "invalid byte sequence for encoding \"UTF8\": 0x00")
     }
     var message: [UInt8] = []
     MessageWriter.write("Q", to: &message) { $0 += text + [0] }
@@ -240,7 +242,8 @@ final class PostgreSQLClient: ProtocolClient {
     do throws(EngineError) { other = try PostgreSQLClient(dialer) } catch {
       dialer.address = before
       var failure = EngineError(
-        "08001", error.category, error.message, hint: "Previous connection kept")
+        .sqlclientUnableToEstablishSqlconnection, error.category, error.message,
+        hint: "Previous connection kept")
       failure.detail = error.detail
       throw failure
     }

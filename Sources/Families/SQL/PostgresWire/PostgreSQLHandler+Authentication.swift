@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Server
 import Workbench
 
@@ -36,7 +37,8 @@ extension PostgreSQLHandler {
     let session = opened.session.statementPreparer as? any Session
     let words = ["password", "of", user].map { Array($0.utf8) }
     guard case .records(let records)? = try session?.peek(words: words) else {
-      throw EngineError("28000", .unsupported, "this engine cannot check logins")
+      throw EngineError(
+        .invalidAuthorizationSpecification, .unsupported, "this engine cannot check logins")
     }
     return records.first
   }
@@ -46,10 +48,10 @@ extension PostgreSQLHandler {
     let size = (1..<5).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard input[0] == MessageKind.password.rawValue else {
       let message = "expected password response, got message type \(input[0])"
-      return end(EngineError("08P01", .usage, message), input)
+      return end(EngineError(.protocolViolation, .usage, message), input)
     }
     guard (4...Self.passwordMessageSizeMax).contains(size) else {
-      return end(EngineError("08P01", .usage, "invalid message length"), input)
+      return end(EngineError(.protocolViolation, .usage, "invalid message length"), input)
     }
     guard input.count > size else { return .needsMoreData }
     let body = input.extracting(5..<(size + 1)).withUnsafeBufferPointer { Array($0) }
@@ -64,7 +66,8 @@ extension PostgreSQLHandler {
     if progress == .accepted, try !isCurrent(pending) { progress = .rejected }
     guard progress != .rejected else {
       throw EngineError(
-        "28P01", .usage, "password authentication failed for user \"\(pending.request.user)\"")
+        .invalidPassword, .usage,
+        "password authentication failed for user \"\(pending.request.user)\"")
     }
     connection.output += reply
     login = progress == .continues ? pending : nil

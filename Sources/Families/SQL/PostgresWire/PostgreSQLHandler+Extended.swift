@@ -1,6 +1,7 @@
 import EngineAPI
 import RemoteClient
 import SQLEngine
+import SQLSyntax
 import Server
 import Workbench
 
@@ -79,7 +80,7 @@ extension PostgreSQLHandler {
   {
     let kind = try reader.integer(UInt8.self)
     guard kind == UInt8(ascii: "S") || kind == UInt8(ascii: "P") else {
-      throw EngineError("08P01", .usage, "invalid \(message) message subtype \(kind)")
+      throw EngineError(.protocolViolation, .usage, "invalid \(message) message subtype \(kind)")
     }
     return kind == UInt8(ascii: "S")
   }

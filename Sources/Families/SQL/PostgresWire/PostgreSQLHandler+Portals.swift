@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 import Server
 
 /// Portals: Bind and Execute.
@@ -11,7 +12,7 @@ extension PostgreSQLHandler {
   /// - Throws: 34000.
   func portal(_ name: String) throws(EngineError) -> Portal {
     guard let portal = findPortal(name) else {
-      throw EngineError("34000", .reference, "portal \"\(name)\" does not exist")
+      throw EngineError(.invalidCursorName, .reference, "portal \"\(name)\" does not exist")
     }
     return portal
   }
@@ -43,11 +44,11 @@ extension PostgreSQLHandler {
     try Self.requireCounts(of: values.count, forms, for: statement, named: source)
     let outline = try outline(of: statement)
     guard name.isEmpty || findPortal(name) == nil else {
-      throw EngineError("42P03", .reference, "cursor \"\(name)\" already exists")
+      throw EngineError(.duplicateCursor, .reference, "cursor \"\(name)\" already exists")
     }
     if let count = outline.columns?.count, ![1, count].contains(results.areBinary.count) {
       throw EngineError(
-        "08P01", .usage,
+        .protocolViolation, .usage,
         "bind message has \(results.areBinary.count) result formats but query has \(count) columns")
     }
     let portal = Portal(
@@ -76,12 +77,12 @@ extension PostgreSQLHandler {
   ) throws(EngineError) {
     guard [1, valueCount].contains(forms.areBinary.count) else {
       throw EngineError(
-        "08P01", .usage,
+        .protocolViolation, .usage,
         "bind message has \(forms.areBinary.count) parameter formats but \(valueCount) parameters")
     }
     guard valueCount == statement.types.count else {
       throw EngineError(
-        "08P01", .usage,
+        .protocolViolation, .usage,
         "bind message supplies \(valueCount) parameters, but prepared statement \"\(name)\" "
           + "requires \(statement.types.count)")
     }
@@ -92,7 +93,7 @@ extension PostgreSQLHandler {
     let areBinary = try reader.list { (reader) throws(EngineError) in
       let format = try reader.integer(Int16.self)
       guard (0...1).contains(format) else {
-        throw EngineError("22023", .usage, "unsupported format code: \(format)")
+        throw EngineError(.invalidParameterValue, .usage, "unsupported format code: \(format)")
       }
       return format == 1
     }
@@ -132,7 +133,7 @@ extension PostgreSQLHandler {
     let state = transactionState
     if state == .failed, portal.execution != nil { throw .failedTransaction() }
     if portal.execution?.hasEnded == true, portal.outline.columns == nil {
-      throw EngineError("55000", .usage, "portal \"\(name)\" cannot be run")
+      throw EngineError(.objectNotInPrerequisiteState, .usage, "portal \"\(name)\" cannot be run")
     }
     if !isInImplicitBlock, state == .none, portal.execution == nil, !Self.isSync(next: rest) {
       isInImplicitBlock = true

@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 import Server
 import Workbench
 
@@ -13,7 +14,7 @@ extension PostgreSQLHandler {
     guard input.count >= 8 else { return .needsMoreData }
     let size = (0..<4).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard (8...Self.startupSizeMax).contains(size) else {
-      return end(EngineError("08P01", .usage, "invalid length of startup packet"), input)
+      return end(EngineError(.protocolViolation, .usage, "invalid length of startup packet"), input)
     }
     guard input.count >= size else { return .needsMoreData }
     let body = input.extracting(4..<size).withUnsafeBufferPointer { Array($0) }
@@ -30,7 +31,7 @@ extension PostgreSQLHandler {
     }
     guard code >> 16 == Self.version >> 16 else {
       throw EngineError(
-        "0A000", .unsupported,
+        .featureNotSupported, .unsupported,
         "unsupported frontend protocol \(code >> 16).\(code & 0xFFFF): server supports 3.0 to 3.0")
     }
     let request = try StartupRequest(&reader)
@@ -52,7 +53,8 @@ extension PostgreSQLHandler {
     if let copy = database.copy { try client.useCopy(named: copy) }
     let opened = try client.session()
     guard opened.session.statementPreparer != nil else {
-      throw EngineError("0A000", .unsupported, "this family does not support prepared statements")
+      throw EngineError(
+        .featureNotSupported, .unsupported, "this family does not support prepared statements")
     }
     try authenticate(request, in: database.name, opened)
   }
@@ -137,7 +139,8 @@ struct StartupRequest {
       case "options": settings.insert(contentsOf: try Self.settings(inOptions: value), at: 0)
       case "replication":
         if !["false", "off", "no", "0"].contains(value.lowercased()) {
-          throw EngineError("0A000", .unsupported, "replication connections are not supported")
+          throw EngineError(
+            .featureNotSupported, .unsupported, "replication connections are not supported")
         }
       case _ where name.hasPrefix("_pq_."): unknownOptions.append(name)
       default: settings.append((name, value))
@@ -146,7 +149,8 @@ struct StartupRequest {
     try reader.finish()
     guard !user.isEmpty else {
       throw EngineError(
-        "28000", .usage, "no PostgreSQL user name specified in startup packet")
+        .invalidAuthorizationSpecification, .usage,
+        "no PostgreSQL user name specified in startup packet")
     }
     if database.isEmpty { database = user }
   }
@@ -175,13 +179,13 @@ struct StartupRequest {
         let setting = word == "-c" ? rest.popFirst()?[...] : word.dropFirst(2)
       else {
         throw EngineError(
-          "42601", .syntax, "invalid command-line argument for server process: \(word)",
+          .syntaxError, .syntax, "invalid command-line argument for server process: \(word)",
           hint: "Write each option as -c name=value, with a backslash before a space in the value.")
       }
       let parts = setting.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard parts.count == 2 else {
         let form = word.hasPrefix("--") ? "--" : "-c "
-        throw EngineError("42601", .syntax, "\(form)\(setting) requires a value")
+        throw EngineError(.syntaxError, .syntax, "\(form)\(setting) requires a value")
       }
       // In command-line options, a hyphen in a setting's name means an underscore.
       found.append((parts[0].replacing("-", with: "_"), String(parts[1])))

@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 import Server
 import Workbench
 
@@ -66,10 +67,11 @@ final class PostgreSQLHandler: ProtocolHandler {
     guard input.count >= 5 else { return .needsMoreData }
     let size = (1..<5).reduce(0) { $0 << 8 | Int(input[$1]) }
     guard let kind = MessageKind(rawValue: input[0]) else {
-      return end(EngineError("08P01", .usage, "invalid frontend message type \(input[0])"), input)
+      return end(
+        EngineError(.protocolViolation, .usage, "invalid frontend message type \(input[0])"), input)
     }
     guard size >= 4, size - 4 <= kind.sizeMax else {
-      return end(EngineError("08P01", .usage, "invalid message length"), input)
+      return end(EngineError(.protocolViolation, .usage, "invalid message length"), input)
     }
     guard input.count > size else { return .needsMoreData }
     let body = input.extracting(5..<(size + 1)).withUnsafeBufferPointer { Array($0) }
@@ -195,7 +197,7 @@ final class PostgreSQLHandler: ProtocolHandler {
     {
       return session.takePushes()
     }
-    session.endWait(EngineError("57014", .interrupted, MessageWriter.cancelled))
+    session.endWait(EngineError(.queryCanceled, .interrupted, MessageWriter.cancelled))
   }
 
   // MARK: - ReadyForQuery

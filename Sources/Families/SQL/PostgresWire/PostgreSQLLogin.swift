@@ -1,6 +1,7 @@
 import Digests
 import EngineAPI
 import RemoteClient
+import SQLSyntax
 import TLS
 import UnicodeText
 
@@ -8,8 +9,6 @@ import UnicodeText
 ///
 /// **Source:** PostgreSQL 15, manual, "Start-up" and "SASL Authentication".
 struct PostgreSQLLogin {
-  /// `cannot_connect_now`: the server is starting up, shutting down or recovering.
-  static let notReadyCode = "57P03"
   /// The `require_auth` method names, by authentication request code.
   private static let methods: [Int32: String] = [3: "password", 5: "md5", 10: "scram-sha-256"]
 
@@ -57,8 +56,8 @@ struct PostgreSQLLogin {
   private func loginError(_ notice: ServerNotice) -> EngineError {
     var error = notice.error(in: [])
     // As in libpq, the next host of the address is tried.
-    if error.code == Self.notReadyCode { error.category = .device }
-    if error.code == "28P01", usesPasswordFile, let path = settings.passwordFilePath {
+    if error.sqlState == .cannotConnectNow { error.category = .device }
+    if error.sqlState == .invalidPassword, usesPasswordFile, let path = settings.passwordFilePath {
       error.detail = "password retrieved from file \"\(path)\""
     }
     return error
@@ -116,7 +115,9 @@ struct PostgreSQLLogin {
       scram = nil
       return false
     default:
-      throw EngineError("28000", .unsupported, "authentication method \(request) is not supported")
+      throw EngineError(
+        .invalidAuthorizationSpecification, .unsupported,
+        "authentication method \(request) is not supported")
     }
     var message: [UInt8] = []
     MessageWriter.write("p", to: &message) { $0 += response }

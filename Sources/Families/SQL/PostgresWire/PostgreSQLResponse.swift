@@ -1,5 +1,6 @@
 import EngineAPI
 import RemoteClient
+import SQLSyntax
 
 /// A PostgreSQL server's response to one statement, assembled as its messages arrive.
 struct PostgreSQLResponse {
@@ -118,11 +119,11 @@ struct ServerNotice {
   }
 
   func error(in statement: [UInt8]) -> EngineError {
-    let code = fields["C"] ?? "XX000"
+    let code = fields["C"] ?? SQLState.internalError.rawValue
     let category: EngineError.Category =
-      switch (code, code.prefix(2)) {
-      case ("57014", _): .interrupted
-      case ("42601", _): .syntax
+      switch (SQLState(rawValue: code), code.prefix(2)) {
+      case (.queryCanceled, _): .interrupted
+      case (.syntaxError, _): .syntax
       case (_, "42"): .reference
       case (_, "23"): .constraint
       case (_, "40"): .conflict

@@ -2,6 +2,7 @@ import ChangeCapture
 import EngineAPI
 import PostgresWire
 import SQLEngine
+import SQLSyntax
 import Samples
 import Topologies
 import Workbench
@@ -47,11 +48,12 @@ private let shellSupport: ShellSupport = {
 }()
 
 private let faultSupport = FaultSupport(messages: [
-  "40001": "could not serialize access due to concurrent update", "40P01": "deadlock detected",
-  "23505": "duplicate key value violates unique constraint",
-  "53300": "sorry, too many clients already",
-  "57014": "canceling statement due to statement timeout",
-  "57P01": "terminating connection due to administrator command",
+  SQLState.serializationFailure.rawValue: "could not serialize access due to concurrent update",
+  SQLState.deadlockDetected.rawValue: "deadlock detected",
+  SQLState.uniqueViolation.rawValue: "duplicate key value violates unique constraint",
+  SQLState.tooManyConnections.rawValue: "sorry, too many clients already",
+  SQLState.queryCanceled.rawValue: "canceling statement due to statement timeout",
+  SQLState.adminShutdown.rawValue: "terminating connection due to administrator command",
 ]) { error, request in
   let message = QuotedText.quoted(error.message, with: UInt8(ascii: "'"))
   let code = QuotedText.quoted(error.code, with: UInt8(ascii: "'"))

@@ -57,7 +57,7 @@ extension Binder {
     try checkDistinct(call, bound, terms, at: span)
     let owner = try aggregateLevel(of: aggregate, at: span)
     guard !(owner === level ? wasInAggregate : owner.isInAggregate) else {
-      throw .sql("42803", "aggregate function calls cannot be nested", at: span)
+      throw .sql(.groupingError, "aggregate function calls cannot be nested", at: span)
     }
     if let same = owner.aggregates.first(where: { $0.isSame(as: aggregate) }) {
       return .column(same.id, same.types.result)
@@ -91,10 +91,10 @@ extension Binder {
   {
     let name = call.name.name.text
     if call.isStar || call.isDistinct || call.filter != nil {
-      throw .sql("42809", "\(name) is not an aggregate function", at: span)
+      throw .sql(.wrongObjectType, "\(name) is not an aggregate function", at: span)
     }
     if resolved.isWindow {
-      throw .sql("42809", "window function \(name) requires an OVER clause", at: span)
+      throw .sql(.wrongObjectType, "window function \(name) requires an OVER clause", at: span)
     }
     return try hoistSetCall(.call(resolved.call), at: span)
   }
@@ -105,7 +105,7 @@ extension Binder {
     guard call.isDistinct, !call.isWithinGroup else { return }
     for term in terms where !arguments.contains(where: { $0.matches(term.expression) }) {
       throw .sql(
-        "42P10",
+        .invalidColumnReference,
         "in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list",
         at: span)
     }
@@ -119,7 +119,7 @@ extension Binder {
     guard direct.count == sorted.count else {
       let types = (direct + sorted).map { typeName($0.type) }.joined(separator: ", ")
       throw .sql(
-        "42883", "function \(name)(\(types)) does not exist", at: span,
+        .undefinedFunction, "function \(name)(\(types)) does not exist", at: span,
         hint: "To use the hypothetical-set aggregate \(name), the number of hypothetical direct "
           + "arguments (here \(direct.count)) must match the number of ordering columns (here "
           + "\(sorted.count)).")
@@ -149,19 +149,19 @@ extension Binder {
       inner = parent
     }
     if owner.aggregates.contains(where: { named.contains($0.id) }) {
-      throw .sql("42803", "aggregate function calls cannot be nested", at: span)
+      throw .sql(.groupingError, "aggregate function calls cannot be nested", at: span)
     }
     if owner !== level,
       aggregate.directArguments.contains(where: { !$0.columns.isDisjoint(with: below) })
     {
       throw .sql(
-        "42803",
+        .groupingError,
         "outer-level aggregate cannot contain a lower-level variable in its direct arguments",
         at: span)
     }
     guard owner.isInWindow || owner.clause.allowsAggregates else {
       throw .sql(
-        "42803", "aggregate functions are not allowed in \(owner.clause.name)", at: span)
+        .groupingError, "aggregate functions are not allowed in \(owner.clause.name)", at: span)
     }
     return owner
   }
@@ -185,18 +185,19 @@ extension Binder {
       guard call.isWithinGroup else {
         guard call.arguments.isEmpty, !call.isStar else { return }
         throw .sql(
-          "42809", "\(name)(*) must be used to call a parameterless aggregate function", at: span)
+          .wrongObjectType, "\(name)(*) must be used to call a parameterless aggregate function",
+          at: span)
       }
       throw .sql(
-        "42809", "\(name) is not an ordered-set aggregate, so it cannot have WITHIN GROUP",
+        .wrongObjectType, "\(name) is not an ordered-set aggregate, so it cannot have WITHIN GROUP",
         at: span)
     }
     guard call.isWithinGroup else {
       throw .sql(
-        "42809", "WITHIN GROUP is required for ordered-set aggregate \(name)", at: span)
+        .wrongObjectType, "WITHIN GROUP is required for ordered-set aggregate \(name)", at: span)
     }
     if call.isDistinct {
-      throw .sql("42809", "cannot use DISTINCT with WITHIN GROUP", at: span)
+      throw .sql(.wrongObjectType, "cannot use DISTINCT with WITHIN GROUP", at: span)
     }
   }
 
@@ -205,21 +206,23 @@ extension Binder {
     at span: SyntaxSpan
   ) throws(EngineError) -> BoundExpression {
     guard level.clause.allowsWindows else {
-      throw .sql("42P20", "window functions are not allowed in \(level.clause.name)", at: span)
+      throw .sql(
+        .windowingError, "window functions are not allowed in \(level.clause.name)", at: span)
     }
     guard !level.isInWindow else {
-      throw .sql("42P20", "window function calls cannot be nested", at: span)
+      throw .sql(.windowingError, "window function calls cannot be nested", at: span)
     }
     guard !level.isInAggregate else {
       throw .sql(
-        "42803", "aggregate function calls cannot contain window function calls", at: span)
+        .groupingError, "aggregate function calls cannot contain window function calls", at: span)
     }
     if call.isDistinct {
-      throw .sql("0A000", "DISTINCT is not implemented for window functions", at: span)
+      throw .sql(.featureNotSupported, "DISTINCT is not implemented for window functions", at: span)
     }
     if !call.orderBy.isEmpty {
       throw .sql(
-        "0A000", "aggregate ORDER BY is not implemented for window functions", at: span)
+        .featureNotSupported, "aggregate ORDER BY is not implemented for window functions", at: span
+      )
     }
     level.isInWindow = true
     defer { level.isInWindow = false }
@@ -233,18 +236,20 @@ extension Binder {
         function = .aggregate(definition)
       } else {
         throw .sql(
-          "0A000", "OVER is not supported for ordered-set aggregate \(call.name.name.text)",
+          .featureNotSupported,
+          "OVER is not supported for ordered-set aggregate \(call.name.name.text)",
           at: span)
       }
     default:
       throw .sql(
-        "42809",
+        .wrongObjectType,
         "OVER specified, but \(call.name.name.text) is not a window function nor an aggregate "
           + "function", at: span)
     }
     if call.filter != nil, case .native = function {
       throw .sql(
-        "0A000", "FILTER is not implemented for non-aggregate window functions", at: span)
+        .featureNotSupported, "FILTER is not implemented for non-aggregate window functions",
+        at: span)
     }
     let filter = try call.filter.map { (condition) throws(EngineError) in
       try bindCondition(condition, of: "FILTER")
@@ -268,14 +273,15 @@ extension Binder {
     if case .using(let name) = key.direction {
       guard ["<", ">", "<=", ">="].contains(name.symbol) else {
         throw .sql(
-          "42809", "operator \(name.symbol) is not a valid ordering operator", at: name.span,
+          .wrongObjectType, "operator \(name.symbol) is not a valid ordering operator",
+          at: name.span,
           hint: "Ordering operators must be \"<\" or \">\" members of btree operator families.")
       }
       isDescending = name.symbol == ">" || name.symbol == ">="
     }
     if [.json, .xid].contains(expression.type.id) {
       throw .sql(
-        "42883",
+        .undefinedFunction,
         "could not identify an ordering operator for type \(typeName(expression.type))",
         at: key.expression.span,
         hint: "Use an explicit ordering operator or modify the query.")
@@ -290,13 +296,13 @@ extension Binder {
     -> BoundExpression
   {
     guard parts.count < 32 else {
-      throw .sql("54023", "GROUPING must have fewer than 32 arguments", at: span)
+      throw .sql(.tooManyArguments, "GROUPING must have fewer than 32 arguments", at: span)
     }
     let arguments = try bindAll(parts)
     let owner = level(referencing: Set(arguments.flatMap(\.columns)))
     guard owner.clause.allowsAggregates else {
       throw .sql(
-        "42803", "grouping operations are not allowed in \(owner.clause.name)", at: span)
+        .groupingError, "grouping operations are not allowed in \(owner.clause.name)", at: span)
     }
     let id = newColumn()
     owner.groupings.append((id, arguments))

@@ -19,7 +19,8 @@ extension Binder {
       let known = result.firstIndex { $0.attribute == index }
       if known != nil, destination.path.isEmpty || whole.contains(index) {
         throw .sql(
-          "42601", "multiple assignments to same column \"\(column.name)\"", at: destination.span)
+          .syntaxError, "multiple assignments to same column \"\(column.name)\"",
+          at: destination.span)
       }
       guard !destination.path.isEmpty else {
         whole.insert(index)
@@ -56,7 +57,7 @@ extension Binder {
     let column = target.relation.columns[index]
     if case .defaultValue = value.kind {
       guard destination.path.isEmpty else {
-        throw .sql("0A000", "cannot set an array element to DEFAULT", at: value.span)
+        throw .sql(.featureNotSupported, "cannot set an array element to DEFAULT", at: value.span)
       }
       return (index, try defaultValue(of: index, target))
     }
@@ -78,7 +79,7 @@ extension Binder {
       return
     }
     throw .sql(
-      "428C9", "column \"\(column.name)\" can only be updated to DEFAULT", at: span,
+      .generatedAlways, "column \"\(column.name)\" can only be updated to DEFAULT", at: span,
       detail: "Column \"\(column.name)\" \(reason)")
   }
 
@@ -127,7 +128,7 @@ extension Binder {
       }
     default:
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "source for a multiple-column UPDATE item must be a sub-SELECT or ROW() expression",
         at: source.span)
     }
@@ -191,7 +192,7 @@ extension Binder {
     }
     guard let index = fields.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
-        "42703",
+        .undefinedColumn,
         "cannot assign to field \"\(name.text)\" of column \"\(column.text)\" because there is no "
           + "such column in data type \(typeName(type))", at: name.span)
     }
@@ -297,7 +298,7 @@ extension Binder {
     var arguments = [base]
     for part in run {
       guard case .element(let key) = part else {
-        throw .sql("0A000", "jsonb subscript does not support slices")
+        throw .sql(.featureNotSupported, "jsonb subscript does not support slices")
       }
       let bound = try inClause(.update) { () throws(EngineError) in try bind(key) }
       let isNumber = [.int2, .int4, .int8].contains(bound.type.id)

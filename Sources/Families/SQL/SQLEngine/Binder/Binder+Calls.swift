@@ -20,19 +20,20 @@ extension Binder {
     let isKnown = !candidates.isEmpty
     if isKnown, call.filter != nil {
       throw .sql(
-        "42809", "FILTER specified, but \(name) is not an aggregate function", at: span)
+        .wrongObjectType, "FILTER specified, but \(name) is not an aggregate function", at: span)
     }
     if isKnown, call.isStar {
       throw .sql(
-        "42809", "\(name)(*) specified, but \(name) is not an aggregate function", at: span)
+        .wrongObjectType, "\(name)(*) specified, but \(name) is not an aggregate function", at: span
+      )
     }
     if isKnown, call.isDistinct {
       throw .sql(
-        "42809", "DISTINCT specified, but \(name) is not an aggregate function", at: span)
+        .wrongObjectType, "DISTINCT specified, but \(name) is not an aggregate function", at: span)
     }
     if isKnown, !call.orderBy.isEmpty {
       throw .sql(
-        "42809", "ORDER BY specified, but \(name) is not an aggregate function", at: span)
+        .wrongObjectType, "ORDER BY specified, but \(name) is not an aggregate function", at: span)
     }
     let arguments = try bindAll(call.arguments.map(\.value))
     if let special = try bindSpecial(call, arguments, at: span) { return special }
@@ -43,14 +44,15 @@ extension Binder {
       name, candidates, arguments, names: call.arguments.compactMap(\.name?.text),
       isVariadic: call.isVariadic, at: call.name.span)
     if resolved.isWindow {
-      throw .sql("42809", "window function \(name) requires an OVER clause", at: span)
+      throw .sql(.wrongObjectType, "window function \(name) requires an OVER clause", at: span)
     }
     if case .routine(let id) = resolved.definition.implementation,
       session.catalog.routine(id)?.kind == .procedure
     {
       let types = arguments.map { session.access.displayName(of: $0.type) }
       throw .sql(
-        "42809", "\(name)(\(types.joined(separator: ", "))) is a procedure", at: call.name.span,
+        .wrongObjectType, "\(name)(\(types.joined(separator: ", "))) is a procedure",
+        at: call.name.span,
         hint: "To call a procedure, use CALL.")
     }
     return try hoistSetCall(.call(resolved.call), at: span)
@@ -90,7 +92,8 @@ extension Binder {
     guard case .call(let call) = expression, call.returnsSet else { return expression }
     guard level.clause.allowsSets else {
       throw .sql(
-        "0A000", "set-returning functions are not allowed in \(level.clause.name)", at: span)
+        .featureNotSupported, "set-returning functions are not allowed in \(level.clause.name)",
+        at: span)
     }
     if level.clause.name == Clause.from.name { return expression }
     level.setCallCount += 1
@@ -113,7 +116,7 @@ extension Binder {
     let result = try work()
     guard level.setCallCount == before else {
       throw .sql(
-        "0A000", message, at: span,
+        .featureNotSupported, message, at: span,
         hint: "You might be able to move the set-returning function into a LATERAL FROM item.")
     }
     return result

@@ -97,7 +97,7 @@ extension Binder {
   ) throws(EngineError) -> BoundExpression? {
     guard parts.count == fields.count else {
       throw .sql(
-        "42846", "cannot cast type record to \(typeName(target))",
+        .cannotCoerce, "cannot cast type record to \(typeName(target))",
         detail: parts.count < fields.count
           ? "Input has too few columns." : "Input has too many columns.")
     }
@@ -127,7 +127,8 @@ extension Binder {
   {
     if let result = try coerced(expression, to: target, in: .implicit) { return result }
     throw .sql(
-      "42846", "cannot cast type \(typeName(expression.type)) to \(typeName(target))", at: span)
+      .cannotCoerce, "cannot cast type \(typeName(expression.type)) to \(typeName(target))",
+      at: span)
   }
 
   /// Coerces an expression for assignment to a column.
@@ -164,7 +165,7 @@ extension Binder {
     for expression in expressions {
       guard let value = try coerced(expression, to: type, in: .implicit) else {
         throw .sql(
-          "42846",
+          .cannotCoerce,
           "\(context) could not convert type \(typeName(expression.type)) to \(typeName(type))")
       }
       result.append(value)
@@ -180,6 +181,7 @@ extension Binder {
     let bound = try bind(operand)
     if let result = try coerced(bound, to: target, in: .explicit) { return result }
     throw .sql(
-      "42846", "cannot cast type \(typeName(bound.type)) to \(typeName(target))", at: operand.span)
+      .cannotCoerce, "cannot cast type \(typeName(bound.type)) to \(typeName(target))",
+      at: operand.span)
   }
 }

@@ -49,7 +49,7 @@ extension Binder {
     guard ids[0] != ids[1] else { return }
     let names = ids.map(session.collations.plainName)
     throw .sql(
-      "42P21",
+      .collationMismatch,
       "recursive query \"\(name)\" column \(number) has collation \"\(names[0])\" in "
         + "non-recursive term but collation \"\(names[1])\" overall",
       hint: "Use the COLLATE clause to set the collation of the non-recursive term.")
@@ -65,7 +65,7 @@ extension Binder {
       if let result, result.derivation == .explicit, next.derivation == .explicit,
         result.id != next.id
       {
-        throw .sql("42P21", mismatch("explicit", result.id, next.id))
+        throw .sql(.collationMismatch, mismatch("explicit", result.id, next.id))
       }
       result = result?.merged(with: next) ?? next
     }
@@ -118,7 +118,7 @@ extension Binder {
       return
     }
     throw .sql(
-      "42P21", mismatch("implicit", collation.id, other), at: span,
+      .collationMismatch, mismatch("implicit", collation.id, other), at: span,
       hint: "You can choose the collation by applying the COLLATE clause to one or both "
         + "expressions.")
   }
@@ -150,7 +150,8 @@ extension RelationBuilder {
       bound.type.collation?.rules.isDeterministic == false
     {
       throw .sql(
-        "0A000", "nondeterministic collations are not supported for operator class \"\(name)\"")
+        .featureNotSupported,
+        "nondeterministic collations are not supported for operator class \"\(name)\"")
     }
     return bound
   }

@@ -99,7 +99,7 @@ extension Binder {
     guard let fields = fields(of: value) else {
       if value.type.id == .record {
         throw .sql(
-          "42703",
+          .undefinedColumn,
           "could not identify column \"\(name.text)\" in record data type", at: name.span)
       }
       throw .mismatch(
@@ -109,7 +109,7 @@ extension Binder {
     guard let index = fields.firstIndex(where: { $0.name == name.text }) else {
       if let call = try attributeCall(name, on: value) { return call }
       throw .sql(
-        "42703", "column \"\(name.text)\" not found in data type \(typeName(value.type))",
+        .undefinedColumn, "column \"\(name.text)\" not found in data type \(typeName(value.type))",
         at: name.span)
     }
     return part(index, of: value, fields[index])
@@ -118,14 +118,14 @@ extension Binder {
   func bindArray(_ parts: [Expression]) throws(EngineError) -> BoundExpression {
     guard !parts.isEmpty else {
       throw .sql(
-        "42P18", "cannot determine type of empty array",
+        .indeterminateDatatype, "cannot determine type of empty array",
         hint: "Explicitly cast to the desired type, for example ARRAY[]::integer[].")
     }
     let (values, element) = try unify(try bindAll(parts), context: "ARRAY")
     let info = typeInfo(element)
     if info?.isArray == true { return .array(values, SQLType(element.id), isNested: true) }
     guard let id = info?.arrayID, id != .none else {
-      throw .sql("42704", "could not find array type for data type \(typeName(element))")
+      throw .sql(.undefinedObject, "could not find array type for data type \(typeName(element))")
     }
     return .array(values, SQLType(id), isNested: false)
   }
@@ -146,14 +146,15 @@ extension Binder {
       if typeInfo(value.type)?.isArray == true {
         isNested = true
         guard let cast = try coerced(value, to: target, in: .explicit) else {
-          throw .sql("42846", "cannot cast type \(typeName(value.type)) to \(typeName(target))")
+          throw .sql(
+            .cannotCoerce, "cannot cast type \(typeName(value.type)) to \(typeName(target))")
         }
         values.append(cast)
         continue
       }
       guard let cast = try coerced(value, to: element, in: .explicit) else {
         throw .sql(
-          "42846", "cannot cast type \(typeName(value.type)) to \(typeName(element))",
+          .cannotCoerce, "cannot cast type \(typeName(value.type)) to \(typeName(element))",
           at: part.span)
       }
       values.append(cast)

@@ -13,7 +13,7 @@ extension Binder {
     }
     guard !indexes.isEmpty else {
       throw .sql(
-        "42601", "ON CONFLICT DO UPDATE requires inference specification or constraint name",
+        .syntaxError, "ON CONFLICT DO UPDATE requires inference specification or constraint name",
         at: conflict.span, hint: "For example, ON CONFLICT (column_name).")
     }
     let (existing, existingIDs) = newRow(relation)
@@ -60,18 +60,19 @@ extension Binder {
     case .constraint(let name):
       guard let found = relation.constraints.first(where: { $0.name == name.text }) else {
         throw .sql(
-          "42704",
+          .undefinedObject,
           "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
           at: name.span)
       }
       guard let index = found.index else {
         throw .sql(
-          "42809", "constraint in ON CONFLICT clause has no associated index", at: name.span)
+          .wrongObjectType, "constraint in ON CONFLICT clause has no associated index",
+          at: name.span)
       }
       try rejectDeferrable(index, relation, conflict.span)
       if case .exclude = found.kind, case .update = conflict.action {
         throw .sql(
-          "42809", "ON CONFLICT DO UPDATE not supported with exclusion constraints",
+          .wrongObjectType, "ON CONFLICT DO UPDATE not supported with exclusion constraints",
           at: conflict.span)
       }
       requestSelect(of: found.columns, target)
@@ -88,7 +89,7 @@ extension Binder {
       return
     }
     throw .sql(
-      "55000",
+      .objectNotInPrerequisiteState,
       "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as "
         + "arbiters", at: span)
   }
@@ -105,7 +106,7 @@ extension Binder {
       if element.collation != nil { collated.append(try builder.bindKey(element)) }
       if element.direction != .unspecified || element.nulls != .unspecified {
         throw .sql(
-          "42P10",
+          .invalidColumnReference,
           element.direction != .unspecified
             ? "ASC/DESC is not allowed in ON CONFLICT clause"
             : "NULLS FIRST/LAST is not allowed in ON CONFLICT clause", at: span)
@@ -143,7 +144,7 @@ extension Binder {
     }
     guard !found.isEmpty else {
       throw .sql(
-        "42P10",
+        .invalidColumnReference,
         "there is no unique or exclusion constraint matching the ON CONFLICT specification",
         at: span)
     }

@@ -99,7 +99,7 @@ extension Binder {
     case .currentOf: return try bindCurrentOf(expression)
     case .xml(let xml):
       throw .sql(
-        "0A000", "unsupported XML feature", at: expression.span,
+        .featureNotSupported, "unsupported XML feature", at: expression.span,
         detail: "\(xml.name) requires a server built with libxml support.")
     default: throw .internalError("an expression of an unknown kind")
     }
@@ -140,7 +140,7 @@ extension Binder {
       parameterTypes += Array(repeating: nil, count: number - parameterTypes.count)
     }
     guard number >= 1, number <= parameterTypes.count else {
-      throw .sql("42P02", "there is no parameter $\(number)", at: span)
+      throw .sql(.undefinedParameter, "there is no parameter $\(number)", at: span)
     }
     return .parameter(number, parameterTypes[number - 1] ?? .unknown)
   }

@@ -98,7 +98,7 @@ extension Binder {
     let names = alias?.columns ?? []
     guard names.count <= columns.count else {
       throw .sql(
-        "42P10",
+        .invalidColumnReference,
         "\(kind) \"\(name)\" has \(columns.count) columns available but \(names.count) columns "
           + "specified", at: names[0].span)
     }
@@ -135,12 +135,13 @@ extension Binder {
     }
     guard relation.kind != .composite else {
       throw .sql(
-        "42809", "cannot open relation \"\(relation.name)\"", at: reference.name.span,
+        .wrongObjectType, "cannot open relation \"\(relation.name)\"", at: reference.name.span,
         detail: "This operation is not supported for composite types.")
     }
     if relation.kind == .materializedView, !relation.isPopulated, readsRows {
       throw .sql(
-        "55000", "materialized view \"\(relation.name)\" has not been populated",
+        .objectNotInPrerequisiteState,
+        "materialized view \"\(relation.name)\" has not been populated",
         hint: "Use the REFRESH MATERIALIZED VIEW command.")
     }
     return try withAccessChecks(relation) { () throws(EngineError) in
@@ -242,7 +243,7 @@ extension Binder {
     let columns = common.columns.map { PlanColumn(id: newColumn(), name: $0.name, type: $0.type) }
     if common.returnsNothing {
       throw .sql(
-        "0A000", "WITH query \"\(common.name)\" does not have a RETURNING clause",
+        .featureNotSupported, "WITH query \"\(common.name)\" does not have a RETURNING clause",
         at: reference.name.span)
     }
     let table = try named(columns, reference.alias, fallback: common.name, kind: "table")

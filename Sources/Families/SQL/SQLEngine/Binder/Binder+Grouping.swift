@@ -21,7 +21,7 @@ extension Binder {
       if case .expression = element {} else { isPlain = false }
       let choices = try bindElement(element, items, &grouping)
       guard sets.count * choices.count <= 4096 else {
-        throw .sql("54011", "too many grouping sets present (maximum 4096)")
+        throw .sql(.tooManyColumns, "too many grouping sets present (maximum 4096)")
       }
       sets = sets.flatMap { set in
         choices.map { choice in set + choice.filter { !set.contains($0) } }
@@ -52,7 +52,7 @@ extension Binder {
       return sets.reversed()
     case .cube(let parts):
       guard parts.count <= 12 else {
-        throw .sql("54011", "CUBE is limited to 12 elements")
+        throw .sql(.tooManyColumns, "CUBE is limited to 12 elements")
       }
       var sets: [[Int]] = [[]]
       for part in parts {
@@ -79,7 +79,8 @@ extension Binder {
     if let index = grouping.keys.firstIndex(where: { $0.matches(bound) }) { return [index] }
     if bound.type.id == .json {
       throw .sql(
-        "42883", "could not identify an equality operator for type json", at: expression.span)
+        .undefinedFunction, "could not identify an equality operator for type json",
+        at: expression.span)
     }
     try requireCollation(of: bound.type, at: expression.span)
     grouping.keys.append(bound)
@@ -100,7 +101,8 @@ extension Binder {
         !named.dropFirst().allSatisfy({ $0.expression.matches(named[0].expression) })
       {
         throw .sql(
-          "42702", "GROUP BY \"\(reference.column.text)\" is ambiguous", at: expression.span)
+          .ambiguousColumn, "GROUP BY \"\(reference.column.text)\" is ambiguous",
+          at: expression.span)
       }
       found = named.first?.expression
     }
@@ -112,10 +114,11 @@ extension Binder {
     let aggregates = Set(level.aggregates.map(\.id))
     if !found.columns.isDisjoint(with: aggregates) {
       throw .sql(
-        "42803", "aggregate functions are not allowed in GROUP BY", at: expression.span)
+        .groupingError, "aggregate functions are not allowed in GROUP BY", at: expression.span)
     }
     if !found.columns.isDisjoint(with: Set(level.windows.map(\.id))) {
-      throw .sql("42P20", "window functions are not allowed in GROUP BY", at: expression.span)
+      throw .sql(
+        .windowingError, "window functions are not allowed in GROUP BY", at: expression.span)
     }
     return try resolvingUnknown(found)
   }
@@ -168,7 +171,7 @@ final class GroupingRewrite {
       for argument in grouping.arguments {
         guard let index = keys.keys.firstIndex(where: { $0.matches(argument) }) else {
           throw .sql(
-            "42803",
+            .groupingError,
             "arguments to GROUPING must be grouping expressions of the associated query level")
         }
         indices.append(index)

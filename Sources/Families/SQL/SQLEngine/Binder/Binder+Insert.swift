@@ -68,7 +68,8 @@ extension Binder {
       }
       if hasSame {
         throw .sql(
-          "42701", "column \"\(name.column.text)\" specified more than once", at: name.span)
+          .duplicateColumn, "column \"\(name.column.text)\" specified more than once", at: name.span
+        )
       }
       let type = try partType(target.relation.columns[index].type, name.path, name.column)
       destinations.append(
@@ -141,14 +142,14 @@ extension Binder {
   ) throws(EngineError) -> Bool {
     if column.isGenerated {
       throw .sql(
-        "428C9", "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
+        .generatedAlways, "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
         detail: "Column \"\(column.name)\" is a generated column.")
     }
     guard column.identity != nil else { return false }
     if insert.overriding == .user { return true }
     if column.identity == .always, insert.overriding != .system {
       throw .sql(
-        "428C9", "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
+        .generatedAlways, "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
         hint: "Use OVERRIDING SYSTEM VALUE to override.",
         detail: "Column \"\(column.name)\" is an identity column defined as GENERATED ALWAYS.")
     }
@@ -183,7 +184,7 @@ extension Binder {
       values = .values(ids, rows: bound)
     } else {
       guard let only = bound.first, bound.count == 1 else {
-        throw .sql("0A000", "set-returning functions are not allowed in VALUES")
+        throw .sql(.featureNotSupported, "set-returning functions are not allowed in VALUES")
       }
       values = .project(
         .projectSet(.single, level.sets),
@@ -199,7 +200,7 @@ extension Binder {
     if case .defaultValue = cell.kind {
       guard destination.path.isEmpty else {
         throw .sql(
-          "0A000", "cannot set an array element to DEFAULT", at: cell.span)
+          .featureNotSupported, "cannot set an array element to DEFAULT", at: cell.span)
       }
       guard destination.attribute >= 0 else { return .constant(.null, destination.type) }
       return try defaultValue(of: destination.attribute, target)

@@ -26,7 +26,7 @@ extension Binder {
         table.columns.contains { !$0.expression.columns.isDisjoint(with: named) }
       }
       throw .sql(
-        "42P10",
+        .invalidColumnReference,
         "invalid reference to FROM-clause entry for table \"\(table?.alias ?? "")\"",
         at: join.span,
         detail: "The combining JOIN type must be INNER or LEFT for a LATERAL reference.")
@@ -76,7 +76,7 @@ extension Binder {
   private func aliased(_ source: Source, _ alias: TableAlias) throws(EngineError) -> Source {
     guard alias.columns.count <= source.columns.count else {
       throw .sql(
-        "42P10",
+        .invalidColumnReference,
         "join expression \"\(alias.name?.text ?? "")\" has \(source.columns.count) columns "
           + "available but \(alias.columns.count) columns specified")
     }
@@ -129,13 +129,13 @@ extension Binder {
     let found = source.columns.filter { $0.name == name.text }
     if found.count > 1 {
       throw .sql(
-        "42702",
+        .ambiguousColumn,
         "common column name \"\(name.text)\" appears more than once in \(side) table",
         at: name.span)
     }
     guard let column = found.first else {
       throw .sql(
-        "42703",
+        .undefinedColumn,
         "column \"\(name.text)\" specified in USING clause does not exist in \(side) table",
         at: name.span)
     }

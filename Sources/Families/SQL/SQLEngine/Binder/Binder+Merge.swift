@@ -10,7 +10,8 @@ extension Binder {
     let relation = try relation(named: merge.table.name)
     guard relation.kind == .table else {
       throw .sql(
-        "0A000", "cannot execute MERGE on relation \"\(relation.name)\"", at: merge.table.span,
+        .featureNotSupported, "cannot execute MERGE on relation \"\(relation.name)\"",
+        at: merge.table.span,
         detail: "This operation is not supported for "
           + "\(relation.kind.objectKind.rawValue)s.")
     }
@@ -20,7 +21,7 @@ extension Binder {
     let source = try bindFrom([merge.source])
     for table in source.source.tables where table.alias == rows.alias {
       throw .sql(
-        "42712", "name \"\(table.alias)\" specified more than once", at: merge.table.span,
+        .duplicateAlias, "name \"\(table.alias)\" specified more than once", at: merge.table.span,
         detail: "The name is used both as MERGE target table and data source.")
     }
     let both = rows.source + source.source
@@ -104,7 +105,8 @@ extension Binder {
       let index = try attribute(column.column, target, .insert)
       if attributes.contains(index) {
         throw .sql(
-          "42701", "column \"\(column.column.text)\" specified more than once", at: column.span)
+          .duplicateColumn, "column \"\(column.column.text)\" specified more than once",
+          at: column.span)
       }
       attributes.append(index)
     }
@@ -125,7 +127,7 @@ extension Binder {
       }
       if column.isGenerated || column.identity == .always && overriding == nil {
         throw .sql(
-          "428C9", "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
+          .generatedAlways, "cannot insert a non-DEFAULT value into column \"\(column.name)\"",
           at: value.span,
           hint: column.isGenerated ? nil : "Use OVERRIDING SYSTEM VALUE to override.",
           detail: column.isGenerated

@@ -75,7 +75,7 @@ extension Binder {
       if let variable = try bindVariable(reference, isColumn: false) { return variable }
       if let call = try attributeCall(reference.column, on: rowValue(of: table)) { return call }
       throw .sql(
-        "42703", "column \(table.alias).\(name) does not exist", at: reference.span,
+        .undefinedColumn, "column \(table.alias).\(name) does not exist", at: reference.span,
         hint: columnHint(name, table: table))
     }
     if let variable = try bindVariable(reference, isColumn: false) { return variable }
@@ -87,7 +87,7 @@ extension Binder {
     while let scope = current {
       if scope.source.tables.contains(where: { $0.alias == name.name.text && $0.isUnreachable }) {
         return .sql(
-          "42P01",
+          .undefinedTable,
           "invalid reference to FROM-clause entry for table \"\(name.name.text)\"",
           at: name.span,
           detail: "There is an entry for table \"\(name.name.text)\", "
@@ -108,7 +108,7 @@ extension Binder {
       }
       if found.count > 1 {
         throw .sql(
-          "42P09", "table reference \"\(name.name.text)\" is ambiguous", at: name.span)
+          .ambiguousAlias, "table reference \"\(name.name.text)\" is ambiguous", at: name.span)
       }
       if let table = found.first { return table }
       current = scope.parent

@@ -58,7 +58,7 @@ extension Binder {
     if type == .unknown { return expression }
     if type.isPolymorphic, expression.type.id == .unknown {
       throw .sql(
-        "42804", "could not determine polymorphic type because input has type unknown")
+        .datatypeMismatch, "could not determine polymorphic type because input has type unknown")
     }
     if typeInfo(SQLType(type))?.kind.isPseudo == true, expression.type.id != .unknown {
       return expression
@@ -74,7 +74,7 @@ extension Binder {
       throw .syntax("unequal number of entries in row expressions", at: name.span)
     }
     guard !lefts.isEmpty else {
-      throw .sql("0A000", "cannot compare rows of zero length", at: name.span)
+      throw .sql(.featureNotSupported, "cannot compare rows of zero length", at: name.span)
     }
     var pairs: [BoundExpression] = []
     switch name.symbol {
@@ -94,7 +94,8 @@ extension Binder {
       return result
     default:
       throw .sql(
-        "0A000", "could not determine interpretation of row comparison operator \(name.symbol)",
+        .featureNotSupported,
+        "could not determine interpretation of row comparison operator \(name.symbol)",
         at: name.span,
         hint: "Row comparison operators must be associated with btree operator families.")
     }
@@ -111,7 +112,8 @@ extension Binder {
       throw .internalError("an operator that is no call")
     }
     guard call.types.result.id == .bool else {
-      throw .sql("42809", "op ANY/ALL (array) requires operator to yield boolean", at: name.span)
+      throw .sql(
+        .wrongObjectType, "op ANY/ALL (array) requires operator to yield boolean", at: name.span)
     }
     var list = array
     let wanted = call.arguments[1].type
@@ -135,7 +137,7 @@ extension Binder {
       list = .cast(list, to: base, isExplicit: true)
     }
     guard let element = typeInfo(list.type)?.elementID else {
-      throw .sql("42809", "op ANY/ALL (array) requires array on right side", at: name.span)
+      throw .sql(.wrongObjectType, "op ANY/ALL (array) requires array on right side", at: name.span)
     }
     return try quantified(left, name, list, isAll: isAll, element: SQLType(element))
   }

@@ -30,7 +30,8 @@ extension Binder {
     case .setOperation(let operation):
       if let lock = query.locking.first {
         throw .sql(
-          "0A000", "FOR UPDATE is not allowed with UNION/INTERSECT/EXCEPT", at: lock.span)
+          .featureNotSupported, "FOR UPDATE is not allowed with UNION/INTERSECT/EXCEPT",
+          at: lock.span)
       }
       return try ordered(try bindSetOperation(operation), query)
     }
@@ -77,7 +78,7 @@ extension Binder {
   {
     if let result = try coerced(value, to: type, in: .implicit) { return result }
     throw .sql(
-      "42846",
+      .cannotCoerce,
       "\(context) could not convert type \(typeName(value.type)) to \(typeName(type))")
   }
 
@@ -118,7 +119,7 @@ extension Binder {
     if !operation.isAll || operation.kind != .union {
       for type in types where type.id == .json || type.id == .xid {
         throw .sql(
-          "42883", "could not identify an equality operator for type \(typeName(type))",
+          .undefinedFunction, "could not identify an equality operator for type \(typeName(type))",
           at: operation.span)
       }
     }
@@ -218,7 +219,8 @@ extension Binder {
         }
         if case .setOperation = syntax.body, !key.expression.isPlainName {
           throw .sql(
-            "0A000", "invalid UNION/INTERSECT/EXCEPT ORDER BY clause", at: key.expression.span,
+            .featureNotSupported, "invalid UNION/INTERSECT/EXCEPT ORDER BY clause",
+            at: key.expression.span,
             hint: "Add the expression/function to every SELECT, or move the UNION into a FROM "
               + "clause.",
             detail: "Only result column names can be used, not expressions or functions.")
@@ -270,7 +272,8 @@ extension Binder {
     }
     guard number >= 1, number <= count else {
       throw .sql(
-        "42P10", "\(clause) position \(number) is not in select list", at: expression.span)
+        .invalidColumnReference, "\(clause) position \(number) is not in select list",
+        at: expression.span)
     }
     return Int(number) - 1
   }

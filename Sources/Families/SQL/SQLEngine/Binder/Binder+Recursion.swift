@@ -9,7 +9,7 @@ extension Binder {
     let name = item.name.text
     guard case .setOperation(let operation) = query.body, operation.kind == .union else {
       throw .sql(
-        "42P19",
+        .invalidRecursion,
         "recursive query \"\(name)\" does not have the form "
           + "non-recursive-term UNION [ALL] recursive-term", at: item.name.span)
     }
@@ -58,7 +58,7 @@ extension Binder {
       let sameModifier = a.type.modifier == b.type.modifier || b.type.id == .unknown
       guard common == a.type.id || b.type.id == .unknown else {
         throw .sql(
-          "42804",
+          .datatypeMismatch,
           "recursive query \"\(name)\" column \(number + 1) has type \(typeName(a.type)) in "
             + "non-recursive term but type \(typeName(SQLType(common))) overall", at: span,
           hint: "Cast the output of the non-recursive term to the correct type.")
@@ -66,7 +66,7 @@ extension Binder {
       try checkCollation(ofRecursive: name, number + 1, a.type, b.type)
       if !sameModifier, a.type.modifier != SQLType.noModifier {
         throw .sql(
-          "42804",
+          .datatypeMismatch,
           "recursive query \"\(name)\" column \(number + 1) has type "
             + "\(TypeNames.display(a.type, session.access)) in non-recursive term but type "
             + "\(typeName(SQLType(common))) overall", at: span,
@@ -85,7 +85,8 @@ struct RecursionCheck {
 
   private func misplacedReference(_ location: String) -> EngineError {
     .sql(
-      "42P19", "recursive reference to query \"\(name)\" must not appear \(location)", at: span)
+      .invalidRecursion, "recursive reference to query \"\(name)\" must not appear \(location)",
+      at: span)
   }
 
   func run(_ query: Query, _ operation: SetOperation) throws(EngineError) {
@@ -97,7 +98,7 @@ struct RecursionCheck {
       (query.limit?.count != nil, "LIMIT"), (!query.locking.isEmpty, "FOR UPDATE/SHARE"),
     ]
     for (isThere, word) in refused where isThere {
-      throw .sql("0A000", "\(word) in a recursive query is not implemented", at: span)
+      throw .sql(.featureNotSupported, "\(word) in a recursive query is not implemented", at: span)
     }
     var count = 0
     try check(operation.right, &count)

@@ -16,16 +16,19 @@ extension Binder {
       let position = table.systemColumns.first(where: { $0.name == "ctid" })
     else {
       throw .sql(
-        "0A000", "TABLESAMPLE clause can only be applied to tables and materialized views", at: span
+        .featureNotSupported,
+        "TABLESAMPLE clause can only be applied to tables and materialized views", at: span
       )
     }
     let method = sample.method.name.text
     guard ["system", "bernoulli"].contains(method) else {
-      throw .sql("42704", "tablesample method \(method) does not exist", at: sample.method.span)
+      throw .sql(
+        .undefinedObject, "tablesample method \(method) does not exist", at: sample.method.span)
     }
     guard sample.arguments.count == 1 else {
       throw .sql(
-        "2202H", "tablesample method \(method) requires 1 argument, not \(sample.arguments.count)",
+        .invalidTablesampleArgument,
+        "tablesample method \(method) requires 1 argument, not \(sample.arguments.count)",
         at: sample.method.span)
     }
     var arguments = [try number(sample.arguments[0], as: SQLType(.float4), in: "TABLESAMPLE")]
@@ -52,22 +55,25 @@ extension Binder {
         session.access.displayName(of: type), session.access.displayName(of: bound.type)
       )
       throw .sql(
-        "42804", "argument of \(clause) must be type \(wanted), not type \(given)", at: syntax.span)
+        .datatypeMismatch, "argument of \(clause) must be type \(wanted), not type \(given)",
+        at: syntax.span)
     }
     return number
   }
 
   /// The sampling predicate. Takes the percentage and, with REPEATABLE, the seed and row position.
   private static let isSampled: ScalarBody = { a, context throws(EngineError) in
-    guard !a[0].isNull else { throw .sql("2202H", "TABLESAMPLE parameter cannot be null") }
+    guard !a[0].isNull else {
+      throw .sql(.invalidTablesampleArgument, "TABLESAMPLE parameter cannot be null")
+    }
     guard (0...100).contains(a[0].double) else {
-      throw .sql("2202H", "sample percentage must be between 0 and 100")
+      throw .sql(.invalidTablesampleArgument, "sample percentage must be between 0 and 100")
     }
     let bits: UInt64
     if a.count == 1 {
       bits = context.random.next()
     } else if a[1].isNull {
-      throw .sql("2202G", "TABLESAMPLE REPEATABLE parameter cannot be null")
+      throw .sql(.invalidTablesampleRepeat, "TABLESAMPLE REPEATABLE parameter cannot be null")
     } else {
       let position = try TextForm.printed(a[2], as: SQLType(.tid), &context)
       bits = StableHash.hash(position, seed: a[1].double.bitPattern)

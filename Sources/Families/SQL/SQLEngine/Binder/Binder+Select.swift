@@ -56,7 +56,8 @@ extension Binder {
     for (index, window) in windows.enumerated() {
       if windows[..<index].contains(where: { $0.name.text == window.name.text }) {
         throw .sql(
-          "42P20", "window \"\(window.name.text)\" is already defined", at: window.name.span)
+          .windowingError, "window \"\(window.name.text)\" is already defined", at: window.name.span
+        )
       }
       _ = try bindWindowDefinition(.specification(window.specification), at: .none)
     }
@@ -173,7 +174,8 @@ extension Binder {
       if let first = named.first {
         guard named.dropFirst().allSatisfy({ $0.expression.matches(first.expression) }) else {
           throw .sql(
-            "42702", "\(clause) \"\(reference.column.text)\" is ambiguous", at: expression.span)
+            .ambiguousColumn, "\(clause) \"\(reference.column.text)\" is ambiguous",
+            at: expression.span)
         }
         return try resolvingUnknown(first.expression)
       }
@@ -244,7 +246,7 @@ extension Binder {
       if !late.isEmpty { plan = .project(input, presortItems(computed, late)) }
     case .distinct:
       for item in items where item.expression.type.id == .json {
-        throw .sql("42883", "could not identify an equality operator for type json")
+        throw .sql(.undefinedFunction, "could not identify an equality operator for type json")
       }
       for item in items { try requireCollation(of: item.expression.type, at: .none) }
       plan = .distinct(plan, items.map(\.id))
@@ -294,7 +296,8 @@ extension Binder {
     case .distinct:
       guard isExtended else { return }
       throw .sql(
-        "42P10", "for SELECT DISTINCT, ORDER BY expressions must appear in select list",
+        .invalidColumnReference,
+        "for SELECT DISTINCT, ORDER BY expressions must appear in select list",
         at: core.span)
     case .on:
       var wanted: [BoundExpression] = []
@@ -302,7 +305,8 @@ extension Binder {
       for term in terms.prefix(wanted.count) {
         guard wanted.contains(where: { $0.matches(term.expression) }) else {
           throw .sql(
-            "42P10", "SELECT DISTINCT ON expressions must match initial ORDER BY expressions",
+            .invalidColumnReference,
+            "SELECT DISTINCT ON expressions must match initial ORDER BY expressions",
             at: core.span)
         }
       }
@@ -315,18 +319,20 @@ extension Binder {
       let word = clause.strength.rowLock.keywords
       if core.groupBy != nil || !level.aggregates.isEmpty {
         let what = core.groupBy != nil ? "GROUP BY clause" : "aggregate functions"
-        throw .sql("0A000", "\(word) is not allowed with \(what)", at: clause.span)
+        throw .sql(.featureNotSupported, "\(word) is not allowed with \(what)", at: clause.span)
       }
       if core.distinct != .all {
-        throw .sql("0A000", "\(word) is not allowed with DISTINCT clause", at: clause.span)
+        throw .sql(
+          .featureNotSupported, "\(word) is not allowed with DISTINCT clause", at: clause.span)
       }
       if !level.windows.isEmpty {
-        throw .sql("0A000", "\(word) is not allowed with window functions", at: clause.span)
+        throw .sql(
+          .featureNotSupported, "\(word) is not allowed with window functions", at: clause.span)
       }
       for name in clause.tables
       where !level.source.tables.contains(where: { $0.alias == name.name.text }) {
         throw .sql(
-          "42P01",
+          .undefinedTable,
           "relation \"\(name.name.text)\" in \(word) clause not found in FROM clause",
           at: name.span)
       }

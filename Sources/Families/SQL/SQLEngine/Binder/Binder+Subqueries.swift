@@ -39,7 +39,7 @@ extension Binder {
       let info = typeInfo(bound.columns[0].type)
       guard let id = info?.isArray == true ? info?.id : info?.arrayID, id != .none else {
         throw .sql(
-          "42704",
+          .undefinedObject,
           "could not find array type for data type \(typeName(bound.columns[0].type))",
           at: expression.span)
       }
@@ -81,7 +81,8 @@ extension Binder {
       lefts.count == 1
       ? try bindOperator(name, lefts[0], rights[0]) : try bindRowComparison(name, lefts, rights)
     guard test.type.id == .bool else {
-      throw .sql("42804", "operator \(name.symbol) must return type boolean", at: name.span)
+      throw .sql(
+        .datatypeMismatch, "operator \(name.symbol) must return type boolean", at: name.span)
     }
     return .subquery(
       BoundSubquery(

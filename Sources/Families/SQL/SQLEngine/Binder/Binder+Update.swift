@@ -79,7 +79,7 @@ extension Binder {
     storedNames = nil
     defer { storedNames = names }
     if reference.sample != nil {
-      throw .sql("42601", "TABLESAMPLE is not allowed here", at: reference.span)
+      throw .sql(.syntaxError, "TABLESAMPLE is not allowed here", at: reference.span)
     }
     let baseReference = target.levels.isEmpty ? reference : TableReference(reference.name)
     let item = try asViewOwner(target) { () throws(EngineError) in

@@ -21,7 +21,7 @@ extension Binder {
         let found = try namedWindow(base)
         if found.specification.frame != nil {
           throw .sql(
-            "42P20", "cannot copy window \"\(base.text)\" because it has a frame clause",
+            .windowingError, "cannot copy window \"\(base.text)\" because it has a frame clause",
             at: base.span)
         }
       }
@@ -31,7 +31,7 @@ extension Binder {
 
   private func namedWindow(_ name: Identifier) throws(EngineError) -> NamedWindow {
     guard let found = level.namedWindows.first(where: { $0.name.text == name.text }) else {
-      throw .sql("42704", "window \"\(name.text)\" does not exist", at: name.span)
+      throw .sql(.undefinedObject, "window \"\(name.text)\" does not exist", at: name.span)
     }
     return found
   }
@@ -39,18 +39,21 @@ extension Binder {
   private func bindWindowDefinition(_ syntax: WindowSpecification, depth: Int)
     throws(EngineError) -> WindowDefinition
   {
-    guard depth < 100 else { throw .sql("42P20", "window definitions are nested too deeply") }
+    guard depth < 100 else {
+      throw .sql(.windowingError, "window definitions are nested too deeply")
+    }
     var merged = syntax
     if let base = syntax.base {
       let found = try namedWindow(base).specification
       if !syntax.partitionBy.isEmpty {
         throw .sql(
-          "42P20", "cannot override PARTITION BY clause of window \"\(base.text)\"",
+          .windowingError, "cannot override PARTITION BY clause of window \"\(base.text)\"",
           at: syntax.span)
       }
       if !syntax.orderBy.isEmpty, !found.orderBy.isEmpty {
         throw .sql(
-          "42P20", "cannot override ORDER BY clause of window \"\(base.text)\"", at: syntax.span)
+          .windowingError, "cannot override ORDER BY clause of window \"\(base.text)\"",
+          at: syntax.span)
       }
       merged.base = found.base
       merged.partitionBy = found.partitionBy
@@ -76,7 +79,7 @@ extension Binder {
         mode: .range, start: .unbounded, end: .currentRow, exclusion: .none)
     }
     if frame.mode == .groups, orderBy.isEmpty {
-      throw .sql("42P20", "GROUPS mode requires an ORDER BY clause", at: frame.span)
+      throw .sql(.windowingError, "GROUPS mode requires an ORDER BY clause", at: frame.span)
     }
     try checkFrame(frame)
     return WindowCall.Frame(
@@ -87,15 +90,17 @@ extension Binder {
   private func checkFrame(_ frame: WindowFrame) throws(EngineError) {
     switch (frame.start, frame.end) {
     case (.unboundedFollowing, _):
-      throw .sql("42P20", "frame start cannot be UNBOUNDED FOLLOWING", at: frame.span)
+      throw .sql(.windowingError, "frame start cannot be UNBOUNDED FOLLOWING", at: frame.span)
     case (_, .unboundedPreceding):
-      throw .sql("42P20", "frame end cannot be UNBOUNDED PRECEDING", at: frame.span)
+      throw .sql(.windowingError, "frame end cannot be UNBOUNDED PRECEDING", at: frame.span)
     case (.currentRow, .preceding):
       throw .sql(
-        "42P20", "frame starting from current row cannot have preceding rows", at: frame.span)
+        .windowingError, "frame starting from current row cannot have preceding rows",
+        at: frame.span)
     case (.following, .preceding), (.following, .currentRow):
       throw .sql(
-        "42P20", "frame starting from following row cannot have preceding rows", at: frame.span)
+        .windowingError, "frame starting from following row cannot have preceding rows",
+        at: frame.span)
     default: break
     }
   }
@@ -117,7 +122,8 @@ extension Binder {
     let bound = try bind(offset)
     if !bound.columns.isDisjoint(with: level.sourceColumns) {
       let mode = "\(frame.mode)".uppercased()
-      throw .sql("42P10", "argument of \(mode) must not contain variables", at: offset.span)
+      throw .sql(
+        .invalidColumnReference, "argument of \(mode) must not contain variables", at: offset.span)
     }
     guard frame.mode == .range else {
       return .offset(
@@ -125,20 +131,20 @@ extension Binder {
     }
     guard orderBy.count == 1 else {
       throw .sql(
-        "42P20",
+        .windowingError,
         "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column",
         at: frame.span)
     }
     let key = session.access.baseType(of: orderBy[0].expression.type)
     guard let wanted = FrameRange.offsetType(forKey: key.id) else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "RANGE with offset PRECEDING/FOLLOWING is not supported for column type "
           + "\(typeName(key))", at: frame.span)
     }
     guard let value = try coerced(bound, to: wanted, in: .implicit) else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "RANGE with offset PRECEDING/FOLLOWING is not supported for column type "
           + "\(typeName(key)) and offset type \(typeName(bound.type))", at: offset.span,
         hint: "Cast the offset value to an appropriate type.")

@@ -7,7 +7,7 @@ extension Binder {
     for (index, item) in with.items.enumerated()
     where with.items[..<index].contains(where: { $0.name.text == item.name.text }) {
       throw .sql(
-        "42712", "WITH query name \"\(item.name.text)\" specified more than once",
+        .duplicateAlias, "WITH query name \"\(item.name.text)\" specified more than once",
         at: item.name.span)
     }
     var tables: [CommonTable] = []
@@ -30,7 +30,7 @@ extension Binder {
       }
       guard let ready else {
         throw .sql(
-          "0A000", "mutual recursion between WITH items is not implemented",
+          .featureNotSupported, "mutual recursion between WITH items is not implemented",
           at: waiting[0].name.span)
       }
       result.append(waiting.remove(at: ready))
@@ -46,7 +46,7 @@ extension Binder {
     guard case .query(let query) = item.statement else {
       if isRecursive, item.statement.mentions(table: item.name.text) {
         throw .sql(
-          "42P19",
+          .invalidRecursion,
           "recursive query \"\(item.name.text)\" must not contain data-modifying statements",
           at: item.name.span)
       }
@@ -57,7 +57,8 @@ extension Binder {
     }
     if item.search != nil || item.cycle != nil {
       throw .sql(
-        "42601", "WITH query is not recursive", at: item.search?.span ?? item.cycle?.span ?? .none)
+        .syntaxError, "WITH query is not recursive",
+        at: item.search?.span ?? item.cycle?.span ?? .none)
     }
     let bound = try bindQuery(query, parent: level.parent)
     let columns = try renamed(bound.columns, item)
@@ -71,7 +72,7 @@ extension Binder {
   {
     guard item.columns.count <= columns.count else {
       throw .sql(
-        "42P10",
+        .invalidColumnReference,
         "WITH query \"\(item.name.text)\" has \(columns.count) columns available but "
           + "\(item.columns.count) columns specified", at: item.columns[0].span)
     }
@@ -85,7 +86,8 @@ extension Binder {
   {
     guard level.parent == nil else {
       throw .sql(
-        "0A000", "WITH clause containing a data-modifying statement must be at the top level",
+        .featureNotSupported,
+        "WITH clause containing a data-modifying statement must be at the top level",
         at: item.span)
     }
     var bound = try bindChange(item.statement)

@@ -114,7 +114,8 @@ struct RecursionExtras {
       }
       if result.contains(columnIndex) {
         throw .sql(
-          "42701", "\(word) column \"\(name.text)\" specified more than once", at: name.span)
+          .duplicateColumn, "\(word) column \"\(name.text)\" specified more than once",
+          at: name.span)
       }
       result.append(columnIndex)
     }

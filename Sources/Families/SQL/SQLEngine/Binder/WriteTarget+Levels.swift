@@ -8,7 +8,7 @@ extension WriteTarget.Level {
       let words = kind.words
       let preposition = words.preposition.isEmpty ? "" : words.preposition + " "
       return .sql(
-        "55000", "cannot \(words.verb) \(preposition)view \"\(view.name)\"",
+        .objectNotInPrerequisiteState, "cannot \(words.verb) \(preposition)view \"\(view.name)\"",
         hint:
           "To enable \(words.doing) \(preposition)\(kind == .update ? "the" : "the") view, provide "
           + "an INSTEAD OF \(kind.rawValue) trigger or an unconditional ON \(kind.rawValue) DO "

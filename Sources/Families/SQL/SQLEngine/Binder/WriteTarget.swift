@@ -61,7 +61,7 @@ extension Binder {
     var current = named
     while current.kind == .view, !current.hasInsteadTrigger(for: kind) {
       guard levels.count < Self.viewCountMax else {
-        throw .sql("54001", "stack depth limit exceeded")
+        throw .sql(.statementTooComplex, "stack depth limit exceeded")
       }
       let level = try WriteTarget.Level(of: current, kind)
       levels.append(level)
@@ -78,9 +78,10 @@ extension Binder {
       guard kind == .update || kind == .delete else { break }
       try session.publications.requireReplicaIdentity(of: current, for: kind.rawValue.lowercased())
     case .materializedView:
-      throw .sql("42809", "cannot change materialized view \"\(current.name)\"", at: name.span)
+      throw .sql(
+        .wrongObjectType, "cannot change materialized view \"\(current.name)\"", at: name.span)
     case .sequence:
-      throw .sql("42809", "cannot change sequence \"\(current.name)\"", at: name.span)
+      throw .sql(.wrongObjectType, "cannot change sequence \"\(current.name)\"", at: name.span)
     case .view: break
     case .composite: throw .wrongObject(current.name, isNot: "table", at: name.span)
     }
@@ -226,14 +227,14 @@ extension Binder {
     else {
       if Self.systemColumns.contains(where: { $0.0 == name.text }) {
         throw .sql(
-          "0A000", "cannot assign to system column \"\(name.text)\"", at: name.span)
+          .featureNotSupported, "cannot assign to system column \"\(name.text)\"", at: name.span)
       }
       throw .undefinedColumn(name.text, of: target.name, at: name.span)
     }
     guard let attribute = target.attributes[position] else {
       let words = kind.words
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "cannot \(words.verb) \(kind == .insert ? "into " : "")column \"\(name.text)\" of view "
           + "\"\(target.name)\"", at: name.span,
         detail: "View columns that are not columns of their base relation are not updatable.")

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Changes the catalog transactionally: other sessions see a definition only after it commits.
 ///
@@ -96,7 +97,7 @@ struct CatalogEditor {
       guard bytes.count > Self.shallowSizeBytes else { continue }
       do throws(RecordError) { _ = try ObjectReader.object(bytes, session) } catch {
         throw .sql(
-          "54001", "stack depth limit exceeded",
+          .statementTooComplex, "stack depth limit exceeded",
           detail: "The definition could not be read again: \(error.reason)")
       }
     }

@@ -51,10 +51,10 @@ struct CatalogUpdate {
   func run(_ values: [SQLValue], _ session: SQLSession) throws(EngineError) -> Outcome {
     try session.refuseDuringRecovery("UPDATE")
     guard session.transaction?.isReadOnly != true else {
-      throw .sql("25006", "cannot execute UPDATE in a read-only transaction")
+      throw .sql(.readOnlySQLTransaction, "cannot execute UPDATE in a read-only transaction")
     }
     guard session.roles.isSuperuser else {
-      throw .sql("42501", "permission denied for table \(table)")
+      throw .sql(.insufficientPrivilege, "permission denied for table \(table)")
     }
     let plan = try PreparedPlan(
       .query(query), session, scope: nil, parameterTypes: session.parameterTypes(of: values))
@@ -85,7 +85,7 @@ struct CatalogUpdate {
     case (.datconnlimit, .int(let limit)): database?.connectionLimit = max(-1, Int(limit))
     default:
       throw .sql(
-        "23502",
+        .notNullViolation,
         "null value in column \"\(field.rawValue)\" of relation \"\(table)\" violates not-null "
           + "constraint")
     }

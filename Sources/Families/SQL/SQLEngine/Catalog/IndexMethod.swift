@@ -65,13 +65,16 @@ struct IndexMethod: Sendable {
     guard let name else { return btree }
     guard let method = all.first(where: { $0.name == name.text }),
       session.extensions.schema(ofMembersOf: method.owner) != nil
-    else { throw .sql("42704", "access method \"\(name.text)\" does not exist", at: name.span) }
+    else {
+      throw .sql(.undefinedObject, "access method \"\(name.text)\" does not exist", at: name.span)
+    }
     return method
   }
 
   func require(_ feature: Feature) throws(EngineError) {
     guard !features.contains(feature) else { return }
-    throw .sql("0A000", "access method \"\(name)\" does not support \(feature.rawValue)")
+    throw .sql(
+      .featureNotSupported, "access method \"\(name)\" does not support \(feature.rawValue)")
   }
 }
 

@@ -107,14 +107,14 @@ struct NameResolver {
               .temporary, session.databaseID, as: session.roles.current.id)
         else {
           throw .sql(
-            "42501",
+            .insufficientPrivilege,
             "permission denied to create temporary tables in database \"\(session.databaseName)\"")
         }
         makeTemporarySchema()
         return session.temporarySchema
       }
       guard let first = listedSchemas.first else {
-        throw .sql("3F000", "no schema has been selected to create in", at: name.span)
+        throw .sql(.invalidSchemaName, "no schema has been selected to create in", at: name.span)
       }
       if first == session.temporarySchema { makeTemporarySchema() }
       try rejectSystemSchema(first, name)
@@ -124,7 +124,8 @@ struct NameResolver {
     let id = try self.existingSchema(schema)
     if isTemporary, !Catalog.isTemporary(id) {
       throw .sql(
-        "42P16", "cannot create temporary relation in non-temporary schema", at: schema.span)
+        .invalidTableDefinition, "cannot create temporary relation in non-temporary schema",
+        at: schema.span)
     }
     if id == session.temporarySchema { makeTemporarySchema() }
     try rejectSystemSchema(id, name)
@@ -135,7 +136,7 @@ struct NameResolver {
   private func rejectSystemSchema(_ schema: ObjectID, _ name: QualifiedName) throws(EngineError) {
     guard schema == Catalog.systemSchema || schema == Catalog.informationSchema else { return }
     throw .sql(
-      "42501",
+      .insufficientPrivilege,
       "permission denied to create \"\(session.catalog.schemaName(schema)).\(name.name.text)\"",
       at: name.span, detail: "System catalog modifications are currently disallowed.")
   }
@@ -145,7 +146,7 @@ struct NameResolver {
     guard let database = name.catalog, database.text != session.databaseName else { return }
     let parts = [name.catalog, name.schema, name.name].compactMap { $0?.text }
     throw .sql(
-      "0A000",
+      .featureNotSupported,
       "cross-database references are not implemented: \"\(parts.joined(separator: "."))\"",
       at: name.span)
   }
@@ -169,7 +170,7 @@ struct NameResolver {
     switch findRelation(name) {
     case .relation(let relation): return relation
     case .index(let index):
-      throw .sql("42809", "\"\(index.name)\" is an index", at: name.span)
+      throw .sql(.wrongObjectType, "\"\(index.name)\" is an index", at: name.span)
     default:
       let shown = name.schema.map { "\($0.text).\(name.name.text)" } ?? name.name.text
       let names = session.catalog.relations.filter { searchPath.contains($0.schema) }.map(\.name)
@@ -216,7 +217,8 @@ struct NameResolver {
     var numbers: [Int] = []
     for modifier in name.modifiers {
       guard case .literal(.integer(let number)) = modifier.kind else {
-        throw .sql("42601", "type modifiers must be simple constants or identifiers", at: name.span)
+        throw .sql(
+          .syntaxError, "type modifiers must be simple constants or identifiers", at: name.span)
       }
       numbers.append(Int(max(min(number, 1 << 30), -(1 << 30))))
     }
@@ -256,13 +258,15 @@ struct NameResolver {
     guard [Catalog.systemSchema, Catalog.informationSchema].contains(relation.schema) else {
       return
     }
-    throw .sql("42501", "permission denied: \"\(relation.name)\" is a system catalog")
+    throw .sql(
+      .insufficientPrivilege, "permission denied: \"\(relation.name)\" is a system catalog")
   }
 
   func wrongKind(_ name: String, _ kind: ObjectKind, at span: SyntaxSpan) -> EngineError {
     let word = kind == .type ? "composite type" : kind.rawValue
     return .sql(
-      "42809", "\"\(name)\" is not \("aeiou".contains(word.prefix(1)) ? "an" : "a") \(word)",
+      .wrongObjectType,
+      "\"\(name)\" is not \("aeiou".contains(word.prefix(1)) ? "an" : "a") \(word)",
       at: span)
   }
 
@@ -273,7 +277,7 @@ struct NameResolver {
     if kind == .table {
       if relation.kind == .composite {
         throw .sql(
-          "42809", "\"\(relation.name)\" is a composite type", at: span,
+          .wrongObjectType, "\"\(relation.name)\" is a composite type", at: span,
           hint: "Use ALTER TYPE instead.")
       }
       return
@@ -287,7 +291,9 @@ struct NameResolver {
       throw .undefinedType(NameTable.key(name), at: name.span)
     }
     guard let type = session.access.userType(id) else {
-      throw .sql("42501", "must be owner of type \(session.access.displayName(of: SQLType(id)))")
+      throw .sql(
+        .insufficientPrivilege,
+        "must be owner of type \(session.access.displayName(of: SQLType(id)))")
     }
     return type
   }

@@ -18,7 +18,7 @@ struct OperatorClassResolver {
     }
     let found = try operatorClass(named: name, method.name, for: key.bound.type)
     if found.options.isEmpty, !element.operatorClassOptions.isEmpty {
-      throw .sql("22023", "operator class \(found.name) has no options")
+      throw .sql(.invalidParameterValue, "operator class \(found.name) has no options")
     }
     key.classOptions = try StorageOptions.setting(
       element.operatorClassOptions, known: found.options)
@@ -32,7 +32,7 @@ struct OperatorClassResolver {
     let found = try named(name, method)
     guard acceptedTypes(of: type).contains(found.type) else {
       throw .sql(
-        "42804",
+        .datatypeMismatch,
         "operator class \"\(NameTable.key(name))\" does not accept data type "
           + session.access.displayName(of: SQLType(type.id)))
     }
@@ -91,7 +91,7 @@ struct OperatorClassResolver {
     }
     if let found { return found }
     throw .sql(
-      "42704",
+      .undefinedObject,
       "operator class \"\(NameTable.key(name))\" does not exist for access method "
         + "\"\(method)\"",
       hint: candidates.first { !isInstalled($0) }?.owner.map { "Run CREATE EXTENSION \($0)." })
@@ -124,7 +124,7 @@ struct OperatorClassResolver {
       $0.isDefault && accepted.contains($0.type)
     }?.owner
     return .sql(
-      "42704",
+      .undefinedObject,
       "data type \(session.access.displayName(of: SQLType(type.id))) has no default operator "
         + "class for access method \"\(method.name)\"",
       hint: "You must specify an operator class for the index or define a default operator class "

@@ -12,13 +12,13 @@ extension RelationBuilder {
       guard let index = relation.attribute(named: name.text) else {
         if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
           throw .sql(
-            "0A000",
+            .featureNotSupported,
             list == .foreignKey
               ? "system columns cannot be used in foreign keys"
               : "index creation on system columns is not supported", at: name.span)
         }
         throw .sql(
-          "42703",
+          .undefinedColumn,
           "column \"\(name.text)\" "
             + (list == .foreignKey
               ? "referenced in foreign key constraint does not exist"
@@ -27,7 +27,7 @@ extension RelationBuilder {
       }
       if list != .include, list != .foreignKey, result.contains(index) {
         throw .sql(
-          "42701",
+          .duplicateColumn,
           "column \"\(name.text)\" appears twice in "
             + (list == .primaryKey ? "primary key" : "unique") + " constraint", at: name.span)
       }
@@ -82,7 +82,8 @@ extension RelationBuilder {
     }
     if hasOne || keys.contains(where: \.isPrimary) {
       throw .sql(
-        "42P16", "multiple primary keys for table \"\(relation.name)\" are not allowed", at: span)
+        .invalidTableDefinition,
+        "multiple primary keys for table \"\(relation.name)\" are not allowed", at: span)
     }
     for column in key.columns { relation.columns[column].isNotNull = true }
     keys.append(key)
@@ -95,20 +96,22 @@ extension RelationBuilder {
   ) throws(EngineError) {
     guard case .index(let index)? = session.catalog.find(.relation, name.text, in: relation.schema)
     else {
-      throw .sql("42704", "index \"\(name.text)\" does not exist", at: name.span)
+      throw .sql(.undefinedObject, "index \"\(name.text)\" does not exist", at: name.span)
     }
     if index.isConstraint {
       throw .sql(
-        "55000", "index \"\(name.text)\" is already associated with a constraint", at: name.span)
+        .objectNotInPrerequisiteState,
+        "index \"\(name.text)\" is already associated with a constraint", at: name.span)
     }
     guard index.relation == relation.id else {
       throw .sql(
-        "55000", "index \"\(name.text)\" does not belong to table \"\(relation.name)\"",
+        .objectNotInPrerequisiteState,
+        "index \"\(name.text)\" does not belong to table \"\(relation.name)\"",
         at: name.span)
     }
     func refuse(_ message: String) -> EngineError {
       .sql(
-        "42809", message, at: name.span,
+        .wrongObjectType, message, at: name.span,
         detail: "Cannot create a primary key or unique constraint using such an index.")
     }
     guard index.isUnique else { throw refuse("\"\(name.text)\" is not a unique index") }
@@ -137,7 +140,8 @@ extension RelationBuilder {
     let bound = try binder.asBoolean(
       try bindOverColumns(check.expression, .check), of: "CHECK", at: check.expression.span)
     if bound.hasSubquery {
-      throw .sql("0A000", "cannot use subquery in check constraint", at: check.expression.span)
+      throw .sql(
+        .featureNotSupported, "cannot use subquery in check constraint", at: check.expression.span)
     }
     if let name = check.name, merge(check: name, check.expression, bound) { return }
     let columns = bound.columns.sorted()
@@ -158,7 +162,7 @@ extension RelationBuilder {
     }
     if taken.contains(name) {
       throw .sql(
-        "42710", "constraint \"\(name)\" for relation \"\(relation.name)\" already exists")
+        .duplicateObject, "constraint \"\(name)\" for relation \"\(relation.name)\" already exists")
     }
     return name
   }

@@ -59,7 +59,7 @@ extension RelationBuilder {
     }
     let bound = try bindKey(element)
     if InlinedVolatility(session: session).isVolatile(bound) {
-      throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
+      throw .sql(.invalidObjectDefinition, "functions in index expression must be marked IMMUTABLE")
     }
     var key = IndexDefinition.Key(
       attribute: attribute, syntax: element.expression, bound: bound, isDescending: false,
@@ -78,12 +78,13 @@ extension RelationBuilder {
     let words = "operator \(name.symbol)(\(shown),\(shown))"
     guard bound.type.id == .bool, Self.commutative.contains(name.symbol) else {
       throw .sql(
-        "42809", "\(words) is not commutative", at: name.span,
+        .wrongObjectType, "\(words) is not commutative", at: name.span,
         detail: "Only commutative operators can be used in exclusion constraints.")
     }
     guard name.symbol == "=" || method == "gist" || method == "spgist" else {
       throw .sql(
-        "42809", "\(words) is not a member of an operator family of access method \"\(method)\"",
+        .wrongObjectType,
+        "\(words) is not a member of an operator family of access method \"\(method)\"",
         at: name.span,
         detail: "The exclusion operator must be related to the index operator class for the "
           + "constraint.")
@@ -94,7 +95,8 @@ extension RelationBuilder {
 
   func addExclusion(_ pending: PendingExclusion) throws(EngineError) {
     if relation.isPartitioned {
-      throw .sql("0A000", "exclusion constraints are not supported on partitioned tables")
+      throw .sql(
+        .featureNotSupported, "exclusion constraints are not supported on partitioned tables")
     }
     let model = pending.index
     let positions = model.declaredKeyOrder

@@ -7,7 +7,8 @@ extension RelationBuilder {
     let source = try session.names.relation(named: clause.table)
     guard [.table, .view, .materializedView, .composite].contains(source.kind) else {
       throw .sql(
-        "42809", "relation \"\(source.name)\" is invalid in LIKE clause", at: clause.table.span,
+        .wrongObjectType, "relation \"\(source.name)\" is invalid in LIKE clause",
+        at: clause.table.span,
         detail: "This operation is not supported for sequences.")
     }
     try session.privileges.require(

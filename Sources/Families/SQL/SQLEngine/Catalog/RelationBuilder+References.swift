@@ -12,18 +12,19 @@ extension RelationBuilder {
       ? relation : try session.names.relation(named: reference.table)
     guard target.kind == .table else {
       throw .sql(
-        "42809", "referenced relation \"\(target.name)\" is not a table", at: reference.table.span)
+        .wrongObjectType, "referenced relation \"\(target.name)\" is not a table",
+        at: reference.table.span)
     }
     if target.isTemporary != relation.isTemporary {
       let word = relation.isTemporary ? "temporary" : "permanent"
       throw .sql(
-        "42P16", "constraints on \(word) tables may reference only \(word) tables",
+        .invalidTableDefinition, "constraints on \(word) tables may reference only \(word) tables",
         at: reference.table.span)
     }
     let (targetColumns, index) = try referencedKey(reference, target)
     guard targetColumns.count == columns.count else {
       throw .sql(
-        "42830", "number of referencing and referenced columns for foreign key disagree",
+        .invalidForeignKey, "number of referencing and referenced columns for foreign key disagree",
         at: reference.table.span)
     }
     try session.privileges.require(
@@ -48,7 +49,8 @@ extension RelationBuilder {
   ) throws(EngineError) -> ForeignKey {
     let reference = pending.reference
     if reference.match == .partial {
-      throw .sql("0A000", "MATCH PARTIAL not yet implemented", at: reference.table.span)
+      throw .sql(
+        .featureNotSupported, "MATCH PARTIAL not yet implemented", at: reference.table.span)
     }
     let (onDelete, setNames) = action(reference.onDelete)
     let onUpdate = action(reference.onUpdate).0
@@ -57,7 +59,7 @@ extension RelationBuilder {
       let column = try attributes([name], of: .foreignKey)[0]
       guard pending.columns.contains(column) else {
         throw .sql(
-          "42P10",
+          .invalidColumnReference,
           "column \"\(name.text)\" referenced in ON DELETE SET action must be part of foreign key",
           at: name.span)
       }
@@ -90,7 +92,7 @@ extension RelationBuilder {
         _ = try binder.resolveOperator("=", theirs, mine, at: .none)
       } catch {
         throw .sql(
-          "42804", "foreign key constraint \"\(name)\" cannot be implemented", at: span,
+          .datatypeMismatch, "foreign key constraint \"\(name)\" cannot be implemented", at: span,
           detail: "Key columns \"\(relation.columns[a].name)\" and \"\(target.columns[b].name)\" "
             + "are of incompatible types: \(session.access.displayName(of: mine.type)) and "
             + "\(session.access.displayName(of: theirs.type)).")
@@ -108,7 +110,7 @@ extension RelationBuilder {
       }
       guard let primary else {
         throw .sql(
-          "42704", "there is no primary key for referenced table \"\(target.name)\"",
+          .undefinedObject, "there is no primary key for referenced table \"\(target.name)\"",
           at: reference.table.span)
       }
       columns = primary.columns
@@ -117,15 +119,16 @@ extension RelationBuilder {
       guard let index = target.attribute(named: name.text) else {
         if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
           throw .sql(
-            "0A000", "system columns cannot be used in foreign keys", at: name.span)
+            .featureNotSupported, "system columns cannot be used in foreign keys", at: name.span)
         }
         throw .sql(
-          "42703", "column \"\(name.text)\" referenced in foreign key constraint does not exist",
+          .undefinedColumn,
+          "column \"\(name.text)\" referenced in foreign key constraint does not exist",
           at: name.span)
       }
       if columns.contains(index) {
         throw .sql(
-          "42830",
+          .invalidForeignKey,
           "foreign key referenced-columns list must not contain duplicates", at: name.span)
       }
       columns.append(index)
@@ -140,14 +143,14 @@ extension RelationBuilder {
       }
       if isDeferrable {
         throw .sql(
-          "55000",
+          .objectNotInPrerequisiteState,
           "cannot use a deferrable unique constraint for referenced table \"\(target.name)\"",
           at: reference.table.span)
       }
       return (columns, id)
     }
     throw .sql(
-      "42830",
+      .invalidForeignKey,
       "there is no unique constraint matching given keys for referenced table \"\(target.name)\"",
       at: reference.table.span)
   }

@@ -74,15 +74,16 @@ final class RelationBuilder {
 
   func append(_ column: RelationColumn, at span: SyntaxSpan) throws(EngineError) {
     if relation.attribute(named: column.name) != nil {
-      throw .sql("42701", "column \"\(column.name)\" specified more than once", at: span)
+      throw .sql(.duplicateColumn, "column \"\(column.name)\" specified more than once", at: span)
     }
     if Binder.systemColumns.contains(where: { $0.0 == column.name }) {
       throw .sql(
-        "42701", "column name \"\(column.name)\" conflicts with a system column name", at: span)
+        .duplicateColumn, "column name \"\(column.name)\" conflicts with a system column name",
+        at: span)
     }
     guard relation.columns.count < Self.columnCountMax else {
       throw .sql(
-        "54011", "tables can have at most \(Self.columnCountMax) columns", at: span)
+        .tooManyColumns, "tables can have at most \(Self.columnCountMax) columns", at: span)
     }
     relation.columns.append(column)
   }
@@ -97,7 +98,7 @@ final class RelationBuilder {
     }
     let isSerial = TypeName.serials[typeName.serialWord] != nil
     if isSerial, typeName.isArray {
-      throw .sql("0A000", "array of serial is not implemented", at: typeName.span)
+      throw .sql(.featureNotSupported, "array of serial is not implemented", at: typeName.span)
     }
     let type = try session.collations.declared(
       try session.names.resolve(typeName), definition.collation)
@@ -113,13 +114,14 @@ final class RelationBuilder {
     guard let info = session.access.typeInfo(type.id) else { return }
     if info.kind.isPseudo, type.id != .record || relation.kind != .view {
       throw .sql(
-        "42P16",
+        .invalidTableDefinition,
         "column \"\(name)\" has pseudo-type \(session.access.displayName(of: type))", at: span)
     }
     if let own = session.catalog.rowType(of: relation.id), session.types.holds(type.id, own.info.id)
     {
       throw .sql(
-        "42P16", "composite type \(relation.name) cannot be made a member of itself", at: span)
+        .invalidTableDefinition,
+        "composite type \(relation.name) cannot be made a member of itself", at: span)
     }
   }
 
@@ -213,12 +215,14 @@ final class RelationBuilder {
     let binder = Binder(session: session)
     binder.level.clause = .defaults
     if let name = expression.firstColumn {
-      throw .sql("0A000", "cannot use column reference in DEFAULT expression", at: name)
+      throw .sql(
+        .featureNotSupported, "cannot use column reference in DEFAULT expression", at: name)
     }
     let bound = try binder.assigned(
       try binder.bind(expression), to: column.name, column.type, at: expression.span)
     if bound.hasSubquery {
-      throw .sql("0A000", "cannot use subquery in DEFAULT expression", at: expression.span)
+      throw .sql(
+        .featureNotSupported, "cannot use subquery in DEFAULT expression", at: expression.span)
     }
     return RelationColumn.DefaultValue(syntax: expression, bound: bound)
   }
@@ -237,7 +241,8 @@ final class RelationBuilder {
       }
     }
     if identity != nil, ![.int2, .int4, .int8].contains(column.type.id) {
-      throw .sql("22023", "identity column type must be smallint, integer, or bigint")
+      throw .sql(
+        .invalidParameterValue, "identity column type must be smallint, integer, or bigint")
     }
     let type = [.int2, .int4].contains(column.type.id) ? column.type : .int8
     let id = try session.sequenceCommands.makeSequence(
@@ -270,11 +275,13 @@ final class RelationBuilder {
       try bindOverColumns(expression, .generated), to: column.name, column.type, at: expression.span
     )
     if bound.isVolatile || bound.isStable {
-      throw .sql("42P17", "generation expression is not immutable", at: expression.span)
+      throw .sql(
+        .invalidObjectDefinition, "generation expression is not immutable", at: expression.span)
     }
     if bound.hasSubquery {
       throw .sql(
-        "0A000", "cannot use subquery in column generation expression", at: expression.span)
+        .featureNotSupported, "cannot use subquery in column generation expression",
+        at: expression.span)
     }
     for other in bound.columns.sorted() {
       guard
@@ -282,7 +289,7 @@ final class RelationBuilder {
           || relation.columns[other].defaultValue?.isGenerated == true
       else { continue }
       throw .sql(
-        "42P17",
+        .invalidObjectDefinition,
         "cannot use generated column \"\(relation.columns[other].name)\" in column generation "
           + "expression", at: expression.span,
         detail: "A generated column cannot reference another generated column.")

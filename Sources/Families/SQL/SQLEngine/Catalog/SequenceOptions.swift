@@ -47,13 +47,14 @@ enum SequenceOptions {
         let type = try session.names.resolve(name)
         guard [.int2, .int4, .int8].contains(type.id) else {
           throw .sql(
-            "22023", "sequence type must be smallint, integer, or bigint", at: option.span)
+            .invalidParameterValue, "sequence type must be smallint, integer, or bigint",
+            at: option.span)
         }
         given.type = type
       case .increment(let value):
         isTwice = given.increment != nil
         guard value != 0 else {
-          throw .sql("22023", "INCREMENT must not be zero", at: option.span)
+          throw .sql(.invalidParameterValue, "INCREMENT must not be zero", at: option.span)
         }
         given.increment = value
       case .minimum(let value):
@@ -71,7 +72,8 @@ enum SequenceOptions {
       case .cache(let value):
         isTwice = given.cache != nil
         guard value > 0 else {
-          throw .sql("22023", "CACHE (\(value)) must be greater than zero", at: option.span)
+          throw .sql(
+            .invalidParameterValue, "CACHE (\(value)) must be greater than zero", at: option.span)
         }
         given.cache = value
       case .cycle(let flag):
@@ -122,17 +124,17 @@ enum SequenceOptions {
     let typeName = session.access.displayName(of: result.type)
     guard result.maximum >= limits.low, result.maximum <= limits.high else {
       throw .sql(
-        "22023",
+        .invalidParameterValue,
         "MAXVALUE (\(result.maximum)) is out of range for sequence data type \(typeName)")
     }
     guard result.minimum >= limits.low, result.minimum <= limits.high else {
       throw .sql(
-        "22023",
+        .invalidParameterValue,
         "MINVALUE (\(result.minimum)) is out of range for sequence data type \(typeName)")
     }
     guard result.minimum < result.maximum else {
       throw .sql(
-        "22023",
+        .invalidParameterValue,
         "MINVALUE (\(result.minimum)) must be less than MAXVALUE (\(result.maximum))")
     }
     if let start = given.start {
@@ -155,11 +157,13 @@ enum SequenceOptions {
   {
     if value < limits.minimum {
       throw .sql(
-        "22023", "\(word) value (\(value)) cannot be less than MINVALUE (\(limits.minimum))")
+        .invalidParameterValue,
+        "\(word) value (\(value)) cannot be less than MINVALUE (\(limits.minimum))")
     }
     if value > limits.maximum {
       throw .sql(
-        "22023", "\(word) value (\(value)) cannot be greater than MAXVALUE (\(limits.maximum))")
+        .invalidParameterValue,
+        "\(word) value (\(value)) cannot be greater than MAXVALUE (\(limits.maximum))")
     }
   }
 }

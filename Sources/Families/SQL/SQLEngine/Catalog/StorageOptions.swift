@@ -73,7 +73,7 @@ enum StorageOptions {
       } else if option.name.text != "oids" {
         own.append(option)
       } else if try option.flag() {
-        throw .sql("0A000", "tables declared WITH OIDS are not supported")
+        throw .sql(.featureNotSupported, "tables declared WITH OIDS are not supported")
       }
     }
     let known = relation.kind == .view ? views : relation.isPartitioned ? [:] : tables
@@ -92,13 +92,16 @@ enum StorageOptions {
     for (index, option) in options.enumerated() {
       let name = option.name.text
       if let space = option.namespace {
-        throw .sql("22023", "unrecognized parameter namespace \"\(space.text)\"", at: space.span)
+        throw .sql(
+          .invalidParameterValue, "unrecognized parameter namespace \"\(space.text)\"",
+          at: space.span)
       }
       guard let kind = known[name] else {
-        throw .sql("22023", "unrecognized parameter \"\(name)\"", at: option.name.span)
+        throw .sql(
+          .invalidParameterValue, "unrecognized parameter \"\(name)\"", at: option.name.span)
       }
       if options[..<index].contains(where: { $0.name.text == name }) {
-        throw .sql("22023", "parameter \"\(name)\" specified more than once")
+        throw .sql(.invalidParameterValue, "parameter \"\(name)\" specified more than once")
       }
       let text = option.value?.text ?? "true"
       try check(text, of: name, kind)
@@ -110,11 +113,11 @@ enum StorageOptions {
 
   private static func check(_ text: String, of name: String, _ kind: Value) throws(EngineError) {
     func invalid(_ type: String) -> EngineError {
-      .sql("22023", "invalid value for \(type) option \"\(name)\": \(text)")
+      .sql(.invalidParameterValue, "invalid value for \(type) option \"\(name)\": \(text)")
     }
     func outOfBounds(_ low: some Any, _ high: some Any) -> EngineError {
       .sql(
-        "22023", "value \(text) out of bounds for option \"\(name)\"",
+        .invalidParameterValue, "value \(text) out of bounds for option \"\(name)\"",
         detail: "Valid values are between \"\(low)\" and \"\(high)\".")
     }
     let word = text.lowercased()

@@ -1,6 +1,7 @@
 import Collations
 import EngineAPI
 import RegularExpressions
+import SQLSyntax
 
 /// The built-in functions and operators whose result depends on the collation of their arguments.
 extension BoundCall {
@@ -83,7 +84,8 @@ extension BoundCall {
       return failing(.indeterminateCollation(for: purposes[kind] ?? "string comparison"))
     }
     guard collation.rules.isDeterministic else {
-      return failing(.sql("0A000", "nondeterministic collations are not supported for \(kind)"))
+      return failing(
+        .sql(.featureNotSupported, "nondeterministic collations are not supported for \(kind)"))
     }
     guard collation.rules.contains(.unicodeCase) else { return nil }
     if kind == "regular expressions" { return withUnicodeClasses }
@@ -155,6 +157,7 @@ extension EngineError {
 
   static func indeterminateCollation(for purpose: String) -> EngineError {
     .sql(
-      "42P22", "could not determine which collation to use for \(purpose)", hint: collationHint)
+      .indeterminateCollation, "could not determine which collation to use for \(purpose)",
+      hint: collationHint)
   }
 }

@@ -14,7 +14,7 @@ struct CollationCommands {
     definition.name = name.name.text
     if let existing = existing(definition.name, in: schema) {
       let message = "collation \(Self.title(existing)) already exists"
-      guard statement.ifNotExists else { throw .sql("42710", message) }
+      guard statement.ifNotExists else { throw .sql(.duplicateObject, message) }
       session.notices.append(message + ", skipping")
     } else {
       definition.id = session.database.newObjectID()
@@ -60,7 +60,7 @@ struct CollationCommands {
     if case .type(let type)? = options.first?.value { name = type.name }
     let source = try session.collations.require(name)
     guard source.provider != .default else {
-      throw .sql("42P17", "collation \"default\" cannot be copied")
+      throw .sql(.invalidObjectDefinition, "collation \"default\" cannot be copied")
     }
     return source
   }
@@ -69,10 +69,10 @@ struct CollationCommands {
     let word = values["provider"] ?? "libc"
     guard let provider = CollationDefinition.Provider(rawValue: word.lowercased()),
       provider != .default
-    else { throw .sql("42P17", "unrecognized collation provider: \(word)") }
+    else { throw .sql(.invalidObjectDefinition, "unrecognized collation provider: \(word)") }
     func locale(_ key: String) throws(EngineError) -> String {
       if let value = values["locale"] ?? values[key] { return value }
-      throw .sql("42P17", "parameter \"\(key)\" must be specified")
+      throw .sql(.invalidObjectDefinition, "parameter \"\(key)\" must be specified")
     }
     let truths = ["true": true, "on": true, "1": true, "false": false, "off": false, "0": false]
     guard let isDeterministic = truths[values["deterministic"]?.lowercased() ?? "true"] else {
@@ -84,11 +84,12 @@ struct CollationCommands {
       characterLocale: provider == .icu ? nil : try locale("lc_ctype"),
       isDeterministic: isDeterministic)
     guard isDeterministic || provider == .icu else {
-      throw .sql("0A000", "nondeterministic collations not supported with this provider")
+      throw .sql(
+        .featureNotSupported, "nondeterministic collations not supported with this provider")
     }
     guard result.rules != nil else {
       throw .sql(
-        "0A000", "the locale \"\(result.locale)\" is not supported",
+        .featureNotSupported, "the locale \"\(result.locale)\" is not supported",
         hint: CollationNames.localeHint)
     }
     return result
@@ -115,7 +116,7 @@ struct CollationCommands {
     entry.container = schema ?? entry.container
     if let existing = existing(entry.name, in: entry.container) {
       throw .sql(
-        "42710",
+        .duplicateObject,
         "collation \(Self.title(existing)) already exists in schema "
           + "\"\(session.catalog.schemaName(entry.container))\"")
     }

@@ -51,7 +51,7 @@ struct CollationNames {
     let text = name.name.text
     let isLocale = text.hasSuffix("-x-icu") || text.dropFirst(2).hasPrefix("_")
     throw .sql(
-      "42704", "collation \"\(NameTable.key(name))\" for encoding \"UTF8\" does not exist",
+      .undefinedObject, "collation \"\(NameTable.key(name))\" for encoding \"UTF8\" does not exist",
       at: name.span, hint: isLocale ? Self.localeHint : nil)
   }
 
@@ -127,7 +127,7 @@ struct CollationNames {
       throw .indeterminateCollation(for: "\(word) \"\(column.name)\"")
     }
     throw .sql(
-      "42P22",
+      .indeterminateCollation,
       "no collation was derived for column \"\(column.name)\" with collatable type "
         + session.access.displayName(of: column.type), hint: EngineError.collationHint)
   }
@@ -135,7 +135,8 @@ struct CollationNames {
   func requireCollatable(_ type: SQLType, at span: SyntaxSpan) throws(EngineError) {
     guard !isCollatable(type) else { return }
     throw .sql(
-      "42804", "collations are not supported by type \(session.access.displayName(of: type))",
+      .datatypeMismatch,
+      "collations are not supported by type \(session.access.displayName(of: type))",
       at: span)
   }
 }

@@ -21,10 +21,10 @@ struct CopyCommand {
     case .standard: break
     case .file:
       throw .sql(
-        "0A000", "COPY with a file is not supported",
+        .featureNotSupported, "COPY with a file is not supported",
         hint:
           "Use \\copy to read and write files.")
-    case .program: throw .sql("0A000", "COPY with a program is not supported")
+    case .program: throw .sql(.featureNotSupported, "COPY with a program is not supported")
     }
     let format = try CopyText(statement.options)
     switch statement.direction {
@@ -40,7 +40,7 @@ struct CopyCommand {
     let relation = try session.names.relation(named: name)
     guard relation.kind != .table else { return relation }
     throw .sql(
-      "42809",
+      .wrongObjectType,
       "cannot copy \(isIntoServer ? "to" : "from") \(relation.kind.objectKind.rawValue) "
         + "\"\(relation.name)\"", at: name.span,
       hint: isIntoServer || relation.kind == .sequence
@@ -57,11 +57,12 @@ struct CopyCommand {
     for name in names {
       let index = try relation.existingAttribute(name)
       if result.contains(name.text) {
-        throw .sql("42701", "column \"\(name.text)\" specified more than once", at: name.span)
+        throw .sql(
+          .duplicateColumn, "column \"\(name.text)\" specified more than once", at: name.span)
       }
       if relation.columns[index].isGenerated {
         throw .sql(
-          "42P10", "column \"\(name.text)\" is a generated column", at: name.span,
+          .invalidColumnReference, "column \"\(name.text)\" is a generated column", at: name.span,
           detail: "Generated columns cannot be used in COPY.")
       }
       result.append(name.text)
@@ -96,7 +97,7 @@ struct CopyCommand {
     let encoding = try format.encoding(
       default: forms == nil ? nil : session.settings.clientEncoding)
     guard case .rows(let rows) = try session.performPlan(source, []) else {
-      throw .sql("0A000", "COPY query must have a RETURNING clause")
+      throw .sql(.featureNotSupported, "COPY query must have a RETURNING clause")
     }
     return .rows(CopiedLines(rows, format, encoding: encoding))
   }
@@ -114,7 +115,7 @@ struct CopyCommand {
     if !session.temporaryTables.contains(relation.id) { try session.requireReadWrite("COPY FROM") }
     guard var data = session.copyInput.data else {
       throw .sql(
-        "0A000", "COPY FROM STDIN found no data",
+        .featureNotSupported, "COPY FROM STDIN found no data",
         hint: "The rows follow the statement line by line, and a line \\. ends them.")
     }
     let types = columns.compactMap { name in

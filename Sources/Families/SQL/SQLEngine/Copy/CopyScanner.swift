@@ -1,5 +1,6 @@
 import DataFormats
 import EngineAPI
+import SQLSyntax
 
 /// Splits COPY input into rows and fields.
 ///
@@ -86,7 +87,7 @@ struct CopyScanner {
         names.append(cell.map { String(decoding: $0, as: UTF8.self) } ?? "")
       }
     }
-    if names != columns { throw .sql("22P04", "column name mismatch in header line") }
+    if names != columns { throw .sql(.badCopyFileFormat, "column name mismatch in header line") }
   }
 
   /// Whether the end-of-data line `\.` starts at `offset`.
@@ -195,7 +196,7 @@ struct CopyScanner {
     let (dialect, nullSize) = (dialect, format.null.count)
     while true {
       let field = dialect.field(in: text, from: offset, scratch: &unescaped)
-      if field.isUnterminated { throw .sql("22P04", "unterminated CSV quoted field") }
+      if field.isUnterminated { throw .sql(.badCopyFileFormat, "unterminated CSV quoted field") }
       let isNull = field.range.count == nullSize && isNull(field, in: text)
       row.append(isNull ? .null : field.isCopied ? .unescaped(field.range) : .plain(field.range))
       offset = field.end + 1

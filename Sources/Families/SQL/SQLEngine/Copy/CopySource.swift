@@ -97,10 +97,12 @@ final class CopySource {
   private func check(_ scanner: CopyScanner) throws(EngineError) {
     let count = scanner.row.count
     if count < names.count {
-      throw .sql("22P04", "missing data for column \"\(names[count])\"")
+      throw .sql(.badCopyFileFormat, "missing data for column \"\(names[count])\"")
     }
     if names.isEmpty, scanner.isEmpty { return }
-    if count > names.count { throw .sql("22P04", "extra data after last expected column") }
+    if count > names.count {
+      throw .sql(.badCopyFileFormat, "extra data after last expected column")
+    }
   }
 
   /// Adds the line, column and value to the context of a conversion error.
@@ -114,7 +116,7 @@ final class CopySource {
       (error.context.map { $0 + "\n" } ?? "")
       + "COPY \(table), line \(line), column \(names[column])"
       // A value with an invalid encoding cannot be displayed.
-      + (error.code == "22021" ? "" : cell.map(Self.quoted) ?? ": null input")
+      + (error.sqlState == .characterNotInRepertoire ? "" : cell.map(Self.quoted) ?? ": null input")
     return placed
   }
 

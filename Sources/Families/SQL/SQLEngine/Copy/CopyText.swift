@@ -56,10 +56,10 @@ struct CopyText {
       }
     }
     if delimiter == UInt8(ascii: "\n") || delimiter == UInt8(ascii: "\r") {
-      throw .sql("22023", "COPY delimiter cannot be newline or carriage return")
+      throw .sql(.invalidParameterValue, "COPY delimiter cannot be newline or carriage return")
     }
     if isCSV, delimiter == quote {
-      throw .sql("22023", "COPY delimiter and quote must be different")
+      throw .sql(.invalidParameterValue, "COPY delimiter and quote must be different")
     }
   }
 
@@ -74,7 +74,7 @@ struct CopyText {
       case "binary": throw .unsupported("COPY in binary form", at: option.name.span)
       default:
         throw .sql(
-          "22023", "COPY format \"\(option.value?.text ?? "")\" not recognized",
+          .invalidParameterValue, "COPY format \"\(option.value?.text ?? "")\" not recognized",
           at: option.name.span)
       }
     }
@@ -83,7 +83,7 @@ struct CopyText {
   private static func encodingName(_ option: OptionSetting) throws(EngineError) -> String {
     guard let name = ClientEncoding.canonicalName(option.value?.text ?? "") else {
       throw .sql(
-        "22023", "argument to option \"encoding\" must be a valid encoding name",
+        .invalidParameterValue, "argument to option \"encoding\" must be a valid encoding name",
         at: option.name.span)
     }
     _ = try ClientEncoding.named(name)
@@ -99,7 +99,8 @@ struct CopyText {
   private func requireCSV(_ option: OptionSetting) throws(EngineError) {
     guard isCSV else {
       throw .sql(
-        "0A000", "COPY \(option.name.text) available only in CSV mode", at: option.name.span)
+        .featureNotSupported, "COPY \(option.name.text) available only in CSV mode",
+        at: option.name.span)
     }
   }
 
@@ -107,7 +108,7 @@ struct CopyText {
     let bytes = Array((option.value?.text ?? "").utf8)
     guard bytes.count == 1 else {
       throw .sql(
-        "0A000", "COPY \(option.name.text) must be a single one-byte character",
+        .featureNotSupported, "COPY \(option.name.text) must be a single one-byte character",
         at: option.name.span)
     }
     return bytes[0]

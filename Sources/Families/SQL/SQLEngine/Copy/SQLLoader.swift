@@ -25,7 +25,7 @@ final class SQLLoader: BulkLoader {
     if let found = session.names.findRelation(name) {
       guard case .relation(let relation) = found, relation.kind == .table else {
         throw .sql(
-          "42809", "\"\(shown)\" exists and is not a table",
+          .wrongObjectType, "\"\(shown)\" exists and is not a table",
           hint: "`into NAME` makes a table of another name.")
       }
       columns = try Self.columns(of: relation, for: table, names, shown)
@@ -64,7 +64,8 @@ final class SQLLoader: BulkLoader {
       else {
         let known = relation.liveColumns.map(\.column.name).joined(separator: ", ")
         throw .sql(
-          "42703", "table \(shown) is there and has no column \"\(name)\", which the file has",
+          .undefinedColumn,
+          "table \(shown) is there and has no column \"\(name)\", which the file has",
           hint: "`into NAME` makes a new table; DROP TABLE \(shown) makes room for this one.",
           detail: "Its columns are \(known).")
       }

@@ -58,7 +58,9 @@ enum AdministrationFunctions {
     -> FunctionDefinition
   {
     function(signature, .volatile) { a, context throws(EngineError) in
-      if a.count > 1, a[1].integer < 0 { throw .sql("22003", "\"timeout\" must not be negative") }
+      if a.count > 1, a[1].integer < 0 {
+        throw .sql(.numericValueOutOfRange, "\"timeout\" must not be negative")
+      }
       if try session(context).signals.send(signal, to: Int(a[0].integer)) { return .bool(true) }
       context.notices.append("WARNING:  PID \(a[0].integer) is not a PostgreSQL backend process")
       return .bool(false)

@@ -8,7 +8,7 @@ extension DatabaseCommands {
     let target = try existing(Identifier(name ?? session.databaseName))
     let name = role ?? session.roles.sessionUser
     guard let user = session.roles.role(named: name) else {
-      throw .sql("28000", "role \"\(name)\" does not exist")
+      throw .sql(.invalidAuthorizationSpecification, "role \"\(name)\" does not exist")
     }
     try admit(user, to: target)
     try enter(target, as: user)
@@ -33,11 +33,15 @@ extension DatabaseCommands {
     // Sessions track their database by name, so reject one that is being dropped or renamed.
     let isLeaving = session.engine.loggedCatalog.database(database.id)?.name != database.name
     guard database.allowsConnections, !isLeaving else {
-      throw .sql("55000", "database \"\(database.name)\" is not currently accepting connections")
+      throw .sql(
+        .objectNotInPrerequisiteState,
+        "database \"\(database.name)\" is not currently accepting connections")
     }
     guard database.connectionLimit >= 0, !user.has(.superuser) else { return }
     guard session.engine.sessions(in: database, besides: session).count < database.connectionLimit
-    else { throw .sql("53300", "too many connections for database \"\(database.name)\"") }
+    else {
+      throw .sql(.tooManyConnections, "too many connections for database \"\(database.name)\"")
+    }
   }
 }
 

@@ -12,7 +12,7 @@ struct DatabaseCommands {
 
   func existing(_ name: Identifier) throws(EngineError) -> DatabaseDefinition {
     guard let found = session.catalog.database(named: name.text) else {
-      throw .sql("3D000", "database \"\(name.text)\" does not exist", at: name.span)
+      throw .sql(.invalidCatalogName, "database \"\(name.text)\" does not exist", at: name.span)
     }
     return found
   }
@@ -54,23 +54,23 @@ struct DatabaseCommands {
 
   func requireCreateDatabasePrivilege(_ action: String) throws(EngineError) {
     guard session.roles.isSuperuser || session.roles.current.has(.createdb) else {
-      throw .sql("42501", "permission denied to \(action)")
+      throw .sql(.insufficientPrivilege, "permission denied to \(action)")
     }
   }
 
   private func template(named name: String) throws(EngineError) -> DatabaseDefinition {
     guard let template = session.catalog.database(named: name) else {
-      throw .sql("3D000", "template database \"\(name)\" does not exist")
+      throw .sql(.invalidCatalogName, "template database \"\(name)\" does not exist")
     }
     guard template.isTemplate || session.privileges.owns(template.securedObject) else {
-      throw .sql("42501", "permission denied to copy database \"\(name)\"")
+      throw .sql(.insufficientPrivilege, "permission denied to copy database \"\(name)\"")
     }
     return template
   }
 
   private func rejectDuplicateName(_ name: Identifier) throws(EngineError) {
     guard session.catalog.database(named: name.text) != nil else { return }
-    throw .sql("42P04", "database \"\(name.text)\" already exists", at: name.span)
+    throw .sql(.duplicateDatabase, "database \"\(name.text)\" already exists", at: name.span)
   }
 
   // MARK: - ALTER DATABASE
@@ -79,7 +79,7 @@ struct DatabaseCommands {
     var database = try existing(statement.name)
     try DatabaseOptions(statement.options, isCreation: false).apply(to: &database)
     guard database.allowsConnections || database.id != session.databaseID else {
-      throw .sql("22023", "cannot disallow connections for current database")
+      throw .sql(.invalidParameterValue, "cannot disallow connections for current database")
     }
     if statement.refreshesCollationVersion { session.notices.append("version has not changed") }
     session.catalogEditor.put(.entry(database.entry))
@@ -91,7 +91,7 @@ struct DatabaseCommands {
     try requireCreateDatabasePrivilege("rename database")
     try rejectDuplicateName(newName)
     guard database.id != session.databaseID else {
-      throw .sql("0A000", "current database cannot be renamed")
+      throw .sql(.featureNotSupported, "current database cannot be renamed")
     }
     if database.isBuiltIn { throw .unsupported("renaming the database \(database.name)") }
     guard session.catalog.find(.entry(.database), newName.text, in: 0) == nil else {
@@ -120,9 +120,9 @@ struct DatabaseCommands {
       return session.tag("DROP DATABASE")
     }
     let database = try existing(name.name)
-    if database.isTemplate { throw .sql("42809", "cannot drop a template database") }
+    if database.isTemplate { throw .sql(.wrongObjectType, "cannot drop a template database") }
     guard database.id != session.databaseID else {
-      throw .sql("55006", "cannot drop the currently open database", at: name.span)
+      throw .sql(.objectInUse, "cannot drop the currently open database", at: name.span)
     }
     if statement.isForced { try terminateSessions(in: database) }
     try awaitOtherSessions(from: database)
@@ -158,7 +158,7 @@ struct DatabaseCommands {
       catalog.database(0) == nil
     else { return }
     throw .sql(
-      "3D000", "database \"\(Catalog.defaultDatabaseName)\" does not exist",
+      .invalidCatalogName, "database \"\(Catalog.defaultDatabaseName)\" does not exist",
       hint: "Create it again, or use \\connect to switch to another database.")
   }
 
@@ -166,7 +166,7 @@ struct DatabaseCommands {
     let count = preparedCount(in: database)
     guard count == 0 else {
       throw .sql(
-        "55006", "database \"\(database.name)\" is being used by prepared transactions",
+        .objectInUse, "database \"\(database.name)\" is being used by prepared transactions",
         detail: Self.users(sessionCount: 0, preparedCount: count))
     }
     let others = session.engine.sessions(in: database, besides: session)
@@ -195,7 +195,7 @@ struct DatabaseCommands {
     }
     let atPrompt = others.first { !$0.isDriver }
     throw .sql(
-      "55006", "\(word) \"\(database.name)\" is being accessed by other users",
+      .objectInUse, "\(word) \"\(database.name)\" is being accessed by other users",
       hint: atPrompt.map { "Session \($0.name) at Loupe's prompt is connected to it." },
       detail: Self.users(sessionCount: others.count, preparedCount: preparedCount))
   }

@@ -22,10 +22,10 @@ struct DatabaseOptions {
     for option in options {
       let name = option.name.text == "connection limit" ? "connection_limit" : option.name.text
       guard Self.alterable.contains(name) || isCreation && Self.initial.contains(name) else {
-        throw .sql("42601", "option \"\(name)\" not recognized", at: option.name.span)
+        throw .sql(.syntaxError, "option \"\(name)\" not recognized", at: option.name.span)
       }
       guard given.updateValue(option, forKey: name) == nil else {
-        throw .sql("42601", "conflicting or redundant options", at: option.name.span)
+        throw .sql(.syntaxError, "conflicting or redundant options", at: option.name.span)
       }
     }
   }
@@ -41,13 +41,16 @@ struct DatabaseOptions {
     if let option = given["allow_connections"] { database.allowsConnections = try option.flag() }
     if given["connection_limit"] != nil {
       let limit = try integer("connection_limit") ?? -1
-      guard limit >= -1 else { throw .sql("22023", "invalid connection limit: \(limit)") }
+      guard limit >= -1 else {
+        throw .sql(.invalidParameterValue, "invalid connection limit: \(limit)")
+      }
       database.connectionLimit = limit
     }
     switch self["tablespace"] {
     case nil, "pg_default": break
-    case "pg_global": throw .sql("22023", "pg_global cannot be used as default tablespace")
-    case let name?: throw .sql("42704", "tablespace \"\(name)\" does not exist")
+    case "pg_global":
+      throw .sql(.invalidParameterValue, "pg_global cannot be used as default tablespace")
+    case let name?: throw .sql(.undefinedObject, "tablespace \"\(name)\" does not exist")
     }
   }
 
@@ -57,14 +60,16 @@ struct DatabaseOptions {
   {
     if let oid = try integer("oid") {
       guard oid >= Catalog.firstUserID else {
-        throw .sql("22023", "OIDs less than \(Catalog.firstUserID) are reserved for system objects")
+        throw .sql(
+          .invalidParameterValue,
+          "OIDs less than \(Catalog.firstUserID) are reserved for system objects")
       }
       throw .unsupported("choosing the OID of a database")
     }
     // The two strategies differ only in how PostgreSQL writes its files.
     if let name = self["strategy"], !["wal_log", "file_copy"].contains(name.lowercased()) {
       throw .sql(
-        "22023", "invalid create database strategy \"\(name)\"",
+        .invalidParameterValue, "invalid create database strategy \"\(name)\"",
         hint: "Valid strategies are \"wal_log\" and \"file_copy\".")
     }
     try checkEncoding()
@@ -98,7 +103,7 @@ struct DatabaseOptions {
   private func integer(_ name: String) throws(EngineError) -> Int? {
     guard let value = given[name]?.value else { return nil }
     guard case .number(let text) = value, let number = Int32(text) else {
-      throw .sql("42601", "\(name) requires an integer value")
+      throw .sql(.syntaxError, "\(name) requires an integer value")
     }
     return Int(number)
   }
@@ -118,10 +123,10 @@ struct DatabaseOptions {
     }
     let families = ["sqlascii", "latin", "win", "iso8859", "euc", "koi8", "mule"]
     if let code = Int(name), !(0...34).contains(code) {
-      throw .sql("42704", "\(name) is not a valid encoding code", at: option.name.span)
+      throw .sql(.undefinedObject, "\(name) is not a valid encoding code", at: option.name.span)
     }
     guard Int(name) != nil || families.contains(where: Self.folded(name).hasPrefix) else {
-      throw .sql("42704", "\(name) is not a valid encoding name", at: option.name.span)
+      throw .sql(.undefinedObject, "\(name) is not a valid encoding name", at: option.name.span)
     }
   }
 
@@ -133,11 +138,12 @@ struct DatabaseOptions {
     switch self["locale_provider"]?.lowercased() ?? (inherited == nil ? "libc" : "icu") {
     case "libc":
       guard self["icu_locale"] != nil else { return nil }
-      throw .sql("42P17", "ICU locale cannot be specified unless locale provider is ICU")
+      throw .sql(
+        .invalidObjectDefinition, "ICU locale cannot be specified unless locale provider is ICU")
     case "icu":
       if let name = self["icu_locale"] ?? self["locale"] ?? inherited { return name }
-      throw .sql("22023", "ICU locale must be specified")
-    case let name: throw .sql("42P17", "unrecognized locale provider: \(name)")
+      throw .sql(.invalidParameterValue, "ICU locale must be specified")
+    case let name: throw .sql(.invalidObjectDefinition, "unrecognized locale provider: \(name)")
     }
   }
 }

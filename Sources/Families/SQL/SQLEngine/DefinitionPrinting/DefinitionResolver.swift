@@ -42,7 +42,7 @@ struct DefinitionResolver {
     (analyzer.isForStorage, analyzer.isNew) = (true, true)
     let layout: Layout
     do throws(EngineError) { layout = try analyze(analyzer) } catch {
-      if ["42P01", "42883"].contains(error.code) { throw error }
+      if [.undefinedTable, .undefinedFunction].contains(error.sqlState) { throw error }
       return nil
     }
     var objects = analyzer.namedObjects

@@ -62,7 +62,7 @@ struct AlterTableCommand {
       default: "this kind of relation"
       }
     throw .sql(
-      "42809",
+      .wrongObjectType,
       "ALTER action \(action.displayName) cannot be performed on relation \"\(relation.name)\"",
       detail: "This operation is not supported for \(plural).")
   }
@@ -72,7 +72,8 @@ struct AlterTableCommand {
   /// Rejects an attribute type that would make a composite type contain itself.
   private func rejectRecursion(_ member: TypeName, in type: UserType) throws(EngineError) {
     guard session.types.holds(try session.names.resolve(member).id, type.info.id) else { return }
-    throw .sql("42P16", "composite type \(type.name) cannot be made a member of itself")
+    throw .sql(
+      .invalidTableDefinition, "composite type \(type.name) cannot be made a member of itself")
   }
 
   private func alterComposite(_ statement: AlterTableStatement) throws(EngineError) -> Outcome {
@@ -95,7 +96,7 @@ struct AlterTableCommand {
         try rejectRecursion(column.type, in: type)
         if fields.contains(where: { $0.name == column.name.text }) {
           throw .sql(
-            "42701",
+            .duplicateColumn,
             "column \"\(column.name.text)\" of relation \"\(type.name)\" already exists",
             at: column.name.span)
         }

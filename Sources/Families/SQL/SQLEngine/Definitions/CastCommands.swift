@@ -20,7 +20,8 @@ struct CastCommands {
     for (type, word) in [(source, "source"), (target, "target")]
     where session.access.typeInfo(type.id)?.kind.isPseudo == true {
       throw .sql(
-        "42809", "\(word) data type \(session.access.displayName(of: type)) is a pseudo-type")
+        .wrongObjectType,
+        "\(word) data type \(session.access.displayName(of: type)) is a pseudo-type")
     }
     let context: CoercionContext =
       switch statement.context {
@@ -38,12 +39,12 @@ struct CastCommands {
       method = .relabel
     }
     if source.id == target.id {
-      throw .sql("42P17", "source data type and target data type are the same")
+      throw .sql(.invalidObjectDefinition, "source data type and target data type are the same")
     }
     if CastTable.context(from: source.id, to: target.id) != nil
       || session.access.userCast(from: source.id, to: target.id) != nil
     {
-      throw .sql("42710", "\(castDescription(source.id, target.id)) already exists")
+      throw .sql(.duplicateObject, "\(castDescription(source.id, target.id)) already exists")
     }
     for (type, word) in [(source, "source"), (target, "target")]
     where session.access.typeInfo(type.id)?.isDomain == true {
@@ -63,7 +64,7 @@ struct CastCommands {
     guard let routine = try session.routineCommands.findRoutine(signature, .function) else {
       throw session.routineCommands.missingRoutine(signature, .function)
     }
-    func refuse(_ message: String) -> EngineError { .sql("42P17", message) }
+    func refuse(_ message: String) -> EngineError { .sql(.invalidObjectDefinition, message) }
     let inputs = routine.parameters.filter(\.isInput)
     guard (1...3).contains(inputs.count) else {
       throw refuse("cast function must take one to three arguments")
@@ -90,22 +91,24 @@ struct CastCommands {
   /// For WITHOUT FUNCTION, checks that the two types are binary-compatible.
   private func requireBinaryCompatible(_ source: SQLType, _ target: SQLType) throws(EngineError) {
     guard session.roles.isSuperuser else {
-      throw .sql("42501", "must be superuser to create a cast WITHOUT FUNCTION")
+      throw .sql(.insufficientPrivilege, "must be superuser to create a cast WITHOUT FUNCTION")
     }
     guard let a = session.access.typeInfo(source.id), let b = session.access.typeInfo(target.id),
       a.length == b.length, a.length != -1 || !a.isComposite && !b.isComposite
     else {
-      throw .sql("42P17", "source and target data types are not physically compatible")
+      throw .sql(
+        .invalidObjectDefinition, "source and target data types are not physically compatible")
     }
     func refuse(_ kind: String) -> EngineError {
-      .sql("42P17", "\(kind) data types are not binary-compatible")
+      .sql(.invalidObjectDefinition, "\(kind) data types are not binary-compatible")
     }
     if a.isComposite || b.isComposite { throw refuse("composite") }
     for info in [a, b] {
       if case .enumeration = info.kind { throw refuse("enum") }
       if info.isArray { throw refuse("array") }
       if info.isDomain {
-        throw .sql("42P17", "domain data types must not be marked binary-compatible")
+        throw .sql(
+          .invalidObjectDefinition, "domain data types must not be marked binary-compatible")
       }
     }
   }
@@ -121,7 +124,7 @@ struct CastCommands {
     guard
       case .entry(let entry)? = session.catalog.find(
         .entry(.cast), UserCast.name(from, to), in: session.databaseID)
-    else { throw .sql("42704", "\(castDescription(from, to)) does not exist") }
+    else { throw .sql(.undefinedObject, "\(castDescription(from, to)) does not exist") }
     return entry
   }
 
@@ -129,7 +132,7 @@ struct CastCommands {
     var parts: [CatalogPart] = []
     for case .cast(let source, let target) in statement.objects {
       do throws(EngineError) { parts.append(.object(try findCast(source, target).id)) } catch {
-        guard statement.ifExists, error.code == "42704" else { throw error }
+        guard statement.ifExists, error.sqlState == .undefinedObject else { throw error }
         session.notices.append(error.message + ", skipping")
       }
     }

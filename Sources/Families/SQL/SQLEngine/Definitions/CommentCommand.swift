@@ -15,7 +15,7 @@ struct CommentCommand {
       var type = try session.names.userType(domain.name)
       guard type.domain?.checks.contains(where: { $0.name == name.text }) == true else {
         throw .sql(
-          "42704", "constraint \"\(name.text)\" for domain \(type.name) does not exist",
+          .undefinedObject, "constraint \"\(name.text)\" for domain \(type.name) does not exist",
           at: name.span)
       }
       type.partComments[name.text] = text
@@ -42,7 +42,8 @@ struct CommentCommand {
       session.catalogEditor.put(.routine(routine))
     case (.extension, .name(let name)):
       guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
-        throw .sql("42704", "extension \"\(name.name.text)\" does not exist", at: name.span)
+        throw .sql(
+          .undefinedObject, "extension \"\(name.name.text)\" does not exist", at: name.span)
       }
       found.comment = text
       session.catalogEditor.put(.extension(found))
@@ -77,7 +78,8 @@ struct CommentCommand {
         session.roles.isSuperuser || !role.has(.superuser) && session.roles.current.has(.createrole)
       else {
         throw .sql(
-          "42501", role.has(.superuser) ? "must be superuser" : "must have CREATEROLE privilege")
+          .insufficientPrivilege,
+          role.has(.superuser) ? "must be superuser" : "must have CREATEROLE privilege")
       }
       guard role.id >= Catalog.firstUserID || role.id == Role.superuserID else {
         throw .unsupported("a comment on a predefined role", at: name.span)
@@ -101,7 +103,8 @@ struct CommentCommand {
     let relation = try session.names.relation(named: table)
     guard let position = relation.constraints.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
-        "42704", "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+        .undefinedObject,
+        "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
         at: name.span)
     }
     session.catalogEditor.change(relation.id) { $0.constraints[position].comment = text }
@@ -121,7 +124,8 @@ struct CommentCommand {
     _ kind: CatalogEntry.Kind, _ name: Identifier, in home: ObjectID, _ text: String?
   ) throws(EngineError) {
     guard case .entry(var entry)? = session.catalog.find(.entry(kind), name.text, in: home) else {
-      throw .sql("42704", "\(kind.rawValue) \"\(name.text)\" does not exist", at: name.span)
+      throw .sql(
+        .undefinedObject, "\(kind.rawValue) \"\(name.text)\" does not exist", at: name.span)
     }
     entry.comment = text
     session.catalogEditor.put(.entry(entry))
@@ -144,7 +148,7 @@ struct CommentCommand {
     let relation = try session.names.relation(named: name)
     guard [.table, .view, .materializedView, .composite].contains(relation.kind) else {
       throw .sql(
-        "42809",
+        .wrongObjectType,
         "cannot set comment on relation \"\(relation.name)\"", at: name.span,
         detail: "This operation is not supported for sequences.")
     }

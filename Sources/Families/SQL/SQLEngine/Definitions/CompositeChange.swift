@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Adds an attribute to a composite type or drops one, and rewrites the tables that store the type.
 ///
@@ -68,7 +69,8 @@ struct CompositeChange {
 
   private func dependent(_ object: String) -> EngineError {
     .sql(
-      "2BP01", "cannot alter type \(type.name) because other objects depend on it",
+      .dependentObjectsStillExist,
+      "cannot alter type \(type.name) because other objects depend on it",
       hint: "Drop the dependent object first.",
       detail: "\(object) depends on the attributes of type \(type.name)")
   }
@@ -107,11 +109,12 @@ struct CompositeChange {
     try session.cursors.requireUnused(relation.id, by: "ALTER TABLE")
     let refusal = "cannot alter type \"\(type.name)\" because table \"\(relation.name)\" uses it"
     if relation.isTemporary, relation.schema != session.temporarySchema {
-      throw .sql("0A000", refusal, detail: "It is a temporary table of another session.")
+      throw .sql(
+        .featureNotSupported, refusal, detail: "It is a temporary table of another session.")
     }
     if expressions(of: relation).contains(where: { $0.contains(where: dependsOnFields) }) {
       throw .sql(
-        "0A000", refusal,
+        .featureNotSupported, refusal,
         detail: "A default, constraint, index or partition key depends on the type's attributes.")
     }
   }

@@ -9,7 +9,7 @@ struct DomainCommands {
     let schema = try session.names.creationSchema(statement.name, isTemporary: false)
     let name = statement.name.name.text
     if session.catalog.find(.type, name, in: schema) != nil {
-      throw .sql("42710", "type \"\(name)\" already exists")
+      throw .sql(.duplicateObject, "type \"\(name)\" already exists")
     }
     let base = try session.collations.declared(
       try session.names.resolve(statement.type), statement.collation)
@@ -61,13 +61,13 @@ struct DomainCommands {
     case .dropDefault: (domain.defaultValue, domain.needs) = (nil, DefinitionDependencies())
     case .setNotNull:
       domain.isNotNull = true
-      try validate(type, message: "contains null values", code: "23502") { $0.isNull }
+      try validate(type, message: "contains null values", code: .notNullViolation) { $0.isNull }
     case .dropNotNull: domain.isNotNull = false
     case .addConstraint(let constraint): try add(constraint, to: &domain, type, base)
     case .dropConstraint(let name, let ifExists, _):
       guard domain.checks.contains(where: { $0.name == name.text }) else {
         let message = "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist"
-        guard ifExists else { throw .sql("42704", message, at: name.span) }
+        guard ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
         session.notices.append(message + ", skipping")
         return session.tag("ALTER DOMAIN")
       }
@@ -76,7 +76,7 @@ struct DomainCommands {
     case .validateConstraint(let name):
       guard let position = domain.checks.firstIndex(where: { $0.name == name.text }) else {
         throw .sql(
-          "42704", "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist",
+          .undefinedObject, "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist",
           at: name.span)
       }
       try validate(domain.checks[position], of: type, base)
@@ -92,7 +92,8 @@ struct DomainCommands {
     _ base: SQLType
   ) throws(EngineError) {
     guard case .check(let expression, _) = constraint.kind else {
-      throw .sql("42601", "only CHECK constraints are possible for domains", at: constraint.span)
+      throw .sql(
+        .syntaxError, "only CHECK constraints are possible for domains", at: constraint.span)
     }
     var check = try domainCheck(
       expression, name: constraint.name?.text, of: type.name, base, in: type.schema,
@@ -114,10 +115,11 @@ struct DomainCommands {
         alias: "", columns: [SourceColumn(name: "value", expression: .column(0, base))]))
     let bound = try binder.asBoolean(try binder.bind(expression), of: "CHECK", at: expression.span)
     if bound.hasSubquery {
-      throw .sql("0A000", "cannot use subquery in check constraint", at: expression.span)
+      throw .sql(
+        .featureNotSupported, "cannot use subquery in check constraint", at: expression.span)
     }
     if let name, taken.contains(name) {
-      throw .sql("42710", "constraint \"\(name)\" for domain \"\(domain)\" already exists")
+      throw .sql(.duplicateObject, "constraint \"\(name)\" for domain \"\(domain)\" already exists")
     }
     return UserType.Domain.Check(
       name: name ?? session.names.unusedName([domain, "check"], in: schema, taken: taken),
@@ -131,7 +133,7 @@ struct DomainCommands {
     let condition = try ExpressionCompiler([0], session.plainPlanner()).compile(check.bound)
     let context = session.plainContext()
     try validate(
-      type, message: "contains values that violate the new constraint", code: "23514"
+      type, message: "contains values that violate the new constraint", code: .checkViolation
     ) { (value) throws(EngineError) in
       let row = Batch(columns: [ColumnVector([value], type: base)], count: 1)
       let truth = try condition.evaluate(row, context)
@@ -141,7 +143,7 @@ struct DomainCommands {
 
   /// Scans every stored value of a domain, and throws if one violates the constraint.
   private func validate(
-    _ type: UserType, message: String, code: String,
+    _ type: UserType, message: String, code: SQLState,
     where isViolation: (SQLValue) throws(EngineError) -> Bool
   ) throws(EngineError) {
     for relation in session.catalog.relations where relation.heap != 0 {
@@ -175,11 +177,12 @@ struct DomainCommands {
     var type = try session.names.userType(domain)
     guard let position = type.domain?.checks.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
-        "42704", "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist",
+        .undefinedObject, "constraint \"\(name.text)\" of domain \"\(type.name)\" does not exist",
         at: name.span)
     }
     if type.domain?.checks.contains(where: { $0.name == new }) == true {
-      throw .sql("42710", "constraint \"\(new)\" for domain \"\(type.name)\" already exists")
+      throw .sql(
+        .duplicateObject, "constraint \"\(new)\" for domain \"\(type.name)\" already exists")
     }
     type.domain?.checks[position].name = new
     type.partComments[new] = type.partComments.removeValue(forKey: name.text)

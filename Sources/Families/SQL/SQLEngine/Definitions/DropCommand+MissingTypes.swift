@@ -17,7 +17,7 @@ extension SQLSession {
   func missingType(of object: ObjectAddress) -> EngineError? {
     for type in object.typeNames {
       do throws(EngineError) { _ = try names.resolve(type) } catch {
-        return ["42704", "3F000"].contains(error.code) ? error : nil
+        return [.undefinedObject, .invalidSchemaName].contains(error.sqlState) ? error : nil
       }
     }
     return nil

@@ -9,10 +9,12 @@ struct DropCommand {
   func drop(_ statement: DropStatement) throws(EngineError) -> Outcome {
     if statement.isConcurrent {
       if statement.objects.count > 1 {
-        throw .sql("0A000", "DROP INDEX CONCURRENTLY does not support dropping multiple objects")
+        throw .sql(
+          .featureNotSupported, "DROP INDEX CONCURRENTLY does not support dropping multiple objects"
+        )
       }
       if statement.behavior == .cascade {
-        throw .sql("0A000", "DROP INDEX CONCURRENTLY does not support CASCADE")
+        throw .sql(.featureNotSupported, "DROP INDEX CONCURRENTLY does not support CASCADE")
       }
       try session.preventInTransactionBlock("DROP INDEX CONCURRENTLY")
     }
@@ -39,14 +41,14 @@ struct DropCommand {
     for part in parts where part.object < Catalog.firstUserID {
       guard session.catalog.routine(part.object) != nil else { continue }
       throw .sql(
-        "2BP01",
+        .dependentObjectsStillExist,
         "cannot drop \(session.describer.describe(part)) because it is required by the database "
           + "system")
     }
     let plan: DropPlan
     do throws(DropPlan.OwnedPartError) { plan = try DropPlan(session.catalog, parts) } catch {
       throw .sql(
-        "2BP01",
+        .dependentObjectsStillExist,
         "cannot drop \(session.describer.describe(error.part)) because "
           + "\(session.describer.describe(error.owner)) requires it",
         hint: "You can drop \(session.describer.describe(error.owner)) instead.")
@@ -88,7 +90,7 @@ struct DropCommand {
         + (target.cause.map { session.describer.describe($0) } ?? "what is dropped")
     }
     return .sql(
-      "2BP01",
+      .dependentObjectsStillExist,
       parts.count == 1
         ? "cannot drop \(session.describer.describe(parts[0])) because other objects depend on it"
         : "cannot drop desired object(s) because other objects depend on them",
@@ -123,11 +125,11 @@ struct DropCommand {
     throws(EngineError) -> CatalogPart?
   {
     let word = statement.kind.rawValue
-    let missing: (message: String, code: String)
+    let missing: (message: String, code: SQLState)
     switch object {
     case .name(let name):
       if try !hasSchema(name, statement) { return nil }
-      missing = ("\(word) \"\(NameTable.key(name))\" does not exist", "42704")
+      missing = ("\(word) \"\(NameTable.key(name))\" does not exist", .undefinedObject)
     case .on(let name, let table):
       guard session.names.findRelation(table) != nil || !statement.ifExists else {
         session.notices.append("relation \"\(NameTable.key(table))\" does not exist, skipping")
@@ -136,15 +138,15 @@ struct DropCommand {
       let relation = try session.names.relation(named: table)
       missing = (
         "\(word) \"\(name.text)\" for \(relation.kind == .table ? "table" : "relation") "
-          + "\"\(relation.name)\" does not exist", "42704"
+          + "\"\(relation.name)\" does not exist", .undefinedObject
       )
     case .cast(let source, let target):
       let from = session.access.displayName(of: try session.names.resolve(source))
       let to = session.access.displayName(of: try session.names.resolve(target))
-      missing = ("cast from type \(from) to type \(to) does not exist", "42704")
+      missing = ("cast from type \(from) to type \(to) does not exist", .undefinedObject)
     case .function(let signature):
       if try !hasSchema(signature.name, statement) { return nil }
-      missing = (try missingFunction(signature, statement.kind), "42883")
+      missing = (try missingFunction(signature, statement.kind), .undefinedFunction)
     case .operatorName(let name, let left, let right):
       let a = try left.map { (type) throws(EngineError) in
         session.access.displayName(of: try session.names.resolve(type))
@@ -153,11 +155,11 @@ struct DropCommand {
         session.access.displayName(of: try session.names.resolve(type))
       }
       let words = [a, name.symbol, b].compactMap { $0 }.joined(separator: " ")
-      missing = ("operator does not exist: \(words)", "42883")
+      missing = ("operator does not exist: \(words)", .undefinedFunction)
     case .using(let name, let method):
       missing = (
         "\(word) \"\(NameTable.key(name))\" does not exist for access method "
-          + "\"\(method.text)\"", "42704"
+          + "\"\(method.text)\"", .undefinedObject
       )
     default: throw .unsupported("DROP \(word.uppercased())")
     }
@@ -202,7 +204,7 @@ struct DropCommand {
     guard let found = session.names.findRelation(name) else {
       guard statement.ifExists else {
         throw .sql(
-          statement.kind == .index ? "42704" : "42P01",
+          statement.kind == .index ? .undefinedObject : .undefinedTable,
           "\(word) \"\(NameTable.key(name))\" does not exist", at: name.span)
       }
       session.notices.append("\(word) \"\(NameTable.key(name))\" does not exist, skipping")
@@ -218,11 +220,11 @@ struct DropCommand {
       let article = "aeiou".contains(word.prefix(1)) ? "an" : "a"
       let other = "aeiou".contains(kind.rawValue.prefix(1)) ? "an" : "a"
       throw .sql(
-        "42809", "\"\(found.name)\" is not \(article) \(word)", at: name.span,
+        .wrongObjectType, "\"\(found.name)\" is not \(article) \(word)", at: name.span,
         hint: "Use DROP \(hints[kind] ?? "TABLE") to remove \(other) \(kind.rawValue).")
     }
     if found.schemaID == Catalog.systemSchema || found.schemaID == Catalog.informationSchema {
-      throw .sql("42501", "permission denied: \"\(found.name)\" is a system catalog")
+      throw .sql(.insufficientPrivilege, "permission denied: \"\(found.name)\" is a system catalog")
     }
     return .object(found.id)
   }
@@ -237,7 +239,7 @@ struct DropCommand {
     }
     if id == Catalog.systemSchema || id == Catalog.informationSchema {
       throw .sql(
-        "2BP01",
+        .dependentObjectsStillExist,
         "cannot drop schema \(name.text) because it is required by the database system")
     }
     return .object(id)
@@ -249,19 +251,20 @@ struct DropCommand {
     guard try hasSchema(name, statement) else { return nil }
     guard let id = session.access.typeID(named: name.name.text, schema: name.schema?.text) else {
       guard statement.ifExists else {
-        throw .sql("42704", "type \"\(NameTable.key(name))\" does not exist", at: name.span)
+        throw .sql(
+          .undefinedObject, "type \"\(NameTable.key(name))\" does not exist", at: name.span)
       }
       session.notices.append("type \"\(NameTable.key(name))\" does not exist, skipping")
       return nil
     }
     guard let type = session.access.userType(id) else {
       throw .sql(
-        "2BP01",
+        .dependentObjectsStillExist,
         "cannot drop type \(session.access.displayName(of: SQLType(id))) because it is "
           + "required by the database system")
     }
     if statement.kind == .domain, !type.info.isDomain {
-      throw .sql("42809", "\"\(type.name)\" is not a domain", at: name.span)
+      throw .sql(.wrongObjectType, "\"\(type.name)\" is not a domain", at: name.span)
     }
     return .object(type.id)
   }

@@ -14,24 +14,27 @@ struct ExtensionCommands {
           .create, session.databaseID, as: session.roles.current.id)
     else {
       throw .sql(
-        "42501", "permission denied to create extension \"\(name)\"", at: statement.name.span,
+        .insufficientPrivilege, "permission denied to create extension \"\(name)\"",
+        at: statement.name.span,
         hint: "Must have CREATE privilege on current database to create this extension.")
     }
     guard findExtension(name) == nil else {
       guard statement.ifNotExists else {
-        throw .sql("42710", "extension \"\(name)\" already exists", at: statement.name.span)
+        throw .sql(
+          .duplicateObject, "extension \"\(name)\" already exists", at: statement.name.span)
       }
       session.notices.append("extension \"\(name)\" already exists, skipping")
       return session.tag("CREATE EXTENSION")
     }
     guard let bundle = ExtensionLibrary.named(name) else {
       throw .sql(
-        "0A000", "extension \"\(name)\" is not available", at: statement.name.span,
+        .featureNotSupported, "extension \"\(name)\" is not available", at: statement.name.span,
         hint: ExtensionLibrary.hint(for: name))
     }
     guard bundle.isTrusted || session.roles.isSuperuser else {
       throw .sql(
-        "42501", "permission denied to create extension \"\(name)\"", at: statement.name.span,
+        .insufficientPrivilege, "permission denied to create extension \"\(name)\"",
+        at: statement.name.span,
         hint: "Must be superuser to create this extension.")
     }
     let schema = try extensionSchema(statement)
@@ -80,7 +83,7 @@ struct ExtensionCommands {
       return id
     }
     guard let first = session.names.listedSchemas.first else {
-      throw .sql("3F000", "no schema has been selected to create in")
+      throw .sql(.invalidSchemaName, "no schema has been selected to create in")
     }
     return first
   }
@@ -91,7 +94,7 @@ struct ExtensionCommands {
   {
     guard let found = findExtension(name.text) else {
       let message = "extension \"\(name.text)\" does not exist"
-      guard statement.ifExists else { throw .sql("42704", message, at: name.span) }
+      guard statement.ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
       session.notices.append(message + ", skipping")
       return nil
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Builds an index from a table's rows, and checks its unique or exclusion constraint.
 struct IndexBuilder {
@@ -67,7 +68,7 @@ struct IndexBuilder {
         shown.append(try RowWriter.displayText(value, part.bound.type, context))
       }
       throw EngineError.sql(
-        "23505", "could not create unique index \"\(index.name)\"",
+        .uniqueViolation, "could not create unique index \"\(index.name)\"",
         detail: "Key (\(index.columnNames(of: relation, session)))="
           + "(\(shown.joined(separator: ", "))) is duplicated."
       ).about(relation, in: session, constraint: index.name)
@@ -106,7 +107,7 @@ struct IndexBuilder {
       else { continue }
       let names = definition.declaredKeyNames(of: relation)
       throw EngineError.sql(
-        "23P01", "could not create exclusion constraint \"\(definition.name)\"",
+        .exclusionViolation, "could not create exclusion constraint \"\(definition.name)\"",
         detail:
           "Key (\(names))=(\(try definition.declaredKeyTexts(key, context))) conflicts with key "
           + "(\(names))=(\(try definition.declaredKeyTexts(other, context)))."

@@ -13,7 +13,8 @@ struct IndexCommands {
     var relation = try session.names.relation(named: statement.table)
     guard relation.kind == .table || relation.kind == .materializedView else {
       throw .sql(
-        "42809", "cannot create index on relation \"\(relation.name)\"", at: statement.table.span)
+        .wrongObjectType, "cannot create index on relation \"\(relation.name)\"",
+        at: statement.table.span)
     }
     try session.names.rejectSystemRelation(relation)
     let builder = RelationBuilder(session: session, relation: relation)
@@ -81,7 +82,7 @@ struct IndexCommands {
     throws(EngineError) -> Int
   {
     guard case .column(let reference) = element.expression.kind, reference.table == nil else {
-      throw .sql("0A000", "expressions are not supported in included columns")
+      throw .sql(.featureNotSupported, "expressions are not supported in included columns")
     }
     let refused: String? =
       element.collation != nil
@@ -90,7 +91,9 @@ struct IndexCommands {
         ? "an operator class"
         : element.direction != .unspecified
           ? "ASC/DESC options" : element.nulls != .unspecified ? "NULLS FIRST/LAST options" : nil
-    if let refused { throw .sql("42P17", "including column does not support \(refused)") }
+    if let refused {
+      throw .sql(.invalidObjectDefinition, "including column does not support \(refused)")
+    }
     guard let attribute = relation.attribute(named: reference.column.text) else {
       throw .undefinedColumn(reference.column.text, at: reference.span)
     }
@@ -112,7 +115,8 @@ struct IndexCommands {
       }
       let bound = try builder.bindKey(element)
       if InlinedVolatility(session: session).isVolatile(bound) {
-        throw .sql("42P17", "functions in index expression must be marked IMMUTABLE")
+        throw .sql(
+          .invalidObjectDefinition, "functions in index expression must be marked IMMUTABLE")
       }
       let isDescending = element.direction == .descending
       var key = IndexDefinition.Key(
@@ -136,12 +140,12 @@ struct IndexCommands {
       case .setStatistics(.number(let number), let value):
         guard number >= 1, number <= index.keys.count else {
           throw .sql(
-            "42703",
+            .undefinedColumn,
             "column number \(number) of relation \"\(index.name)\" does not exist")
         }
         guard index.keys[number - 1].attribute == nil else {
           throw .sql(
-            "0A000",
+            .featureNotSupported,
             "cannot alter statistics on non-expression column \"\(keyName(index, number))\" of "
               + "index \"\(index.name)\"", hint: "Alter statistics on table column instead.")
         }
@@ -155,11 +159,11 @@ struct IndexCommands {
       case .attachPartition(let name, _): try attach(name, to: index)
       case .setTablespace(let name):
         guard name.text == "pg_default" else {
-          throw .sql("42704", "tablespace \"\(name.text)\" does not exist", at: name.span)
+          throw .sql(.undefinedObject, "tablespace \"\(name.text)\" does not exist", at: name.span)
         }
       default:
         throw .sql(
-          "42809",
+          .wrongObjectType,
           "ALTER action \(action.displayName) cannot be performed on relation \"\(index.name)\"",
           detail: "This operation is not supported for indexes.")
       }
@@ -176,13 +180,13 @@ struct IndexCommands {
     guard case .index(var part)? = session.names.findRelation(name) else {
       throw session.names.findRelation(name) == nil
         ? .undefinedTable(NameTable.key(name), at: name.span, hint: nil)
-        : .sql("42809", "\"\(name.name.text)\" is not an index", at: name.span)
+        : .sql(.wrongObjectType, "\"\(name.name.text)\" is not an index", at: name.span)
     }
     if part.parent == index.id { return }
     let refusal = "cannot attach index \"\(part.name)\" as a partition of index \"\(index.name)\""
     guard part.parent == nil else {
       throw .sql(
-        "55000", refusal, at: name.span,
+        .objectNotInPrerequisiteState, refusal, at: name.span,
         detail: "Index \"\(part.name)\" is already attached to another index.")
     }
     guard let table = session.catalog.relation(index.relation),
@@ -190,13 +194,15 @@ struct IndexCommands {
       partition.parents.first == table.id
     else {
       throw .sql(
-        "55000", refusal, at: name.span,
+        .objectNotInPrerequisiteState, refusal, at: name.span,
         detail: "Index \"\(part.name)\" is not an index on any partition of table "
           + "\"\(session.catalog.relation(index.relation)?.name ?? "")\".")
     }
     guard part.shape(on: partition) == index.shape(on: table)
     else {
-      throw .sql("42P17", refusal, at: name.span, detail: "The index definitions do not match.")
+      throw .sql(
+        .invalidObjectDefinition, refusal, at: name.span,
+        detail: "The index definitions do not match.")
     }
     part.parent = index.id
     session.catalogEditor.put(.index(part))

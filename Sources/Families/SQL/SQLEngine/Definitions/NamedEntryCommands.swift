@@ -35,7 +35,8 @@ struct NamedEntryCommands {
 
   private func missing(_ name: QualifiedName, _ kind: ObjectKind) -> EngineError {
     .sql(
-      "42704", "\(kind.entryKind?.rawValue ?? "") \"\(NameTable.key(name))\" does not exist",
+      .undefinedObject,
+      "\(kind.entryKind?.rawValue ?? "") \"\(NameTable.key(name))\" does not exist",
       at: name.span)
   }
 
@@ -50,7 +51,7 @@ struct NamedEntryCommands {
     {
       let schema = " in schema \"\(session.catalog.schemaName(entry.container))\""
       throw .sql(
-        "42710",
+        .duplicateObject,
         "\(entry.kind.rawValue) \"\(entry.name)\" already exists" + (entry.isInSchema ? schema : "")
       )
     }

@@ -18,19 +18,21 @@ struct RangeTypeCommand {
   func create(_ settings: [OptionSetting], id: TypeID, arrayID: TypeID) throws(EngineError) {
     let given = try Self.attributes(settings)
     guard let subtypeName = given["subtype"] else {
-      throw .sql("42601", "type attribute \"subtype\" is required")
+      throw .sql(.syntaxError, "type attribute \"subtype\" is required")
     }
     let subtype = try session.names.resolve(subtypeName).id
     try requireOrder(of: subtype, operatorClass: given["subtype_opclass"]?.name)
     var options = UserType.RangeOptions()
     guard given["collation"] == nil || session.collations.isCollatable(SQLType(subtype)) else {
-      throw .sql("42809", "range collation specified but subtype does not support collation")
+      throw .sql(
+        .wrongObjectType, "range collation specified but subtype does not support collation")
     }
     options.collation =
       try session.collations.declared(SQLType(subtype), given["collation"]?.name).collation
     guard given["canonical"] == nil else {
       throw .sql(
-        "42P17", "cannot specify a canonical function without a pre-created shell type",
+        .invalidObjectDefinition,
+        "cannot specify a canonical function without a pre-created shell type",
         hint: "A canonical function has to be written in C, which is not supported.")
     }
     if let function = given["subtype_diff"] { try setDifference(function.name, subtype, &options) }
@@ -58,17 +60,17 @@ struct RangeTypeCommand {
     for setting in settings {
       let key = setting.name.text
       guard attributes.contains(key) else {
-        throw .sql("42601", "type attribute \"\(key)\" not recognized")
+        throw .sql(.syntaxError, "type attribute \"\(key)\" not recognized")
       }
       guard given[key] == nil else {
-        throw .sql("42601", "conflicting or redundant options", at: setting.name.span)
+        throw .sql(.syntaxError, "conflicting or redundant options", at: setting.name.span)
       }
       switch setting.value {
       case .type(let type)?: given[key] = type
       case .word(let text)?, .string(let text)?:
         given[key] = TypeName(QualifiedName(Identifier(text)))
-      case nil: throw .sql("42601", "\(key) requires a parameter")
-      default: throw .sql("42601", "argument of \(key) must be a name")
+      case nil: throw .sql(.syntaxError, "\(key) requires a parameter")
+      default: throw .sql(.syntaxError, "argument of \(key) must be a name")
       }
     }
     return given
@@ -78,11 +80,12 @@ struct RangeTypeCommand {
     let shown = session.access.displayName(of: SQLType(subtype))
     let base = session.access.baseType(of: SQLType(subtype)).id
     guard let info = session.access.typeInfo(base), ![.pseudo, .unknown].contains(info.category)
-    else { throw .sql("42804", "range subtype cannot be \(shown)") }
+    else { throw .sql(.datatypeMismatch, "range subtype cannot be \(shown)") }
     guard let usual = session.operatorClasses.defaultClass(of: SQLType(base), method: "btree")
     else {
       throw .sql(
-        "42704", "data type \(shown) has no default operator class for access method \"btree\"",
+        .undefinedObject,
+        "data type \(shown) has no default operator class for access method \"btree\"",
         hint: "You must specify an operator class for the range type or define a default operator "
           + "class for the subtype.")
     }
@@ -99,14 +102,16 @@ struct RangeTypeCommand {
     let signature = "\(NameTable.key(function))(\(shown), \(shown))"
     let candidates = try Binder(session: session, parameterTypes: []).functions(named: function)
     guard let found = candidates.first(where: { $0.arguments == [subtype, subtype] }) else {
-      throw .sql("42883", "function \(signature) does not exist")
+      throw .sql(.undefinedFunction, "function \(signature) does not exist")
     }
     guard found.result == .float8 else {
       throw .sql(
-        "42P17", "range subtype diff function \(signature) must return type double precision")
+        .invalidObjectDefinition,
+        "range subtype diff function \(signature) must return type double precision")
     }
     guard found.volatility == .immutable else {
-      throw .sql("42P17", "range subtype diff function \(signature) must be immutable")
+      throw .sql(
+        .invalidObjectDefinition, "range subtype diff function \(signature) must be immutable")
     }
     if case .routine(let id) = found.implementation {
       options.differenceRoutine = id
@@ -133,7 +138,7 @@ struct RangeTypeCommand {
       result.schema != schema || ![name, "_" + name].contains(result.name)
     else {
       throw .sql(
-        "42710", "type \"\(result.name)\" already exists",
+        .duplicateObject, "type \"\(result.name)\" already exists",
         hint: given != nil
           ? nil
           : "You can manually specify a multirange type name using the \"multirange_type_name\" "
@@ -160,7 +165,7 @@ extension TypeCommands {
   func put(companion routine: Routine) throws(EngineError) {
     guard session.catalog.find(.function, routine.identity, in: routine.schema) == nil else {
       throw .sql(
-        "42723", "function \"\(routine.name)\" already exists with same argument types")
+        .duplicateFunction, "function \"\(routine.name)\" already exists with same argument types")
     }
     session.catalogEditor.put(.routine(routine))
   }

@@ -90,7 +90,7 @@ struct RenameCommands {
   private func moveArrayTypeAside(forType name: String, in schema: ObjectID) throws(EngineError) {
     guard case .type(var type)? = session.catalog.find(.type, name, in: schema) else { return }
     guard case .array = type.info.kind else {
-      throw .sql("42710", "type \"\(name)\" already exists")
+      throw .sql(.duplicateObject, "type \"\(name)\" already exists")
     }
     type.info.name = session.types.unusedTypeName("_" + name, in: schema)
     session.catalogEditor.put(.type(type))
@@ -103,7 +103,7 @@ struct RenameCommands {
     guard let found = try session.names.target(name, ifExists: statement.ifExists) else { return }
     guard case .relation(let relation) = found, relation.kind != .sequence else {
       throw .sql(
-        "42809", "cannot rename columns of relation \"\(found.name)\"", at: name.span,
+        .wrongObjectType, "cannot rename columns of relation \"\(found.name)\"", at: name.span,
         detail: "This operation is not supported for "
           + (found.isSequence ? "sequences." : "indexes."))
     }
@@ -113,15 +113,17 @@ struct RenameCommands {
     }
     guard relation.attribute(named: column.text) != nil else {
       if Binder.systemColumns.contains(where: { $0.0 == column.text }) {
-        throw .sql("0A000", "cannot rename system column \"\(column.text)\"", at: column.span)
+        throw .sql(
+          .featureNotSupported, "cannot rename system column \"\(column.text)\"", at: column.span)
       }
       throw .undefinedColumn(column.text, at: column.span)
     }
     if relation.attribute(named: new) != nil {
-      throw .sql("42701", "column \"\(new)\" of relation \"\(relation.name)\" already exists")
+      throw .sql(
+        .duplicateColumn, "column \"\(new)\" of relation \"\(relation.name)\" already exists")
     }
     if Binder.systemColumns.contains(where: { $0.0 == new }) {
-      throw .sql("42701", "column name \"\(new)\" conflicts with a system column name")
+      throw .sql(.duplicateColumn, "column name \"\(new)\" conflicts with a system column name")
     }
     try session.inheritance.rejectInheritedRename(column, relation, isOnly: statement.isOnly)
     for member in session.catalog.hierarchy(of: relation.id) {
@@ -152,11 +154,12 @@ struct RenameCommands {
     let relation = try session.names.relation(named: table)
     guard let position = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
-        "42704", "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+        .undefinedObject, "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
         at: name.span)
     }
     if relation.triggers.contains(where: { $0.name == new }) {
-      throw .sql("42710", "trigger \"\(new)\" for relation \"\(relation.name)\" already exists")
+      throw .sql(
+        .duplicateObject, "trigger \"\(new)\" for relation \"\(relation.name)\" already exists")
     }
     session.catalogEditor.change(relation.id) { $0.triggers[position].name = new }
   }
@@ -186,7 +189,7 @@ struct RenameCommands {
       other.id != routine.id
     {
       throw .sql(
-        "42723",
+        .duplicateFunction,
         "function \(session.routineCommands.signature(of: routine)) already exists in schema "
           + "\"\(session.catalog.schemaName(routine.schema))\"")
     }
@@ -210,7 +213,7 @@ struct RenameCommands {
       throw .undefinedColumn(field.text, at: field.span)
     }
     if fields.contains(where: { $0.name == new }) {
-      throw .sql("42701", "column \"\(new)\" of relation \"\(type.name)\" already exists")
+      throw .sql(.duplicateColumn, "column \"\(new)\" of relation \"\(type.name)\" already exists")
     }
     fields[index].name = new
     type.partComments[new] = type.partComments.removeValue(forKey: field.text)
@@ -227,7 +230,8 @@ struct RenameCommands {
     }
     guard let position = relation.constraints.firstIndex(where: { $0.name == name.text }) else {
       throw .sql(
-        "42704", "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+        .undefinedObject,
+        "constraint \"\(name.text)\" for table \"\(relation.name)\" does not exist",
         at: name.span)
     }
     if let id = relation.constraints[position].index, var index = session.catalog.index(id) {
@@ -237,7 +241,8 @@ struct RenameCommands {
       index.name = new
       session.catalogEditor.put(.index(index))
     } else if relation.constraints.contains(where: { $0.name == new }) {
-      throw .sql("42710", "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
+      throw .sql(
+        .duplicateObject, "constraint \"\(new)\" for relation \"\(relation.name)\" already exists")
     }
     rename(constraint: position, of: relation, to: new)
   }
@@ -262,10 +267,11 @@ struct RenameCommands {
       throw session.names.wrongKind(type.name, .domain, at: name.span)
     }
     if type.relation != nil {
-      throw .sql("42809", "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
+      throw .sql(
+        .wrongObjectType, "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
     }
     if case .array = type.info.kind {
-      throw .sql("42809", "cannot alter array type \(type.info.displayName)")
+      throw .sql(.wrongObjectType, "cannot alter array type \(type.info.displayName)")
     }
     try moveArrayTypeAside(forType: new, in: type.schema)
     session.types.rename(&type, to: new, schema: type.schema)
@@ -276,11 +282,11 @@ struct RenameCommands {
       case .schema(var schema)? = session.catalog.objects[id]
     else { throw .undefinedSchema(name.text, at: name.span) }
     if session.names.schema(named: new) != nil {
-      throw .sql("42P06", "schema \"\(new)\" already exists")
+      throw .sql(.duplicateSchema, "schema \"\(new)\" already exists")
     }
     if new.hasPrefix("pg_") {
       throw .sql(
-        "42939", "unacceptable schema name \"\(new)\"",
+        .reservedName, "unacceptable schema name \"\(new)\"",
         detail: "The prefix \"pg_\" is reserved for system schemas.")
     }
     schema.name = new
@@ -309,7 +315,7 @@ struct RenameCommands {
       }
       guard case .relation(let relation) = found else {
         throw .sql(
-          "42809", "cannot change schema of index \"\(found.name)\"", at: name.span,
+          .wrongObjectType, "cannot change schema of index \"\(found.name)\"", at: name.span,
           hint: "Change the schema of the table instead.")
       }
       try session.names.checkKind(relation, statement.kind, at: name.span)
@@ -325,7 +331,8 @@ struct RenameCommands {
       try session.namedEntries.change(name, kind) { $0.container = schema }
     case (.extension, .name(let name)):
       guard case .extension(var found)? = session.extensions.findExtension(name.name.text) else {
-        throw .sql("42704", "extension \"\(name.name.text)\" does not exist", at: name.span)
+        throw .sql(
+          .undefinedObject, "extension \"\(name.name.text)\" does not exist", at: name.span)
       }
       found.schema = schema
       session.catalogEditor.put(.extension(found))
@@ -337,18 +344,18 @@ struct RenameCommands {
   private func move(_ relation: Relation, to schema: ObjectID) throws(EngineError) {
     if let owner = relation.owner, relation.kind == .sequence {
       throw .sql(
-        "0A000", "cannot move an owned sequence into another schema",
+        .featureNotSupported, "cannot move an owned sequence into another schema",
         detail: "Sequence \"\(relation.name)\" is linked to table "
           + "\"\(session.catalog.relation(owner.relation)?.name ?? "")\".")
     }
     if Catalog.isTemporary(schema) || Catalog.isTemporary(relation.schema) {
-      throw .sql("0A000", "cannot move objects into or out of temporary schemas")
+      throw .sql(.featureNotSupported, "cannot move objects into or out of temporary schemas")
     }
     if relation.schema == schema { return }
     let parts = [relation.name] + relation.indexes.compactMap { session.catalog.index($0)?.name }
     for name in parts where session.catalog.find(.relation, name, in: schema) != nil {
       throw .sql(
-        "42P07",
+        .duplicateTable,
         "relation \"\(name)\" already exists in schema \"\(session.catalog.schemaName(schema))\"")
     }
     session.catalogEditor.change(relation.id) { $0.schema = schema }
@@ -366,11 +373,12 @@ struct RenameCommands {
   private func moveType(_ name: QualifiedName, to schema: ObjectID) throws(EngineError) {
     var type = try session.names.userType(name)
     if type.relation != nil {
-      throw .sql("42809", "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
+      throw .sql(
+        .wrongObjectType, "\(type.name) is a table's row type", hint: "Use ALTER TABLE instead.")
     }
     if session.catalog.find(.type, type.name, in: schema) != nil {
       throw .sql(
-        "42710",
+        .duplicateObject,
         "type \"\(type.name)\" already exists in schema \"\(session.catalog.schemaName(schema))\"")
     }
     session.types.rename(&type, to: type.name, schema: schema)

@@ -19,11 +19,11 @@ struct SchemaCommands {
         || session.privileges.hasPrivilege(
           .create, session.databaseID, as: session.roles.current.id)
     else {
-      throw .sql("42501", "permission denied for database \(session.databaseName)")
+      throw .sql(.insufficientPrivilege, "permission denied for database \(session.databaseName)")
     }
     if session.names.schema(named: name) != nil {
       guard statement.ifNotExists else {
-        throw .sql("42P06", "schema \"\(name)\" already exists")
+        throw .sql(.duplicateSchema, "schema \"\(name)\" already exists")
       }
       session.notices.append("schema \"\(name)\" already exists, skipping")
       return session.tag("CREATE SCHEMA")

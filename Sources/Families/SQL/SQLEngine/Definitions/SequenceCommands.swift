@@ -68,27 +68,30 @@ struct SequenceCommands {
       session.catalog.relation(owner.relation)?.columns[owner.attribute].identity != nil
     {
       throw .sql(
-        "0A000", "cannot change ownership of identity sequence",
+        .featureNotSupported, "cannot change ownership of identity sequence",
         detail: "Sequence \"\(sequence.name)\" is linked to table "
           + "\"\(session.catalog.relation(owner.relation)?.name ?? "")\".")
     }
     guard let column else { return session.catalogEditor.change(sequence.id) { $0.owner = nil } }
     guard let table = column.table else {
       throw .sql(
-        "42601", "invalid OWNED BY option", at: column.span,
+        .syntaxError, "invalid OWNED BY option", at: column.span,
         hint: "Specify OWNED BY table.column or OWNED BY NONE.")
     }
     let relation = try session.names.relation(named: table)
     guard relation.kind == .table || relation.kind == .view else {
       throw .sql(
-        "42809", "sequence cannot be owned by relation \"\(relation.name)\"", at: table.span)
+        .wrongObjectType, "sequence cannot be owned by relation \"\(relation.name)\"",
+        at: table.span)
     }
     guard session.privileges.owner(of: relation.id) == session.privileges.owner(of: sequence.id)
     else {
-      throw .sql("55000", "sequence must have same owner as table it is linked to")
+      throw .sql(
+        .objectNotInPrerequisiteState, "sequence must have same owner as table it is linked to")
     }
     guard relation.schema == sequence.schema else {
-      throw .sql("55000", "sequence must be in same schema as table it is linked to")
+      throw .sql(
+        .objectNotInPrerequisiteState, "sequence must be in same schema as table it is linked to")
     }
     guard let index = relation.attribute(named: column.column.text) else {
       throw .undefinedColumn(column.column.text, of: relation.name, at: column.column.span)

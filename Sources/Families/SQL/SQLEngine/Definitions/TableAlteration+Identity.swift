@@ -10,17 +10,21 @@ extension TableAlteration {
     let column = builder.relation.columns[index]
     let whole = "column \"\(name.text)\" of relation \"\(self.name)\""
     if ![.int2, .int4, .int8].contains(column.type.id) {
-      throw .sql("22023", "identity column type must be smallint, integer, or bigint")
+      throw .sql(
+        .invalidParameterValue, "identity column type must be smallint, integer, or bigint")
     }
     guard column.isNotNull else {
       throw .sql(
-        "55000", "\(whole) must be declared NOT NULL before identity can be added", at: name.span)
+        .objectNotInPrerequisiteState,
+        "\(whole) must be declared NOT NULL before identity can be added", at: name.span)
     }
     if column.identity != nil {
-      throw .sql("55000", "\(whole) is already an identity column", at: name.span)
+      throw .sql(
+        .objectNotInPrerequisiteState, "\(whole) is already an identity column", at: name.span)
     }
     if column.defaultValue != nil {
-      throw .sql("55000", "\(whole) already has a default value", at: name.span)
+      throw .sql(
+        .objectNotInPrerequisiteState, "\(whole) already has a default value", at: name.span)
     }
     try builder.makeSequence(
       for: index, options: options, identity: always ? .always : .byDefault)
@@ -69,7 +73,8 @@ extension TableAlteration {
 
   private func notIdentity(_ name: Identifier) -> EngineError {
     .sql(
-      "55000", "column \"\(name.text)\" of relation \"\(self.name)\" is not an identity column",
+      .objectNotInPrerequisiteState,
+      "column \"\(name.text)\" of relation \"\(self.name)\" is not an identity column",
       at: name.span)
   }
 }

@@ -14,15 +14,15 @@ extension TableAlteration {
 
   private func replicaIdentity(index name: String) throws(EngineError) -> Relation.ReplicaIdentity {
     guard case .index(let index)? = session.catalog.find(.relation, name, in: before.schema) else {
-      throw .sql("42704", "index \"\(name)\" for table \"\(self.name)\" does not exist")
+      throw .sql(.undefinedObject, "index \"\(name)\" for table \"\(self.name)\" does not exist")
     }
     guard index.relation == before.id else {
-      throw .sql("42809", "\"\(name)\" is not an index for table \"\(self.name)\"")
+      throw .sql(.wrongObjectType, "\"\(name)\" is not an index for table \"\(self.name)\"")
     }
-    func refusal(_ kind: String, _ code: String = "0A000") -> EngineError {
+    func refusal(_ kind: String, _ code: SQLState = .featureNotSupported) -> EngineError {
       .sql(code, "cannot use \(kind) index \"\(name)\" as replica identity")
     }
-    guard index.isUnique else { throw refusal("non-unique", "42809") }
+    guard index.isUnique else { throw refusal("non-unique", .wrongObjectType) }
     if session.catalog.constraint(ofIndex: index.id)?.isDeferrable == true {
       throw refusal("non-immediate")
     }
@@ -30,7 +30,7 @@ extension TableAlteration {
     guard index.predicate == nil else { throw refusal("partial") }
     for column in columns.map({ builder.relation.columns[$0] }) where !column.isNotNull {
       throw .sql(
-        "42809",
+        .wrongObjectType,
         "index \"\(name)\" cannot be used as replica identity because column \"\(column.name)\" "
           + "is nullable")
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Rewrites and validates the existing rows after an ALTER TABLE.
 extension TableAlteration {
@@ -126,7 +127,7 @@ extension TableAlteration {
     for index in notNullColumns.sorted() where !builder.relation.columns[index].isDropped {
       for row in 0..<rows.count where rows.columns[index].isNull(at: row) {
         throw EngineError.sql(
-          "23502",
+          .notNullViolation,
           "column \"\(builder.relation.columns[index].name)\" of relation \"\(name)\" contains "
             + "null values"
         ).about(builder.relation, in: session, column: builder.relation.columns[index].name)
@@ -139,7 +140,7 @@ extension TableAlteration {
       let truth = try compiler.compile(bound).evaluate(rows, session.plainContext())
       for row in 0..<rows.count where !truth.isNull(at: row) && !truth.isTrue(at: row) {
         throw EngineError.sql(
-          "23514",
+          .checkViolation,
           "check constraint \"\(constraint.name)\" of relation \"\(name)\" is violated by some row"
         ).about(builder.relation, in: session, constraint: constraint.name)
       }

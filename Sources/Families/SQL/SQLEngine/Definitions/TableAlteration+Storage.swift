@@ -38,11 +38,11 @@ extension TableAlteration {
     case .setLogged(let isLogged): try setLogged(isLogged)
     case .setTablespace(let name):
       guard ["pg_default", "pg_global"].contains(name.text) else {
-        throw .sql("42704", "tablespace \"\(name.text)\" does not exist", at: name.span)
+        throw .sql(.undefinedObject, "tablespace \"\(name.text)\" does not exist", at: name.span)
       }
     case .setAccessMethod(let name):
       guard name.text == "heap" else {
-        throw .sql("42704", "access method \"\(name.text)\" does not exist", at: name.span)
+        throw .sql(.undefinedObject, "access method \"\(name.text)\" does not exist", at: name.span)
       }
     case .replicaIdentity(let identity): try setReplicaIdentity(identity)
     case .setOwner(let role):
@@ -57,12 +57,12 @@ extension TableAlteration {
     throws(EngineError)
   {
     guard value >= -1 else {
-      throw .sql("22023", "statistics target \(value) is too low")
+      throw .sql(.invalidParameterValue, "statistics target \(value) is too low")
     }
     let limit: Int64 = 10_000
     if value > limit { session.notices.append("lowering statistics target to \(limit)") }
     guard case .column(let name) = target else {
-      throw .sql("0A000", "cannot refer to non-index column by number")
+      throw .sql(.featureNotSupported, "cannot refer to non-index column by number")
     }
     let index = try attribute(name)
     builder.relation.columns[index].statisticsTarget = value < 0 ? nil : Int(min(value, limit))
@@ -71,13 +71,13 @@ extension TableAlteration {
   private func setStorage(_ name: Identifier, _ word: Identifier) throws(EngineError) {
     let text = String(decoding: word.text.utf8.map { $0 &- 65 < 26 ? $0 + 32 : $0 }, as: UTF8.self)
     guard let storage = RelationColumn.Storage(rawValue: text) else {
-      throw .sql("22023", "invalid storage type \"\(word.text)\"", at: word.span)
+      throw .sql(.invalidParameterValue, "invalid storage type \"\(word.text)\"", at: word.span)
     }
     let index = try attribute(name)
     let type = builder.relation.columns[index].type
     if storage != .plain, (session.access.typeInfo(type.id)?.length ?? -1) >= 0 {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "column data type \(session.access.displayName(of: type)) can only have storage PLAIN",
         at: word.span)
     }
@@ -87,7 +87,7 @@ extension TableAlteration {
   private func setLogged(_ isLogged: Bool) throws(EngineError) {
     if before.isTemporary {
       throw .sql(
-        "42P16",
+        .invalidTableDefinition,
         "cannot change logged status of table \"\(self.name)\" because it is temporary")
     }
     builder.relation.isUnlogged = !isLogged
@@ -104,11 +104,11 @@ extension RelationBuilder {
     guard method.text != "default" else { return relation.columns[index].compression = nil }
     guard let info = session.access.typeInfo(type.id), info.length < 0, !info.isEnumeration else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "column data type \(session.access.displayName(of: type)) does not support compression")
     }
     guard ["pglz", "lz4"].contains(method.text) else {
-      throw .sql("22023", "invalid compression method \"\(method.text)\"")
+      throw .sql(.invalidParameterValue, "invalid compression method \"\(method.text)\"")
     }
     relation.columns[index].compression = method.text
   }

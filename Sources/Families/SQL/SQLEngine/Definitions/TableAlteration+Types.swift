@@ -9,7 +9,7 @@ extension TableAlteration {
     let index = try attribute(name)
     if retyped.contains(index) {
       throw .sql(
-        "0A000", "cannot alter type of column \"\(name.text)\" twice", at: name.span)
+        .featureNotSupported, "cannot alter type of column \"\(name.text)\" twice", at: name.span)
     }
     let column = builder.relation.columns[index]
     if column.isGenerated, using != nil {
@@ -21,7 +21,8 @@ extension TableAlteration {
     try rejectDependents(of: index, name)
     try session.types.rejectRowTypeUsers(of: before)
     if column.identity != nil, ![.int2, .int4, .int8].contains(type.id) {
-      throw .sql("22023", "identity column type must be smallint, integer, or bigint")
+      throw .sql(
+        .invalidParameterValue, "identity column type must be smallint, integer, or bigint")
     }
     try setValue(of: index, type, typeName, using)
     try convertDefault(of: index, to: type)
@@ -40,7 +41,7 @@ extension TableAlteration {
         view.columns.contains(address)
       else { continue }
       throw .sql(
-        "0A000", "cannot alter type of a column used by a view or rule", at: name.span,
+        .featureNotSupported, "cannot alter type of a column used by a view or rule", at: name.span,
         detail:
           "rule _RETURN on \(session.describer.describe(.object(other.id))) depends on column "
           + "\"\(name.text)\"")
@@ -48,7 +49,8 @@ extension TableAlteration {
     for policy in session.catalog.entries(of: .policy)
     where policy.requiredColumns.contains(address) {
       throw .sql(
-        "0A000", "cannot alter type of a column used in a policy definition", at: name.span,
+        .featureNotSupported, "cannot alter type of a column used in a policy definition",
+        at: name.span,
         detail:
           "\(session.describer.describe(.object(policy.id))) depends on column \"\(name.text)\"")
     }
@@ -56,7 +58,7 @@ extension TableAlteration {
     where position != index && other.isGenerated {
       guard other.defaultValue?.bound.columns.contains(index) == true else { continue }
       throw .sql(
-        "42601", "cannot alter type of a column used by a generated column", at: name.span,
+        .syntaxError, "cannot alter type of a column used by a generated column", at: name.span,
         detail: "Column \"\(name.text)\" is used by generated column \"\(other.name)\".")
     }
   }
@@ -75,7 +77,8 @@ extension TableAlteration {
       let own = RelationBuilder(session: session, relation: before)
       value = try own.bindOverColumns(using, Clause(name: "transform expressions"))
       if value.hasSubquery {
-        throw .sql("0A000", "cannot use subquery in transform expression", at: using.span)
+        throw .sql(
+          .featureNotSupported, "cannot use subquery in transform expression", at: using.span)
       }
     } else {
       value = .column(index, before.columns[index].type)

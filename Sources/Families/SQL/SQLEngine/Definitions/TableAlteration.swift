@@ -88,7 +88,7 @@ final class TableAlteration {
   func attribute(_ name: Identifier) throws(EngineError) -> Int {
     if let index = builder.relation.attribute(named: name.text) { return index }
     if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
-      throw .sql("0A000", "cannot alter system column \"\(name.text)\"", at: name.span)
+      throw .sql(.featureNotSupported, "cannot alter system column \"\(name.text)\"", at: name.span)
     }
     throw .undefinedColumn(name.text, of: self.name, at: name.span)
   }
@@ -109,7 +109,7 @@ final class TableAlteration {
     if builder.relation.attribute(named: name) != nil {
       guard ifNotExists else {
         throw .sql(
-          "42701", "column \"\(name)\" of relation \"\(self.name)\" already exists",
+          .duplicateColumn, "column \"\(name)\" of relation \"\(self.name)\" already exists",
           at: definition.name.span)
       }
       session.notices.append(
@@ -132,7 +132,8 @@ final class TableAlteration {
   {
     guard let index = builder.relation.attribute(named: name.text) else {
       if Binder.systemColumns.contains(where: { $0.0 == name.text }) {
-        throw .sql("0A000", "cannot drop system column \"\(name.text)\"", at: name.span)
+        throw .sql(
+          .featureNotSupported, "cannot drop system column \"\(name.text)\"", at: name.span)
       }
       guard ifExists else { throw .undefinedColumn(name.text, of: self.name, at: name.span) }
       session.notices.append(
@@ -150,13 +151,13 @@ final class TableAlteration {
     let isDrop = value == nil
     if column.identity != nil {
       throw .sql(
-        "42601", "column \"\(name.text)\" of relation \"\(self.name)\" is an identity column",
+        .syntaxError, "column \"\(name.text)\" of relation \"\(self.name)\" is an identity column",
         at: name.span,
         hint: isDrop ? "Use ALTER TABLE ... ALTER COLUMN ... DROP IDENTITY instead." : nil)
     }
     if column.isGenerated {
       throw .sql(
-        "42601", "column \"\(name.text)\" of relation \"\(self.name)\" is a generated column",
+        .syntaxError, "column \"\(name.text)\" of relation \"\(self.name)\" is a generated column",
         at: name.span,
         hint: isDrop ? "Use ALTER TABLE ... ALTER COLUMN ... DROP EXPRESSION instead." : nil)
     }
@@ -176,12 +177,13 @@ final class TableAlteration {
     let index = try attribute(name)
     if builder.relation.columns[index].identity != nil {
       throw .sql(
-        "42601", "column \"\(name.text)\" of relation \"\(self.name)\" is an identity column",
+        .syntaxError, "column \"\(name.text)\" of relation \"\(self.name)\" is an identity column",
         at: name.span)
     }
     for constraint in builder.relation.constraints where constraint.columns.contains(index) {
       guard case .primaryKey = constraint.kind else { continue }
-      throw .sql("42P16", "column \"\(name.text)\" is in a primary key", at: name.span)
+      throw .sql(
+        .invalidTableDefinition, "column \"\(name.text)\" is in a primary key", at: name.span)
     }
     builder.relation.columns[index].isNotNull = false
   }
@@ -191,7 +193,7 @@ final class TableAlteration {
     guard builder.relation.columns[index].isGenerated else {
       let message =
         "column \"\(name.text)\" of relation \"\(self.name)\" is not a stored generated column"
-      guard ifExists else { throw .sql("55000", message, at: name.span) }
+      guard ifExists else { throw .sql(.objectNotInPrerequisiteState, message, at: name.span) }
       session.notices.append(message + ", skipping")
       return
     }
@@ -204,7 +206,7 @@ final class TableAlteration {
     guard let index = builder.relation.constraints.firstIndex(where: { $0.name == name.text })
     else {
       throw .sql(
-        "42704", "constraint \"\(name.text)\" of relation \"\(self.name)\" does not exist",
+        .undefinedObject, "constraint \"\(name.text)\" of relation \"\(self.name)\" does not exist",
         at: name.span)
     }
     return index
@@ -231,7 +233,7 @@ final class TableAlteration {
     let index = try constraint(name)
     guard case .foreignKey = builder.relation.constraints[index].kind else {
       throw .sql(
-        "42809",
+        .wrongObjectType,
         "constraint \"\(name.text)\" of relation \"\(self.name)\" is not a foreign key "
           + "constraint", at: name.span)
     }
@@ -246,7 +248,7 @@ final class TableAlteration {
     case .check, .foreignKey: break
     case .primaryKey, .unique, .exclude:
       throw .sql(
-        "42809",
+        .wrongObjectType,
         "constraint \"\(name.text)\" of relation \"\(self.name)\" is not a foreign key or check "
           + "constraint", at: name.span)
     }

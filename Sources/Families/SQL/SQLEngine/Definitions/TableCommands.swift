@@ -82,7 +82,7 @@ struct TableCommands {
     case .execute(let execute):
       let (prepared, arguments) = try session.prepared.resolve(execute)
       guard case .query(let query) = prepared.statement else {
-        throw .sql("42809", "prepared statement is not a SELECT", at: execute.name.span)
+        throw .sql(.wrongObjectType, "prepared statement is not a SELECT", at: execute.name.span)
       }
       return try create(table, query, arguments, types: prepared.types)
     default: throw .unsupported("CREATE TABLE AS over this statement", at: statement.name.span)
@@ -125,7 +125,8 @@ struct TableCommands {
     try addColumns(of: bound, to: &relation, table)
     if table.isMaterializedView {
       if binder.resolvedNames.relations.values.contains(where: session.temporaryTables.contains) {
-        throw .sql("0A000", "materialized views must not use temporary tables or views")
+        throw .sql(
+          .featureNotSupported, "materialized views must not use temporary tables or views")
       }
       relation.view = Relation.View(
         query: session.pinningTimes(in: query, binder.resolvedNames), names: binder.resolvedNames,
@@ -150,11 +151,12 @@ struct TableCommands {
     for (index, column) in bound.columns.enumerated() {
       let name = index < table.columns.count ? table.columns[index].text : column.name
       if relation.attribute(named: name) != nil {
-        throw .sql("42701", "column \"\(name)\" specified more than once", at: table.name.span)
+        throw .sql(
+          .duplicateColumn, "column \"\(name)\" specified more than once", at: table.name.span)
       }
       if session.access.typeInfo(column.type.id)?.kind.isPseudo == true {
         throw .sql(
-          "42P16",
+          .invalidTableDefinition,
           "column \"\(name)\" has pseudo-type \(session.access.displayName(of: column.type))")
       }
       relation.columns.append(
@@ -182,7 +184,7 @@ struct TableCommands {
       relation.kind == .materializedView
     else {
       throw .sql(
-        "0A000", "\"\(statement.name.name.text)\" is not a materialized view",
+        .featureNotSupported, "\"\(statement.name.name.text)\" is not a materialized view",
         at: statement.name.span)
     }
     if statement.isConcurrent { try requireConcurrent(relation, statement) }
@@ -214,7 +216,7 @@ struct TableCommands {
   {
     guard relation.isPopulated else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "CONCURRENTLY cannot be used when the materialized view is not populated")
     }
     if !statement.withData {
@@ -226,7 +228,7 @@ struct TableCommands {
     }
     guard hasKey else {
       throw .sql(
-        "55000",
+        .objectNotInPrerequisiteState,
         "cannot refresh materialized view "
           + "\"\(session.catalog.schemaName(relation.schema)).\(relation.name)\" concurrently",
         hint: "Create a unique index with no WHERE clause on one or more columns of the "

@@ -12,7 +12,7 @@ struct TemporaryTables {
   {
     guard let action else { return }
     guard relation.isTemporary else {
-      throw .sql("42P16", "ON COMMIT can only be used on temporary tables")
+      throw .sql(.invalidTableDefinition, "ON COMMIT can only be used on temporary tables")
     }
     relation.onCommit =
       switch action {
@@ -64,7 +64,7 @@ struct TemporaryTables {
       }
       guard refers else { continue }
       throw .sql(
-        "0A000", "unsupported ON COMMIT and foreign key combination",
+        .featureNotSupported, "unsupported ON COMMIT and foreign key combination",
         detail: "Table \"\(other.name)\" references \"\(relation.name)\", but they do not have the "
           + "same ON COMMIT setting.")
     }

@@ -15,7 +15,7 @@ struct TruncateCommand {
       try session.names.rejectSystemRelation(relation)
       try session.privileges.require(.truncate, on: .relation(relation))
       if reference.isOnly, relation.isPartitioned {
-        throw .sql("42809", "cannot truncate only a partitioned table").withHint(
+        throw .sql(.wrongObjectType, "cannot truncate only a partitioned table").withHint(
           "Do not specify the ONLY keyword, or use TRUNCATE ONLY on the partitions directly.")
       }
       let family = reference.isOnly ? [relation] : session.catalog.hierarchy(of: relation.id)
@@ -58,7 +58,7 @@ struct TruncateCommand {
         else { continue }
         guard statement.behavior == .cascade else {
           throw .sql(
-            "0A000", "cannot truncate a table referenced in a foreign key constraint",
+            .featureNotSupported, "cannot truncate a table referenced in a foreign key constraint",
             hint: "Truncate table \"\(other.name)\" at the same time, or use TRUNCATE ... CASCADE.",
             detail: "Table \"\(other.name)\" references \"\(targets[index].name)\".")
         }

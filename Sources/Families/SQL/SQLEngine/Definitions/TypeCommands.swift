@@ -10,7 +10,7 @@ struct TypeCommands {
     let schema = try session.names.creationSchema(statement.name, isTemporary: false)
     let name = statement.name.name.text
     if session.catalog.find(.type, name, in: schema) != nil {
-      throw .sql("42710", "type \"\(name)\" already exists")
+      throw .sql(.duplicateObject, "type \"\(name)\" already exists")
     }
     let id = TypeID(session.database.newObjectID())
     let arrayID = TypeID(session.database.newObjectID())
@@ -19,7 +19,7 @@ struct TypeCommands {
       var result: [UserType.Label] = []
       for (index, label) in labels.enumerated() {
         if result.contains(where: { $0.name == label.text }) {
-          throw .sql("23505", "enum label \"\(label.text)\" used more than once")
+          throw .sql(.uniqueViolation, "enum label \"\(label.text)\" used more than once")
         }
         result.append(UserType.Label(value: Int64(index + 1) * UserType.labelGap, name: label.text))
       }
@@ -52,15 +52,17 @@ struct TypeCommands {
     var type = try session.names.userType(statement.name)
     guard type.info.isEnumeration else {
       throw .sql(
-        "42809", "\(NameTable.key(statement.name)) is not an enum", at: statement.name.span)
+        .wrongObjectType, "\(NameTable.key(statement.name)) is not an enum", at: statement.name.span
+      )
     }
     switch statement.action {
     case .rename(let old, let new):
       guard let index = type.labels.firstIndex(where: { $0.name == old.text }) else {
-        throw .sql("22023", "\"\(old.text)\" is not an existing enum label", at: old.span)
+        throw .sql(
+          .invalidParameterValue, "\"\(old.text)\" is not an existing enum label", at: old.span)
       }
       if type.labels.contains(where: { $0.name == new.text }) {
-        throw .sql("42710", "enum label \"\(new.text)\" already exists", at: new.span)
+        throw .sql(.duplicateObject, "enum label \"\(new.text)\" already exists", at: new.span)
       }
       type.labels[index].name = new.text
       return try RenameFollower.following(old.text, in: session) {
@@ -70,13 +72,13 @@ struct TypeCommands {
     case .add(let label, let ifNotExists, let placement):
       if type.labels.contains(where: { $0.name == label.text }) {
         let message = "enum label \"\(label.text)\" already exists"
-        guard ifNotExists else { throw .sql("42710", message, at: label.span) }
+        guard ifNotExists else { throw .sql(.duplicateObject, message, at: label.span) }
         session.notices.append(message + ", skipping")
         return session.tag("ALTER TYPE")
       }
       guard label.text.utf8.count <= Catalog.nameByteCountMax else {
         throw .sql(
-          "42602", "invalid enum label \"\(label.text)\"", at: label.span,
+          .invalidName, "invalid enum label \"\(label.text)\"", at: label.span,
           detail: "Labels must be \(Catalog.nameByteCountMax) bytes or less.")
       }
       try add(label, at: placement, to: &type)
@@ -90,7 +92,9 @@ struct TypeCommands {
   ) throws(EngineError) {
     func index(of neighbor: EnumLabel) throws(EngineError) -> Int {
       guard let found = type.labels.firstIndex(where: { $0.name == neighbor.text }) else {
-        throw .sql("22023", "\"\(neighbor.text)\" is not an existing enum label", at: neighbor.span)
+        throw .sql(
+          .invalidParameterValue, "\"\(neighbor.text)\" is not an existing enum label",
+          at: neighbor.span)
       }
       return found
     }
@@ -106,7 +110,8 @@ struct TypeCommands {
       position < type.labels.count ? type.labels[position].value : low + UserType.labelGap * 2
     let value = low + (high - low) / 2
     guard value > low else {
-      throw .sql("54000", "there is no room between the neighbours of label \"\(label.text)\"")
+      throw .sql(
+        .programLimitExceeded, "there is no room between the neighbours of label \"\(label.text)\"")
     }
     type.labels.insert(UserType.Label(value: value, name: label.text), at: position)
   }
@@ -185,7 +190,7 @@ struct TypeCommands {
     for other in session.catalog.relations where other.heap != 0 && other.kind != .sequence {
       for (_, column) in other.liveColumns where holds(column.type.id, type.info.id) {
         throw .sql(
-          "0A000",
+          .featureNotSupported,
           "cannot alter table \"\(relation.name)\" because column \"\(other.name).\(column.name)\" "
             + "uses its row type")
       }
@@ -210,7 +215,7 @@ struct TypeCommands {
     for relation in session.catalog.relations {
       for (_, column) in relation.liveColumns where holds(column.type.id, type.info.id) {
         throw .sql(
-          "0A000",
+          .featureNotSupported,
           "cannot alter type \"\(type.name)\" because column \"\(relation.name).\(column.name)\" "
             + "uses it")
       }

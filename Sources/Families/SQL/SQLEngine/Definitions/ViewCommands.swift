@@ -24,7 +24,7 @@ struct ViewCommands {
     for (index, column) in bound.columns.enumerated() {
       let name = index < statement.columns.count ? statement.columns[index].text : column.name
       if view.attribute(named: name) != nil {
-        throw .sql("42701", "column \"\(name)\" specified more than once")
+        throw .sql(.duplicateColumn, "column \"\(name)\" specified more than once")
       }
       let type = try session.collations.stored(column, of: "view column")
       view.columns.append(RelationColumn(name: name, type: type))
@@ -62,7 +62,9 @@ struct ViewCommands {
   private func checkOptions(_ statement: CreateViewStatement) throws(EngineError) {
     for option in statement.options {
       guard StorageOptions.isKnown(option, of: .view) else {
-        throw .sql("22023", "unrecognized parameter \"\(option.name.text)\"", at: option.name.span)
+        throw .sql(
+          .invalidParameterValue, "unrecognized parameter \"\(option.name.text)\"",
+          at: option.name.span)
       }
       let value = option.value?.text ?? "true"
       let allowed =
@@ -71,7 +73,7 @@ struct ViewCommands {
         : ["true", "false", "on", "off", "yes", "no", "1", "0", "t", "f", "y", "n"]
       guard allowed.contains(value) else {
         throw .sql(
-          "22023",
+          .invalidParameterValue,
           option.name.text == "check_option"
             ? "invalid value for enum option \"check_option\": \(value)"
             : "invalid value for boolean option \"\(option.name.text)\": \(value)",
@@ -84,12 +86,12 @@ struct ViewCommands {
     guard old.kind == .view else { throw .wrongObject(old.name, isNot: "view") }
     try session.privileges.requireOwner(of: .relation(old))
     guard view.columns.count >= old.columns.count else {
-      throw .sql("42P16", "cannot drop columns from view")
+      throw .sql(.invalidTableDefinition, "cannot drop columns from view")
     }
     for (new, before) in zip(view.columns, old.columns) {
       if new.name != before.name {
         throw .sql(
-          "42P16",
+          .invalidTableDefinition,
           "cannot change name of view column \"\(before.name)\" to \"\(new.name)\"",
           hint: "Use ALTER VIEW ... RENAME COLUMN ... to change name of view column instead.")
       }
@@ -98,13 +100,13 @@ struct ViewCommands {
       }
       if new.type == before.type, new.type.collation != before.type.collation {
         throw .sql(
-          "42P16",
+          .invalidTableDefinition,
           "cannot change collation of view column \"\(before.name)\" from \"\(names[0])\" to "
             + "\"\(names[1])\"")
       }
       if new.type != before.type {
         throw .sql(
-          "42P16",
+          .invalidTableDefinition,
           "cannot change data type of view column \"\(before.name)\" from "
             + "\(session.access.displayName(of: before.type)) to "
             + "\(session.access.displayName(of: new.type))"

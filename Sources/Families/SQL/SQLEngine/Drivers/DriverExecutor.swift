@@ -27,7 +27,8 @@ struct DriverExecutor {
     var known: [SQLType] = []
     for (index, type) in binder.parameterTypes.enumerated() {
       guard let type else {
-        throw .sql("42P18", "could not determine data type of parameter $\(index + 1)")
+        throw .sql(
+          .indeterminateDatatype, "could not determine data type of parameter $\(index + 1)")
       }
       known.append(type.id == .unknown ? .text : type)
     }
@@ -113,7 +114,7 @@ struct DriverExecutor {
     guard let statement = known.statement else { return nil }
     guard known.types.count == types.count else {
       throw .sql(
-        "08P01",
+        .protocolViolation,
         "bind message supplies \(types.count) parameters, but prepared statement \"\" requires "
           + "\(known.types.count)")
     }

@@ -39,10 +39,14 @@ struct NotificationCommands {
   /// - Throws: 22023.
   func notify(_ channel: String, payload: String) throws(EngineError) {
     try session.refuseDuringRecovery("NOTIFY")
-    guard !channel.isEmpty else { throw .sql("22023", "channel name cannot be empty") }
-    guard channel.utf8.count < 64 else { throw .sql("22023", "channel name too long") }
+    guard !channel.isEmpty else {
+      throw .sql(.invalidParameterValue, "channel name cannot be empty")
+    }
+    guard channel.utf8.count < 64 else {
+      throw .sql(.invalidParameterValue, "channel name too long")
+    }
     guard payload.utf8.count <= Self.payloadSizeMax else {
-      throw .sql("22023", "payload string too long")
+      throw .sql(.invalidParameterValue, "payload string too long")
     }
     guard let transaction = session.transaction else { return }
     transaction.hasNotified = true

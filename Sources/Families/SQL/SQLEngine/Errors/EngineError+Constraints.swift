@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// SQLSTATE class 23: integrity constraint violations.
 extension EngineError {
@@ -6,7 +7,7 @@ extension EngineError {
     -> EngineError
   {
     sql(
-      "23502",
+      .notNullViolation,
       "null value in column \"\(column)\" of relation \"\(table.name)\" violates not-null "
         + "constraint", detail: "Failing row contains (\(row))."
     ).about(table, in: session, column: column).with([.routine: "ExecConstraints"])
@@ -16,7 +17,8 @@ extension EngineError {
     -> EngineError
   {
     sql(
-      "23514", "new row for relation \"\(table.name)\" violates check constraint \"\(name)\"",
+      .checkViolation,
+      "new row for relation \"\(table.name)\" violates check constraint \"\(name)\"",
       detail: "Failing row contains (\(row))."
     ).about(table, in: session, constraint: name).with([.routine: "ExecConstraints"])
   }
@@ -25,7 +27,7 @@ extension EngineError {
     -> EngineError
   {
     sql(
-      "23514", "new row for relation \"\(table.name)\" violates partition constraint",
+      .checkViolation, "new row for relation \"\(table.name)\" violates partition constraint",
       detail: "Failing row contains (\(row))."
     ).about(table, in: session)
   }
@@ -34,7 +36,7 @@ extension EngineError {
     _ index: IndexDefinition, of table: Relation, values: String, _ session: SQLSession
   ) -> EngineError {
     sql(
-      "23505", "duplicate key value violates unique constraint \"\(index.name)\"",
+      .uniqueViolation, "duplicate key value violates unique constraint \"\(index.name)\"",
       detail: "Key (\(index.columnNames(of: table, session)))=(\(values)) already exists."
     ).about(table, in: session, constraint: index.name).with([.routine: "_bt_check_unique"])
   }
@@ -43,7 +45,7 @@ extension EngineError {
     -> EngineError
   {
     sql(
-      "23503",
+      .foreignKeyViolation,
       "insert or update on table \"\(table.name)\" violates foreign key constraint \"\(name)\"",
       detail: detail
     ).about(table, in: session, constraint: name).with([.routine: "ri_ReportViolation"])
@@ -54,25 +56,25 @@ extension EngineError {
     _ name: String, on table: String, by other: Relation, detail: String, _ session: SQLSession
   ) -> EngineError {
     sql(
-      "23503",
+      .foreignKeyViolation,
       "update or delete on table \"\(table)\" violates foreign key constraint "
         + "\"\(name)\" on table \"\(other.name)\"", detail: detail
     ).about(other, in: session, constraint: name).with([.routine: "ri_ReportViolation"])
   }
 
   static func domainCheck(_ domain: String, _ name: String) -> EngineError {
-    .sql("23514", "value for domain \(domain) violates check constraint \"\(name)\"")
+    .sql(.checkViolation, "value for domain \(domain) violates check constraint \"\(name)\"")
   }
 
   static func viewCheck(_ view: String, row: String) -> EngineError {
     .sql(
-      "44000", "new row violates check option for view \"\(view)\"",
+      .withCheckOptionViolation, "new row violates check option for view \"\(view)\"",
       detail: "Failing row contains (\(row)).")
   }
 
   static func secondConflict() -> EngineError {
     .sql(
-      "21000", "ON CONFLICT DO UPDATE command cannot affect row a second time",
+      .cardinalityViolation, "ON CONFLICT DO UPDATE command cannot affect row a second time",
       hint: "Ensure that no rows proposed for insertion within the same command have "
         + "duplicate constrained values.")
   }

@@ -4,78 +4,78 @@ import SQLSyntax
 /// The engine's errors with PostgreSQL's messages, grouped by SQLSTATE class.
 extension EngineError {
   static func sql(
-    _ code: String, _ message: String, at span: SyntaxSpan, hint: String? = nil,
+    _ state: SQLState, _ message: String, at span: SyntaxSpan, hint: String? = nil,
     detail: String? = nil
   ) -> EngineError {
-    var error = EngineError.sql(code, message, hint: hint, detail: detail)
+    var error = EngineError.sql(state, message, hint: hint, detail: detail)
     error.span = span.source
     return error
   }
 
   static func unsupported(_ what: String, at span: SyntaxSpan = .none) -> EngineError {
-    .sql("0A000", "\(what) is not supported yet", at: span)
+    .sql(.featureNotSupported, "\(what) is not supported yet", at: span)
   }
 
   /// A violated engine invariant. It aborts the statement, but not the process.
-  static func internalError(_ what: String) -> EngineError { .sql("XX000", what) }
+  static func internalError(_ what: String) -> EngineError { .sql(.internalError, what) }
 
   // MARK: - Class 42: names
 
   static func undefinedTable(_ name: String, at span: SyntaxSpan, hint: String? = nil)
     -> EngineError
   {
-    .sql("42P01", "relation \"\(name)\" does not exist", at: span, hint: hint)
+    .sql(.undefinedTable, "relation \"\(name)\" does not exist", at: span, hint: hint)
   }
 
   static func missingFromEntry(_ name: String, at span: SyntaxSpan, hint: String? = nil)
     -> EngineError
   {
-    .sql("42P01", "missing FROM-clause entry for table \"\(name)\"", at: span, hint: hint)
+    .sql(.undefinedTable, "missing FROM-clause entry for table \"\(name)\"", at: span, hint: hint)
   }
 
   static func undefinedColumn(_ name: String, at span: SyntaxSpan, hint: String? = nil)
     -> EngineError
   {
-    .sql("42703", "column \"\(name)\" does not exist", at: span, hint: hint)
+    .sql(.undefinedColumn, "column \"\(name)\" does not exist", at: span, hint: hint)
   }
 
   static func undefinedColumn(
     _ column: String, of table: String, at span: SyntaxSpan = .none
   ) -> EngineError {
-    .sql("42703", "column \"\(column)\" of relation \"\(table)\" does not exist", at: span)
+    .sql(.undefinedColumn, "column \"\(column)\" of relation \"\(table)\" does not exist", at: span)
   }
 
   static func ambiguousColumn(_ name: String, at span: SyntaxSpan) -> EngineError {
-    .sql("42702", "column reference \"\(name)\" is ambiguous", at: span)
+    .sql(.ambiguousColumn, "column reference \"\(name)\" is ambiguous", at: span)
   }
 
   static func duplicateAlias(_ name: String, at span: SyntaxSpan) -> EngineError {
-    .sql("42712", "table name \"\(name)\" specified more than once", at: span)
+    .sql(.duplicateAlias, "table name \"\(name)\" specified more than once", at: span)
   }
 
   static func duplicateRelation(_ name: String) -> EngineError {
-    .sql("42P07", "relation \"\(name)\" already exists")
+    .sql(.duplicateTable, "relation \"\(name)\" already exists")
   }
 
   static func undefinedSchema(_ name: String, at span: SyntaxSpan = .none) -> EngineError {
-    .sql("3F000", "schema \"\(name)\" does not exist", at: span)
+    .sql(.invalidSchemaName, "schema \"\(name)\" does not exist", at: span)
   }
 
   static func undefinedType(_ name: String, at span: SyntaxSpan = .none) -> EngineError {
-    .sql("42704", "type \"\(name)\" does not exist", at: span)
+    .sql(.undefinedObject, "type \"\(name)\" does not exist", at: span)
   }
 
   static func wrongObject(_ name: String, isNot kind: String, at span: SyntaxSpan = .none)
     -> EngineError
   {
-    .sql("42809", "\"\(name)\" is not a \(kind)", at: span)
+    .sql(.wrongObjectType, "\"\(name)\" is not a \(kind)", at: span)
   }
 
   // MARK: - Class 42: grouping and types
 
   static func mustBeGrouped(_ column: String, at span: SyntaxSpan) -> EngineError {
     .sql(
-      "42803",
+      .groupingError,
       "column \"\(column)\" must appear in the GROUP BY clause or be used in an aggregate function",
       at: span)
   }
@@ -83,16 +83,16 @@ extension EngineError {
   static func mismatch(_ message: String, at span: SyntaxSpan = .none, hint: String? = nil)
     -> EngineError
   {
-    .sql("42804", message, at: span, hint: hint)
+    .sql(.datatypeMismatch, message, at: span, hint: hint)
   }
 
   static func syntax(_ message: String, at span: SyntaxSpan = .none) -> EngineError {
-    .sql("42601", message, at: span)
+    .sql(.syntaxError, message, at: span)
   }
 
   static func stackExhausted() -> EngineError {
     .sql(
-      "54001", "stack depth limit exceeded",
+      .statementTooComplex, "stack depth limit exceeded",
       hint: "Increase the configuration parameter \"max_stack_depth\" (currently 2048kB), "
         + "after ensuring the platform's stack depth limit is adequate.")
   }
@@ -101,11 +101,13 @@ extension EngineError {
 
   package static func missingPreparedStatement(_ name: String) -> EngineError {
     let subject = name.isEmpty ? "unnamed prepared statement" : "prepared statement \"\(name)\""
-    return sql("26000", "\(subject) does not exist").with([.routine: "FetchPreparedStatement"])
+    return sql(.invalidSQLStatementName, "\(subject) does not exist").with([
+      .routine: "FetchPreparedStatement"
+    ])
   }
 
   package static func changedResultType() -> EngineError {
-    sql("0A000", "cached plan must not change result type")
+    sql(.featureNotSupported, "cached plan must not change result type")
       .with([.routine: "RevalidateCachedQuery"])
   }
 
@@ -113,11 +115,13 @@ extension EngineError {
 
   package static func failedTransaction() -> EngineError {
     .sql(
-      "25P02",
+      .inFailedSQLTransaction,
       "current transaction is aborted, commands ignored until end of transaction block")
   }
 
-  static func serialization(_ message: String) -> EngineError { .sql("40001", message) }
+  static func serialization(_ message: String) -> EngineError {
+    .sql(.serializationFailure, message)
+  }
 
   static func movedRow() -> EngineError {
     .serialization(
@@ -126,6 +130,7 @@ extension EngineError {
 
   static func deadlock(detail: String) -> EngineError {
     .sql(
-      "40P01", "deadlock detected", hint: "See server log for query details.", detail: detail)
+      .deadlockDetected, "deadlock detected", hint: "See server log for query details.",
+      detail: detail)
   }
 }

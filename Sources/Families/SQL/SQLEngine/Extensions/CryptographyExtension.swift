@@ -1,5 +1,6 @@
 import Digests
 import EngineAPI
+import SQLSyntax
 
 /// pgcrypto: digests, random bytes, and bcrypt password hashing. Encryption is not implemented.
 ///
@@ -19,7 +20,7 @@ enum CryptographyExtension {
 
   private static func algorithm(named name: String) throws(EngineError) -> Digest {
     if let digest = Digest(rawValue: name.lowercased()) { return digest }
-    throw .sql("22023", "Cannot use \"\(name)\": No such hash algorithm")
+    throw .sql(.invalidParameterValue, "Cannot use \"\(name)\": No such hash algorithm")
   }
 
   private static let digests: [FunctionDefinition] = [
@@ -33,7 +34,9 @@ enum CryptographyExtension {
 
   private static let random: [FunctionDefinition] = [
     function("gen_random_bytes(int4) bytea", .volatile) { a, context throws(EngineError) in
-      guard (1...1024).contains(a[0].integer) else { throw .sql("39000", "Length not in range") }
+      guard (1...1024).contains(a[0].integer) else {
+        throw .sql(.externalRoutineInvocationException, "Length not in range")
+      }
       return .text((0..<a[0].position).map { _ in randomByte(&context) })
     },
     function("gen_random_uuid() uuid", .volatile) { _, context in
@@ -55,7 +58,8 @@ enum CryptographyExtension {
     function("crypt(text, text) text") { a, context throws(EngineError) in
       guard let salt = BcryptSalt(a[1].bytes) else {
         throw .sql(
-          "22023", "invalid salt", hint: "Use gen_salt('bf'), the only supported algorithm.")
+          .invalidParameterValue, "invalid salt",
+          hint: "Use gen_salt('bf'), the only supported algorithm.")
       }
       return .text(try Bcrypt.hash(a[0].bytes, salt, budget: context.budget))
     },
@@ -68,10 +72,10 @@ enum CryptographyExtension {
       if ["md5", "des", "xdes"].contains(kind.lowercased()) {
         throw .unsupported("gen_salt('\(kind)')")
       }
-      throw .sql("22023", "gen_salt: Unknown salt algorithm")
+      throw .sql(.invalidParameterValue, "gen_salt: Unknown salt algorithm")
     }
     guard (4...31).contains(rounds) else {
-      throw .sql("22023", "gen_salt: Incorrect number of rounds")
+      throw .sql(.invalidParameterValue, "gen_salt: Incorrect number of rounds")
     }
     let bytes = (0..<16).map { _ in randomByte(&context) }
     return .text(BcryptSalt(cost: rounds, bytes: bytes).text)

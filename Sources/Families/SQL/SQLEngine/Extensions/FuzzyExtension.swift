@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// fuzzystrmatch: edit distance between strings and phonetic matching of English names.
 ///
@@ -15,7 +16,8 @@ enum FuzzyExtension {
     let source = UTF8Text.scalars(a[0].bytes).map(\.value)
     let target = UTF8Text.scalars(a[1].bytes).map(\.value)
     guard source.count <= 255, target.count <= 255 else {
-      throw .sql("22023", "levenshtein argument exceeds maximum length of 255 characters")
+      throw .sql(
+        .invalidParameterValue, "levenshtein argument exceeds maximum length of 255 characters")
     }
     return costs.between(source, target)
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// hstore: sets of key/value pairs stored in a single value.
 ///
@@ -30,7 +31,7 @@ enum HstoreExtension {
   static func value(ofPairs array: SQLArray) throws(EngineError) -> SQLValue {
     let parts = array.elements
     guard parts.count % 2 == 0 else {
-      throw .sql("2202E", "array must have even number of elements")
+      throw .sql(.arraySubscriptError, "array must have even number of elements")
     }
     return value(
       HstoreText(
@@ -46,7 +47,9 @@ enum HstoreExtension {
     },
     function("hstore(text[], text[]) hstore") { a, _ throws(EngineError) in
       let (keys, values) = (a[0].array.elements, a[1].array.elements)
-      guard keys.count == values.count else { throw .sql("2202E", "arrays must have same bounds") }
+      guard keys.count == values.count else {
+        throw .sql(.arraySubscriptError, "arrays must have same bounds")
+      }
       return value(
         HstoreText(
           zip(keys, values).compactMap { key, value in
@@ -128,7 +131,7 @@ enum HstoreExtension {
     } else if case .composite(let fields)? = context.catalog.typeInfo(type)?.kind {
       row = SQLRecord(type: type, fields: fields, values: fields.map { _ in .null })
     } else {
-      throw .sql("42804", "first argument must be a rowtype")
+      throw .sql(.datatypeMismatch, "first argument must be a rowtype")
     }
     guard !a[1].isNull else { return a[0] }
     let changes = try store(a[1])

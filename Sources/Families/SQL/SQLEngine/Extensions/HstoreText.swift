@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// An hstore value: unique keys, each with a string value or NULL, as in `"a"=>"1", "b"=>NULL`.
 ///
@@ -62,13 +63,13 @@ struct HstoreText {
     var index = 0
 
     var unexpectedEnd: EngineError {
-      .sql("42601", "syntax error in hstore: unexpected end of string")
+      .sql(.syntaxError, "syntax error in hstore: unexpected end of string")
     }
 
     private var unexpected: EngineError {
       index < text.count
         ? .sql(
-          "42601",
+          .syntaxError,
           "syntax error in hstore, near "
             + "\"\(String(decoding: text[index...].prefix(1), as: UTF8.self))\" "
             + "at position \(index)"

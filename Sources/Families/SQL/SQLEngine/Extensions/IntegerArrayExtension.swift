@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// intarray: set operations on integer arrays.
 ///
@@ -12,7 +13,7 @@ enum IntegerArrayExtension {
   private static func numbers(_ value: SQLValue) throws(EngineError) -> [Int64] {
     try value.array.elements.map { (element) throws(EngineError) in
       guard case .int(let number) = element else {
-        throw .sql("22004", "array must not contain nulls")
+        throw .sql(.nullValueNotAllowed, "array must not contain nulls")
       }
       return number
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// lquery: a pattern that matches ltree paths, such as `Top.*{0,2}.sport*@.!football|tennis.Russ*`.
 struct LabelQuery {
@@ -28,7 +29,7 @@ struct LabelQuery {
         text.removeLast()
       }
       guard !text.isEmpty, text.allSatisfy({ ASCII.isWord($0) || $0 >= 0x80 }) else {
-        throw .sql("42601", "lquery syntax error at character 1")
+        throw .sql(.syntaxError, "lquery syntax error at character 1")
       }
     }
 
@@ -104,7 +105,8 @@ struct LabelQuery {
     let low = sides.first.flatMap { $0.isEmpty ? 0 : Int($0) }
     let high = sides.count == 1 ? low : sides.last.flatMap { $0.isEmpty ? Int.max : Int($0) }
     guard sides.count <= 2, let low, let high, low >= 0, low <= high else {
-      throw .sql("42601", "lquery syntax error", detail: "Low limit is greater than high limit.")
+      throw .sql(
+        .syntaxError, "lquery syntax error", detail: "Low limit is greater than high limit.")
     }
     return low...high
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// ltxtquery: labels that a path must or must not contain, as in `Europe & !(Russia*@ | Asia)`.
 struct LabelTextQuery {
@@ -10,7 +11,7 @@ struct LabelTextQuery {
   }
 
   private static let depthMax = 32
-  private static let syntaxError = EngineError.sql("42601", "syntax error")
+  private static let syntaxError = EngineError.sql(.syntaxError, "syntax error")
 
   private let root: Node
 
@@ -40,7 +41,9 @@ struct LabelTextQuery {
 
   private static func term(_ rest: inout ArraySlice<UInt8>, depth: Int) throws(EngineError) -> Node
   {
-    guard depth < depthMax else { throw .sql("54001", "ltxtquery is nested too deeply") }
+    guard depth < depthMax else {
+      throw .sql(.statementTooComplex, "ltxtquery is nested too deeply")
+    }
     if take("!", &rest) { return .not(try term(&rest, depth: depth + 1)) }
     if take("(", &rest) {
       let inner = try alternatives(&rest, depth: depth + 1)
@@ -50,7 +53,7 @@ struct LabelTextQuery {
     let word = rest.prefix { !ASCII.isSpace($0) && !"&|!()".utf8.contains($0) }
     rest = rest.dropFirst(word.count)
     guard let variant = try? LabelQuery.Variant(word) else {
-      throw .sql("42601", "operand syntax error")
+      throw .sql(.syntaxError, "operand syntax error")
     }
     return .word(variant)
   }

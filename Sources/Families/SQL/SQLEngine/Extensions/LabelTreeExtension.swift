@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// ltree: label paths from the root of a tree, such as `Top.Science.Astronomy`.
 ///
@@ -20,10 +21,10 @@ enum LabelTreeExtension {
     for label in text.isEmpty ? [] : text.split(separator: 46, omittingEmptySubsequences: false) {
       position += label.count
       guard !label.isEmpty else {
-        throw .sql("42601", "ltree syntax error at character \(position + 1)")
+        throw .sql(.syntaxError, "ltree syntax error at character \(position + 1)")
       }
       if let wrong = label.firstIndex(where: { !ASCII.isWord($0) && $0 < 0x80 }) {
-        throw .sql("42601", "ltree syntax error at character \(wrong + 1)")
+        throw .sql(.syntaxError, "ltree syntax error at character \(wrong + 1)")
       }
       position += 1
     }
@@ -39,7 +40,7 @@ enum LabelTreeExtension {
   {
     let labels = labels(a[0])
     guard start >= 0, start <= end, start <= labels.count else {
-      throw .sql("22023", "invalid positions")
+      throw .sql(.invalidParameterValue, "invalid positions")
     }
     return path(labels[start..<min(end, labels.count)])
   }
@@ -66,7 +67,7 @@ enum LabelTreeExtension {
   private static func paths(_ array: SQLValue) throws(EngineError) -> [SQLValue] {
     let elements = array.array.elements
     guard !elements.contains(where: \.isNull) else {
-      throw .sql("22004", "array must not contain nulls")
+      throw .sql(.nullValueNotAllowed, "array must not contain nulls")
     }
     return elements
   }

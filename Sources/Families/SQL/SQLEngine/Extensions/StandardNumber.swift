@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The types `issn`, `issn13` and `upc` of the `isn` extension. A value is stored as the 13 digits
 /// of its EAN-13.
@@ -30,10 +31,12 @@ enum StandardNumber {
     guard body.count == 12, body.allSatisfy(ASCII.isDigit),
       body.starts(with: type == .upc ? [zero] : issnPrefix),
       ASCII.isDigit(given) || (isShort ? "X?" : "?").utf8.contains(given)
-    else { throw .sql("22P02", "invalid input syntax for \(shown)") }
+    else { throw .sql(.invalidTextRepresentation, "invalid input syntax for \(shown)") }
     let expected = isShort ? issnCheckDigit(digits) : eanCheckDigit(body)
     guard given == expected || given == UInt8(ascii: "?") || corrects else {
-      throw .sql("22P02", "invalid check digit for \(shown), should be \(Unicode.Scalar(expected))")
+      throw .sql(
+        .invalidTextRepresentation,
+        "invalid check digit for \(shown), should be \(Unicode.Scalar(expected))")
     }
     return body + [eanCheckDigit(body)]
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The tablefunc extension: pivot tables, tree traversal and normally distributed numbers.
 ///
@@ -36,7 +37,8 @@ enum TableFunctions {
       let types = columns.isEmpty ? call.fields.map(\.type) : columns.map { _ in SQLType.text }
       guard !types.isEmpty else {
         throw .sql(
-          "0A000", "function returning record called in context that cannot accept type record")
+          .featureNotSupported,
+          "function returning record called in context that cannot accept type record")
       }
       return QueryingRows { queries throws(EngineError) in
         var evaluation = queries.session.evaluation
@@ -77,12 +79,12 @@ enum TableFunctions {
     guard !rows.isEmpty else { return [] }
     guard plan.columns.count == 3 else {
       throw .sql(
-        "22023", "invalid source data SQL statement",
+        .invalidParameterValue, "invalid source data SQL statement",
         detail: "The provided SQL must return 3 columns: rowid, category, and values.")
     }
     guard types.count < 2 || types[0].id == plan.columns[0].type.id else {
       throw .sql(
-        "42804", "invalid return type",
+        .datatypeMismatch, "invalid return type",
         detail: "SQL rowid datatype does not match return rowid datatype.")
     }
     guard types.count >= 2, types.dropFirst().allSatisfy({ $0.id == plan.columns[2].type.id })
@@ -110,12 +112,12 @@ enum TableFunctions {
     let keptCount = plan.columns.count - 2
     guard keptCount > 0 else {
       throw .sql(
-        "22023", "invalid source data SQL statement",
+        .invalidParameterValue, "invalid source data SQL statement",
         detail: "The provided SQL must return 3  columns; rowid, category, and values.")
     }
     guard types.count == keptCount + categories.count else {
       throw .sql(
-        "42601", "invalid return type",
+        .syntaxError, "invalid return type",
         detail: "Query-specified return tuple has \(types.count) columns but crosstab returns "
           + "\(keptCount + categories.count).")
     }
@@ -142,7 +144,7 @@ enum TableFunctions {
         throw .syntax("provided \"categories\" SQL must not return NULL values")
       }
       guard indexes.updateValue(indexes.count, forKey: name) == nil else {
-        throw .sql("42710", "duplicate category name")
+        throw .sql(.duplicateObject, "duplicate category name")
       }
     }
     return indexes

@@ -40,7 +40,7 @@ struct TreeTraversal {
     let rest: [TypeID] = [.int4] + (delimiter == nil ? [] : [.text]) + (order == nil ? [] : [.int4])
     guard types.map(\.id) != [types[0].id, types[0].id] + rest else { return }
     throw .sql(
-      "42804", "invalid return type",
+      .datatypeMismatch, "invalid return type",
       detail: "The columns must be two keys of the same type, an integer level"
         + (delimiter == nil ? "" : ", a text branch")
         + (order == nil ? "." : ", and an integer position."))
@@ -62,7 +62,9 @@ struct TreeTraversal {
     var path: [[UInt8]] = []
     while let (key, level) = pending.popLast() {
       path.removeLast(path.count - level)
-      guard !path.contains(key) else { throw .sql("42P19", "infinite recursion detected") }
+      guard !path.contains(key) else {
+        throw .sql(.invalidRecursion, "infinite recursion detected")
+      }
       var row: TableFunctions.TextRow = [key, path.last, Array(String(level).utf8)]
       path.append(key)
       if let delimiter { row.append(Array(path.joined(separator: delimiter))) }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 struct IntervalSumState: AggregateState {
   let isAverage: Bool
@@ -62,12 +63,12 @@ struct NestedArrayState: AggregateState {
     throws(EngineError)
   {
     guard case .array(let array) = arguments[0] else {
-      throw .sql("22004", "cannot accumulate null arrays")
+      throw .sql(.nullValueNotAllowed, "cannot accumulate null arrays")
     }
-    if array.elements.isEmpty { throw .sql("2202E", "cannot accumulate empty arrays") }
+    if array.elements.isEmpty { throw .sql(.arraySubscriptError, "cannot accumulate empty arrays") }
     try SQLArray.checkDimensionCount(array.dimensions.count + 1)
     if let first = arrays.first, first.dimensions != array.dimensions {
-      throw .sql("2202E", "cannot accumulate arrays of different dimensionality")
+      throw .sql(.arraySubscriptError, "cannot accumulate arrays of different dimensionality")
     }
     arrays.append(array)
   }
@@ -94,7 +95,7 @@ struct StringState: AggregateState {
     }
     if before + new.count > LargeValues.sizeBytesMax {
       throw .sql(
-        "54000", "out of memory",
+        .programLimitExceeded, "out of memory",
         detail:
           "Cannot enlarge string buffer containing \(before) bytes by \(new.count) more bytes.")
     }
@@ -163,7 +164,7 @@ struct JSONObjectState: AggregateState {
   mutating func step(_ arguments: [SQLValue], _ context: inout EvaluationContext)
     throws(EngineError)
   {
-    if arguments[0].isNull { throw .sql("22023", "field name must not be null") }
+    if arguments[0].isNull { throw .sql(.invalidParameterValue, "field name must not be null") }
     let key = try TextForm.printed(arguments[0], as: types.arguments[0], &context)
     if isBinary {
       let value = try JSONConversion.node(arguments[1], types.arguments[1], &context)

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Array functions.
 enum ArrayFunctions {
@@ -36,7 +37,7 @@ enum ArrayFunctions {
     throws(EngineError) -> SQLArray
   {
     if array.dimensions.count > 1 {
-      throw .sql("22000", "argument must be empty or one-dimensional array")
+      throw .sql(.dataException, "argument must be empty or one-dimensional array")
     }
     var result = array
     if array.dimensions.isEmpty {
@@ -51,7 +52,7 @@ enum ArrayFunctions {
     if a.dimensions.isEmpty { return b }
     if b.dimensions.isEmpty { return a }
     let incompatible = EngineError.sql(
-      "2202E", "cannot concatenate incompatible arrays",
+      .arraySubscriptError, "cannot concatenate incompatible arrays",
       detail: a.dimensions.count == b.dimensions.count
         ? "Arrays with differing element dimensions are not compatible for concatenation."
         : "Arrays of \(a.dimensions.count) and \(b.dimensions.count) dimensions are not "
@@ -105,7 +106,7 @@ enum ArrayFunctions {
       let array = a[0].array
       if array.dimensions.count > 1 {
         throw .sql(
-          "0A000", "removing elements from multidimensional arrays is not supported")
+          .featureNotSupported, "removing elements from multidimensional arrays is not supported")
       }
       return .array(
         SQLArray(
@@ -132,7 +133,7 @@ enum ArrayFunctions {
       let length = array.dimensions.first?.count ?? 0
       guard (0...length).contains(a[1].position) else {
         throw .sql(
-          "2202E", "number of elements to trim must be between 0 and \(length)")
+          .arraySubscriptError, "number of elements to trim must be between 0 and \(length)")
       }
       let kept = length - a[1].position
       if kept == 0 { return .array(SQLArray([], of: array.elementType)) }
@@ -152,22 +153,22 @@ enum ArrayFunctions {
     throws(EngineError) -> SQLValue
   {
     guard case .array(let counts) = a[1], a.count < 3 || !a[2].isNull else {
-      throw .sql("22004", "dimension array or low bound array cannot be null")
+      throw .sql(.nullValueNotAllowed, "dimension array or low bound array cannot be null")
     }
     if (counts.elements + (a.count > 2 ? a[2].array.elements : [])).contains(where: \.isNull) {
-      throw .sql("22004", "dimension values cannot be null")
+      throw .sql(.nullValueNotAllowed, "dimension values cannot be null")
     }
     let lowers = a.count > 2 ? a[2].array.elements.map(\.position) : counts.elements.map { _ in 1 }
     guard lowers.count == counts.elements.count else {
       throw .sql(
-        "2202E", "wrong number of array subscripts",
+        .arraySubscriptError, "wrong number of array subscripts",
         detail: "Low bound array has different size than dimensions array.")
     }
     try SQLArray.checkDimensionCount(lowers.count)
     let sizes = counts.elements.map(\.position)
     let total = LargeValues.elementCount(sizes)
     guard total <= ArrayText.elementCountMax else {
-      throw .sql("54000", "array size exceeds the maximum allowed (134217727)")
+      throw .sql(.programLimitExceeded, "array size exceeds the maximum allowed (134217727)")
     }
     try LargeValues.check(elementCount: total, budget)
     if sizes.isEmpty || total == 0 { return .array(SQLArray([], of: types.arguments[0].id)) }
@@ -182,7 +183,7 @@ enum ArrayFunctions {
     let array = a[0].array
     if array.dimensions.count > 1 {
       throw .sql(
-        "0A000", "searching for elements in multidimensional arrays is not supported")
+        .featureNotSupported, "searching for elements in multidimensional arrays is not supported")
     }
     let lower = array.dimensions.first?.lowerBound ?? 1
     return array.elements.indices.map { $0 + lower }.filter {
@@ -200,7 +201,7 @@ enum ArrayFunctions {
     function("array_position(anycompatiblearray, anycompatible, int4) int4", strict: false) {
       a, _ throws(EngineError) in
       if a[0].isNull { return .null }
-      if a[2].isNull { throw .sql("22004", "initial position must not be null") }
+      if a[2].isNull { throw .sql(.nullValueNotAllowed, "initial position must not be null") }
       return try positions(a, from: a[2].position).first.map { .int($0) } ?? .null
     },
     function("array_positions(anycompatiblearray, anycompatible) int4[]", strict: false) {

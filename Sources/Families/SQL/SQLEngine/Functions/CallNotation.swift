@@ -41,7 +41,7 @@ enum CallNotation {
       _ = try OverloadResolution.function(
         name, among: functions, arguments: [argument], catalog: catalog)
     } catch {
-      guard error.code == "42883" else { return }
+      guard error.sqlState == .undefinedFunction else { return }
       if let field { self = .field(field) }
       if let target, path != nil { self = .cast(target) }
     }

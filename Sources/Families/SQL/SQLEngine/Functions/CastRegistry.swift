@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Finds and applies casts between types.
 enum CastRegistry {
@@ -95,7 +96,7 @@ enum CastRegistry {
           + context.catalog.displayName(of: SQLType(target.id)))
     case nil:
       throw .sql(
-        "42846",
+        .cannotCoerce,
         "cannot cast type \(context.catalog.displayName(of: SQLType(source.id))) to "
           + context.catalog.displayName(of: SQLType(target.id)))
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The conversion functions for the casts in ``CastTable``.
 enum Casts {
@@ -81,8 +82,10 @@ enum Casts {
   }
 
   static func integer(_ decimal: Numeric, _ title: String) throws(EngineError) -> Int64 {
-    if decimal.isNaN { throw .sql("0A000", "cannot convert NaN to \(title)") }
-    if decimal.decimal == nil { throw .sql("0A000", "cannot convert infinity to \(title)") }
+    if decimal.isNaN { throw .sql(.featureNotSupported, "cannot convert NaN to \(title)") }
+    if decimal.decimal == nil {
+      throw .sql(.featureNotSupported, "cannot convert infinity to \(title)")
+    }
     guard let number = decimal.int64 else { throw .outOfRange(title) }
     return number
   }
@@ -107,9 +110,11 @@ enum Casts {
       guard isReal else { return value }
       let narrow = Float(number)
       if narrow.isInfinite, !number.isInfinite {
-        throw .sql("22003", "value out of range: overflow")
+        throw .sql(.numericValueOutOfRange, "value out of range: overflow")
       }
-      if narrow == 0, number != 0 { throw .sql("22003", "value out of range: underflow") }
+      if narrow == 0, number != 0 {
+        throw .sql(.numericValueOutOfRange, "value out of range: underflow")
+      }
       return .double(Double(narrow))
     case .numeric(let decimal): return .double(try float(decimal, isReal: isReal))
     case .jsonb(.number(let decimal)): return .double(try float(decimal, isReal: isReal))
@@ -222,7 +227,7 @@ enum Casts {
     guard fields.count == record.values.count else {
       let title = context.catalog.displayName(of: target)
       throw .sql(
-        "42846", "cannot cast type record to \(title)",
+        .cannotCoerce, "cannot cast type record to \(title)",
         detail: record.values.count < fields.count
           ? "Input has too few columns." : "Input has too many columns.")
     }

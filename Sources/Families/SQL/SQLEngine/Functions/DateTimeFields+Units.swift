@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// The units of extract, date_part and date_trunc.
 enum DateTimeUnit: String, Sendable {
@@ -43,7 +44,7 @@ enum DateTimeExtraction {
 
   static func unsupported(_ unit: [UInt8], _ typeName: String) -> EngineError {
     let word = String(decoding: unit, as: UTF8.self).lowercased()
-    return .sql("0A000", "unit \"\(word)\" not supported for type \(typeName)")
+    return .sql(.featureNotSupported, "unit \"\(word)\" not supported for type \(typeName)")
   }
 
   /// Extracts a time-of-day field, or returns nil for other units.

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Date and time functions.
 enum DateTimeFunctions {
@@ -159,14 +160,15 @@ enum DateTimeFunctions {
     let (year, month, day) = (a[0].position, a[1].position, a[2].position)
     func shown(_ n: Int) -> String { DateTimeText.padded(n, width: 2) }
     let error = EngineError.sql(
-      "22008", "date field value out of range: \(year)-\(shown(month))-\(shown(day))")
+      .datetimeFieldOverflow, "date field value out of range: \(year)-\(shown(month))-\(shown(day))"
+    )
     guard year != 0, (1...12).contains(month) else { throw error }
     let proper = year < 0 ? year + 1 : year
     guard (1...Calendar.dayCount(year: proper, month: month)).contains(day) else { throw error }
     var fields = DateTimeFields()
     (fields.year, fields.month, fields.day) = (proper, month, day)
     guard DateTimeRange.isValid(date: fields.date), proper >= Calendar.yearMin else {
-      throw .sql("22008", "date out of range: \(year)-\(shown(month))-\(shown(day))")
+      throw .sql(.datetimeFieldOverflow, "date out of range: \(year)-\(shown(month))-\(shown(day))")
     }
     return fields.date
   }
@@ -181,7 +183,7 @@ enum DateTimeFunctions {
         decoding: ScalarText.printDouble(second, isReal: false, extraFloatDigits: 0), as: UTF8.self)
       let padded = second >= 0 && second < 10 ? "0\(shown)" : shown
       throw .sql(
-        "22008",
+        .datetimeFieldOverflow,
         "time field value out of range: \(hour):\(DateTimeText.padded(minute, width: 2)):\(padded)")
     }
     return Int64(hour * 60 + minute) * 60_000_000
@@ -234,7 +236,7 @@ enum DateTimeFunctions {
   {
     guard DateTimeRange.isFinite(timestamp: timestamp.integer) else { return timestamp }
     let (sum, overflow) = timestamp.integer.addingReportingOverflow(offset)
-    if overflow { throw .sql("22008", "timestamp out of range") }
+    if overflow { throw .sql(.datetimeFieldOverflow, "timestamp out of range") }
     return .int(try TemporalCasts.checked(sum))
   }
 
@@ -300,7 +302,7 @@ enum DateTimeFunctions {
     },
     function("to_timestamp(float8) timestamptz") { a, _ throws(EngineError) in
       let seconds = a[0].double
-      if seconds.isNaN { throw .sql("22008", "timestamp cannot be NaN") }
+      if seconds.isNaN { throw .sql(.datetimeFieldOverflow, "timestamp cannot be NaN") }
       if seconds.isInfinite {
         return .int(seconds > 0 ? DateTimeRange.infinity : DateTimeRange.negativeInfinity)
       }
@@ -308,7 +310,7 @@ enum DateTimeFunctions {
       guard let timestamp = Int64(exactly: micros), DateTimeRange.isValid(timestamp: timestamp)
       else {
         let shown = Math.format(seconds, significantDigits: 6)
-        throw .sql("22008", "timestamp out of range: \"\(shown)\"")
+        throw .sql(.datetimeFieldOverflow, "timestamp out of range: \"\(shown)\"")
       }
       return .int(timestamp)
     },

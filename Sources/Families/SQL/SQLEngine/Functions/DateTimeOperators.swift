@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Arithmetic operators for dates, times, timestamps, and intervals.
 enum DateTimeOperators {
@@ -9,7 +10,7 @@ enum DateTimeOperators {
     -> SQLValue
   {
     guard !value.overflow, DateTimeRange.isValid(date: value.partialValue) else {
-      throw .sql("22008", "date out of range")
+      throw .sql(.datetimeFieldOverflow, "date out of range")
     }
     return .int(value.partialValue)
   }
@@ -25,7 +26,7 @@ enum DateTimeOperators {
     operation("date - int4 = date") { a, _ throws(EngineError) in try shift(a[0], -a[1].integer) },
     operation("date - date = int4") { a, _ throws(EngineError) in
       guard DateTimeRange.isFinite(date: a[0].integer), DateTimeRange.isFinite(date: a[1].integer)
-      else { throw .sql("22008", "cannot subtract infinite dates") }
+      else { throw .sql(.datetimeFieldOverflow, "cannot subtract infinite dates") }
       return .int(a[0].integer - a[1].integer)
     },
     operation("date + interval = timestamp") { a, _ throws(EngineError) in
@@ -99,7 +100,7 @@ enum DateTimeOperators {
 
   private static func difference(_ a: SQLValue, _ b: SQLValue) throws(EngineError) -> SQLValue {
     guard DateTimeRange.isFinite(timestamp: a.integer), DateTimeRange.isFinite(timestamp: b.integer)
-    else { throw .sql("22008", "cannot subtract infinite timestamps") }
+    else { throw .sql(.datetimeFieldOverflow, "cannot subtract infinite timestamps") }
     let (span, overflow) = a.integer.subtractingReportingOverflow(b.integer)
     if overflow { throw IntervalMath.outOfRange }
     return .interval(try IntervalMath.justifyHours(Interval(microseconds: span)))

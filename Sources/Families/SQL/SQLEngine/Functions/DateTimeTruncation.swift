@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Implements `date_trunc`, `date_bin`, and `age`.
 enum DateTimeTruncation {
@@ -115,23 +116,25 @@ enum DateTimeTruncation {
   {
     guard DateTimeRange.isFinite(timestamp: timestamp) else { return timestamp }
     guard DateTimeRange.isFinite(timestamp: origin) else {
-      throw .sql("22008", "origin out of range")
+      throw .sql(.datetimeFieldOverflow, "origin out of range")
     }
     if stride.months != 0 {
-      throw .sql("0A000", "timestamps cannot be binned into intervals containing months or years")
+      throw .sql(
+        .featureNotSupported,
+        "timestamps cannot be binned into intervals containing months or years")
     }
     let (days, high) = Int64(stride.days).multipliedReportingOverflow(
       by: Calendar.microsecondsPerDay)
     let (width, low) = days.addingReportingOverflow(stride.microseconds)
     if high || low { throw IntervalMath.outOfRange }
-    if width <= 0 { throw .sql("22008", "stride must be greater than zero") }
+    if width <= 0 { throw .sql(.datetimeFieldOverflow, "stride must be greater than zero") }
     let (distance, overflow) = timestamp.subtractingReportingOverflow(origin)
     if overflow { throw IntervalMath.outOfRange }
     let (steps, far) = Calendar.floorDivide(distance, width).quotient
       .multipliedReportingOverflow(by: width)
     let (result, wide) = origin.addingReportingOverflow(steps)
     guard !far, !wide, DateTimeRange.isValid(timestamp: result) else {
-      throw .sql("22008", "timestamp out of range")
+      throw .sql(.datetimeFieldOverflow, "timestamp out of range")
     }
     return result
   }
@@ -141,7 +144,7 @@ enum DateTimeTruncation {
     // As in PostgreSQL before version 17, `infinity` is treated as the largest timestamp, and
     // `-infinity` is out of range.
     if a == DateTimeRange.negativeInfinity || b == DateTimeRange.negativeInfinity {
-      throw .sql("22008", "timestamp out of range")
+      throw .sql(.datetimeFieldOverflow, "timestamp out of range")
     }
     let isNegative = a < b
     let late = DateTimeFields(timestamp: max(a, b))

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Measures the size that a nested value would have if fully expanded.
 ///
@@ -63,7 +64,9 @@ struct ExpandedSize {
   }
 
   private mutating func enter(_ depth: Int) throws(EngineError) {
-    guard depth < JSONText.depthMax else { throw .sql("54001", "stack depth limit exceeded") }
+    guard depth < JSONText.depthMax else {
+      throw .sql(.statementTooComplex, "stack depth limit exceeded")
+    }
     try count(0)
   }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Helper functions that client tools use to decode system catalog columns.
 enum InformationFunctions {
@@ -53,7 +54,7 @@ enum InformationFunctions {
     guard let id = SystemTables.id(of: table, in: Catalog.systemSchema),
       let relation = SystemTables.definitions[id], let attribute = relation.attribute(named: name),
       case .record(let record) = row, record.values.count == relation.columns.count
-    else { throw .sql("42804", "argument is not a row of \(table)") }
+    else { throw .sql(.datatypeMismatch, "argument is not a row of \(table)") }
     return record.values[attribute]
   }
 

@@ -1,11 +1,12 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Arithmetic on intervals, and on timestamps with intervals.
 ///
 /// **Source:** PostgreSQL 15, timestamp.c.
 enum IntervalMath {
-  static let outOfRange = EngineError.sql("22008", "interval out of range")
+  static let outOfRange = EngineError.sql(.datetimeFieldOverflow, "interval out of range")
 
   static func add(_ a: Interval, _ b: Interval) throws(EngineError) -> Interval {
     let (months, x) = a.months.addingReportingOverflow(b.months)

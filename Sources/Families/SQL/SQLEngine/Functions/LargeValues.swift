@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Checks to run before building a potentially large value: PostgreSQL's size limits, then
 /// available memory. Several copies of a value exist while it is built and passed on.
@@ -14,7 +15,7 @@ enum LargeValues {
   static func check(_ sizeBytes: Int, _ budget: StatementBudget) throws(EngineError) {
     guard sizeBytes > smallSizeBytes else { return }
     guard sizeBytes <= sizeBytesMax else {
-      throw .sql("XX000", "invalid memory alloc request size \(sizeBytes + 4)")
+      throw .sql(.internalError, "invalid memory alloc request size \(sizeBytes + 4)")
     }
     try budget.check(taking: copyCount * sizeBytes)
   }
@@ -23,7 +24,9 @@ enum LargeValues {
   /// - Throws: 54000 above PostgreSQL's limit, 53200 if memory is exhausted, or 57014 if the
   ///   statement is canceled.
   static func check(requested sizeBytes: Int, _ budget: StatementBudget) throws(EngineError) {
-    guard sizeBytes <= sizeBytesMax else { throw .sql("54000", "requested length too large") }
+    guard sizeBytes <= sizeBytesMax else {
+      throw .sql(.programLimitExceeded, "requested length too large")
+    }
     try check(sizeBytes, budget)
   }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Mathematical functions.
 enum MathFunctions {
@@ -198,9 +199,11 @@ enum MathFunctions {
       let count = a[3].integer
       try checkBuckets(count, isNaN: x.isNaN || low.isNaN || high.isNaN)
       if low.isInfinite || high.isInfinite {
-        throw .sql("2201G", "lower and upper bounds must be finite")
+        throw .sql(.invalidArgumentForWidthBucketFunction, "lower and upper bounds must be finite")
       }
-      if low == high { throw .sql("2201G", "lower bound cannot equal upper bound") }
+      if low == high {
+        throw .sql(.invalidArgumentForWidthBucketFunction, "lower bound cannot equal upper bound")
+      }
       let (near, far) = low < high ? (low, high) : (-low, -high)
       let operand = low < high ? x : -x
       if operand < near { return .int(0) }
@@ -214,10 +217,12 @@ enum MathFunctions {
       let count = a[3].integer
       try checkBuckets(count, isNaN: x.isNaN || low.isNaN || high.isNaN)
       if low.decimal == nil || high.decimal == nil {
-        throw .sql("2201G", "lower and upper bounds must be finite")
+        throw .sql(.invalidArgumentForWidthBucketFunction, "lower and upper bounds must be finite")
       }
       let order = Numeric.compare(low, high)
-      if order == 0 { throw .sql("2201G", "lower bound cannot equal upper bound") }
+      if order == 0 {
+        throw .sql(.invalidArgumentForWidthBucketFunction, "lower bound cannot equal upper bound")
+      }
       if Numeric.compare(x, low) * order > 0 { return .int(0) }
       if Numeric.compare(x, high) * order <= 0 { return try lastBucket(count) }
       let offset = try Numeric.multiply(Numeric.subtract(x, low), Numeric(count))
@@ -228,10 +233,10 @@ enum MathFunctions {
       a, types, _ throws(EngineError) in
       let array = a[1].array
       if array.dimensions.count > 1 {
-        throw .sql("2202E", "thresholds must be one-dimensional array")
+        throw .sql(.arraySubscriptError, "thresholds must be one-dimensional array")
       }
       if array.elements.contains(where: \.isNull) {
-        throw .sql("22004", "thresholds array must not contain NULLs")
+        throw .sql(.nullValueNotAllowed, "thresholds array must not contain NULLs")
       }
       return .int(
         array.elements.count {
@@ -246,7 +251,13 @@ enum MathFunctions {
   }
 
   private static func checkBuckets(_ count: Int64, isNaN: Bool) throws(EngineError) {
-    if count <= 0 { throw .sql("2201G", "count must be greater than zero") }
-    if isNaN { throw .sql("2201G", "operand, lower bound, and upper bound cannot be NaN") }
+    if count <= 0 {
+      throw .sql(.invalidArgumentForWidthBucketFunction, "count must be greater than zero")
+    }
+    if isNaN {
+      throw .sql(
+        .invalidArgumentForWidthBucketFunction,
+        "operand, lower bound, and upper bound cannot be NaN")
+    }
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Miscellaneous functions for types, settings, sequences, enums, uuid, bytea, and ranges.
 enum MiscellaneousFunctions {
@@ -13,14 +14,14 @@ enum MiscellaneousFunctions {
     function("version() text", .stable) { _, _ in .text("PostgreSQL 15.18 (Loupe)") },
     function("current_setting(text) text", .stable) { a, context throws(EngineError) in
       guard let value = context.catalog.setting(a[0].string) else {
-        throw .sql("42704", "unrecognized configuration parameter \"\(a[0].string)\"")
+        throw .sql(.undefinedObject, "unrecognized configuration parameter \"\(a[0].string)\"")
       }
       return .text(value)
     },
     function("current_setting(text, bool) text", .stable) { a, context throws(EngineError) in
       if let value = context.catalog.setting(a[0].string) { return .text(value) }
       if a[1].boolean { return .null }
-      throw .sql("42704", "unrecognized configuration parameter \"\(a[0].string)\"")
+      throw .sql(.undefinedObject, "unrecognized configuration parameter \"\(a[0].string)\"")
     },
     function("format_type(oid, int4) text", strict: false, .stable) { a, context in
       if a[0].isNull { return .null }
@@ -113,7 +114,7 @@ enum MiscellaneousFunctions {
     },
     function("substring(bytea, int4, int4) bytea") { a, _ throws(EngineError) in
       let (start, count) = (a[1].position, a[2].position)
-      if count < 0 { throw .sql("22011", "negative substring length not allowed") }
+      if count < 0 { throw .sql(.substringError, "negative substring length not allowed") }
       let from = max(start, 1) - 1
       let end = min(a[0].bytes.count, start - 1 + count)
       return .text(from < end ? Array(a[0].bytes[from..<end]) : [])
@@ -139,7 +140,7 @@ enum MiscellaneousFunctions {
   private static func index(_ value: SQLValue, _ count: Int) throws(EngineError) -> Int {
     guard (0..<count).contains(value.position) else {
       throw .sql(
-        "2202E", "index \(value.integer) out of valid range, 0..\(count - 1)")
+        .arraySubscriptError, "index \(value.integer) out of valid range, 0..\(count - 1)")
     }
     return value.position
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Arithmetic, functions and aggregates of ``Money``.
 enum MoneyFunctions {
@@ -40,7 +41,7 @@ enum MoneyFunctions {
     return table
   }
 
-  private static let divisionByZero = EngineError.sql("22012", "division by zero")
+  private static let divisionByZero = EngineError.sql(.divisionByZero, "division by zero")
 
   private static func checked(_ result: (partialValue: Int64, overflow: Bool)) throws(EngineError)
     -> SQLValue

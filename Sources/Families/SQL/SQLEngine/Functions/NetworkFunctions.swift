@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Functions and operators for inet and cidr.
 ///
@@ -75,7 +76,7 @@ enum NetworkFunctions {
       bytes[index] = UInt8(truncatingIfNeeded: sum)
       rest = sum >> 8
     }
-    guard rest == 0 else { throw .sql("22003", "result is out of range") }
+    guard rest == 0 else { throw .sql(.numericValueOutOfRange, "result is out of range") }
     return stored(bytes, address.bitCount)
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import UnicodeText
 
 /// `normalize` and `IS NORMALIZED`.
@@ -28,7 +29,7 @@ enum NormalFormFunctions {
     throws(EngineError) -> [UInt8]
   {
     guard let form = NormalizationForm(rawValue: name) else {
-      throw .sql("22023", "invalid normalization form: \(name)")
+      throw .sql(.invalidParameterValue, "invalid normalization form: \(name)")
     }
     if let stop = context.budget.poll(taking: form.workSizeBytes(for: value.bytes.count)) {
       throw .stopped(stop)

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Arithmetic operators for numeric, real, and double precision.
 enum NumericOperators {
@@ -99,22 +100,27 @@ enum NumericOperators {
 
 /// Floating-point functions that raise PostgreSQL's errors.
 enum FloatMath {
-  static let overflow = EngineError.sql("22003", "value out of range: overflow")
-  static let underflow = EngineError.sql("22003", "value out of range: underflow")
-  static let inputOutOfRange = EngineError.sql("22003", "input is out of range")
+  static let overflow = EngineError.sql(.numericValueOutOfRange, "value out of range: overflow")
+  static let underflow = EngineError.sql(.numericValueOutOfRange, "value out of range: underflow")
+  static let inputOutOfRange = EngineError.sql(.numericValueOutOfRange, "input is out of range")
 
   static func squareRoot(_ x: Double) throws(EngineError) -> Double {
-    if x < 0 { throw .sql("2201F", "cannot take square root of a negative number") }
+    if x < 0 {
+      throw .sql(.invalidArgumentForPowerFunction, "cannot take square root of a negative number")
+    }
     return x.squareRoot()
   }
 
   static func power(_ x: Double, _ y: Double) throws(EngineError) -> Double {
     if x.isNaN { return y == 0 ? 1 : .nan }
     if y.isNaN { return x == 1 ? 1 : .nan }
-    if x == 0, y < 0 { throw .sql("2201F", "zero raised to a negative power is undefined") }
+    if x == 0, y < 0 {
+      throw .sql(.invalidArgumentForPowerFunction, "zero raised to a negative power is undefined")
+    }
     if x < 0, y.isFinite, y.rounded(.down) != y {
       throw .sql(
-        "2201F", "a negative number raised to a non-integer power yields a complex result")
+        .invalidArgumentForPowerFunction,
+        "a negative number raised to a non-integer power yields a complex result")
     }
     let result = Math.pow(x, y)
     if result.isInfinite, x.isFinite, y.isFinite { throw overflow }
@@ -130,8 +136,10 @@ enum FloatMath {
   }
 
   static func logarithm(_ x: Double) throws(EngineError) -> Double {
-    if x == 0 { throw .sql("2201E", "cannot take logarithm of zero") }
-    if x < 0 { throw .sql("2201E", "cannot take logarithm of a negative number") }
+    if x == 0 { throw .sql(.invalidArgumentForLogarithm, "cannot take logarithm of zero") }
+    if x < 0 {
+      throw .sql(.invalidArgumentForLogarithm, "cannot take logarithm of a negative number")
+    }
     return Math.log(x)
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 extension OverloadResolution {
   static func undefined(
@@ -7,14 +8,14 @@ extension OverloadResolution {
     let casts = "You might need to add explicit type casts."
     if kind == "operator" {
       return .sql(
-        "42883", "operator does not exist: \(operatorText(name, arguments, catalog))",
+        .undefinedFunction, "operator does not exist: \(operatorText(name, arguments, catalog))",
         hint: "No operator matches the given name and argument "
           + (arguments.count == 1 ? "type" : "types") + ". "
           + (arguments.count == 1
             ? "You might need to add an explicit type cast." : casts))
     }
     return .sql(
-      "42883", "function \(signature(name, arguments, catalog)) does not exist",
+      .undefinedFunction, "function \(signature(name, arguments, catalog)) does not exist",
       hint: "No function matches the given name and argument types. \(casts)")
   }
 
@@ -23,12 +24,12 @@ extension OverloadResolution {
   ) -> EngineError {
     if kind == "operator" {
       return .sql(
-        "42725", "operator is not unique: \(operatorText(name, arguments, catalog))",
+        .ambiguousFunction, "operator is not unique: \(operatorText(name, arguments, catalog))",
         hint: "Could not choose a best candidate operator. "
           + "You might need to add explicit type casts.")
     }
     return .sql(
-      "42725", "function \(signature(name, arguments, catalog)) is not unique",
+      .ambiguousFunction, "function \(signature(name, arguments, catalog)) is not unique",
       hint: "Could not choose a best candidate function. "
         + "You might need to add explicit type casts.")
   }
@@ -71,7 +72,7 @@ extension OverloadResolution {
       let new = catalog.typeInfo(next)
       guard old?.category == new?.category else {
         throw .sql(
-          "42804",
+          .datatypeMismatch,
           "\(context) types \(catalog.displayName(of: SQLType(chosen))) and "
             + "\(catalog.displayName(of: SQLType(next))) cannot be matched")
       }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Chooses among overloaded functions or operators by argument types, following PostgreSQL's rules.
 ///
@@ -186,7 +187,8 @@ enum OverloadResolution {
         let actual = assignment.actual(parameter, catalog)
         if actual == nil, argument == .unknown, !parameter.isCompatiblePolymorphic {
           throw .sql(
-            "42804", "could not determine polymorphic type because input has type unknown")
+            .datatypeMismatch, "could not determine polymorphic type because input has type unknown"
+          )
         }
         types.append(actual ?? (argument == .unknown ? .text : argument))
       }

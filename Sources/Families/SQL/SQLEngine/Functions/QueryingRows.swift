@@ -25,11 +25,12 @@ struct InnerQueries {
     do throws(EngineError) {
       let statements = try SQLParser.parse(text.span).map(\.statement)
       guard statements.count == 1, statements[0].isQuery else {
-        throw .sql("0A000", "the function's argument must be one SELECT statement")
+        throw .sql(.featureNotSupported, "the function's argument must be one SELECT statement")
       }
       let plan = try PreparedPlan(statements[0], session, scope: nil)
       guard !plan.writes else {
-        throw .sql("0A000", "a query that writes is not allowed in a non-volatile function")
+        throw .sql(
+          .featureNotSupported, "a query that writes is not allowed in a non-volatile function")
       }
       return plan
     } catch {

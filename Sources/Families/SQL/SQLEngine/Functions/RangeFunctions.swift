@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Constructors, operators, functions and aggregates of ranges and multiranges.
 enum RangeFunctions {
@@ -89,7 +90,7 @@ enum RangeFunctions {
 
   private static func single(_ set: RangeSet, _ operation: String) throws(EngineError) -> SQLValue {
     guard set.ranges.count <= 1 else {
-      throw .sql("22000", "result of range \(operation) would not be contiguous")
+      throw .sql(.dataException, "result of range \(operation) would not be contiguous")
     }
     return .range(set.ranges.first ?? .empty)
   }

@@ -40,7 +40,7 @@ enum RelationFunctions {
       a, session throws(EngineError) in
       guard ["main", "fsm", "vm", "init"].contains(a[1].string) else {
         throw .sql(
-          "22023", "invalid fork name",
+          .invalidParameterValue, "invalid fork name",
           hint: "Valid fork names are \"main\", \"fsm\", \"vm\", and \"init\".")
       }
       let size = RelationSizes(session: session).size(of: a[0].objectID)
@@ -122,7 +122,7 @@ enum RelationFunctions {
       a, session throws(EngineError) in
       guard let relation = session.catalog.relation(a[0].objectID) else { return nil }
       guard relation.kind == .sequence else {
-        throw .sql("42809", "\"\(relation.name)\" is not a sequence")
+        throw .sql(.wrongObjectType, "\"\(relation.name)\" is not a sequence")
       }
       try session.privileges.require(.select, .usage, on: .relation(relation))
       return session.database.sequences[relation.heap].flatMap { $0.isCalled ? .int($0.last) : nil }

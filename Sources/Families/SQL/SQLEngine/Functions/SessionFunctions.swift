@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Functions that report or change session state.
 enum SessionFunctions {
@@ -31,7 +32,7 @@ enum SessionFunctions {
   private static let settings: [FunctionDefinition] = [
     function("set_config(text, text, bool) text", strict: false, .volatile) {
       a, context throws(EngineError) in
-      if a[0].isNull { throw .sql("22004", "SET requires parameter name") }
+      if a[0].isNull { throw .sql(.nullValueNotAllowed, "SET requires parameter name") }
       let isLocal = !a[2].isNull && a[2].boolean
       let catalog = context.catalog
       context.settings = try catalog.changeSetting(

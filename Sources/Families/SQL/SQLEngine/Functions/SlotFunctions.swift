@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// An operation on a replication slot, requested by a SQL function.
 enum SlotRequest: Sendable {
@@ -46,7 +47,7 @@ enum SlotFunctions {
       .volatile
     ) { a, _, context throws(EngineError) in
       let lsn = UInt64(bitPattern: a[1].integer)
-      if lsn == 0 { throw .sql("22023", "invalid target WAL LSN") }
+      if lsn == 0 { throw .sql(.invalidParameterValue, "invalid target WAL LSN") }
       return ListProducer(
         try context.catalog.use(.advance(name: a[0].string, to: lsn), &context))
     },
@@ -71,12 +72,12 @@ enum SlotFunctions {
 
   private static func request(_ a: [SQLValue], isConsuming: Bool) throws(EngineError) -> SlotRequest
   {
-    guard !a[0].isNull else { throw .sql("22004", "slot name must not be null") }
+    guard !a[0].isNull else { throw .sql(.nullValueNotAllowed, "slot name must not be null") }
     var options: [String] = []
     if a.count > 3 {
-      guard !a[3].isNull else { throw .sql("22004", "options array must not be null") }
+      guard !a[3].isNull else { throw .sql(.nullValueNotAllowed, "options array must not be null") }
       for option in a[3].array.elements {
-        if option.isNull { throw .sql("22004", "array must not contain nulls") }
+        if option.isNull { throw .sql(.nullValueNotAllowed, "array must not contain nulls") }
         options.append(option.string)
       }
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Variance, deviation, regression, and the ordered-set aggregates.
 enum StatisticalAggregates {
@@ -58,7 +59,7 @@ enum StatisticalAggregates {
   private static func fraction(_ value: SQLValue) throws(EngineError) -> Double {
     let fraction = value.double
     guard (0...1).contains(fraction) else {
-      throw .sql("22003", "percentile value \(fraction) is not between 0 and 1")
+      throw .sql(.numericValueOutOfRange, "percentile value \(fraction) is not between 0 and 1")
     }
     return fraction
   }

@@ -1,5 +1,6 @@
 import Digests
 import EngineAPI
+import SQLSyntax
 
 /// String functions.
 enum StringFunctions {
@@ -57,7 +58,7 @@ enum StringFunctions {
   static func substring(_ text: [UInt8], from start: Int, count: Int?) throws(EngineError)
     -> [UInt8]
   {
-    if let count, count < 0 { throw .sql("22011", "negative substring length not allowed") }
+    if let count, count < 0 { throw .sql(.substringError, "negative substring length not allowed") }
     let first = max(start, 1)
     let from = UTF8Text.offset(ofCharacter: first - 1, in: text)
     guard let count else { return Array(text[from...]) }
@@ -120,7 +121,7 @@ enum StringFunctions {
   private static func overlay(_ text: [UInt8], _ new: [UInt8], _ start: Int, _ count: Int)
     throws(EngineError) -> [UInt8]
   {
-    if start <= 0 { throw .sql("22011", "negative substring length not allowed") }
+    if start <= 0 { throw .sql(.substringError, "negative substring length not allowed") }
     let head = try substring(text, from: 1, count: start - 1)
     return head + new + (try substring(text, from: start + count, count: nil))
   }
@@ -275,7 +276,7 @@ enum StringFunctions {
     if types.isVariadicArray, let last = values.last {
       if last.isNull { return .null }
       guard case .array(let array) = last else {
-        throw .sql("42804", "VARIADIC argument must be an array")
+        throw .sql(.datatypeMismatch, "VARIADIC argument must be an array")
       }
       for element in array.elements where !element.isNull {
         parts.append(try TextForm.printed(element, as: SQLType(array.elementType), &context))
@@ -291,13 +292,13 @@ enum StringFunctions {
   private static let codes: [FunctionDefinition] = [
     function("chr(int4) text") { a, _ throws(EngineError) in
       let code = a[0].integer
-      if code == 0 { throw .sql("54000", "null character not permitted") }
+      if code == 0 { throw .sql(.programLimitExceeded, "null character not permitted") }
       if code < 0 { throw .invalidParameter("character number must be positive") }
       guard code <= 0x10FFFF else {
-        throw .sql("54000", "requested character too large for encoding: \(code)")
+        throw .sql(.programLimitExceeded, "requested character too large for encoding: \(code)")
       }
       guard let scalar = Unicode.Scalar(UInt32(code)) else {
-        throw .sql("54000", "requested character not valid for encoding: \(code)")
+        throw .sql(.programLimitExceeded, "requested character not valid for encoding: \(code)")
       }
       return .text(UTF8Text.bytes([scalar]))
     },

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Casts between dates, times, timestamps and intervals.
 enum TemporalCasts {
@@ -50,7 +51,7 @@ enum TemporalCasts {
     }
   }
 
-  static let outOfRange = EngineError.sql("22008", "timestamp out of range")
+  static let outOfRange = EngineError.sql(.datetimeFieldOverflow, "timestamp out of range")
 
   static func checked(_ timestamp: Int64) throws(EngineError) -> Int64 {
     guard DateTimeRange.isValid(timestamp: timestamp) else { throw outOfRange }
@@ -63,7 +64,7 @@ enum TemporalCasts {
     if date == DateTimeRange.dateNegativeInfinity { return DateTimeRange.negativeInfinity }
     let (midnight, overflow) = date.multipliedReportingOverflow(by: Calendar.microsecondsPerDay)
     guard !overflow, DateTimeRange.isValid(timestamp: midnight) else {
-      throw .sql("22008", "date out of range for timestamp")
+      throw .sql(.datetimeFieldOverflow, "date out of range for timestamp")
     }
     return midnight
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// `format(…)`: `%s`, `%I`, `%L`, `%%`, with positions, widths and the `-` flag.
 ///
@@ -62,7 +63,7 @@ enum TextFormat {
       var value = 0
       while offset < text.count, (48...57).contains(text[offset]) {
         value = value * 10 + Int(text[offset] - 48)
-        if value > Int(Int32.max) { throw .sql("22003", "number is out of range") }
+        if value > Int(Int32.max) { throw .sql(.numericValueOutOfRange, "number is out of range") }
         offset += 1
       }
       return offset == start ? nil : value
@@ -155,7 +156,7 @@ enum TextFormat {
       if value.isNull {
         if kind == UInt8(ascii: "s") { return [] }
         if kind == UInt8(ascii: "L") { return Array("NULL".utf8) }
-        throw .sql("22004", "null values cannot be formatted as an SQL identifier")
+        throw .sql(.nullValueNotAllowed, "null values cannot be formatted as an SQL identifier")
       }
       let text = try TextForm.printed(value, as: type, &context)
       switch kind {

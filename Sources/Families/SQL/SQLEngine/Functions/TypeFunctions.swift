@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The input, output, receive, send, and support functions listed in pg_type. Their names come from
 /// ``TypeLayout``.
@@ -81,7 +82,7 @@ enum TypeFunctions {
     if modifier < 0 { return SQLType.noModifier }
     guard type == .varchar || type == .bpchar, (5...10_485_764).contains(modifier) else {
       throw .sql(
-        "0A000", "this type modifier is not supported in a call of an input function",
+        .featureNotSupported, "this type modifier is not supported in a call of an input function",
         hint: "Pass -1 and cast the result.")
     }
     return modifier
@@ -102,7 +103,9 @@ enum TypeFunctions {
 
   private static func internalOnly(_ signature: String) -> FunctionDefinition {
     function(signature) { _, _ throws(EngineError) in
-      throw .sql("0A000", "function \(signature.prefix { $0 != "(" }) cannot be called from SQL")
+      throw .sql(
+        .featureNotSupported, "function \(signature.prefix { $0 != "(" }) cannot be called from SQL"
+      )
     }
   }
 }

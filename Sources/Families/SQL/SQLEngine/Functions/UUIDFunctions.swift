@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Generates and inspects UUIDs.
 ///
@@ -51,7 +52,7 @@ enum UUIDFunctions {
     let unix = UInt64(bitPattern: timestamp &+ SQLSession.epochMicroseconds)
     guard unix / 1000 < 1 << 48 else {
       throw .sql(
-        "22008", "timestamp out of range for UUID version 7",
+        .datetimeFieldOverflow, "timestamp out of range for UUID version 7",
         detail: "A version 7 UUID holds a time between the years 1970 and 10889.")
     }
     let fraction = unix % 1000 * 4096 / 1000

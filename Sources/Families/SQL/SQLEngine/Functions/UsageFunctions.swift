@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The functions that implement pg_stat_all_tables and related views.
 enum UsageFunctions {
@@ -45,7 +46,7 @@ enum UsageFunctions {
     throws(EngineError) -> SQLValue
   {
     guard session.roles.isSuperuser else {
-      throw .sql("42501", "permission denied for function pg_stat_reset\(suffix)")
+      throw .sql(.insufficientPrivilege, "permission denied for function pg_stat_reset\(suffix)")
     }
     for id in ids {
       session.heap(of: id)?.usage = UsageCounts()

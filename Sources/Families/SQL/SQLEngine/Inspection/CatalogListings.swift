@@ -210,7 +210,7 @@ struct CatalogListings {
       }
     }
     guard !figures.isEmpty else {
-      throw .sql("42P01", "Did not find any relation named \"\(pattern)\".")
+      throw .sql(.undefinedTable, "Did not find any relation named \"\(pattern)\".")
     }
     return .view(
       name: "relation",

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Owners, privileges and comments of large objects.
 ///
@@ -51,13 +52,15 @@ struct LargeObjectAccess {
           session.privileges.hasPrivilege($0, entry.id, as: session.roles.current.id)
         }
       } ?? actsAs(owner)
-    guard isAllowed else { throw .sql("42501", "permission denied for large object \(id)") }
+    guard isAllowed else {
+      throw .sql(.insufficientPrivilege, "permission denied for large object \(id)")
+    }
   }
 
   /// - Throws: 42704, 42501.
   func requireOwner(of id: Int64) throws(EngineError) {
     guard actsAs(try store.owner(of: id, locks: true)) else {
-      throw .sql("42501", "must be owner of large object \(id)")
+      throw .sql(.insufficientPrivilege, "must be owner of large object \(id)")
     }
   }
 

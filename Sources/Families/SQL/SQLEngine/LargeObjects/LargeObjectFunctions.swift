@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The `lo_*` functions, `loread` and `lowrite`.
 ///
@@ -66,7 +67,7 @@ struct LargeObjectFunctions {
     case "lo_open": return .int(try open(a[0].integer, mode: a[1].integer))
     case "lo_import", "lo_export":
       throw .sql(
-        "0A000", "\(name)() with a file on the server is not supported",
+        .featureNotSupported, "\(name)() with a file on the server is not supported",
         hint: "Use the client-side \(name)() of your driver, or psql's \\\(name).")
     default: return try call(name, descriptor: Int(a[0].integer), a)
     }
@@ -126,9 +127,11 @@ struct LargeObjectFunctions {
   {
     guard let transaction = session.transaction, transaction.largeObjects.indices.contains(number),
       var file = transaction.largeObjects[number], isOpen(file)
-    else { throw .sql("42704", "invalid large-object descriptor: \(number)") }
+    else { throw .sql(.undefinedObject, "invalid large-object descriptor: \(number)") }
     guard file.snapshot == nil || !Self.writers.contains(name) else {
-      throw .sql("55000", "large object descriptor \(number) was not opened for writing")
+      throw .sql(
+        .objectNotInPrerequisiteState,
+        "large object descriptor \(number) was not opened for writing")
     }
     var result = SQLValue.int(0)
     switch name {
@@ -147,7 +150,9 @@ struct LargeObjectFunctions {
         file.position = try Self.position(try origin(a[2].integer, of: file) &+ a[1].integer)
       }
       guard name.hasSuffix("64") || file.position <= Int32.max else {
-        throw .sql("22003", "\(name) result out of range for large-object descriptor \(number)")
+        throw .sql(
+          .numericValueOutOfRange,
+          "\(name) result out of range for large-object descriptor \(number)")
       }
       result = .int(file.position)
     default: break

@@ -60,7 +60,7 @@ struct LargeObjectStore {
       if !added.isEmpty { return id }
       guard wanted == 0 else {
         throw .sql(
-          "23505",
+          .uniqueViolation,
           "duplicate key value violates unique constraint \"pg_largeobject_metadata_oid_index\"",
           detail: "Key (oid)=(\(id)) already exists.")
       }
@@ -72,7 +72,7 @@ struct LargeObjectStore {
   func owner(of id: Int64, locks: Bool = false) throws(EngineError) -> ObjectID {
     let rows = try run(Self.ownerQuery + (locks ? " FOR UPDATE" : ""), [.oid], [.int(id)])
     guard case .int(let owner)? = rows.first?.first else {
-      throw .sql("42704", "large object \(id) does not exist")
+      throw .sql(.undefinedObject, "large object \(id) does not exist")
     }
     return ObjectID(truncatingIfNeeded: owner)
   }
@@ -126,7 +126,9 @@ struct LargeObjectStore {
   {
     let count = min(count, try size(of: id, in: snapshot) - offset)
     guard count > 0 else { return [] }
-    guard count < 0x3FFF_FFFC else { throw .sql("54000", "large object read request is too large") }
+    guard count < 0x3FFF_FFFC else {
+      throw .sql(.programLimitExceeded, "large object read request is too large")
+    }
     try session.evaluation.budget.check(taking: Int(count))
     var bytes = [UInt8](repeating: 0, count: Int(count))
     let pages = try run(

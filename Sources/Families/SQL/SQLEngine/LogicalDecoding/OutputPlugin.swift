@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The output format of logical decoding, which is fixed when a slot is created.
 enum OutputPlugin: String, Sendable {
@@ -19,7 +20,7 @@ struct DecodingOptions: Equatable {
   /// - Throws: 22023, as the plugin would.
   init(_ texts: [String], of plugin: OutputPlugin) throws(EngineError) {
     guard texts.count % 2 == 0 else {
-      throw .sql("22023", "array must have even number of elements")
+      throw .sql(.invalidParameterValue, "array must have even number of elements")
     }
     for index in stride(from: 0, to: texts.count, by: 2) {
       let (name, value) = (texts[index], texts[index + 1])
@@ -30,7 +31,7 @@ struct DecodingOptions: Equatable {
       case (.json, "table"):
         guard let id = ObjectID(value) else { throw Self.unreadable(name, value) }
         table = id
-      default: throw .sql("22023", "option \"\(name)\" = \"\(value)\" is unknown")
+      default: throw .sql(.invalidParameterValue, "option \"\(name)\" = \"\(value)\" is unknown")
       }
     }
   }
@@ -42,6 +43,6 @@ struct DecodingOptions: Equatable {
   }
 
   private static func unreadable(_ name: String, _ value: String) -> EngineError {
-    .sql("22023", "could not parse value \"\(value)\" for parameter \"\(name)\"")
+    .sql(.invalidParameterValue, "could not parse value \"\(value)\" for parameter \"\(name)\"")
   }
 }

@@ -28,10 +28,10 @@ struct PublicationCommands {
     let database = try session.databases.databaseObject(named: Identifier(session.databaseName))
     try session.privileges.require(.create, on: database)
     if statement.isForAllTables, !session.roles.isSuperuser {
-      throw .sql("42501", "must be superuser to create FOR ALL TABLES publication")
+      throw .sql(.insufficientPrivilege, "must be superuser to create FOR ALL TABLES publication")
     }
     guard session.namedEntries.find(QualifiedName(statement.name), .publication) == nil else {
-      throw .sql("42710", "publication \"\(statement.name.text)\" already exists")
+      throw .sql(.duplicateObject, "publication \"\(statement.name.text)\" already exists")
     }
     var publication = Publication(
       CatalogEntry(
@@ -47,7 +47,7 @@ struct PublicationCommands {
     try session.privileges.requireOwner(of: .entry(entry))
     if Publication(entry).isForAllTables, !statement.objects.isEmpty {
       throw .sql(
-        "55000", "publication \"\(entry.name)\" is defined as FOR ALL TABLES",
+        .objectNotInPrerequisiteState, "publication \"\(entry.name)\" is defined as FOR ALL TABLES",
         detail: "Tables cannot be added to or dropped from FOR ALL TABLES publications.")
     }
     return Publication(entry)
@@ -84,11 +84,12 @@ struct PublicationCommands {
     switch object {
     case .schema(let name):
       guard session.roles.isSuperuser else {
-        throw .sql("42501", "must be superuser to create FOR TABLES IN SCHEMA publication")
+        throw .sql(
+          .insufficientPrivilege, "must be superuser to create FOR TABLES IN SCHEMA publication")
       }
       if let name { return [member(.publishedSchema, try session.names.existingSchema(name))] }
       guard let current = session.names.listedSchemas.first else {
-        throw .sql("3F000", "no schema has been selected for CURRENT_SCHEMA")
+        throw .sql(.invalidSchemaName, "no schema has been selected for CURRENT_SCHEMA")
       }
       return [member(.publishedSchema, current)]
     case .table(let reference, let columns, let filter):
@@ -109,13 +110,14 @@ struct PublicationCommands {
   ) throws(EngineError) {
     try session.privileges.requireOwner(of: .relation(table))
     guard table.isPublishable else {
-      throw .sql("22023", "cannot add relation \"\(table.name)\" to publication")
+      throw .sql(.invalidParameterValue, "cannot add relation \"\(table.name)\" to publication")
     }
     try session.lock(table.id, .shareUpdateExclusive)
     for column in columns {
       let index = try table.existingAttribute(column)
       if entry.listedColumns.contains(index) {
-        throw .sql("42710", "duplicate column \"\(column.text)\" in publication column list")
+        throw .sql(
+          .duplicateObject, "duplicate column \"\(column.text)\" in publication column list")
       }
       entry.listedColumns.append(index)
       entry.requiredColumns.insert(ColumnAddress(relation: table.id, attribute: index))
@@ -125,7 +127,7 @@ struct PublicationCommands {
     _ = try Binder(session: session).asBoolean(bound, of: "PUBLICATION WHERE", at: filter.span)
     if bound.isVolatile || bound.isStable || !bound.namedObjects().isEmpty {
       throw .sql(
-        "0A000", "invalid publication WHERE expression", at: filter.span,
+        .featureNotSupported, "invalid publication WHERE expression", at: filter.span,
         detail: "User-defined or built-in mutable functions are not allowed.")
     }
   }
@@ -140,10 +142,11 @@ struct PublicationCommands {
     }
     switch (action, existing) {
     case (.drop, let existing?): session.catalogEditor.remove(existing.id)
-    case (.drop, nil): throw .sql("42704", "\(title) is not part of the publication")
+    case (.drop, nil): throw .sql(.undefinedObject, "\(title) is not part of the publication")
     case (_, nil): session.catalogEditor.put(.entry(member))
     case (.add, _?):
-      throw .sql("42710", "\(title) is already member of publication \"\(publication.entry.name)\"")
+      throw .sql(
+        .duplicateObject, "\(title) is already member of publication \"\(publication.entry.name)\"")
     // The list names the same object twice.
     case (_, _?): break
     }
@@ -162,7 +165,7 @@ struct PublicationCommands {
       let (verb, gerund) =
         operation == "update" ? ("update", "updating") : ("delete from", "deleting from")
       throw .sql(
-        "55000",
+        .objectNotInPrerequisiteState,
         "cannot \(verb) table \"\(member.name)\" because it does not have a replica identity and "
           + "publishes \(operation)s",
         hint: "To enable \(gerund) the table, set REPLICA IDENTITY using ALTER TABLE.")

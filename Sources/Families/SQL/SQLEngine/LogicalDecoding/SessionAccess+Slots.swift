@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Storage
 
 /// Implements the SQL functions that create, read and drop replication slots.
@@ -11,10 +12,11 @@ extension SessionAccess {
     -> [[SQLValue]]
   {
     guard session.roles.isSuperuser || session.roles.current.has(.replication) else {
-      throw .sql("42501", "must be superuser or replication role to use replication slots")
+      throw .sql(
+        .insufficientPrivilege, "must be superuser or replication role to use replication slots")
     }
     guard !session.engine.isStandby else {
-      throw .sql("0A000", "logical decoding cannot be used while in recovery")
+      throw .sql(.featureNotSupported, "logical decoding cannot be used while in recovery")
     }
     switch request {
     case .create(let name, let plugin): return [try create(name, plugin)]
@@ -35,7 +37,7 @@ extension SessionAccess {
 
   private func slot(_ name: String) throws(EngineError) -> ReplicationSlot {
     guard let slot = database.slots[name] else {
-      throw .sql("42704", "replication slot \"\(name)\" does not exist")
+      throw .sql(.undefinedObject, "replication slot \"\(name)\" does not exist")
     }
     return slot
   }
@@ -54,17 +56,17 @@ extension SessionAccess {
     let writing = database.log.writing
     if let currentTransaction, writing.contains(currentTransaction) {
       throw .sql(
-        "25001",
+        .activeSQLTransaction,
         "cannot create logical replication slot in transaction that has performed writes")
     }
     guard let plugin = OutputPlugin(rawValue: plugin) else {
       throw .sql(
-        "58P01", "could not access file \"\(plugin)\": No such file or directory",
+        .undefinedFile, "could not access file \"\(plugin)\": No such file or directory",
         hint: "There are test_decoding, for reading, and json_decoding, for programs.")
     }
     let entry = try session.once { () throws(EngineError) in
       if database.slots[name] != nil {
-        throw .sql("42710", "replication slot \"\(name)\" already exists")
+        throw .sql(.duplicateObject, "replication slot \"\(name)\" already exists")
       }
       if !writing.isEmpty { throw session.wait(forTransactions: writing.sorted()) }
       let lsn = logEndLSN
@@ -81,9 +83,9 @@ extension SessionAccess {
   private static let nameLengthMax = 63
 
   private static func check(_ name: String) throws(EngineError) {
-    if name.isEmpty { throw .sql("42602", "replication slot name \"\" is too short") }
+    if name.isEmpty { throw .sql(.invalidName, "replication slot name \"\" is too short") }
     if name.utf8.count > nameLengthMax {
-      throw .sql("42622", "replication slot name \"\(name)\" is too long")
+      throw .sql(.nameTooLong, "replication slot name \"\(name)\" is too long")
     }
     let isPlain = name.utf8.allSatisfy { byte in
       (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte) || ASCII.isDigit(byte)
@@ -91,7 +93,7 @@ extension SessionAccess {
     }
     guard isPlain else {
       throw .sql(
-        "42602", "replication slot name \"\(name)\" contains invalid character",
+        .invalidName, "replication slot name \"\(name)\" contains invalid character",
         hint: "Replication slot names may only contain lower case letters, numbers, and the "
           + "underscore character.")
     }
@@ -122,7 +124,9 @@ extension SessionAccess {
   ) throws(EngineError) -> [[SQLValue]] {
     var slot = try slot(name)
     guard slot.database == session.databaseID else {
-      throw .sql("55000", "replication slot \"\(name)\" was not created in this database")
+      throw .sql(
+        .objectNotInPrerequisiteState,
+        "replication slot \"\(name)\" was not created in this database")
     }
     let options = try DecodingOptions(texts, of: slot.plugin)
     if isTaken { slot = try asFirstSeen(slot) }
@@ -188,7 +192,7 @@ extension SessionAccess {
     let slot = try asFirstSeen(try slot(name))
     if lsn < slot.confirmed {
       throw .sql(
-        "55000",
+        .objectNotInPrerequisiteState,
         "cannot advance replication slot to \(LogSequenceNumber.text(lsn)), minimum is "
           + LogSequenceNumber.text(slot.confirmed))
     }

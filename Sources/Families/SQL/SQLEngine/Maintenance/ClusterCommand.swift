@@ -48,7 +48,8 @@ struct ClusterCommand {
   {
     if let name { return try clusterIndex(named: name, of: relation) }
     guard let index = relation.clusterIndex.flatMap({ session.catalog.index($0) }) else {
-      throw .sql("42704", "there is no previously clustered index for table \"\(relation.name)\"")
+      throw .sql(
+        .undefinedObject, "there is no previously clustered index for table \"\(relation.name)\"")
     }
     return index
   }
@@ -60,21 +61,23 @@ struct ClusterCommand {
     guard case .index(let index)? = session.catalog.find(.relation, name.text, in: relation.schema)
     else {
       throw .sql(
-        "42704", "index \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+        .undefinedObject, "index \"\(name.text)\" for table \"\(relation.name)\" does not exist",
         at: name.span)
     }
     guard index.relation == relation.id else {
       throw .sql(
-        "42809", "\"\(name.text)\" is not an index for table \"\(relation.name)\"", at: name.span)
+        .wrongObjectType, "\"\(name.text)\" is not an index for table \"\(relation.name)\"",
+        at: name.span)
     }
     guard index.method == "btree" else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "cannot cluster on index \"\(name.text)\" because access method does not support "
           + "clustering", at: name.span)
     }
     if index.predicate != nil {
-      throw .sql("0A000", "cannot cluster on partial index \"\(name.text)\"", at: name.span)
+      throw .sql(
+        .featureNotSupported, "cannot cluster on partial index \"\(name.text)\"", at: name.span)
     }
     return index
   }

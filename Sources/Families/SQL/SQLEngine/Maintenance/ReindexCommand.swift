@@ -14,7 +14,7 @@ struct ReindexCommand {
     case .index(let name):
       guard let found = try session.names.target(name, ifExists: false) else { break }
       guard case .index(let index) = found else {
-        throw .sql("42809", "\"\(found.name)\" is not an index", at: name.span)
+        throw .sql(.wrongObjectType, "\"\(found.name)\" is not an index", at: name.span)
       }
       if session.catalog.relation(index.relation)?.isPartitioned == true {
         try session.preventInTransactionBlock("REINDEX INDEX")
@@ -40,10 +40,11 @@ struct ReindexCommand {
       if case .system = statement.target { isSystem = true }
       try session.preventInTransactionBlock("REINDEX \(isSystem ? "SYSTEM" : "DATABASE")")
       if let name, name.text != session.databaseName {
-        throw .sql("0A000", "can only reindex the currently open database", at: name.span)
+        throw .sql(
+          .featureNotSupported, "can only reindex the currently open database", at: name.span)
       }
       if isSystem, options.isConcurrent {
-        throw .sql("0A000", "cannot reindex system catalogs concurrently")
+        throw .sql(.featureNotSupported, "cannot reindex system catalogs concurrently")
       }
       // System tables are computed on demand and have no indexes to rebuild.
       if !isSystem { try reindexTables(options) { session.names.isInCurrentDatabase($0.id) } }
@@ -122,7 +123,8 @@ private struct ReindexOptions {
       case "tablespace":
         let name = option.value?.text ?? ""
         guard name == "pg_default" else {
-          throw .sql("42704", "tablespace \"\(name)\" does not exist", at: option.name.span)
+          throw .sql(
+            .undefinedObject, "tablespace \"\(name)\" does not exist", at: option.name.span)
         }
       default:
         throw .syntax("unrecognized REINDEX option \"\(option.name.text)\"", at: option.name.span)

@@ -66,7 +66,7 @@ struct VacuumCommand {
       ]
     }
     for name in options.map(\.name) where !known.contains(name.text) {
-      throw .sql("42601", "unrecognized \(command) option \"\(name.text)\"", at: name.span)
+      throw .sql(.syntaxError, "unrecognized \(command) option \"\(name.text)\"", at: name.span)
     }
     for table in tables {
       let relation = try session.names.relation(named: table.table)
@@ -77,7 +77,7 @@ struct VacuumCommand {
         }
         if !seen.insert(column.text).inserted {
           throw .sql(
-            "42701",
+            .duplicateColumn,
             "column \"\(column.text)\" of relation \"\(relation.name)\" appears more than once",
             at: column.span)
         }

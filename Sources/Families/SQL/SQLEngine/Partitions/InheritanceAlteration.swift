@@ -16,15 +16,18 @@ struct InheritanceAlteration {
     for action in statement.actions {
       switch action {
       case .dropColumn(let name, _, _) where parents.contains(named: name.text):
-        throw .sql("42P16", "cannot drop inherited column \"\(name.text)\"", at: name.span)
+        throw .sql(
+          .invalidTableDefinition, "cannot drop inherited column \"\(name.text)\"", at: name.span)
       case .alterType(let name, _, _, _) where parents.contains(named: name.text):
-        throw .sql("42P16", "cannot alter inherited column \"\(name.text)\"", at: name.span)
+        throw .sql(
+          .invalidTableDefinition, "cannot alter inherited column \"\(name.text)\"", at: name.span)
       case .dropNotNull(let name) where relation.isPartition:
         let isHeld = parents.contains { parent in
           parent.attribute(named: name.text).map { parent.columns[$0].isNotNull } ?? false
         }
         guard isHeld else { continue }
-        throw .sql("42P16", "column \"\(name.text)\" is marked NOT NULL in parent table")
+        throw .sql(
+          .invalidTableDefinition, "column \"\(name.text)\" is marked NOT NULL in parent table")
       case .dropConstraint(let name, _, _):
         let isInherited = parents.contains { parent in
           parent.constraints.contains { constraint in
@@ -34,18 +37,20 @@ struct InheritanceAlteration {
         }
         guard isInherited else { continue }
         throw .sql(
-          "42P16",
+          .invalidTableDefinition,
           "cannot drop inherited constraint \"\(name.text)\" of relation \"\(relation.name)\"",
           at: name.span)
       case .addColumn(let column, _):
         if relation.isPartition {
-          throw .sql("42809", "cannot add column to a partition", at: column.span)
+          throw .sql(.wrongObjectType, "cannot add column to a partition", at: column.span)
         }
         guard statement.table.isOnly, hasChildren else { continue }
-        throw .sql("42P16", "column must be added to child tables too", at: column.span)
+        throw .sql(
+          .invalidTableDefinition, "column must be added to child tables too", at: column.span)
       case .dropColumn(let name, _, _) where statement.table.isOnly && relation.isPartitioned:
         throw .sql(
-          "42P16", "cannot drop column from only the partitioned table when partitions exist",
+          .invalidTableDefinition,
+          "cannot drop column from only the partitioned table when partitions exist",
           at: name.span
         ).withHint("Do not specify the ONLY keyword.")
       default: continue
@@ -71,7 +76,7 @@ struct InheritanceAlteration {
         partitioning.keys.contains(where: { $0.bound.columns.contains(index) })
       else { continue }
       throw .sql(
-        "42P16",
+        .invalidTableDefinition,
         "cannot \(word) column \"\(name.text)\" because it is part of the partition key of "
           + "relation \"\(relation.name)\"", at: name.span)
     }
@@ -82,11 +87,13 @@ struct InheritanceAlteration {
     throws(EngineError)
   {
     if relation.parents.compactMap({ session.catalog.relation($0) }).contains(named: column.text) {
-      throw .sql("42P16", "cannot rename inherited column \"\(column.text)\"", at: column.span)
+      throw .sql(
+        .invalidTableDefinition, "cannot rename inherited column \"\(column.text)\"",
+        at: column.span)
     }
     if isOnly, !session.catalog.children(of: relation.id).isEmpty {
       throw .sql(
-        "42P16",
+        .invalidTableDefinition,
         "inherited column \"\(column.text)\" must be renamed in child tables too", at: column.span)
     }
   }

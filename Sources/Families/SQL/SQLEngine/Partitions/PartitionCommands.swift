@@ -11,7 +11,7 @@ struct PartitionCommands {
     if let name = statement.partitionOf {
       let parent = try session.names.relation(named: name)
       guard parent.isPartitioned else {
-        throw .sql("42809", "\"\(parent.name)\" is not partitioned", at: name.span)
+        throw .sql(.wrongObjectType, "\"\(parent.name)\" is not partitioned", at: name.span)
       }
       try session.privileges.requireOwner(of: .relation(parent))
       try session.lock(parent.id, .accessExclusive)
@@ -22,20 +22,22 @@ struct PartitionCommands {
       let parent = try session.names.relation(named: name)
       guard parent.kind == .table else {
         throw .sql(
-          "42809", "inherited relation \"\(parent.name)\" is not a table or foreign table",
+          .wrongObjectType, "inherited relation \"\(parent.name)\" is not a table or foreign table",
           at: name.span)
       }
       if parent.isPartitioned {
         throw .sql(
-          "42809", "cannot inherit from partitioned table \"\(parent.name)\"", at: name.span)
+          .wrongObjectType, "cannot inherit from partitioned table \"\(parent.name)\"",
+          at: name.span)
       }
       try session.privileges.requireOwner(of: .relation(parent))
       if parent.isPartition {
-        throw .sql("42809", "cannot inherit from partition \"\(parent.name)\"", at: name.span)
+        throw .sql(
+          .wrongObjectType, "cannot inherit from partition \"\(parent.name)\"", at: name.span)
       }
       if result.contains(where: { $0.id == parent.id }) {
         throw .sql(
-          "42P07", "relation \"\(parent.name)\" would be inherited from more than once",
+          .duplicateTable, "relation \"\(parent.name)\" would be inherited from more than once",
           at: name.span)
       }
       try session.lock(parent.id, .shareUpdateExclusive)
@@ -49,12 +51,12 @@ struct PartitionCommands {
     _ syntax: PartitionBound, of name: String, in parent: Relation
   ) throws(EngineError) -> Partitioning.Bound {
     guard let partitioning = parent.partitioning else {
-      throw .sql("42809", "\"\(parent.name)\" is not partitioned")
+      throw .sql(.wrongObjectType, "\"\(parent.name)\" is not partitioned")
     }
     let bound = try values(of: syntax, partitioning)
     if case .range(let from, let to) = bound, partitioning.compare(from, to) >= 0 {
       throw .sql(
-        "42P17", "empty range bound specified for partition \"\(name)\"",
+        .invalidObjectDefinition, "empty range bound specified for partition \"\(name)\"",
         detail:
           "Specified lower bound \(try formatted(from, partitioning)) is greater than or equal "
           + "to upper bound \(try formatted(to, partitioning)).")
@@ -63,10 +65,11 @@ struct PartitionCommands {
     if let other = partitions.partition(overlapping: bound).flatMap(session.catalog.relation) {
       if bound.isDefault {
         throw .sql(
-          "42P17",
+          .invalidObjectDefinition,
           "partition \"\(name)\" conflicts with existing default partition \"\(other.name)\"")
       }
-      throw .sql("42P17", "partition \"\(name)\" would overlap partition \"\(other.name)\"")
+      throw .sql(
+        .invalidObjectDefinition, "partition \"\(name)\" would overlap partition \"\(other.name)\"")
     }
     return bound
   }
@@ -75,10 +78,12 @@ struct PartitionCommands {
     throws(EngineError) -> Partitioning.Bound
   {
     let mismatch = EngineError.sql(
-      "42P16", "invalid bound specification for a \(partitioning.strategy.rawValue) partition")
+      .invalidTableDefinition,
+      "invalid bound specification for a \(partitioning.strategy.rawValue) partition")
     switch (syntax, partitioning.strategy) {
     case (.isDefault, .hash):
-      throw .sql("42P16", "a hash-partitioned table may not have a default partition")
+      throw .sql(
+        .invalidTableDefinition, "a hash-partitioned table may not have a default partition")
     case (.isDefault, _): return .isDefault
     case (.values(let expressions), .list):
       var values: [SQLValue] = []
@@ -86,18 +91,23 @@ struct PartitionCommands {
       return .list(values)
     case (.range(let from, let to), .range):
       guard from.count == partitioning.keys.count else {
-        throw .sql("42P16", "FROM must specify exactly one value per partitioning column")
+        throw .sql(
+          .invalidTableDefinition, "FROM must specify exactly one value per partitioning column")
       }
       guard to.count == partitioning.keys.count else {
-        throw .sql("42P16", "TO must specify exactly one value per partitioning column")
+        throw .sql(
+          .invalidTableDefinition, "TO must specify exactly one value per partitioning column")
       }
       return .range(from: try limits(from, partitioning), to: try limits(to, partitioning))
     case (.hash(let modulus, let remainder), .hash):
       guard modulus > 0 else {
-        throw .sql("42P16", "modulus for hash partition must be an integer value greater than zero")
+        throw .sql(
+          .invalidTableDefinition,
+          "modulus for hash partition must be an integer value greater than zero")
       }
       guard remainder >= 0, remainder < modulus else {
-        throw .sql("42P16", "remainder for hash partition must be less than modulus")
+        throw .sql(
+          .invalidTableDefinition, "remainder for hash partition must be less than modulus")
       }
       return .hash(modulus: modulus, remainder: remainder)
     default: throw mismatch
@@ -120,7 +130,7 @@ struct PartitionCommands {
         }
       }
       let value = try constant(expression, index, partitioning)
-      if value.isNull { throw .sql("42P16", "cannot specify NULL in range bound") }
+      if value.isNull { throw .sql(.invalidTableDefinition, "cannot specify NULL in range bound") }
       result.append(.value(value))
     }
     return result
@@ -133,7 +143,8 @@ struct PartitionCommands {
     let binder = Binder(session: session)
     binder.level.clause = Clause(name: "partition bound")
     if let span = expression.firstColumn {
-      throw .sql("0A000", "cannot use column reference in partition bound expression", at: span)
+      throw .sql(
+        .featureNotSupported, "cannot use column reference in partition bound expression", at: span)
     }
     let bound = try binder.bind(expression)
     guard let value = try binder.coerced(bound, to: type, in: .assignment) else {
@@ -286,7 +297,7 @@ struct PartitionCommands {
         var row = heap.row(version)
         while row.count < member.columns.count { row.append(.null) }
         if try !partition.accepts(row) {
-          throw EngineError.sql("23514", message(member)).about(member, in: session)
+          throw EngineError.sql(.checkViolation, message(member)).about(member, in: session)
         }
       }
     }

@@ -38,7 +38,7 @@ final class PartitionRouter {
     let key = try key(of: row)
     if let found = partitions.partition(of: key) ?? partitions.defaultID { return found }
     throw EngineError.sql(
-      "23514", "no partition of relation \"\(relation.name)\" found for row",
+      .checkViolation, "no partition of relation \"\(relation.name)\" found for row",
       detail: "Partition key of the failing row contains "
         + "(\(names)) = (\(try formatted(key)))."
     ).about(relation, in: context.session)

@@ -34,7 +34,7 @@ extension RelationBuilder {
       session.notices.append("merging multiple inherited definitions of column \"\(column.name)\"")
       guard relation.columns[index].type == column.type else {
         throw .sql(
-          "42804", "inherited column \"\(column.name)\" has a type conflict",
+          .datatypeMismatch, "inherited column \"\(column.name)\" has a type conflict",
           detail: "\(session.access.displayName(of: relation.columns[index].type)) versus "
             + session.access.displayName(of: column.type))
       }
@@ -87,7 +87,7 @@ extension RelationBuilder {
     let name = definition.name.text
     guard inheritedNames.contains(name), let index = relation.attribute(named: name) else {
       if definition.type == nil {
-        throw .sql("42703", "column \"\(name)\" does not exist", at: definition.span)
+        throw .sql(.undefinedColumn, "column \"\(name)\" does not exist", at: definition.span)
       }
       return nil
     }
@@ -97,7 +97,7 @@ extension RelationBuilder {
     let type = try session.names.resolve(typeName)
     guard type == relation.columns[index].type else {
       throw .sql(
-        "42804", "column \"\(name)\" has a type conflict", at: typeName.span,
+        .datatypeMismatch, "column \"\(name)\" has a type conflict", at: typeName.span,
         detail: "\(session.access.displayName(of: relation.columns[index].type)) versus "
           + session.access.displayName(of: type))
     }
@@ -111,7 +111,7 @@ extension RelationBuilder {
     let ids = [relation.columns[index].type, type].map(session.collations.id(of:))
     guard ids[0] != ids[1] else { return }
     throw .sql(
-      "42P21", "\(word) \"\(relation.columns[index].name)\" has a collation conflict",
+      .collationMismatch, "\(word) \"\(relation.columns[index].name)\" has a collation conflict",
       detail: ids.map { "\"\(session.collations.plainName($0))\"" }.joined(separator: " versus "))
   }
 
@@ -119,11 +119,13 @@ extension RelationBuilder {
   func partition(by key: PartitionKey) throws(EngineError) {
     guard let strategy = Partitioning.Strategy(rawValue: key.strategy.text.lowercased()) else {
       throw .sql(
-        "22023", "unrecognized partitioning strategy \"\(key.strategy.text)\"",
+        .invalidParameterValue, "unrecognized partitioning strategy \"\(key.strategy.text)\"",
         at: key.strategy.span)
     }
     if strategy == .list, key.elements.count > 1 {
-      throw .sql("42P17", "cannot use \"list\" partition strategy with more than one column")
+      throw .sql(
+        .invalidObjectDefinition, "cannot use \"list\" partition strategy with more than one column"
+      )
     }
     var keys: [Partitioning.Key] = []
     for element in key.elements {
@@ -133,16 +135,17 @@ extension RelationBuilder {
         guard let index = relation.attribute(named: name) else {
           if Binder.systemColumns.contains(where: { $0.0 == name }) {
             throw .sql(
-              "42P17", "cannot use system column \"\(name)\" in partition key",
+              .invalidObjectDefinition, "cannot use system column \"\(name)\" in partition key",
               at: reference.span)
           }
           throw .sql(
-            "42703", "column \"\(name)\" named in partition key does not exist",
+            .undefinedColumn, "column \"\(name)\" named in partition key does not exist",
             at: reference.span)
         }
         if relation.columns[index].isGenerated || pendingGenerated.contains(index) {
           throw .sql(
-            "42P17", "cannot use generated column in partition key", at: reference.span,
+            .invalidObjectDefinition, "cannot use generated column in partition key",
+            at: reference.span,
             detail: "Column \"\(name)\" is a generated column.")
         }
         attribute = index
@@ -150,12 +153,14 @@ extension RelationBuilder {
       let bound = try bindKey(element, Clause(name: "partition key expressions"))
       if bound.isVolatile || bound.isStable {
         throw .sql(
-          "42P17", "functions in partition key expression must be marked IMMUTABLE",
+          .invalidObjectDefinition,
+          "functions in partition key expression must be marked IMMUTABLE",
           at: element.expression.span)
       }
       if attribute == nil, bound.columns.isEmpty {
         throw .sql(
-          "42P17", "cannot use constant expression as partition key", at: element.expression.span)
+          .invalidObjectDefinition, "cannot use constant expression as partition key",
+          at: element.expression.span)
       }
       keys.append(
         Partitioning.Key(
@@ -191,12 +196,12 @@ extension RelationBuilder {
     for key in partitioning.keys {
       guard let attribute = key.attribute else {
         throw .sql(
-          "0A000", "unsupported \(word) constraint with partition key definition",
+          .featureNotSupported, "unsupported \(word) constraint with partition key definition",
           detail: "\(word) constraints cannot be used when partition keys include expressions.")
       }
       guard !columns.contains(attribute) else { continue }
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "unique constraint on partitioned table must include all partitioning columns",
         detail: "\(word) constraint on table \"\(relation.name)\" lacks column "
           + "\"\(relation.columns[attribute].name)\" which is part of the partition key.")

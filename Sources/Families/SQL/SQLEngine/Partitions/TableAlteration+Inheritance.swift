@@ -5,31 +5,31 @@ import SQLSyntax
 extension TableAlteration {
   func attachPartition(_ name: QualifiedName, _ syntax: PartitionBound?) throws(EngineError) {
     guard builder.relation.isPartitioned else {
-      throw .sql("42809", "table \"\(self.name)\" is not partitioned")
+      throw .sql(.wrongObjectType, "table \"\(self.name)\" is not partitioned")
     }
     var child = try session.names.relation(named: name)
     guard child.kind == .table else {
       throw .wrongObject(child.name, isNot: "table", at: name.span)
     }
     if child.isPartition {
-      throw .sql("42809", "\"\(child.name)\" is already a partition", at: name.span)
+      throw .sql(.wrongObjectType, "\"\(child.name)\" is already a partition", at: name.span)
     }
     if !child.parents.isEmpty {
-      throw .sql("42809", "cannot attach inheritance child as partition", at: name.span)
+      throw .sql(.wrongObjectType, "cannot attach inheritance child as partition", at: name.span)
     }
     if !child.isPartitioned, !session.catalog.children(of: child.id).isEmpty {
-      throw .sql("42809", "cannot attach inheritance parent as partition", at: name.span)
+      throw .sql(.wrongObjectType, "cannot attach inheritance parent as partition", at: name.span)
     }
     if session.catalog.hierarchy(of: child.id).contains(where: { $0.id == before.id }) {
       throw .sql(
-        "42P07", "circular inheritance not allowed", at: name.span,
+        .duplicateTable, "circular inheritance not allowed", at: name.span,
         detail: "\"\(self.name)\" is already a child of \"\(child.name)\".")
     }
     session.catalogEditor.put(.relation(builder.relation))
     let parent = builder.relation
     for (_, column) in child.liveColumns where parent.attribute(named: column.name) == nil {
       throw .sql(
-        "42804",
+        .datatypeMismatch,
         "table \"\(child.name)\" contains column \"\(column.name)\" not found in parent "
           + "\"\(parent.name)\"",
         detail: "The new partition may contain only the columns present in parent.")
@@ -61,7 +61,7 @@ extension TableAlteration {
       }
       guard child.columns[index].type.collation == column.type.collation else {
         throw .sql(
-          "42P21",
+          .collationMismatch,
           "child table \"\(child.name)\" has different collation for column \"\(column.name)\"")
       }
       if column.isNotNull, !child.columns[index].isNotNull {
@@ -82,12 +82,12 @@ extension TableAlteration {
 
   func detachPartition(_ name: QualifiedName) throws(EngineError) {
     guard builder.relation.isPartitioned else {
-      throw .sql("42809", "table \"\(self.name)\" is not partitioned")
+      throw .sql(.wrongObjectType, "table \"\(self.name)\" is not partitioned")
     }
     var child = try session.names.relation(named: name)
     guard child.isPartition, child.parents == [before.id] else {
       throw .sql(
-        "42P01",
+        .undefinedTable,
         "relation \"\(child.name)\" is not a partition of relation \"\(self.name)\"")
     }
     child.parents = []
@@ -104,18 +104,18 @@ extension TableAlteration {
   func inherit(_ name: QualifiedName) throws(EngineError) {
     let parent = try session.names.relation(named: name)
     if builder.relation.isPartition {
-      throw .sql("42809", "cannot change inheritance of a partition")
+      throw .sql(.wrongObjectType, "cannot change inheritance of a partition")
     }
     if parent.isPartitioned {
-      throw .sql("42809", "cannot inherit from partitioned table \"\(parent.name)\"")
+      throw .sql(.wrongObjectType, "cannot inherit from partitioned table \"\(parent.name)\"")
     }
     if builder.relation.parents.contains(parent.id) {
       throw .sql(
-        "42P07", "relation \"\(parent.name)\" would be inherited from more than once")
+        .duplicateTable, "relation \"\(parent.name)\" would be inherited from more than once")
     }
     if session.catalog.hierarchy(of: before.id).contains(where: { $0.id == parent.id }) {
       throw .sql(
-        "42P07", "circular inheritance not allowed",
+        .duplicateTable, "circular inheritance not allowed",
         detail: "\"\(parent.name)\" is already a child of \"\(self.name)\".")
     }
     try checkColumns(of: builder.relation, against: parent)
@@ -126,11 +126,11 @@ extension TableAlteration {
   func noInherit(_ name: QualifiedName) throws(EngineError) {
     let parent = try session.names.relation(named: name)
     if builder.relation.isPartition {
-      throw .sql("42809", "cannot change inheritance of a partition")
+      throw .sql(.wrongObjectType, "cannot change inheritance of a partition")
     }
     guard builder.relation.parents.contains(parent.id) else {
       throw .sql(
-        "42P01", "relation \"\(parent.name)\" is not a parent of relation \"\(self.name)\"")
+        .undefinedTable, "relation \"\(parent.name)\" is not a parent of relation \"\(self.name)\"")
     }
     builder.relation.parents.removeAll { $0 == parent.id }
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Storage
 
 /// WAL logging of commits, prepares, aborts and catalog changes.
@@ -90,12 +91,10 @@ extension SQLEngine {
 }
 
 extension EngineError {
-  static let diskFullCode = "53100"
-
   /// The error for a commit that failed because the disk is full. No other data is lost.
   static func diskFull(_ error: StorageError) -> EngineError {
     EngineError(
-      diskFullCode, .device, "could not write to the log: \(error.description)",
+      .diskFull, .device, "could not write to the log: \(error.description)",
       hint: "To free space, DROP or TRUNCATE tables that you do not need, and then run CHECKPOINT.")
   }
 
@@ -103,7 +102,7 @@ extension EngineError {
   /// - Parameter isPrepared: whether the write would have ended a prepared transaction.
   static func notDurable(_ error: StorageError, isPrepared: Bool = false) -> EngineError {
     EngineError(
-      "58030", .device,
+      .ioError, .device,
       "could not write to the log: \(error.description); the transaction "
         + (isPrepared ? "is still prepared" : "was rolled back"),
       hint: "Changes that were not durable were rolled back, and the database was reloaded from "
@@ -114,7 +113,7 @@ extension EngineError {
   /// unknown.
   static func logBroken(_ error: StorageError) -> EngineError {
     EngineError(
-      "58030", .device,
+      .ioError, .device,
       "could not write to the log or undo the partial write: \(error.description)",
       hint: "Reopen the database to find out whether the last transaction committed.")
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Plans table scans.
 extension Planner {
@@ -7,7 +8,7 @@ extension Planner {
   {
     let wanted = takeWantedOrder()
     guard let relation = session.catalog.relation(scan.relation) else {
-      throw .sql("42P01", "relation with OID \(scan.relation) does not exist")
+      throw .sql(.undefinedTable, "relation with OID \(scan.relation) does not exist")
     }
     for output in scan.outputs where output.attribute >= 0 {
       origins[output.id] = (scan.relation, output.attribute)

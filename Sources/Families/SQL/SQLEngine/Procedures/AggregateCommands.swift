@@ -29,10 +29,10 @@ struct AggregateCommands {
       throw .unsupported("an aggregate with WITHIN GROUP", at: signature.name.span)
     }
     guard let step = options["sfunc"] ?? options["sfunc1"] else {
-      throw .sql("42P13", "aggregate sfunc must be specified")
+      throw .sql(.invalidFunctionDefinition, "aggregate sfunc must be specified")
     }
     guard let state = options["stype"] ?? options["stype1"] else {
-      throw .sql("42P13", "aggregate stype must be specified")
+      throw .sql(.invalidFunctionDefinition, "aggregate stype must be specified")
     }
     let stateType = try type(state)
     let transition = try functionName(step)
@@ -109,7 +109,9 @@ struct AggregateCommands {
     let found = session.catalog.find(.function, routine.identity, in: routine.schema)
     if case .routine(let old)? = found {
       guard orReplace, old.kind == .aggregate else {
-        throw .sql("42723", "function \"\(routine.name)\" already exists with same argument types")
+        throw .sql(
+          .duplicateFunction, "function \"\(routine.name)\" already exists with same argument types"
+        )
       }
       try session.privileges.requireOwner(of: .routine(old), as: "function")
       routine.id = old.id
@@ -145,7 +147,8 @@ struct AggregateCommands {
       name.schema = Identifier(session.catalog.schemaName(routine.schema))
     }
     guard try !Binder(session: session).functions(named: name).isEmpty else {
-      throw .sql("42883", "function \(NameTable.key(name)) does not exist", at: name.span)
+      throw .sql(
+        .undefinedFunction, "function \(NameTable.key(name)) does not exist", at: name.span)
     }
     return name
   }

@@ -49,7 +49,7 @@ final class CompiledSQLFunction: CompiledRoutine {
       guard statement.isPlanned else {
         if case .transaction = statement {
           throw .sql(
-            "0A000", "\(statement.commandName) is not allowed in an SQL function")
+            .featureNotSupported, "\(statement.commandName) is not allowed in an SQL function")
         }
         if deferredError == nil { deferredError = volatilityError(statement) }
         steps.append(.utility(statement))
@@ -76,11 +76,14 @@ final class CompiledSQLFunction: CompiledRoutine {
   /// The error for a statement that a non-volatile function may not contain; nil if it is allowed.
   private func volatilityError(_ statement: Statement) -> EngineError? {
     guard routine.volatility != .volatile, !statement.isQuery else { return nil }
-    return .sql("0A000", "\(statement.commandName) is not allowed in a non-volatile function")
+    return .sql(
+      .featureNotSupported, "\(statement.commandName) is not allowed in a non-volatile function")
   }
 
   private func mismatch(_ type: String, _ detail: String) -> EngineError {
-    .sql("42P13", "return type mismatch in function declared to return \(type)", detail: detail)
+    .sql(
+      .invalidFunctionDefinition, "return type mismatch in function declared to return \(type)",
+      detail: detail)
   }
 
   /// Coerces the last query's columns to the function's result type.

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A catalog routine in `LANGUAGE internal`. Its source is a symbol that selects Swift code.
 ///
@@ -20,7 +21,8 @@ final class NativeRoutine: CompiledRoutine {
     case "multirange_constructor0", "multirange_constructor1", "multirange_constructor2":
       return try RangeType.multirange(arguments)
     case "lo_oid": return arguments[0]
-    case "lo_manage": throw .sql("0A000", "trigger functions can only be called as triggers")
+    case "lo_manage":
+      throw .sql(.featureNotSupported, "trigger functions can only be called as triggers")
     default:
       let store = LargeObjectStore(session: session, plans: largeObjects)
       return try LargeObjectFunctions(store: store, statementSnapshot: visibility)

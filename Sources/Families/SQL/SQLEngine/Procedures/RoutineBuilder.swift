@@ -29,7 +29,7 @@ struct RoutineBuilder {
     guard let name else {
       switch statement.body {
       case .expression?, .atomic?: return .sql
-      default: throw .sql("42P13", "no language specified")
+      default: throw .sql(.invalidFunctionDefinition, "no language specified")
       }
     }
     if let language = Routine.Language(rawValue: name.text.lowercased()), language != .internal {
@@ -38,7 +38,7 @@ struct RoutineBuilder {
     if ["c", "internal"].contains(name.text.lowercased()) {
       throw .unsupported("LANGUAGE \(name.text)", at: name.span)
     }
-    throw .sql("42704", "language \"\(name.text)\" does not exist", at: name.span)
+    throw .sql(.undefinedObject, "language \"\(name.text)\" does not exist", at: name.span)
   }
 
   // MARK: - Parameters and result
@@ -56,7 +56,7 @@ struct RoutineBuilder {
         }
       if syntax.type.isSetOf {
         throw .sql(
-          "42P13",
+          .invalidFunctionDefinition,
           statement.isProcedure
             ? "procedures cannot accept set arguments" : "functions cannot accept set arguments",
           at: syntax.type.span)
@@ -66,14 +66,17 @@ struct RoutineBuilder {
       try checkVariadic(parameter, isLast: isLastInput(index), at: syntax.type.span)
       if let value = syntax.defaultValue {
         guard parameter.isInput else {
-          throw .sql("42P13", "only input parameters can have default values", at: value.span)
+          throw .sql(
+            .invalidFunctionDefinition, "only input parameters can have default values",
+            at: value.span)
         }
         try check(value, of: parameter)
         parameter.defaultValue = value
         hasDefaults = true
       } else if hasDefaults, parameter.isInput {
         throw .sql(
-          "42P13", "input parameters after one with a default value must also have defaults")
+          .invalidFunctionDefinition,
+          "input parameters after one with a default value must also have defaults")
       }
       result.append(parameter)
     }
@@ -101,11 +104,12 @@ struct RoutineBuilder {
   ) throws(EngineError) {
     guard parameter.mode == .variadic else { return }
     guard isLast else {
-      throw .sql("42P13", "VARIADIC parameter must be the last input parameter", at: span)
+      throw .sql(
+        .invalidFunctionDefinition, "VARIADIC parameter must be the last input parameter", at: span)
     }
     let isArray = session.access.typeInfo(parameter.type.id)?.isArray == true
     guard isArray || [.anyArray, .anyCompatibleArray, .any].contains(parameter.type.id) else {
-      throw .sql("42P13", "VARIADIC parameter must be an array", at: span)
+      throw .sql(.invalidFunctionDefinition, "VARIADIC parameter must be an array", at: span)
     }
   }
 
@@ -116,7 +120,8 @@ struct RoutineBuilder {
     let bound = try binder.bind(value)
     guard bound.columns.isEmpty else {
       throw .sql(
-        "42P10", "cannot use table references in parameter default value", at: value.span)
+        .invalidColumnReference, "cannot use table references in parameter default value",
+        at: value.span)
     }
     if parameter.type.id.isPolymorphic { return }
     _ = try binder.require(bound, parameter.type, at: value.span)
@@ -129,7 +134,8 @@ struct RoutineBuilder {
           && (other.isInput == parameter.isInput || other.isOutput == parameter.isOutput)
       }
       if isTaken {
-        throw .sql("42P13", "parameter name \"\(parameter.name)\" used more than once")
+        throw .sql(
+          .invalidFunctionDefinition, "parameter name \"\(parameter.name)\" used more than once")
       }
     }
   }
@@ -143,7 +149,9 @@ struct RoutineBuilder {
     if statement.isProcedure { return (outputs.isEmpty ? SQLType(.void) : .record, false) }
     switch statement.returns {
     case .unspecified:
-      guard let implied else { throw .sql("42P13", "function result type must be specified") }
+      guard let implied else {
+        throw .sql(.invalidFunctionDefinition, "function result type must be specified")
+      }
       try checkPolymorphic(outputs.map(\.type.id), parameters)
       return (implied, false)
     case .table:
@@ -153,7 +161,7 @@ struct RoutineBuilder {
       let declared = try type(name)
       if let implied, implied.id != declared.id {
         throw .sql(
-          "42P13",
+          .invalidFunctionDefinition,
           "function result type must be \(session.access.displayName(of: implied)) because of OUT "
             + "parameters")
       }
@@ -179,7 +187,7 @@ struct RoutineBuilder {
         : "anycompatible, anycompatiblearray, anycompatiblenonarray, anycompatiblerange, "
           + "or anycompatiblemultirange"
       throw .sql(
-        "42P13", "cannot determine result data type",
+        .invalidFunctionDefinition, "cannot determine result data type",
         detail: "A result of type \(name) requires at least one input of type \(family).")
     }
   }
@@ -191,7 +199,7 @@ struct RoutineBuilder {
   {
     for option in options {
       if statement.isProcedure, option.isForFunctionsOnly {
-        throw .sql("42P13", "invalid attribute in procedure definition")
+        throw .sql(.invalidFunctionDefinition, "invalid attribute in procedure definition")
       }
       try routine.apply(session.settingCommands.resolved(option))
     }
@@ -199,7 +207,7 @@ struct RoutineBuilder {
 
   private func setBody(of routine: inout Routine) throws(EngineError) {
     switch statement.body {
-    case nil: throw .sql("42P13", "no function body specified")
+    case nil: throw .sql(.invalidFunctionDefinition, "no function body specified")
     case .expression(let value):
       guard routine.language == .sql else { throw notSQL() }
       var core = SelectCore()
@@ -215,7 +223,8 @@ struct RoutineBuilder {
     case .source(let parts):
       guard parts.count == 1 else {
         throw .sql(
-          "42P13", "only one AS item needed for language \"\(routine.language.rawValue)\"")
+          .invalidFunctionDefinition,
+          "only one AS item needed for language \"\(routine.language.rawValue)\"")
       }
       routine.source = parts[0]
       do throws(EngineError) {
@@ -230,7 +239,7 @@ struct RoutineBuilder {
   }
 
   private func notSQL() -> EngineError {
-    .sql("42P13", "inline SQL function body only valid for language SQL")
+    .sql(.invalidFunctionDefinition, "inline SQL function body only valid for language SQL")
   }
 
   static func body(_ language: Routine.Language, _ source: String) throws(EngineError)
@@ -283,7 +292,8 @@ extension Routine {
     case .rows(let text):
       rows = try Self.estimate(text, "ROWS")
       guard returnsSet else {
-        throw .sql("22023", "ROWS is not applicable when function does not return a set")
+        throw .sql(
+          .invalidParameterValue, "ROWS is not applicable when function does not return a set")
       }
     case .parallel(let word): try setParallel(word.text)
     case .support: throw .unsupported("SUPPORT of a function")
@@ -301,7 +311,7 @@ extension Routine {
 
   private static func estimate(_ text: String, _ name: String) throws(EngineError) -> Double {
     guard let number = Float(text), number > 0, number.isFinite else {
-      throw .sql("22023", "\(name) must be positive")
+      throw .sql(.invalidParameterValue, "\(name) must be positive")
     }
     return Double(number)
   }

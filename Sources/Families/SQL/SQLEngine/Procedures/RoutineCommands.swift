@@ -14,7 +14,9 @@ struct RoutineCommands {
     let existing = session.catalog.find(.function, routine.identity, in: schema)
     if case .routine(let old)? = existing {
       guard statement.orReplace else {
-        throw .sql("42723", "function \"\(routine.name)\" already exists with same argument types")
+        throw .sql(
+          .duplicateFunction, "function \"\(routine.name)\" already exists with same argument types"
+        )
       }
       try checkReplacement(of: old, with: routine)
       routine.id = old.id
@@ -83,7 +85,7 @@ struct RoutineCommands {
     try session.privileges.requireOwner(of: .routine(old), as: "function")
     guard old.kind == new.kind else {
       throw .sql(
-        "42809", "cannot change routine kind",
+        .wrongObjectType, "cannot change routine kind",
         detail: "\"\(old.name)\" is a \(old.kind == .procedure ? "procedure" : "function").")
     }
     let hint =
@@ -91,23 +93,27 @@ struct RoutineCommands {
       + "\(signature(of: old)) first."
     guard old.result.id == new.result.id, old.returnsSet == new.returnsSet else {
       throw .sql(
-        "42P13",
+        .invalidFunctionDefinition,
         old.kind == .procedure
           ? "cannot change whether a procedure has output parameters"
           : "cannot change return type of existing function", hint: hint)
     }
     guard old.outputs == new.outputs else {
       throw .sql(
-        "42P13", "cannot change return type of existing function", hint: hint,
+        .invalidFunctionDefinition, "cannot change return type of existing function", hint: hint,
         detail: "Row type defined by OUT parameters is different.")
     }
     let inputs = new.parameters.filter(\.isInput)
     for (before, after) in zip(old.parameters.filter(\.isInput), inputs) {
       if !before.name.isEmpty, before.name != after.name {
-        throw .sql("42P13", "cannot change name of input parameter \"\(before.name)\"", hint: hint)
+        throw .sql(
+          .invalidFunctionDefinition, "cannot change name of input parameter \"\(before.name)\"",
+          hint: hint)
       }
       if before.defaultValue != nil, after.defaultValue == nil {
-        throw .sql("42P13", "cannot remove parameter defaults from existing function", hint: hint)
+        throw .sql(
+          .invalidFunctionDefinition, "cannot remove parameter defaults from existing function",
+          hint: hint)
       }
     }
   }
@@ -134,7 +140,8 @@ struct RoutineCommands {
       let fitting = candidates.filter { $0.isA(kind) }
       if fitting.count > 1 {
         throw .sql(
-          "42725", "\(kind.rawValue) name \"\(name)\" is not unique", at: signature.name.span,
+          .ambiguousFunction, "\(kind.rawValue) name \"\(name)\" is not unique",
+          at: signature.name.span,
           hint: "Specify the argument list to select the \(kind.rawValue) unambiguously.")
       }
       return fitting.first
@@ -153,14 +160,16 @@ struct RoutineCommands {
     let name = signature.name.name.text
     guard let parameters = signature.parameters else {
       return .sql(
-        "42883", "could not find a \(kind.rawValue) named \"\(name)\"", at: signature.name.span)
+        .undefinedFunction, "could not find a \(kind.rawValue) named \"\(name)\"",
+        at: signature.name.span)
     }
     let types = parameters.filter { $0.mode != .output }.map { parameter in
       (try? session.names.resolve(parameter.type)).map { session.access.displayName(of: $0) }
         ?? parameter.type.name.name.text
     }
     return .sql(
-      "42883", "\(kind.rawValue) \(name)(\(types.joined(separator: ", "))) does not exist",
+      .undefinedFunction,
+      "\(kind.rawValue) \(name)(\(types.joined(separator: ", "))) does not exist",
       at: signature.name.span)
   }
 
@@ -181,7 +190,7 @@ struct RoutineCommands {
       }
       guard routine.isA(statement.kind) else {
         throw .sql(
-          "42809",
+          .wrongObjectType,
           "\(self.signature(of: routine)) is not a \(statement.kind.rawValue)",
           at: signature.name.span)
       }
@@ -236,9 +245,9 @@ struct RoutineCommands {
     let language = statement.language?.text.lowercased() ?? "plpgsql"
     guard language == "plpgsql" else {
       if language == "sql" {
-        throw .sql("0A000", "language \"sql\" does not support inline code execution")
+        throw .sql(.featureNotSupported, "language \"sql\" does not support inline code execution")
       }
-      throw .sql("42704", "language \"\(language)\" does not exist")
+      throw .sql(.undefinedObject, "language \"\(language)\" does not exist")
     }
     let body = try RoutineBuilder.body(.plpgsql, statement.source)
     let routine = Routine(
@@ -268,9 +277,9 @@ extension Binder {
         names: call.arguments.compactMap(\.name?.text), isVariadic: call.isVariadic, at: span
       ).checkedProcedure(session, at: span)
     } catch {
-      guard error.code == "42883" else { throw error }
+      guard error.sqlState == .undefinedFunction else { throw error }
       throw .sql(
-        "42883", error.message.replacingPrefix("function", with: "procedure"), at: span,
+        .undefinedFunction, error.message.replacingPrefix("function", with: "procedure"), at: span,
         hint: "No procedure matches the given name and argument types. "
           + "You might need to add explicit type casts.")
     }
@@ -289,7 +298,8 @@ extension Binder.ResolvedCall {
     }
     let types = call.types.arguments.map { session.access.displayName(of: $0) }
     throw .sql(
-      "42809", "\(definition.name)(\(types.joined(separator: ", "))) is not a procedure", at: span,
+      .wrongObjectType, "\(definition.name)(\(types.joined(separator: ", "))) is not a procedure",
+      at: span,
       hint: "To call a function, use SELECT.")
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Executes user-defined routines and caches their compiled bodies.
 ///
@@ -93,7 +94,7 @@ final class RoutineRunner {
     return try running(routine, ruleOwner: owner) { () throws(EngineError) in
       let types = CallTypes(arguments: [], result: routine.result)
       guard let body = try compile(routine, types) as? CompiledPLpgSQL else {
-        throw .sql("0A000", "trigger functions in this language")
+        throw .sql(.featureNotSupported, "trigger functions in this language")
       }
       return try body.fire(call, session)
     }
@@ -125,7 +126,7 @@ final class RoutineRunner {
     _ work: (any CompiledRoutine, Visibility?) throws(EngineError) -> T
   ) throws(EngineError) -> T {
     guard let routine = session.catalog.routine(id) else {
-      throw .sql("42883", "function with OID \(id) does not exist")
+      throw .sql(.undefinedFunction, "function with OID \(id) does not exist")
     }
     try caller.checkInterrupt()
     try session.privileges.require(.execute, on: .routine(routine))
@@ -206,7 +207,7 @@ final class RoutineRunner {
     case .plpgsql(let syntax):
       return try CompiledPLpgSQL(routine, syntax, types, session)
     case .builtin:
-      throw .sql("0A000", "trigger functions can only be called as triggers")
+      throw .sql(.featureNotSupported, "trigger functions can only be called as triggers")
     case .aggregate: throw .internalError("an aggregate is no function")
     case .invalid(let error): throw error
     }

@@ -48,7 +48,7 @@ extension Binder {
     }
     guard found != nil, isColumn, variables.conflict == .error else { return found }
     throw .sql(
-      "42702", "column reference \"\(name)\" is ambiguous", at: reference.span,
+      .ambiguousColumn, "column reference \"\(name)\" is ambiguous", at: reference.span,
       detail: "It could refer to either a PL/pgSQL variable or a table column.")
   }
 }

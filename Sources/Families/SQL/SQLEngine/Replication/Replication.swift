@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Storage
 
 /// The state of an engine that is one node of a cluster. A standalone engine has none.
@@ -113,6 +114,6 @@ extension SQLSession {
   /// - Throws: 25006 on a standby.
   func refuseDuringRecovery(_ command: String) throws(EngineError) {
     guard replication?.redo != nil else { return }
-    throw .sql("25006", "cannot execute \(command) during recovery")
+    throw .sql(.readOnlySQLTransaction, "cannot execute \(command) during recovery")
   }
 }

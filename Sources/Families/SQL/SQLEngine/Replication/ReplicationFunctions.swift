@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Storage
 
 /// The functions that report and control streaming replication.
@@ -55,7 +56,7 @@ enum ReplicationFunctions {
       let host = try context.host(for: "pg_promote")
       _ = try context.requireRecovery()
       guard a[1].integer > 0 else {
-        throw .sql("22003", "\"wait_seconds\" must not be negative or zero")
+        throw .sql(.numericValueOutOfRange, "\"wait_seconds\" must not be negative or zero")
       }
       try host?.submit(.promote)
       return .bool(true)
@@ -83,7 +84,8 @@ enum ReplicationFunctions {
     guard let host = try context.host(for: "loupe_rewind"), let engine = context.session?.engine
     else {
       throw .sql(
-        "55000", "this server is not part of a cluster", hint: "Run \\topology sql cluster first.")
+        .objectNotInPrerequisiteState, "this server is not part of a cluster",
+        hint: "Run \\topology sql cluster first.")
     }
     guard let fork = try host.rewind(from: a[0].string) else {
       context.notices.append("no rewind required")
@@ -107,7 +109,7 @@ extension EvaluationContext {
   fileprivate func requireRecovery() throws(EngineError) -> StandbyRedo {
     guard let redo else {
       throw .sql(
-        "55000", "recovery is not in progress",
+        .objectNotInPrerequisiteState, "recovery is not in progress",
         hint: "Recovery control functions can only be executed during recovery.")
     }
     return redo
@@ -116,7 +118,7 @@ extension EvaluationContext {
   /// - Throws: 42501 unless the session's role is a superuser.
   fileprivate func host(for function: String) throws(EngineError) -> (any ReplicationHost)? {
     guard session?.roles.isSuperuser != false else {
-      throw .sql("42501", "permission denied for function \(function)")
+      throw .sql(.insufficientPrivilege, "permission denied for function \(function)")
     }
     return session?.replication?.host
   }
@@ -125,7 +127,7 @@ extension EvaluationContext {
   func requireWritableWAL() throws(EngineError) {
     guard redo != nil else { return }
     throw .sql(
-      "55000", "recovery is in progress",
+      .objectNotInPrerequisiteState, "recovery is in progress",
       hint: "WAL control functions cannot be executed during recovery.")
   }
 

@@ -29,10 +29,11 @@ extension SQLSession {
   func refuseOnStandby(mode: TransactionMode) throws(EngineError) {
     guard replication?.redo != nil else { return }
     switch mode {
-    case .readWrite: throw .sql("0A000", "cannot set transaction read-write mode during recovery")
+    case .readWrite:
+      throw .sql(.featureNotSupported, "cannot set transaction read-write mode during recovery")
     case .isolation(.serializable):
       throw .sql(
-        "0A000", "cannot use serializable mode in a hot standby",
+        .featureNotSupported, "cannot use serializable mode in a hot standby",
         hint: "You can use REPEATABLE READ instead.")
     default: break
     }
@@ -44,23 +45,25 @@ extension SQLSession {
     guard let host = replication?.host else { throw .unsupported("ALTER SYSTEM") }
     try preventInTransactionBlock("ALTER SYSTEM")
     guard routines.subtransactionCount == 0, case .alterSystem? = run?.statement else {
-      throw .sql("25001", "ALTER SYSTEM cannot be executed from a function")
+      throw .sql(.activeSQLTransaction, "ALTER SYSTEM cannot be executed from a function")
     }
     let key = name?.text.lowercased()
     guard roles.isSuperuser else {
-      throw .sql("42501", "permission denied to set parameter \"\(key ?? "ALL")\"")
+      throw .sql(.insufficientPrivilege, "permission denied to set parameter \"\(key ?? "ALL")\"")
     }
     var value: String?
     if let key {
       guard SettingNames.defaults[key] != nil else {
-        throw .sql("42704", "unrecognized configuration parameter \"\(key)\"")
+        throw .sql(.undefinedObject, "unrecognized configuration parameter \"\(key)\"")
       }
       guard Self.serverSettings.contains(key) else {
         throw .sql(
-          "0A000", "ALTER SYSTEM is not supported for parameter \"\(key)\"",
+          .featureNotSupported, "ALTER SYSTEM is not supported for parameter \"\(key)\"",
           hint: "Loupe supports it for \(Self.serverSettings.joined(separator: ", ")).")
       }
-      guard values.count <= 1 else { throw .sql("22023", "SET \(key) takes only one argument") }
+      guard values.count <= 1 else {
+        throw .sql(.invalidParameterValue, "SET \(key) takes only one argument")
+      }
       if let given = values.first {
         value = try SettingRules.canonical(key, [given.text], current: nil)
       }

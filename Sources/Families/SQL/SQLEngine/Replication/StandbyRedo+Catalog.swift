@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Storage
 
 /// Applies catalog changes and maintains indexes on a standby.
@@ -120,7 +121,7 @@ extension SQLEngine {
   /// Fails a session's transaction. Its running statement, or else its next one, gets the error.
   func cancelForRecovery(_ session: SQLSession) {
     let error = EngineError.sql(
-      "40001", "canceling statement due to conflict with recovery",
+      .serializationFailure, "canceling statement due to conflict with recovery",
       detail: "User was holding a relation lock for too long.")
     session.transaction?.savepoints = []
     guard session.run == nil else { return fail(session, error) }

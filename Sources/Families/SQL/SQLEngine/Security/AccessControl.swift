@@ -88,7 +88,8 @@ struct AccessControl {
   }
 
   func denied(_ object: CatalogObject) -> EngineError {
-    .sql("42501", "permission denied for \(accessWord(object)) \(accessName(object))")
+    .sql(
+      .insufficientPrivilege, "permission denied for \(accessWord(object)) \(accessName(object))")
   }
 
   /// The object's kind, as worded in a permission error.
@@ -123,7 +124,8 @@ struct AccessControl {
     guard let schema, let id = session.names.schema(named: schema.text), !hasUsage(id) else {
       return
     }
-    throw .sql("42501", "permission denied for schema \(schema.text)", at: schema.span)
+    throw .sql(
+      .insufficientPrivilege, "permission denied for schema \(schema.text)", at: schema.span)
   }
 
   /// Checks the CREATE privilege on a schema.
@@ -131,7 +133,8 @@ struct AccessControl {
     guard !session.roles.isSuperuser, !Catalog.isTemporary(schema),
       !hasPrivilege(.create, schema, as: role ?? session.roles.current.id)
     else { return }
-    throw .sql("42501", "permission denied for schema \(session.catalog.schemaName(schema))")
+    throw .sql(
+      .insufficientPrivilege, "permission denied for schema \(session.catalog.schemaName(schema))")
   }
 
   /// Edits an object's access rules, creating them if necessary.
@@ -164,7 +167,9 @@ struct AccessControl {
   /// - Parameter word: the object kind for the error message; nil for its actual kind.
   func requireOwner(of object: CatalogObject, as word: String? = nil) throws(EngineError) {
     guard !owns(object) else { return }
-    throw .sql("42501", "must be owner of \(word ?? accessWord(object)) \(accessName(object))")
+    throw .sql(
+      .insufficientPrivilege, "must be owner of \(word ?? accessWord(object)) \(accessName(object))"
+    )
   }
 
   /// Checks the table or column privileges of a request. Throws 42501 if they are missing.

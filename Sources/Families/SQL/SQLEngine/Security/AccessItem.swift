@@ -21,17 +21,20 @@ struct AccessItem {
   init(parsing text: String, _ session: SQLSession) throws(EngineError) {
     var rest = text[...]
     grantee = try Self.role(&rest, session) ?? Role.publicID
-    guard rest.popFirst() == "=" else { throw .sql("22P02", "missing \"=\" sign") }
+    guard rest.popFirst() == "=" else {
+      throw .sql(.invalidTextRepresentation, "missing \"=\" sign")
+    }
     var letters = rest.prefix { $0 != "/" }
     rest = rest.dropFirst(letters.count + 1)
     grantor = try Self.role(&rest, session) ?? Role.superuserID
     guard rest.isEmpty else {
-      throw .sql("22P02", "extra garbage at the end of the ACL specification")
+      throw .sql(.invalidTextRepresentation, "extra garbage at the end of the ACL specification")
     }
     while let letter = letters.popFirst() {
       guard letter != "*" else { continue }
       guard let privilege = Privilege.aclOrder.first(where: { $0.letter == letter }) else {
-        throw .sql("22P02", "invalid mode character: must be one of \"arwdDxtXUCTcsA\"")
+        throw .sql(
+          .invalidTextRepresentation, "invalid mode character: must be one of \"arwdDxtXUCTcsA\"")
       }
       privileges[privilege] = privileges[privilege] == true || letters.first == "*"
     }

@@ -19,7 +19,9 @@ enum AccessListFunctions {
     }
     var rows: [[SQLValue]] = []
     for item in a[0].array.elements {
-      guard !item.isNull else { throw .sql("22004", "ACL arrays must not contain null values") }
+      guard !item.isNull else {
+        throw .sql(.nullValueNotAllowed, "ACL arrays must not contain null values")
+      }
       let parsed = try AccessItem(parsing: item.string, session)
       rows += AccessRules.Privilege.aclOrder.compactMap { privilege in
         parsed.privileges[privilege].map { isGrantable in
@@ -38,7 +40,7 @@ enum AccessListFunctions {
     let name = a[2].string.lowercased()
     guard let privilege = AccessRules.Privilege(rawValue: name == "temp" ? "temporary" : name)
     else {
-      throw .sql("22023", "unrecognized privilege type: \"\(a[2].string)\"")
+      throw .sql(.invalidParameterValue, "unrecognized privilege type: \"\(a[2].string)\"")
     }
     var item = AccessItem(grantee: a[0].objectID, grantor: a[1].objectID)
     item.privileges[privilege] = a[3].boolean
@@ -78,7 +80,7 @@ enum AccessListFunctions {
         let needsOption = words.suffix(3) == ["with", "grant", "option"]
         let name = words.dropLast(needsOption ? 3 : 0).joined(separator: " ")
         guard let privilege = ParameterPrivileges.Privilege(rawValue: name) else {
-          throw .sql("22023", "unrecognized privilege type: \"\(text)\"")
+          throw .sql(.invalidParameterValue, "unrecognized privilege type: \"\(text)\"")
         }
         if needsOption, session.roles.role(role)?.has(.superuser) != true { continue }
         isHeld = isHeld || privileges.has(privilege, on: key, role: role)
@@ -95,7 +97,7 @@ enum AccessListFunctions {
         function("has_\(kind)_privilege(\(role)oid, text) bool", .stable) { _, _ in .null },
         function("has_\(kind)_privilege(\(role)text, text) bool", .stable) {
           a, _ throws(EngineError) in
-          throw .sql("42704", "\(words) \"\(a[a.count - 2].string)\" does not exist")
+          throw .sql(.undefinedObject, "\(words) \"\(a[a.count - 2].string)\" does not exist")
         },
       ]
     }

@@ -32,7 +32,7 @@ extension Binder {
     if held.contains(rules.owner), !rules.isRowSecurityForced { return nil }
     if session.setting("row_security") == "off" {
       throw .sql(
-        "42501",
+        .insufficientPrivilege,
         "query would be affected by row-level security policy for table \"\(relation.name)\"")
     }
     let policies = session.policies.policies(of: relation.id)
@@ -91,7 +91,8 @@ extension Binder {
     }
     guard !activePolicyTables.contains(relation.id) else {
       throw .sql(
-        "42P17", "infinite recursion detected in policy for relation \"\(relation.name)\"")
+        .invalidObjectDefinition,
+        "infinite recursion detected in policy for relation \"\(relation.name)\"")
     }
     activePolicyTables.append(relation.id)
     let outer = (storedNames, commonTables, variables)

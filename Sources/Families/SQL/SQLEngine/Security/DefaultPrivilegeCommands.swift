@@ -49,7 +49,7 @@ struct DefaultPrivilegeCommands {
     let names = grant.privileges.map(\.name)
     if let wrong = names.first(where: { name in !possible.contains { $0.rawValue == name } }) {
       let word = kind == .table ? "relation" : kind.rawValue
-      throw .sql("0LP01", "invalid privilege type \(wrong.uppercased()) for \(word)")
+      throw .sql(.invalidGrantOperation, "invalid privilege type \(wrong.uppercased()) for \(word)")
     }
     return names.isEmpty ? possible : possible.filter { names.contains($0.rawValue) }
   }

@@ -16,10 +16,10 @@ struct GrantCommands {
     if let grantor = statement.grantor,
       try session.roles.roleID(grantor) != session.roles.current.id
     {
-      throw .sql("0A000", "grantor must be current user")
+      throw .sql(.featureNotSupported, "grantor must be current user")
     }
     if statement.isGrant, statement.withGrantOption, grantees.contains(Role.publicID) {
-      throw .sql("0LP01", "grant options can only be granted to roles")
+      throw .sql(.invalidGrantOperation, "grant options can only be granted to roles")
     }
     let isOnParameters = statement.kind == .constraint
     if isOnParameters { try ParameterPrivileges(session: session).grant(statement, to: grantees) }
@@ -170,7 +170,7 @@ struct GrantCommands {
     case (.table, .name(let name)), (.sequence, .name(let name)):
       let relation = try session.names.relation(named: name)
       if kind == .sequence, relation.kind != .sequence {
-        throw .sql("42809", "\"\(relation.name)\" is not a sequence", at: name.span)
+        throw .sql(.wrongObjectType, "\"\(relation.name)\" is not a sequence", at: name.span)
       }
       return .relation(relation)
     case (.schema, .name(let name)):
@@ -213,7 +213,7 @@ struct GrantCommands {
     for named in statement.privileges {
       let name = named.name == "temp" ? "temporary" : named.name
       guard name == "all" || AccessRules.Privilege(rawValue: name) != nil else {
-        throw .sql("42601", "unrecognized privilege type \"\(named.name)\"")
+        throw .sql(.syntaxError, "unrecognized privilege type \"\(named.name)\"")
       }
       let usable =
         named.columns.isEmpty
@@ -223,7 +223,8 @@ struct GrantCommands {
       guard !meant.isEmpty else {
         var word = named.columns.isEmpty ? session.privileges.accessWord(object) : "column"
         if word == "table" || word == "view" { word = "relation" }
-        throw .sql("0LP01", "invalid privilege type \(name.uppercased()) for \(word)")
+        throw .sql(
+          .invalidGrantOperation, "invalid privilege type \(name.uppercased()) for \(word)")
       }
       for privilege in meant {
         guard !named.columns.isEmpty, case .relation(let relation) = object else {

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The grants on one object. A role with the grant option is recorded as the grantor of its grants.
 ///
@@ -52,7 +53,8 @@ extension [AccessRules.Grant] {
     for handed in filter({ $0.grantor == old.grantee && matches($0) }) {
       guard isCascade else {
         throw .sql(
-          "2BP01", "dependent privileges exist", hint: "Use CASCADE to revoke them too.")
+          .dependentObjectsStillExist, "dependent privileges exist",
+          hint: "Use CASCADE to revoke them too.")
       }
       try revoke(handed, optionOnly: false, isCascade: true)
     }

@@ -1,5 +1,6 @@
 import Digests
 import EngineAPI
+import SQLSyntax
 
 /// Decides which clients may connect to the PostgreSQL port. The prompt and the pipe need no login.
 ///
@@ -40,23 +41,25 @@ struct LoginRules {
   /// The role that a client connects as. The protocol handler has already checked any password.
   func loginRole(named name: String) throws(EngineError) -> Role {
     guard let role = session.roles.role(named: name) else {
-      if hasPasswords { throw .sql("28000", "role \"\(name)\" does not exist") }
+      if hasPasswords {
+        throw .sql(.invalidAuthorizationSpecification, "role \"\(name)\" does not exist")
+      }
       return Role.superuser
     }
     if role.passwordVerifier == nil, session.roles.storedSuperuser.passwordVerifier != nil {
       throw .sql(
-        "28P01", "password authentication failed for user \"\(name)\"",
+        .invalidPassword, "password authentication failed for user \"\(name)\"",
         detail: "Role \"\(Role.superuserName)\" has a password, so every role needs one.")
     }
     guard role.has(.login) else {
-      throw .sql("28000", "role \"\(name)\" is not permitted to log in")
+      throw .sql(.invalidAuthorizationSpecification, "role \"\(name)\" is not permitted to log in")
     }
     guard role.connectionLimit >= 0, !role.has(.superuser) else { return role }
     let count = session.engine.sessions.count {
       $0 !== session && $0.roles.connectedRole?.id == role.id
     }
     guard count < role.connectionLimit else {
-      throw .sql("53300", "too many connections for role \"\(name)\"")
+      throw .sql(.tooManyConnections, "too many connections for role \"\(name)\"")
     }
     return role
   }
@@ -67,7 +70,7 @@ struct LoginRules {
       return
     }
     throw .sql(
-      "42501", "permission denied for database \"\(session.databaseName)\"",
+      .insufficientPrivilege, "permission denied for database \"\(session.databaseName)\"",
       detail: "User does not have CONNECT privilege.")
   }
 

@@ -13,7 +13,9 @@ struct OwnerCommands {
       session.roles.isSuperuser
         || session.roles.rolesHeld(by: session.roles.current.id, all: true).contains(id)
     else {
-      throw .sql("42501", "must be member of role \"\(session.roles.role(id)?.name ?? "public")\"")
+      throw .sql(
+        .insufficientPrivilege,
+        "must be member of role \"\(session.roles.role(id)?.name ?? "public")\"")
     }
     return id
   }
@@ -116,7 +118,7 @@ struct OwnerCommands {
   private func refusePinned(_ roles: [ObjectID], _ verb: String) throws(EngineError) {
     guard roles.contains(Role.superuserID) else { return }
     throw .sql(
-      "2BP01",
+      .dependentObjectsStillExist,
       "cannot \(verb) objects owned by role postgres because they are required by the database "
         + "system")
   }
@@ -127,7 +129,7 @@ struct OwnerCommands {
       guard
         session.roles.isSuperuser
           || session.roles.rolesHeld(by: session.roles.current.id).contains(id)
-      else { throw .sql("42501", "permission denied to \(verb) objects") }
+      else { throw .sql(.insufficientPrivilege, "permission denied to \(verb) objects") }
       return id
     }
   }

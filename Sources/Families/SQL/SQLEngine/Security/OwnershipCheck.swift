@@ -62,7 +62,8 @@ struct OwnershipCheck {
     case .checkpoint:
       guard session.roles.rolesHeld(by: session.roles.current.id).contains(Role.checkpointID) else {
         throw .sql(
-          "42501", "must be superuser or have privileges of pg_checkpoint to do CHECKPOINT")
+          .insufficientPrivilege,
+          "must be superuser or have privileges of pg_checkpoint to do CHECKPOINT")
       }
     default: break
     }
@@ -174,7 +175,7 @@ struct OwnershipCheck {
     }
     guard !isOwned else { return }
     let names = types.map { session.access.displayName(of: $0) }
-    throw .sql("42501", "must be owner of type \(names[0]) or type \(names[1])")
+    throw .sql(.insufficientPrivilege, "must be owner of type \(names[0]) or type \(names[1])")
   }
 }
 

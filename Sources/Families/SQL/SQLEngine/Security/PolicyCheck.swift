@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A policy condition whose failure raises an error, for a new row or an existing row that must not
 /// be skipped silently.
@@ -52,7 +53,7 @@ struct CompiledPolicies {
       let isNew = event == .inserted || event == .updated || event == .conflicting
       let isUsing = event != .inserted && event != .updated
       throw .sql(
-        "42501",
+        .insufficientPrivilege,
         "\(isNew ? "new" : "target") row violates row-level security policy"
           + "\(isUsing ? " (USING expression)" : "") for table \"\(table)\"")
     }

@@ -28,7 +28,7 @@ struct PolicyCommands {
     } else {
       guard existing == nil else {
         throw .sql(
-          "42710",
+          .duplicateObject,
           "policy \"\(statement.name.text)\" for table \"\(relation.name)\" already exists",
           at: statement.name.span)
       }
@@ -46,16 +46,16 @@ struct PolicyCommands {
 
   private func checkClauses(of policy: Policy) throws(EngineError) {
     if policy.command == .insert, policy.filter != nil {
-      throw .sql("42601", "only WITH CHECK expression allowed for INSERT")
+      throw .sql(.syntaxError, "only WITH CHECK expression allowed for INSERT")
     }
     if [.select, .delete].contains(policy.command), policy.check != nil {
-      throw .sql("42601", "WITH CHECK cannot be applied to SELECT or DELETE")
+      throw .sql(.syntaxError, "WITH CHECK cannot be applied to SELECT or DELETE")
     }
   }
 
   private func missingPolicy(_ name: Identifier, _ relation: Relation) -> EngineError {
     .sql(
-      "42704", "policy \"\(name.text)\" for table \"\(relation.name)\" does not exist",
+      .undefinedObject, "policy \"\(name.text)\" for table \"\(relation.name)\" does not exist",
       at: name.span)
   }
 
@@ -133,7 +133,8 @@ struct PolicyCommands {
       throw missingPolicy(name, relation)
     }
     if session.catalog.find(.entry(.policy), new, in: relation.id) != nil {
-      throw .sql("42710", "policy \"\(new)\" for table \"\(relation.name)\" already exists")
+      throw .sql(
+        .duplicateObject, "policy \"\(new)\" for table \"\(relation.name)\" already exists")
     }
     entry.name = new
     session.catalogEditor.put(.entry(entry))

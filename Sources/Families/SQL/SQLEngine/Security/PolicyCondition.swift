@@ -89,7 +89,8 @@ extension CatalogEntry {
     let binder = session.binder(over: table, Clause(name: clause))
     let bound = try binder.bind(expression)
     if bound.hasSubquery {
-      throw .sql("0A000", "cannot use subquery in \(clause.dropLast())", at: expression.span)
+      throw .sql(
+        .featureNotSupported, "cannot use subquery in \(clause.dropLast())", at: expression.span)
     }
     let stored = PolicyCondition(expression, binder.resolvedNames, on: table)
     expressions.append(stored)

@@ -40,7 +40,7 @@ struct PrivilegeInquiry {
       let needsOption = name.hasSuffix(ending)
       if needsOption { name = String(name.dropLast(ending.count)) }
       guard let privilege = AccessRules.Privilege(rawValue: name == "temp" ? "temporary" : name)
-      else { throw .sql("22023", "unrecognized privilege type: \"\(text)\"") }
+      else { throw .sql(.invalidParameterValue, "unrecognized privilege type: \"\(text)\"") }
       if object == 0, query.kind != .database {
         isHeld = true
       } else if query.kind == .anyColumn, let relation = session.catalog.relation(object) {
@@ -76,7 +76,7 @@ struct PrivilegeInquiry {
     let name = Self.string(value)
     if name == "public" { return Role.publicID }
     guard let role = session.roles.role(named: name) else {
-      throw .sql("42704", "role \"\(name)\" does not exist")
+      throw .sql(.undefinedObject, "role \"\(name)\" does not exist")
     }
     return role.id
   }
@@ -105,7 +105,7 @@ struct PrivilegeInquiry {
     if query.kind == .sequence, let relation = session.catalog.relation(id),
       relation.sequence == nil
     {
-      throw .sql("42809", "\"\(name)\" is not a sequence")
+      throw .sql(.wrongObjectType, "\"\(name)\" is not a sequence")
     }
     return session.catalog.objects[id] == nil ? 0 : id
   }

@@ -11,7 +11,7 @@ struct RoleCommands {
     let name: Identifier
     switch statement.name {
     case .named(let given): name = given
-    case .isPublic: throw .sql("42939", "role name \"public\" is reserved")
+    case .isPublic: throw .sql(.reservedName, "role name \"public\" is reserved")
     case .currentRole: throw Self.specialName("CURRENT_ROLE")
     case .currentUser: throw Self.specialName("CURRENT_USER")
     case .sessionUser: throw Self.specialName("SESSION_USER")
@@ -19,7 +19,7 @@ struct RoleCommands {
     try requireCreateRole("create role")
     try refuseReserved(name.text, at: name.span)
     guard session.roles.role(named: name.text) == nil else {
-      throw .sql("42710", "role \"\(name.text)\" already exists", at: name.span)
+      throw .sql(.duplicateObject, "role \"\(name.text)\" already exists", at: name.span)
     }
     var role = Role(id: session.database.newObjectID(), name: name.text)
     if statement.kind == .user { role.attributes.insert(.login) }
@@ -27,7 +27,7 @@ struct RoleCommands {
     for attribute in Role.Attribute.superuserOnlyAttributes
     where role.has(attribute) && !session.roles.isSuperuser {
       let word = attribute == .superuser ? "superusers" : "\(attribute.rawValue) users"
-      throw .sql("42501", "must be superuser to create \(word)")
+      throw .sql(.insufficientPrivilege, "must be superuser to create \(word)")
     }
     session.catalogEditor.put(.entry(role.entry))
     session.login.warnOfOpenLogin(as: role)
@@ -40,19 +40,19 @@ struct RoleCommands {
   }
 
   private static func specialName(_ word: String) -> EngineError {
-    .sql("42939", "\(word) cannot be used as a role name here")
+    .sql(.reservedName, "\(word) cannot be used as a role name here")
   }
 
   private func refuseReserved(_ name: String, at span: SyntaxSpan = .none) throws(EngineError) {
     guard name.hasPrefix("pg_") || name == "none" || name == "public" else { return }
     throw .sql(
-      "42939", "role name \"\(name)\" is reserved", at: span,
+      .reservedName, "role name \"\(name)\" is reserved", at: span,
       detail: name.hasPrefix("pg_") ? "Role names starting with \"pg_\" are reserved." : nil)
   }
 
   private func requireCreateRole(_ words: String) throws(EngineError) {
     guard session.roles.isSuperuser || session.roles.current.has(.createrole) else {
-      throw .sql("42501", "permission denied to \(words)")
+      throw .sql(.insufficientPrivilege, "permission denied to \(words)")
     }
   }
 
@@ -99,7 +99,7 @@ struct RoleCommands {
   func alterRole(_ statement: AlterRoleStatement) throws(EngineError) -> Outcome {
     let role = try statement.role.map { (name) throws(EngineError) -> Role in
       guard let role = session.roles.role(try session.roles.roleID(name)) else {
-        throw .sql("42939", "role name \"public\" is reserved")
+        throw .sql(.reservedName, "role name \"public\" is reserved")
       }
       return role
     }
@@ -131,35 +131,39 @@ struct RoleCommands {
     let changed = options.compactMap { Self.attribute($0)?.0 }
     if role.has(.superuser) || changed.contains(.superuser) {
       throw .sql(
-        "42501", "must be superuser to alter superuser roles or change superuser attribute")
+        .insufficientPrivilege,
+        "must be superuser to alter superuser roles or change superuser attribute")
     }
     if role.has(.replication) || changed.contains(.replication) {
       throw .sql(
-        "42501", "must be superuser to alter replication roles or change replication attribute")
+        .insufficientPrivilege,
+        "must be superuser to alter replication roles or change replication attribute")
     }
     if changed.contains(.bypassrls) {
-      throw .sql("42501", "must be superuser to change bypassrls attribute")
+      throw .sql(.insufficientPrivilege, "must be superuser to change bypassrls attribute")
     }
     let isOwnPassword =
       role.id == session.roles.current.id && options.allSatisfy { $0.name.text == "password" }
     guard session.roles.current.has(.createrole) || isOwnPassword else {
-      throw .sql("42501", "permission denied")
+      throw .sql(.insufficientPrivilege, "permission denied")
     }
   }
 
   func renameRole(_ name: Identifier, to new: String) throws(EngineError) {
     var role = try session.roles.requireRole(name)
     if role.id == session.roles.sessionRole.id {
-      throw .sql("0A000", "session user cannot be renamed")
+      throw .sql(.featureNotSupported, "session user cannot be renamed")
     }
-    if role.id == session.roles.current.id { throw .sql("0A000", "current user cannot be renamed") }
+    if role.id == session.roles.current.id {
+      throw .sql(.featureNotSupported, "current user cannot be renamed")
+    }
     try refuseReserved(role.name, at: name.span)
     try refuseReserved(new)
     guard session.roles.role(named: new) == nil else {
-      throw .sql("42710", "role \"\(new)\" already exists")
+      throw .sql(.duplicateObject, "role \"\(new)\" already exists")
     }
     if role.has(.superuser), !session.roles.isSuperuser {
-      throw .sql("42501", "must be superuser to rename superusers")
+      throw .sql(.insufficientPrivilege, "must be superuser to rename superusers")
     }
     try requireCreateRole("rename role")
     // The bootstrap superuser has no catalog entry to rename.
@@ -179,22 +183,22 @@ struct RoleCommands {
     for case .name(let name) in statement.objects {
       guard let role = session.roles.role(named: name.name.text) else {
         let message = "role \"\(name.name.text)\" does not exist"
-        guard statement.ifExists else { throw .sql("42704", message, at: name.span) }
+        guard statement.ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
         session.notices.append(message + ", skipping")
         continue
       }
       if role.id == session.roles.current.id {
-        throw .sql("55006", "current user cannot be dropped")
+        throw .sql(.objectInUse, "current user cannot be dropped")
       }
       if role.id == session.roles.sessionRole.id {
-        throw .sql("55006", "session user cannot be dropped")
+        throw .sql(.objectInUse, "session user cannot be dropped")
       }
       if role.has(.superuser), !session.roles.isSuperuser {
-        throw .sql("42501", "must be superuser to drop superusers")
+        throw .sql(.insufficientPrivilege, "must be superuser to drop superusers")
       }
       guard role.id >= Catalog.firstUserID else {
         throw .sql(
-          "2BP01",
+          .dependentObjectsStillExist,
           "cannot drop role \(role.name) because it is required by the database system")
       }
       try refuseOwner(role)
@@ -247,7 +251,8 @@ struct RoleCommands {
     }
     guard !lines.isEmpty else { return }
     throw .sql(
-      "2BP01", "role \"\(role.name)\" cannot be dropped because some objects depend on it",
+      .dependentObjectsStillExist,
+      "role \"\(role.name)\" cannot be dropped because some objects depend on it",
       hint: "DROP OWNED BY \(Deparser.quoted(role.name)) takes them away.",
       detail: lines.joined(separator: "\n"))
   }
@@ -258,20 +263,23 @@ struct RoleCommands {
   /// superuser, to prevent privilege escalation.
   private func requireAdmin(of group: Role) throws(EngineError) {
     guard !session.roles.isSuperuser else { return }
-    if group.has(.superuser) { throw .sql("42501", "must be superuser to alter superusers") }
+    if group.has(.superuser) {
+      throw .sql(.insufficientPrivilege, "must be superuser to alter superusers")
+    }
     let held = session.roles.rolesHeld(by: session.roles.current.id, all: true)
     let isAdmin = held.contains { id in
       session.roles.role(id)?.memberships.contains { $0.role == group.id && $0.isAdmin } == true
     }
     guard session.roles.current.has(.createrole) || isAdmin else {
-      throw .sql("42501", "must have admin option on role \"\(group.name)\"")
+      throw .sql(.insufficientPrivilege, "must have admin option on role \"\(group.name)\"")
     }
   }
 
   private func add(_ group: Role, to member: Identifier, isAdmin: Bool) throws(EngineError) {
     var role = try session.roles.requireRole(member)
     if session.roles.rolesHeld(by: group.id, all: true).contains(role.id) {
-      throw .sql("0LP01", "role \"\(group.name)\" is a member of role \"\(role.name)\"")
+      throw .sql(
+        .invalidGrantOperation, "role \"\(group.name)\" is a member of role \"\(role.name)\"")
     }
     let known = role.memberships.first { $0.role == group.id }
     role.memberships.removeAll { $0.role == group.id }
@@ -286,7 +294,7 @@ struct RoleCommands {
       var members: [Role] = []
       for grantee in statement.grantees {
         guard let role = session.roles.role(try session.roles.roleID(grantee)) else {
-          throw .sql("42704", "role \"public\" does not exist")
+          throw .sql(.undefinedObject, "role \"public\" does not exist")
         }
         members.append(role)
       }

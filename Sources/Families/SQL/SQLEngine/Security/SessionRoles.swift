@@ -85,7 +85,7 @@ struct SessionRoles {
     guard let role = role(named: name.text) else {
       let names = all.map(\.name)
       throw .sql(
-        "42704", "role \"\(name.text)\" does not exist", at: name.span,
+        .undefinedObject, "role \"\(name.text)\" does not exist", at: name.span,
         hint: NearestName.hint(name.text, among: names)
           ?? "CREATE ROLE \(Deparser.quoted(name.text)) makes it.")
     }
@@ -129,7 +129,7 @@ struct SessionRoles {
     }
     if isRole, name == "none" { return chooseNoRole(isLocal: isLocal) }
     guard let role = role(named: name) else {
-      throw .sql("22023", "role \"\(name)\" does not exist")
+      throw .sql(.invalidParameterValue, "role \"\(name)\" does not exist")
     }
     let own = isRole ? sessionRole : connectedRole ?? Role.superuser
     let isAllowed =
@@ -137,7 +137,7 @@ struct SessionRoles {
       || isRole && rolesHeld(by: own.id, all: true).contains(role.id)
     guard isAllowed else {
       throw .sql(
-        "42501",
+        .insufficientPrivilege,
         "permission denied to set " + (isRole ? "role \"\(name)\"" : "session authorization"))
     }
     choose(role, setting, isLocal: isLocal)

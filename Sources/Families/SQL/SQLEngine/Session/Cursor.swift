@@ -138,7 +138,9 @@ final class Cursor {
   ///
   /// **Source:** PostgreSQL 15, pquery.c (DoPortalRunFetch).
   func move(_ direction: FetchStatement.Direction) throws(EngineError) -> [[SQLValue]] {
-    guard isReady else { throw .sql("55000", "portal \"\(name)\" cannot be run") }
+    guard isReady else {
+      throw .sql(.objectNotInPrerequisiteState, "portal \"\(name)\" cannot be run")
+    }
     switch direction {
     case .forward(let count):
       guard let count else { return try forward(.max) }
@@ -205,7 +207,7 @@ final class Cursor {
   private func requireScroll() throws(EngineError) {
     guard !isScrollable else { return }
     throw .sql(
-      "55000", "cursor can only scan forward",
+      .objectNotInPrerequisiteState, "cursor can only scan forward",
       hint: "Declare it with SCROLL option to enable backward scan.")
   }
 }

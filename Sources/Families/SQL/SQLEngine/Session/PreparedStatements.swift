@@ -45,7 +45,7 @@ final class PreparedStatements {
   func prepare(_ statement: PrepareStatement) throws(EngineError) -> Outcome {
     guard byName[statement.name.text] == nil else {
       throw .sql(
-        "42P05", "prepared statement \"\(statement.name.text)\" already exists",
+        .duplicatePreparedStatement, "prepared statement \"\(statement.name.text)\" already exists",
         at: statement.name.span)
     }
     var types: [SQLType?] = []
@@ -54,7 +54,7 @@ final class PreparedStatements {
     binder.infersParameters = true
     let bound = try binder.bindStatement(statement.statement)
     for (index, type) in binder.parameterTypes.enumerated() where type == nil {
-      throw .sql("42P18", "could not determine data type of parameter $\(index + 1)")
+      throw .sql(.indeterminateDatatype, "could not determine data type of parameter $\(index + 1)")
     }
     let source = session.run?.source ?? Deparser.text(statement.statement, style: .pretty)
     byName[statement.name.text] = Entry(
@@ -90,7 +90,8 @@ final class PreparedStatements {
     }
     guard found.types.count == statement.arguments.count else {
       throw .sql(
-        "42601", "wrong number of parameters for prepared statement \"\(statement.name.text)\"",
+        .syntaxError,
+        "wrong number of parameters for prepared statement \"\(statement.name.text)\"",
         at: statement.name.span,
         detail: "Expected \(found.types.count) parameters but got \(statement.arguments.count).")
     }
@@ -124,7 +125,7 @@ final class PreparedStatements {
 
   func prepare(_ name: String, _ text: [UInt8], _ types: [UInt32]) throws(EngineError) {
     guard byName[name] == nil else {
-      throw .sql("42P05", "prepared statement \"\(name)\" already exists")
+      throw .sql(.duplicatePreparedStatement, "prepared statement \"\(name)\" already exists")
     }
     let known = try session.driver.describe(text.span, types)
     guard let statement = known.statement else { return }

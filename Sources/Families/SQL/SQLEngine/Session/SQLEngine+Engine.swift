@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Storage
 
 /// The `Engine` operations that the shell calls between statements.
@@ -11,7 +12,7 @@ extension SQLEngine {
     else { return }
     do throws(EngineError) { try makeDurable() } catch {
       // If the disk is full, the sync is retried later, and the next writer gets the error.
-      if error.code != EngineError.diskFullCode { throw error }
+      if error.sqlState != .diskFull { throw error }
     }
   }
 

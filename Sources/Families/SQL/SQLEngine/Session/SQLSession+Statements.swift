@@ -112,7 +112,8 @@ extension SQLSession {
     }
     guard statement.orReplace else {
       throw .sql(
-        "42710", "language \"\(statement.name.text)\" already exists", at: statement.name.span)
+        .duplicateObject, "language \"\(statement.name.text)\" already exists",
+        at: statement.name.span)
     }
     return tag("CREATE LANGUAGE")
   }

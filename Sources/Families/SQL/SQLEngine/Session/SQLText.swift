@@ -12,7 +12,7 @@ enum SQLText {
   {
     let statements = try statements(text, for: session)
     guard statements.count <= 1 else {
-      throw .sql("42601", "cannot insert multiple commands into a prepared statement")
+      throw .sql(.syntaxError, "cannot insert multiple commands into a prepared statement")
     }
     return statements.first
   }
@@ -47,7 +47,8 @@ enum SQLText {
   static func values(_ parameters: Parameters) throws(EngineError) -> [SQLValue] {
     switch parameters {
     case .none: return []
-    case .named: throw .sql("42P02", "parameters of sql are positional: $1, or typed: $1::23")
+    case .named:
+      throw .sql(.undefinedParameter, "parameters of sql are positional: $1, or typed: $1::23")
     case .positional(let items):
       return items.map { item -> SQLValue in
         switch item {

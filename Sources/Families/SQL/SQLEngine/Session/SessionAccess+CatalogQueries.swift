@@ -182,7 +182,7 @@ extension SessionAccess {
     case .body: return CatalogReader.optional(printer.sqlBody(of: routine))
     case .definition:
       if routine.kind == .aggregate {
-        throw .sql("42809", "\"\(routine.name)\" is an aggregate function")
+        throw .sql(.wrongObjectType, "\"\(routine.name)\" is an aggregate function")
       }
       return .text(printer.functionDefinition(of: routine))
     case .argumentDefault(let number):

@@ -11,22 +11,22 @@ extension SessionAccess {
     var types: [TypeID]?
     if withTypes {
       guard let end = text.lastIndex(of: ")"), name.endIndex < end else {
-        throw .sql("22P02", "expected a left parenthesis")
+        throw .sql(.invalidTextRepresentation, "expected a left parenthesis")
       }
       types = []
       for part in text[text.index(after: name.endIndex)..<end].split(separator: ",") {
         guard let type = RegistryNames.typeID(part.trimmingBlanks, self) else {
-          throw .sql("42704", "type \"\(part.trimmingBlanks)\" does not exist")
+          throw .sql(.undefinedObject, "type \"\(part.trimmingBlanks)\" does not exist")
         }
         types?.append(type)
       }
     }
     let found = routines(parts).filter { types == nil || $0.types == types }
     guard let first = found.first else {
-      throw .sql("42883", "function \"\(text)\" does not exist")
+      throw .sql(.undefinedFunction, "function \"\(text)\" does not exist")
     }
     if found.count > 1, types == nil {
-      throw .sql("42725", "more than one function named \"\(text)\"")
+      throw .sql(.ambiguousFunction, "more than one function named \"\(text)\"")
     }
     return first.id
   }

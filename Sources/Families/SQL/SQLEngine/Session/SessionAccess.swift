@@ -94,7 +94,7 @@ final class SessionAccess: CatalogAccess {
     if case .domain(let base) = user.info.kind { try checkDomain(value, type: base.id, &context) }
     if domain.isNotNull, value.isNull {
       throw EngineError.sql(
-        "23502", "domain \(displayName(of: SQLType(type))) does not allow null values"
+        .notNullViolation, "domain \(displayName(of: SQLType(type))) does not allow null values"
       ).about(
         user, in: session)
     }
@@ -177,7 +177,7 @@ final class SessionAccess: CatalogAccess {
         guard parameters.cycles else {
           let limit = isUp ? parameters.maximum : parameters.minimum
           throw .sql(
-            "2200H",
+            .sequenceGeneratorLimitExceeded,
             "nextval: reached \(isUp ? "maximum" : "minimum") value of sequence "
               + "\"\(relation.name)\" (\(limit))")
         }
@@ -193,7 +193,7 @@ final class SessionAccess: CatalogAccess {
 
   private func notSequence(_ id: UInt32) -> EngineError {
     guard let name = catalog.objects[id]?.name else { return .undefinedRelation(id: id) }
-    return .sql("42809", "\"\(name)\" is not a sequence")
+    return .sql(.wrongObjectType, "\"\(name)\" is not a sequence")
   }
 
   func currentSequenceValue(_ id: UInt32) throws(EngineError) -> Int64 {
@@ -203,7 +203,7 @@ final class SessionAccess: CatalogAccess {
     try require(.select, .usage, on: relation)
     guard let value = session.sequences.values[id] else {
       throw .sql(
-        "55000",
+        .objectNotInPrerequisiteState,
         "currval of sequence \"\(relation.name)\" is not yet defined in this session")
     }
     return value
@@ -211,7 +211,7 @@ final class SessionAccess: CatalogAccess {
 
   func lastSequenceValue() throws(EngineError) -> Int64 {
     guard let id = session.sequences.last, let value = session.sequences.values[id] else {
-      throw .sql("55000", "lastval is not yet defined in this session")
+      throw .sql(.objectNotInPrerequisiteState, "lastval is not yet defined in this session")
     }
     if let relation = catalog.relation(id) { try require(.select, .usage, on: relation) }
     return value
@@ -228,7 +228,7 @@ final class SessionAccess: CatalogAccess {
     }
     guard value >= parameters.minimum, value <= parameters.maximum else {
       throw .sql(
-        "22003",
+        .numericValueOutOfRange,
         "setval: value \(value) is out of bounds for sequence \"\(relation.name)\" "
           + "(\(parameters.minimum)..\(parameters.maximum))")
     }

@@ -43,38 +43,39 @@ final class SessionCursors {
     let name = statement.name.text
     if !statement.isHeld {
       guard session.transaction?.isExplicit == true || session.isGrouping else {
-        throw .sql("25P01", "DECLARE CURSOR can only be used in transaction blocks")
+        throw .sql(.noActiveSQLTransaction, "DECLARE CURSOR can only be used in transaction blocks")
       }
     }
     if let lock = statement.query.locking.first {
       let word = lock.strength.rowLock.keywords
       if statement.isHeld {
         throw .sql(
-          "0A000", "DECLARE CURSOR WITH HOLD ... \(word) is not supported",
+          .featureNotSupported, "DECLARE CURSOR WITH HOLD ... \(word) is not supported",
           detail: "Holdable cursors must be READ ONLY.")
       }
       if statement.isScrollable == true {
         throw .sql(
-          "0A000", "DECLARE SCROLL CURSOR ... \(word) is not supported",
+          .featureNotSupported, "DECLARE SCROLL CURSOR ... \(word) is not supported",
           detail: "Scrollable cursors must be READ ONLY.")
       }
       if statement.isInsensitive {
         throw .sql(
-          "34000", "DECLARE INSENSITIVE CURSOR ... \(word) is not valid",
+          .invalidCursorName, "DECLARE INSENSITIVE CURSOR ... \(word) is not valid",
           detail: "Insensitive cursors must be READ ONLY.")
       }
     }
     if statement.isInsensitive, statement.isAsensitive {
-      throw .sql("42P11", "cannot specify both INSENSITIVE and ASENSITIVE")
+      throw .sql(.invalidCursorDefinition, "cannot specify both INSENSITIVE and ASENSITIVE")
     }
     guard byName[name] == nil else {
-      throw .sql("42P03", "cursor \"\(name)\" already exists", at: statement.name.span)
+      throw .sql(.duplicateCursor, "cursor \"\(name)\" already exists", at: statement.name.span)
     }
     if case .select(let core) = statement.query.body, core.into != nil {
       throw .syntax("DECLARE CURSOR must not contain SELECT INTO", at: statement.span)
     }
     guard statement.query.with?.items.allSatisfy(\.statement.isQuery) ?? true else {
-      throw .sql("0A000", "DECLARE CURSOR must not contain data-modifying statements in WITH")
+      throw .sql(
+        .featureNotSupported, "DECLARE CURSOR must not contain data-modifying statements in WITH")
     }
     byName[name] = try openCursor(statement, values)
     return session.tag("DECLARE CURSOR")
@@ -130,7 +131,7 @@ final class SessionCursors {
 
   private func cursor(_ name: Identifier) throws(EngineError) -> Cursor {
     guard let cursor = byName[name.text] else {
-      throw .sql("34000", "cursor \"\(name.text)\" does not exist", at: name.span)
+      throw .sql(.invalidCursorName, "cursor \"\(name.text)\" does not exist", at: name.span)
     }
     return cursor
   }
@@ -180,7 +181,7 @@ final class SessionCursors {
       table.kind != .view
     else { return }
     throw .sql(
-      "55006",
+      .objectInUse,
       "cannot \(command) \"\(table.name)\" because it is being used by active queries in this "
         + "session"
     )
@@ -206,17 +207,19 @@ final class SessionCursors {
     let cursor = try cursor(name)
     if cursor.isHeld, cursor.transaction == nil {
       throw .sql(
-        "24000", "cursor \"\(name.text)\" is held from a previous transaction", at: name.span)
+        .invalidCursorState, "cursor \"\(name.text)\" is held from a previous transaction",
+        at: name.span)
     }
     let tables = cursor.tables.enumerated().filter { $0.element.relation == target.relation.id }
     guard tables.count == 1, let tableIndex = tables.first?.offset else {
       throw .sql(
-        "24000",
+        .invalidCursorState,
         "cursor \"\(name.text)\" is not a simply updatable scan of table "
           + "\"\(target.relation.name)\"", at: name.span)
     }
     guard let row = cursor.currentRow else {
-      throw .sql("24000", "cursor \"\(name.text)\" is not positioned on a row", at: name.span)
+      throw .sql(
+        .invalidCursorState, "cursor \"\(name.text)\" is not positioned on a row", at: name.span)
     }
     let binder = Binder(session: session)
     return try binder.resolveOperator(

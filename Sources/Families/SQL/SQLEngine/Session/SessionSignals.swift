@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Runs `pg_cancel_backend` and `pg_terminate_backend`.
 ///
@@ -34,12 +35,12 @@ struct SessionSignals {
     let (verb, noun, participle) =
       signal == .cancel ? ("cancel", "query", "canceled") : ("terminate", "process", "terminated")
     if owner.has(.superuser) {
-      throw .sql("42501", "must be a superuser to \(verb) superuser \(noun)")
+      throw .sql(.insufficientPrivilege, "must be a superuser to \(verb) superuser \(noun)")
     }
     let held = session.roles.rolesHeld(by: session.roles.current.id)
     guard held.contains(owner.id) || held.contains(Role.signalBackendID) else {
       throw .sql(
-        "42501",
+        .insufficientPrivilege,
         "must be a member of the role whose \(noun) is being \(participle) or member of "
           + "pg_signal_backend")
     }
@@ -84,8 +85,10 @@ package enum Termination: UInt8, CaseIterable {
     switch self {
     case .administrator: .terminated
     case .idleInTransaction:
-      .sql("25P03", "terminating connection due to idle-in-transaction timeout")
-    case .idle: .sql("57P05", "terminating connection due to idle-session timeout")
+      .sql(
+        .idleInTransactionSessionTimeout,
+        "terminating connection due to idle-in-transaction timeout")
+    case .idle: .sql(.idleSessionTimeout, "terminating connection due to idle-session timeout")
     }
   }
 }
@@ -142,10 +145,10 @@ extension SQLEngine {
 }
 
 extension EngineError {
-  static let canceled = EngineError.sql("57014", "canceling statement due to user request")
+  static let canceled = EngineError.sql(.queryCanceled, "canceling statement due to user request")
 
   static let terminated = EngineError.sql(
-    "57P01", "terminating connection due to administrator command")
+    .adminShutdown, "terminating connection due to administrator command")
 
   /// PL/pgSQL can raise the same code as an ordinary error.
   var isTermination: Bool { code == Self.terminated.code && message == Self.terminated.message }

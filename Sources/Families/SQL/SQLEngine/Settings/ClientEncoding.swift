@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A single-byte encoding, as named by `client_encoding`, COPY's ENCODING or `convert`.
 ///
@@ -22,7 +23,8 @@ package struct ClientEncoding: Sendable {
   /// - Throws: 22023, 0A000.
   init?(named name: String) throws(EngineError) {
     guard let canonical = Self.canonicalName(name) else {
-      throw .sql("22023", "invalid value for parameter \"client_encoding\": \"\(name)\"")
+      throw .sql(
+        .invalidParameterValue, "invalid value for parameter \"client_encoding\": \"\(name)\"")
     }
     guard let encoding = try Self.named(canonical) else { return nil }
     self = encoding
@@ -49,7 +51,7 @@ package struct ClientEncoding: Sendable {
     if name == "UTF8" || name == "SQL_ASCII" { return nil }
     guard let encoding = singleByte[name] else {
       throw .sql(
-        "0A000", "conversion between \(name) and UTF8 is not supported",
+        .featureNotSupported, "conversion between \(name) and UTF8 is not supported",
         hint: "Loupe supports UTF8 and the single-byte encodings, such as LATIN1 and WIN1252.")
     }
     return encoding
@@ -101,7 +103,7 @@ package struct ClientEncoding: Sendable {
   {
     let shown = bytes.map { "0x" + Hexadecimal.text(of: $0) }.joined(separator: " ")
     return .sql(
-      "22P05",
+      .untranslatableCharacter,
       "character with byte sequence \(shown) in encoding \"\(source)\" has no equivalent in "
         + "encoding \"\(target)\"")
   }
@@ -145,7 +147,7 @@ package struct ClientEncoding: Sendable {
             return "0x" + (digits.count < 2 ? "0" : "") + digits
           }
         throw .sql(
-          "22021",
+          .characterNotInRepertoire,
           "invalid byte sequence for encoding \"UTF8\": \(bytes.joined(separator: " "))",
           hint: "SET client_encoding = 'LATIN1' reads files that were written so.")
       }

@@ -30,14 +30,15 @@ struct ParameterPrivileges {
     var privileges = statement.privileges.isEmpty ? Privilege.allCases : []
     for given in statement.privileges {
       guard let privilege = Privilege(rawValue: given.name) else {
-        throw .sql("0LP01", "invalid privilege type \(given.name.uppercased()) for parameter")
+        throw .sql(
+          .invalidGrantOperation, "invalid privilege type \(given.name.uppercased()) for parameter")
       }
       privileges.append(privilege)
     }
     for case .name(let name) in statement.objects {
       let key = try SettingNames.key(of: (name.schema.map { $0.text + "." } ?? "") + name.name.text)
       guard session.roles.isSuperuser else {
-        throw .sql("42501", "permission denied for parameter \(key)")
+        throw .sql(.insufficientPrivilege, "permission denied for parameter \(key)")
       }
       if statement.withGrantOption { continue }
       let entry =

@@ -64,7 +64,7 @@ struct SettingCommands {
 
   private func value(of name: Identifier) throws(EngineError) -> String {
     guard let value = session.access.setting(name.text) else {
-      throw .sql("42704", SettingNames.unrecognized(name.text).message, at: name.span)
+      throw .sql(.undefinedObject, SettingNames.unrecognized(name.text).message, at: name.span)
     }
     return value
   }
@@ -84,7 +84,9 @@ struct SettingCommands {
     if let mode = try modeSet(by: key, value) { return try session.apply([mode]) }
     if key == "role" || key == "session_authorization" {
       guard session.security.definers.isEmpty else {
-        throw .sql("42501", "cannot set parameter \"\(key)\" within security-definer function")
+        throw .sql(
+          .insufficientPrivilege, "cannot set parameter \"\(key)\" within security-definer function"
+        )
       }
       return try session.roles.changeRole(key, to: value, isLocal: isLocal)
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Looks up settings by their lowercase names.
 ///
@@ -33,7 +34,7 @@ enum SettingNames {
     guard parts.count > 1 else { throw unrecognized(name) }
     guard parts.allSatisfy(isSimpleIdentifier) else {
       throw .sql(
-        "42602", "invalid configuration parameter name \"\(name)\"",
+        .invalidName, "invalid configuration parameter name \"\(name)\"",
         detail: "Custom parameter names must be two or more simple identifiers separated by dots.")
     }
     return key
@@ -45,7 +46,7 @@ enum SettingNames {
   }
 
   static func unrecognized(_ name: String) -> EngineError {
-    .sql("42704", "unrecognized configuration parameter \"\(name)\"")
+    .sql(.undefinedObject, "unrecognized configuration parameter \"\(name)\"")
   }
 
   /// - Throws: 55P02 for a setting that no session can change, 42501 for one that needs a
@@ -57,12 +58,13 @@ enum SettingNames {
     case .user: return
     case .superuser:
       try requirePrivilege(on: key, in: session)
-    case .internal: throw .sql("55P02", message)
-    case .postmaster: throw .sql("55P02", message + " without restarting the server")
+    case .internal: throw .sql(.cantChangeRuntimeParam, message)
+    case .postmaster:
+      throw .sql(.cantChangeRuntimeParam, message + " without restarting the server")
     case .sighup:
       let isOfCluster = key == "synchronous_standby_names" || key == "primary_conninfo"
       throw .sql(
-        "55P02", message + " now",
+        .cantChangeRuntimeParam, message + " now",
         hint: isOfCluster
           ? "In a cluster, use ALTER SYSTEM SET and then SELECT pg_reload_conf()." : nil)
     }
@@ -72,7 +74,7 @@ enum SettingNames {
     if ParameterPrivileges(session: session).has(.set, on: key, role: session.roles.current.id) {
       return
     }
-    throw .sql("42501", "permission denied to set parameter \"\(key)\"")
+    throw .sql(.insufficientPrivilege, "permission denied to set parameter \"\(key)\"")
   }
 
   /// A setting's name as SHOW prints it.

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Validates values for SET, and converts them to the canonical form that SHOW prints.
 ///
@@ -33,7 +34,9 @@ enum SettingRules {
         throw invalid(key, text, hint: "Loupe has only the locales C, POSIX and en_US.")
       }
     case "default_with_oids":
-      if try flag(key, text) { throw .sql("0A000", "tables declared WITH OIDS are not supported") }
+      if try flag(key, text) {
+        throw .sql(.featureNotSupported, "tables declared WITH OIDS are not supported")
+      }
       return "off"
     default: break
     }
@@ -47,7 +50,7 @@ enum SettingRules {
       }
     guard !setting.isFixed || value == setting.defaultValue else {
       throw .sql(
-        "0A000", "value \"\(text)\" is not supported for parameter \"\(key)\"",
+        .featureNotSupported, "value \"\(text)\" is not supported for parameter \"\(key)\"",
         hint: "Loupe supports only \"\(setting.defaultValue)\".")
     }
     return value
@@ -74,7 +77,8 @@ enum SettingRules {
     _ name: String, _ value: String, hint: String? = nil, detail: String? = nil
   ) -> EngineError {
     .sql(
-      "22023", "invalid value for parameter \"\(name)\": \"\(value)\"", hint: hint, detail: detail)
+      .invalidParameterValue, "invalid value for parameter \"\(name)\": \"\(value)\"", hint: hint,
+      detail: detail)
   }
 
   /// Parses a DateStyle such as `ISO, MDY`. An omitted output format or field order keeps its

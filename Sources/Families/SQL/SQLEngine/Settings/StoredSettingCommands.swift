@@ -19,7 +19,7 @@ struct StoredSettingCommands {
       } else if let name = statement.database {
         _ = try ownedDatabase(name)
       } else {
-        throw .sql("42501", "must be superuser to alter settings globally")
+        throw .sql(.insufficientPrivilege, "must be superuser to alter settings globally")
       }
     }
     try change(scope, statement.set, statement.reset)
@@ -33,10 +33,12 @@ struct StoredSettingCommands {
   }
 
   private func requireChange(of role: Role) throws(EngineError) {
-    if role.has(.superuser) { throw .sql("42501", "must be superuser to alter superusers") }
+    if role.has(.superuser) {
+      throw .sql(.insufficientPrivilege, "must be superuser to alter superusers")
+    }
     let current = session.roles.current
     guard role.id == current.id || current.has(.createrole) else {
-      throw .sql("42501", "permission denied")
+      throw .sql(.insufficientPrivilege, "permission denied")
     }
   }
 
@@ -44,7 +46,7 @@ struct StoredSettingCommands {
     let id = try session.databases.databaseObject(named: name).id
     let held = session.roles.rolesHeld(by: session.roles.current.id)
     guard session.roles.isSuperuser || held.contains(session.privileges.owner(of: id)) else {
-      throw .sql("42501", "must be owner of database \(name.text)")
+      throw .sql(.insufficientPrivilege, "must be owner of database \(name.text)")
     }
     return id
   }

@@ -40,7 +40,8 @@ enum StatementStatisticsExtension {
     ) { a, context throws(EngineError) in
       let session = try session(of: context)
       guard session.roles.isSuperuser else {
-        throw .sql("42501", "permission denied for function pg_stat_statements_reset")
+        throw .sql(
+          .insufficientPrivilege, "permission denied for function pg_stat_statements_reset")
       }
       session.engine.statementStatistics.reset(atMicroseconds: context.statementTime) { key in
         zip(a, identifiers(key)).allSatisfy { $0.integer == 0 || $0.integer == $1 }

@@ -34,7 +34,7 @@ struct StatisticsObjectCommands {
       ?? session.names.unusedName([table.name] + columnNames + ["stat"], in: schema, taken: taken)
     if taken.contains(name) {
       let message = "statistics object \"\(name)\" already exists"
-      guard statement.ifNotExists else { throw .sql("42710", message) }
+      guard statement.ifNotExists else { throw .sql(.duplicateObject, message) }
       session.notices.append(message + ", skipping")
       return session.tag("CREATE STATISTICS")
     }
@@ -48,11 +48,11 @@ struct StatisticsObjectCommands {
 
   private func table(of statement: CreateStatisticsStatement) throws(EngineError) -> Relation {
     guard statement.from.count == 1, case .table(let reference) = statement.from[0] else {
-      throw .sql("0A000", "only a single relation is allowed in CREATE STATISTICS")
+      throw .sql(.featureNotSupported, "only a single relation is allowed in CREATE STATISTICS")
     }
     let table = try session.names.relation(named: reference.name)
     guard table.kind == .table || table.kind == .materializedView else {
-      throw .sql("42809", "cannot define statistics for relation \"\(table.name)\"")
+      throw .sql(.wrongObjectType, "cannot define statistics for relation \"\(table.name)\"")
     }
     try session.privileges.requireOwner(of: .relation(table))
     try session.names.rejectSystemRelation(table)
@@ -64,12 +64,12 @@ struct StatisticsObjectCommands {
     throws(EngineError)
   {
     guard keys.count <= 8 else {
-      throw .sql("54011", "cannot have more than 8 columns in statistics")
+      throw .sql(.tooManyColumns, "cannot have more than 8 columns in statistics")
     }
     for key in keys {
       guard case .column(let reference) = key.kind else {
         if entry.expressions.contains(where: { $0.text == Deparser.text(key) }) {
-          throw .sql("42701", "duplicate expression in statistics definition")
+          throw .sql(.duplicateColumn, "duplicate expression in statistics definition")
         }
         try entry.add(key, over: table, in: "statistics expressions", session)
         continue
@@ -78,7 +78,7 @@ struct StatisticsObjectCommands {
         throw .undefinedColumn(reference.column.text, at: .none)
       }
       if entry.listedColumns.contains(index) {
-        throw .sql("42701", "duplicate column name in statistics definition")
+        throw .sql(.duplicateColumn, "duplicate column name in statistics definition")
       }
       entry.listedColumns.append(index)
       entry.requiredColumns.insert(ColumnAddress(relation: table.id, attribute: index))
@@ -96,10 +96,12 @@ struct StatisticsObjectCommands {
     guard statement.expressions.count == 1 else {
       return known.filter { given.isEmpty || given.contains($0) }
     }
-    if hasColumn { throw .sql("42P17", "extended statistics require at least 2 columns") }
+    if hasColumn {
+      throw .sql(.invalidObjectDefinition, "extended statistics require at least 2 columns")
+    }
     guard given.isEmpty else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "when building statistics on a single expression, statistics kinds may not be specified")
     }
     return []
@@ -108,7 +110,9 @@ struct StatisticsObjectCommands {
   func setTarget(_ target: Int64, of name: QualifiedName, ifExists: Bool) throws(EngineError)
     -> Outcome
   {
-    guard target >= -1 else { throw .sql("22023", "statistics target \(target) is too low") }
+    guard target >= -1 else {
+      throw .sql(.invalidParameterValue, "statistics target \(target) is too low")
+    }
     if target > 10_000 { session.notices.append("WARNING:  lowering statistics target to 10000") }
     if var entry = try session.namedEntries.find(name, .statistics, ifExists: ifExists) {
       entry["target"] = target < 0 ? nil : String(min(target, 10_000))

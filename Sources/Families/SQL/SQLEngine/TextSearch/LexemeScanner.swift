@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Scans the lexemes in the text of a tsvector or tsquery. A lexeme is bare or quoted, and a
 /// doubled quote escapes a quote.
@@ -16,7 +17,7 @@ struct LexemeScanner {
 
   var error: EngineError {
     .sql(
-      "42601",
+      .syntaxError,
       "syntax error in \(isQuery ? "tsquery" : "tsvector"): "
         + "\"\(String(decoding: text, as: UTF8.self))\"")
   }
@@ -78,7 +79,7 @@ struct LexemeScanner {
       let number = Int(String(decoding: text[start..<index], as: UTF8.self)) ?? .max
       guard number > 0 else {
         throw .sql(
-          "42601",
+          .syntaxError,
           "wrong position info in tsvector: \"\(String(decoding: text, as: UTF8.self))\"")
       }
       var weight = 0

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A `regconfig` value: the display name of an existing text search configuration.
 struct SearchConfigurationName {
@@ -19,7 +20,7 @@ struct SearchConfigurationName {
       return
     }
     guard let found = catalog.searchConfiguration(named: parts) else {
-      throw .sql("42704", "text search configuration \"\(name)\" does not exist")
+      throw .sql(.undefinedObject, "text search configuration \"\(name)\" does not exist")
     }
     self = found
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A kind of token of the default parser.
 ///
@@ -47,7 +48,7 @@ struct SearchTokenType {
     ) { a, _, _ throws(EngineError) in
       let name = parser == "oid" ? String(a[0].integer) : a[0].string
       guard ["3722", "default", "pg_catalog.default"].contains(name) else {
-        throw .sql("42704", "text search parser \"\(name)\" does not exist")
+        throw .sql(.undefinedObject, "text search parser \"\(name)\" does not exist")
       }
       return ListProducer(
         all.enumerated().map { [.int($0 + 1), .text($1.alias), .text($1.description)] })

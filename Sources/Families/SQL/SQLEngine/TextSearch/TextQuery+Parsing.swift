@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Parses the operator syntax of `tsquery`. The caller decides how each word is normalized.
 extension TextQuery {
@@ -45,7 +46,7 @@ extension TextQuery {
     let make: (Word) throws(EngineError) -> Subquery
 
     private var noOperand: EngineError {
-      .sql("42601", "no operand in tsquery: \"\(String(decoding: text, as: UTF8.self))\"")
+      .sql(.syntaxError, "no operand in tsquery: \"\(String(decoding: text, as: UTF8.self))\"")
     }
 
     mutating func alternatives(depth: Int) throws(EngineError) -> Subquery {

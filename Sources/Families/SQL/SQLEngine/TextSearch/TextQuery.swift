@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A `tsquery`: lexemes combined with Boolean and phrase operators.
 ///
@@ -36,7 +37,7 @@ struct TextQuery {
   /// The maximum total size of a query's words, as in PostgreSQL.
   static let textSizeMaxBytes = 1 << 20
 
-  static let tooLarge = EngineError.sql("54000", "tsquery is too large")
+  static let tooLarge = EngineError.sql(.programLimitExceeded, "tsquery is too large")
 
   // MARK: - Text output
 

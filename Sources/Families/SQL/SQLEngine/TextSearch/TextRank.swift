@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Ranks a document's relevance to a query.
 ///
@@ -15,10 +16,10 @@ struct TextRank {
   /// - Parameter given: the weights of D, C, B and A. A negative weight keeps the default.
   /// - Throws: 2202E, 22023.
   mutating func setWeights(_ given: [SQLValue]) throws(EngineError) {
-    guard given.count >= 4 else { throw .sql("2202E", "array of weight is too short") }
+    guard given.count >= 4 else { throw .sql(.arraySubscriptError, "array of weight is too short") }
     for index in 0..<4 {
       guard case .double(let weight) = given[index] else {
-        throw .sql("22004", "array of weight must not contain nulls")
+        throw .sql(.nullValueNotAllowed, "array of weight must not contain nulls")
       }
       if weight > 1 { throw .invalidParameter("weight out of range") }
       if weight >= 0 { weights[index] = Float(weight) }

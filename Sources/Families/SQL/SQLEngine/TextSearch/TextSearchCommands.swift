@@ -18,7 +18,8 @@ struct TextSearchCommands {
       }
     let schema = try session.names.creationSchema(name, isTemporary: false)
     if session.catalog.find(.entry(kind), name.name.text, in: schema) != nil {
-      throw .sql("23505", "\(kind.rawValue) \"\(name.name.text)\" already exists", at: name.span)
+      throw .sql(
+        .uniqueViolation, "\(kind.rawValue) \"\(name.name.text)\" already exists", at: name.span)
     }
     var entry = CatalogEntry(
       id: session.database.newObjectID(), kind: kind, container: schema, name: name.name.text)
@@ -61,7 +62,7 @@ struct TextSearchCommands {
       texts.append("\(Deparser.quoted(option.name.text)) = \(Deparser.literal(value))")
     }
     guard let template = entry["template"] else {
-      throw .sql("42P17", "text search template is required")
+      throw .sql(.invalidObjectDefinition, "text search template is required")
     }
     guard ["snowball", "simple", "unaccent"].contains(template) else {
       throw .unsupported("a dictionary of template \(template)")
@@ -83,7 +84,8 @@ struct TextSearchCommands {
       switch option.name.text {
       case "parser" where source.name.text == "default": break
       case "parser":
-        throw .sql("42704", "text search parser \"\(NameTable.key(source))\" does not exist")
+        throw .sql(
+          .undefinedObject, "text search parser \"\(NameTable.key(source))\" does not exist")
       case "copy":
         let language = try SearchConfigurationName(NameTable.key(source), session.access).language
         mappings =
@@ -111,7 +113,7 @@ struct TextSearchCommands {
       case .drop:
         guard mappings.removeValue(forKey: token) == nil else { continue }
         let message = "mapping for token type \"\(token)\" does not exist"
-        guard statement.ifExists else { throw .sql("42704", message) }
+        guard statement.ifExists else { throw .sql(.undefinedObject, message) }
         session.notices.append(message + ", skipping")
       }
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A `tsvector`: a document's lexemes in byte order, with their positions.
 ///
@@ -142,7 +143,7 @@ struct TextVector {
   static func weight(_ letter: UInt8) throws(EngineError) -> Int {
     let upper = ASCII.uppercased(letter)
     guard (65...68).contains(upper) else {
-      throw .sql("XX000", "unrecognized weight: \(letter)")
+      throw .sql(.internalError, "unrecognized weight: \(letter)")
     }
     return 68 - Int(upper)
   }

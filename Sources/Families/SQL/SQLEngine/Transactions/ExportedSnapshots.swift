@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Runs `pg_export_snapshot()` and SET TRANSACTION SNAPSHOT, with which the workers of a parallel
 /// dump all read the same data.
@@ -13,7 +14,7 @@ struct ExportedSnapshots {
   func export() throws(EngineError) -> String {
     guard let transaction = session.transaction else { throw .internalError("no transaction") }
     guard transaction.savepoints.isEmpty, session.routines.subtransactionCount == 0 else {
-      throw .sql("25001", "cannot export a snapshot from a subtransaction")
+      throw .sql(.activeSQLTransaction, "cannot export a snapshot from a subtransaction")
     }
     let numbers = [UInt32(truncatingIfNeeded: session.number), transaction.id].map { number in
       let digits = String(number, radix: 16, uppercase: true)
@@ -32,20 +33,22 @@ struct ExportedSnapshots {
     session.warnUnlessInBlock("SET TRANSACTION")
     guard let transaction = session.transaction, !transaction.hasQueried,
       transaction.savepoints.isEmpty
-    else { throw .sql("25001", "SET TRANSACTION SNAPSHOT must be called before any query") }
+    else {
+      throw .sql(.activeSQLTransaction, "SET TRANSACTION SNAPSHOT must be called before any query")
+    }
     guard transaction.isolation.usesTransactionSnapshot else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "a snapshot-importing transaction must have isolation level SERIALIZABLE or REPEATABLE READ"
       )
     }
     let source = session.engine.sessions.first { $0.transaction?.exportedSnapshots[name] != nil }
     guard let source, let exporter = source.transaction, !exporter.isFailed else {
-      throw .sql("22023", "invalid snapshot identifier: \"\(name)\"")
+      throw .sql(.invalidParameterValue, "invalid snapshot identifier: \"\(name)\"")
     }
     if transaction.isolation == .serializable { try requireSerializable(exporter, transaction) }
     guard source.databaseID == session.databaseID else {
-      throw .sql("0A000", "cannot import a snapshot from a different database")
+      throw .sql(.featureNotSupported, "cannot import a snapshot from a different database")
     }
     transaction.snapshot = exporter.exportedSnapshots[name]
     transaction.hasQueried = true
@@ -59,17 +62,18 @@ struct ExportedSnapshots {
   {
     guard exporter.isolation == .serializable else {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "a serializable transaction cannot import a snapshot from a non-serializable transaction")
     }
     if exporter.isReadOnly, !importer.isReadOnly {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "a non-read-only serializable transaction cannot import a snapshot from a read-only "
           + "transaction")
     }
     if importer.isReadOnly, importer.isDeferrable {
-      throw .sql("0A000", "a snapshot-importing transaction must not be READ ONLY DEFERRABLE")
+      throw .sql(
+        .featureNotSupported, "a snapshot-importing transaction must not be READ ONLY DEFERRABLE")
     }
   }
 }

@@ -36,7 +36,10 @@ extension SQLSession {
 
   private func endBlock(chain: Bool, word: String) throws(EngineError) -> Outcome {
     guard let current = transaction else {
-      if chain { throw .sql("25P01", "\(word) AND CHAIN can only be used in transaction blocks") }
+      if chain {
+        throw .sql(
+          .noActiveSQLTransaction, "\(word) AND CHAIN can only be used in transaction blocks")
+      }
       notices.append("WARNING:  there is no transaction in progress")
       return tag(word)
     }
@@ -68,11 +71,13 @@ extension SQLSession {
         let wanted = IsolationLevel(rawValue: level.rawValue) ?? .readCommitted
         guard wanted != transaction.isolation else { continue }
         if transaction.hasQueried {
-          throw .sql("25001", "SET TRANSACTION ISOLATION LEVEL must be called before any query")
+          throw .sql(
+            .activeSQLTransaction, "SET TRANSACTION ISOLATION LEVEL must be called before any query"
+          )
         }
         if !transaction.savepoints.isEmpty {
           throw .sql(
-            "25001",
+            .activeSQLTransaction,
             "SET TRANSACTION ISOLATION LEVEL must not be called in a subtransaction")
         }
         transaction.isolation = wanted
@@ -82,22 +87,27 @@ extension SQLSession {
           !transaction.savepoints.isEmpty || routines.subtransactionCount > 0
         {
           throw .sql(
-            "25001", "cannot set transaction read-write mode inside a read-only transaction")
+            .activeSQLTransaction,
+            "cannot set transaction read-write mode inside a read-only transaction")
         }
         if transaction.isReadOnly, transaction.hasQueried {
-          throw .sql("25001", "transaction read-write mode must be set before any query")
+          throw .sql(
+            .activeSQLTransaction, "transaction read-write mode must be set before any query")
         }
         if transaction.beganInRecovery {
-          throw .sql("0A000", "cannot set transaction read-write mode during recovery")
+          throw .sql(.featureNotSupported, "cannot set transaction read-write mode during recovery")
         }
         transaction.isReadOnly = false
       case .deferrable, .notDeferrable:
         if !transaction.savepoints.isEmpty {
           throw .sql(
-            "25001", "SET TRANSACTION [NOT] DEFERRABLE cannot be called within a subtransaction")
+            .activeSQLTransaction,
+            "SET TRANSACTION [NOT] DEFERRABLE cannot be called within a subtransaction")
         }
         if transaction.hasQueried {
-          throw .sql("25001", "SET TRANSACTION [NOT] DEFERRABLE must be called before any query")
+          throw .sql(
+            .activeSQLTransaction,
+            "SET TRANSACTION [NOT] DEFERRABLE must be called before any query")
         }
         transaction.isDeferrable = mode == .deferrable
       }
@@ -106,7 +116,7 @@ extension SQLSession {
 
   func requireTransactionBlock(_ what: String) throws(EngineError) -> Transaction {
     guard let transaction, transaction.isExplicit else {
-      throw .sql("25P01", "\(what) can only be used in transaction blocks")
+      throw .sql(.noActiveSQLTransaction, "\(what) can only be used in transaction blocks")
     }
     return transaction
   }
@@ -154,7 +164,7 @@ extension SQLSession {
   }
 
   private func noSavepoint(_ name: Identifier) -> EngineError {
-    .sql("3B001", "savepoint \"\(name.text)\" does not exist", at: name.span)
+    .sql(.invalidSavepointSpecification, "savepoint \"\(name.text)\" does not exist", at: name.span)
   }
 
   /// Runs SET CONSTRAINTS.
@@ -181,11 +191,13 @@ extension SQLSession {
         transaction.constraintModes[trigger.id] = statement.isDeferred
       }
       guard !found.isEmpty || !triggers.isEmpty else {
-        throw .sql("42704", "constraint \"\(name.name.text)\" does not exist", at: name.span)
+        throw .sql(
+          .undefinedObject, "constraint \"\(name.name.text)\" does not exist", at: name.span)
       }
       for constraint in found {
         guard constraint.isDeferrable || !statement.isDeferred else {
-          throw .sql("42809", "constraint \"\(name.name.text)\" is not deferrable", at: name.span)
+          throw .sql(
+            .wrongObjectType, "constraint \"\(name.name.text)\" is not deferrable", at: name.span)
         }
         transaction.constraintModes[constraint.id] = statement.isDeferred
       }
@@ -203,10 +215,10 @@ extension SQLSession {
   /// Rejects a command inside a transaction block or a function, like `PreventInTransactionBlock`.
   func preventInTransactionBlock(_ what: String) throws(EngineError) {
     if isGrouping || transaction?.isExplicit == true {
-      throw .sql("25001", "\(what) cannot run inside a transaction block")
+      throw .sql(.activeSQLTransaction, "\(what) cannot run inside a transaction block")
     }
     if run != nil, routines.depth > 0 {
-      throw .sql("25001", "\(what) cannot be executed from a function")
+      throw .sql(.activeSQLTransaction, "\(what) cannot be executed from a function")
     }
   }
 
@@ -221,6 +233,6 @@ extension SQLSession {
   /// - Throws: 25006 in a read-only transaction.
   func requireReadWrite(_ command: String) throws(EngineError) {
     guard isReadOnly else { return }
-    throw .sql("25006", "cannot execute \(command) in a read-only transaction")
+    throw .sql(.readOnlySQLTransaction, "cannot execute \(command) in a read-only transaction")
   }
 }

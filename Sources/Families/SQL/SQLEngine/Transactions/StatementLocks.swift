@@ -131,7 +131,8 @@ struct StatementLocks {
     for table in statement.tables {
       let relation = try session.names.relation(named: table.name)
       guard relation.kind == .table || relation.kind == .view else {
-        throw .sql("42809", "\"\(relation.name)\" is not a table or view", at: table.name.span)
+        throw .sql(
+          .wrongObjectType, "\"\(relation.name)\" is not a table or view", at: table.name.span)
       }
       switch mode {
       case .accessShare: try session.privileges.require(.select, on: .relation(relation))

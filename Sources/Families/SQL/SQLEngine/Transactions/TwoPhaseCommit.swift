@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Runs PREPARE TRANSACTION, COMMIT PREPARED and ROLLBACK PREPARED. See ``PreparedTransaction``.
 ///
@@ -64,7 +65,9 @@ struct TwoPhaseCommit {
 
   /// Rejects a transaction that uses session-level state, which a prepared transaction cannot keep.
   private func requirePreparable(_ transaction: Transaction) throws(EngineError) {
-    func refusal(_ what: String) -> EngineError { .sql("0A000", "cannot PREPARE " + what) }
+    func refusal(_ what: String) -> EngineError {
+      .sql(.featureNotSupported, "cannot PREPARE " + what)
+    }
     if transaction.hasNotified {
       throw refusal("a transaction that has executed LISTEN, UNLISTEN, or NOTIFY")
     }
@@ -93,14 +96,14 @@ struct TwoPhaseCommit {
 
   private func validateName(_ name: String) throws(EngineError) {
     if name.utf8.count > PreparedTransaction.nameLengthMax {
-      throw .sql("22023", "transaction identifier \"\(name)\" is too long")
+      throw .sql(.invalidParameterValue, "transaction identifier \"\(name)\" is too long")
     }
     if session.engine.prepared.contains(where: { $0.state.name == name }) {
-      throw .sql("42710", "transaction identifier \"\(name)\" is already in use")
+      throw .sql(.duplicateObject, "transaction identifier \"\(name)\" is already in use")
     }
     if session.engine.prepared.count >= PreparedTransaction.countMax {
       throw .sql(
-        "53200", "maximum number of prepared transactions reached",
+        .outOfMemory, "maximum number of prepared transactions reached",
         hint: "COMMIT PREPARED or ROLLBACK PREPARED makes room: max_prepared_transactions is "
           + "\(PreparedTransaction.countMax).")
     }
@@ -113,16 +116,17 @@ struct TwoPhaseCommit {
     try session.refuseDuringRecovery(words)
     try session.preventInTransactionBlock(words)
     guard let prepared = session.engine.prepared.first(where: { $0.state.name == name }) else {
-      throw .sql("42704", "prepared transaction with identifier \"\(name)\" does not exist")
+      throw .sql(
+        .undefinedObject, "prepared transaction with identifier \"\(name)\" does not exist")
     }
     guard session.roles.isSuperuser || session.roles.current.id == prepared.state.owner else {
       throw .sql(
-        "42501", "permission denied to finish prepared transaction",
+        .insufficientPrivilege, "permission denied to finish prepared transaction",
         hint: "Must be superuser or the user that prepared the transaction.")
     }
     guard prepared.state.database == session.databaseID else {
       throw .sql(
-        "0A000", "prepared transaction belongs to another database",
+        .featureNotSupported, "prepared transaction belongs to another database",
         hint: "Connect to the database where the transaction was prepared to finish it.")
     }
     try prepared.holder.endHeld(isCommitted: isCommitted)

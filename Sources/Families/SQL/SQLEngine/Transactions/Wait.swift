@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A condition that a statement waits for.
 enum Wait: Equatable, Sendable {
@@ -32,15 +33,16 @@ extension EngineError {
   var isWait: Bool { category == .conflict && code == "wait" }
 
   static func lockNotAvailable(relation name: String) -> EngineError {
-    .sql("55P03", "could not obtain lock on relation \"\(name)\"")
+    .sql(.lockNotAvailable, "could not obtain lock on relation \"\(name)\"")
   }
 
   static func lockNotAvailable(rowOf name: String) -> EngineError {
-    .sql("55P03", "could not obtain lock on row in relation \"\(name)\"")
+    .sql(.lockNotAvailable, "could not obtain lock on row in relation \"\(name)\"")
   }
 
-  static let lockTimeout = EngineError.sql("55P03", "canceling statement due to lock timeout")
+  static let lockTimeout = EngineError.sql(
+    .lockNotAvailable, "canceling statement due to lock timeout")
 
   static let statementTimeout = EngineError.sql(
-    "57014", "canceling statement due to statement timeout")
+    .queryCanceled, "canceling statement due to statement timeout")
 }

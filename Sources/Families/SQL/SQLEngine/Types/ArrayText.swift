@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The text form of arrays: `{1,2,{…}}`, `[2:3]={…}`.
 enum ArrayText {
@@ -149,7 +150,8 @@ private struct ArrayParser {
 
   private func malformed(_ detail: String) -> EngineError {
     .sql(
-      "22P02", "malformed array literal: \"\(String(decoding: text, as: UTF8.self))\"",
+      .invalidTextRepresentation,
+      "malformed array literal: \"\(String(decoding: text, as: UTF8.self))\"",
       detail: detail)
   }
 
@@ -176,9 +178,11 @@ private struct ArrayParser {
       }
       offset += 1
       skipBlanks()
-      if upper == Int32.max { throw .sql("54000", "array lower bound is too large: \(lower)") }
+      if upper == Int32.max {
+        throw .sql(.programLimitExceeded, "array lower bound is too large: \(lower)")
+      }
       if upper < lower {
-        throw .sql("2202E", "upper bound cannot be less than lower bound")
+        throw .sql(.arraySubscriptError, "upper bound cannot be less than lower bound")
       }
       bounds.append(SQLArray.Dimension(lowerBound: lower, count: upper - lower + 1))
       try SQLArray.checkDimensionCount(bounds.count)
@@ -199,7 +203,7 @@ private struct ArrayParser {
     while let byte = peek, (48...57).contains(byte) { offset += 1 }
     guard let value = Int(String(decoding: text[start..<offset], as: UTF8.self)) else { return nil }
     guard Int32(exactly: value) != nil else {
-      throw .sql("22003", "array bound is out of integer range")
+      throw .sql(.numericValueOutOfRange, "array bound is out of integer range")
     }
     return value
   }
@@ -300,7 +304,7 @@ private struct ArrayParser {
 extension EngineError {
   static func tooManyDimensions(_ count: Int) -> EngineError {
     .sql(
-      "54000",
+      .programLimitExceeded,
       "number of array dimensions (\(count)) exceeds the maximum allowed (6)")
   }
 }

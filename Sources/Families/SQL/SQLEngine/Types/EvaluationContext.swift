@@ -1,5 +1,6 @@
 import EngineAPI
 import RegularExpressions
+import SQLSyntax
 
 /// The session state that expressions can use: the clock, settings, random numbers, the catalog and
 /// sequences. Each session has one, which the executor passes down `inout`.
@@ -158,7 +159,7 @@ final class BuiltinCatalog: CatalogAccess {
     throw .undefinedRelation(id: id)
   }
   func lastSequenceValue() throws(EngineError) -> Int64 {
-    throw .sql("55000", "lastval is not yet defined in this session")
+    throw .sql(.objectNotInPrerequisiteState, "lastval is not yet defined in this session")
   }
   func setSequenceValue(_ id: UInt32, to value: Int64, isCalled: Bool) throws(EngineError) {
     throw .undefinedRelation(id: id)
@@ -174,6 +175,6 @@ final class BuiltinCatalog: CatalogAccess {
   func changeSetting(_ name: String, to value: String?, isLocal: Bool) throws(EngineError)
     -> SQLSettings
   {
-    throw .sql("42704", "unrecognized configuration parameter \"\(name)\"")
+    throw .sql(.undefinedObject, "unrecognized configuration parameter \"\(name)\"")
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The `pg_lsn` type: a position in the WAL, such as `16/B374D848`.
 ///
@@ -19,7 +20,9 @@ enum LogSequenceNumber {
     let isWritten =
       parts.count == 2 && parts.allSatisfy { $0.count <= 8 && $0.allSatisfy(\.isHexDigit) }
     guard isWritten, let high = UInt32(parts[0], radix: 16), let low = UInt32(parts[1], radix: 16)
-    else { throw .sql("22P02", "invalid input syntax for type pg_lsn: \"\(written)\"") }
+    else {
+      throw .sql(.invalidTextRepresentation, "invalid input syntax for type pg_lsn: \"\(written)\"")
+    }
     return Int64(bitPattern: UInt64(high) << 32 | UInt64(low))
   }
 }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The `money` type: a 64-bit number of cents, written as in the `C` locale: `-$1,234.56`.
 ///
@@ -13,7 +14,7 @@ enum Money {
     let language = locale.prefix { $0 != "." }
     guard ["", "C", "POSIX", "en_US"].contains(language) else {
       throw .sql(
-        "0A000", "money in the format of locale \"\(locale)\" is not supported",
+        .featureNotSupported, "money in the format of locale \"\(locale)\" is not supported",
         hint: "Set lc_monetary to C or en_US.")
     }
   }
@@ -38,7 +39,8 @@ enum Money {
     if rest.contains(UInt8(ascii: "-")) { isNegative = true }
     guard let cents = Int64(exactly: isNegative ? -magnitude : magnitude) else {
       throw .sql(
-        "22003", "value \"\(String(decoding: text, as: UTF8.self))\" is out of range for type money"
+        .numericValueOutOfRange,
+        "value \"\(String(decoding: text, as: UTF8.self))\" is out of range for type money"
       )
     }
     return cents

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The text form of ranges: `[1,5)`, `(,)`, `empty`, and of multiranges: `{[1,5),[7,9)}`.
 enum RangeText {
@@ -9,7 +10,8 @@ enum RangeText {
     if String(decoding: body, as: UTF8.self).lowercased() == "empty" { return .empty }
     func malformed(_ detail: String) -> EngineError {
       .sql(
-        "22P02", "malformed range literal: \"\(String(decoding: text, as: UTF8.self))\"",
+        .invalidTextRepresentation,
+        "malformed range literal: \"\(String(decoding: text, as: UTF8.self))\"",
         detail: detail)
     }
     guard let first = body.first, first == UInt8(ascii: "[") || first == UInt8(ascii: "(") else {
@@ -72,7 +74,8 @@ enum RangeText {
     let body = Blanks.trimmed(text)
     func malformed(_ detail: String) -> EngineError {
       .sql(
-        "22P02", "malformed multirange literal: \"\(String(decoding: text, as: UTF8.self))\"",
+        .invalidTextRepresentation,
+        "malformed multirange literal: \"\(String(decoding: text, as: UTF8.self))\"",
         detail: detail)
     }
     guard body.first == UInt8(ascii: "{") else { throw malformed("Missing left brace.") }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The type information needed to construct and compare range values.
 struct RangeType {
@@ -46,11 +47,11 @@ struct RangeType {
   func range(_ arguments: [SQLValue]) throws(EngineError) -> SQLValue {
     let flags = arguments.count > 2 ? arguments[2] : .text("[)")
     guard case .text(let text) = flags else {
-      throw .sql("22000", "range constructor flags argument must not be null")
+      throw .sql(.dataException, "range constructor flags argument must not be null")
     }
     guard text.count == 2, "[(".utf8.contains(text[0]), "])".utf8.contains(text[1]) else {
       throw .sql(
-        "42601", "invalid range bound flags",
+        .syntaxError, "invalid range bound flags",
         hint: "Valid values are \"[]\", \"[)\", \"(]\", and \"()\".")
     }
     return .range(
@@ -65,12 +66,13 @@ struct RangeType {
     var members = arguments
     if case .array(let array)? = arguments.first {
       guard array.dimensions.count <= 1 else {
-        throw .sql("21000", "multiranges cannot be constructed from multidimensional arrays")
+        throw .sql(
+          .cardinalityViolation, "multiranges cannot be constructed from multidimensional arrays")
       }
       members = array.elements
     }
     guard !members.contains(where: \.isNull) else {
-      throw .sql("22004", "multirange values cannot contain null members")
+      throw .sql(.nullValueNotAllowed, "multirange values cannot contain null members")
     }
     return .multirange(SQLRange.merged(members.map(\.range)))
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The text form of rows: `(1,"a b",)`.
 enum RecordText {
@@ -7,7 +8,8 @@ enum RecordText {
   ) throws(EngineError) -> SQLRecord {
     func malformed(_ detail: String) -> EngineError {
       .sql(
-        "22P02", "malformed record literal: \"\(String(decoding: text, as: UTF8.self))\"",
+        .invalidTextRepresentation,
+        "malformed record literal: \"\(String(decoding: text, as: UTF8.self))\"",
         detail: detail)
     }
     let body = Blanks.trimmed(text)
@@ -91,7 +93,7 @@ enum RecordText {
 
   private static func outOfMemory(_ count: Int) -> EngineError {
     .sql(
-      "54000", "out of memory",
+      .programLimitExceeded, "out of memory",
       detail: "Cannot enlarge string buffer containing \(sizeMaxBytes - 1) bytes by "
         + "\(count - sizeMaxBytes + 1) more bytes.")
   }

@@ -30,12 +30,12 @@ enum RegistryNames {
     switch type {
     case .regclass:
       guard let id = try context.catalog.relationID(named: name) else {
-        throw .sql("42P01", "relation \"\(name)\" does not exist")
+        throw .sql(.undefinedTable, "relation \"\(name)\" does not exist")
       }
       return Int64(id)
     case .regtype:
       guard let id = typeID(name, context.catalog) else {
-        throw .sql("42704", "type \"\(name)\" does not exist")
+        throw .sql(.undefinedObject, "type \"\(name)\" does not exist")
       }
       return Int64(id.rawValue)
     case .regcollation:
@@ -43,7 +43,7 @@ enum RegistryNames {
       let collations = (context.catalog as? SessionAccess)?.session.collations
       guard let found = collations?.find(parts.last ?? "", schema: parts.dropLast().last) else {
         throw .sql(
-          "42704",
+          .undefinedObject,
           "collation \"\(parts.joined(separator: "."))\" for encoding \"UTF8\" does not exist")
       }
       return Int64(found.id)
@@ -54,14 +54,14 @@ enum RegistryNames {
           try context.catalog.evaluate(isRole ? .role(name) : .schema(name), &context)
       else {
         throw isRole
-          ? .sql("42704", "role \"\(name)\" does not exist")
-          : .sql("3F000", "schema \"\(name)\" does not exist")
+          ? .sql(.undefinedObject, "role \"\(name)\" does not exist")
+          : .sql(.invalidSchemaName, "schema \"\(name)\" does not exist")
       }
       return id
     default:
       let question = CatalogQuery.routine(name, withTypes: type == .regprocedure)
       guard case .int(let id) = try context.catalog.evaluate(question, &context) else {
-        throw .sql("42883", "function \"\(name)\" does not exist")
+        throw .sql(.undefinedFunction, "function \"\(name)\" does not exist")
       }
       return id
     }

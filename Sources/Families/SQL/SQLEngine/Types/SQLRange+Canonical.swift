@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 extension SQLRange {
   static let empty = SQLRange(
@@ -15,7 +16,8 @@ extension SQLRange {
     if let lower, let upper {
       let order = ValueOrder.compare(lower, upper, as: boundOrder)
       if order > 0 {
-        throw .sql("22000", "range lower bound must be less than or equal to range upper bound")
+        throw .sql(
+          .dataException, "range lower bound must be less than or equal to range upper bound")
       }
       if order == 0, !(lowerIsInclusive && upperIsInclusive) { return .empty }
     }
@@ -46,7 +48,8 @@ extension SQLRange {
     if value == limit {
       throw subtype == .int4
         ? .outOfRange("integer")
-        : subtype == .int8 ? .outOfRange("bigint") : .sql("22008", "date out of range")
+        : subtype == .int8
+          ? .outOfRange("bigint") : .sql(.datetimeFieldOverflow, "date out of range")
     }
     return value + 1
   }

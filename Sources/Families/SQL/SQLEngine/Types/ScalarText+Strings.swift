@@ -1,5 +1,6 @@
 import DataFormats
 import EngineAPI
+import SQLSyntax
 
 extension ScalarText {
   /// Coerces a text to `varchar(n)`. An explicit cast truncates it; an assignment may drop only
@@ -13,7 +14,7 @@ extension ScalarText {
     guard text.count > limit else { return text }
     let end = UTF8Text.offset(ofCharacter: limit, in: text)
     if !isExplicit, text[end...].contains(where: { $0 != 0x20 }) {
-      throw .sql("22001", "value too long for type character varying(\(limit))")
+      throw .sql(.stringDataRightTruncation, "value too long for type character varying(\(limit))")
     }
     return Array(text[..<end])
   }
@@ -30,7 +31,7 @@ extension ScalarText {
     }
     let end = UTF8Text.offset(ofCharacter: limit, in: text)
     if !isExplicit, text[end...].contains(where: { $0 != 0x20 }) {
-      throw .sql("22001", "value too long for type character(\(limit))")
+      throw .sql(.stringDataRightTruncation, "value too long for type character(\(limit))")
     }
     return Array(text[..<end])
   }
@@ -79,7 +80,7 @@ extension ScalarText {
       }
       guard index + 3 < text.count, (48...51).contains(text[index + 1]),
         (48...55).contains(text[index + 2]), (48...55).contains(text[index + 3])
-      else { throw .sql("22P02", "invalid input syntax for type bytea") }
+      else { throw .sql(.invalidTextRepresentation, "invalid input syntax for type bytea") }
       result.append(
         (text[index + 1] - 48) << 6 | (text[index + 2] - 48) << 3 | (text[index + 3] - 48))
       index += 4
@@ -124,7 +125,9 @@ extension ScalarText {
   }
 
   private static func invalidBit(_ byte: UInt8, _ kind: String) -> EngineError {
-    .sql("22P02", "\"\(Character(UnicodeScalar(byte)))\" is not a valid \(kind) digit")
+    .sql(
+      .invalidTextRepresentation,
+      "\"\(Character(UnicodeScalar(byte)))\" is not a valid \(kind) digit")
   }
 
   static func fitBits(
@@ -134,10 +137,13 @@ extension ScalarText {
     let limit = Int(modifier)
     if isVarying {
       if value.count <= limit { return value }
-      if !isExplicit { throw .sql("22001", "bit string too long for type bit varying(\(limit))") }
+      if !isExplicit {
+        throw .sql(.stringDataRightTruncation, "bit string too long for type bit varying(\(limit))")
+      }
     } else if value.count != limit, !isExplicit {
       throw .sql(
-        "22026", "bit string length \(value.count) does not match type bit(\(limit))")
+        .stringDataLengthMismatch,
+        "bit string length \(value.count) does not match type bit(\(limit))")
     }
     var result = BitString(bytes: [], count: 0)
     for index in 0..<(isVarying ? min(limit, value.count) : limit) {

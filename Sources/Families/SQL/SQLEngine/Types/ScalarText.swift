@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The text forms of numbers, booleans, strings, uuid, bytea and bits.
 enum ScalarText {
@@ -33,7 +34,7 @@ enum ScalarText {
 
   static func valueOutOfRange(_ text: [UInt8], _ typeName: String) -> EngineError {
     .sql(
-      "22003",
+      .numericValueOutOfRange,
       "value \"\(String(decoding: text, as: UTF8.self))\" is out of range for type \(typeName)")
   }
 
@@ -73,7 +74,7 @@ enum ScalarText {
     let mantissa = body.utf8.prefix { $0 | 0x20 != UInt8(ascii: "e") }
     let isZero = !mantissa.contains { (49...57).contains($0) }
     if value.isInfinite || (value == 0 && !isZero) {
-      throw .sql("22003", "\"\(body)\" is out of range for type \(typeName)")
+      throw .sql(.numericValueOutOfRange, "\"\(body)\" is out of range for type \(typeName)")
     }
     return value
   }

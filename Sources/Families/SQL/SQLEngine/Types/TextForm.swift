@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The text input and output of values, used to parse literals and print results.
 enum TextForm {
@@ -9,7 +10,7 @@ enum TextForm {
   {
     if let value = try parseBase(text, type, &context) { return value }
     guard let info = context.catalog.typeInfo(type.id) else {
-      throw .sql("42704", "type with OID \(type.id.rawValue) does not exist")
+      throw .sql(.undefinedObject, "type with OID \(type.id.rawValue) does not exist")
     }
     switch info.kind {
     case .array(let element) where type.id.isVector:
@@ -29,7 +30,9 @@ enum TextForm {
     case .enumeration:
       let label = String(decoding: text, as: UTF8.self)
       guard let value = context.catalog.enumValue(of: label, in: type.id) else {
-        throw .sql("22P02", "invalid input value for enum \(info.displayName): \"\(label)\"")
+        throw .sql(
+          .invalidTextRepresentation,
+          "invalid input value for enum \(info.displayName): \"\(label)\"")
       }
       return .int(value)
     case .composite(let fields):
@@ -40,9 +43,9 @@ enum TextForm {
       let members = try RangeType(type.id, context.catalog)
       return .multirange(try RangeText.parseMultirange(text, of: members, &context))
     case .pseudo where type.id == .record:
-      throw .sql("0A000", "input of anonymous composite types is not implemented")
+      throw .sql(.featureNotSupported, "input of anonymous composite types is not implemented")
     case .base, .pseudo:
-      throw .sql("0A000", "cannot accept a value of type \(info.displayName)")
+      throw .sql(.featureNotSupported, "cannot accept a value of type \(info.displayName)")
     }
   }
 
@@ -220,7 +223,7 @@ enum TextForm {
       return Array(String(number).utf8)
     }
     guard let label = context.catalog.enumLabel(of: number, in: id) else {
-      throw .sql("22P03", "invalid internal value for enum: \(number)")
+      throw .sql(.invalidBinaryRepresentation, "invalid internal value for enum: \(number)")
     }
     return Array(label.utf8)
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The `tid` type: the physical location of a row version, as `(page,offset)`.
 ///
@@ -25,7 +26,7 @@ enum TupleID {
     guard trimmed.first == "(", trimmed.contains(")"), parts.count == 2,
       let page = UInt32(parts[0]), let offset = UInt16(parts[1])
     else {
-      throw .sql("22P02", "invalid input syntax for type tid: \"\(written)\"")
+      throw .sql(.invalidTextRepresentation, "invalid input syntax for type tid: \"\(written)\"")
     }
     return Int64(page) << offsetBitCount | Int64(offset)
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Simulation
 import Topologies
 
@@ -77,7 +78,7 @@ struct ConnectionInfo {
       let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
       guard parts.count == 2, Self.keywords.contains(parts[0]) else {
         throw EngineError(
-          "0A000", .unsupported, "\"\(word)\" is not supported in \(Self.settingName)",
+          .featureNotSupported, .unsupported, "\"\(word)\" is not supported in \(Self.settingName)",
           hint: "Write keyword=value, with the keywords \(Self.keywords.joined(separator: ", ")).")
       }
       values[parts[0]] = parts[1].filter { $0 != "'" }

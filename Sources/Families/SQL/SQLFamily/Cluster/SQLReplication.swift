@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Simulation
 import Topologies
 
@@ -6,13 +7,19 @@ extension ReplicationSupport {
   /// PostgreSQL's error codes and transaction statements.
   static var postgres: ReplicationSupport {
     var support = ReplicationSupport()
-    support.errors.readOnly = ("25006", "cannot execute this statement in a read-only transaction")
-    support.errors.unconfirmed = (
-      "40003", "result is ambiguous: too few nodes acknowledged the commit"
+    support.errors.readOnly = (
+      SQLState.readOnlySQLTransaction.rawValue,
+      "cannot execute this statement in a read-only transaction"
     )
-    support.errors.unconfirmedRead.code = "57P03"
-    support.errors.lostTransactionCode = "08006"
-    (support.errors.abortedCode, support.errors.inDoubtCode) = ("40001", "40003")
+    support.errors.unconfirmed = (
+      SQLState.statementCompletionUnknown.rawValue,
+      "result is ambiguous: too few nodes acknowledged the commit"
+    )
+    support.errors.unconfirmedRead.code = SQLState.cannotConnectNow.rawValue
+    support.errors.lostTransactionCode = SQLState.connectionFailure.rawValue
+    (support.errors.abortedCode, support.errors.inDoubtCode) = (
+      SQLState.serializationFailure.rawValue, SQLState.statementCompletionUnknown.rawValue
+    )
     support.rollbackStatements = ["ROLLBACK;"]
     support.localTags = ["BEGIN", "START TRANSACTION", "ROLLBACK"]
     support.changedSetting = { statement, outcome in

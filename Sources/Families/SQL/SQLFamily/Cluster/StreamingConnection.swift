@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 import Simulation
 import Topologies
 
@@ -111,7 +112,8 @@ final class StreamingConnection: ClusterConnection {
     guard model.store != nil, cluster.network.now < deadline else {
       return pending.fail(
         EngineError(
-          "08001", .conflict, "could not connect: no primary is available",
+          .sqlclientUnableToEstablishSqlconnection, .conflict,
+          "could not connect: no primary is available",
           hint: model.store == nil
             ? "Start the primary, or run SELECT pg_promote() on a standby. See \\nodes."
             : "No standby could be promoted. \\nodes shows why."))

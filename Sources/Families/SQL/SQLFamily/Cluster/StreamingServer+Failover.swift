@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 import Simulation
 import Topologies
 
@@ -98,18 +99,22 @@ extension StreamingServer {
 
   func rewind(from sourceName: String) throws(EngineError) -> (lsn: UInt64, timeline: Int)? {
     func refusal(_ message: String, hint: String? = nil) -> EngineError {
-      EngineError("55000", .conflict, message, hint: hint)
+      EngineError(.objectNotInPrerequisiteState, .conflict, message, hint: hint)
     }
     guard model.store == nil else {
       throw refusal("with failover=auto, a node rewinds and rejoins by itself")
     }
     guard let node = cluster.present.first(where: { $0.name == sourceName })?.id, node != id else {
       throw EngineError(
-        "22023", .usage, "\"\(sourceName)\" is not another node of this cluster",
+        .invalidParameterValue, .usage, "\"\(sourceName)\" is not another node of this cluster",
         hint: "Name the primary to follow. \\nodes lists the nodes.")
     }
     guard let source = model.servers[node], cluster.isRunning(node), network.areLinked(id, node)
-    else { throw EngineError("08001", .conflict, "could not connect to server \(sourceName)") }
+    else {
+      throw EngineError(
+        .sqlclientUnableToEstablishSqlconnection, .conflict,
+        "could not connect to server \(sourceName)")
+    }
     guard !source.isStandby else { throw refusal("source server must not be in recovery mode") }
     try database.flush()
     requests.append(.rewind(source: node))

@@ -1,5 +1,6 @@
 import EngineAPI
 import SQLEngine
+import SQLSyntax
 import Simulation
 import Topologies
 
@@ -206,7 +207,8 @@ extension StreamingServer: ReplicationHost {
           || model.store?.isReachable(from: id) != false
       else {
         throw EngineError(
-          "55000", .conflict, "\(name) cannot record the new \(key) in the lease store",
+          .objectNotInPrerequisiteState, .conflict,
+          "\(name) cannot record the new \(key) in the lease store",
           hint: "With failover=auto, a primary must be linked to a majority of the nodes.")
       }
       requests.append(.reloadConfiguration)
@@ -215,7 +217,7 @@ extension StreamingServer: ReplicationHost {
     case .promote:
       guard model.store?.isReachable(from: id) != false else {
         throw EngineError(
-          "55000", .conflict, "\(name) cannot take the primary's lease",
+          .objectNotInPrerequisiteState, .conflict, "\(name) cannot take the primary's lease",
           hint: "With failover=auto, a primary must be linked to a majority of the nodes.")
       }
       requests.append(.promote)
@@ -226,7 +228,8 @@ extension StreamingServer: ReplicationHost {
   private func alterSystem(_ name: String?, _ value: String?) throws(EngineError) {
     if name == ConnectionInfo.settingName, model.store != nil {
       throw EngineError(
-        "55P02", .usage, "parameter \"\(ConnectionInfo.settingName)\" cannot be changed",
+        .cantChangeRuntimeParam, .usage,
+        "parameter \"\(ConnectionInfo.settingName)\" cannot be changed",
         hint: "With failover=auto, standbys follow the node that holds the lease.")
     }
     if let value {

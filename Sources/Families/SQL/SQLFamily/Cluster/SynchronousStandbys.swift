@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A value of `synchronous_standby_names`: `ANY 1 (n2, n3)`, `FIRST 2 (n2, n3, n4)` or `n2, n3`.
 ///
@@ -19,7 +20,7 @@ struct SynchronousStandbys {
   init(parsing text: String) throws(EngineError) {
     var tokens = Self.tokens(in: text.lowercased())[...]
     guard !tokens.isEmpty else { return }
-    func invalid(_ detail: String, code: String = "42601") -> EngineError {
+    func invalid(_ detail: String, code: SQLState = .syntaxError) -> EngineError {
       var error = EngineError(
         code, .usage, "invalid value for parameter \"\(Self.settingName)\": \"\(text)\"")
       error.detail = detail
@@ -36,7 +37,8 @@ struct SynchronousStandbys {
       else { throw syntaxError }
       guard number > 0 else {
         throw invalid(
-          "The number of synchronous standbys must be greater than zero.", code: "22023")
+          "The number of synchronous standbys must be greater than zero.",
+          code: .invalidParameterValue)
       }
       count = number
     }

@@ -40,7 +40,8 @@ final class SQLClientState {
   private func home() throws(EngineError) -> any StatementPreparer {
     guard let home = try cluster.session(of: client, at: try cluster.homeShard()).statementPreparer
     else {
-      throw EngineError("0A000", .unsupported, "this engine does not support driver connections")
+      throw EngineError(
+        .featureNotSupported, .unsupported, "this engine does not support driver connections")
     }
     return home
   }

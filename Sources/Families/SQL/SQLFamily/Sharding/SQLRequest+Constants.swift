@@ -19,7 +19,8 @@ extension SQLRequest {
     let outcome = try request.run(query)
     guard case .blocked = outcome else { return outcome }
     cluster.cancelWaits(of: client.name)
-    throw EngineError("55P03", .conflict, "could not obtain lock on the rows of a subquery")
+    throw EngineError(
+      .lockNotAvailable, .conflict, "could not obtain lock on the rows of a subquery")
   }
 
   /// Runs a query and returns its rows as constants.

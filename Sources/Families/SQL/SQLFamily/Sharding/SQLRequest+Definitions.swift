@@ -81,7 +81,8 @@ extension SQLRequest {
       case .rows(let source): return try source.cellTexts()
       case .blocked:
         cluster.cancelWaits(of: client.name)
-        throw EngineError("55P03", .conflict, "could not obtain lock on rows of n\(node + 1)")
+        throw EngineError(
+          .lockNotAvailable, .conflict, "could not obtain lock on rows of n\(node + 1)")
       default: return []
       }
     }

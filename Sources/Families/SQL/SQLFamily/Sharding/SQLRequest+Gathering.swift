@@ -46,7 +46,7 @@ extension SQLRequest {
     let texts = try cluster.results(replies)
     guard client.route.movedCount <= Self.movedCountMax else {
       throw EngineError(
-        "54000", .limit,
+        .programLimitExceeded, .limit,
         "the query would gather more than \(Self.movedCountMax) rows from the shards",
         hint: "Add a condition on the shard key to query a single shard.")
     }

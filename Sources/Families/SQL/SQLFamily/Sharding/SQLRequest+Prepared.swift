@@ -13,14 +13,16 @@ extension SQLRequest {
   /// - Parameter text: the text of the statement to prepare.
   func prepare(_ name: String, _ text: [UInt8]) throws(EngineError) -> Outcome {
     guard state.prepared[name] == nil else {
-      throw EngineError("42P05", .reference, "prepared statement \"\(name)\" already exists")
+      throw EngineError(
+        .duplicatePreparedStatement, .reference, "prepared statement \"\(name)\" already exists")
     }
     client.route.reason = "the router keeps prepared statements"
     let home = try homeSession()
     let outcome = try statement.run(in: home)
     if case .blocked = outcome {
       home.cancelWait()
-      throw EngineError("55P03", .conflict, "could not obtain lock to prepare \"\(name)\"")
+      throw EngineError(
+        .lockNotAvailable, .conflict, "could not obtain lock to prepare \"\(name)\"")
     }
     state.prepared[name] = home.statementPreparer?.preparedStatement(named: name).map {
       PreparedText(text: text, parameterTypes: $0.parameterTypes)
@@ -33,7 +35,7 @@ extension SQLRequest {
     let prepared = try preparedStatement(name)
     guard prepared.parameterTypes.count == count else {
       throw EngineError(
-        "42601", .syntax, "wrong number of parameters for prepared statement \"\(name)\"",
+        .syntaxError, .syntax, "wrong number of parameters for prepared statement \"\(name)\"",
         detail: "Expected \(prepared.parameterTypes.count) parameters but got \(count).")
     }
     var request = self
@@ -68,7 +70,8 @@ extension SQLRequest {
 
   func preparedStatement(_ name: String) throws(EngineError) -> PreparedText {
     guard let prepared = state.prepared[name] else {
-      throw EngineError("26000", .reference, "prepared statement \"\(name)\" does not exist")
+      throw EngineError(
+        .invalidSQLStatementName, .reference, "prepared statement \"\(name)\" does not exist")
     }
     return prepared
   }
@@ -87,7 +90,8 @@ extension SQLRequest {
   /// Runs the cursor's query at once, and declares the cursor over the result at the home shard.
   func run(_ declare: DeclareCursorStatement) throws(EngineError) -> Outcome {
     guard declare.isHeld || state.transactionState == .open else {
-      throw EngineError("25P01", .usage, "DECLARE CURSOR can only be used in transaction blocks")
+      throw EngineError(
+        .noActiveSQLTransaction, .usage, "DECLARE CURSOR can only be used in transaction blocks")
     }
     guard declare.query.locking.isEmpty else {
       throw refused(

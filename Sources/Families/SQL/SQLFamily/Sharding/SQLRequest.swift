@@ -38,14 +38,15 @@ struct SQLRequest {
     }
     guard parsed.count < 2 else {
       throw EngineError(
-        "0A000", .unsupported, "several statements in one request are not supported on shards",
+        .featureNotSupported, .unsupported,
+        "several statements in one request are not supported on shards",
         hint: "One by one.")
     }
     return parsed.first?.statement
   }
 
   func refused(_ message: String, hint: String) -> EngineError {
-    EngineError("0A000", .unsupported, message, hint: hint)
+    EngineError(.featureNotSupported, .unsupported, message, hint: hint)
   }
 
   func run(_ parsed: Statement) throws(EngineError) -> Outcome {
@@ -249,7 +250,7 @@ struct SQLRequest {
         let outcome = try runForClient(own, at: node, at: timeAndSeed)
         guard case .blocked(let holder) = outcome else { return try outcome.materialized() }
         throw EngineError(
-          "55P03", .conflict, "could not obtain lock on rows of n\(node + 1)",
+          .lockNotAvailable, .conflict, "could not obtain lock on rows of n\(node + 1)",
           hint:
             "\(holder ?? "Another session") holds the lock. A multi-shard statement does "
             + "not wait for locks.")
@@ -280,7 +281,7 @@ struct SQLRequest {
     guard let cycle = cluster.deadlock(of: client.name) else { return outcome }
     abortForDeadlock()
     throw EngineError(
-      "40P01", .conflict, "deadlock detected",
+      .deadlockDetected, .conflict, "deadlock detected",
       hint: "The router detected this deadlock, because it spans several shards.",
       detail: cycle.joined(separator: "; ") + ".")
   }

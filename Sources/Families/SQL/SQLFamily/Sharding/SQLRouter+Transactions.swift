@@ -6,7 +6,7 @@ import Topologies
 /// Transactions. A shard joins one when it first runs a statement of it.
 extension SQLRouter {
   static let failedTransaction = EngineError(
-    "25P02", .conflict,
+    .inFailedSQLTransaction, .conflict,
     "current transaction is aborted, commands ignored until end of transaction block")
 
   func run(_ transaction: TransactionStatement, _ request: SQLRequest)
@@ -80,7 +80,8 @@ extension SQLRouter {
   }
 
   private static let notSerializable = EngineError(
-    "0A000", .unsupported, "a SERIALIZABLE transaction that writes must stay on one shard",
+    .featureNotSupported, .unsupported,
+    "a SERIALIZABLE transaction that writes must stay on one shard",
     hint: "Shards do not track each other's reads. Use one shard key value, or REPEATABLE READ."
   )
 
@@ -90,14 +91,16 @@ extension SQLRouter {
   {
     guard let open = request.client.transaction else { return try request.runAtHome() }
     if request.state.isImplicit {
-      throw EngineError("25P01", .usage, "SAVEPOINT can only be used in transaction blocks")
+      throw EngineError(
+        .noActiveSQLTransaction, .usage, "SAVEPOINT can only be used in transaction blocks")
     }
     if open.hasFailed {
       guard case .rollbackTo = transaction else { throw Self.failedTransaction }
     }
     func savepointIndex(of name: Identifier) throws(EngineError) -> Int {
       if let index = open.savepoints.lastIndex(where: { $0.name == name.text }) { return index }
-      throw EngineError("3B001", .reference, "savepoint \"\(name.text)\" does not exist")
+      throw EngineError(
+        .invalidSavepointSpecification, .reference, "savepoint \"\(name.text)\" does not exist")
     }
     var (savepoints, settings, tag) = (open.savepoints, open.settings, "ROLLBACK")
     switch transaction {

@@ -46,7 +46,7 @@ final class SQLRouter: ShardRouter {
     if cluster.isWaiting(client) {
       guard case .transaction(.rollback)? = try? SQLRequest.parse(statement) else {
         throw EngineError(
-          "55000", .conflict, "another command is already in progress",
+          .objectNotInPrerequisiteState, .conflict, "another command is already in progress",
           hint: "It is waiting for a lock. ROLLBACK cancels it.")
       }
       cluster.cancelWaits(of: client.name)
@@ -145,7 +145,7 @@ final class SQLRouter: ShardRouter {
     case .copy(let copy)? where copy.direction == .to: return
     default:
       throw EngineError(
-        "0A000", .unsupported, "n\(node + 1) accepts writes only from the router",
+        .featureNotSupported, .unsupported, "n\(node + 1) accepts writes only from the router",
         hint: "Switch to `sql` without a node name. The router sends each row to its shard.")
     }
   }

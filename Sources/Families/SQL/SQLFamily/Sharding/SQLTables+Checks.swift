@@ -41,7 +41,7 @@ extension SQLTables {
     """
 
   private static func refused(_ message: String, hint: String? = nil) -> EngineError {
-    EngineError("0A000", .unsupported, message, hint: hint)
+    EngineError(.featureNotSupported, .unsupported, message, hint: hint)
   }
 
   /// Checks that every foreign key refers to a row on the same shard, or to a table that is copied
@@ -108,7 +108,7 @@ extension SQLTables.Table {
   func checkKey(_ indexes: [SQLTables.UniqueIndex]) throws(EngineError) {
     guard let key = keyColumn else { return }
     func refused(_ message: String, hint: String? = nil) -> EngineError {
-      EngineError("0A000", .unsupported, message, hint: hint)
+      EngineError(.featureNotSupported, .unsupported, message, hint: hint)
     }
     if kind == "p" {
       throw refused("the partitioned table \"\(name)\" cannot be sharded")

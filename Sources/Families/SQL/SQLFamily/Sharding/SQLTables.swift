@@ -152,7 +152,7 @@ extension Session {
     case .blocked(let holder):
       cancelWait()
       throw EngineError(
-        "55P03", .conflict, "could not obtain lock on a table that the router must read",
+        .lockNotAvailable, .conflict, "could not obtain lock on a table that the router must read",
         hint: "\(holder ?? "Another session") holds the lock. See \\view sql.transactions.")
     default: return []
     }

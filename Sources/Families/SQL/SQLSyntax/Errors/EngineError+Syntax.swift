@@ -10,29 +10,30 @@ extension EngineError {
     let end = min(Int(span.end), lexer.text.count)
     guard end > start else {
       let position = SourceSpan(start..<start)
-      return EngineError("42601", .syntax, "\(message) at end of input", at: position, hint: hint)
+      return EngineError(
+        .syntaxError, .syntax, "\(message) at end of input", at: position, hint: hint)
     }
     let word = String(
       decoding: UnsafeBufferPointer(rebasing: lexer.text[start..<end]), as: UTF8.self)
     return EngineError(
-      "42601", .syntax, "\(message) at or near \"\(word)\"", at: SourceSpan(start..<end),
+      .syntaxError, .syntax, "\(message) at or near \"\(word)\"", at: SourceSpan(start..<end),
       hint: hint)
   }
 
   /// 42601: the grammar accepts the construct, but a semantic action rejects it.
   static func grammar(_ message: String, at span: SyntaxSpan) -> EngineError {
-    EngineError("42601", .syntax, message, at: span.source)
+    EngineError(.syntaxError, .syntax, message, at: span.source)
   }
 
   /// 0A000: the grammar rejects the construct as not implemented.
   static func notSupported(_ message: String, at span: SyntaxSpan) -> EngineError {
-    EngineError("0A000", .unsupported, message, at: span.source)
+    EngineError(.featureNotSupported, .unsupported, message, at: span.source)
   }
 
   static func invalidUnicodeEscape(_ token: LexicalToken, at offset: Int) -> EngineError {
     let isEscapeString = token.kind == .escapeString
     return EngineError(
-      isEscapeString ? "22025" : "42601", .syntax, "invalid Unicode escape",
+      isEscapeString ? .invalidEscapeSequence : .syntaxError, .syntax, "invalid Unicode escape",
       at: SourceSpan(offset..<(offset + 1)),
       hint: isEscapeString
         ? "Unicode escapes must be \\uXXXX or \\UXXXXXXXX."
@@ -44,7 +45,8 @@ extension EngineError {
     let bad = firstInvalid(bytes)
     let written = bad.map { "0x" + Hexadecimal.text(of: $0) }.joined(separator: " ")
     return EngineError(
-      "22021", .syntax, "invalid byte sequence for encoding \"UTF8\": \(written)", at: span.source)
+      .characterNotInRepertoire, .syntax, "invalid byte sequence for encoding \"UTF8\": \(written)",
+      at: span.source)
   }
 
   private static func firstInvalid(_ bytes: [UInt8]) -> ArraySlice<UInt8> {
@@ -65,7 +67,7 @@ extension EngineError {
   /// 54001: the statement exceeds the parser's nesting limit.
   static func tooDeep(at span: SyntaxSpan) -> EngineError {
     EngineError(
-      "54001", .limit, "stack depth limit exceeded", at: span.source,
+      .statementTooComplex, .limit, "stack depth limit exceeded", at: span.source,
       hint: "Write the statement with fewer levels of nesting.")
   }
 }

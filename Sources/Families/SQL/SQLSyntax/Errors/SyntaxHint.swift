@@ -7,7 +7,7 @@ enum SyntaxHint {
   static func improved(
     _ error: EngineError, in text: UnsafeBufferPointer<UInt8>, failing parser: Parser
   ) -> EngineError {
-    guard error.code == "42601" else { return error }
+    guard error.sqlState == .syntaxError else { return error }
     let offset = error.span.map { Int32(clamping: $0.start) } ?? parser.token.start
     if let hint = NewerFeature.hint(forErrorAt: offset, in: text) {
       var improved = error

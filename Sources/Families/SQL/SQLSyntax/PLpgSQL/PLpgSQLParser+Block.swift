@@ -30,12 +30,12 @@ extension PLpgSQLParser {
     let end = try name()
     guard let label else {
       throw EngineError(
-        "42601", .syntax, "end label \"\(end.text)\" specified for unlabeled block",
+        .syntaxError, .syntax, "end label \"\(end.text)\" specified for unlabeled block",
         at: end.span.source)
     }
     guard label.text == end.text else {
       throw EngineError(
-        "42601", .syntax,
+        .syntaxError, .syntax,
         "end label \"\(end.text)\" differs from block's label \"\(label.text)\"",
         at: end.span.source)
     }
@@ -73,7 +73,7 @@ extension PLpgSQLParser {
           || byte >= UInt8(ascii: "A") && byte <= UInt8(ascii: "Z")
       }
     guard isValid else {
-      throw EngineError("42601", .syntax, "invalid SQLSTATE code", at: start.span.source)
+      throw EngineError(.syntaxError, .syntax, "invalid SQLSTATE code", at: start.span.source)
     }
     return text
   }
@@ -176,7 +176,7 @@ extension PLpgSQLParser {
         tokenKinds: [.semicolon, .colonEquals, .equals], words: ["not", "default", "collate"]))
     guard !text.isEmpty else {
       throw EngineError(
-        "42601", .syntax, "missing data type declaration", at: start.span.source)
+        .syntaxError, .syntax, "missing data type declaration", at: start.span.source)
     }
     do throws(EngineError) { return .named(try SQLParser.parseTypeName(text)) } catch {
       throw EngineError(

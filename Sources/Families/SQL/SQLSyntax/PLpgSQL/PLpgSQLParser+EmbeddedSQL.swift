@@ -23,7 +23,7 @@ extension PLpgSQLParser {
     while true {
       if token.kind == .end || token.lexicalError != nil {
         if depth > 0, token.kind == .end {
-          throw EngineError("42601", .syntax, "mismatched parentheses", at: start.span.source)
+          throw EngineError(.syntaxError, .syntax, "mismatched parentheses", at: start.span.source)
         }
         throw unexpected()
       }
@@ -50,7 +50,7 @@ extension PLpgSQLParser {
   /// Parses a non-empty SQL expression up to the terminator `stop`.
   mutating func expression(until stop: Terminator) throws(EngineError) -> PLpgSQLExpression {
     guard !atTerminator(stop) else {
-      throw EngineError("42601", .syntax, "missing expression", at: token.span.source)
+      throw EngineError(.syntaxError, .syntax, "missing expression", at: token.span.source)
         .near(token, lexer)
     }
     return try expression(of: try text(until: stop))
@@ -64,7 +64,7 @@ extension PLpgSQLParser {
       throw error
     }
     guard statements.count == 1 else {
-      throw EngineError("42601", .syntax, "syntax error at or near \";\"")
+      throw EngineError(.syntaxError, .syntax, "syntax error at or near \";\"")
     }
     return statements[0].statement
   }

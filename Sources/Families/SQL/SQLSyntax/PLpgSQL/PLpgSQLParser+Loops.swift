@@ -38,14 +38,14 @@ extension PLpgSQLParser {
     guard takeToken(.dotDot) else {
       if isReverse {
         throw EngineError(
-          "42601", .syntax, "cannot specify REVERSE in query FOR loop", at: start.span.source)
+          .syntaxError, .syntax, "cannot specify REVERSE in query FOR loop", at: start.span.source)
       }
       guard !text.isEmpty else { throw unexpected() }
       return .query(targets, .fixed(makeExpression(text, try parsed(text))))
     }
     guard targets.count == 1, targets[0].path.count == 1, targets[0].parts.isEmpty else {
       throw EngineError(
-        "42601", .syntax, "integer FOR loop must have only one target variable",
+        .syntaxError, .syntax, "integer FOR loop must have only one target variable",
         at: start.span.source)
     }
     let lower = try expression(of: text)
@@ -70,7 +70,7 @@ extension PLpgSQLParser {
     let arguments = try cursorArguments()
     guard targets.count == 1, targets[0].path.count == 1, targets[0].parts.isEmpty else {
       throw EngineError(
-        "42601", .syntax, "cursor FOR loop must have only one target variable",
+        .syntaxError, .syntax, "cursor FOR loop must have only one target variable",
         at: token.span.source)
     }
     return .cursor(targets[0].path[0], PLpgSQLTarget(path: [name]), arguments: arguments)

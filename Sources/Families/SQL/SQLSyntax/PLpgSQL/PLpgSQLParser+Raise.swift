@@ -34,7 +34,7 @@ extension PLpgSQLParser {
     let wanted = Self.placeholderCount(of: format)
     guard wanted == raise.arguments.count else {
       throw EngineError(
-        "42601", .syntax,
+        .syntaxError, .syntax,
         "too \(raise.arguments.count > wanted ? "many" : "few") parameters specified for RAISE",
         at: start.span.source)
     }
@@ -61,7 +61,7 @@ extension PLpgSQLParser {
       let name = try self.name()
       guard let option = PLpgSQLStatement.Raise.Option(rawValue: name.text) else {
         throw EngineError(
-          "42601", .syntax, "unrecognized RAISE statement option", at: name.span.source)
+          .syntaxError, .syntax, "unrecognized RAISE statement option", at: name.span.source)
       }
       guard takeToken(.equals) || takeToken(.colonEquals) else { throw unexpected() }
       raise.options.append(

@@ -181,7 +181,7 @@ extension PLpgSQLParser {
       guard allowed.contains(item.text) else {
         let isKnown = Self.stackedItems.contains(item.text) || Self.currentItems.contains(item.text)
         throw EngineError(
-          "42601", .syntax,
+          .syntaxError, .syntax,
           isKnown
             ? "diagnostics item \(item.text.uppercased()) is not allowed in GET "
               + "\(isStacked ? "STACKED" : "CURRENT") DIAGNOSTICS"
@@ -221,7 +221,7 @@ extension PLpgSQLParser {
       if isQuery, depth == 0, atWord("into"), !isOwn || token.start == start.start {
         guard into == nil else {
           throw EngineError(
-            "42601", .syntax, "INTO specified more than once", at: token.span.source)
+            .syntaxError, .syntax, "INTO specified more than once", at: token.span.source)
         }
         text += slice(partStart, Int(token.start))
         advance()

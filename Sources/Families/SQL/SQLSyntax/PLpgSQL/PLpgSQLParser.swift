@@ -36,12 +36,12 @@ public struct PLpgSQLParser {
   public static func parse(_ source: String) throws(EngineError) -> PLpgSQLFunction {
     let bytes = Array(source.utf8)
     guard bytes.count < Int(Int32.max) else {
-      throw EngineError("54000", .limit, "function body is longer than 2 GB")
+      throw EngineError(.programLimitExceeded, .limit, "function body is longer than 2 GB")
     }
     return try bytes.span.withUnsafeBufferPointer { (buffer) throws(EngineError) in
       var parser = PLpgSQLParser(buffer)
       do throws(EngineError) { return try parser.function() } catch var error {
-        guard error.code == "42601", let start = error.span?.start else { throw error }
+        guard error.sqlState == .syntaxError, let start = error.span?.start else { throw error }
         error.hint = NewerFeature.hint(forErrorAt: Int32(clamping: start), in: buffer) ?? error.hint
         throw error
       }

@@ -209,7 +209,7 @@ extension Parser {
   }
 
   private func windowingError(_ message: String, _ span: SyntaxSpan) -> EngineError {
-    EngineError("42P20", .syntax, message, at: span.source)
+    EngineError(.windowingError, .syntax, message, at: span.source)
   }
 
   private mutating func frameExclusion() throws(EngineError) -> WindowFrame.Exclusion {

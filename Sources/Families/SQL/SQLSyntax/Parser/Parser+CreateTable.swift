@@ -228,7 +228,7 @@ extension Parser {
       case "remainder" where remainder == nil: remainder = value
       case "modulus", "remainder":
         throw EngineError(
-          "42710", .syntax, "\(name.text) for hash partition provided more than once",
+          .duplicateObject, .syntax, "\(name.text) for hash partition provided more than once",
           at: name.span.source)
       default:
         throw .grammar(

@@ -182,7 +182,7 @@ extension Parser {
     if name.text == "public" { return .isPublic }
     if name.text == "none" {
       throw EngineError(
-        "42939", .syntax, "role name \"none\" is reserved", at: word.span.source)
+        .reservedName, .syntax, "role name \"none\" is reserved", at: word.span.source)
     }
     return .named(name)
   }

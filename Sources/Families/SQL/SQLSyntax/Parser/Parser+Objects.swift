@@ -135,7 +135,7 @@ extension Parser {
     let left = try operand()
     if atToken(.rightParenthesis) {
       throw EngineError(
-        "42601", .syntax, "missing argument", at: token.span.source,
+        .syntaxError, .syntax, "missing argument", at: token.span.source,
         hint: "Use NONE to denote the missing argument of a unary operator.")
     }
     try expectToken(.comma)

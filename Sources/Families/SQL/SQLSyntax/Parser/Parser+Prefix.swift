@@ -102,7 +102,8 @@ extension Parser {
       number = number * 10 + Int(lexer.text[offset] - 48)
       guard number <= 65_535 else {
         throw EngineError(
-          "42P02", .reference, "there is no parameter \(text(start))", at: start.span.source)
+          .undefinedParameter, .reference, "there is no parameter \(text(start))",
+          at: start.span.source)
       }
     }
     advance()

@@ -180,7 +180,7 @@ extension Parser {
       query.limit = LimitClause(count: try expression(), withTies: false)
       if atToken(.comma) {
         throw EngineError(
-          "42601", .syntax, "LIMIT #,# syntax is not supported", at: start.source,
+          .syntaxError, .syntax, "LIMIT #,# syntax is not supported", at: start.source,
           hint: "Use separate LIMIT and OFFSET clauses.")
       }
       return

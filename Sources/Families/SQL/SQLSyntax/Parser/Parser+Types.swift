@@ -109,11 +109,13 @@ extension Parser {
     try expectToken(.rightParenthesis)
     guard precision >= 1 else {
       throw EngineError(
-        "22023", .syntax, "precision for type float must be at least 1 bit", at: digits.source)
+        .invalidParameterValue, .syntax, "precision for type float must be at least 1 bit",
+        at: digits.source)
     }
     guard precision <= 53 else {
       throw EngineError(
-        "22023", .syntax, "precision for type float must be less than 54 bits", at: digits.source)
+        .invalidParameterValue, .syntax, "precision for type float must be less than 54 bits",
+        at: digits.source)
     }
     return .system(precision <= 24 ? "float4" : "float8", span: start)
   }

@@ -48,7 +48,7 @@ public enum SQLParser {
     _ bytes: UnsafeBufferPointer<UInt8>, heightMax: Int, _ stack: StackMeter?
   ) throws(EngineError) -> [ParsedStatement] {
     guard bytes.count < Int(Int32.max) else {
-      throw EngineError("54000", .limit, "statement is longer than 2 GB")
+      throw EngineError(.programLimitExceeded, .limit, "statement is longer than 2 GB")
     }
     var parser = Parser(bytes)
     parser.heightMax = heightMax

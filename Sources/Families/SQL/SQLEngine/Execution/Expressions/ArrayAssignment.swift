@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Assigns to an array element or slice (`a[1] = x`, `a[2:3] = '{…}'`), extending it if needed.
 ///
@@ -22,7 +23,7 @@ struct ArrayAssignment: Sendable {
     var indices: [Int] = []
     for value in values.dropFirst().dropLast() {
       guard case .int(let number) = value else {
-        throw .sql("22004", "array subscript in assignment must not be null")
+        throw .sql(.nullValueNotAllowed, "array subscript in assignment must not be null")
       }
       indices.append(Int(number))
     }
@@ -41,7 +42,7 @@ struct ArrayAssignment: Sendable {
       return .array(SQLArray([new], dimensions: dimensions, of: element))
     }
     guard indices.count == old.dimensions.count else {
-      throw .sql("2202E", "wrong number of array subscripts")
+      throw .sql(.arraySubscriptError, "wrong number of array subscripts")
     }
     var array = old
     if indices.count == 1 {
@@ -52,7 +53,7 @@ struct ArrayAssignment: Sendable {
     var flatIndex = 0
     for (index, dimension) in zip(indices, array.dimensions) {
       guard index >= dimension.lowerBound, index < dimension.lowerBound + dimension.count else {
-        throw .sql("2202E", "array subscript out of range")
+        throw .sql(.arraySubscriptError, "array subscript out of range")
       }
       flatIndex = flatIndex * dimension.count + index - dimension.lowerBound
     }
@@ -69,7 +70,7 @@ struct ArrayAssignment: Sendable {
     let (span, overflow) = max(high, last).subtractingReportingOverflow(min(low, first))
     guard !overflow, span < Self.elementCountMax else {
       throw .sql(
-        "54000", "array size exceeds the maximum allowed (\(Self.elementCountMax))")
+        .programLimitExceeded, "array size exceeds the maximum allowed (\(Self.elementCountMax))")
     }
     try LargeValues.check(elementCount: span + 1, budget)
     if low < first {
@@ -91,7 +92,7 @@ struct ArrayAssignment: Sendable {
     let bounds = try bounds(old, indices, source)
     let counts = bounds.map { $0.high - $0.low + 1 }
     guard source.elements.count >= LargeValues.elementCount(counts) else {
-      throw .sql("2202E", "source array too small")
+      throw .sql(.arraySubscriptError, "source array too small")
     }
     guard !old.dimensions.isEmpty else {
       let dimensions = zip(bounds, counts).map {
@@ -113,7 +114,7 @@ struct ArrayAssignment: Sendable {
     for (bound, dimension) in zip(bounds, array.dimensions) {
       guard bound.low >= dimension.lowerBound,
         bound.high < dimension.lowerBound + dimension.count
-      else { throw .sql("2202E", "array subscript out of range") }
+      else { throw .sql(.arraySubscriptError, "array subscript out of range") }
     }
     copy(source.elements, into: &array, bounds)
     return .array(array)
@@ -129,7 +130,7 @@ struct ArrayAssignment: Sendable {
       let dimension = dimensionIndex < old.dimensions.count ? old.dimensions[dimensionIndex] : nil
       if dimension == nil, !hasHigh {
         throw .sql(
-          "2202E", "array slice subscript must provide both boundaries",
+          .arraySubscriptError, "array slice subscript must provide both boundaries",
           detail: "When assigning to a slice of an empty array value, slice boundaries must be "
             + "fully specified.")
       }
@@ -144,11 +145,11 @@ struct ArrayAssignment: Sendable {
         next += 1
       }
       guard low <= high else {
-        throw .sql("2202E", "upper bound cannot be less than lower bound")
+        throw .sql(.arraySubscriptError, "upper bound cannot be less than lower bound")
       }
       guard high.subtractingReportingOverflow(low).partialValue < Self.elementCountMax else {
         throw .sql(
-          "54000", "array size exceeds the maximum allowed (\(Self.elementCountMax))")
+          .programLimitExceeded, "array size exceeds the maximum allowed (\(Self.elementCountMax))")
       }
       result.append((low, high))
     }

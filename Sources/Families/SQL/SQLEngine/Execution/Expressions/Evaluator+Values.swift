@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Evaluates an expression row by row from the values of its operands.
 final class RowwiseEvaluator: Evaluator {
@@ -62,7 +63,7 @@ enum ValueConstructors {
       }
       if let shape, shape != inner.dimensions {
         throw .sql(
-          "2202E",
+          .arraySubscriptError,
           "multidimensional arrays must have array expressions with matching dimensions")
       }
       shape = inner.dimensions
@@ -71,7 +72,8 @@ enum ValueConstructors {
     guard let shape else { return .array(SQLArray([], of: element)) }
     if isAnyEmpty {
       throw .sql(
-        "2202E", "multidimensional arrays must have array expressions with matching dimensions")
+        .arraySubscriptError,
+        "multidimensional arrays must have array expressions with matching dimensions")
     }
     try SQLArray.checkDimensionCount(shape.count + 1)
     let outer = SQLArray.Dimension(lowerBound: 1, count: values.count)

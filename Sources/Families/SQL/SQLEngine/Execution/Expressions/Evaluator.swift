@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A vectorized expression, compiled for one input column layout.
 protocol Evaluator: AnyObject {
@@ -215,7 +216,8 @@ extension BoundCall {
     case .routine(let id, returnsSet: false):
       return try context.session.routines.value(of: id, types, values, context)
     case .set, .routine:
-      throw .sql("0A000", "set-valued function called in context that cannot accept a set")
+      throw .sql(
+        .featureNotSupported, "set-valued function called in context that cannot accept a set")
     }
   }
 }

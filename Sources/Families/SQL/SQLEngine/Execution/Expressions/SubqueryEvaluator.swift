@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Evaluates a subquery in an expression. An uncorrelated subquery runs once; a correlated one runs
 /// once per distinct set of outer values.
@@ -100,7 +101,8 @@ final class SubqueryEvaluator: Evaluator {
       while let batch = try stream.next() {
         guard batch.count > 0 else { continue }
         if found != nil || batch.count > 1 {
-          throw .sql("21000", "more than one row returned by a subquery used as an expression")
+          throw .sql(
+            .cardinalityViolation, "more than one row returned by a subquery used as an expression")
         }
         found = value(batch, 0)
       }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Applies OFFSET and LIMIT, reading no more input than needed.
 struct Limit: PlanOperator {
@@ -38,9 +39,11 @@ struct CompiledLimit {
     skipped: Int, wanted: Int?
   ) {
     let skipped = try Self.rowCount(offset, context) {
-      .sql("2201X", "OFFSET must not be negative")
+      .sql(.invalidRowCountInResultOffsetClause, "OFFSET must not be negative")
     }
-    let wanted = try Self.rowCount(count, context) { .sql("2201W", "LIMIT must not be negative") }
+    let wanted = try Self.rowCount(count, context) {
+      .sql(.invalidRowCountInLimitClause, "LIMIT must not be negative")
+    }
     return (skipped ?? 0, wanted)
   }
 

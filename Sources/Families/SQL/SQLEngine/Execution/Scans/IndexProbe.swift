@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A range of an index to scan: an equality prefix, optionally followed by bounds on the next key
 /// columns. Lower and upper refer to index order.
@@ -71,7 +72,7 @@ struct IndexProbe {
       let values = distinct(array.elements, keyPosition)
       // Several arrays produce the cross product of their elements.
       guard prefixes.count == 1 || prefixes.count * values.count < 1_000_000 else {
-        throw .sql("53200", "out of memory")
+        throw .sql(.outOfMemory, "out of memory")
       }
       prefixes = prefixes.flatMap { prefix in values.map { prefix + [$0] } }
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Computes RANGE frame bounds by testing whether a key is within an offset of another key.
 ///
@@ -43,7 +44,7 @@ struct FrameRange {
   }
 
   static let invalidSize = EngineError.sql(
-    "22013", "invalid preceding or following size in window function")
+    .invalidPrecedingOrFollowingSize, "invalid preceding or following size in window function")
 
   private func contains(
     _ value: Double, _ base: Double, _ offset: Double, _ subtracts: Bool, _ isLess: Bool

@@ -51,7 +51,8 @@ struct WindowPartition {
     case .nthValue:
       guard case .int(let number) = run.argument(1, position) else { return .null }
       guard number > 0 else {
-        throw .sql("22016", "argument of nth_value must be greater than zero")
+        throw .sql(
+          .invalidArgumentForNthValueFunction, "argument of nth_value must be greater than zero")
       }
       let frame = try frames.frame(at: position)
       return number <= frame.count ? run.argument(0, frame[Int(number) - 1]) : .null
@@ -60,7 +61,9 @@ struct WindowPartition {
 
   private func ntile(_ position: Int) throws(EngineError) -> SQLValue {
     guard case .int(let count) = run.argument(0, rows.lowerBound) else { return .null }
-    guard count > 0 else { throw .sql("22014", "argument of ntile must be greater than zero") }
+    guard count > 0 else {
+      throw .sql(.invalidArgumentForNtileFunction, "argument of ntile must be greater than zero")
+    }
     let buckets = Int(min(count, Int64(Int32.max)))
     let size = rows.count / buckets
     let larger = rows.count % buckets

@@ -116,7 +116,7 @@ final class WindowRun {
   func offset(isStart: Bool, _ position: Int) throws(EngineError) -> SQLValue {
     let value = (isStart ? startOffsets : endOffsets)?[position] ?? .null
     let word = isStart ? "starting" : "ending"
-    if value.isNull { throw .sql("22004", "frame \(word) offset must not be null") }
+    if value.isNull { throw .sql(.nullValueNotAllowed, "frame \(word) offset must not be null") }
     let isNegative =
       switch value {
       case .int(let number): number < 0
@@ -129,9 +129,11 @@ final class WindowRun {
       }
     if isNegative {
       if window.call.frame.mode == .range {
-        throw .sql("22013", "invalid preceding or following size in window function")
+        throw .sql(
+          .invalidPrecedingOrFollowingSize, "invalid preceding or following size in window function"
+        )
       }
-      throw .sql("22013", "frame \(word) offset must not be negative")
+      throw .sql(.invalidPrecedingOrFollowingSize, "frame \(word) offset must not be negative")
     }
     return value
   }

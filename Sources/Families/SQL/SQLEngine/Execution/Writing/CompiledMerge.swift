@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The WHEN clauses of a MERGE, compiled against the joined row.
 struct CompiledMerge {
@@ -99,6 +100,6 @@ struct CompiledMerge {
 
 extension EngineError {
   fileprivate static let rowAffectedTwice = EngineError.sql(
-    "21000", "MERGE command cannot affect row a second time",
+    .cardinalityViolation, "MERGE command cannot affect row a second time",
     hint: "Ensure that not more than one source row matches any one target row.")
 }

@@ -125,7 +125,7 @@ extension RowWriter {
     guard let rival = try findConflict(of: row, index, except: old) else { return }
     let names = index.definition.declaredKeyNames(of: relation)
     throw EngineError.sql(
-      "23P01",
+      .exclusionViolation,
       "conflicting key value violates exclusion constraint \"\(index.definition.name)\"",
       detail: "Key (\(names))=(\(try keyDescription(row, index))) conflicts with existing key "
         + "(\(names))=(\(try keyDescription(stored(rival), index)))."

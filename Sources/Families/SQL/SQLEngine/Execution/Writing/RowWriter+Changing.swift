@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Updates and deletes of rows that other transactions may have changed concurrently.
 extension RowWriter {
@@ -80,7 +81,7 @@ extension RowWriter {
     let xmax = heap.version(version).xmax
     guard xmax != TransactionManager.none, effectiveStatus(of: xmax) == .committed else { return }
     throw .sql(
-      "27000",
+      .triggeredDataChangeViolation,
       "tuple to be \(word) was already modified by an operation triggered by the current command",
       hint: "Consider using an AFTER trigger instead of a BEFORE trigger to propagate changes to "
         + "other rows.")

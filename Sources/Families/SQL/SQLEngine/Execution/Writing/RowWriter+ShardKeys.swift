@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A session on one shard of a sharded cluster.
 package protocol ShardSession: AnyObject {
@@ -19,7 +20,7 @@ extension RowWriter {
       KeyOrder.compare(before[key], after[key], .init(type: relation.columns[key].type.id)) != 0
     else { return }
     throw .sql(
-      "0A000", "modifying the sharding key of rows is not allowed",
+      .featureNotSupported, "modifying the sharding key of rows is not allowed",
       hint:
         "Set the key in the INSERT statement. To change it, DELETE the row and INSERT it again.",
       detail: "A trigger, rule or foreign key action changed \(relation.name).\(name).")

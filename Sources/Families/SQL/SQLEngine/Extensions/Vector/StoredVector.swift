@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A value of pgvector's type `vector`: 1 to 16,000 finite single-precision components.
 ///
@@ -23,7 +24,7 @@ struct StoredVector {
   init(checking components: [Float]) throws(EngineError) {
     try Self.check(dimensionCount: components.count)
     if let bad = components.first(where: { !$0.isFinite }) {
-      throw .sql("22000", "\(bad.isNaN ? "NaN" : "infinite value") not allowed in vector")
+      throw .sql(.dataException, "\(bad.isNaN ? "NaN" : "infinite value") not allowed in vector")
     }
     self.components = components
   }
@@ -32,7 +33,9 @@ struct StoredVector {
   init(parsing text: [UInt8]) throws(EngineError) {
     func invalid(_ detail: String? = nil) -> EngineError {
       let shown = String(decoding: text, as: UTF8.self)
-      return .sql("22P02", "invalid input syntax for type vector: \"\(shown)\"", detail: detail)
+      return .sql(
+        .invalidTextRepresentation, "invalid input syntax for type vector: \"\(shown)\"",
+        detail: detail)
     }
     let body = Array(Blanks.trimmed(text))
     guard body.first == UInt8(ascii: "[") else {
@@ -47,7 +50,7 @@ struct StoredVector {
       let number = String(decoding: Blanks.trimmed(Array(word)), as: UTF8.self)
       guard let component = Float(number) else { throw invalid() }
       if component.isInfinite, !number.lowercased().contains("n") {
-        throw .sql("22003", "\"\(number)\" is out of range for type vector")
+        throw .sql(.numericValueOutOfRange, "\"\(number)\" is out of range for type vector")
       }
       components.append(component)
     }
@@ -56,34 +59,35 @@ struct StoredVector {
 
   /// Converts an array of any numeric type.
   init(_ array: SQLArray) throws(EngineError) {
-    guard array.dimensions.count <= 1 else { throw .sql("22000", "array must be 1-D") }
+    guard array.dimensions.count <= 1 else { throw .sql(.dataException, "array must be 1-D") }
     var components: [Float] = []
     for element in array.elements {
       switch element {
       case .int(let number): components.append(Float(number))
       case .double(let number): components.append(Float(number))
       case .numeric(let number): components.append(Float(try Casts.float(number, isReal: true)))
-      default: throw .sql("22004", "array must not contain nulls")
+      default: throw .sql(.nullValueNotAllowed, "array must not contain nulls")
       }
     }
     try self.init(checking: components)
   }
 
   static func check(dimensionCount count: Int) throws(EngineError) {
-    guard count >= 1 else { throw .sql("22000", "vector must have at least 1 dimension") }
+    guard count >= 1 else { throw .sql(.dataException, "vector must have at least 1 dimension") }
     guard count <= dimensionCountMax else {
-      throw .sql("54000", "vector cannot have more than \(dimensionCountMax) dimensions")
+      throw .sql(
+        .programLimitExceeded, "vector cannot have more than \(dimensionCountMax) dimensions")
     }
   }
 
   static func requireSameSize(_ a: Int, _ b: Int) throws(EngineError) {
-    guard a == b else { throw .sql("22000", "different vector dimensions \(a) and \(b)") }
+    guard a == b else { throw .sql(.dataException, "different vector dimensions \(a) and \(b)") }
   }
 
   /// Checks a stored value against the dimensions of `vector(n)`.
   static func fit(_ stored: [UInt8], modifier: Int32) throws(EngineError) -> SQLValue {
     guard modifier < 0 || stored.count / 4 == modifier else {
-      throw .sql("22000", "expected \(modifier) dimensions, not \(stored.count / 4)")
+      throw .sql(.dataException, "expected \(modifier) dimensions, not \(stored.count / 4)")
     }
     return .text(stored)
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 import Vectors
 
 /// pgvector: the type `vector`, with its distances, arithmetic and aggregates.
@@ -50,7 +51,7 @@ enum VectorExtension {
   {
     guard case .bits(let left) = a[0], case .bits(let right) = a[1] else { return 0 }
     guard left.count == right.count else {
-      throw .sql("22000", "different bit lengths \(left.count) and \(right.count)")
+      throw .sql(.dataException, "different bit lengths \(left.count) and \(right.count)")
     }
     return Double(
       zip(left.bytes, right.bytes).reduce(0) { $0 + combine($1.0, $1.1).nonzeroBitCount })
@@ -95,7 +96,9 @@ enum VectorExtension {
 
   /// Checks the components of an arithmetic result and converts it to a vector value.
   private static func checked(_ result: [Float]) throws(EngineError) -> SQLValue {
-    guard result.allSatisfy(\.isFinite) else { throw .sql("22003", "value out of range: overflow") }
+    guard result.allSatisfy(\.isFinite) else {
+      throw .sql(.numericValueOutOfRange, "value out of range: overflow")
+    }
     return try StoredVector(checking: result).value
   }
 
@@ -111,7 +114,7 @@ enum VectorExtension {
     operation("vector * vector = vector") { a, _ throws(EngineError) in
       let (left, right) = try pair(a)
       guard !zip(left, right).contains(where: { $0 * $1 == 0 && $0 != 0 && $1 != 0 }) else {
-        throw .sql("22003", "value out of range: underflow")
+        throw .sql(.numericValueOutOfRange, "value out of range: underflow")
       }
       return try checked(zip(left, right).map(*))
     },

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Validates the definition of an `hnsw` or `ivfflat` index.
 enum VectorIndexRules {
@@ -17,15 +18,17 @@ enum VectorIndexRules {
   static func check(_ index: IndexDefinition) throws(EngineError) {
     guard VectorDistance.of(index) != nil else { return }
     let dimensionCount = index.keys[0].bound.type.modifier
-    guard dimensionCount >= 0 else { throw .sql("22023", "column does not have dimensions") }
+    guard dimensionCount >= 0 else {
+      throw .sql(.invalidParameterValue, "column does not have dimensions")
+    }
     guard dimensionCount <= dimensionCountMax else {
       throw .sql(
-        "54000",
+        .programLimitExceeded,
         "column cannot have more than \(dimensionCountMax) dimensions for \(index.method) index")
     }
     let options = graphOptions(of: index)
     guard options.choiceCount >= 2 * options.linkCountMax else {
-      throw .sql("22023", "ef_construction must be greater than or equal to 2 * m")
+      throw .sql(.invalidParameterValue, "ef_construction must be greater than or equal to 2 * m")
     }
   }
 }

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Implements `to_char` for timestamps, times, and intervals.
 ///
@@ -37,7 +38,7 @@ struct DateTimeFormat {
       case .pattern(let pattern, _, let modifiers):
         if fields.isInterval, pattern.isCalendarOnly {
           throw .sql(
-            "22007", "invalid format specification for an interval value",
+            .invalidDatetimeFormat, "invalid format specification for an interval value",
             hint: "Intervals are not tied to specific calendar dates.")
         }
         result += writer.formatted(pattern, modifiers)

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// A date and time assembled from parsed fields. This is the second phase of `to_date` and
 /// `to_timestamp`.
@@ -43,7 +44,8 @@ struct ScannedDateTime {
     if found.zoneSign != 0 {
       guard (0...15).contains(found.zoneHour), (0..<60).contains(found.zoneMinute) else {
         let shown = String(decoding: text, as: UTF8.self)
-        throw .sql("22009", "time zone displacement out of range: \"\(shown)\"")
+        throw .sql(
+          .invalidTimeZoneDisplacementValue, "time zone displacement out of range: \"\(shown)\"")
       }
       secondsEast = found.zoneSign * (found.zoneHour * 3600 + found.zoneMinute * 60)
     }
@@ -61,7 +63,7 @@ struct ScannedDateTime {
     guard found.isTwelveHourClock else { return }
     guard (1...12).contains(fields.hour) else {
       throw .sql(
-        "22007", "hour \"\(fields.hour)\" is invalid for the 12-hour clock",
+        .invalidDatetimeFormat, "hour \"\(fields.hour)\" is invalid for the 12-hour clock",
         hint: "Use the 24-hour clock, or give an hour between 1 and 12.")
     }
     fields.hour = fields.hour % 12 + (found.isAfternoon == 1 ? 12 : 0)
@@ -120,7 +122,7 @@ struct ScannedDateTime {
     }
     guard found.dayOfYear != 0, fields.month <= 1 || fields.day <= 1 else { return }
     if fields.year == 0, found.isBeforeChrist == 0 {
-      throw .sql("22007", "cannot calculate day of year without year information")
+      throw .sql(.invalidDatetimeFormat, "cannot calculate day of year without year information")
     }
     if found.convention == .isoWeek {
       setDate(julianDay: Calendar.isoYearStart(fields.year) - 1 + found.dayOfYear)
@@ -150,7 +152,7 @@ struct ScannedDateTime {
     }
     if !isValid {
       let shown = String(decoding: text, as: UTF8.self)
-      throw .sql("22008", "date/time field value out of range: \"\(shown)\"")
+      throw .sql(.datetimeFieldOverflow, "date/time field value out of range: \"\(shown)\"")
     }
   }
 }

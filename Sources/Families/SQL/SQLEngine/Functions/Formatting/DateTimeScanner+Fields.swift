@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// Parses individual fields of the input.
 extension DateTimeScanner {
@@ -56,7 +57,8 @@ extension DateTimeScanner {
       if digits < 4, length < 4 { fields.year = Self.near2020(fields.year) }
       fields.yearDigits = digits
     case .zoneName, .zoneOffset:
-      throw .sql("0A000", "formatting field \"\(field.name)\" is only supported in to_char")
+      throw .sql(
+        .featureNotSupported, "formatting field \"\(field.name)\" is only supported in to_char")
     default: break
     }
   }
@@ -119,7 +121,8 @@ extension DateTimeScanner {
     }
     let shown = text[offset...].prefix { !Blanks.contains($0) }
     throw .sql(
-      "22007", "invalid value \"\(String(decoding: shown, as: UTF8.self))\" for \"\(field.name)\"",
+      .invalidDatetimeFormat,
+      "invalid value \"\(String(decoding: shown, as: UTF8.self))\" for \"\(field.name)\"",
       detail: "The given value did not match any of the allowed values for this field.")
   }
 
@@ -131,7 +134,8 @@ extension DateTimeScanner {
     let before = fields[keyPath: path]
     guard before == 0 || before == value else {
       throw .sql(
-        "22007", "conflicting values for \"\(field.name)\" field in formatting string",
+        .invalidDatetimeFormat,
+        "conflicting values for \"\(field.name)\" field in formatting string",
         detail: "This value contradicts a previous setting for the same field type.")
     }
     fields[keyPath: path] = value
@@ -157,12 +161,15 @@ extension DateTimeScanner {
     let rest = text[offset...]
     let shown = String(decoding: rest.prefix(digits), as: UTF8.self)
     func invalid(_ detail: String, hint: String? = nil) -> EngineError {
-      .sql("22007", "invalid value \"\(shown)\" for \"\(field.name)\"", hint: hint, detail: detail)
+      .sql(
+        .invalidDatetimeFormat, "invalid value \"\(shown)\" for \"\(field.name)\"", hint: hint,
+        detail: detail)
     }
     let hint = "If your source string is not fixed-width, try using the \"FM\" modifier."
     if !field.takesAllDigits, rest.count < digits {
       throw .sql(
-        "22007", "source string too short for \"\(field.name)\" formatting field", hint: hint,
+        .invalidDatetimeFormat, "source string too short for \"\(field.name)\" formatting field",
+        hint: hint,
         detail: "Field requires \(digits) characters, but only \(rest.count) remain.")
     }
     let (value, used) = Self.integer(in: field.takesAllDigits ? rest : rest.prefix(digits))
@@ -174,7 +181,7 @@ extension DateTimeScanner {
     if used == 0 { throw invalid("Value must be an integer.") }
     guard let value, Int(Int32.min)...Int(Int32.max) ~= value else {
       throw .sql(
-        "22008", "value for \"\(field.name)\" in source string is out of range",
+        .datetimeFieldOverflow, "value for \"\(field.name)\" in source string is out of range",
         detail: "Value must be in the range \(Int32.min) to \(Int32.max).")
     }
     return (value, offset - start)
@@ -201,7 +208,7 @@ extension DateTimeScanner {
   }
 
   private mutating func readYearWithComma(_ field: Field) throws(EngineError) {
-    let invalid = EngineError.sql("22007", "invalid input string for \"Y,YYY\"")
+    let invalid = EngineError.sql(.invalidDatetimeFormat, "invalid input string for \"Y,YYY\"")
     let (thousands, length) = Self.integer(in: text[offset...])
     let comma = offset + length
     guard length > 0, let thousands, comma < text.count, text[comma] == UInt8(ascii: ",") else {

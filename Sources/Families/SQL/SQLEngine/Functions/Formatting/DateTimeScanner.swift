@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Parses input against a date/time template. This is the first phase of `to_date` and
 /// `to_timestamp`.
@@ -93,16 +94,17 @@ struct DateTimeScanner {
   }
 
   private static let mixedConventions = EngineError.sql(
-    "22007", "invalid combination of date conventions",
+    .invalidDatetimeFormat, "invalid combination of date conventions",
     hint: "Do not mix Gregorian and ISO week date conventions in a formatting template.")
 
   private mutating func checkEnd(_ index: Int) throws(EngineError) {
     if index < nodes.count {
-      throw .sql("22007", "input string is too short for datetime format")
+      throw .sql(.invalidDatetimeFormat, "input string is too short for datetime format")
     }
     skipBlanks()
     if offset < text.count {
-      throw .sql("22007", "trailing characters remain in input string after datetime format")
+      throw .sql(
+        .invalidDatetimeFormat, "trailing characters remain in input string after datetime format")
     }
   }
 
@@ -128,7 +130,7 @@ struct DateTimeScanner {
     case .literal(let letter):
       if isStandard, !text[offset...].starts(with: letter) {
         let shown = String(decoding: letter, as: UTF8.self)
-        throw .sql("22007", "unmatched format character \"\(shown)\"")
+        throw .sql(.invalidDatetimeFormat, "unmatched format character \"\(shown)\"")
       }
       // An extra space that was already skipped counts as this literal character.
       if !isFixed, extraSpaceCount > 0 { extraSpaceCount -= 1 } else { skipCharacters(1) }
@@ -139,7 +141,7 @@ struct DateTimeScanner {
     if isStandard {
       guard byte == separator else {
         let shown = String(decoding: [separator], as: UTF8.self)
-        throw .sql("22007", "unmatched format separator \"\(shown)\"")
+        throw .sql(.invalidDatetimeFormat, "unmatched format separator \"\(shown)\"")
       }
       offset += 1
     } else if isFixed {

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// The formatting functions `to_char`, `to_date`, `to_timestamp`, and `to_number`.
 enum FormattingFunctions {
@@ -62,21 +63,21 @@ enum FormattingFunctions {
     function("to_date(text, text) date", .stable) { a, _ throws(EngineError) in
       let date = try ScannedDateTime(a[0].bytes, a[1].bytes).fields.date
       guard DateTimeRange.isValid(date: date) else {
-        throw .sql("22008", "date out of range: \"\(a[0].string)\"")
+        throw .sql(.datetimeFieldOverflow, "date out of range: \"\(a[0].string)\"")
       }
       return .int(date)
     },
     function("to_timestamp(text, text) timestamptz", .stable) { a, context throws(EngineError) in
       let scanned = try ScannedDateTime(a[0].bytes, a[1].bytes)
       guard let local = scanned.fields.timestamp else {
-        throw .sql("22008", "timestamp out of range")
+        throw .sql(.datetimeFieldOverflow, "timestamp out of range")
       }
       var timestamp = context.settings.timeZone.instant(ofLocal: local)
       if let seconds = scanned.secondsEast {
         timestamp = local - Int64(seconds) * Calendar.microsecondsPerSecond
       }
       guard DateTimeRange.isValid(timestamp: timestamp) else {
-        throw .sql("22008", "timestamp out of range")
+        throw .sql(.datetimeFieldOverflow, "timestamp out of range")
       }
       guard scanned.fractionDigits > 0 else { return .int(timestamp) }
       return .int(DateTimeText.rounded(timestamp, modifier: Int32(scanned.fractionDigits)))

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Implements `to_char` for each numeric type by converting the value to digits for the template.
 extension NumberFormat {
@@ -85,8 +86,9 @@ extension NumberFormat {
   private static func roman(_ value: Numeric) throws(EngineError) -> Int {
     guard let number = value.int64 else {
       switch value {
-      case .nan: throw .sql("0A000", "cannot convert NaN to integer")
-      case .infinity, .negativeInfinity: throw .sql("0A000", "cannot convert infinity to integer")
+      case .nan: throw .sql(.featureNotSupported, "cannot convert NaN to integer")
+      case .infinity, .negativeInfinity:
+        throw .sql(.featureNotSupported, "cannot convert infinity to integer")
       default: throw .outOfRange("integer")
       }
     }

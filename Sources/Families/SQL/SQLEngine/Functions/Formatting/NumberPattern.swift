@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The patterns of to_char and to_number for numbers.
 ///
@@ -77,7 +78,7 @@ struct NumberLayout {
     }
   }
 
-  private static func syntaxError(_ message: String) -> EngineError { .sql("42601", message) }
+  private static func syntaxError(_ message: String) -> EngineError { .sql(.syntaxError, message) }
 
   private mutating func add(_ pattern: NumberPattern) throws(EngineError) {
     if isExponential, pattern != .exponent {
@@ -152,7 +153,7 @@ struct NumberLayout {
     if isExponential { throw Self.syntaxError("cannot use \"EEEE\" twice") }
     if isBlank || fills || hasSign || hasBrackets || hasMinus || hasPlus || isRoman || hasShift {
       throw .sql(
-        "42601", "\"EEEE\" is incompatible with other formats",
+        .syntaxError, "\"EEEE\" is incompatible with other formats",
         detail: "\"EEEE\" may only be used together with digit and decimal point patterns.")
     }
     isExponential = true

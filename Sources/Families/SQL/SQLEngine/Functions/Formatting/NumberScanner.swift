@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Implements `to_number`, which parses a number according to a template.
 ///
@@ -17,8 +18,8 @@ struct NumberScanner {
   static func scan(_ text: [UInt8], _ template: [UInt8]) throws(EngineError) -> Numeric? {
     if template.isEmpty { return nil }
     let layout = try NumberLayout(template)
-    if layout.isExponential { throw .sql("0A000", "\"EEEE\" not supported for input") }
-    if layout.isRoman { throw .sql("0A000", "\"RN\" not supported for input") }
+    if layout.isExponential { throw .sql(.featureNotSupported, "\"EEEE\" not supported for input") }
+    if layout.isRoman { throw .sql(.featureNotSupported, "\"RN\" not supported for input") }
     var scanner = NumberScanner(layout, text)
     scanner.run()
     if scanner.number.last == UInt8(ascii: ".") { scanner.number.removeLast() }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Subscripted jsonb assignment, `j['a'][0] = …`, which creates any missing containers along the
 /// path.
@@ -37,7 +38,7 @@ enum JSONAssignment {
       case .int(let number): steps.append(.index(Int(number)))
       case .text(let key): steps.append(.key(key))
       default:
-        throw .sql("22004", "jsonb subscript in assignment must not be null")
+        throw .sql(.nullValueNotAllowed, "jsonb subscript in assignment must not be null")
       }
     }
     var member = JSONNode.null
@@ -71,7 +72,7 @@ enum JSONAssignment {
       }
       guard index < elementCountMax else {
         throw .sql(
-          "54000",
+          .programLimitExceeded,
           "number of jsonb array elements exceeds the maximum allowed (\(elementCountMax))")
       }
       let made = try setPath(value, rest, nil)
@@ -80,7 +81,7 @@ enum JSONAssignment {
       return .array(elements)
     default:
       throw .sql(
-        "22023", "cannot replace existing key",
+        .invalidParameterValue, "cannot replace existing key",
         detail: "The path assumes key is a composite object, but it is a scalar value.")
     }
   }
@@ -101,7 +102,8 @@ enum JSONAssignment {
       let text = String(decoding: key, as: UTF8.self)
       guard let index = Int32(text) else {
         throw .sql(
-          "22P02", "path element at position \(position + 1) is not an integer: \"\(text)\"")
+          .invalidTextRepresentation,
+          "path element at position \(position + 1) is not an integer: \"\(text)\"")
       }
       given = Int(index)
     }

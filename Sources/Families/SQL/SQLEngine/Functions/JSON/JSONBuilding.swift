@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// `json_object`, `json_strip_nulls`, `jsonb_set_lax`, and the function forms of the jsonb
 /// operators.
@@ -11,24 +12,26 @@ enum JSONBuilding {
     -> [(key: [UInt8], value: [UInt8]?)]
   {
     let first = a[0].array
-    let wrong = EngineError.sql("2202E", "wrong number of array subscripts")
+    let wrong = EngineError.sql(.arraySubscriptError, "wrong number of array subscripts")
     var keys: [SQLValue]
     var values: [SQLValue]
     if a.count == 2 {
       let second = a[1].array
       guard first.dimensions.count <= 1, second.dimensions.count <= 1 else { throw wrong }
       guard first.elements.count == second.elements.count else {
-        throw .sql("2202E", "mismatched array dimensions")
+        throw .sql(.arraySubscriptError, "mismatched array dimensions")
       }
       (keys, values) = (first.elements, second.elements)
     } else {
       switch first.dimensions.count {
       case 0, 1:
         if first.elements.count % 2 != 0 {
-          throw .sql("2202E", "array must have even number of elements")
+          throw .sql(.arraySubscriptError, "array must have even number of elements")
         }
       case 2:
-        if first.dimensions[1].count != 2 { throw .sql("2202E", "array must have two columns") }
+        if first.dimensions[1].count != 2 {
+          throw .sql(.arraySubscriptError, "array must have two columns")
+        }
       default: throw wrong
       }
       keys = stride(from: 0, to: first.elements.count, by: 2).map { first.elements[$0] }
@@ -36,7 +39,7 @@ enum JSONBuilding {
     }
     var result: [(key: [UInt8], value: [UInt8]?)] = []
     for (key, value) in zip(keys, values) {
-      if key.isNull { throw .sql("22004", "null value not allowed for object key") }
+      if key.isNull { throw .sql(.nullValueNotAllowed, "null value not allowed for object key") }
       result.append((key.bytes, value.isNull ? nil : value.bytes))
     }
     return result
@@ -116,7 +119,7 @@ enum JSONBuilding {
       switch a[4].string {
       case "raise_exception":
         throw .sql(
-          "22004", "JSON value must not be null",
+          .nullValueNotAllowed, "JSON value must not be null",
           hint: "To avoid, either change the null_value_treatment argument or ensure that an SQL "
             + "NULL is not passed.",
           detail: "Exception was raised because null_value_treatment is \"raise_exception\".")

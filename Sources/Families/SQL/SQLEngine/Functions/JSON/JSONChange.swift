@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Implements `jsonb_set`, `jsonb_insert`, and the `#-` operator.
 enum JSONChange {
@@ -21,7 +22,9 @@ enum JSONChange {
   static func change(_ node: JSONNode, _ path: SQLArray, _ operation: Operation)
     throws(EngineError) -> JSONNode
   {
-    if path.dimensions.count > 1 { throw .sql("2202E", "wrong number of array subscripts") }
+    if path.dimensions.count > 1 {
+      throw .sql(.arraySubscriptError, "wrong number of array subscripts")
+    }
     if node.isEmptyContainer, !operation.createsMissing { return node }
     switch node {
     case .array, .object: break
@@ -32,7 +35,7 @@ enum JSONChange {
     var steps: [[UInt8]] = []
     for (index, step) in path.elements.enumerated() {
       guard case .text(let key) = step else {
-        throw .sql("22004", "path element at position \(index + 1) is null")
+        throw .sql(.nullValueNotAllowed, "path element at position \(index + 1) is null")
       }
       steps.append(key)
     }
@@ -69,7 +72,7 @@ enum JSONChange {
     case .array(let elements):
       guard let index = Int(String(decoding: key, as: UTF8.self)) else {
         throw .sql(
-          "22P02",
+          .invalidTextRepresentation,
           "path element at position \(path.startIndex + 1) is not an integer: "
             + "\"\(String(decoding: key, as: UTF8.self))\"")
       }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Converts JSON to SQL column values, for `json_populate_record` and `json_to_record`.
 ///
@@ -91,7 +92,7 @@ struct JSONPopulation {
     _ path: [Int], _ values: inout [SQLValue], _ context: inout EvaluationContext
   ) throws(EngineError) {
     let malformed = EngineError.sql(
-      "22P02", "malformed JSON array",
+      .invalidTextRepresentation, "malformed JSON array",
       detail: "Multidimensional arrays must have sub-arrays with matching dimensions.")
     if depth == counts.count {
       if source.kind == .array, element.id != .json, element.id != .jsonb { throw malformed }
@@ -112,6 +113,6 @@ struct JSONPopulation {
       path.isEmpty
       ? "See the value of key \"\(name)\"."
       : "See the array element \(subscripts) of key \"\(name)\"."
-    return .sql("22P02", "expected JSON array", hint: hint)
+    return .sql(.invalidTextRepresentation, "expected JSON array", hint: hint)
   }
 }

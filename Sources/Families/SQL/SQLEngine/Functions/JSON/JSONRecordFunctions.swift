@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// `json_populate_record(set)`, `json_to_record(set)`, and their jsonb equivalents.
 enum JSONRecordFunctions {
@@ -80,10 +81,10 @@ enum JSONRecordFunctions {
       return (type.id, fields)
     }
     guard plain.id == .record else {
-      throw .sql("42804", "first argument of \(function) must be a row type")
+      throw .sql(.datatypeMismatch, "first argument of \(function) must be a row type")
     }
     throw .sql(
-      "0A000", "could not determine row type for result of \(function)",
+      .featureNotSupported, "could not determine row type for result of \(function)",
       hint: "Provide a non-null record argument, or call the function in the FROM clause using a "
         + "column definition list.")
   }
@@ -95,7 +96,7 @@ enum JSONRecordFunctions {
     let message = "function return row and query-specified return row do not match"
     guard fields.count == wanted.count else {
       throw .sql(
-        "42804", message,
+        .datatypeMismatch, message,
         detail: "Returned row contains \(fields.count) attribute\(fields.count == 1 ? "" : "s"), "
           + "but query expects \(wanted.count).")
     }
@@ -104,7 +105,7 @@ enum JSONRecordFunctions {
         BuiltinTypes.byID[type.id]?.displayName ?? String(type.id.rawValue)
       }
       throw .sql(
-        "42804", message,
+        .datatypeMismatch, message,
         detail: "Returned type \(name(pair.0.type)) at ordinal position \(index + 1), "
           + "but query expects \(name(pair.1.type)).")
     }

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// The `datetime()` method, and comparison of its results.
 extension JSONPathEvaluator {
@@ -14,7 +15,8 @@ extension JSONPathEvaluator {
   func parseDateTime(_ item: Item, _ template: [UInt8]?) throws(JSONPathError) -> JSONPathDateTime {
     guard let text = item.string else {
       throw Self.soft(
-        "22031", "jsonpath item method .datetime() can only be applied to a string")
+        .invalidArgumentForSQLJSONDatetimeFunction,
+        "jsonpath item method .datetime() can only be applied to a string")
     }
     if let template {
       do throws(EngineError) { return try Self.parseDateTime(text, template) } catch {
@@ -25,7 +27,8 @@ extension JSONPathEvaluator {
       if let parsed = try? Self.parseDateTime(text, template) { return parsed }
     }
     throw Self.soft(
-      "22031", "datetime format is not recognized: \"\(String(decoding: text, as: UTF8.self))\"",
+      .invalidArgumentForSQLJSONDatetimeFunction,
+      "datetime format is not recognized: \"\(String(decoding: text, as: UTF8.self))\"",
       hint: "Use a datetime template argument to specify the input data format.")
   }
 
@@ -38,12 +41,12 @@ extension JSONPathEvaluator {
     func zone(_ type: TypeID) throws(EngineError) -> Int {
       if let seconds = scanned.secondsEast { return seconds }
       let name = BuiltinTypes.byID[type]?.name ?? ""
-      throw .sql("22007", "missing time zone in input string for type \(name)")
+      throw .sql(.invalidDatetimeFormat, "missing time zone in input string for type \(name)")
     }
     switch (scanned.hasDate, scanned.hasTime) {
     case (true, true):
       guard let local = scanned.fields.timestamp else {
-        throw .sql("22008", "timestamp out of range")
+        throw .sql(.datetimeFieldOverflow, "timestamp out of range")
       }
       guard scanned.hasZone else {
         return JSONPathDateTime(type: .timestamp, value: .int(rounded(local)))
@@ -51,14 +54,17 @@ extension JSONPathEvaluator {
       let seconds = try zone(.timestamptz)
       let utc = local - Int64(seconds) * Calendar.microsecondsPerSecond
       guard DateTimeRange.isValid(timestamp: utc) else {
-        throw .sql("22008", "timestamptz out of range")
+        throw .sql(.datetimeFieldOverflow, "timestamptz out of range")
       }
       return JSONPathDateTime(
         type: .timestamptz, value: .int(rounded(utc)), secondsEast: seconds)
     case (true, false):
-      if scanned.hasZone { throw .sql("22007", "datetime format is zoned but not timed") }
+      if scanned.hasZone {
+        throw .sql(.invalidDatetimeFormat, "datetime format is zoned but not timed")
+      }
       guard DateTimeRange.isValid(date: scanned.fields.date) else {
-        throw .sql("22008", "date out of range: \"\(String(decoding: text, as: UTF8.self))\"")
+        throw .sql(
+          .datetimeFieldOverflow, "date out of range: \"\(String(decoding: text, as: UTF8.self))\"")
       }
       return JSONPathDateTime(type: .date, value: .int(scanned.fields.date))
     case (false, true):
@@ -68,7 +74,7 @@ extension JSONPathEvaluator {
       return JSONPathDateTime(
         type: .timetz, value: .timetz(TimeTZ(microseconds: time, zoneSecondsWest: west)))
     case (false, false):
-      throw .sql("22007", "datetime format is not dated and not timed")
+      throw .sql(.invalidDatetimeFormat, "datetime format is not dated and not timed")
     }
   }
 
@@ -90,7 +96,7 @@ extension JSONPathEvaluator {
     if usesZone { return }
     throw .hard(
       .sql(
-        "0A000", "cannot convert value from \(from) to \(to) without time zone usage",
+        .featureNotSupported, "cannot convert value from \(from) to \(to) without time zone usage",
         hint: "Use *_tz() function for time zone support."))
   }
 

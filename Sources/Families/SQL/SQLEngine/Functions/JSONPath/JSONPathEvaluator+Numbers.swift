@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Arithmetic, and the item methods other than `datetime()`.
 extension JSONPathEvaluator {
@@ -10,7 +11,7 @@ extension JSONPathEvaluator {
     func single(_ values: [Item], _ side: String) throws(JSONPathError) -> Numeric {
       guard values.count == 1, let number = values[0].number else {
         throw Self.soft(
-          "22038",
+          .singletonSQLJSONItemRequired,
           "\(side) operand of jsonpath operator \(sign.rawValue) is not a single numeric value")
       }
       return number
@@ -36,7 +37,7 @@ extension JSONPathEvaluator {
     for value in try values(operand, item, unwraps: true) {
       guard let number = value.number else {
         throw Self.soft(
-          "2203B",
+          .sqlJSONNumberNotFound,
           "operand of unary jsonpath operator \(isMinus ? "-" : "+") is not a numeric value")
       }
       try next(rest, .node(.number(isMinus ? number.negated : number)), &found)
@@ -53,14 +54,14 @@ extension JSONPathEvaluator {
       guard let elements = item.elements else {
         if !isLax {
           if ignoresStructuralErrors { return }
-          throw Self.soft("22039", "\(name) can only be applied to an array")
+          throw Self.soft(.sqlJSONArrayNotFound, "\(name) can only be applied to an array")
         }
         return try next(rest, .node(.number(Numeric(1))), &found)
       }
       try next(rest, .node(.number(Numeric(Int64(elements.count)))), &found)
     case .abs, .floor, .ceiling:
       guard let number = item.number else {
-        throw Self.soft("22036", "\(name) can only be applied to a numeric value")
+        throw Self.soft(.nonNumericSQLJSONItem, "\(name) can only be applied to a numeric value")
       }
       try next(rest, .node(.number(method.apply(to: number))), &found)
     case .double: try next(rest, .node(.number(try double(item, name))), &found)
@@ -69,20 +70,22 @@ extension JSONPathEvaluator {
   }
 
   private func double(_ item: Item, _ name: String) throws(JSONPathError) -> Numeric {
-    let infinite = Self.soft("22036", "NaN or Infinity is not allowed for \(name)")
+    let infinite = Self.soft(.nonNumericSQLJSONItem, "NaN or Infinity is not allowed for \(name)")
     if let number = item.number {
       guard number.double.isFinite else {
         throw Self.soft(
-          "22036", "numeric argument of \(name) is out of range for type double precision")
+          .nonNumericSQLJSONItem,
+          "numeric argument of \(name) is out of range for type double precision")
       }
       return number
     }
     guard let text = item.string else {
-      throw Self.soft("22036", "\(name) can only be applied to a string or numeric value")
+      throw Self.soft(
+        .nonNumericSQLJSONItem, "\(name) can only be applied to a string or numeric value")
     }
     guard let value = try? ScalarText.parseDouble(text, isReal: false) else {
       throw Self.soft(
-        "22036",
+        .nonNumericSQLJSONItem,
         "string argument of \(name) is not a valid representation of a double "
           + "precision number")
     }
@@ -95,7 +98,7 @@ extension JSONPathEvaluator {
     _ name: String, _ rest: ArraySlice<Step>, _ item: Item, _ found: inout [Item]
   ) throws(JSONPathError) {
     guard case .node(.object(let members)) = item else {
-      throw Self.soft("2203C", "\(name) can only be applied to an object")
+      throw Self.soft(.sqlJSONObjectNotFound, "\(name) can only be applied to an object")
     }
     let id = JSONLayout.offset(of: item.node, in: root)
     for member in members {

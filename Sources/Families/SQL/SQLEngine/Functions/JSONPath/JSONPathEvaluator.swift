@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Evaluates a jsonpath against a jsonb value.
 ///
@@ -43,7 +44,7 @@ struct JSONPathEvaluator {
     ignoresStructuralErrors = path.isLax
   }
 
-  static func soft(_ code: String, _ message: String, hint: String? = nil) -> JSONPathError {
+  static func soft(_ code: SQLState, _ message: String, hint: String? = nil) -> JSONPathError {
     .soft(.sql(code, message, hint: hint))
   }
 
@@ -110,7 +111,8 @@ struct JSONPathEvaluator {
       guard case .node(.object(let members)) = item else {
         if ignoresStructuralErrors { return }
         throw Self.soft(
-          "2203C", "jsonpath wildcard member accessor can only be applied to an object")
+          .sqlJSONObjectNotFound,
+          "jsonpath wildcard member accessor can only be applied to an object")
       }
       for member in members { try next(rest, .node(member.value), &found) }
     case .anyElement: try applyWildcard(rest, item, &found)
@@ -140,7 +142,7 @@ struct JSONPathEvaluator {
   private func variable(_ name: [UInt8]) throws(JSONPathError) -> JSONNode {
     if let member = variables.first(where: { $0.key == name }) { return member.value }
     let shown = String(decoding: name, as: UTF8.self)
-    throw .hard(.sql("42704", "could not find jsonpath variable \"\(shown)\""))
+    throw .hard(.sql(.undefinedObject, "could not find jsonpath variable \"\(shown)\""))
   }
 
   private mutating func applyKey(
@@ -148,13 +150,14 @@ struct JSONPathEvaluator {
   ) throws(JSONPathError) {
     guard case .node(.object(let members)) = item else {
       if ignoresStructuralErrors { return }
-      throw Self.soft("2203A", "jsonpath member accessor can only be applied to an object")
+      throw Self.soft(
+        .sqlJSONMemberNotFound, "jsonpath member accessor can only be applied to an object")
     }
     if let member = members.first(where: { $0.key == key }) {
       try next(rest, .node(member.value), &found)
     } else if !ignoresStructuralErrors {
       let shown = String(decoding: key, as: UTF8.self)
-      throw Self.soft("2203A", "JSON object does not contain key \"\(shown)\"")
+      throw Self.soft(.sqlJSONMemberNotFound, "JSON object does not contain key \"\(shown)\"")
     }
   }
 
@@ -167,7 +170,7 @@ struct JSONPathEvaluator {
       try next(rest, item, &found)
     } else if !ignoresStructuralErrors {
       throw Self.soft(
-        "22039", "jsonpath wildcard array accessor can only be applied to an array")
+        .sqlJSONArrayNotFound, "jsonpath wildcard array accessor can only be applied to an array")
     }
   }
 
@@ -177,7 +180,8 @@ struct JSONPathEvaluator {
   ) throws(JSONPathError) {
     guard item.elements != nil || isLax else {
       if ignoresStructuralErrors { return }
-      throw Self.soft("22039", "jsonpath array accessor can only be applied to an array")
+      throw Self.soft(
+        .sqlJSONArrayNotFound, "jsonpath array accessor can only be applied to an array")
     }
     let before = arraySize
     let size = item.elements?.count ?? 1
@@ -188,7 +192,7 @@ struct JSONPathEvaluator {
       let to = try range.to.map { (chain) throws(JSONPathError) in try position(chain, item) }
       let end = to ?? from
       if !ignoresStructuralErrors, from < 0 || from > end || end >= size {
-        throw Self.soft("22033", "jsonpath array subscript is out of bounds")
+        throw Self.soft(.invalidSQLJSONSubscript, "jsonpath array subscript is out of bounds")
       }
       let (low, high) = (max(from, 0), min(end, size - 1))
       guard low <= high else { continue }
@@ -201,10 +205,11 @@ struct JSONPathEvaluator {
   private mutating func position(_ chain: Chain, _ item: Item) throws(JSONPathError) -> Int {
     let found = try values(chain, item, unwraps: false)
     guard found.count == 1, let number = found[0].number else {
-      throw Self.soft("22033", "jsonpath array subscript is not a single numeric value")
+      throw Self.soft(
+        .invalidSQLJSONSubscript, "jsonpath array subscript is not a single numeric value")
     }
     guard let whole = number.truncated(toScale: 0).int64, let index = Int32(exactly: whole) else {
-      throw Self.soft("22033", "jsonpath array subscript is out of integer range")
+      throw Self.soft(.invalidSQLJSONSubscript, "jsonpath array subscript is out of integer range")
     }
     return Int(index)
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The `jsonb_path_*` functions and the `@?` and `@@` operators.
 enum JSONPathFunctions {
@@ -62,7 +63,7 @@ enum JSONPathFunctions {
   ) throws(EngineError) -> (path: JSONPath, found: [JSONPathItem], error: EngineError?) {
     guard case .object(let variables) = a[2].json else {
       throw .sql(
-        "22023", "\"vars\" argument is not an object",
+        .invalidParameterValue, "\"vars\" argument is not an object",
         detail: "Jsonpath parameters should be encoded as key-value pairs of \"vars\" object.")
     }
     let path = try context.jsonPaths.path(a[1].bytes)
@@ -101,7 +102,7 @@ enum JSONPathFunctions {
       if case .null = node { return .null }
     }
     if a[3].boolean { return .null }
-    throw .sql("22038", "single boolean result is expected")
+    throw .sql(.singletonSQLJSONItemRequired, "single boolean result is expected")
   }
 
   private static func query(

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Splits jsonpath text into tokens.
 ///
@@ -30,10 +31,10 @@ struct JSONPathLexer {
     // A trailing identifier is recognized only at the end of input, so the error is reported there.
     let isLastName = offset >= text.count && start < text.count && ASCII.isLetter(text[start])
     if start >= text.count || isLastName {
-      return .sql("42601", "\(reason) at end of jsonpath input")
+      return .sql(.syntaxError, "\(reason) at end of jsonpath input")
     }
     let shown = String(decoding: text[start..<max(offset, start + 1)], as: UTF8.self)
-    return .sql("42601", "\(reason) at or near \"\(shown)\" of jsonpath input")
+    return .sql(.syntaxError, "\(reason) at or near \"\(shown)\" of jsonpath input")
   }
 
   mutating func next() throws(EngineError) -> Token {
@@ -160,7 +161,7 @@ struct JSONPathLexer {
   private mutating func unicode() throws(EngineError) -> UInt32 {
     let first = try unicodeUnit()
     let orphan = EngineError.sql(
-      "22P02", "invalid input syntax for type jsonpath",
+      .invalidTextRepresentation, "invalid input syntax for type jsonpath",
       detail: "Unicode low surrogate must follow a high surrogate.")
     if (0xDC00...0xDFFF).contains(first) { throw orphan }
     guard (0xD800...0xDBFF).contains(first) else { return first }
@@ -189,7 +190,7 @@ struct JSONPathLexer {
   private func append(_ code: UInt32, to result: inout [UInt8]) throws(EngineError) {
     guard code != 0 else {
       throw .sql(
-        "22P05", "unsupported Unicode escape sequence",
+        .untranslatableCharacter, "unsupported Unicode escape sequence",
         detail: "\\u0000 cannot be converted to text.")
     }
     guard let scalar = Unicode.Scalar(code) else {

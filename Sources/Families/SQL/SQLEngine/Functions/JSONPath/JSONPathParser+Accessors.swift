@@ -1,5 +1,6 @@
 import EngineAPI
 import RegularExpressions
+import SQLSyntax
 
 /// Parses accessors (keys, subscripts, filters, and methods) and `like_regex`.
 extension JSONPathParser {
@@ -113,7 +114,7 @@ extension JSONPathParser {
         guard let known = JSONPath.RegexFlags.letters.first(where: { $0.letter == scalar.value })
         else {
           throw .sql(
-            "42601", "invalid input syntax for type jsonpath",
+            .syntaxError, "invalid input syntax for type jsonpath",
             detail: "Unrecognized flag character \"\(scalar)\" in LIKE_REGEX predicate.")
         }
         flags.insert(known.flag)
@@ -143,7 +144,7 @@ extension JSONPath.RegexFlags {
     options.anchorsAtNewlines = contains(.multipleLines)
     if contains(.ignoresBlanks) {
       throw .sql(
-        "0A000", "XQuery \"x\" flag (expanded regular expressions) is not implemented")
+        .featureNotSupported, "XQuery \"x\" flag (expanded regular expressions) is not implemented")
     }
     return options
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Parses a jsonpath. From lowest to highest precedence: `||`, `&&`, `!`, comparisons, `+ -`, `* /
 /// %`, unary signs, accessors.
@@ -31,7 +32,7 @@ struct JSONPathParser {
       try advance()
     } else if token == .end {
       let shown = String(decoding: lexer.text, as: UTF8.self)
-      throw .sql("22P02", "invalid input syntax for type jsonpath: \"\(shown)\"")
+      throw .sql(.invalidTextRepresentation, "invalid input syntax for type jsonpath: \"\(shown)\"")
     }
     let expression = try parseOr()
     guard token == .end else { throw lexer.failure() }
@@ -69,7 +70,8 @@ struct JSONPathParser {
   }
 
   static let tooDeep = EngineError.sql(
-    "54001", "stack depth limit exceeded", detail: "A jsonpath may be nested 200 levels deep.")
+    .statementTooComplex, "stack depth limit exceeded",
+    detail: "A jsonpath may be nested 200 levels deep.")
 
   private mutating func parseOr() throws(EngineError) -> Chain {
     var left = try parseAnd()
@@ -238,7 +240,7 @@ struct JSONPathParser {
     case .sign("$"): step = .root
     case .sign("@"):
       if filterDepth == 0 {
-        throw .sql("42601", "@ is not allowed in root expressions")
+        throw .sql(.syntaxError, "@ is not allowed in root expressions")
       }
       step = .current
     case .string(let text): step = .literal(.string(text))
@@ -252,7 +254,7 @@ struct JSONPathParser {
         step = .literal(.bool(isKeyword("true")))
       } else if isKeyword("last") {
         if subscriptDepth == 0 {
-          throw .sql("42601", "LAST is allowed only in array subscripts")
+          throw .sql(.syntaxError, "LAST is allowed only in array subscripts")
         }
         step = .last
       } else {

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// LIKE matching, where `%` matches any string and `_` matches one character.
 enum LikePattern {
@@ -37,7 +38,7 @@ enum LikePattern {
         if byte == escape {
           guard p + 1 < pattern.count else {
             if t >= text.count, starPattern == nil { return false }
-            throw .sql("22025", "LIKE pattern must not end with escape character")
+            throw .sql(.invalidEscapeSequence, "LIKE pattern must not end with escape character")
           }
           literal = pattern[p + 1]
           width = 2
@@ -65,7 +66,8 @@ enum LikePattern {
     }
     guard UTF8Text.characterCount(escape) == 1 else {
       throw .sql(
-        "22025", "invalid escape string", hint: "Escape string must be empty or one character.")
+        .invalidEscapeSequence, "invalid escape string",
+        hint: "Escape string must be empty or one character.")
     }
     if escape == [UInt8(ascii: "\\")] { return pattern }
     var result: [UInt8] = []

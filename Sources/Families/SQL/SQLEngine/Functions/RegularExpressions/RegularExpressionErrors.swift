@@ -1,5 +1,6 @@
 import EngineAPI
 import RegularExpressions
+import SQLSyntax
 
 /// Runs a regular expression operation and translates its errors to PostgreSQL's.
 /// - Throws: 2201B for an invalid or overly complex pattern, 0A000 for an unsupported feature,
@@ -9,10 +10,12 @@ func withRegularExpressionErrors<Result>(
 ) throws(EngineError) -> Result {
   do throws(RegularExpressionError) { return try work() } catch {
     switch error {
-    case .invalid(let reason): throw .sql("2201B", "invalid regular expression: \(reason)")
-    case .unsupported(let reason): throw .sql("0A000", reason)
+    case .invalid(let reason):
+      throw .sql(.invalidRegularExpression, "invalid regular expression: \(reason)")
+    case .unsupported(let reason): throw .sql(.featureNotSupported, reason)
     case .tooManySteps, .tooMuchMemory:
-      throw .sql("2201B", "regular expression failed: regular expression is too complex")
+      throw .sql(
+        .invalidRegularExpression, "regular expression failed: regular expression is too complex")
     case .stopped(let stop): throw .stopped(stop)
     }
   }

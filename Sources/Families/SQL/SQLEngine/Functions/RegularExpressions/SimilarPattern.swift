@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// SQL's SIMILAR TO patterns, rewritten as regular expressions.
 ///
@@ -20,7 +21,8 @@ struct SimilarPattern {
   {
     guard UTF8Text.characterCount(escape) <= 1 else {
       throw .sql(
-        "22025", "invalid escape string", hint: "Escape string must be empty or one character.")
+        .invalidEscapeSequence, "invalid escape string",
+        hint: "Escape string must be empty or one character.")
     }
     var rewriting = SimilarPattern()
     var offset = 0
@@ -52,7 +54,7 @@ struct SimilarPattern {
     case 1: result += Array("){1,1}(?:".utf8)
     default:
       throw .sql(
-        "2200C",
+        .invalidUseOfEscapeCharacter,
         "SQL regular expression may not contain more than two escape-double-quote separators")
     }
     separatorCount += 1

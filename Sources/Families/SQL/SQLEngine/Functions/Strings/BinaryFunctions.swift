@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The bytea functions that are not in ``MiscellaneousFunctions``.
 enum BinaryFunctions {
@@ -7,7 +8,7 @@ enum BinaryFunctions {
   private static func slice(_ bytes: [UInt8], from start: Int, count: Int?)
     throws(EngineError) -> SQLValue
   {
-    if let count, count < 0 { throw .sql("22011", "negative substring length not allowed") }
+    if let count, count < 0 { throw .sql(.substringError, "negative substring length not allowed") }
     let first = max(start, 1) - 1
     let end = count.map { min(bytes.count, start - 1 + $0) } ?? bytes.count
     return .text(first < end ? Array(bytes[first..<end]) : [])
@@ -15,7 +16,7 @@ enum BinaryFunctions {
 
   private static func overlay(_ a: [SQLValue]) throws(EngineError) -> SQLValue {
     let count = a.count > 3 ? a[3].position : a[1].bytes.count
-    if a[2].position <= 0 { throw .sql("22011", "negative substring length not allowed") }
+    if a[2].position <= 0 { throw .sql(.substringError, "negative substring length not allowed") }
     let head = try slice(a[0].bytes, from: 1, count: a[2].position - 1).bytes
     let tail = try slice(a[0].bytes, from: a[2].position + count, count: nil).bytes
     return .text(head + a[1].bytes + tail)

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Operators and functions for bit strings, and for individual bits of bytea.
 enum BitFunctions {
@@ -9,7 +10,7 @@ enum BitFunctions {
   ) throws(EngineError) -> SQLValue {
     let (x, y) = (a.bitString, b.bitString)
     guard x.count == y.count else {
-      throw .sql("22026", "cannot \(verb) bit strings of different sizes")
+      throw .sql(.stringDataLengthMismatch, "cannot \(verb) bit strings of different sizes")
     }
     return .bits(BitString(bytes: zip(x.bytes, y.bytes).map(combine), count: x.count))
   }
@@ -45,7 +46,7 @@ enum BitFunctions {
   private static func slice(_ value: SQLValue, from start: Int, count: Int?)
     throws(EngineError) -> SQLValue
   {
-    if let count, count < 0 { throw .sql("22011", "negative substring length not allowed") }
+    if let count, count < 0 { throw .sql(.substringError, "negative substring length not allowed") }
     let bits = value.bitString
     var result = BitString(bytes: [], count: 0)
     let first = max(start, 1) - 1
@@ -60,7 +61,7 @@ enum BitFunctions {
 
   private static func overlay(_ a: [SQLValue]) throws(EngineError) -> SQLValue {
     let count = a.count > 3 ? a[3].position : a[1].bitString.count
-    if a[2].position <= 0 { throw .sql("22011", "negative substring length not allowed") }
+    if a[2].position <= 0 { throw .sql(.substringError, "negative substring length not allowed") }
     var result = try slice(a[0], from: 1, count: a[2].position - 1).bitString
     let tail = try slice(a[0], from: a[2].position + count, count: nil).bitString
     for part in [a[1].bitString, tail] {
@@ -71,7 +72,8 @@ enum BitFunctions {
 
   private static func checkedBitIndex(_ value: SQLValue, _ count: Int) throws(EngineError) -> Int {
     guard value.integer >= 0, value.integer < Int64(count) else {
-      throw .sql("2202E", "bit index \(value.integer) out of valid range (0..\(count - 1))")
+      throw .sql(
+        .arraySubscriptError, "bit index \(value.integer) out of valid range (0..\(count - 1))")
     }
     return value.position
   }
@@ -120,7 +122,7 @@ enum BitFunctions {
   private static func checkedByteaIndex(_ value: SQLValue, _ count: Int) throws(EngineError) -> Int
   {
     guard value.integer >= 0, value.integer < Int64(count) else {
-      throw .sql("2202E", "index \(value.integer) out of valid range, 0..\(count - 1)")
+      throw .sql(.arraySubscriptError, "index \(value.integer) out of valid range, 0..\(count - 1)")
     }
     return value.position
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Functions for identifiers and sizes, such as `parse_ident`, `unistr`, `string_to_table`,
 /// `pg_size_pretty`, and `to_regtype`.
@@ -8,7 +9,7 @@ enum IdentifierFunctions {
   private static func parsed(_ text: [UInt8], isStrict: Bool) throws(EngineError) -> [SQLValue] {
     let shown = String(decoding: text, as: UTF8.self)
     func invalid(_ detail: String?) -> EngineError {
-      .sql("22023", "string is not a valid identifier: \"\(shown)\"", detail: detail)
+      .sql(.invalidParameterValue, "string is not a valid identifier: \"\(shown)\"", detail: detail)
     }
     var parts: [SQLValue] = []
     var index = 0
@@ -66,7 +67,7 @@ enum IdentifierFunctions {
     var result: [UInt8] = []
     var index = 0
     var pending: UInt32?
-    let pair = EngineError.sql("42601", "invalid Unicode surrogate pair")
+    let pair = EngineError.sql(.syntaxError, "invalid Unicode surrogate pair")
     while index < text.count {
       guard text[index] == 92 else {
         if pending != nil { throw pair }
@@ -122,7 +123,7 @@ enum IdentifierFunctions {
   }
 
   private static let invalidEscape = EngineError.sql(
-    "42601", "invalid Unicode escape",
+    .syntaxError, "invalid Unicode escape",
     hint: "Unicode escapes must be \\XXXX, \\+XXXXXX, \\uXXXX, or \\UXXXXXXXX.")
 
   private static let names: [FunctionDefinition] = [
@@ -136,7 +137,7 @@ enum IdentifierFunctions {
       ListProducer(try ArrayFunctions.split(a, context.budget).map { [$0] })
     },
     function("to_ascii(text) text") { _, _ throws(EngineError) in
-      throw .sql("0A000", "encoding conversion from UTF8 to ASCII not supported")
+      throw .sql(.featureNotSupported, "encoding conversion from UTF8 to ASCII not supported")
     },
   ]
 
@@ -206,7 +207,7 @@ enum IdentifierFunctions {
       let known = units.first { $0.name.lowercased() == unit.lowercased() }
       guard let known else {
         throw .sql(
-          "22023", "invalid size: \"\(shown)\"",
+          .invalidParameterValue, "invalid size: \"\(shown)\"",
           hint: "Valid units are \"bytes\", \"kB\", \"MB\", \"GB\", \"TB\", and \"PB\".",
           detail: "Invalid size unit: \"\(unit)\".")
       }

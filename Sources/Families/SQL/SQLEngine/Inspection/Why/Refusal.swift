@@ -31,46 +31,47 @@ struct Refusal: Equatable, Sendable {
     let names = Self.quoted(in: error.message)
     let key = Self.key(in: error.detail ?? "")
     let block = session.transaction.map { "T\($0.id)" } ?? "the transaction"
-    switch error.code {
-    case "23502" where names.count == 2:
+    switch error.sqlState {
+    case .notNullViolation where names.count == 2:
       self = Self.notNull(column: names[0], of: names[1], session)
-    case "23505", "23514", "23503", "23P01":
+    case .uniqueViolation, .checkViolation, .foreignKeyViolation, .exclusionViolation:
       self = Self.constraint(error, names, key, session) ?? Self.other
-    case "42P01" where error.message.hasPrefix("relation") && names.first?.contains(".") == false:
+    case .undefinedTable
+    where error.message.hasPrefix("relation") && names.first?.contains(".") == false:
       self = Refusal(
         "the statement failed because relation \(names[0]) does not exist",
         .statements(["CREATE TABLE \(Deparser.quoted(names[0])) ()"]), names: [names[0]])
-    case "25P02":
+    case .inFailedSQLTransaction:
       let savepoint = session.transaction?.savepoints.last?.name
       let way = savepoint.map { "ROLLBACK TO \(Deparser.quoted($0))" } ?? "ROLLBACK"
       self = Refusal("an earlier error aborted \(block); run \(way) first", .statements([way]))
-    case "25006":
+    case .readOnlySQLTransaction:
       self = Refusal(
         "the transaction is READ ONLY",
         .statements(["ROLLBACK", "SET default_transaction_read_only = off"]))
-    case "40001":
+    case .serializationFailure:
       self = Refusal(
         "the transaction conflicts with a concurrent transaction; roll it back and retry",
         .statements(["ROLLBACK"]))
-    case "40P01":
+    case .deadlockDetected:
       self = Refusal(
         "the statement was canceled to break a deadlock; retry the transaction",
         .statements([]))
-    case "55P03" where error.message.contains("timeout"):
+    case .lockNotAvailable where error.message.contains("timeout"):
       self = Refusal(
         "lock_timeout (\(session.setting("lock_timeout") ?? "")) expired; without it, the "
           + "statement would keep waiting", .disableTimeout("lock_timeout"))
-    case "55P03":
+    case .lockNotAvailable:
       self = Refusal(
         "another session holds the lock, and the statement is configured not to wait for locks",
         .statements([])
       )
-    case "57014"
+    case .queryCanceled
     where error.message.contains("statement timeout") && session.recorder.last.hasWaited:
       self = Refusal(
         "statement_timeout (\(session.setting("statement_timeout") ?? "")) expired; without "
           + "it, the statement would keep waiting", .disableTimeout("statement_timeout"))
-    case "57014", "53100", "53200", "54001", "58030":
+    case .queryCanceled, .diskFull, .outOfMemory, .statementTooComplex, .ioError:
       self = Refusal("the statement was interrupted, and its changes were rolled back", .unknown)
     default: self = Self.other
     }
@@ -107,7 +108,9 @@ struct Refusal: Equatable, Sendable {
     _ error: EngineError, _ names: [String], _ key: String, _ session: SQLSession
   ) -> Refusal? {
     for relation in session.names.relations
-    where error.code == "23505" || error.code == "23P01" || names.contains(relation.name) {
+    where error.sqlState == .uniqueViolation || error.sqlState == .exclusionViolation
+      || names.contains(relation.name)
+    {
       for constraint in relation.constraints where names.contains(constraint.name) {
         let drop =
           "ALTER TABLE \(name(of: relation, session)) DROP CONSTRAINT "
@@ -120,7 +123,8 @@ struct Refusal: Equatable, Sendable {
       }
     }
     // A unique index can exist without a constraint.
-    guard error.code == "23505", let name = names.first, let index = index(named: name, session)
+    guard error.sqlState == .uniqueViolation, let name = names.first,
+      let index = index(named: name, session)
     else { return nil }
     let schema = Deparser.quoted(session.catalog.schemaName(index.schema))
     return Refusal(

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// `\why` after a statement failed: the cause, and how to make the statement succeed.
 struct RefusalViewModel: ViewModel {
@@ -56,7 +57,7 @@ struct RefusalViewModel: ViewModel {
     lines.append("✗ \(message)")
     if let errorExcerpt { lines.append("at \(errorExcerpt)") }
     lines += [detail, hint, context].compactMap { $0 }
-    if let failedTransaction, code != "25P02" {
+    if let failedTransaction, code != SQLState.inFailedSQLTransaction.rawValue {
       let way = savepoint.map { "ROLLBACK TO \($0)" } ?? "ROLLBACK"
       lines.append("T\(failedTransaction) is now aborted; run \(way) to continue")
     }

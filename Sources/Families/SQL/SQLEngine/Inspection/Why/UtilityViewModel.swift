@@ -148,7 +148,9 @@ struct UtilityViewModel: ViewModel {
           + "but can no longer roll back to it",
         shownBy: [
           .run("ROLLBACK TO \(Deparser.quoted(name))", in: session),
-          Experiment.Step(.why(session: session, value: "code"), due: "3B001"),
+          Experiment.Step(
+            .why(session: session, value: "code"),
+            due: SQLState.invalidSavepointSpecification.rawValue),
         ])
     case .set(let name, let value, let usual):
       Claim(

@@ -30,7 +30,7 @@ final class CallStep: PLpgSQLStep {
       guard let target = writable[index] else {
         let name = parameter.name.isEmpty ? "$\(index + 1)" : parameter.name
         throw .sql(
-          "42601",
+          .syntaxError,
           "procedure parameter \"\(name)\" is an output parameter but corresponding argument is "
             + "not writable")
       }

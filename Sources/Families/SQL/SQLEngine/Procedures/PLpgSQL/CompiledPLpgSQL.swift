@@ -43,7 +43,7 @@ final class CompiledPLpgSQL: CompiledRoutine {
     throws(EngineError) -> SQLValue
   {
     if returnsTrigger {
-      throw .sql("0A000", "trigger functions can only be called as triggers")
+      throw .sql(.featureNotSupported, "trigger functions can only be called as triggers")
     }
     let frame = PLpgSQLFrame(session, self, arguments, visibility)
     try run(frame)
@@ -99,7 +99,8 @@ final class CompiledPLpgSQL: CompiledRoutine {
     case .returned: return
     case .next, .leave:
       guard needsReturn else { return }
-      throw .sql("2F005", "control reached end of function without RETURN")
+      throw .sql(
+        .functionExecutedNoReturnStatement, "control reached end of function without RETURN")
     }
   }
 

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The `NULL` statement, which does nothing.
 final class NullStep: PLpgSQLStep {
@@ -44,7 +45,7 @@ final class ConditionalStep: PLpgSQLStep {
     if let otherwise { return try otherwise.run(frame) }
     guard isCase else { return .next }
     throw .sql(
-      "20000", "case not found", hint: nil, detail: nil
+      .caseNotFound, "case not found", hint: nil, detail: nil
     ).withHint("CASE statement is missing ELSE part.")
   }
 }
@@ -159,8 +160,8 @@ final class AssertStep: PLpgSQLStep {
     if frame.session.setting("plpgsql.check_asserts") == "off" { return .next }
     if try frame.isTrue(condition) { return .next }
     guard let message, case .text(let text) = try frame.value(message, as: .text) else {
-      throw .sql("P0004", "assertion failed")
+      throw .sql(.assertFailure, "assertion failed")
     }
-    throw .sql("P0004", String(decoding: text, as: UTF8.self))
+    throw .sql(.assertFailure, String(decoding: text, as: UTF8.self))
   }
 }

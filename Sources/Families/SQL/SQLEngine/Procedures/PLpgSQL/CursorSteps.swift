@@ -32,7 +32,7 @@ extension PLpgSQLCompiler {
   ) throws(EngineError) -> BoundOpening {
     let name = variables[variable].name
     guard let bound = variables[variable].cursor else {
-      throw .sql("42601", "cursor variable \"\(name)\" must be a bound cursor")
+      throw .sql(.syntaxError, "cursor variable \"\(name)\" must be a bound cursor")
     }
     var values = [PLpgSQLCode?](repeating: nil, count: bound.parameters.count)
     for (index, argument) in arguments.enumerated() {
@@ -40,19 +40,19 @@ extension PLpgSQLCompiler {
       if let given = argument.name {
         guard let found = bound.parameters.firstIndex(where: { $0.name == given.text }) else {
           throw .sql(
-            "42601", "cursor \"\(name)\" has no argument named \"\(given.text)\"")
+            .syntaxError, "cursor \"\(name)\" has no argument named \"\(given.text)\"")
         }
         position = found
       }
       guard position < values.count, values[position] == nil else {
-        throw .sql("42601", "too many arguments for cursor \"\(name)\"")
+        throw .sql(.syntaxError, "too many arguments for cursor \"\(name)\"")
       }
       values[position] = code(argument.value)
     }
     var inputs: [(variable: Int, value: PLpgSQLCode)] = []
     for (parameter, value) in zip(bound.parameters, values) {
       guard let value else {
-        throw .sql("42601", "not enough arguments for cursor \"\(name)\"")
+        throw .sql(.syntaxError, "not enough arguments for cursor \"\(name)\"")
       }
       inputs.append((parameter.variable, value))
     }
@@ -64,7 +64,7 @@ extension PLpgSQLCompiler {
     case .forward(.some), .backward(.some), .all:
       // Even a count of 1 is rejected. MOVE, which has no targets, accepts any count.
       guard fetch.targets.isEmpty else {
-        throw .sql("0A000", "FETCH statement cannot return multiple rows")
+        throw .sql(.featureNotSupported, "FETCH statement cannot return multiple rows")
       }
     default: break
     }
@@ -135,7 +135,7 @@ final class OpenStep: PLpgSQLStep {
       name = session.routines.newPortalName()
     }
     if session.cursors[name] != nil {
-      throw .sql("42P03", "cursor \"\(name)\" already in use")
+      throw .sql(.duplicateCursor, "cursor \"\(name)\" already in use")
     }
     let query: CursorQuery
     switch opening {
@@ -166,11 +166,11 @@ extension PLpgSQLFrame {
   func cursor(_ variable: Int) throws(EngineError) -> Cursor {
     guard case .text(let bytes) = self[variable] else {
       throw .sql(
-        "22004", "cursor variable \"\(code.variables[variable].name)\" is null")
+        .nullValueNotAllowed, "cursor variable \"\(code.variables[variable].name)\" is null")
     }
     let name = String(decoding: bytes, as: UTF8.self)
     guard let cursor = session.cursors[name] else {
-      throw .sql("34000", "cursor \"\(name)\" does not exist")
+      throw .sql(.invalidCursorName, "cursor \"\(name)\" does not exist")
     }
     return cursor
   }
@@ -215,7 +215,7 @@ final class FetchStep: PLpgSQLStep {
     func number(_ code: PLpgSQLCode?) throws(EngineError) -> Int64 {
       guard let code else { return 1 }
       guard case .int(let number) = try frame.value(code, as: .int4) else {
-        throw .sql("22004", "relative or absolute cursor position is null")
+        throw .sql(.nullValueNotAllowed, "relative or absolute cursor position is null")
       }
       return number
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A GET DIAGNOSTICS statement.
 final class DiagnosticsStep: PLpgSQLStep {
@@ -18,7 +19,7 @@ final class DiagnosticsStep: PLpgSQLStep {
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     if isStacked, frame.handled.isEmpty {
       throw .sql(
-        "0Z002",
+        .stackedDiagnosticsAccessedWithoutActiveHandler,
         "GET STACKED DIAGNOSTICS cannot be used outside an exception handler")
     }
     for item in items {

@@ -18,7 +18,7 @@ final class ExecuteStep: PLpgSQLStep {
     for (index, statement) in statements.enumerated() {
       let into = index == statements.count - 1 ? self.into : nil
       if case .transaction = statement {
-        throw .sql("0A000", "EXECUTE of transaction commands is not implemented")
+        throw .sql(.featureNotSupported, "EXECUTE of transaction commands is not implemented")
       }
       guard statement.isPlanned else {
         try frame.performUtility(statement, into: into)
@@ -46,7 +46,7 @@ final class ExecuteStep: PLpgSQLStep {
       let cursor = try plan.open(values, frame.session, visibility)
       if let into {
         guard !plan.columns.isEmpty else {
-          throw .sql("42601", "INTO used with a command that cannot return data")
+          throw .sql(.syntaxError, "INTO used with a command that cannot return data")
         }
         return try into.take(cursor, frame)
       }

@@ -110,7 +110,7 @@ final class IntegerLoopStep: PLpgSQLStep {
     if let step {
       distance = try bound(step, "BY value of FOR loop", frame)
       guard distance > 0 else {
-        throw .sql("22023", "BY value of FOR loop must be greater than zero")
+        throw .sql(.invalidParameterValue, "BY value of FOR loop must be greater than zero")
       }
     }
     var found = false
@@ -130,7 +130,7 @@ final class IntegerLoopStep: PLpgSQLStep {
     throws(EngineError) -> Int64
   {
     guard case .int(let number) = try frame.value(code, as: .int4) else {
-      throw .sql("22004", "\(what) cannot be null")
+      throw .sql(.nullValueNotAllowed, "\(what) cannot be null")
     }
     return number
   }
@@ -189,14 +189,14 @@ final class ArrayLoopStep: PLpgSQLStep {
 
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     let (value, type) = try frame.typedValue(value)
-    if value.isNull { throw .sql("22004", "FOREACH expression must not be null") }
+    if value.isNull { throw .sql(.nullValueNotAllowed, "FOREACH expression must not be null") }
     guard case .array(let array) = value else {
       let name = frame.session.access.displayName(of: type)
       throw .mismatch("FOREACH expression must yield an array, not type \(name)")
     }
     guard slice <= array.dimensions.count || array.dimensions.isEmpty else {
       throw .sql(
-        "2202E",
+        .arraySubscriptError,
         "slice dimension (\(slice)) is out of the valid range 0..\(array.dimensions.count)")
     }
     var found = false

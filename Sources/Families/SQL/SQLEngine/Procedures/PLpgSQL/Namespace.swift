@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A PL/pgSQL variable, identified by its index in the function's variable list.
 struct PLpgSQLVariable {
@@ -73,7 +74,7 @@ final class PLpgSQLScope: VariableScope {
 
   func variable(ofParameter number: Int) throws(EngineError) -> BoundExpression? {
     guard let found = variable("$\(number)") else {
-      throw .sql("42P02", "there is no parameter $\(number)")
+      throw .sql(.undefinedParameter, "there is no parameter $\(number)")
     }
     return found
   }
@@ -94,7 +95,7 @@ final class PLpgSQLScope: VariableScope {
     var fields = try self.fields(of: found.variable)
     for name in path[found.used...] {
       guard let index = fields.firstIndex(where: { $0.name == name }) else {
-        throw .sql("42703", "record \"\(variable.name)\" has no field \"\(name)\"")
+        throw .sql(.undefinedColumn, "record \"\(variable.name)\" has no field \"\(name)\"")
       }
       value = .field(value, index, fields[index].type)
       fields = Self.fields(of: fields[index].type, frame.session)
@@ -127,7 +128,7 @@ final class PLpgSQLScope: VariableScope {
 extension EngineError {
   static func notAssigned(_ record: String) -> EngineError {
     .sql(
-      "55000", "record \"\(record)\" is not assigned yet",
+      .objectNotInPrerequisiteState, "record \"\(record)\" is not assigned yet",
       detail: "The tuple structure of a not-yet-assigned record is indeterminate.")
   }
 }

@@ -120,7 +120,7 @@ final class PLpgSQLCode {
       return result
     }
     throw .sql(
-      "42846",
+      .cannotCoerce,
       "cannot cast type \(binder.typeName(value.type)) to \(binder.typeName(target))")
   }
 }

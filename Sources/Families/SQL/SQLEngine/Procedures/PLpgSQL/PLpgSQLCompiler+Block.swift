@@ -52,7 +52,7 @@ extension PLpgSQLCompiler {
   static func states(named name: String) throws(EngineError) -> [String] {
     let found = ConditionNames.states[name] ?? []
     guard !found.isEmpty else {
-      throw .sql("42704", "unrecognized exception condition \"\(name)\"")
+      throw .sql(.undefinedObject, "unrecognized exception condition \"\(name)\"")
     }
     return found
   }
@@ -62,13 +62,14 @@ extension PLpgSQLCompiler {
   {
     let name = declaration.name.text
     if namespace.variables[name] != nil {
-      throw .sql("42601", "duplicate declaration at or near \"\(name)\"")
+      throw .sql(.syntaxError, "duplicate declaration at or near \"\(name)\"")
     }
     switch declaration.kind {
     case .alias(let path):
       guard let found = namespace.find(path.map(\.text)), found.used == path.count else {
         throw .sql(
-          "42704", "variable \"\(path.map(\.text).joined(separator: "."))\" does not exist")
+          .undefinedObject, "variable \"\(path.map(\.text).joined(separator: "."))\" does not exist"
+        )
       }
       namespace.declare(name, found.variable)
       return nil
@@ -82,7 +83,7 @@ extension PLpgSQLCompiler {
       let initial = code(variable.initial)
       if variable.isNotNull, initial == nil {
         throw .sql(
-          "42601",
+          .syntaxError,
           "variable \"\(name)\" must have a default value, since it's declared NOT NULL")
       }
       let index = add(
@@ -137,7 +138,7 @@ final class PLpgSQLBlockStep: PLpgSQLStep {
     /// Whether the handler catches an error. A code of the form `xx000` matches its whole class.
     func handles(_ error: EngineError) -> Bool {
       if states.contains(where: { $0 == error.code || $0.isClass(of: error.code) }) { return true }
-      return isOthers && error.code != "57014" && error.code != "P0004"
+      return isOthers && error.sqlState != .queryCanceled && error.sqlState != .assertFailure
     }
   }
 

@@ -100,19 +100,19 @@ extension PLpgSQLCompiler {
     guard let label else {
       if let found = labels.last(where: \.isLoop) { return found.number }
       throw .sql(
-        "42601",
+        .syntaxError,
         isExit
           ? "EXIT cannot be used outside a loop, unless it has a label"
           : "CONTINUE cannot be used outside a loop")
     }
     guard let found = labels.last(where: { $0.name == label.text }) else {
       throw .sql(
-        "42601",
+        .syntaxError,
         "there is no label \"\(label.text)\" attached to any block or loop enclosing this "
           + "statement")
     }
     if !isExit, !found.isLoop {
-      throw .sql("42601", "block label \"\(label.text)\" cannot be used in \(word)")
+      throw .sql(.syntaxError, "block label \"\(label.text)\" cannot be used in \(word)")
     }
     return found.number
   }
@@ -143,7 +143,7 @@ extension PLpgSQLCompiler {
       return ReturnStep(nil, isOutputs: true, type: nil)
     }
     guard let value else {
-      throw .sql("42601", "missing expression at or near \";\"")
+      throw .sql(.syntaxError, "missing expression at or near \";\"")
     }
     let isRow = isComposite(result) || result.id == .trigger
     return ReturnStep(code(value), isOutputs: false, type: isRow ? nil : result)
@@ -161,7 +161,7 @@ extension PLpgSQLCompiler {
       }
       return ReturnNextStep(nil, type: nil)
     }
-    guard let value else { throw .sql("42601", "missing expression at or near \";\"") }
+    guard let value else { throw .sql(.syntaxError, "missing expression at or near \";\"") }
     return ReturnNextStep(code(value), type: isComposite(result) ? nil : result)
   }
 
@@ -172,7 +172,7 @@ extension PLpgSQLCompiler {
   {
     switch statement.statement {
     case .transaction:
-      throw .sql("0A000", "unsupported transaction command in PL/pgSQL")
+      throw .sql(.featureNotSupported, "unsupported transaction command in PL/pgSQL")
     case .call(let call): return try callStep(call)
     default: break
     }

@@ -46,7 +46,7 @@ final class PLpgSQLCompiler {
       ![.void, .record, .trigger].contains(result.id), !result.id.isPolymorphic
     {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "PL/pgSQL functions cannot return type \(session.access.displayName(of: result))")
     }
   }
@@ -148,15 +148,15 @@ final class PLpgSQLCompiler {
     let path = target.path.map(\.text)
     guard let found = namespace.find(path) else {
       let shown = path.joined(separator: ".")
-      throw .sql("42601", "\"\(shown)\" is not a known variable")
+      throw .sql(.syntaxError, "\"\(shown)\" is not a known variable")
     }
     let variable = variables[found.variable]
     if variable.isConstant {
-      throw .sql("22005", "variable \"\(variable.name)\" is declared CONSTANT")
+      throw .sql(.errorInAssignment, "variable \"\(variable.name)\" is declared CONSTANT")
     }
     let fields = Array(path[found.used...])
     if !fields.isEmpty, !variable.isComposite {
-      throw .sql("42601", "\"\(path.joined(separator: "."))\" is not a known variable")
+      throw .sql(.syntaxError, "\"\(path.joined(separator: "."))\" is not a known variable")
     }
     var code = PLpgSQLTargetCode(variable: found.variable, fields: fields)
     for part in target.parts {
@@ -177,7 +177,7 @@ final class PLpgSQLCompiler {
       if targets.count > 1, code.fields.isEmpty, code.parts.isEmpty,
         variables[code.variable].isComposite
       {
-        throw .sql("42601", "record variable cannot be part of multiple-item INTO list")
+        throw .sql(.syntaxError, "record variable cannot be part of multiple-item INTO list")
       }
       codes.append(code)
     }
@@ -202,7 +202,7 @@ final class PLpgSQLCompiler {
     let type = try session.names.resolve(name)
     if session.access.typeInfo(type.id)?.kind.isPseudo == true, type.id != .record {
       throw .sql(
-        "0A000",
+        .featureNotSupported,
         "variable has pseudo-type \(session.access.displayName(of: type))")
     }
     return session.collations.inRoutine(type, calledWith: collation)
@@ -221,7 +221,8 @@ final class PLpgSQLCompiler {
       return type
     }
     guard path.count >= 2, path.count <= 4 else {
-      throw .sql("42704", "type \"\(path.map(\.text).joined(separator: "."))\" does not exist")
+      throw .sql(
+        .undefinedObject, "type \"\(path.map(\.text).joined(separator: "."))\" does not exist")
     }
     let schema = path.count > 2 ? path[path.count - 3] : nil
     let relation = try session.names.relation(

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Assignment to variables.
 extension PLpgSQLFrame {
@@ -23,7 +24,7 @@ extension PLpgSQLFrame {
     let result = try converted(value, from: type, to: variable.type)
     if variable.isNotNull, result.isNull {
       throw .sql(
-        "22004",
+        .nullValueNotAllowed,
         "null value cannot be assigned to variable \"\(variable.name)\" declared NOT NULL")
     }
     self[index] = result
@@ -36,7 +37,7 @@ extension PLpgSQLFrame {
       if variable.type.id == .record { return .null }
       if variable.isNotNull {
         throw .sql(
-          "22004",
+          .nullValueNotAllowed,
           "null value cannot be assigned to variable \"\(variable.name)\" declared NOT NULL")
       }
       return .null

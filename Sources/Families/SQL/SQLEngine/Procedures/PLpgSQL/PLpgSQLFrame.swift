@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// One invocation of a PL/pgSQL function: its variables and the results produced so far.
 final class PLpgSQLFrame {
@@ -99,7 +100,7 @@ final class PLpgSQLFrame {
       let values = try run(plan, isExpression: true) { (cursor) throws(EngineError) in
         let first = try cursor.row()
         if first != nil, try cursor.row() != nil {
-          throw .sql("21000", "query returned more than one row")
+          throw .sql(.cardinalityViolation, "query returned more than one row")
         }
         return first
       }

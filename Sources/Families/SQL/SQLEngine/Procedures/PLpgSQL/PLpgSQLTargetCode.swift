@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// An assignment target with its variable resolved.
 struct PLpgSQLTargetCode {
@@ -96,7 +97,7 @@ struct PLpgSQLTargetCode {
 
   private static func index(_ value: SQLValue) throws(EngineError) -> Int {
     guard case .int(let number) = value else {
-      throw .sql("22004", "array subscript in assignment must not be null")
+      throw .sql(.nullValueNotAllowed, "array subscript in assignment must not be null")
     }
     return Int(number)
   }
@@ -122,7 +123,7 @@ struct PLpgSQLTargetCode {
           values: Array(repeating: .null, count: fields.count))
       }
       guard let index = record.fields.firstIndex(where: { $0.name == field }) else {
-        throw .sql("42703", "record \"\(name)\" has no field \"\(field)\"")
+        throw .sql(.undefinedColumn, "record \"\(name)\" has no field \"\(field)\"")
       }
       record.values[index] = try changed(
         record.values[index], record.fields[index].type, rest, value, valueType, field, frame)
@@ -192,7 +193,7 @@ extension SQLArray {
       return
     }
     guard indices.count == dimensions.count else {
-      throw .sql("2202E", "wrong number of array subscripts")
+      throw .sql(.arraySubscriptError, "wrong number of array subscripts")
     }
     if indices.count == 1 {
       try extend(to: indices[0], session)
@@ -203,7 +204,7 @@ extension SQLArray {
     for (index, dimension) in zip(indices, dimensions) {
       let offset = index - dimension.lowerBound
       guard offset >= 0, offset < dimension.count else {
-        throw .sql("2202E", "array subscript out of range")
+        throw .sql(.arraySubscriptError, "array subscript out of range")
       }
       flatIndex = flatIndex * dimension.count + offset
     }
@@ -214,7 +215,8 @@ extension SQLArray {
     let first = min(dimensions[0].lowerBound, index)
     let last = max(dimensions[0].lowerBound + dimensions[0].count - 1, index)
     guard last - first < Self.elementCountMax else {
-      throw .sql("54000", "array size exceeds the maximum allowed (\(Self.elementCountMax))")
+      throw .sql(
+        .programLimitExceeded, "array size exceeds the maximum allowed (\(Self.elementCountMax))")
     }
     if last - first >= elements.capacity {
       try LargeValues.check(elementCount: last - first + 1, session.evaluation.budget)
@@ -232,14 +234,14 @@ extension SQLArray {
     -> SQLArray
   {
     guard case .array(let source) = value else {
-      throw .sql("22004", "cannot assign null array to a slice")
+      throw .sql(.nullValueNotAllowed, "cannot assign null array to a slice")
     }
     guard dimensions.count <= 1 else { throw .unsupported("a slice of several dimensions") }
     let first = lower ?? dimensions.first?.lowerBound ?? 1
     let last = upper ?? (dimensions.first.map { $0.lowerBound + $0.count - 1 } ?? first)
     guard first <= last else { return self }
     guard source.elements.count >= last - first + 1 else {
-      throw .sql("2202E", "source array too small")
+      throw .sql(.arraySubscriptError, "source array too small")
     }
     var result = self
     for (offset, index) in (first...last).enumerated() {

@@ -39,7 +39,7 @@ extension PLpgSQLFrame {
     case .dynamic(let text, let using):
       let (statement, values, types) = try dynamic(text, using)
       guard statement.isPlanned else {
-        throw .sql("42P11", "cannot open \(statement.commandName) query as cursor")
+        throw .sql(.invalidCursorDefinition, "cannot open \(statement.commandName) query as cursor")
       }
       let plan = try PreparedPlan(
         statement, session, scope: nil, parameterTypes: types.map { $0 })
@@ -49,7 +49,8 @@ extension PLpgSQLFrame {
 
   private func visibility(for plan: PreparedPlan) throws(EngineError) -> Visibility {
     if plan.columns.isEmpty, !plan.isQuery {
-      throw .sql("42P11", "cannot open \(plan.statement.commandName) query as cursor")
+      throw .sql(
+        .invalidCursorDefinition, "cannot open \(plan.statement.commandName) query as cursor")
     }
     if let sharedVisibility { return sharedVisibility }
     session.transaction?.commandID += 1
@@ -62,7 +63,7 @@ extension PLpgSQLFrame {
   {
     let (statements, values, types, _) = try dynamicStatements(text, using)
     guard statements.count == 1 else {
-      throw .sql("42P11", "cannot open multi-query plan as cursor")
+      throw .sql(.invalidCursorDefinition, "cannot open multi-query plan as cursor")
     }
     return (statements[0], values, types)
   }
@@ -71,7 +72,7 @@ extension PLpgSQLFrame {
     -> (statements: [Statement], values: [SQLValue], types: [SQLType], text: String)
   {
     guard case .text(let bytes) = try value(text, as: .text) else {
-      throw .sql("22004", "query string argument of EXECUTE is null")
+      throw .sql(.nullValueNotAllowed, "query string argument of EXECUTE is null")
     }
     var values: [SQLValue] = []
     var types: [SQLType] = []

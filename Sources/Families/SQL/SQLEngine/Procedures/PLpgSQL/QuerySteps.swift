@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// An INTO clause, such as `INTO STRICT a, b`.
 struct IntoCode {
@@ -9,9 +10,9 @@ struct IntoCode {
   /// - Returns: the row count to report for the statement.
   func take(_ cursor: PreparedPlan.Cursor, _ frame: PLpgSQLFrame) throws(EngineError) -> Int {
     let row = try cursor.row()
-    if row == nil, isStrict { throw .sql("P0002", "query returned no rows") }
+    if row == nil, isStrict { throw .sql(.noDataFound, "query returned no rows") }
     if isStrict || !cursor.isQuery, try cursor.row() != nil {
-      throw .sql("P0003", "query returned more than one row")
+      throw .sql(.tooManyRows, "query returned more than one row")
         .withHint("Make sure the query returns a single row, or use LIMIT 1.")
     }
     if !cursor.isQuery { _ = try cursor.drain() }
@@ -22,7 +23,7 @@ struct IntoCode {
 
 extension EngineError {
   static func noDestination(_ hint: String? = nil) -> EngineError {
-    .sql("42601", "query has no destination for result data").withHint(
+    .sql(.syntaxError, "query has no destination for result data").withHint(
       hint ?? "If you want to discard the results of a SELECT, use PERFORM instead.")
   }
 }
@@ -45,7 +46,7 @@ final class QueryStep: PLpgSQLStep {
     }
     if frame.sharedVisibility != nil, !plan.isQuery {
       let word = plan.statement.tagPrefix.split(separator: " ").first ?? ""
-      throw .sql("0A000", "\(word) is not allowed in a non-volatile function")
+      throw .sql(.featureNotSupported, "\(word) is not allowed in a non-volatile function")
     }
     frame.rowCount = try frame.run(plan) { (cursor) throws(EngineError) in
       if let into { return try into.take(cursor, frame) }

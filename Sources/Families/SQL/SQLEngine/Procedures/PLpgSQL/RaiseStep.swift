@@ -43,7 +43,7 @@ final class RaiseStep: PLpgSQLStep {
     if syntax.isRethrow {
       guard let handled = frame.handled.last else {
         throw .sql(
-          "0Z002",
+          .stackedDiagnosticsAccessedWithoutActiveHandler,
           "RAISE without parameters cannot be used outside an exception handler")
       }
       for line in handled.innerContext { frame.session.routines.addErrorContext(line) }
@@ -58,14 +58,14 @@ final class RaiseStep: PLpgSQLStep {
     var texts: [PLpgSQLStatement.Raise.Option: String] = [:]
     for (option, value) in options {
       guard case .text(let bytes) = try frame.value(value, as: .text) else {
-        throw .sql("22004", "RAISE statement option cannot be null")
+        throw .sql(.nullValueNotAllowed, "RAISE statement option cannot be null")
       }
       let text = String(decoding: bytes, as: UTF8.self)
       guard texts[option] == nil, option != .message || message == nil,
         option != .errcode || code == nil
       else {
         throw .sql(
-          "42601", "RAISE option already specified: \(option.rawValue.uppercased())")
+          .syntaxError, "RAISE option already specified: \(option.rawValue.uppercased())")
       }
       texts[option] = text
       if option == .message { message = text }
@@ -76,9 +76,11 @@ final class RaiseStep: PLpgSQLStep {
       .dataType: texts[.datatype], .constraint: texts[.constraint], .routine: "exec_stmt_raise",
       .file: #fileID, .line: "\(#line)",
     ]
-    if syntax.level == .exception, code == nil { code = "P0001" }
+    if syntax.level == .exception, code == nil { code = SQLState.raiseException.rawValue }
+    let generic: SQLState = syntax.level == .warning ? .warning : .successfulCompletion
     let error = EngineError.sql(
-      code ?? (syntax.level == .warning ? "01000" : "00000"), message ?? name ?? code ?? "00000",
+      code: code ?? generic.rawValue,
+      message ?? name ?? code ?? SQLState.successfulCompletion.rawValue,
       hint: texts[.hint], detail: texts[.detail]
     ).with(fields)
     if syntax.level == .exception { throw error }
@@ -96,7 +98,7 @@ final class RaiseStep: PLpgSQLStep {
       }
     if isState { return (text, text) }
     guard let state = try PLpgSQLCompiler.states(named: text).first else {
-      throw .sql("42704", "unrecognized exception condition \"\(text)\"")
+      throw .sql(.undefinedObject, "unrecognized exception condition \"\(text)\"")
     }
     return (state, text)
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A COMMIT or ROLLBACK statement in a procedure.
 final class TransactionStep: PLpgSQLStep {
@@ -13,11 +14,11 @@ final class TransactionStep: PLpgSQLStep {
   func run(_ frame: PLpgSQLFrame) throws(EngineError) -> PLpgSQLFlow {
     let session = frame.session
     guard session.routines.mayEndTransaction, let before = session.transaction else {
-      throw .sql("2D000", "invalid transaction termination")
+      throw .sql(.invalidTransactionTermination, "invalid transaction termination")
     }
     guard session.routines.subtransactionCount == 0 else {
       throw .sql(
-        "2D000",
+        .invalidTransactionTermination,
         "cannot \(isCommit ? "commit" : "roll back") while a subtransaction is active")
     }
     if isCommit {

@@ -20,7 +20,8 @@ final class UtilityStep: PLpgSQLStep {
 extension PLpgSQLFrame {
   func performUtility(_ statement: Statement, into: IntoCode?) throws(EngineError) {
     if sharedVisibility != nil {
-      throw .sql("0A000", "\(statement.commandName) is not allowed in a non-volatile function")
+      throw .sql(
+        .featureNotSupported, "\(statement.commandName) is not allowed in a non-volatile function")
     }
     let outcome: Outcome
     do throws(EngineError) {

@@ -39,7 +39,7 @@ enum BuiltinTrigger: String, CaseIterable {
     if case .array(let list)? = variables["tg_argv"] { arguments = list.elements.map(\.string) }
     guard arguments.count >= 3 else {
       throw .sql(
-        "39P01",
+        .triggerProtocolViolated,
         "tsvector_update_trigger: arguments must be tsvector_field, ts_config, text_field1, ...)")
     }
     func fieldIndex(_ name: String) throws(EngineError) -> Int {
@@ -50,13 +50,13 @@ enum BuiltinTrigger: String, CaseIterable {
     }
     let target = try fieldIndex(arguments[0])
     guard new.fields[target].type.id == .tsvector else {
-      throw .sql("42804", "column \"\(arguments[0])\" is not of tsvector type")
+      throw .sql(.datatypeMismatch, "column \"\(arguments[0])\" is not of tsvector type")
     }
     var name = arguments[1]
     if self == .searchUpdateByColumn {
       let value = new.values[try fieldIndex(name)]
       guard case .text(let text) = value else {
-        throw .sql("22004", "configuration column \"\(name)\" must not be null")
+        throw .sql(.nullValueNotAllowed, "configuration column \"\(name)\" must not be null")
       }
       name = String(decoding: text, as: UTF8.self)
     }

@@ -9,7 +9,8 @@ struct RuleCommands {
     var relation = try session.names.relation(named: statement.table)
     guard relation.kind == .table || relation.kind == .view else {
       throw .sql(
-        "42809", "relation \"\(relation.name)\" cannot have rules", at: statement.table.span)
+        .wrongObjectType, "relation \"\(relation.name)\" cannot have rules",
+        at: statement.table.span)
     }
     let operation: Trigger.Operation
     switch statement.event {
@@ -22,7 +23,7 @@ struct RuleCommands {
     let existing = relation.triggers.firstIndex { $0.rule != nil && $0.name == name }
     if existing != nil, !statement.orReplace {
       throw .sql(
-        "42710", "rule \"\(name)\" for relation \"\(relation.name)\" already exists",
+        .duplicateObject, "rule \"\(name)\" for relation \"\(relation.name)\" already exists",
         at: statement.name.span)
     }
     let isView = relation.kind == .view
@@ -60,7 +61,7 @@ struct RuleCommands {
       }
       guard relation.triggers.contains(where: { $0.rule != nil && $0.name == name.text }) else {
         let message = "rule \"\(name.text)\" for relation \"\(relation.name)\" does not exist"
-        guard statement.ifExists else { throw .sql("42704", message, at: name.span) }
+        guard statement.ifExists else { throw .sql(.undefinedObject, message, at: name.span) }
         session.notices.append(message + ", skipping")
         continue
       }
@@ -78,7 +79,7 @@ extension Relation {
     let found = triggers.firstIndex { $0.name == name.text && ($0.rule != nil) == (kind == .rule) }
     if let found { return found }
     throw .sql(
-      "42704",
+      .undefinedObject,
       "\(kind.rawValue) \"\(name.text)\" for \(kind == .rule ? "relation" : "table") "
         + "\"\(self.name)\" does not exist", at: name.span)
   }

@@ -12,7 +12,7 @@ struct TriggerCommands {
     let existing = relation.triggers.firstIndex { $0.name == name }
     if existing != nil, !statement.orReplace {
       throw .sql(
-        "42710", "trigger \"\(name)\" for relation \"\(relation.name)\" already exists",
+        .duplicateObject, "trigger \"\(name)\" for relation \"\(relation.name)\" already exists",
         at: statement.name.span)
     }
     var trigger = Trigger(
@@ -42,38 +42,41 @@ struct TriggerCommands {
     case .table:
       if statement.timing == .insteadOf {
         throw .sql(
-          "42809", "\"\(relation.name)\" is a table", at: span,
+          .wrongObjectType, "\"\(relation.name)\" is a table", at: span,
           detail: "Tables cannot have INSTEAD OF triggers.")
       }
     case .view:
       if statement.timing != .insteadOf, statement.forEachRow {
         throw .sql(
-          "42809", "\"\(relation.name)\" is a view", at: span,
+          .wrongObjectType, "\"\(relation.name)\" is a view", at: span,
           detail: "Views cannot have row-level BEFORE or AFTER triggers.")
       }
       if statement.events.contains(.truncate) {
         throw .sql(
-          "42809", "\"\(relation.name)\" is a view", at: span,
+          .wrongObjectType, "\"\(relation.name)\" is a view", at: span,
           detail: "Views cannot have TRUNCATE triggers.")
       }
     default:
-      throw .sql("42809", "relation \"\(relation.name)\" cannot have triggers", at: span)
+      throw .sql(.wrongObjectType, "relation \"\(relation.name)\" cannot have triggers", at: span)
     }
     if statement.timing == .insteadOf { try checkInstead(statement) }
     if statement.forEachRow, statement.events.contains(.truncate) {
-      throw .sql("0A000", "TRUNCATE FOR EACH ROW triggers are not supported")
+      throw .sql(.featureNotSupported, "TRUNCATE FOR EACH ROW triggers are not supported")
     }
   }
 
   private func checkInstead(_ statement: CreateTriggerStatement) throws(EngineError) {
     guard statement.forEachRow else {
-      throw .sql("0A000", "INSTEAD OF triggers must be FOR EACH ROW", at: statement.name.span)
+      throw .sql(
+        .featureNotSupported, "INSTEAD OF triggers must be FOR EACH ROW", at: statement.name.span)
     }
     if let condition = statement.condition {
-      throw .sql("0A000", "INSTEAD OF triggers cannot have WHEN conditions", at: condition.span)
+      throw .sql(
+        .featureNotSupported, "INSTEAD OF triggers cannot have WHEN conditions", at: condition.span)
     }
     for case .update(let columns) in statement.events where !columns.isEmpty {
-      throw .sql("0A000", "INSTEAD OF triggers cannot have column lists", at: columns[0].span)
+      throw .sql(
+        .featureNotSupported, "INSTEAD OF triggers cannot have column lists", at: columns[0].span)
     }
   }
 
@@ -84,7 +87,7 @@ struct TriggerCommands {
     }
     try session.privileges.require(.execute, on: .routine(routine))
     guard routine.result.id == .trigger else {
-      throw .sql("42P17", "function \(routine.name) must return type trigger")
+      throw .sql(.invalidObjectDefinition, "function \(routine.name) must return type trigger")
     }
     return routine.id
   }
@@ -103,7 +106,8 @@ struct TriggerCommands {
           let index = try relation.existingAttribute(column)
           if trigger.columns.contains(index) {
             throw .sql(
-              "42701", "column \"\(column.text)\" specified more than once", at: column.span)
+              .duplicateColumn, "column \"\(column.text)\" specified more than once",
+              at: column.span)
           }
           trigger.columns.append(index)
         }
@@ -132,24 +136,25 @@ struct TriggerCommands {
   {
     let bound = try session.triggers.bindCondition(condition, relation)
     if bound.hasSubquery {
-      throw .sql("0A000", "cannot use subquery in trigger WHEN condition", at: condition.span)
+      throw .sql(
+        .featureNotSupported, "cannot use subquery in trigger WHEN condition", at: condition.span)
     }
     let count = relation.columns.count
     let usesOld = bound.columns.contains { $0 < count }
     let usesNew = bound.columns.contains { $0 >= count }
     if !trigger.isForEachRow, usesOld || usesNew {
       throw .sql(
-        "42P17",
+        .invalidObjectDefinition,
         "statement trigger's WHEN condition cannot reference column values", at: condition.span)
     }
     if usesOld, trigger.operations.contains(.insert) {
       throw .sql(
-        "42P17", "INSERT trigger's WHEN condition cannot reference OLD values",
+        .invalidObjectDefinition, "INSERT trigger's WHEN condition cannot reference OLD values",
         at: condition.span)
     }
     if usesNew, trigger.operations.contains(.delete) {
       throw .sql(
-        "42P17", "DELETE trigger's WHEN condition cannot reference NEW values",
+        .invalidObjectDefinition, "DELETE trigger's WHEN condition cannot reference NEW values",
         at: condition.span)
     }
     let generated = relation.liveColumns.filter { $0.column.defaultValue?.isGenerated == true }
@@ -157,7 +162,7 @@ struct TriggerCommands {
       generated.contains(where: { bound.columns.contains(count + $0.index) })
     {
       throw .sql(
-        "42P17",
+        .invalidObjectDefinition,
         "BEFORE trigger's WHEN condition cannot reference NEW generated columns",
         at: condition.span)
     }
@@ -168,36 +173,48 @@ struct TriggerCommands {
   ) throws(EngineError) {
     for transition in statement.transitions {
       guard transition.isTable else {
-        throw .sql("0A000", "ROW variable naming in the REFERENCING clause is not supported")
-          .withHint("Use OLD TABLE or NEW TABLE for naming transition tables.")
+        throw .sql(
+          .featureNotSupported, "ROW variable naming in the REFERENCING clause is not supported"
+        )
+        .withHint("Use OLD TABLE or NEW TABLE for naming transition tables.")
       }
       guard trigger.timing == .after else {
-        throw .sql("42P17", "transition table name can only be specified for an AFTER trigger")
+        throw .sql(
+          .invalidObjectDefinition,
+          "transition table name can only be specified for an AFTER trigger")
       }
       if trigger.operations.contains(.truncate) {
-        throw .sql("42P17", "TRUNCATE triggers with transition tables are not supported")
+        throw .sql(
+          .invalidObjectDefinition, "TRUNCATE triggers with transition tables are not supported")
       }
       if trigger.operations.count > 1 {
         throw .sql(
-          "0A000", "transition tables cannot be specified for triggers with more than one event")
+          .featureNotSupported,
+          "transition tables cannot be specified for triggers with more than one event")
       }
       if !trigger.columns.isEmpty {
-        throw .sql("0A000", "transition tables cannot be specified for triggers with column lists")
+        throw .sql(
+          .featureNotSupported,
+          "transition tables cannot be specified for triggers with column lists")
       }
       if transition.isNew {
         guard !trigger.operations.contains(.delete) else {
-          throw .sql("42P17", "NEW TABLE can only be specified for an INSERT or UPDATE trigger")
+          throw .sql(
+            .invalidObjectDefinition,
+            "NEW TABLE can only be specified for an INSERT or UPDATE trigger")
         }
         trigger.newTable = transition.name.text
       } else {
         guard !trigger.operations.contains(.insert) else {
-          throw .sql("42P17", "OLD TABLE can only be specified for a DELETE or UPDATE trigger")
+          throw .sql(
+            .invalidObjectDefinition,
+            "OLD TABLE can only be specified for a DELETE or UPDATE trigger")
         }
         trigger.oldTable = transition.name.text
       }
     }
     if trigger.newTable != nil, trigger.newTable == trigger.oldTable {
-      throw .sql("42P17", "OLD TABLE name and NEW TABLE name cannot be the same")
+      throw .sql(.invalidObjectDefinition, "OLD TABLE name and NEW TABLE name cannot be the same")
     }
   }
 
@@ -211,7 +228,7 @@ struct TriggerCommands {
       guard let index = relation.triggers.firstIndex(where: { $0.name == name.text }) else {
         guard statement.ifExists else {
           throw .sql(
-            "42704",
+            .undefinedObject,
             "trigger \"\(name.text)\" for table \"\(relation.name)\" does not exist",
             at: name.span)
         }
@@ -221,7 +238,7 @@ struct TriggerCommands {
       }
       if relation.triggers[index].parent != nil {
         throw .sql(
-          "2BP01",
+          .dependentObjectsStillExist,
           "cannot drop trigger \(name.text) on table \(relation.name) because trigger "
             + "\(name.text) on table \(parentName(relation)) requires it",
           hint: "You can drop trigger \(name.text) on table \(parentName(relation)) instead.")
@@ -279,7 +296,7 @@ extension TableAlteration {
     guard !session.roles.isSuperuser else { return }
     func refuse(_ letter: String, _ constraint: Constraint) -> EngineError {
       .sql(
-        "42501",
+        .insufficientPrivilege,
         "permission denied: \"RI_ConstraintTrigger_\(letter)_\(constraint.id)\" is a system trigger"
       )
     }

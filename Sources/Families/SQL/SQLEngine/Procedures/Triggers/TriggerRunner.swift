@@ -14,7 +14,7 @@ struct TriggerRunner {
       trigger.rule == nil
       ? session.catalog.routine(trigger.routine) : try RuleDefinition.routine(of: trigger)
     guard let routine else {
-      throw .sql("42883", "function with OID \(trigger.routine) does not exist")
+      throw .sql(.undefinedFunction, "function with OID \(trigger.routine) does not exist")
     }
     let type = session.names.rowType(of: relation).id
     let fields = relation.liveColumns.map {

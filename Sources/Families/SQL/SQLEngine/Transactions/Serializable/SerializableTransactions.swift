@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Serializable snapshot isolation (SSI). Transactions run on their snapshots while their
 /// rw-conflicts are tracked, and one is aborted when a dangerous structure could lead to a cycle.
@@ -328,7 +329,8 @@ final class SerializableTransactions {
 extension EngineError {
   static func notSerializable(_ reason: String) -> EngineError {
     .sql(
-      "40001", "could not serialize access due to read/write dependencies among transactions",
+      .serializationFailure,
+      "could not serialize access due to read/write dependencies among transactions",
       hint: "The transaction might succeed if retried.",
       detail: "Reason code: Canceled on \(reason).")
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The binary format in which drivers send and receive values. Numbers are big-endian.
 ///
@@ -152,7 +153,8 @@ enum BinaryForm {
     case .internalChar: bytes.append(text.first ?? 0)
     case .xml: bytes += XMLText.printed(text)
     case .issn, .issn13, .upc:
-      throw .sql("42883", "no binary output function available for types of the isn extension")
+      throw .sql(
+        .undefinedFunction, "no binary output function available for types of the isn extension")
     default: bytes += text
     }
   }

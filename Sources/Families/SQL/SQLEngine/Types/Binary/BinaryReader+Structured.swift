@@ -1,9 +1,10 @@
 import EngineAPI
+import SQLSyntax
 
 /// Reads the types that `BinaryForm+Structured.swift` writes.
 extension BinaryReader {
   private static func invalid(_ type: String) -> EngineError {
-    .sql("22P03", "invalid external \(type) data")
+    .sql(.invalidBinaryRepresentation, "invalid external \(type) data")
   }
 
   private mutating func count(for type: String) throws(EngineError) -> Int {
@@ -27,7 +28,7 @@ extension BinaryReader {
     var pairs: [HstoreText.Pair] = []
     for _ in 0..<(try count(for: "hstore")) {
       guard let key = try sizedText() else {
-        throw .sql("22004", "null value not allowed for hstore key")
+        throw .sql(.nullValueNotAllowed, "null value not allowed for hstore key")
       }
       pairs.append(HstoreText.Pair(key: key, value: try sizedText()))
     }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Reads values in the form that ``BinaryForm`` writes.
 struct BinaryReader {
@@ -24,7 +25,7 @@ struct BinaryReader {
   {
     let value = try read(type, &context)
     guard offset == end else {
-      throw .sql("22P03", "incorrect binary data format")
+      throw .sql(.invalidBinaryRepresentation, "incorrect binary data format")
     }
     return value
   }
@@ -33,7 +34,7 @@ struct BinaryReader {
 
   mutating func take(_ count: Int) throws(EngineError) -> ArraySlice<UInt8> {
     guard count >= 0, count <= end - offset else {
-      throw .sql("08P01", "insufficient data left in message")
+      throw .sql(.protocolViolation, "insufficient data left in message")
     }
     defer { offset += count }
     return bytes[offset..<(offset + count)]
@@ -90,7 +91,9 @@ struct BinaryReader {
     case .uuid: return .uuid(UUIDValue(high: try integer(), low: try integer()))
     case .bit, .varbit:
       let count = Int(try integer(Int32.self))
-      guard count >= 0 else { throw .sql("22P03", "invalid length in external bit string") }
+      guard count >= 0 else {
+        throw .sql(.invalidBinaryRepresentation, "invalid length in external bit string")
+      }
       return .bits(BitString(bytes: Array(try take((count + 7) / 8)), count: count))
     case .jsonb: return .jsonb(try JSONText.parse(try versioned(context)))
     case .jsonpath, .ltree, .lquery, .ltxtquery: return .text(try versioned(context))
@@ -110,7 +113,7 @@ struct BinaryReader {
   private mutating func vector() throws(EngineError) -> SQLValue {
     let (count, unused) = (Int(try integer(Int16.self)), try integer(Int16.self))
     try StoredVector.check(dimensionCount: count)
-    guard unused == 0 else { throw .sql("22000", "expected unused to be 0, not \(unused)") }
+    guard unused == 0 else { throw .sql(.dataException, "expected unused to be 0, not \(unused)") }
     var components: [Float] = []
     for _ in 0..<count { components.append(Float(bitPattern: try integer())) }
     return try StoredVector(checking: components).value
@@ -120,7 +123,7 @@ struct BinaryReader {
     throws(EngineError) -> SQLValue
   {
     guard let info = context.catalog.typeInfo(type.id) else {
-      throw .sql("42704", "type with OID \(type.id.rawValue) does not exist")
+      throw .sql(.undefinedObject, "type with OID \(type.id.rawValue) does not exist")
     }
     switch info.kind {
     case .array(let element): return .array(try array(of: element, &context))
@@ -154,7 +157,9 @@ struct BinaryReader {
     let isOpen = type == .path ? try integer(UInt8.self) == 0 : false
     var count = type == .point ? 2 : type == .line || type == .circle ? 3 : 4
     if type == .path || type == .polygon { count = 2 * Int(try integer(Int32.self)) }
-    guard count > 0 else { throw .sql("22P03", "invalid number of points in external value") }
+    guard count > 0 else {
+      throw .sql(.invalidBinaryRepresentation, "invalid number of points in external value")
+    }
     var numbers: [String] = []
     for _ in 0..<count { numbers.append(GeometricText.printed(try double())) }
     let list = numbers.joined(separator: ",")
@@ -164,7 +169,7 @@ struct BinaryReader {
   /// Reads a text that is preceded by a format version byte.
   private mutating func versioned(_ context: EvaluationContext) throws(EngineError) -> [UInt8] {
     let version = try integer(UInt8.self)
-    guard version == 1 else { throw .sql("XX000", "unsupported version number \(version)") }
+    guard version == 1 else { throw .sql(.internalError, "unsupported version number \(version)") }
     return try text(context)
   }
 
@@ -188,18 +193,18 @@ struct BinaryReader {
     for _ in 0..<count {
       let digit = Int32(try integer(Int16.self))
       guard (0..<10_000).contains(digit) else {
-        throw .sql("22P03", "invalid digit in external \"numeric\" value")
+        throw .sql(.invalidBinaryRepresentation, "invalid digit in external \"numeric\" value")
       }
       digits.append(digit)
     }
     guard scale <= Numeric.displayScaleMax else {
-      throw .sql("22P03", "invalid scale in external \"numeric\" value")
+      throw .sql(.invalidBinaryRepresentation, "invalid scale in external \"numeric\" value")
     }
     switch sign {
     case .nan: return .nan
     case .infinity: return .infinity
     case .negativeInfinity: return .negativeInfinity
-    case nil: throw .sql("22P03", "invalid sign in external \"numeric\" value")
+    case nil: throw .sql(.invalidBinaryRepresentation, "invalid sign in external \"numeric\" value")
     case .positive, .negative: break
     }
     var value = BigDecimal(
@@ -210,7 +215,7 @@ struct BinaryReader {
 
   private mutating func dateTime(_ type: TypeID) throws(EngineError) -> SQLValue {
     func refuse(_ isRight: Bool, _ what: String) throws(EngineError) {
-      if !isRight { throw .sql("22008", "\(what) out of range") }
+      if !isRight { throw .sql(.datetimeFieldOverflow, "\(what) out of range") }
     }
     switch type {
     case .date:
@@ -224,7 +229,7 @@ struct BinaryReader {
       guard type == .timetz else { return .int(microseconds) }
       let zone: Int32 = try integer()
       guard (-57_599...57_599).contains(zone) else {
-        throw .sql("22009", "time zone displacement out of range")
+        throw .sql(.invalidTimeZoneDisplacementValue, "time zone displacement out of range")
       }
       return .timetz(TimeTZ(microseconds: microseconds, zoneSecondsWest: zone))
     case .interval:
@@ -247,7 +252,7 @@ struct BinaryReader {
     guard (2...3).contains(head[0]), bytes.count == (head[0] == 3 ? 16 : 4),
       Int(head[1]) <= bytes.count * 8
     else {
-      throw .sql("22P03", "invalid address family in external \"inet\" value")
+      throw .sql(.invalidBinaryRepresentation, "invalid address family in external \"inet\" value")
     }
     return .text(NetworkAddress(address: bytes, bitCount: Int(head[1])).stored)
   }
@@ -263,13 +268,15 @@ struct BinaryReader {
   {
     let dimensionCount = Int(try integer(Int32.self))
     guard (0...ArrayText.dimensionCountMax).contains(dimensionCount) else {
-      throw .sql("22P03", "invalid number of dimensions: \(dimensionCount)")
+      throw .sql(.invalidBinaryRepresentation, "invalid number of dimensions: \(dimensionCount)")
     }
-    guard try integer(UInt32.self) <= 1 else { throw .sql("22P03", "invalid array flags") }
+    guard try integer(UInt32.self) <= 1 else {
+      throw .sql(.invalidBinaryRepresentation, "invalid array flags")
+    }
     let type = TypeID(try integer(UInt32.self))
     guard Self.accepts(type, for: element) else {
       throw .sql(
-        "42804",
+        .datatypeMismatch,
         "binary data has array element type \(type.rawValue) instead of expected "
           + "\(element.rawValue)")
     }
@@ -279,13 +286,13 @@ struct BinaryReader {
       let size = Int(try integer(Int32.self))
       // Each element takes at least four bytes.
       guard size >= 0, size <= end - offset else {
-        throw .sql("08P01", "insufficient data left in message")
+        throw .sql(.protocolViolation, "insufficient data left in message")
       }
       count *= size
       dimensions.append(
         SQLArray.Dimension(lowerBound: Int(try integer(Int32.self)), count: size))
       guard count <= end - offset else {
-        throw .sql("08P01", "insufficient data left in message")
+        throw .sql(.protocolViolation, "insufficient data left in message")
       }
     }
     var elements: [SQLValue] = []
@@ -298,14 +305,14 @@ struct BinaryReader {
   ) throws(EngineError) -> SQLRecord {
     let count = Int(try integer(Int32.self))
     guard count == fields.count else {
-      throw .sql("42804", "wrong number of columns: \(count), expected \(fields.count)")
+      throw .sql(.datatypeMismatch, "wrong number of columns: \(count), expected \(fields.count)")
     }
     var values: [SQLValue] = []
     for field in fields {
       let type = TypeID(try integer(UInt32.self))
       guard Self.accepts(type, for: field.type.id) else {
         throw .sql(
-          "42804",
+          .datatypeMismatch,
           "binary data has type \(type.rawValue) instead of expected \(field.type.id.rawValue) "
             + "in record column \(values.count + 1)")
       }

@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// The text forms of dates and times.
 enum DateTimeText {
@@ -27,20 +28,21 @@ enum DateTimeText {
     switch reason {
     case .format:
       return .sql(
-        "22007",
+        .invalidDatetimeFormat,
         "invalid input syntax for type \(shortName(type)): \"\(shown)\"")
     case .fieldOverflow:
-      return .sql("22008", "date/time field value out of range: \"\(shown)\"")
+      return .sql(.datetimeFieldOverflow, "date/time field value out of range: \"\(shown)\"")
     case .monthDayOverflow:
       return .sql(
-        "22008", "date/time field value out of range: \"\(shown)\"",
+        .datetimeFieldOverflow, "date/time field value out of range: \"\(shown)\"",
         hint: "Perhaps you need a different \"datestyle\" setting.")
     case .zoneOverflow:
-      return .sql("22009", "time zone displacement out of range: \"\(shown)\"")
+      return .sql(
+        .invalidTimeZoneDisplacementValue, "time zone displacement out of range: \"\(shown)\"")
     case .unknownZone(let name):
       if name == "" {
         let title = type == .date ? "date" : "timestamp"
-        return .sql("22008", "\(title) out of range: \"\(shown)\"")
+        return .sql(.datetimeFieldOverflow, "\(title) out of range: \"\(shown)\"")
       }
       return .invalidParameter("time zone \"\(name)\" not recognized")
     }

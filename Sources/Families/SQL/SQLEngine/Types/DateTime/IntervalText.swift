@@ -1,5 +1,6 @@
 import DateTime
 import EngineAPI
+import SQLSyntax
 
 /// The text forms of intervals.
 enum IntervalText {
@@ -12,9 +13,10 @@ enum IntervalText {
       return result.applying(modifier: modifier)
     } catch {
       switch error {
-      case .format: throw .sql("22007", "invalid input syntax for type interval: \"\(shown)\"")
-      case .unknownZone: throw .sql("22008", "interval out of range")
-      default: throw .sql("22015", "interval field value out of range: \"\(shown)\"")
+      case .format:
+        throw .sql(.invalidDatetimeFormat, "invalid input syntax for type interval: \"\(shown)\"")
+      case .unknownZone: throw .sql(.datetimeFieldOverflow, "interval out of range")
+      default: throw .sql(.intervalFieldOverflow, "interval field value out of range: \"\(shown)\"")
       }
     }
   }

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// A recursive descent JSON parser that reports PostgreSQL's errors.
 struct JSONTextParser {
@@ -55,7 +56,7 @@ struct JSONTextParser {
   }
 
   private func invalid(_ detail: String) -> EngineError {
-    .sql("22P02", "invalid input syntax for type json", detail: detail)
+    .sql(.invalidTextRepresentation, "invalid input syntax for type json", detail: detail)
   }
 
   private mutating func parseValue(expected: String) throws(EngineError) -> JSONNode {
@@ -81,7 +82,7 @@ struct JSONTextParser {
     depth += 1
     _ = scanner.skip(sign)
     if depth > JSONText.depthMax {
-      throw .sql("54001", "stack depth limit exceeded")
+      throw .sql(.statementTooComplex, "stack depth limit exceeded")
     }
   }
 
@@ -141,7 +142,7 @@ struct JSONTextParser {
     case .codePoint: return invalid("\"\\u\" must be followed by four hexadecimal digits.")
     case .zero:
       return .sql(
-        "22P05", "unsupported Unicode escape sequence",
+        .untranslatableCharacter, "unsupported Unicode escape sequence",
         detail: "\\u0000 cannot be converted to text.")
     case .surrogate(isSecondHigh: true):
       return invalid("Unicode high surrogate must not follow a high surrogate.")

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 extension Numeric {
   /// - Throws: 22003 if there are more digits than PostgreSQL stores.
@@ -134,7 +135,7 @@ extension Numeric {
     guard let value = decimal else {
       if isNaN { return self }
       throw .sql(
-        "22003", "numeric field overflow",
+        .numericValueOutOfRange, "numeric field overflow",
         detail: "A field with precision \(precision), scale \(scale) cannot hold an infinite value."
       )
     }
@@ -143,7 +144,7 @@ extension Numeric {
     if !result.isZero, result.leadingDecimalPosition > digitMax {
       let limit = digitMax == 0 ? "1" : "10^\(digitMax)"
       throw .sql(
-        "22003", "numeric field overflow",
+        .numericValueOutOfRange, "numeric field overflow",
         detail: "A field with precision \(precision), scale \(scale) must round to an "
           + "absolute value less than \(limit).")
     }

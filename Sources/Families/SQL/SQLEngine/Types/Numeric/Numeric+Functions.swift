@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// Roots, powers and logarithms, with the same result scales as in PostgreSQL.
 ///
@@ -32,7 +33,7 @@ extension Numeric {
   }
 
   private static let negativeRoot = EngineError.sql(
-    "2201F", "cannot take square root of a negative number")
+    .invalidArgumentForPowerFunction, "cannot take square root of a negative number")
 
   func exponential() throws(EngineError) -> Numeric {
     guard let value = decimal else {
@@ -43,7 +44,9 @@ extension Numeric {
     let scale = Self.boundedScale(Self.significantDigitsMin - Int(weight), value)
     // As in PostgreSQL, a larger argument overflows, or underflows to zero if it is negative.
     guard abs(value.double) < 6_000 else {
-      guard value.isNegative else { throw .sql("22003", "value overflows numeric format") }
+      guard value.isNegative else {
+        throw .sql(.numericValueOutOfRange, "value overflows numeric format")
+      }
       return Numeric.zero.rounded(toScale: scale)
     }
     guard let result = value.exponential(scale: scale) else { throw .numericOverflow }
@@ -59,8 +62,10 @@ extension Numeric {
   }
 
   private func checkLogarithm() throws(EngineError) {
-    if signum < 0 { throw .sql("2201E", "cannot take logarithm of a negative number") }
-    if signum == 0 { throw .sql("2201E", "cannot take logarithm of zero") }
+    if signum < 0 {
+      throw .sql(.invalidArgumentForLogarithm, "cannot take logarithm of a negative number")
+    }
+    if signum == 0 { throw .sql(.invalidArgumentForLogarithm, "cannot take logarithm of zero") }
   }
 
   /// The logarithm to any base.
@@ -89,11 +94,12 @@ extension Numeric {
       return try powerOfSpecials(base, exponent)
     }
     if x.isZero, y.isNegative {
-      throw .sql("2201F", "zero raised to a negative power is undefined")
+      throw .sql(.invalidArgumentForPowerFunction, "zero raised to a negative power is undefined")
     }
     if x.isNegative, !y.isInteger {
       throw .sql(
-        "2201F", "a negative number raised to a non-integer power yields a complex result")
+        .invalidArgumentForPowerFunction,
+        "a negative number raised to a non-integer power yields a complex result")
     }
     if y.isInteger, let integer = y.int64, Int32(exactly: integer) != nil {
       return try power(x, integer: Int(integer), budget)
@@ -163,7 +169,7 @@ extension Numeric {
     }
     if base.decimal != nil {
       if base.signum == 0, exponent.signum < 0 {
-        throw .sql("2201F", "zero raised to a negative power is undefined")
+        throw .sql(.invalidArgumentForPowerFunction, "zero raised to a negative power is undefined")
       }
       let order = compare(base.magnitude, Numeric(1))
       if order == 0 { return Numeric(1) }
@@ -173,7 +179,8 @@ extension Numeric {
     guard case .negativeInfinity = base, let y = exponent.decimal else { return .infinity }
     if !y.isInteger {
       throw .sql(
-        "2201F", "a negative number raised to a non-integer power yields a complex result")
+        .invalidArgumentForPowerFunction,
+        "a negative number raised to a non-integer power yields a complex result")
     }
     return y.digit(at: 0) % 2 == 1 ? .negativeInfinity : .infinity
   }
@@ -204,7 +211,7 @@ extension Numeric {
   }
 
   static func factorial(_ n: Int64, _ budget: StatementBudget) throws(EngineError) -> Numeric {
-    if n < 0 { throw .sql("22003", "factorial of a negative number is undefined") }
+    if n < 0 { throw .sql(.numericValueOutOfRange, "factorial of a negative number is undefined") }
     if n > 32_177 { throw .numericOverflow }
     let product = try BigDecimal.factorial(n) { () throws(EngineError) in
       try budget.check(taking: 0)

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 extension Numeric {
   /// Parses a decimal number with an optional exponent, `NaN` or `[+-]Inf[inity]`, ignoring
@@ -100,7 +101,8 @@ private struct NumericParser {
 }
 
 extension EngineError {
-  static let numericOverflow = EngineError.sql("22003", "value overflows numeric format")
+  static let numericOverflow = EngineError.sql(
+    .numericValueOutOfRange, "value overflows numeric format")
 }
 
 /// The white space that PostgreSQL's input functions skip (C's `isspace`).

@@ -1,4 +1,5 @@
 import EngineAPI
+import SQLSyntax
 
 /// The geometric types, which are stored as the text that PostgreSQL prints.
 ///
@@ -13,7 +14,7 @@ enum GeometricText {
       rest = rest.dropFirst(max(1, word.count))
       if !word.isEmpty {
         do { numbers.append(try ScalarText.parseDouble(Array(word), isReal: false)) } catch {
-          throw error.code == "22003" ? error : invalid
+          throw error.sqlState == .numericValueOutOfRange ? error : invalid
         }
         layout.append(UInt8(ascii: "n"))
       } else if !ASCII.isSpace(byte) {
@@ -106,14 +107,16 @@ enum GeometricText {
     func isZero(_ number: Double) -> Bool { abs(number) <= 1e-6 }
     if n.count == 3 {
       guard !isZero(n[0]) || !isZero(n[1]) else {
-        throw .sql("22P02", "invalid line specification: A and B cannot both be zero")
+        throw .sql(
+          .invalidTextRepresentation, "invalid line specification: A and B cannot both be zero")
       }
       return "{\(n.map(printed).joined(separator: ","))}"
     }
     guard n.count == 4 else { return nil }
     let (dx, dy) = (n[2] - n[0], n[3] - n[1])
     guard !isZero(dx) || !isZero(dy) else {
-      throw .sql("22P02", "invalid line specification: must be two distinct points")
+      throw .sql(
+        .invalidTextRepresentation, "invalid line specification: must be two distinct points")
     }
     if isZero(dx) { return "{-1,0,\(printed(n[0]))}" }
     let slope = isZero(dy) ? 0 : dy / dx

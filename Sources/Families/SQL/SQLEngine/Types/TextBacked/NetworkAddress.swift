@@ -1,5 +1,6 @@
 import DataFormats
 import EngineAPI
+import SQLSyntax
 
 /// An `inet` or `cidr` value: an IP address and its prefix length.
 ///
@@ -73,7 +74,7 @@ struct NetworkAddress {
     guard (0...address.count * 8).contains(bitCount) else { throw invalid() }
     if isNetwork, network != address {
       throw .sql(
-        "22P02", "invalid cidr value: \"\(word)\"",
+        .invalidTextRepresentation, "invalid cidr value: \"\(word)\"",
         detail: "Value has bits set to right of mask.")
     }
   }

@@ -1,5 +1,6 @@
 import DataFormats
 import EngineAPI
+import SQLSyntax
 
 /// The `xml` type, which stores its text after checking tags, attributes, nesting and references.
 ///
@@ -9,7 +10,8 @@ enum XMLText {
   /// - Throws: 2200N, 2200M.
   static func validated(_ text: [UInt8], isDocument: Bool) throws(EngineError) -> [UInt8] {
     let error = EngineError.sql(
-      isDocument ? "2200M" : "2200N", isDocument ? "invalid XML document" : "invalid XML content")
+      isDocument ? .invalidXMLDocument : .invalidXMLContent,
+      isDocument ? "invalid XML document" : "invalid XML content")
     let reader = XMLReader(checking: text) { _, _ in error }
     var rootCount = 0
     while let event = try reader.next() {
