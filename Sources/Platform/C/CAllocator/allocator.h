@@ -5,18 +5,17 @@
 #include <stdint.h>
 #include <stdlib.h>
 
-// What the C library's allocator keeps for later allocations. Swift's module of the C library leaves
-// <malloc.h> out.
+// Statistics and settings of the C library's allocator. Swift's Glibc module omits <malloc.h>.
 
 #ifdef __GLIBC__
 #include <malloc.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-/// Gives pages that hold nothing back to the system.
+/// Returns free pages to the operating system.
 static inline void allocator_trim(void) { malloc_trim(0); }
 
-/// Bytes that the process has from the system and no allocation uses.
+/// The number of free bytes that the allocator holds.
 static inline size_t allocator_unused_bytes(void) {
 #if __GLIBC_PREREQ(2, 33)
   return mallinfo2().fordblks;
@@ -25,7 +24,7 @@ static inline size_t allocator_unused_bytes(void) {
 #endif
 }
 
-/// Bytes that the allocator has from the system.
+/// The number of bytes that the allocator has obtained from the operating system.
 static inline size_t allocator_total_bytes(void) {
 #if __GLIBC_PREREQ(2, 33)
   struct mallinfo2 info = mallinfo2();
@@ -35,18 +34,18 @@ static inline size_t allocator_total_bytes(void) {
 #endif
 }
 
-/// Where the heap ends, of which all but the largest allocations are made.
+/// The end of the heap (the program break). All but the largest allocations come from the heap.
 static inline uintptr_t allocator_heap_end(void) { return (uintptr_t)sbrk(0); }
 
-/// Lets the heap grow and shrink by so many bytes at once.
+/// Makes the heap grow and shrink in steps of `bytes`.
 static inline void allocator_set_step(int bytes) {
   mallopt(M_TOP_PAD, bytes);
   mallopt(M_TRIM_THRESHOLD, 2 * bytes);
-  // Either setting stops the allocator from raising this limit by itself, up to this size.
+  // Either setting disables the dynamic mmap threshold, so set the threshold to its usual maximum.
   mallopt(M_MMAP_THRESHOLD, 32 << 20);
 }
 
-/// Asks for huge pages where a part of the heap is touched from now on. The system may decline.
+/// Requests huge pages for later page faults in a range of the heap. The kernel may decline.
 static inline void allocator_advise_huge_pages(uintptr_t start, uintptr_t end) {
   uintptr_t first = start & ~(uintptr_t)(getpagesize() - 1);
   if (first < end) madvise((void *)first, end - first, MADV_HUGEPAGE);

@@ -28,7 +28,7 @@ int checksum_is_in_hardware(void) { return 1; }
 #define STEP_WORD(checksum, word) ((checksum) ^ (uint32_t)(word))
 #define STEP_BYTE(checksum, byte) ((checksum) ^ (byte))
 
-/// Nothing below is called then.
+/// The functions below are never called on this platform.
 int checksum_is_in_hardware(void) { return 0; }
 
 #endif

@@ -1,5 +1,5 @@
-// What Swift cannot call in libedit by itself: its variadic functions, one wrapper for each use.
-// Only `static inline` functions, so that no C target is needed.
+// Wrappers for libedit's variadic functions, which Swift cannot call. Each use has its own wrapper.
+// They are all `static inline`, so that no C target is needed.
 
 #ifndef CEDIT_H
 #define CEDIT_H
@@ -46,7 +46,7 @@ static inline int cedit_uses_vi_keys(EditLine *editor) {
   return el_wget(editor, EL_EDITOR, &name) == 0 && name != NULL && name[0] == L'v';
 }
 
-// Sets or clears one terminal flag ("-isig") for the time of editing.
+// Sets or clears one terminal flag ("-isig") while a line is being edited.
 static inline int cedit_set_editing_flag(EditLine *editor, const wchar_t *flag) {
   return el_wset(editor, EL_SETTY, L"-d", flag, NULL);
 }
@@ -55,7 +55,7 @@ static inline int cedit_set_signal_handling(EditLine *editor, int handles) {
   return el_wset(editor, EL_SIGNAL, handles);
 }
 
-// 1: the terminal as editing needs it; 0: as it was found.
+// Pass 1 to put the terminal in editing mode, or 0 to restore its original settings.
 static inline int cedit_prepare_terminal(EditLine *editor, int prepares) {
   return el_wset(editor, EL_PREP_TERM, prepares);
 }

@@ -4,7 +4,7 @@
 
 #include "Sandbox.h"
 
-// The library `bit`: whole numbers of 32 bits, with a sign when they come out.
+// The `bit` library: bitwise operations on 32-bit integers. Results are signed.
 //
 // Source: https://bitop.luajit.org/semantics.html
 

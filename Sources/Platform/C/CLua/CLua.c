@@ -34,24 +34,24 @@ bool script_run(ScriptMachine *machine, int32_t reference, int32_t input, uint32
 
 #include "Sandbox.h"
 
-// Instructions between two questions whether the script may go on: about a millisecond.
+// The number of instructions between limit checks: about a millisecond.
 static const int POLL_INTERVAL = 100000;
-// Memory between two such questions.
+// The number of allocated bytes between limit checks.
 static const size_t MEMORY_INTERVAL = 1 << 20;
-// What the host makes of values that are handed over is so many times as large.
+// The estimated memory that the host needs for each byte of encoded values.
 static const size_t HANDED_FACTOR = 4;
-// What is handed over may be nested so deep; JSON says so itself.
+// The nesting limits for encoded values. The JSON encoder also enforces a limit of its own.
 static const int ANSWER_DEPTH_MAX = 500;
 static const int JSON_DEPTH_MAX = 1000;
 static const int PACK_DEPTH_MAX = 16;
-// A buffer that has grown larger is given back.
+// An argument buffer larger than this is freed after the script.
 static const size_t KEPT_BUFFER_MAX = 1 << 20;
-// A library may take so many instructions to load: about half a second.
+// The number of polls after which loading a library times out: about half a second.
 static const int LOADING_POLL_COUNT_MAX = 500;
 
 bool script_is_available(void) { return true; }
 
-// MARK: - Values as bytes
+// MARK: - Encoding and decoding values
 
 static void put(ScriptBytes *bytes, const void *start, size_t count) {
   if (!script_reserve(bytes, count)) return;
@@ -77,14 +77,14 @@ static void put_string(ScriptBytes *bytes, const char *start, size_t count) {
 static void take(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth);
 static void stop(ScriptMachine *machine);
 
-/// Begins to hand values over.
+/// Empties a buffer before values are encoded into it.
 static void begin(ScriptMachine *machine, ScriptBytes *bytes) {
   bytes->count = 0;
   machine->askedCount = 0;
 }
 
-/// Asks the host whether so much may be handed over: a table that stands in others many times is
-/// written as often, which is more than the script itself has taken.
+/// Checks the buffer's growth against the host's memory limit. A table is encoded once for each
+/// reference to it, so the encoding can be far larger than the script's own memory.
 static void ask(ScriptMachine *machine, lua_State *L, const ScriptBytes *bytes) {
   size_t added = bytes->count - machine->askedCount;
   if (added < MEMORY_INTERVAL) return;
@@ -93,7 +93,7 @@ static void ask(ScriptMachine *machine, lua_State *L, const ScriptBytes *bytes) 
   if (machine->isStopped) luaL_error(L, "stopped");
 }
 
-/// Tells a list from other tables: its keys are 1 to N.
+/// Encodes a table as a list if its keys are 1 to N, and as key-value pairs otherwise.
 static void take_table(
     ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth) {
   uint64_t count = 0;
@@ -129,7 +129,7 @@ static void take_table(
   }
 }
 
-/// Appends a value; `index` counts from the bottom of the stack.
+/// Encodes the value at `index`, which must be an absolute stack index.
 static void take(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth) {
   if (bytes->isCut) luaL_error(L, "not enough memory");
   ask(machine, L, bytes);
@@ -170,8 +170,8 @@ static uint64_t count_at(const uint8_t *place) {
 
 static int size_hint(uint64_t count) { return count < 1 << 24 ? (int)count : 1 << 24; }
 
-/// Pushes the value that begins at a place.
-/// - Returns: where the next one begins.
+/// Decodes one value and pushes it.
+/// - Returns: the start of the next value.
 static const uint8_t *give(lua_State *L, const uint8_t *place) {
   luaL_checkstack(L, 4, "nested too deeply");
   char letter = (char)*place++;
@@ -215,7 +215,7 @@ static const uint8_t *give(lua_State *L, const uint8_t *place) {
   }
 }
 
-// MARK: - The host's part
+// MARK: - Calls to the host
 
 static int depth_max(int function) {
   switch (function) {
@@ -226,7 +226,7 @@ static int depth_max(int function) {
   }
 }
 
-/// Every function of the host: its number is an upvalue.
+/// Implements every host function. An upvalue holds the `ScriptFunction…` constant.
 static int host_function(lua_State *L) {
   ScriptMachine *machine = lua_touserdata(L, lua_upvalueindex(1));
   int function = (int)lua_tointeger(L, lua_upvalueindex(2));
@@ -270,7 +270,7 @@ static void poll(lua_State *L, lua_Debug *place) {
   if (machine->isStopped) luaL_error(L, "stopped");
 }
 
-/// From here on every instruction fails, so that no `pcall` of a script holds it up.
+/// Makes every later instruction raise an error, so that a `pcall` cannot keep the script running.
 static void stop(ScriptMachine *machine) {
   machine->isStopped = true;
   if (machine->state != NULL) {
@@ -300,11 +300,11 @@ static void *allocate(void *context, void *block, size_t oldSize, size_t newSize
 
 // MARK: - Running
 
-/// Makes of an error what the host reads: a table with its text, the script, and the line.
+/// The error handler. It converts an error to a table with the message, source name and line.
 static int describe_error(lua_State *L) {
   lua_Debug place;
   bool isKnown = lua_getstack(L, 1, &place) != 0 && lua_getinfo(L, "Sl", &place) != 0;
-  // A function in C has no lines: it is the one who called it.
+  // A C function has no line numbers, so report its caller's position.
   if (isKnown && place.what[0] == 'C') {
     isKnown = lua_getstack(L, 2, &place) != 0 && lua_getinfo(L, "Sl", &place) != 0;
   }
@@ -351,7 +351,7 @@ static void compile_protected(lua_State *L, Request *request) {
   request->reference = luaL_ref(L, LUA_REGISTRYINDEX);
 }
 
-/// Appends a field of an error that is on top, nil if it has none.
+/// Encodes a field of the error table on top of the stack, or nil if the field is missing.
 static void put_field(ScriptMachine *machine, lua_State *L, const char *name) {
   lua_pushstring(L, name);
   lua_rawget(L, -2);
@@ -405,7 +405,7 @@ static int run_step(lua_State *L) {
   return 0;
 }
 
-/// Calls what may raise errors; one that gets here is about memory, or about what was handed over.
+/// Runs `step` in protected mode. Errors caught here come from allocation or from encoding values.
 static void protect(ScriptMachine *machine, lua_CFunction step, Request *request) {
   lua_State *L = machine->state;
   machine->answer.count = 0;
@@ -460,7 +460,7 @@ bool script_run(ScriptMachine *machine, int32_t reference, int32_t input, uint32
 static int open_step(lua_State *L) {
   lua_settop(L, 0);
   open_sandbox(L);
-  // The first reference that is let go makes room for a list of such: here, where it may fail.
+  // The first `luaL_unref` allocates the free list. Do that now, while errors are still caught.
   lua_pushboolean(L, 1);
   luaL_unref(L, LUA_REGISTRYINDEX, luaL_ref(L, LUA_REGISTRYINDEX));
   return 0;

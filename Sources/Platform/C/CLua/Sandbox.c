@@ -2,25 +2,25 @@
 
 #include "Sandbox.h"
 
-// What scripts see, and what they can't change.
+// The read-only environment in which scripts run.
 //
-// Every library is a table that scripts never get hold of. They have an empty one instead, which
-// reads from it and refuses to be written to:
+// Scripts never get a reference to a library's table. They get an empty proxy, which forwards reads
+// to that table (its target) and rejects writes:
 //
 //     redis ─► {}  metatable ─► __index ─► { call = …, pcall = … }
 //                               __newindex ─► "Attempt to modify a readonly table"
 //
-// The globals are such a table, too, and the one behind it knows what to say of names it lacks.
-// `next`, `rawget` and their kin look through it, so a script notices only that it is refused.
+// The global table is also a proxy, and its target raises an error for an undefined name. `next`,
+// `rawget` and similar functions read the target, so a script notices only that writes fail.
 //
-// Source: the behaviour of redis-server 7.0.15, whose Lua marks tables as read-only.
+// Source: the behavior of redis-server 7.0.15, whose Lua marks tables as read-only.
 
-// Patterns are matched by a function that calls itself for each part of one.
+// Lua's pattern matcher recurses for each pattern item, so a long pattern could overflow the stack.
 static const size_t PATTERN_SIZE_MAX = 8192;
 
-/// In a metatable: the table that is read from. Its address is the key.
+/// The address of this variable is the key under which a proxy's metatable stores the target.
 static char behindKey;
-// In the registry.
+// The addresses of these variables are registry keys.
 static char scriptGlobalsKey, libraryGlobalsKey, loadingKey, shownKey, guardedKey;
 
 static void set_registry(lua_State *L, char *key) {
@@ -36,10 +36,10 @@ static void push_registry(lua_State *L, char *key) {
 
 static const char REFUSAL[] = "Attempt to modify a readonly table";
 
-/// An assignment: the line that made it is told.
+/// Rejects an assignment. The error includes the line number.
 static int refuse(lua_State *L) { return luaL_error(L, "%s", REFUSAL); }
 
-/// A function that would have changed the table.
+/// Rejects a call that would modify the table. The error has no line number.
 static int refuse_function(lua_State *L) {
   lua_pushstring(L, REFUSAL);
   return lua_error(L);
@@ -51,9 +51,9 @@ static int refuse_name(lua_State *L) {
       L, "Script attempted to access nonexistent global variable '%s'", lua_tostring(L, -1));
 }
 
-// MARK: - Guarded tables
+// MARK: - Read-only proxies
 
-/// Lets a guarded table's metatable, on top, read from the table below it; pops that metatable.
+/// Pops a proxy's metatable, and makes the table below it on the stack the proxy's target.
 static void aim(lua_State *L) {
   lua_pushvalue(L, -2);
   lua_setfield(L, -2, "__index");
@@ -63,7 +63,7 @@ static void aim(lua_State *L) {
   lua_pop(L, 1);
 }
 
-/// Replaces the table on top by one that reads from it.
+/// Replaces the table on top of the stack with a read-only proxy for it.
 static void guard(lua_State *L) {
   lua_createtable(L, 0, 0);
   lua_createtable(L, 0, 3);
@@ -78,7 +78,7 @@ static void guard(lua_State *L) {
   lua_remove(L, -2);
 }
 
-/// Pushes the table behind a guarded one.
+/// Pushes a proxy's target. Returns false and pushes nothing if the value is not a proxy.
 static bool push_behind(lua_State *L, int index) {
   if (!lua_istable(L, index) || !lua_getmetatable(L, index)) return false;
   lua_pushlightuserdata(L, &behindKey);
@@ -148,9 +148,9 @@ static int set_metatable(lua_State *L) {
   return lua_tocfunction(L, lua_upvalueindex(1))(L);
 }
 
-// MARK: - Functions that are others than Lua's
+// MARK: - Replacements for standard functions
 
-/// Errors of commands are tables, and scripts that catch them expect their texts.
+/// `pcall`. A command's error is a table, but a script that catches it expects the message.
 static int protected_call(lua_State *L) {
   luaL_checkany(L, 1);
   bool isWell = lua_pcall(L, lua_gettop(L) - 1, LUA_MULTRET, 0) == 0;
@@ -168,8 +168,8 @@ static int protected_call(lua_State *L) {
   return lua_gettop(L);
 }
 
-/// Numbers what has no text, in the order in which it is asked for: addresses would differ from run
-/// to run.
+/// Returns an ID to print in place of an object's address, which would differ between runs. IDs are
+/// assigned in order of first use.
 static unsigned number_of(lua_State *L, int index) {
   push_registry(L, &shownKey);
   lua_pushvalue(L, index);
@@ -208,7 +208,7 @@ static int to_string(lua_State *L) {
   return 1;
 }
 
-/// A text that is handed to the compiler behind a blank.
+/// Source code that is passed to the compiler with a leading space.
 typedef struct {
   const char *text;
   size_t count;
@@ -224,7 +224,7 @@ static const char *read_source(lua_State *L, void *data, size_t *count) {
 
 int load_text(lua_State *L, const char *text, size_t count, const char *name) {
   if (count == 0 || text[0] != LUA_SIGNATURE[0]) return luaL_loadbuffer(L, text, count, name);
-  // Only at the very beginning does Lua take it for code that is compiled already.
+  // Lua recognizes the bytecode signature only in the first byte.
   Source source = {.text = text, .count = count};
   return lua_load(L, read_source, &source, name);
 }
@@ -254,12 +254,12 @@ static const char *read_piece(lua_State *L, void *isBegun, size_t *count) {
   *count = 0;
   if (lua_isnil(L, -1)) return NULL;
   if (!lua_isstring(L, -1)) luaL_error(L, "reader function must return a string");
-  // It is kept until the next one comes.
+  // Keep the string on the stack, so that it is not collected before the next call.
   lua_replace(L, 3);
   return lua_tolstring(L, 3, count);
 }
 
-/// Compiles the pieces that a function gives.
+/// `load`. Compiles the pieces of source code that a function returns.
 static int load_pieces(lua_State *L) {
   luaL_checktype(L, 1, LUA_TFUNCTION);
   const char *name = luaL_optstring(L, 2, "=(load)");
@@ -271,7 +271,7 @@ static int load_pieces(lua_State *L) {
   return 2;
 }
 
-/// Nothing may stop the collector, which would go on into the next script.
+/// `collectgarbage`. It cannot stop or tune the collector, which would affect the next script.
 static int collect_garbage(lua_State *L) {
   static const char *const options[] = {"collect", "count", "step", "stop", "restart",
                                         "setpause", "setstepmul", NULL};
@@ -286,7 +286,7 @@ static int collect_garbage(lua_State *L) {
   return 1;
 }
 
-/// A function that takes a pattern as its second argument.
+/// Wraps a string function whose second argument is a pattern, and limits the pattern's size.
 static int match_pattern(lua_State *L) {
   if (lua_type(L, 2) == LUA_TSTRING && lua_objlen(L, 2) > PATTERN_SIZE_MAX) {
     return luaL_error(L, "pattern too complex");
@@ -296,7 +296,7 @@ static int match_pattern(lua_State *L) {
 
 // MARK: - Random numbers
 
-// Source: POSIX, drand48; scripts expect its numbers, which Redis has on every machine.
+// Source: POSIX, drand48. Redis produces this sequence on every platform, and scripts rely on it.
 uint64_t seed_random(int32_t seed) { return ((uint64_t)(uint32_t)seed << 16) + 0x330E; }
 
 static double draw(ScriptMachine *machine) {
@@ -362,7 +362,7 @@ static int answer_true(lua_State *L) {
   return 1;
 }
 
-/// Makes another `cjson`: there is only one set of its settings.
+/// `cjson.new`. All instances share one set of settings.
 static int new_json(lua_State *L);
 
 static void push_json(lua_State *L) {
@@ -418,7 +418,7 @@ static void push_struct(lua_State *L) {
   set_host_functions(L, functions);
 }
 
-/// What `redis` has while a library is loaded, too.
+/// Pushes the part of the `redis` table that is also available while a library loads.
 static void push_redis_base(lua_State *L) {
   static const HostFunction functions[] = {{"log", ScriptFunctionLog}, {NULL, 0}};
   lua_newtable(L);
@@ -461,7 +461,7 @@ static void push_redis(lua_State *L, bool isForScripts) {
 
 // MARK: - Globals
 
-/// Puts a function in the place of one that it calls, in the table on top.
+/// Replaces a function in the table on top of the stack with a wrapper, whose upvalue it becomes.
 static void wrap(lua_State *L, const char *name, lua_CFunction function) {
   lua_getfield(L, -1, name);
   lua_pushcclosure(L, function, 1);
@@ -474,7 +474,8 @@ static void open_library(lua_State *L, lua_CFunction open, const char *name) {
   lua_call(L, 1, 0);
 }
 
-/// Guards a table on top, notes that it is one, and makes it a field of the table below.
+/// Pops a table, and stores a read-only proxy for it in a field of the table below. The proxy is
+/// also added to the list that `tidy_sandbox` clears.
 static void set_guarded(lua_State *L, const char *name) {
   guard(L);
   push_registry(L, &guardedKey);
@@ -484,7 +485,7 @@ static void set_guarded(lua_State *L, const char *name) {
   lua_setfield(L, -2, name);
 }
 
-/// What scripts and functions of libraries have alike, as globals of the machine.
+/// Opens the libraries that scripts and library functions share, as the VM's globals.
 static void open_libraries(lua_State *L) {
   static const char *const removed[] = {"dofile", "loadfile", "print", "getfenv", "setfenv",
                                         "newproxy", NULL};
@@ -536,7 +537,7 @@ static void open_libraries(lua_State *L) {
   lua_pop(L, 1);
 }
 
-/// Lets the table on top say what it thinks of names that it lacks.
+/// Makes the table on top of the stack raise an error when a missing key is read.
 static void refuse_unknown_names(lua_State *L) {
   lua_createtable(L, 0, 1);
   lua_pushcfunction(L, refuse_name);
@@ -544,7 +545,7 @@ static void refuse_unknown_names(lua_State *L) {
   lua_setmetatable(L, -2);
 }
 
-/// Makes globals with all libraries, guarded, and keeps them.
+/// Creates a read-only global environment with all libraries, and stores it in the registry.
 static void make_globals(lua_State *L, bool isForScripts, char *key) {
   lua_newtable(L);
   for (lua_pushnil(L); lua_next(L, LUA_GLOBALSINDEX) != 0; lua_pop(L, 1)) {
@@ -573,7 +574,7 @@ void open_sandbox(lua_State *L) {
   open_libraries(L);
   make_globals(L, true, &scriptGlobalsKey);
   make_globals(L, false, &libraryGlobalsKey);
-  // What a library sees while it is loaded.
+  // The globals that a library sees while it loads.
   lua_newtable(L);
   push_redis_base(L);
   push_host_function(L, ScriptFunctionRegister);
@@ -586,7 +587,7 @@ void open_sandbox(lua_State *L) {
   lua_remove(L, -2);
   lua_createtable(L, 2, 0);
   lua_insert(L, -3);
-  // 1: while it is loaded, 2: when its functions are called.
+  // Index 1 holds the globals for loading a library, and index 2 those for calling its functions.
   lua_rawseti(L, -3, 2);
   lua_rawseti(L, -2, 1);
   set_registry(L, &loadingKey);
@@ -630,7 +631,7 @@ void tidy_sandbox(lua_State *L) {
     lua_newtable(L);
     set_registry(L, &shownKey);
   }
-  // `table.insert` writes past the guard.
+  // `table.insert` bypasses `__newindex`, so a script may have written to the proxies.
   push_registry(L, &guardedKey);
   int count = (int)lua_objlen(L, -1);
   for (int index = 1; index <= count; index += 1) {

@@ -18,29 +18,29 @@
 
 #include "CLua.h"
 
-/// Makes the globals that scripts see.
+/// Creates the global environments that scripts see.
 void open_sandbox(lua_State *L);
 
-/// Makes one kind of globals the present one: ScriptInputGlobals, …
+/// Activates the global environment for a `ScriptInput…` constant.
 void choose_globals(lua_State *L, int32_t input);
 
-/// Takes two tables from the stack: KEYS and ARGV.
+/// Pops two tables and stores them as the globals KEYS and ARGV.
 void set_input_globals(lua_State *L);
 
-/// Lets nothing of the last script be seen by the next.
+/// Clears any state that the previous script left behind.
 void tidy_sandbox(lua_State *L);
 
-/// Compiles a text as `luaL_loadbuffer` does, but for compiled code, which could break anything.
+/// Compiles source code like `luaL_loadbuffer`, but rejects bytecode, which can corrupt memory.
 int load_text(lua_State *L, const char *text, size_t count, const char *name);
 
-/// Pushes a value as text, whatever it is.
+/// Pushes the string form of a value of any type.
 void push_text(lua_State *L, int index);
 
 void push_host_function(lua_State *L, int function);
 
 uint64_t seed_random(int32_t seed);
 
-/// Opens the library `bit` on a table on top.
+/// Adds the functions of the `bit` library to the table on top of the stack.
 void register_bits(lua_State *L);
 
 static inline ScriptMachine *machine_of(lua_State *L) {

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-// The system's configuration may name modules, and a program that is linked whole loads none.
+// Skips the system's configuration, which may name modules that a static program cannot load.
 static void begin(void) {
   OPENSSL_init_ssl(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_NO_ATEXIT, NULL);
   ERR_clear_error();

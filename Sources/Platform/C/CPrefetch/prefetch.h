@@ -1,7 +1,7 @@
 #ifndef LOUPE_CPREFETCH_H
 #define LOUPE_CPREFETCH_H
 
-/// Has the processor fetch memory into its caches, without waiting for it. Any address will do.
+/// Starts loading memory into the CPU's caches without waiting. The address need not be valid.
 static inline void prefetch_memory(const void *address) { __builtin_prefetch(address); }
 
 #endif

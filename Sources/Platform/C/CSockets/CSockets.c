@@ -35,11 +35,11 @@ static int prepared(int socket) {
   return socket;
 }
 
-// Gives the first socket that `use` takes for an address of the host.
+// Tries each address of the host, and returns the first socket for which `use` succeeds.
 static int first_socket(
     const char *host, int port, int (*use)(int, const struct addrinfo *, int), int milliseconds) {
 #ifdef __GLIBC__
-  // Other sources of names are libraries, which a program that is linked whole must not load.
+  // Other NSS sources are shared libraries, which a statically linked program must not load.
   __nss_configure_lookup("hosts", "files dns");
 #endif
   char service[16];

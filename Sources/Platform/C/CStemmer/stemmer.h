@@ -1,8 +1,8 @@
 #ifndef LOUPE_CSTEMMER_H
 #define LOUPE_CSTEMMER_H
 
-// Snowball's stemmers. Where the system has no libstemmer (macOS without it), no language has one,
-// and TextAnalysis says so.
+// The Snowball stemmers. If libstemmer is not installed, as may be the case on macOS, these stubs
+// provide no stemmer for any language, and TextAnalysis reports that.
 
 #include <stddef.h>
 

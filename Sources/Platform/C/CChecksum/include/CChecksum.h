@@ -4,18 +4,18 @@
 #include <stddef.h>
 #include <stdint.h>
 
-// The processor's own instruction for the Castagnoli checksum, which Swift has no name for.
+// The CPU's CRC32C (Castagnoli) instruction, for which Swift has no intrinsic.
 //
-// Checksums are taken and given as the instruction does: without the inversions at either end.
+// Like the instruction, these functions omit the initial and final bit inversions.
 
-/// Whether this processor has it.
+/// Whether this CPU has the instruction.
 int checksum_is_in_hardware(void);
 
-/// The checksum after `count` more bytes.
+/// Extends a checksum over `count` more bytes.
 uint32_t checksum_bytes(uint32_t checksum, const void *bytes, size_t count);
 
-/// Three stretches of `count` bytes that follow each other, a multiple of eight: `lanes[i]` goes on
-/// over the i-th. The instruction takes three cycles and one can begin in each.
+/// Extends `lanes[i]` over the i-th of three consecutive blocks of `count` bytes, a multiple of
+/// eight. The instruction has a latency of three cycles, so three lanes keep its pipeline full.
 void checksum_lanes(uint32_t lanes[3], const void *bytes, size_t count);
 
 #endif

@@ -5,42 +5,41 @@
 #include <stddef.h>
 #include <stdint.h>
 
-// Lua 5.1 for scripts of the kv family, behind a door that none of its errors passes.
+// A wrapper around Lua 5.1 for the kv family's scripts. It catches every Lua error.
 //
-// An error of Lua is a jump, and a jump must not cross a frame of Swift. So Swift calls nothing of
-// Lua's own: it calls what stands here, hands values over as bytes, and gets bytes back. A script
-// that calls a function of the host comes out of Lua into `ScriptHost.call`, which returns before
-// anything is raised.
+// Lua raises errors with `longjmp`, which must not cross a Swift stack frame. Swift therefore never
+// calls Lua directly: it calls these functions, and values pass in both directions as bytes. When a
+// script calls a host function, `ScriptHost.call` returns before any error is raised.
 //
 //     Swift ─► script_run ─► protected call ─► Lua ─► host_function ─► ScriptHost.call (Swift)
 //                                               │◄──── values or an error ◄───┘
 //
-// A value is a letter and what belongs to it; numbers are as the processor has them:
+// A value is encoded as a one-byte tag and a payload. Numbers are in native byte order.
 //
 //     n            nil
 //     t, f         true, false
 //     d            a number: 8 bytes
-//     s            a string: its size (8 bytes), its bytes
-//     z            the pointer to nowhere, which stands for JSON's null
-//     [            the values of 1 to N and no others: N (8 bytes), each of them
-//     {            any other table: how many pairs (8 bytes), the greatest key if all are whole
-//                  and positive, else 0 (8 bytes, a double), each key and its value
-//     o            what has no other form: its type (1 byte), its reference (4 bytes, else 0)
-//     !            a table that is nested deeper than was asked for
+//     s            a string: its size (8 bytes), then its bytes
+//     z            a NULL light userdata, which represents JSON's null
+//     [            a table whose keys are exactly 1 to N: N (8 bytes), then the values
+//     {            any other table: the number of pairs (8 bytes), the greatest key if all keys are
+//                  positive integers or else 0 (an 8-byte double), then each key and its value
+//     o            any other value: its Lua type (1 byte), then a registry reference or 0 (4 bytes)
+//     !            a table that exceeds the nesting limit
 
-/// Bytes that grow.
+/// A growable byte buffer.
 typedef struct {
   uint8_t *bytes;
   size_t count;
   size_t capacity;
-  /// There was no memory for all of them.
+  /// Whether an allocation failed, so that some bytes are missing.
   bool isCut;
 } ScriptBytes;
 
-/// Makes room for so many more bytes.
+/// Reserves capacity for `count` more bytes. Returns false if there is not enough memory.
 bool script_reserve(ScriptBytes *bytes, size_t count);
 
-/// The functions that scripts have from the host.
+/// The functions that the host provides to scripts.
 enum {
   ScriptFunctionCall,
   ScriptFunctionProtectedCall,
@@ -70,42 +69,42 @@ enum {
   ScriptFunctionStructSize,
 };
 
-/// What a function of the host answers with: `answer` holds the values, or one that is raised.
+/// How a host function ended. `answer` holds its return values, or the error to raise.
 enum {
   ScriptAnswerValues,
-  /// A text, to which the place in the script is added.
+  /// An error message, which is prefixed with the position in the script.
   ScriptAnswerFault,
-  /// A value as it is.
+  /// An error value, which is raised unchanged.
   ScriptAnswerError,
 };
 
 typedef struct {
   void *context;
-  /// Does what a function of the host does: its arguments are in `arguments`.
+  /// Runs a host function, whose arguments are in `arguments`.
   int32_t (*call)(void *context, int32_t function);
-  /// Whether the script may go on, and take so many more bytes of memory.
+  /// Returns whether the script may continue and allocate `sizeBytes` more memory.
   bool (*checkLimits)(void *context, size_t sizeBytes);
 } ScriptHost;
 
-/// Lua with all that scripts may use.
+/// A Lua VM with the libraries that scripts may use.
 typedef struct {
   ScriptHost host;
-  /// What scripts hand to the host, and what the host hands to them.
+  /// The encoded arguments and results of a call in either direction.
   ScriptBytes arguments;
   ScriptBytes answer;
-  /// Taken since the host was asked last.
+  /// Bytes that Lua has allocated since they were last reported to `checkLimits`.
   size_t takenBytes;
-  /// How much had been handed over when the host was asked last.
+  /// The size of the buffer being encoded when it was last reported to `checkLimits`.
   size_t askedCount;
-  /// The host has said no: nothing catches that.
+  /// Whether the host has stopped the script. The script cannot catch this error.
   bool isStopped;
-  /// A library is being loaded: it may register functions and do little else.
+  /// Whether a library is being loaded. It may register functions and do little else.
   bool isLoading;
-  /// What `math.random` goes on from.
+  /// The state of `math.random`.
   uint64_t random;
-  /// How often the host was asked since the script began.
+  /// How many times the instruction hook has run since the script started.
   int32_t pollCount;
-  /// How many tables and functions were shown as texts since then.
+  /// How many tables and functions the script has converted to text. Each gets the next ID.
   uint32_t shownCount;
   void *state;
 } ScriptMachine;
@@ -113,31 +112,31 @@ typedef struct {
 /// Whether the program was built with Lua.
 bool script_is_available(void);
 
-/// - Returns: NULL if there is no memory or no Lua.
+/// - Returns: NULL if there is not enough memory, or if the program was built without Lua.
 ScriptMachine *script_open(ScriptHost host);
 void script_close(ScriptMachine *machine);
 
-/// What a text is compiled for.
+/// The kinds of source code: an EVAL script or a function library.
 enum { ScriptKindEvaluated, ScriptKindLibrary };
 
-/// Compiles a text.
-/// - Returns: its reference; 0 if it can't be compiled, and `answer` says why.
+/// Compiles source code.
+/// - Returns: a reference to the compiled function, or 0 with the error message in `answer`.
 int32_t script_compile(ScriptMachine *machine, const void *text, size_t count, int32_t kind);
 
-/// Forgets a function that was compiled or registered.
+/// Releases a compiled or registered function.
 void script_release(ScriptMachine *machine, int32_t reference);
 
-/// How a function gets what is in `arguments`: two tables.
+/// How a function receives the two tables in `arguments`.
 enum {
   /// As the globals KEYS and ARGV.
   ScriptInputGlobals,
   ScriptInputArguments,
-  /// There is none: the text of a library is run.
+  /// There is no input, because a library's top-level code is run.
   ScriptInputNone,
 };
 
-/// Runs a function; `answer` holds its first result.
-/// - Returns: false if it raised an error: then `answer` holds its text, the script, and the line.
+/// Runs a function and stores its first return value in `answer`.
+/// - Returns: false if it raised an error. `answer` then holds the message, source name and line.
 bool script_run(ScriptMachine *machine, int32_t reference, int32_t input, uint32_t seed);
 
 #endif
