@@ -82,7 +82,7 @@ public final class TLSSession {
   /// - Returns: whether the handshake is complete.
   public func handshake(with bytes: [UInt8]) throws(EngineError) -> Bool {
     loupe_tls_feed(session, bytes, Int32(bytes.count))
-    let result = loupe_tls_shake(session)
+    let result = loupe_tls_handshake(session)
     guard result >= 0 else { throw failure }
     return result > 0
   }
@@ -130,7 +130,7 @@ public final class TLSSession {
   }
 
   private var failure: EngineError {
-    guard let refusal = loupe_tls_refusal(session) else {
+    guard let refusal = loupe_tls_verify_error(session) else {
       var error = EngineError.security("TLS error")
       if error.message.hasSuffix("certificate required") {
         error.hint = "Add `?cert=FILE&key=FILE` to the address to present a client certificate."
@@ -150,7 +150,7 @@ extension EngineError {
   /// Builds a connection error that includes OpenSSL's reason for its last failure.
   static func security(_ message: String) -> EngineError {
     var reason = [CChar](repeating: 0, count: 256)
-    loupe_tls_reason(&reason, reason.count)
+    loupe_tls_last_error(&reason, reason.count)
     let bytes = reason.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }
     return EngineError(
       "connection", .device, "\(message): \(String(decoding: bytes, as: UTF8.self))")

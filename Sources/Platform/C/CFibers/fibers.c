@@ -17,7 +17,7 @@ enum { GUARD_SIZE = 1 << 20 };
 enum { STACK_SPACING = 256 << 20 };
 
 struct loupe_fiber {
-  ucontext_t own;
+  ucontext_t context;
   ucontext_t caller;
   void *mapping;
   size_t mapping_size;
@@ -63,21 +63,22 @@ loupe_fiber *loupe_fiber_new(size_t stack_size, void (*function)(void *), void *
   }
   fiber->function = function;
   fiber->argument = argument;
-  getcontext(&fiber->own);
-  fiber->own.uc_stack.ss_sp = (char *)fiber->mapping + GUARD_SIZE;
-  fiber->own.uc_stack.ss_size = stack_size;
-  fiber->own.uc_link = &fiber->caller;
+  getcontext(&fiber->context);
+  fiber->context.uc_stack.ss_sp = (char *)fiber->mapping + GUARD_SIZE;
+  fiber->context.uc_stack.ss_size = stack_size;
+  fiber->context.uc_link = &fiber->caller;
   uint64_t address = (uintptr_t)fiber;
-  makecontext(&fiber->own, (void (*)(void))start, 2, (unsigned)(address >> 32), (unsigned)address);
+  makecontext(
+      &fiber->context, (void (*)(void))start, 2, (unsigned)(address >> 32), (unsigned)address);
   return fiber;
 }
 
 void loupe_fiber_resume(loupe_fiber *fiber) {
-  sigprocmask(SIG_SETMASK, NULL, &fiber->own.uc_sigmask);
-  swapcontext(&fiber->caller, &fiber->own);
+  sigprocmask(SIG_SETMASK, NULL, &fiber->context.uc_sigmask);
+  swapcontext(&fiber->caller, &fiber->context);
 }
 
-void loupe_fiber_yield(loupe_fiber *fiber) { swapcontext(&fiber->own, &fiber->caller); }
+void loupe_fiber_yield(loupe_fiber *fiber) { swapcontext(&fiber->context, &fiber->caller); }
 
 void loupe_fiber_free(loupe_fiber *fiber) {
   munmap(fiber->mapping, fiber->mapping_size);

@@ -10,43 +10,43 @@
 
 static uint32_t word(lua_State *L, int index) {
   double number = luaL_checknumber(L, index);
-  double whole = fmod(nearbyint(number), 4294967296.0);
-  return isfinite(whole) ? (uint32_t)(int64_t)whole : 0;
+  double reduced = fmod(nearbyint(number), 4294967296.0);
+  return isfinite(reduced) ? (uint32_t)(int64_t)reduced : 0;
 }
 
-static int answer(lua_State *L, uint32_t word) {
+static int push_result(lua_State *L, uint32_t word) {
   lua_pushnumber(L, (int32_t)word);
   return 1;
 }
 
-static int to_bit(lua_State *L) { return answer(L, word(L, 1)); }
+static int to_bit(lua_State *L) { return push_result(L, word(L, 1)); }
 
-static int not(lua_State *L) { return answer(L, ~word(L, 1)); }
+static int not(lua_State *L) { return push_result(L, ~word(L, 1)); }
 
 static int and(lua_State *L) {
   uint32_t result = word(L, 1);
   for (int index = lua_gettop(L); index > 1; index -= 1) result &= word(L, index);
-  return answer(L, result);
+  return push_result(L, result);
 }
 
 static int or(lua_State *L) {
   uint32_t result = word(L, 1);
   for (int index = lua_gettop(L); index > 1; index -= 1) result |= word(L, index);
-  return answer(L, result);
+  return push_result(L, result);
 }
 
 static int xor(lua_State *L) {
   uint32_t result = word(L, 1);
   for (int index = lua_gettop(L); index > 1; index -= 1) result ^= word(L, index);
-  return answer(L, result);
+  return push_result(L, result);
 }
 
-static int shift_left(lua_State *L) { return answer(L, word(L, 1) << (word(L, 2) & 31)); }
+static int shift_left(lua_State *L) { return push_result(L, word(L, 1) << (word(L, 2) & 31)); }
 
-static int shift_right(lua_State *L) { return answer(L, word(L, 1) >> (word(L, 2) & 31)); }
+static int shift_right(lua_State *L) { return push_result(L, word(L, 1) >> (word(L, 2) & 31)); }
 
 static int shift_signed(lua_State *L) {
-  return answer(L, (uint32_t)((int32_t)word(L, 1) >> (word(L, 2) & 31)));
+  return push_result(L, (uint32_t)((int32_t)word(L, 1) >> (word(L, 2) & 31)));
 }
 
 static uint32_t rotated(uint32_t word, uint32_t count) {
@@ -54,11 +54,11 @@ static uint32_t rotated(uint32_t word, uint32_t count) {
   return count == 0 ? word : word << count | word >> (32 - count);
 }
 
-static int rotate_left(lua_State *L) { return answer(L, rotated(word(L, 1), word(L, 2))); }
+static int rotate_left(lua_State *L) { return push_result(L, rotated(word(L, 1), word(L, 2))); }
 
-static int rotate_right(lua_State *L) { return answer(L, rotated(word(L, 1), -word(L, 2))); }
+static int rotate_right(lua_State *L) { return push_result(L, rotated(word(L, 1), -word(L, 2))); }
 
-static int swap_bytes(lua_State *L) { return answer(L, __builtin_bswap32(word(L, 1))); }
+static int swap_bytes(lua_State *L) { return push_result(L, __builtin_bswap32(word(L, 1))); }
 
 static int to_hexadecimal(lua_State *L) {
   uint32_t value = word(L, 1);

@@ -9,7 +9,7 @@ bool script_reserve(ScriptBytes *bytes, size_t count) {
   if (capacity < bytes->count + count) capacity = bytes->count + count + 256;
   uint8_t *grown = realloc(bytes->bytes, capacity);
   if (grown == NULL) {
-    bytes->isCut = true;
+    bytes->isTruncated = true;
     return false;
   }
   bytes->bytes = grown;
@@ -39,13 +39,13 @@ static const int POLL_INTERVAL = 100000;
 // The number of allocated bytes between limit checks.
 static const size_t MEMORY_INTERVAL = 1 << 20;
 // The estimated memory that the host needs for each byte of encoded values.
-static const size_t HANDED_FACTOR = 4;
+static const size_t HOST_MEMORY_FACTOR = 4;
 // The nesting limits for encoded values. The JSON encoder also enforces a limit of its own.
-static const int ANSWER_DEPTH_MAX = 500;
+static const int RESULT_DEPTH_MAX = 500;
 static const int JSON_DEPTH_MAX = 1000;
 static const int PACK_DEPTH_MAX = 16;
 // An argument buffer larger than this is freed after the script.
-static const size_t KEPT_BUFFER_MAX = 1 << 20;
+static const size_t RETAINED_BUFFER_MAX = 1 << 20;
 // The number of polls after which loading a library times out: about half a second.
 static const int LOADING_POLL_COUNT_MAX = 500;
 
@@ -59,84 +59,84 @@ static void put(ScriptBytes *bytes, const void *start, size_t count) {
   bytes->count += count;
 }
 
-static void put_letter(ScriptBytes *bytes, char letter) { put(bytes, &letter, 1); }
+static void put_tag(ScriptBytes *bytes, char tag) { put(bytes, &tag, 1); }
 
 static void put_count(ScriptBytes *bytes, uint64_t count) { put(bytes, &count, sizeof count); }
 
 static void put_number(ScriptBytes *bytes, double number) {
-  put_letter(bytes, 'd');
+  put_tag(bytes, 'd');
   put(bytes, &number, sizeof number);
 }
 
 static void put_string(ScriptBytes *bytes, const char *start, size_t count) {
-  put_letter(bytes, 's');
+  put_tag(bytes, 's');
   put_count(bytes, count);
   put(bytes, start, count);
 }
 
-static void take(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth);
+static void encode(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth);
 static void stop(ScriptMachine *machine);
 
 /// Empties a buffer before values are encoded into it.
-static void begin(ScriptMachine *machine, ScriptBytes *bytes) {
+static void begin_encoding(ScriptMachine *machine, ScriptBytes *bytes) {
   bytes->count = 0;
-  machine->askedCount = 0;
+  machine->checkedBytes = 0;
 }
 
 /// Checks the buffer's growth against the host's memory limit. A table is encoded once for each
 /// reference to it, so the encoding can be far larger than the script's own memory.
-static void ask(ScriptMachine *machine, lua_State *L, const ScriptBytes *bytes) {
-  size_t added = bytes->count - machine->askedCount;
+static void check_growth(ScriptMachine *machine, lua_State *L, const ScriptBytes *bytes) {
+  size_t added = bytes->count - machine->checkedBytes;
   if (added < MEMORY_INTERVAL) return;
-  machine->askedCount = bytes->count;
-  if (!machine->host.checkLimits(machine->host.context, added * HANDED_FACTOR)) stop(machine);
+  machine->checkedBytes = bytes->count;
+  if (!machine->host.checkLimits(machine->host.context, added * HOST_MEMORY_FACTOR)) stop(machine);
   if (machine->isStopped) luaL_error(L, "stopped");
 }
 
 /// Encodes a table as a list if its keys are 1 to N, and as key-value pairs otherwise.
-static void take_table(
+static void encode_table(
     ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth) {
   uint64_t count = 0;
   double greatest = 0;
-  bool areWhole = true;
+  bool arePositiveIntegers = true;
   luaL_checkstack(L, 3, "nested too deeply");
   for (lua_pushnil(L); lua_next(L, index) != 0; lua_pop(L, 1)) {
     count += 1;
-    if (!areWhole) continue;
+    if (!arePositiveIntegers) continue;
     double key = lua_type(L, -2) == LUA_TNUMBER ? lua_tonumber(L, -2) : 0;
-    areWhole = key >= 1 && key < 9007199254740992.0 && key == (double)(int64_t)key;
+    arePositiveIntegers = key >= 1 && key < 9007199254740992.0 && key == (double)(int64_t)key;
     if (key > greatest) greatest = key;
   }
-  if (areWhole && count > 0 && greatest == (double)count) {
-    put_letter(bytes, '[');
+  if (arePositiveIntegers && count > 0 && greatest == (double)count) {
+    put_tag(bytes, '[');
     put_count(bytes, count);
-    for (uint64_t place = 1; place <= count; place += 1) {
-      lua_pushnumber(L, (lua_Number)place);
+    for (uint64_t key = 1; key <= count; key += 1) {
+      lua_pushnumber(L, (lua_Number)key);
       lua_rawget(L, index);
-      take(machine, L, lua_gettop(L), bytes, depth - 1);
+      encode(machine, L, lua_gettop(L), bytes, depth - 1);
       lua_pop(L, 1);
     }
     return;
   }
-  if (!areWhole) greatest = 0;
-  put_letter(bytes, '{');
+  if (!arePositiveIntegers) greatest = 0;
+  put_tag(bytes, '{');
   put_count(bytes, count);
   put(bytes, &greatest, sizeof greatest);
   for (lua_pushnil(L); lua_next(L, index) != 0; lua_pop(L, 1)) {
     int top = lua_gettop(L);
-    take(machine, L, top - 1, bytes, 0);
-    take(machine, L, top, bytes, depth - 1);
+    encode(machine, L, top - 1, bytes, 0);
+    encode(machine, L, top, bytes, depth - 1);
   }
 }
 
 /// Encodes the value at `index`, which must be an absolute stack index.
-static void take(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth) {
-  if (bytes->isCut) luaL_error(L, "not enough memory");
-  ask(machine, L, bytes);
+static void encode(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *bytes, int depth) {
+  if (bytes->isTruncated) luaL_error(L, "not enough memory");
+  check_growth(machine, L, bytes);
   int type = lua_type(L, index);
   switch (type) {
-    case LUA_TNIL: return put_letter(bytes, 'n');
-    case LUA_TBOOLEAN: return put_letter(bytes, lua_toboolean(L, index) ? 't' : 'f');
+    case LUA_TNIL: return put_tag(bytes, 'n');
+    case LUA_TBOOLEAN: return put_tag(bytes, lua_toboolean(L, index) ? 't' : 'f');
     case LUA_TNUMBER: return put_number(bytes, lua_tonumber(L, index));
     case LUA_TSTRING: {
       size_t count;
@@ -144,10 +144,10 @@ static void take(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *b
       return put_string(bytes, start, count);
     }
     case LUA_TTABLE:
-      if (depth <= 0) return put_letter(bytes, '!');
-      return take_table(machine, L, index, bytes, depth);
+      if (depth <= 0) return put_tag(bytes, '!');
+      return encode_table(machine, L, index, bytes, depth);
     case LUA_TLIGHTUSERDATA:
-      if (lua_touserdata(L, index) == NULL) return put_letter(bytes, 'z');
+      if (lua_touserdata(L, index) == NULL) return put_tag(bytes, 'z');
       break;
     default: break;
   }
@@ -156,15 +156,15 @@ static void take(ScriptMachine *machine, lua_State *L, int index, ScriptBytes *b
     lua_pushvalue(L, index);
     reference = luaL_ref(L, LUA_REGISTRYINDEX);
   }
-  char letter = (char)type;
-  put_letter(bytes, 'o');
-  put_letter(bytes, letter);
+  char code = (char)type;
+  put_tag(bytes, 'o');
+  put_tag(bytes, code);
   put(bytes, &reference, sizeof reference);
 }
 
-static uint64_t count_at(const uint8_t *place) {
+static uint64_t read_count(const uint8_t *cursor) {
   uint64_t count;
-  memcpy(&count, place, sizeof count);
+  memcpy(&count, cursor, sizeof count);
   return count;
 }
 
@@ -172,46 +172,46 @@ static int size_hint(uint64_t count) { return count < 1 << 24 ? (int)count : 1 <
 
 /// Decodes one value and pushes it.
 /// - Returns: the start of the next value.
-static const uint8_t *give(lua_State *L, const uint8_t *place) {
+static const uint8_t *decode(lua_State *L, const uint8_t *cursor) {
   luaL_checkstack(L, 4, "nested too deeply");
-  char letter = (char)*place++;
-  switch (letter) {
-    case 't': lua_pushboolean(L, 1); return place;
-    case 'f': lua_pushboolean(L, 0); return place;
-    case 'z': lua_pushlightuserdata(L, NULL); return place;
+  char tag = (char)*cursor++;
+  switch (tag) {
+    case 't': lua_pushboolean(L, 1); return cursor;
+    case 'f': lua_pushboolean(L, 0); return cursor;
+    case 'z': lua_pushlightuserdata(L, NULL); return cursor;
     case 'd': {
       double number;
-      memcpy(&number, place, sizeof number);
+      memcpy(&number, cursor, sizeof number);
       lua_pushnumber(L, number);
-      return place + 8;
+      return cursor + 8;
     }
     case 's': {
-      uint64_t count = count_at(place);
-      lua_pushlstring(L, (const char *)place + 8, count);
-      return place + 8 + count;
+      uint64_t count = read_count(cursor);
+      lua_pushlstring(L, (const char *)cursor + 8, count);
+      return cursor + 8 + count;
     }
     case '[': {
-      uint64_t count = count_at(place);
-      place += 8;
+      uint64_t count = read_count(cursor);
+      cursor += 8;
       lua_createtable(L, size_hint(count), 0);
       for (uint64_t index = 1; index <= count; index += 1) {
-        place = give(L, place);
+        cursor = decode(L, cursor);
         lua_rawseti(L, -2, (int)index);
       }
-      return place;
+      return cursor;
     }
     case '{': {
-      uint64_t count = count_at(place);
-      place += 16;
+      uint64_t count = read_count(cursor);
+      cursor += 16;
       lua_createtable(L, 0, size_hint(count));
       for (uint64_t index = 0; index < count; index += 1) {
-        place = give(L, place);
-        place = give(L, place);
+        cursor = decode(L, cursor);
+        cursor = decode(L, cursor);
         lua_rawset(L, -3);
       }
-      return place;
+      return cursor;
     }
-    default: lua_pushnil(L); return place;
+    default: lua_pushnil(L); return cursor;
   }
 }
 
@@ -230,26 +230,26 @@ static int depth_max(int function) {
 static int host_function(lua_State *L) {
   ScriptMachine *machine = lua_touserdata(L, lua_upvalueindex(1));
   int function = (int)lua_tointeger(L, lua_upvalueindex(2));
-  begin(machine, &machine->arguments);
+  begin_encoding(machine, &machine->arguments);
   int count = lua_gettop(L);
   for (int index = 1; index <= count; index += 1) {
-    take(machine, L, index, &machine->arguments, depth_max(function));
+    encode(machine, L, index, &machine->arguments, depth_max(function));
   }
-  if (machine->arguments.isCut) return luaL_error(L, "not enough memory");
-  machine->answer.count = 0;
+  if (machine->arguments.isTruncated) return luaL_error(L, "not enough memory");
+  machine->results.count = 0;
   int32_t kind = machine->host.call(machine->host.context, function);
   if (machine->isStopped) {
     stop(machine);
     return luaL_error(L, "stopped");
   }
-  if (machine->answer.isCut) return luaL_error(L, "not enough memory");
+  if (machine->results.isTruncated) return luaL_error(L, "not enough memory");
   lua_settop(L, 0);
-  if (kind == ScriptAnswerFault) luaL_where(L, 1);
-  const uint8_t *place = machine->answer.bytes;
-  const uint8_t *end = place + machine->answer.count;
-  while (place < end) place = give(L, place);
-  if (kind == ScriptAnswerValues) return lua_gettop(L);
-  if (kind == ScriptAnswerFault) lua_concat(L, 2);
+  if (kind == ScriptResultErrorMessage) luaL_where(L, 1);
+  const uint8_t *cursor = machine->results.bytes;
+  const uint8_t *end = cursor + machine->results.count;
+  while (cursor < end) cursor = decode(L, cursor);
+  if (kind == ScriptResultValues) return lua_gettop(L);
+  if (kind == ScriptResultErrorMessage) lua_concat(L, 2);
   return lua_error(L);
 }
 
@@ -259,7 +259,7 @@ void push_host_function(lua_State *L, int function) {
   lua_pushcclosure(L, host_function, 2);
 }
 
-static void poll(lua_State *L, lua_Debug *place) {
+static void poll(lua_State *L, lua_Debug *frame) {
   ScriptMachine *machine = machine_of(L);
   machine->pollCount += 1;
   if (machine->isLoading && machine->pollCount > LOADING_POLL_COUNT_MAX) {
@@ -285,11 +285,11 @@ static void *allocate(void *context, void *block, size_t oldSize, size_t newSize
     return NULL;
   }
   if (newSize > oldSize) {
-    machine->takenBytes += newSize - oldSize;
-    if (machine->takenBytes >= MEMORY_INTERVAL) {
-      size_t taken = machine->takenBytes;
-      machine->takenBytes = 0;
-      if (!machine->host.checkLimits(machine->host.context, taken)) {
+    machine->allocatedBytes += newSize - oldSize;
+    if (machine->allocatedBytes >= MEMORY_INTERVAL) {
+      size_t allocated = machine->allocatedBytes;
+      machine->allocatedBytes = 0;
+      if (!machine->host.checkLimits(machine->host.context, allocated)) {
         stop(machine);
         return NULL;
       }
@@ -302,28 +302,28 @@ static void *allocate(void *context, void *block, size_t oldSize, size_t newSize
 
 /// The error handler. It converts an error to a table with the message, source name and line.
 static int describe_error(lua_State *L) {
-  lua_Debug place;
-  bool isKnown = lua_getstack(L, 1, &place) != 0 && lua_getinfo(L, "Sl", &place) != 0;
+  lua_Debug frame;
+  bool hasFrame = lua_getstack(L, 1, &frame) != 0 && lua_getinfo(L, "Sl", &frame) != 0;
   // A C function has no line numbers, so report its caller's position.
-  if (isKnown && place.what[0] == 'C') {
-    isKnown = lua_getstack(L, 2, &place) != 0 && lua_getinfo(L, "Sl", &place) != 0;
+  if (hasFrame && frame.what[0] == 'C') {
+    hasFrame = lua_getstack(L, 2, &frame) != 0 && lua_getinfo(L, "Sl", &frame) != 0;
   }
   lua_settop(L, 1);
   if (!lua_istable(L, 1)) {
     lua_pushliteral(L, "err");
     lua_pushliteral(L, "ERR ");
-    push_text(L, 1);
+    push_as_string(L, 1);
     lua_concat(L, 2);
     lua_createtable(L, 0, 3);
     lua_replace(L, 1);
     lua_rawset(L, 1);
   }
-  if (isKnown) {
+  if (hasFrame) {
     lua_pushliteral(L, "source");
-    lua_pushstring(L, place.source);
+    lua_pushstring(L, frame.source);
     lua_rawset(L, 1);
     lua_pushliteral(L, "line");
-    lua_pushinteger(L, place.currentline);
+    lua_pushinteger(L, frame.currentline);
     lua_rawset(L, 1);
   }
   return 1;
@@ -335,17 +335,17 @@ typedef struct {
   size_t count;
   int32_t kind;
   int32_t reference;
-  bool isWell;
+  bool succeeded;
 } Request;
 
 static void compile_protected(lua_State *L, Request *request) {
   bool isLibrary = request->kind == ScriptKindLibrary;
   const char *name = isLibrary ? "@user_function" : "@user_script";
-  choose_globals(L, isLibrary ? ScriptInputNone : ScriptInputGlobals);
-  if (load_text(L, request->text, request->count, name) != 0) {
+  select_globals(L, isLibrary ? ScriptInputNone : ScriptInputGlobals);
+  if (load_source(L, request->text, request->count, name) != 0) {
     size_t count;
     const char *text = lua_tolstring(L, -1, &count);
-    put_string(&request->machine->answer, text, count);
+    put_string(&request->machine->results, text, count);
     return;
   }
   request->reference = luaL_ref(L, LUA_REGISTRYINDEX);
@@ -356,31 +356,31 @@ static void put_field(ScriptMachine *machine, lua_State *L, const char *name) {
   lua_pushstring(L, name);
   lua_rawget(L, -2);
   if (lua_type(L, -1) == LUA_TNUMBER && name[0] != 'l') lua_tostring(L, -1);
-  take(machine, L, lua_gettop(L), &machine->answer, 0);
+  encode(machine, L, lua_gettop(L), &machine->results, 0);
   lua_pop(L, 1);
 }
 
 static void run_protected(lua_State *L, Request *request) {
   ScriptMachine *machine = request->machine;
-  tidy_sandbox(L);
-  choose_globals(L, request->kind);
+  reset_sandbox(L);
+  select_globals(L, request->kind);
   lua_pushcfunction(L, describe_error);
   int handler = lua_gettop(L);
   lua_rawgeti(L, LUA_REGISTRYINDEX, request->reference);
   int argumentCount = 0;
   if (request->kind != ScriptInputNone) {
-    const uint8_t *next = give(L, machine->arguments.bytes);
-    give(L, next);
+    const uint8_t *next = decode(L, machine->arguments.bytes);
+    decode(L, next);
     if (request->kind == ScriptInputGlobals) {
       set_input_globals(L);
     } else {
       argumentCount = 2;
     }
   }
-  request->isWell = lua_pcall(L, argumentCount, 1, handler) == 0;
-  begin(machine, &machine->answer);
-  if (request->isWell) {
-    take(machine, L, lua_gettop(L), &machine->answer, ANSWER_DEPTH_MAX);
+  request->succeeded = lua_pcall(L, argumentCount, 1, handler) == 0;
+  begin_encoding(machine, &machine->results);
+  if (request->succeeded) {
+    encode(machine, L, lua_gettop(L), &machine->results, RESULT_DEPTH_MAX);
   } else if (lua_istable(L, -1)) {
     put_field(machine, L, "err");
     put_field(machine, L, "source");
@@ -389,9 +389,9 @@ static void run_protected(lua_State *L, Request *request) {
     // The handler itself failed, or there was no memory for it.
     int error = lua_gettop(L);
     lua_pushliteral(L, "ERR ");
-    push_text(L, error);
+    push_as_string(L, error);
     lua_concat(L, 2);
-    take(machine, L, lua_gettop(L), &machine->answer, 0);
+    encode(machine, L, lua_gettop(L), &machine->results, 0);
   }
 }
 
@@ -408,16 +408,16 @@ static int run_step(lua_State *L) {
 /// Runs `step` in protected mode. Errors caught here come from allocation or from encoding values.
 static void protect(ScriptMachine *machine, lua_CFunction step, Request *request) {
   lua_State *L = machine->state;
-  machine->answer.count = 0;
-  machine->answer.isCut = machine->arguments.isCut = false;
+  machine->results.count = 0;
+  machine->results.isTruncated = machine->arguments.isTruncated = false;
   if (lua_cpcall(L, step, request) != 0) {
-    request->isWell = false;
+    request->succeeded = false;
     request->reference = 0;
     size_t count = 0;
     const char *text = lua_tolstring(L, -1, &count);
-    machine->answer.count = 0;
-    machine->answer.isCut = false;
-    put_string(&machine->answer, text != NULL ? text : "", text != NULL ? count : 0);
+    machine->results.count = 0;
+    machine->results.isTruncated = false;
+    put_string(&machine->results, text != NULL ? text : "", text != NULL ? count : 0);
   }
   lua_settop(L, 0);
 }
@@ -434,7 +434,7 @@ void script_release(ScriptMachine *machine, int32_t reference) {
 }
 
 static void trim(ScriptBytes *bytes) {
-  if (bytes->capacity <= KEPT_BUFFER_MAX) return;
+  if (bytes->capacity <= RETAINED_BUFFER_MAX) return;
   free(bytes->bytes);
   *bytes = (ScriptBytes){0};
 }
@@ -444,7 +444,7 @@ bool script_run(ScriptMachine *machine, int32_t reference, int32_t input, uint32
   Request request = {.machine = machine, .kind = input, .reference = reference};
   machine->isStopped = false;
   machine->isLoading = input == ScriptInputNone;
-  machine->takenBytes = 0;
+  machine->allocatedBytes = 0;
   machine->pollCount = 0;
   machine->random = seed_random(seed);
   lua_sethook(L, poll, LUA_MASKCOUNT, POLL_INTERVAL);
@@ -452,7 +452,7 @@ bool script_run(ScriptMachine *machine, int32_t reference, int32_t input, uint32
   lua_sethook(L, NULL, 0, 0);
   machine->isLoading = false;
   trim(&machine->arguments);
-  return request.isWell;
+  return request.succeeded;
 }
 
 // MARK: - Opening
@@ -484,7 +484,7 @@ ScriptMachine *script_open(ScriptHost host) {
 void script_close(ScriptMachine *machine) {
   if (machine->state != NULL) lua_close(machine->state);
   free(machine->arguments.bytes);
-  free(machine->answer.bytes);
+  free(machine->results.bytes);
   free(machine);
 }
 

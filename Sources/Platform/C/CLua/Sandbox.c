@@ -19,9 +19,9 @@
 static const size_t PATTERN_SIZE_MAX = 8192;
 
 /// The address of this variable is the key under which a proxy's metatable stores the target.
-static char behindKey;
+static char targetKey;
 // The addresses of these variables are registry keys.
-static char scriptGlobalsKey, libraryGlobalsKey, loadingKey, shownKey, guardedKey;
+static char scriptGlobalsKey, libraryGlobalsKey, loadingKey, objectIDsKey, proxiesKey;
 
 static void set_registry(lua_State *L, char *key) {
   lua_pushlightuserdata(L, key);
@@ -34,19 +34,19 @@ static void push_registry(lua_State *L, char *key) {
   lua_rawget(L, LUA_REGISTRYINDEX);
 }
 
-static const char REFUSAL[] = "Attempt to modify a readonly table";
+static const char READ_ONLY_MESSAGE[] = "Attempt to modify a readonly table";
 
 /// Rejects an assignment. The error includes the line number.
-static int refuse(lua_State *L) { return luaL_error(L, "%s", REFUSAL); }
+static int reject_assignment(lua_State *L) { return luaL_error(L, "%s", READ_ONLY_MESSAGE); }
 
 /// Rejects a call that would modify the table. The error has no line number.
-static int refuse_function(lua_State *L) {
-  lua_pushstring(L, REFUSAL);
+static int reject_call(lua_State *L) {
+  lua_pushstring(L, READ_ONLY_MESSAGE);
   return lua_error(L);
 }
 
-static int refuse_name(lua_State *L) {
-  push_text(L, 2);
+static int reject_name(lua_State *L) {
+  push_as_string(L, 2);
   return luaL_error(
       L, "Script attempted to access nonexistent global variable '%s'", lua_tostring(L, -1));
 }
@@ -54,34 +54,34 @@ static int refuse_name(lua_State *L) {
 // MARK: - Read-only proxies
 
 /// Pops a proxy's metatable, and makes the table below it on the stack the proxy's target.
-static void aim(lua_State *L) {
+static void set_target(lua_State *L) {
   lua_pushvalue(L, -2);
   lua_setfield(L, -2, "__index");
-  lua_pushlightuserdata(L, &behindKey);
+  lua_pushlightuserdata(L, &targetKey);
   lua_pushvalue(L, -3);
   lua_rawset(L, -3);
   lua_pop(L, 1);
 }
 
 /// Replaces the table on top of the stack with a read-only proxy for it.
-static void guard(lua_State *L) {
+static void make_proxy(lua_State *L) {
   lua_createtable(L, 0, 0);
   lua_createtable(L, 0, 3);
-  lua_pushcfunction(L, refuse);
+  lua_pushcfunction(L, reject_assignment);
   lua_setfield(L, -2, "__newindex");
   lua_pushvalue(L, -1);
   lua_setmetatable(L, -3);
   lua_pushvalue(L, -3);
   lua_insert(L, -2);
-  aim(L);
+  set_target(L);
   lua_pop(L, 1);
   lua_remove(L, -2);
 }
 
 /// Pushes a proxy's target. Returns false and pushes nothing if the value is not a proxy.
-static bool push_behind(lua_State *L, int index) {
+static bool push_target(lua_State *L, int index) {
   if (!lua_istable(L, index) || !lua_getmetatable(L, index)) return false;
-  lua_pushlightuserdata(L, &behindKey);
+  lua_pushlightuserdata(L, &targetKey);
   lua_rawget(L, -2);
   lua_remove(L, -2);
   if (!lua_isnil(L, -1)) return true;
@@ -89,13 +89,13 @@ static bool push_behind(lua_State *L, int index) {
   return false;
 }
 
-static void look_behind(lua_State *L, int index) {
-  if (push_behind(L, index)) lua_replace(L, index);
+static void unwrap_proxy(lua_State *L, int index) {
+  if (push_target(L, index)) lua_replace(L, index);
 }
 
 static int next(lua_State *L) {
   luaL_checktype(L, 1, LUA_TTABLE);
-  look_behind(L, 1);
+  unwrap_proxy(L, 1);
   lua_settop(L, 2);
   if (lua_next(L, 1) != 0) return 2;
   lua_pushnil(L);
@@ -113,7 +113,7 @@ static int pairs(lua_State *L) {
 static int raw_get(lua_State *L) {
   luaL_checktype(L, 1, LUA_TTABLE);
   luaL_checkany(L, 2);
-  look_behind(L, 1);
+  unwrap_proxy(L, 1);
   lua_settop(L, 2);
   lua_rawget(L, 1);
   return 1;
@@ -123,7 +123,7 @@ static int raw_set(lua_State *L) {
   luaL_checktype(L, 1, LUA_TTABLE);
   luaL_checkany(L, 2);
   luaL_checkany(L, 3);
-  if (push_behind(L, 1)) return refuse_function(L);
+  if (push_target(L, 1)) return reject_call(L);
   lua_settop(L, 3);
   lua_rawset(L, 1);
   return 1;
@@ -131,12 +131,12 @@ static int raw_set(lua_State *L) {
 
 static int get_metatable(lua_State *L) {
   luaL_checkany(L, 1);
-  bool isGuarded = push_behind(L, 1) || lua_isstring(L, 1);
-  if (lua_istable(L, -1) && isGuarded) lua_replace(L, 1);
+  bool isReadOnly = push_target(L, 1) || lua_isstring(L, 1);
+  if (lua_istable(L, -1) && isReadOnly) lua_replace(L, 1);
   if (!lua_getmetatable(L, 1)) {
     lua_pushnil(L);
-  } else if (isGuarded) {
-    guard(L);
+  } else if (isReadOnly) {
+    make_proxy(L);
   } else {
     luaL_getmetafield(L, 1, "__metatable");
   }
@@ -144,7 +144,7 @@ static int get_metatable(lua_State *L) {
 }
 
 static int set_metatable(lua_State *L) {
-  if (push_behind(L, 1)) return refuse_function(L);
+  if (push_target(L, 1)) return reject_call(L);
   return lua_tocfunction(L, lua_upvalueindex(1))(L);
 }
 
@@ -153,9 +153,9 @@ static int set_metatable(lua_State *L) {
 /// `pcall`. A command's error is a table, but a script that catches it expects the message.
 static int protected_call(lua_State *L) {
   luaL_checkany(L, 1);
-  bool isWell = lua_pcall(L, lua_gettop(L) - 1, LUA_MULTRET, 0) == 0;
+  bool succeeded = lua_pcall(L, lua_gettop(L) - 1, LUA_MULTRET, 0) == 0;
   if (machine_of(L)->isStopped) return luaL_error(L, "stopped");
-  if (!isWell && lua_istable(L, -1)) {
+  if (!succeeded && lua_istable(L, -1)) {
     lua_getfield(L, -1, "err");
     if (lua_isstring(L, -1)) {
       lua_replace(L, -2);
@@ -163,21 +163,21 @@ static int protected_call(lua_State *L) {
       lua_pop(L, 1);
     }
   }
-  lua_pushboolean(L, isWell);
+  lua_pushboolean(L, succeeded);
   lua_insert(L, 1);
   return lua_gettop(L);
 }
 
 /// Returns an ID to print in place of an object's address, which would differ between runs. IDs are
 /// assigned in order of first use.
-static unsigned number_of(lua_State *L, int index) {
-  push_registry(L, &shownKey);
+static unsigned object_id(lua_State *L, int index) {
+  push_registry(L, &objectIDsKey);
   lua_pushvalue(L, index);
   lua_rawget(L, -2);
   unsigned number = (unsigned)lua_tointeger(L, -1);
   lua_pop(L, 1);
   if (number == 0) {
-    number = machine_of(L)->shownCount += 1;
+    number = machine_of(L)->objectCount += 1;
     lua_pushvalue(L, index);
     lua_pushinteger(L, (lua_Integer)number);
     lua_rawset(L, -3);
@@ -186,7 +186,7 @@ static unsigned number_of(lua_State *L, int index) {
   return number;
 }
 
-void push_text(lua_State *L, int index) {
+void push_as_string(lua_State *L, int index) {
   switch (lua_type(L, index)) {
     case LUA_TNUMBER:
     case LUA_TSTRING:
@@ -198,13 +198,13 @@ void push_text(lua_State *L, int index) {
     case LUA_TNONE: lua_pushliteral(L, "nil"); break;
     case LUA_TLIGHTUSERDATA: lua_pushliteral(L, "userdata: (nil)"); break;
     default:
-      lua_pushfstring(L, "%s: 0x%d", luaL_typename(L, index), (int)number_of(L, index));
+      lua_pushfstring(L, "%s: 0x%d", luaL_typename(L, index), (int)object_id(L, index));
   }
 }
 
 static int to_string(lua_State *L) {
   luaL_checkany(L, 1);
-  if (luaL_callmeta(L, 1, "__tostring") == 0) push_text(L, 1);
+  if (luaL_callmeta(L, 1, "__tostring") == 0) push_as_string(L, 1);
   return 1;
 }
 
@@ -222,15 +222,15 @@ static const char *read_source(lua_State *L, void *data, size_t *count) {
   return source->step == 1 ? " " : source->text;
 }
 
-int load_text(lua_State *L, const char *text, size_t count, const char *name) {
+int load_source(lua_State *L, const char *text, size_t count, const char *name) {
   if (count == 0 || text[0] != LUA_SIGNATURE[0]) return luaL_loadbuffer(L, text, count, name);
   // Lua recognizes the bytecode signature only in the first byte.
   Source source = {.text = text, .count = count};
   return lua_load(L, read_source, &source, name);
 }
 
-static int answer_loaded(lua_State *L, const char *text, size_t count, const char *name) {
-  if (load_text(L, text, count, name) == 0) return 1;
+static int push_compiled(lua_State *L, const char *text, size_t count, const char *name) {
+  if (load_source(L, text, count, name) == 0) return 1;
   lua_pushnil(L);
   lua_insert(L, -2);
   return 2;
@@ -239,12 +239,12 @@ static int answer_loaded(lua_State *L, const char *text, size_t count, const cha
 static int load_string(lua_State *L) {
   size_t count;
   const char *text = luaL_checklstring(L, 1, &count);
-  return answer_loaded(L, text, count, luaL_optstring(L, 2, text));
+  return push_compiled(L, text, count, luaL_optstring(L, 2, text));
 }
 
-static const char *read_piece(lua_State *L, void *isBegun, size_t *count) {
-  if (!*(bool *)isBegun) {
-    *(bool *)isBegun = true;
+static const char *read_piece(lua_State *L, void *hasStarted, size_t *count) {
+  if (!*(bool *)hasStarted) {
+    *(bool *)hasStarted = true;
     *count = 1;
     return " ";
   }
@@ -264,8 +264,8 @@ static int load_pieces(lua_State *L) {
   luaL_checktype(L, 1, LUA_TFUNCTION);
   const char *name = luaL_optstring(L, 2, "=(load)");
   lua_settop(L, 3);
-  bool isBegun = false;
-  if (lua_load(L, read_piece, &isBegun, name) == 0) return 1;
+  bool hasStarted = false;
+  if (lua_load(L, read_piece, &hasStarted, name) == 0) return 1;
   lua_pushnil(L);
   lua_insert(L, -2);
   return 2;
@@ -299,29 +299,29 @@ static int match_pattern(lua_State *L) {
 // Source: POSIX, drand48. Redis produces this sequence on every platform, and scripts rely on it.
 uint64_t seed_random(int32_t seed) { return ((uint64_t)(uint32_t)seed << 16) + 0x330E; }
 
-static double draw(ScriptMachine *machine) {
+static double next_random(ScriptMachine *machine) {
   machine->random = (machine->random * 0x5DEECE66Du + 0xB) & 0xFFFFFFFFFFFFu;
   int32_t bits = (int32_t)(machine->random >> 17);
   return (double)(bits % INT32_MAX) / (double)INT32_MAX;
 }
 
-static int draw_number(lua_State *L) {
-  double share = draw(machine_of(L));
+static int math_random(lua_State *L) {
+  double fraction = next_random(machine_of(L));
   int count = lua_gettop(L);
   if (count == 0) {
-    lua_pushnumber(L, share);
+    lua_pushnumber(L, fraction);
     return 1;
   }
   if (count > 2) return luaL_error(L, "wrong number of arguments");
-  double least = count == 1 ? 1 : luaL_checkint(L, 1);
-  double greatest = luaL_checkint(L, count);
-  luaL_argcheck(L, least <= greatest, count, "interval is empty");
-  double offset = share * (greatest - least + 1);
-  lua_pushnumber(L, (double)(int64_t)offset + least);
+  double lower = count == 1 ? 1 : luaL_checkint(L, 1);
+  double upper = luaL_checkint(L, count);
+  luaL_argcheck(L, lower <= upper, count, "interval is empty");
+  double offset = fraction * (upper - lower + 1);
+  lua_pushnumber(L, (double)(int64_t)offset + lower);
   return 1;
 }
 
-static int set_seed(lua_State *L) {
+static int math_randomseed(lua_State *L) {
   machine_of(L)->random = seed_random(luaL_checkint(L, 1));
   return 0;
 }
@@ -340,7 +340,7 @@ static void set_host_functions(lua_State *L, const HostFunction *functions) {
   }
 }
 
-static void set_text(lua_State *L, const char *name, const char *text) {
+static void set_string(lua_State *L, const char *name, const char *text) {
   lua_pushstring(L, text);
   lua_setfield(L, -2, name);
 }
@@ -352,12 +352,12 @@ static void set_number(lua_State *L, const char *name, double number) {
 
 static int do_nothing(lua_State *L) { return 0; }
 
-static int answer_false(lua_State *L) {
+static int return_false(lua_State *L) {
   lua_pushboolean(L, 0);
   return 1;
 }
 
-static int answer_true(lua_State *L) {
+static int return_true(lua_State *L) {
   lua_pushboolean(L, 1);
   return 1;
 }
@@ -384,8 +384,8 @@ static void push_json(lua_State *L) {
   lua_setfield(L, -2, "new");
   lua_pushlightuserdata(L, NULL);
   lua_setfield(L, -2, "null");
-  set_text(L, "_NAME", "cjson");
-  set_text(L, "_VERSION", "2.1.0");
+  set_string(L, "_NAME", "cjson");
+  set_string(L, "_VERSION", "2.1.0");
 }
 
 static int new_json(lua_State *L) {
@@ -403,8 +403,8 @@ static void push_pack(lua_State *L) {
   };
   lua_newtable(L);
   set_host_functions(L, functions);
-  set_text(L, "_NAME", "cmsgpack");
-  set_text(L, "_VERSION", "lua-cmsgpack 0.4.0");
+  set_string(L, "_NAME", "cmsgpack");
+  set_string(L, "_VERSION", "lua-cmsgpack 0.4.0");
 }
 
 static void push_struct(lua_State *L) {
@@ -423,7 +423,7 @@ static void push_redis_base(lua_State *L) {
   static const HostFunction functions[] = {{"log", ScriptFunctionLog}, {NULL, 0}};
   lua_newtable(L);
   set_host_functions(L, functions);
-  set_text(L, "REDIS_VERSION", "7.4.7");
+  set_string(L, "REDIS_VERSION", "7.4.7");
   set_number(L, "REDIS_VERSION_NUM", 0x070407);
   set_number(L, "LOG_DEBUG", 0);
   set_number(L, "LOG_VERBOSE", 1);
@@ -451,9 +451,9 @@ static void push_redis(lua_State *L, bool isForScripts) {
   set_number(L, "REPL_REPLICA", 2);
   set_number(L, "REPL_ALL", 3);
   if (!isForScripts) return;
-  lua_pushcfunction(L, answer_true);
+  lua_pushcfunction(L, return_true);
   lua_setfield(L, -2, "replicate_commands");
-  lua_pushcfunction(L, answer_false);
+  lua_pushcfunction(L, return_false);
   lua_setfield(L, -2, "breakpoint");
   lua_pushcfunction(L, do_nothing);
   lua_setfield(L, -2, "debug");
@@ -475,10 +475,10 @@ static void open_library(lua_State *L, lua_CFunction open, const char *name) {
 }
 
 /// Pops a table, and stores a read-only proxy for it in a field of the table below. The proxy is
-/// also added to the list that `tidy_sandbox` clears.
-static void set_guarded(lua_State *L, const char *name) {
-  guard(L);
-  push_registry(L, &guardedKey);
+/// also added to the list that `reset_sandbox` clears.
+static void set_read_only(lua_State *L, const char *name) {
+  make_proxy(L);
+  push_registry(L, &proxiesKey);
   lua_pushvalue(L, -2);
   lua_rawseti(L, -2, (int)lua_objlen(L, -2) + 1);
   lua_pop(L, 1);
@@ -491,7 +491,7 @@ static void open_libraries(lua_State *L) {
                                         "newproxy", NULL};
   static const char *const matching[] = {"find", "match", "gmatch", "gsub", "gfind", NULL};
   static const char *const standard[] = {"string", "table", "math", "coroutine", NULL};
-  static const luaL_Reg own[] = {
+  static const luaL_Reg replacements[] = {
       {"next", next}, {"rawget", raw_get}, {"rawset", raw_set}, {"getmetatable", get_metatable},
       {"pcall", protected_call}, {"tostring", to_string}, {"loadstring", load_string},
       {"load", load_pieces}, {"collectgarbage", collect_garbage}, {NULL, NULL},
@@ -505,15 +505,15 @@ static void open_libraries(lua_State *L) {
     lua_pushnil(L);
     lua_setfield(L, -2, *name);
   }
-  luaL_register(L, NULL, own);
+  luaL_register(L, NULL, replacements);
   wrap(L, "setmetatable", set_metatable);
   lua_pushcfunction(L, next);
   lua_pushcclosure(L, pairs, 1);
   lua_setfield(L, -2, "pairs");
   lua_getfield(L, -1, "math");
-  lua_pushcfunction(L, draw_number);
+  lua_pushcfunction(L, math_random);
   lua_setfield(L, -2, "random");
-  lua_pushcfunction(L, set_seed);
+  lua_pushcfunction(L, math_randomseed);
   lua_setfield(L, -2, "randomseed");
   lua_pop(L, 1);
   lua_getfield(L, -1, "string");
@@ -523,24 +523,24 @@ static void open_libraries(lua_State *L) {
   lua_pop(L, 1);
   for (const char *const *name = standard; *name != NULL; name += 1) {
     lua_getfield(L, -1, *name);
-    set_guarded(L, *name);
+    set_read_only(L, *name);
   }
   push_json(L);
-  set_guarded(L, "cjson");
+  set_read_only(L, "cjson");
   push_pack(L);
-  set_guarded(L, "cmsgpack");
+  set_read_only(L, "cmsgpack");
   push_struct(L);
-  set_guarded(L, "struct");
+  set_read_only(L, "struct");
   lua_newtable(L);
   register_bits(L);
-  set_guarded(L, "bit");
+  set_read_only(L, "bit");
   lua_pop(L, 1);
 }
 
 /// Makes the table on top of the stack raise an error when a missing key is read.
-static void refuse_unknown_names(lua_State *L) {
+static void reject_unknown_names(lua_State *L) {
   lua_createtable(L, 0, 1);
-  lua_pushcfunction(L, refuse_name);
+  lua_pushcfunction(L, reject_name);
   lua_setfield(L, -2, "__index");
   lua_setmetatable(L, -2);
 }
@@ -554,10 +554,10 @@ static void make_globals(lua_State *L, bool isForScripts, char *key) {
     lua_rawset(L, -5);
   }
   push_redis(L, isForScripts);
-  set_guarded(L, "redis");
-  refuse_unknown_names(L);
+  set_read_only(L, "redis");
+  reject_unknown_names(L);
   lua_pushvalue(L, -1);
-  guard(L);
+  make_proxy(L);
   lua_pushvalue(L, -1);
   lua_pushliteral(L, "_G");
   lua_insert(L, -2);
@@ -568,9 +568,9 @@ static void make_globals(lua_State *L, bool isForScripts, char *key) {
 
 void open_sandbox(lua_State *L) {
   lua_newtable(L);
-  set_registry(L, &guardedKey);
+  set_registry(L, &proxiesKey);
   lua_newtable(L);
-  set_registry(L, &shownKey);
+  set_registry(L, &objectIDsKey);
   open_libraries(L);
   make_globals(L, true, &scriptGlobalsKey);
   make_globals(L, false, &libraryGlobalsKey);
@@ -579,11 +579,11 @@ void open_sandbox(lua_State *L) {
   push_redis_base(L);
   push_host_function(L, ScriptFunctionRegister);
   lua_setfield(L, -2, "register_function");
-  refuse_unknown_names(L);
-  set_guarded(L, "redis");
-  refuse_unknown_names(L);
+  reject_unknown_names(L);
+  set_read_only(L, "redis");
+  reject_unknown_names(L);
   push_registry(L, &libraryGlobalsKey);
-  push_behind(L, -1);
+  push_target(L, -1);
   lua_remove(L, -2);
   lua_createtable(L, 2, 0);
   lua_insert(L, -3);
@@ -593,7 +593,7 @@ void open_sandbox(lua_State *L) {
   set_registry(L, &loadingKey);
 }
 
-void choose_globals(lua_State *L, int32_t input) {
+void select_globals(lua_State *L, int32_t input) {
   if (input == ScriptInputGlobals) {
     push_registry(L, &scriptGlobalsKey);
   } else {
@@ -604,7 +604,7 @@ void choose_globals(lua_State *L, int32_t input) {
     lua_getmetatable(L, -1);
     lua_pushvalue(L, -3);
     lua_insert(L, -2);
-    aim(L);
+    set_target(L);
     lua_pop(L, 1);
     lua_remove(L, -2);
   }
@@ -613,7 +613,7 @@ void choose_globals(lua_State *L, int32_t input) {
 
 void set_input_globals(lua_State *L) {
   push_registry(L, &scriptGlobalsKey);
-  push_behind(L, -1);
+  push_target(L, -1);
   lua_remove(L, -2);
   lua_insert(L, -3);
   lua_pushliteral(L, "ARGV");
@@ -625,14 +625,14 @@ void set_input_globals(lua_State *L) {
   lua_pop(L, 1);
 }
 
-void tidy_sandbox(lua_State *L) {
-  if (machine_of(L)->shownCount > 0) {
-    machine_of(L)->shownCount = 0;
+void reset_sandbox(lua_State *L) {
+  if (machine_of(L)->objectCount > 0) {
+    machine_of(L)->objectCount = 0;
     lua_newtable(L);
-    set_registry(L, &shownKey);
+    set_registry(L, &objectIDsKey);
   }
   // `table.insert` bypasses `__newindex`, so a script may have written to the proxies.
-  push_registry(L, &guardedKey);
+  push_registry(L, &proxiesKey);
   int count = (int)lua_objlen(L, -1);
   for (int index = 1; index <= count; index += 1) {
     lua_rawgeti(L, -1, index);

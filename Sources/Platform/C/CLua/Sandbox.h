@@ -22,19 +22,19 @@
 void open_sandbox(lua_State *L);
 
 /// Activates the global environment for a `ScriptInput…` constant.
-void choose_globals(lua_State *L, int32_t input);
+void select_globals(lua_State *L, int32_t input);
 
 /// Pops two tables and stores them as the globals KEYS and ARGV.
 void set_input_globals(lua_State *L);
 
 /// Clears any state that the previous script left behind.
-void tidy_sandbox(lua_State *L);
+void reset_sandbox(lua_State *L);
 
 /// Compiles source code like `luaL_loadbuffer`, but rejects bytecode, which can corrupt memory.
-int load_text(lua_State *L, const char *text, size_t count, const char *name);
+int load_source(lua_State *L, const char *text, size_t count, const char *name);
 
 /// Pushes the string form of a value of any type.
-void push_text(lua_State *L, int index);
+void push_as_string(lua_State *L, int index);
 
 void push_host_function(lua_State *L, int function);
 

@@ -12,12 +12,12 @@
 #include <unistd.h>
 
 // Skips the system's configuration, which may name modules that a static program cannot load.
-static void begin(void) {
+static void initialize(void) {
   OPENSSL_init_ssl(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_NO_ATEXIT, NULL);
   ERR_clear_error();
 }
 
-void loupe_tls_reason(char *text, size_t size) {
+void loupe_tls_last_error(char *text, size_t size) {
   unsigned long code = ERR_peek_error();
   const char *reason = ERR_GET_LIB(code) == ERR_LIB_SYS ? strerror(ERR_GET_REASON(code))
                                                         : ERR_reason_error_string(code);
@@ -58,7 +58,7 @@ bool loupe_tls_use_revocation_lists(void *context, const char *path) {
 }
 
 void *loupe_tls_server_context(const char *certificate_path, const char *key_path) {
-  begin();
+  initialize();
   SSL_CTX *context = new_context(TLS_server_method());
   if (!context) return NULL;
   if (loupe_tls_use_certificate(context, certificate_path, key_path, "")) return context;
@@ -89,7 +89,7 @@ static bool load_system_roots(SSL_CTX *context) {
 }
 
 void *loupe_tls_client_context(bool verifies, const char *roots_path) {
-  begin();
+  initialize();
   SSL_CTX *context = new_context(TLS_client_method());
   if (!context || !verifies) return context;
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER, NULL);
@@ -111,12 +111,12 @@ void *loupe_tls_open(void *context, const char *host, bool checks_host) {
     return session;
   }
   SSL_set_connect_state(session);
-  ASN1_OCTET_STRING *number = a2i_IPADDRESS(host);
-  bool is_number = number != NULL;
-  ASN1_OCTET_STRING_free(number);
-  if (!is_number) SSL_set_tlsext_host_name(session, host);
+  ASN1_OCTET_STRING *address = a2i_IPADDRESS(host);
+  bool is_address = address != NULL;
+  ASN1_OCTET_STRING_free(address);
+  if (!is_address) SSL_set_tlsext_host_name(session, host);
   if (!checks_host) return session;
-  if (is_number ? X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), host)
+  if (is_address ? X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), host)
                 : SSL_set1_host(session, host))
     return session;
   SSL_free(session);
@@ -139,7 +139,7 @@ static int outcome(SSL *session, int result) {
   return SSL_get_error(session, result) == SSL_ERROR_WANT_READ ? 0 : -1;
 }
 
-int loupe_tls_shake(void *session) {
+int loupe_tls_handshake(void *session) {
   ERR_clear_error();
   return outcome(session, SSL_do_handshake(session));
 }
@@ -154,7 +154,7 @@ int loupe_tls_write(void *session, const void *bytes, int count) {
   return outcome(session, SSL_write(session, bytes, count));
 }
 
-const char *loupe_tls_refusal(void *session) {
+const char *loupe_tls_verify_error(void *session) {
   long result = SSL_get_verify_result(session);
   if (result == X509_V_OK || SSL_get_verify_mode(session) == SSL_VERIFY_NONE) return NULL;
   return X509_verify_cert_error_string(result);
@@ -175,7 +175,7 @@ int loupe_tls_peer_hash(void *session, unsigned char *hash) {
 
 #else
 
-void loupe_tls_reason(char *text, size_t size) {
+void loupe_tls_last_error(char *text, size_t size) {
   snprintf(text, size, "this program was built without OpenSSL");
 }
 void *loupe_tls_server_context(const char *certificate_path, const char *key_path) { return NULL; }
@@ -190,10 +190,10 @@ void *loupe_tls_open(void *context, const char *host, bool checks_host) { return
 void loupe_tls_close(void *session) {}
 void loupe_tls_feed(void *session, const void *bytes, int count) {}
 int loupe_tls_drain(void *session, void *bytes, int size) { return 0; }
-int loupe_tls_shake(void *session) { return -1; }
+int loupe_tls_handshake(void *session) { return -1; }
 int loupe_tls_read(void *session, void *bytes, int size) { return -1; }
 int loupe_tls_write(void *session, const void *bytes, int count) { return -1; }
-const char *loupe_tls_refusal(void *session) { return NULL; }
+const char *loupe_tls_verify_error(void *session) { return NULL; }
 int loupe_tls_peer_hash(void *session, unsigned char *hash) { return 0; }
 
 #endif

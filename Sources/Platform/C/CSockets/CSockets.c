@@ -18,19 +18,19 @@
 #include <nss.h>
 #endif
 
-static void turn_on(int socket, int level, int option) {
+static void enable_option(int socket, int level, int option) {
   int on = 1;
   setsockopt(socket, level, option, &on, sizeof on);
 }
 
-static int prepared(int socket) {
+static int configure_socket(int socket) {
   if (socket < 0) return -1;
   fcntl(socket, F_SETFD, FD_CLOEXEC);
   fcntl(socket, F_SETFL, O_NONBLOCK);
-  turn_on(socket, IPPROTO_TCP, TCP_NODELAY);
-  turn_on(socket, SOL_SOCKET, SO_KEEPALIVE);
+  enable_option(socket, IPPROTO_TCP, TCP_NODELAY);
+  enable_option(socket, SOL_SOCKET, SO_KEEPALIVE);
 #ifdef SO_NOSIGPIPE
-  turn_on(socket, SOL_SOCKET, SO_NOSIGPIPE);
+  enable_option(socket, SOL_SOCKET, SO_NOSIGPIPE);
 #endif
   return socket;
 }
@@ -44,29 +44,31 @@ static int first_socket(
 #endif
   char service[16];
   snprintf(service, sizeof service, "%d", port);
-  struct addrinfo wish = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV}, *all;
+  struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV}, *addresses;
   // A minimal container may have no /etc/hosts.
-  if (getaddrinfo(host, service, &wish, &all) != 0 &&
-      (strcmp(host, "localhost") != 0 || getaddrinfo("127.0.0.1", service, &wish, &all) != 0)) {
+  if (getaddrinfo(host, service, &hints, &addresses) != 0 &&
+      (strcmp(host, "localhost") != 0 ||
+       getaddrinfo("127.0.0.1", service, &hints, &addresses) != 0)) {
     errno = LOUPE_UNKNOWN_HOST;
     return -1;
   }
-  int found = -1, reason = 0;
-  for (struct addrinfo *one = all; one && found < 0 && reason != EINTR; one = one->ai_next) {
-    found = prepared(socket(one->ai_family, SOCK_STREAM, 0));
-    reason = found < 0 ? errno : use(found, one, milliseconds);
-    if (found >= 0 && reason != 0) {
+  int found = -1, error = 0;
+  for (struct addrinfo *address = addresses; address && found < 0 && error != EINTR;
+       address = address->ai_next) {
+    found = configure_socket(socket(address->ai_family, SOCK_STREAM, 0));
+    error = found < 0 ? errno : use(found, address, milliseconds);
+    if (found >= 0 && error != 0) {
       close(found);
       found = -1;
     }
   }
-  freeaddrinfo(all);
-  errno = reason;
+  freeaddrinfo(addresses);
+  errno = error;
   return found;
 }
 
 static int listen_at(int socket, const struct addrinfo *address, int unused) {
-  turn_on(socket, SOL_SOCKET, SO_REUSEADDR);
+  enable_option(socket, SOL_SOCKET, SO_REUSEADDR);
   if (bind(socket, address->ai_addr, address->ai_addrlen) != 0) return errno;
   return listen(socket, SOMAXCONN) == 0 ? 0 : errno;
 }
@@ -74,7 +76,7 @@ static int listen_at(int socket, const struct addrinfo *address, int unused) {
 static int reserve_at(int socket, const struct addrinfo *address, int unused) {
   if (bind(socket, address->ai_addr, address->ai_addrlen) == 0) return 0;
   // Earlier connections still use the port. Others could share it while the option stays on.
-  turn_on(socket, SOL_SOCKET, SO_REUSEADDR);
+  enable_option(socket, SOL_SOCKET, SO_REUSEADDR);
   if (bind(socket, address->ai_addr, address->ai_addrlen) != 0) return errno;
   int off = 0;
   setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &off, sizeof off);
@@ -87,9 +89,9 @@ static int connect_to(int socket, const struct addrinfo *address, int millisecon
   struct pollfd polled = {.fd = socket, .events = POLLOUT};
   int count = poll(&polled, 1, milliseconds);
   if (count <= 0) return count == 0 ? ETIMEDOUT : errno;
-  int reason = 0;
-  socklen_t size = sizeof reason;
-  return getsockopt(socket, SOL_SOCKET, SO_ERROR, &reason, &size) == 0 ? reason : errno;
+  int error = 0;
+  socklen_t size = sizeof error;
+  return getsockopt(socket, SOL_SOCKET, SO_ERROR, &error, &size) == 0 ? error : errno;
 }
 
 int loupe_listen(const char *host, int port) { return first_socket(host, port, listen_at, 0); }
@@ -97,7 +99,7 @@ int loupe_listen(const char *host, int port) { return first_socket(host, port, l
 int loupe_reserve(const char *host, int port) { return first_socket(host, port, reserve_at, 0); }
 
 int loupe_listen_reserved(int socket) {
-  turn_on(socket, SOL_SOCKET, SO_REUSEADDR);
+  enable_option(socket, SOL_SOCKET, SO_REUSEADDR);
   return listen(socket, SOMAXCONN);
 }
 
@@ -109,15 +111,15 @@ static int local_socket(const char *path, bool listens) {
   }
   strcpy(storage.sun_path, path);
   const struct sockaddr *address = (const struct sockaddr *)&storage;
-  int made = socket(AF_UNIX, SOCK_STREAM, 0);
-  if (made < 0) return -1;
-  bool has_failed = listens ? bind(made, address, sizeof storage) || chmod(path, 0600) ||
-                                  listen(made, SOMAXCONN)
-                            : connect(made, address, sizeof storage);
-  if (!has_failed) return prepared(made);
-  int reason = errno;
-  close(made);
-  errno = reason;
+  int descriptor = socket(AF_UNIX, SOCK_STREAM, 0);
+  if (descriptor < 0) return -1;
+  bool has_failed = listens ? bind(descriptor, address, sizeof storage) || chmod(path, 0600) ||
+                                  listen(descriptor, SOMAXCONN)
+                            : connect(descriptor, address, sizeof storage);
+  if (!has_failed) return configure_socket(descriptor);
+  int error = errno;
+  close(descriptor);
+  errno = error;
   return -1;
 }
 
@@ -129,14 +131,14 @@ int loupe_connect(const char *host, int port, int milliseconds) {
   return first_socket(host, port, connect_to, milliseconds);
 }
 
-int loupe_accept(int listener) { return prepared(accept(listener, NULL, NULL)); }
+int loupe_accept(int listener) { return configure_socket(accept(listener, NULL, NULL)); }
 
-int loupe_address(int socket, bool is_own, char *text, size_t size) {
+int loupe_address(int socket, bool is_local, char *text, size_t size) {
   struct sockaddr_storage storage;
   struct sockaddr *address = (struct sockaddr *)&storage;
   socklen_t length = sizeof storage;
   char port[16];
-  if ((is_own ? getsockname(socket, address, &length) : getpeername(socket, address, &length)) ||
+  if ((is_local ? getsockname(socket, address, &length) : getpeername(socket, address, &length)) ||
       getnameinfo(address, length, text, size, port, sizeof port, NI_NUMERICHOST | NI_NUMERICSERV))
     return -1;
   return atoi(port);
@@ -180,8 +182,10 @@ int loupe_new_poller(void) { return kqueue(); }
 
 void loupe_poll_for(int poller, int descriptor, bool reading, bool writing) {
   struct kevent changes[2];
-  EV_SET(&changes[0], descriptor, EVFILT_READ, EV_ADD | (reading ? EV_ENABLE : EV_DISABLE), 0, 0, 0);
-  EV_SET(&changes[1], descriptor, EVFILT_WRITE, EV_ADD | (writing ? EV_ENABLE : EV_DISABLE), 0, 0, 0);
+  EV_SET(&changes[0], descriptor, EVFILT_READ, EV_ADD | (reading ? EV_ENABLE : EV_DISABLE),
+         0, 0, 0);
+  EV_SET(&changes[1], descriptor, EVFILT_WRITE, EV_ADD | (writing ? EV_ENABLE : EV_DISABLE),
+         0, 0, 0);
   kevent(poller, changes, 2, NULL, 0, NULL);
 }
 

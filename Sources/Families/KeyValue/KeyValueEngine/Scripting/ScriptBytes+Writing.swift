@@ -65,7 +65,7 @@ extension ScriptBytes {
   /// Backpatches the size of a value started with `begin`.
   /// - Parameter size: nil for a string, whose size is the number of bytes written since `start`.
   mutating func end(_ start: Int, tag: Unicode.Scalar = "s", size: Int? = nil) {
-    guard !isCut else { return }
+    guard !isTruncated else { return }
     let sizeOffset = start - (tag == "{" ? 16 : 8)
     UnsafeMutableRawPointer(bytes + sizeOffset).storeBytes(
       of: UInt64(size ?? count - start), as: UInt64.self)

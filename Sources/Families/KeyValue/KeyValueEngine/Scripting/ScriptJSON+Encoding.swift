@@ -79,7 +79,7 @@ extension ScriptJSON {
       // A table with only two keys can encode as an arbitrarily long array, so poll the budget.
       if index % Self.pollInterval == 0 {
         if let stop = budget.poll(taking: Self.pollInterval * 5) { throw ScriptError(stop) }
-        if output.isCut { throw ScriptError("not enough memory") }
+        if output.isTruncated { throw ScriptError("not enough memory") }
       }
       if index > 1 { output.append(tag: ",") }
       guard let offset = offsets[index] else {

@@ -111,7 +111,7 @@ enum ScriptPack {
     let resultOffset = output.count + 1
     output.append(-1.0)
     let end = try read(text, from: offset, limit: limit, &output)
-    guard end < text.count, !output.isCut else { return }
+    guard end < text.count, !output.isTruncated else { return }
     UnsafeMutableRawPointer(output.bytes + resultOffset).storeBytes(
       of: Double(end).bitPattern, as: UInt64.self)
   }

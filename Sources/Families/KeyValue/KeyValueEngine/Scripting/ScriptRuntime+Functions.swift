@@ -5,31 +5,31 @@ import EngineAPI
 extension ScriptRuntime {
   /// Runs a host function. Arguments and results are passed through the Lua VM's buffers.
   func dispatch(_ function: Int) -> Int {
-    guard let machine else { return ScriptAnswerValues }
+    guard let machine else { return ScriptResultValues }
     let arguments = ScriptReader(machine.pointee.arguments)
     do throws(ScriptError) {
-      if let kind = dispatchRedis(function, arguments, &machine.pointee.answer) { return kind }
-      if try dispatchJSON(function, arguments, &machine.pointee.answer) {
-        return ScriptAnswerValues
+      if let kind = dispatchRedis(function, arguments, &machine.pointee.results) { return kind }
+      if try dispatchJSON(function, arguments, &machine.pointee.results) {
+        return ScriptResultValues
       }
       switch function {
-      case ScriptFunctionPack: try ScriptPack.pack(arguments, &machine.pointee.answer)
-      case ScriptFunctionUnpack: try ScriptPack.unpack(arguments, &machine.pointee.answer)
+      case ScriptFunctionPack: try ScriptPack.pack(arguments, &machine.pointee.results)
+      case ScriptFunctionUnpack: try ScriptPack.unpack(arguments, &machine.pointee.results)
       case ScriptFunctionUnpackOne:
-        try ScriptPack.unpack(arguments, hasLimit: false, &machine.pointee.answer)
+        try ScriptPack.unpack(arguments, hasLimit: false, &machine.pointee.results)
       case ScriptFunctionUnpackLimit:
-        try ScriptPack.unpack(arguments, hasLimit: true, &machine.pointee.answer)
-      case ScriptFunctionStructPack: try ScriptStruct.pack(arguments, &machine.pointee.answer)
-      case ScriptFunctionStructUnpack: try ScriptStruct.unpack(arguments, &machine.pointee.answer)
-      case ScriptFunctionStructSize: try ScriptStruct.size(arguments, &machine.pointee.answer)
+        try ScriptPack.unpack(arguments, hasLimit: true, &machine.pointee.results)
+      case ScriptFunctionStructPack: try ScriptStruct.pack(arguments, &machine.pointee.results)
+      case ScriptFunctionStructUnpack: try ScriptStruct.unpack(arguments, &machine.pointee.results)
+      case ScriptFunctionStructSize: try ScriptStruct.size(arguments, &machine.pointee.results)
       default: break
       }
-      return ScriptAnswerValues
+      return ScriptResultValues
     } catch {
       if let stop = error.stop { abort(stop) }
-      machine.pointee.answer.count = 0
-      machine.pointee.answer.append(error.text)
-      return ScriptAnswerFault
+      machine.pointee.results.count = 0
+      machine.pointee.results.append(error.text)
+      return ScriptResultErrorMessage
     }
   }
 
@@ -68,7 +68,7 @@ extension ScriptRuntime {
 
   private func raise(_ text: String, _ output: inout ScriptBytes) -> Int {
     output.append(.error("ERR " + text))
-    return ScriptAnswerError
+    return ScriptResultErrorValue
   }
 
   /// - Returns: nil if the function belongs to another library.
@@ -82,11 +82,11 @@ extension ScriptRuntime {
     case ScriptFunctionErrorReply, ScriptFunctionStatusReply:
       guard case .string(let word) = arguments.next(), arguments.isAtEnd else {
         output.append(.error("ERR wrong number or type of arguments"))
-        return ScriptAnswerValues
+        return ScriptResultValues
       }
       let isStatus = function == ScriptFunctionStatusReply
       output.append(isStatus ? .status(word.text) : .error(Self.withErrorCode(word.text)))
-      return ScriptAnswerValues
+      return ScriptResultValues
     case ScriptFunctionSHA1:
       var others = arguments
       others.skip()
@@ -94,7 +94,7 @@ extension ScriptRuntime {
         return raise("wrong number of arguments", &output)
       }
       output.append((arguments.text() ?? []).withUnsafeBytes(SHA1.text))
-      return ScriptAnswerValues
+      return ScriptResultValues
     case ScriptFunctionLog: return log(arguments, &output)
     case ScriptFunctionSetProtocol: return setProtocol(arguments, &output)
     case ScriptFunctionSetReplication:
@@ -106,15 +106,15 @@ extension ScriptRuntime {
         return raise(
           "Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.", &output)
       }
-      return ScriptAnswerValues
+      return ScriptResultValues
     case ScriptFunctionCheckAccess:
       guard case .string(let name) = arguments.next(),
         CommandTable.shared.index(of: name) != nil
       else { return raise("Invalid command passed to redis.acl_check_cmd()", &output) }
       output.append(true)
-      return ScriptAnswerValues
+      return ScriptResultValues
     case ScriptFunctionRegister:
-      guard let fault = register(arguments) else { return ScriptAnswerValues }
+      guard let fault = register(arguments) else { return ScriptResultValues }
       return raise(fault, &output)
     default: return nil
     }
@@ -135,7 +135,7 @@ extension ScriptRuntime {
       return raise("RESP version must be 2 or 3.", &output)
     }
     session.protocolVersion = Int(version)
-    return ScriptAnswerValues
+    return ScriptResultValues
   }
 
   /// Implements `redis.log`. There is no log file; `\why` shows the messages.
@@ -154,7 +154,7 @@ extension ScriptRuntime {
       if let text = arguments.text() { parts.append(String(decoding: text, as: UTF8.self)) }
     }
     run?.caller.lastTrace.note(scriptLine: parts.joined(separator: " "))
-    return ScriptAnswerValues
+    return ScriptResultValues
   }
 
   private func call(
@@ -176,13 +176,13 @@ extension ScriptRuntime {
       {
         abort(stop)
       }
-      return ScriptAnswerValues
+      return ScriptResultValues
     } catch {
       if error.category == .interrupted {
         abort(.interrupted(engine.environment.interrupt.cause ?? .request))
       }
       output.append(.error(error.message))
-      return isProtected ? ScriptAnswerValues : ScriptAnswerError
+      return isProtected ? ScriptResultValues : ScriptResultErrorValue
     }
   }
 

@@ -51,7 +51,7 @@ final class ScriptRuntime {
     let host = ScriptHost(
       context: Unmanaged.passUnretained(self).toOpaque(),
       call: { context, function in
-        guard let context else { return Int32(ScriptAnswerValues) }
+        guard let context else { return Int32(ScriptResultValues) }
         let runtime = Unmanaged<ScriptRuntime>.fromOpaque(context).takeUnretainedValue()
         return Int32(runtime.dispatch(Int(function)))
       },
@@ -96,7 +96,7 @@ final class ScriptRuntime {
   }
 
   private func resultText(_ machine: UnsafeMutablePointer<ScriptMachine>) -> String {
-    var reader = ScriptReader(machine.pointee.answer)
+    var reader = ScriptReader(machine.pointee.results)
     return String(decoding: reader.text() ?? [], as: UTF8.self)
   }
 
@@ -126,8 +126,8 @@ final class ScriptRuntime {
     let previous = run
     defer { run = previous }
     run = ScriptRun(caller: session, name: library.name, isReadOnly: true, isOverMemory: false)
-    let isWell = script_run(machine, reference, Int32(ScriptInputNone), 0)
-    guard isWell, run?.stop == nil else {
+    let succeeded = script_run(machine, reference, Int32(ScriptInputNone), 0)
+    guard succeeded, run?.stop == nil else {
       registered.forEach { script_release(machine, $0.reference) }
       if let stop = run?.stop { throw stop.scriptError }
       throw .reply("ERR Error registering functions: \(resultText(machine))")
@@ -162,14 +162,14 @@ final class ScriptRuntime {
       engine.executionUnitMilliseconds = now
     }
     defer { if isOwnStep { engine.executionUnitMilliseconds = nil } }
-    let isWell = script_run(
+    let succeeded = script_run(
       machine, reference, Int32(isFunction ? ScriptInputArguments : ScriptInputGlobals),
       UInt32(truncatingIfNeeded: engine.keyspace.scriptRandom.next()))
-    var reader = ScriptReader(machine.pointee.answer)
+    var reader = ScriptReader(machine.pointee.results)
     if let stop = self.run?.stop {
       var error = stop.scriptError
       if self.run?.isKilled == true {
-        let location = isWell ? "script: \(run.name)" : readError(&reader, of: run.name).location
+        let location = succeeded ? "script: \(run.name)" : readError(&reader, of: run.name).location
         error = .reply("ERR Script killed by user with SCRIPT KILL... \(location)", .interrupted)
       }
       try engine.rollBackScript(since: changeCount)
@@ -177,7 +177,7 @@ final class ScriptRuntime {
     }
     let replies = ScriptReplyConverter(
       clientProtocol: run.caller.protocolVersion, scriptProtocol: session.protocolVersion)
-    let failure = isWell ? nil : readError(&reader, of: run.name)
+    let failure = succeeded ? nil : readError(&reader, of: run.name)
     let reply = failure.map { Reply.error("\($0.text) \($0.location)") } ?? replies.reply(&reader)
     if isOwnStep { try engine.logTransaction(of: run.caller, at: now) }
     if case .error(let text) = reply { throw .reply(text) }

@@ -44,7 +44,7 @@ struct ScriptWords {
   private mutating func append(_ number: Double) -> Range<Int>? {
     let start = digits.count
     digits.append(text: NumberText.text(number))
-    return digits.isCut ? nil : start..<digits.count
+    return digits.isTruncated ? nil : start..<digits.count
   }
 
   private mutating func grow() {

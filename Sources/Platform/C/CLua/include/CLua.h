@@ -33,7 +33,7 @@ typedef struct {
   size_t count;
   size_t capacity;
   /// Whether an allocation failed, so that some bytes are missing.
-  bool isCut;
+  bool isTruncated;
 } ScriptBytes;
 
 /// Reserves capacity for `count` more bytes. Returns false if there is not enough memory.
@@ -69,13 +69,13 @@ enum {
   ScriptFunctionStructSize,
 };
 
-/// How a host function ended. `answer` holds its return values, or the error to raise.
+/// How a host function ended. `results` holds its return values, or the error to raise.
 enum {
-  ScriptAnswerValues,
+  ScriptResultValues,
   /// An error message, which is prefixed with the position in the script.
-  ScriptAnswerFault,
+  ScriptResultErrorMessage,
   /// An error value, which is raised unchanged.
-  ScriptAnswerError,
+  ScriptResultErrorValue,
 };
 
 typedef struct {
@@ -91,11 +91,11 @@ typedef struct {
   ScriptHost host;
   /// The encoded arguments and results of a call in either direction.
   ScriptBytes arguments;
-  ScriptBytes answer;
+  ScriptBytes results;
   /// Bytes that Lua has allocated since they were last reported to `checkLimits`.
-  size_t takenBytes;
+  size_t allocatedBytes;
   /// The size of the buffer being encoded when it was last reported to `checkLimits`.
-  size_t askedCount;
+  size_t checkedBytes;
   /// Whether the host has stopped the script. The script cannot catch this error.
   bool isStopped;
   /// Whether a library is being loaded. It may register functions and do little else.
@@ -105,7 +105,7 @@ typedef struct {
   /// How many times the instruction hook has run since the script started.
   int32_t pollCount;
   /// How many tables and functions the script has converted to text. Each gets the next ID.
-  uint32_t shownCount;
+  uint32_t objectCount;
   void *state;
 } ScriptMachine;
 
@@ -120,7 +120,7 @@ void script_close(ScriptMachine *machine);
 enum { ScriptKindEvaluated, ScriptKindLibrary };
 
 /// Compiles source code.
-/// - Returns: a reference to the compiled function, or 0 with the error message in `answer`.
+/// - Returns: a reference to the compiled function, or 0 with the error message in `results`.
 int32_t script_compile(ScriptMachine *machine, const void *text, size_t count, int32_t kind);
 
 /// Releases a compiled or registered function.
@@ -135,8 +135,8 @@ enum {
   ScriptInputNone,
 };
 
-/// Runs a function and stores its first return value in `answer`.
-/// - Returns: false if it raised an error. `answer` then holds the message, source name and line.
+/// Runs a function and stores its first return value in `results`.
+/// - Returns: false if it raised an error. `results` then holds the message, source name and line.
 bool script_run(ScriptMachine *machine, int32_t reference, int32_t input, uint32_t seed);
 
 #endif

@@ -7,7 +7,7 @@
 #include <stddef.h>
 
 // Writes the reason why this thread's last call failed.
-void loupe_tls_reason(char *text, size_t size);
+void loupe_tls_last_error(char *text, size_t size);
 
 // A context holds the settings that connections share. These return NULL if a file is unusable.
 void *loupe_tls_server_context(const char *certificate_path, const char *key_path);
@@ -27,11 +27,11 @@ void loupe_tls_close(void *session);
 void loupe_tls_feed(void *session, const void *bytes, int count);
 int loupe_tls_drain(void *session, void *bytes, int size);
 // These return a positive count, 0 if more input is needed, or -1 if the connection has ended.
-int loupe_tls_shake(void *session);
+int loupe_tls_handshake(void *session);
 int loupe_tls_read(void *session, void *bytes, int size);
 int loupe_tls_write(void *session, const void *bytes, int count);
 // Returns the reason why the peer's certificate was rejected, or NULL if it was not.
-const char *loupe_tls_refusal(void *session);
+const char *loupe_tls_verify_error(void *session);
 // Writes the peer's tls-server-end-point hash (RFC 5929, at most 64 bytes) and returns its size, or
 // 0 if the certificate has none.
 int loupe_tls_peer_hash(void *session, unsigned char *hash);

@@ -23,7 +23,7 @@ int loupe_connect_local(const char *path);
 int loupe_connect(const char *host, int port, int milliseconds);
 int loupe_accept(int listener);
 // Writes the local or the peer's address as text, and returns its port.
-int loupe_address(int socket, bool is_own, char *text, size_t size);
+int loupe_address(int socket, bool is_local, char *text, size_t size);
 // Does not raise SIGPIPE if the peer has closed the connection.
 ssize_t loupe_send(int socket, const void *bytes, size_t count);
 
