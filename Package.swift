@@ -29,7 +29,7 @@ struct Family {
   let name: String
   let folder: String
   let modules: [String]
-  /// What the engine needs besides the libraries that every engine may import.
+  /// The engine's dependencies other than `engineLibraries`.
   let uses: [String]
 
   init(_ name: String, _ folder: String, _ modules: [String], uses: [String] = []) {
@@ -46,7 +46,7 @@ let passesLeftToRelease = [
   "preserve-always-emit-conformance-metadata",
 ]
 
-/// `.ci/run` sets the variable. A new compiler's deprecation must not stop a user's build.
+/// Warnings are errors only under `.ci/run`, so that a newer compiler cannot break a user's build.
 let warnings: [SwiftSetting] =
   Context.environment["LOUPE_WARNINGS"] == "errors" ? [.treatAllWarnings(as: .error)] : []
 
@@ -54,7 +54,7 @@ let rules: [SwiftSetting] =
   warnings + [
     .swiftLanguageMode(.v6), .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
-    // The builds in which tests run keep these checks (docs/internals/performance.md).
+    // Debug builds keep the run-time exclusivity checks (docs/internals/performance.md).
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
     // These shorten the build (docs/internals/build.md).
     .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
@@ -70,10 +70,10 @@ let rules: [SwiftSetting] =
 let inlinedModules = ["BSON"]
 let inlining = SwiftSetting.unsafeFlags(["-enable-cmo-everything"], .when(configuration: .release))
 
-/// See `CStartup`.
+/// Makes the Swift runtime skip its search for a backtracer. See `CStartup`.
 let startupWrapper = "--wrap=swift_copyAuxiliaryExecutablePath"
 
-/// Loading shared libraries takes half of the start-up time. So a release build is fully static
+/// Loading shared libraries takes half of the startup time. So a release build is fully static
 /// where the system has the archives, and otherwise links only Swift's libraries statically.
 let staticLinking = LinkerSetting.unsafeFlags(
   hasArchives
@@ -81,7 +81,7 @@ let staticLinking = LinkerSetting.unsafeFlags(
     : ["-static-stdlib", "-Xclang-linker", "-no-pie"],
   .when(platforms: [.linux], configuration: .release))
 
-/// `Scripts/test` sets the variable. Swift Testing has no static library.
+/// Test builds (`Scripts/test`) link dynamically, because Swift Testing has no static library.
 let linking = Context.environment["LOUPE_TESTS"] == nil ? [staticLinking] : []
 
 /// Whether all system libraries are available as static archives. On Debian they come with the
@@ -95,14 +95,14 @@ var hasArchives: Bool {
   return (required + optional).allSatisfy { hasLibrary($0, endings: ["a"]) }
 }
 
-/// The name that this system gives Lua 5.1. Without it, everything works except kv's scripts.
+/// The name of the Lua 5.1 library on this system. Without it, only kv's scripts are unavailable.
 var luaLibrary: String? { ["lua5.1", "lua-5.1", "lua.5.1"].first { hasLibrary($0) } }
 var hasLua: Bool { luaLibrary != nil }
 
 /// Without OpenSSL, everything works except TLS.
 var hasOpenSSL: Bool { hasLibrary("ssl") && hasLibrary("crypto") }
 
-/// Looks where the linker does. `Scripts/libraries` adds pkg-config's folders to `LIBRARY_PATH`.
+/// Searches the linker's folders. `Scripts/libraries` adds pkg-config's folders to `LIBRARY_PATH`.
 func hasLibrary(_ name: String, endings: [String] = ["so", "dylib"]) -> Bool {
   let added = (Context.environment["LIBRARY_PATH"] ?? "").split(separator: ":").map(String.init)
   let system = ["lib/x86_64-linux-gnu", "lib/aarch64-linux-gnu", "lib64", "lib"].map {
@@ -116,7 +116,7 @@ func hasLibrary(_ name: String, endings: [String] = ["so", "dylib"]) -> Bool {
 /// The name of a target is the last component of its path.
 func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
 
-/// - Parameter path: below `Sources`.
+/// - Parameter path: the module's folder, relative to `Sources`.
 /// - Parameter embedsText: whether the `EmbedText` plugin compiles text files into the module.
 func module(_ path: String, uses: [String] = [], library: String? = nil, embedsText: Bool = false)
   -> Target
@@ -128,8 +128,8 @@ func module(_ path: String, uses: [String] = [], library: String? = nil, embedsT
     plugins: embedsText ? ["EmbedText"] : [])
 }
 
-/// The tests of a module, at the same path below `Tests`. Golden scripts are in `Scripts` there.
-/// - Parameter uses: what the tests need besides the module, TestKit and their dependencies.
+/// A module's test target, at the same path in `Tests`. Its `Scripts` folder holds golden scripts.
+/// - Parameter uses: dependencies other than the module, TestKit and the modules that they import.
 func tests(of path: String, uses: [String] = []) -> Target {
   let folder = "Tests/\(path)Tests"
   let hasScripts = access("\(Context.packageDirectory)/\(folder)/Scripts", R_OK) == 0
@@ -149,7 +149,7 @@ func dependencies(of target: Target) -> [String] {
 /// `Scripts/test` sets the variable, so that testing one module does not build the others.
 /// If families are omitted, only the program is kept, because the tests need all of them.
 func narrow(_ package: Package) {
-  // Tests of a family that was removed from the list go with it.
+  // Remove the tests that depend on a family that is no longer in the list.
   let defined = Set(package.targets.map(\.name))
   package.targets.removeAll { $0.isTest && !dependencies(of: $0).allSatisfy(defined.contains) }
   let isComplete = chosenFamilies.count == families.count

@@ -2,7 +2,7 @@ import Foundation
 import PackagePlugin
 
 /// Compiles text files into a module, as `EmbeddedText.files`: the lessons into `BundledLessons`,
-/// and its `Manual.md` into an engine.
+/// and each engine's `Manual.md` into that engine.
 @main struct EmbedText: BuildToolPlugin {
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     let root = context.package.directoryURL

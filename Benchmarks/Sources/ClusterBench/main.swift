@@ -2,8 +2,7 @@ import EngineAPI
 import Glibc
 import Simulation
 
-/// Runs something, and prints how long that took by the processor's time, and how many events there
-/// were a second.
+/// Runs `work`, which returns an event count, and prints its CPU time and events per second.
 func measure(_ name: String, _ work: () throws -> Int) rethrows {
   func now() -> Double {
     var time = timespec()
@@ -18,8 +17,7 @@ func measure(_ name: String, _ work: () throws -> Int) rethrows {
   fflush(nil)
 }
 
-/// How long each demonstration takes, and whether all comes out as it has to. Those that need a
-/// database have none here.
+/// Times each demo that needs no database, and prints its report if a result is unexpected.
 func playDemonstrations() {
   for demonstration in Demonstration.ofClusters where !demonstration.needsDatabase {
     measure(demonstration.name) {

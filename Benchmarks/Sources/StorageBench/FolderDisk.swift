@@ -1,7 +1,7 @@
 import EngineAPI
 import Glibc
 
-/// A folder of the real file system, as plain as it can be: what engines are measured on.
+/// A minimal `Disk` for benchmarks, backed by a folder in the real file system.
 final class FolderDisk: Disk {
   let path: String
 

@@ -1,6 +1,6 @@
 import Glibc
 
-/// Wall time and processor time of all threads of this process.
+/// Measures wall-clock time, and the CPU time of all threads in this process.
 struct Stopwatch {
   private let wallStart = Self.now(CLOCK_MONOTONIC)
   private let processorStart = Self.now(CLOCK_PROCESS_CPUTIME_ID)

@@ -1,7 +1,7 @@
 import EngineAPI
 import Storage
 
-/// One line of the table: a workload, measured.
+/// The result of one workload, printed as one row of the table.
 struct Measured {
   var name: String
   var count: Int
@@ -13,8 +13,8 @@ struct Measured {
   var processorMicros: Double { processorSeconds * 1e6 / Double(count) }
 }
 
-/// The workloads of RocksDB's db_bench on an LSM tree: keys of 16 bytes (a number, big-endian, then
-/// zeros as digits), values of 100.
+/// Runs the workloads of RocksDB's db_bench on an LSM tree. Keys are 16 bytes (a big-endian number
+/// padded with ASCII zeros), and values are 100 bytes.
 final class TreeBench {
   static let valueSize = 100
   let disk: FolderDisk
@@ -35,7 +35,7 @@ final class TreeBench {
     tree = try LSMTree.open(on: disk, options: options)
   }
 
-  /// As db_bench is told: 4 MiB memtables and tables, 16 MiB in level 1, an 8 MiB cache.
+  /// The settings passed to db_bench: 4 MiB memtables and SSTables, a 16 MiB level 1, 8 MiB cache.
   static var options: LSMTreeOptions {
     var options = LSMTreeOptions(name: "bench")
     options.memtableSizeBytesMax = 4 << 20

@@ -1,7 +1,7 @@
 import EngineAPI
 import Glibc
 
-/// A number in a column, three digits behind the point.
+/// Formats a number with three decimal places.
 func text(_ value: Double) -> String { Math.format(value, decimals: 3) }
 
 func report(_ result: Measured) {
