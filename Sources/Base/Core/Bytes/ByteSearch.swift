@@ -1,18 +1,5 @@
 /// Byte string search helpers.
 public enum ByteSearch {
-  /// The smallest byte string that sorts after every string with a prefix.
-  /// - Returns: nil if there is none, because all bytes of the prefix are 0xFF.
-  public static func upperBound(ofPrefix prefix: [UInt8]) -> [UInt8]? {
-    var bytes = prefix
-    while let last = bytes.popLast() {
-      if last < 0xFF {
-        bytes.append(last + 1)
-        return bytes
-      }
-    }
-    return nil
-  }
-
   /// The index of the first `byte` at or after `start`, or nil if there is none. Compares eight
   /// bytes at a time.
   ///
