@@ -54,7 +54,7 @@ let rules: [SwiftSetting] =
   warnings + [
     .swiftLanguageMode(.v6), .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
-    // Debug builds keep the run-time exclusivity checks (docs/internals/performance.md).
+    // Test builds keep the run-time exclusivity checks (docs/internals/performance.md).
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
     // These shorten the build (docs/internals/build.md).
     .unsafeFlags(["-Xfrontend", "-sil-verify-none", "-Xfrontend", "-disable-llvm-verify"]),
