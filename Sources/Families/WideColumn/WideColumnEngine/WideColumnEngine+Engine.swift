@@ -47,7 +47,7 @@ extension WideColumnEngine {
   func close() throws(EngineError) {
     try withStorageErrors { () throws(StorageError) in
       try store.close()
-      try schemaStore.close()
+      try store.schema.close()
     }
   }
 }

@@ -169,7 +169,7 @@ import Testing
     let harness = try Harness(disk: disk)
     try harness.reset()
     try harness.execute("CREATE TABLE t (k int PRIMARY KEY)")
-    let table = try #require(harness.engine.catalog.table("ks", "t"))
+    let table = try #require(harness.engine.schema.catalog.table("ks", "t"))
     for k in 0..<8 { try harness.execute("INSERT INTO t (k) VALUES (\(k))") }
     let log = harness.engine.store.log.log
     let name = log.fileName
@@ -193,7 +193,7 @@ import Testing
     try harness.execute("INSERT INTO ks.t (k) VALUES (200)")
     try harness.engine.close()
     try harness.reopen()
-    #expect(harness.engine.schemaStore.hasSoundLog)
+    #expect(harness.engine.store.schema.hasSoundLog)
     #expect(try harness.rows("SELECT k FROM ks.t").count == 12)
   }
 }

@@ -153,7 +153,7 @@ import Testing
       "SELECT p, q, c FROM t WHERE \(conditions.map(\.text).joined(separator: " AND "))"
       + " PER PARTITION LIMIT \(perPartition) LIMIT \(limit) ALLOW FILTERING"
     let found = try harness.rows(query)
-    guard harness.engine.lastRead?.index != nil else { return "\(query) used no index" }
+    guard harness.engine.activity.lastRead?.index != nil else { return "\(query) used no index" }
     return difference(query, found, expected.prefix(limit).map { Array($0.cells[..<3]) })
   }
 

@@ -102,7 +102,7 @@ import Testing
     try harness.execute("CREATE TABLE t (k int, c int, PRIMARY KEY (k, c))")
     for c in 0..<300 { try harness.execute("DELETE FROM t WHERE k = 1 AND c < \(c)") }
     for c in 0..<300 { try harness.execute("DELETE FROM t WHERE k = 1 AND c > \(-c)") }
-    let table = try #require(harness.engine.catalog.table("ks", "t"))
+    let table = try #require(harness.engine.schema.catalog.table("ks", "t"))
     let tree = try #require(harness.engine.store.trees[table.id]?.tree)
     #expect(tree.rangeDeletePieceCount <= 3)
   }

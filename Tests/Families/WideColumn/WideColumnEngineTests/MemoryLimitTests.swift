@@ -56,9 +56,9 @@ import Testing
       "INSERT INTO k.t (a, b, c, d, v) VALUES ('a', 1, 1, 1, '\(Self.times("x", 20_000))')",
     ]
     for statement in setup + statements.dropLast() { try run(statement) }
-    let count = engine.writeCount
+    let count = engine.changeCount
     let error = #expect(throws: EngineError.self) { try run(statements.last ?? "") }
     #expect(error?.message.contains(reason) == true, "\(error?.message ?? "")")
-    #expect(engine.writeCount == count)
+    #expect(engine.changeCount == count)
   }
 }

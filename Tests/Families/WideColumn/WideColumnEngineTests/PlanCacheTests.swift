@@ -61,11 +61,12 @@ import Testing
     var random = SeededRandom(seed: seed)
     for step in 0..<900 {
       let statement = Self.statement(&random)
-      forgetting.engine.plans.removeAll()
+      forgetting.engine.planner.clearCache()
       try #require(
         keeping.run(statement) == forgetting.run(statement), "seed \(seed), \(step): \(statement)")
     }
-    #expect(keeping.engine.plans.hitCount > 50 && forgetting.engine.plans.hitCount == 0)
+    #expect(
+      keeping.engine.planner.cache.hitCount > 50 && forgetting.engine.planner.cache.hitCount == 0)
   }
 
   @Test func `a cached plan uses each execution's own bind values`() throws {
@@ -74,7 +75,7 @@ import Testing
     try harness.execute("CREATE TABLE p (k int PRIMARY KEY, v text)")
     try harness.execute("UPDATE p USING TTL ? SET v = ? WHERE k = ?", .positional([0, "a", 1]))
     try harness.execute("UPDATE p USING TTL ? SET v = ? WHERE k = ?", .positional([9, "b", 2]))
-    #expect(harness.engine.plans.hitCount == 1)
+    #expect(harness.engine.planner.cache.hitCount == 1)
     let rows = harness.run("SELECT k, v, ttl(v) FROM p").filter { $0 != " " }
     #expect(rows.contains("1|a|") && rows.contains("2|b|9"), "\(rows)")
   }

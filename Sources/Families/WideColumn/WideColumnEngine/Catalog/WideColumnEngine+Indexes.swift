@@ -13,7 +13,7 @@ extension WideColumnEngine {
     var indexed = table
     indexed.nextIndexID += 1
     indexed.indexes.append(index)
-    try put(indexed)
+    try schema.put(indexed)
   }
 
   /// The index to create and its table; nil if the index exists and IF NOT EXISTS was given.
@@ -21,13 +21,13 @@ extension WideColumnEngine {
     _ definition: IndexDefinition, _ context: StatementContext
   ) throws(EngineError) -> (IndexSchema, TableSchema)? {
     let attached = try Self.storageAttached(definition)
-    let schema = try keyspace(of: definition.table, context)
-    guard let table = schema.tables[definition.table.name] else {
+    let keyspace = try schema.keyspace(of: definition.table, context)
+    guard let table = keyspace.tables[definition.table.name] else {
       throw .invalidRequest(
         "Table '\(definition.table.name)' doesn't exist", at: definition.table.span)
     }
     let name = definition.name?.name ?? ""
-    if !name.isEmpty, self.table(withIndex: name, in: schema.name) != nil {
+    if !name.isEmpty, schema.table(withIndex: name, in: keyspace.name) != nil {
       if definition.toleratesExisting { return nil }
       throw .invalidRequest("Index '\(name)' already exists", at: definition.name?.span)
     }
@@ -130,7 +130,7 @@ extension WideColumnEngine {
     let base = "\(table.name)_\(word)_idx"
     var name = base
     var number = 0
-    while self.table(withIndex: name, in: table.keyspace) != nil {
+    while schema.table(withIndex: name, in: table.keyspace) != nil {
       number += 1
       name = "\(base)_\(number)"
     }

@@ -16,7 +16,9 @@ extension WideColumnEngine {
     case .createIndex(let definition): try createIndex(definition, context)
     case .createView(let definition): try createView(definition, context)
     case .alterView(let name, let options, let toleratesAbsence):
-      if toleratesAbsence, lacks(name, context, { $0.tables[name.name]?.isView == true }) { return }
+      if toleratesAbsence, schema.lacks(name, context, { $0.tables[name.name]?.isView == true }) {
+        return
+      }
       try alterView(name, options, context)
     case .createFunction(let definition): try reject(definition, context)
     case .trigger(let trigger): try reject(trigger, context)
@@ -26,71 +28,32 @@ extension WideColumnEngine {
     }
   }
 
-  /// Resolves the keyspace of a qualified name, and throws if it does not exist.
-  func keyspace(
-    of name: QualifiedName, _ context: StatementContext
-  ) throws(EngineError) -> KeyspaceSchema {
-    guard let keyspace = name.keyspace ?? context.evaluation.keyspace else {
-      throw .noKeyspace(at: name.span)
-    }
-    if VirtualTables.isSystem(keyspace) { throw .systemKeyspace(keyspace) }
-    guard let schema = catalog.keyspaces[keyspace] else {
-      let nearest = NearestName.find(keyspace, among: catalog.keyspaces.keys.sorted())
-      throw .unknownKeyspace(keyspace, at: name.span, nearest: nearest)
-    }
-    return schema
-  }
-
-  /// Whether IF EXISTS skips a statement, because its keyspace or its object there is missing.
-  func lacks(_ name: QualifiedName, _ context: StatementContext, _ has: (KeyspaceSchema) -> Bool)
-    -> Bool
-  {
-    guard let keyspace = name.keyspace ?? context.evaluation.keyspace,
-      !VirtualTables.isSystem(keyspace)
-    else { return false }
-    return catalog.keyspaces[keyspace].map(has) != true
-  }
-
-  func checkKeyspace(_ name: Identifier) throws(EngineError) {
-    guard catalog.keyspaces[name.text] != nil || VirtualTables.isSystem(name.text) else {
-      let nearest = NearestName.find(name.text, among: catalog.keyspaces.keys.sorted())
-      throw .unknownKeyspace(name.text, at: name.span, nearest: nearest)
-    }
-  }
-
-  /// Replaces a keyspace in the catalog.
-  func replace(_ keyspace: KeyspaceSchema) throws(EngineError) {
-    var changed = catalog
-    changed.keyspaces[keyspace.name] = keyspace
-    try adopt(changed)
-  }
-
   // MARK: - Keyspaces
 
   private func createKeyspace(_ definition: KeyspaceDefinition) throws(EngineError) {
     let name = definition.name.text
     if VirtualTables.isSystem(name) { throw .systemKeyspace(name) }
     try ReplicationReader.checkForm(definition.properties, isNew: true)
-    guard catalog.keyspaces[name] == nil else {
+    guard schema.catalog.keyspaces[name] == nil else {
       if definition.isTolerant { return }
       throw .alreadyExists("Cannot add existing keyspace \"\(name)\"")
     }
     try Self.checkName(name, "keyspace", at: definition.name.span)
-    var schema = KeyspaceSchema(name: name, replication: Replication(strategy: "", options: []))
-    try ReplicationReader.apply(definition.properties, to: &schema, dataCenters: dataCenters)
-    try replace(schema)
+    var keyspace = KeyspaceSchema(name: name, replication: Replication(strategy: "", options: []))
+    try ReplicationReader.apply(definition.properties, to: &keyspace, dataCenters: node.dataCenters)
+    try schema.replace(keyspace)
   }
 
   private func alterKeyspace(_ definition: KeyspaceDefinition) throws(EngineError) {
     let name = definition.name.text
     if VirtualTables.isSystem(name) { throw .systemKeyspace(name) }
     try ReplicationReader.checkForm(definition.properties, isNew: false)
-    guard var schema = catalog.keyspaces[name] else {
+    guard var keyspace = schema.catalog.keyspaces[name] else {
       if definition.isTolerant { return }
       throw .invalidRequest("Keyspace '\(name)' doesn't exist", at: definition.name.span)
     }
-    try ReplicationReader.apply(definition.properties, to: &schema, dataCenters: dataCenters)
-    try replace(schema)
+    try ReplicationReader.apply(definition.properties, to: &keyspace, dataCenters: node.dataCenters)
+    try schema.replace(keyspace)
   }
 
   static let nameLengthMax = 48
@@ -146,7 +109,7 @@ extension WideColumnEngine {
           + " enable_user_defined_functions=true to enable",
         at: definition.name.span, hint: "they would run Java or JavaScript inside the server")
     }
-    let keyspace = try keyspace(of: definition.name, context)
+    let keyspace = try schema.keyspace(of: definition.name, context)
     let types = ([aggregate.stateType] + aggregate.arguments).map(\.text).joined(separator: ", ")
     throw .invalidRequest(
       "State function \(keyspace.name).\(aggregate.stateFunction.text)(\(types)) doesn't exist",
@@ -166,8 +129,8 @@ extension WideColumnEngine {
         "Trigger '\(trigger.name.text)' on '\(keyspace).\(trigger.table.name)' doesn't exist",
         at: trigger.name.span)
     }
-    let schema = try keyspace(of: trigger.table, context)
-    guard let table = schema.tables[trigger.table.name] else {
+    let keyspace = try schema.keyspace(of: trigger.table, context)
+    guard let table = keyspace.tables[trigger.table.name] else {
       throw .invalidRequest("Table '\(trigger.table.name)' doesn't exist", at: trigger.table.span)
     }
     if table.isView { throw .invalidRequest("Cannot CREATE TRIGGER for a materialized view") }
@@ -177,14 +140,14 @@ extension WideColumnEngine {
   private func dropKeyspace(_ drop: DropStatement) throws(EngineError) {
     let name = drop.name.name
     if VirtualTables.isSystem(name) { throw .systemKeyspace(name) }
-    guard let schema = catalog.keyspaces[name] else {
+    guard let keyspace = schema.catalog.keyspaces[name] else {
       if drop.toleratesAbsence { return }
       throw .invalidRequest("Keyspace '\(name)' doesn't exist", at: drop.name.span)
     }
-    var changed = catalog
+    var changed = schema.catalog
     changed.keyspaces[name] = nil
-    try adopt(changed)
-    for table in schema.tables.values.map(\.id).sorted() { store.dropTable(table) }
+    try schema.adopt(changed)
+    for table in keyspace.tables.values.map(\.id).sorted() { store.dropTable(table) }
     for session in sessions where session.keyspace == name { session.keyspace = nil }
   }
 
@@ -197,9 +160,10 @@ extension WideColumnEngine {
     if VirtualTables.isSystem(keyspace) { throw .systemKeyspace(keyspace) }
     let isView = drop.kind == .view
     let what = isView ? "Materialized view" : "Table"
-    guard let table = catalog.table(keyspace, drop.name.name), table.isView == isView || isView
+    guard let table = schema.catalog.table(keyspace, drop.name.name),
+      table.isView == isView || isView
     else {
-      if let table = catalog.table(keyspace, drop.name.name), table.isView {
+      if let table = schema.catalog.table(keyspace, drop.name.name), table.isView {
         throw .invalidRequest(
           "Cannot use DROP TABLE on a materialized view. Please use DROP MATERIALIZED VIEW "
             + "instead.", at: drop.name.span)
@@ -213,13 +177,13 @@ extension WideColumnEngine {
       throw .invalidRequest(
         "\(what) '\(keyspace).\(drop.name.name)' doesn't exist", at: drop.name.span)
     }
-    let views = views(of: table)
+    let views = schema.views(of: table)
     guard views.isEmpty else {
       throw .invalidRequest(
         "Cannot drop a table when materialized views still depend on it"
           + " (\(views.map(\.name).joined(separator: ", ")))", at: drop.name.span)
     }
-    try remove(table)
+    try schema.remove(table)
     store.dropTable(table.id)
   }
 
@@ -229,14 +193,14 @@ extension WideColumnEngine {
     guard let keyspace = drop.name.keyspace ?? context.evaluation.keyspace else {
       throw .noKeyspace(at: drop.name.span)
     }
-    guard var table = table(withIndex: drop.name.name, in: keyspace) else {
+    guard var table = schema.table(withIndex: drop.name.name, in: keyspace) else {
       if drop.toleratesAbsence { return }
       throw .invalidRequest(
         "Index '\(keyspace).\(drop.name.name)' doesn't exist'", at: drop.name.span)
     }
     let dropped = table.indexes.filter { $0.name == drop.name.name }
     table.indexes.removeAll { $0.name == drop.name.name }
-    try put(table)
+    try schema.put(table)
     for index in dropped { try removeEntries(of: index, in: table) }
   }
 
@@ -244,7 +208,7 @@ extension WideColumnEngine {
   private func truncate(
     _ name: QualifiedName, _ context: StatementContext
   ) throws(EngineError) {
-    let table = try table(name, context)
+    let table = try schema.table(name, context)
     guard !VirtualTables.isSystem(table.keyspace) else {
       throw .systemKeyspace(table.keyspace)
     }
@@ -252,9 +216,9 @@ extension WideColumnEngine {
       throw .invalidRequest(
         "Cannot TRUNCATE materialized view directly; must truncate base table instead")
     }
-    let views = views(of: table)
+    let views = schema.views(of: table)
     if views.isEmpty { return try truncateWithoutViews(table) }
-    var changed = catalog
+    var changed = schema.catalog
     for var truncated in [table] + views {
       truncated.id = changed.nextTableID
       changed.nextTableID += 1
@@ -262,16 +226,16 @@ extension WideColumnEngine {
       try withStorageErrors { () throws(StorageError) in try store.openTable(empty) }
       changed.keyspaces[table.keyspace]?.tables[truncated.name] = truncated
     }
-    try adopt(changed)
+    try schema.adopt(changed)
     for old in [table] + views { store.dropTable(old.id) }
   }
 
   private func truncateWithoutViews(_ table: TableSchema) throws(EngineError) {
     var truncated = table
-    truncated.id = catalog.nextTableID
+    truncated.id = schema.catalog.nextTableID
     let empty = truncated
     try withStorageErrors { () throws(StorageError) in try store.openTable(empty) }
-    try put(empty)
+    try schema.put(empty)
     store.dropTable(table.id)
   }
 }

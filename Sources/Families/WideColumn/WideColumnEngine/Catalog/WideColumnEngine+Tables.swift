@@ -11,7 +11,7 @@ extension WideColumnEngine {
   ) throws(EngineError) {
     guard let table = try newTable(definition, context) else { return }
     try withStorageErrors { () throws(StorageError) in try store.openTable(table) }
-    try put(table)
+    try schema.put(table)
   }
 
   /// The table to create; nil if it exists and IF NOT EXISTS was given.
@@ -19,20 +19,20 @@ extension WideColumnEngine {
     _ definition: TableDefinition, _ context: StatementContext
   ) throws(EngineError) -> TableSchema? {
     let name = definition.name.name
-    let schema = try keyspace(of: definition.name, context)
-    guard schema.tables[name] == nil else {
+    let keyspace = try schema.keyspace(of: definition.name, context)
+    guard keyspace.tables[name] == nil else {
       if definition.toleratesExisting { return nil }
       throw .alreadyExists(
         "Cannot add already existing table \"\(name)\" to keyspace"
-          + " \"\(schema.name)\"")
+          + " \"\(keyspace.name)\"")
     }
     var options = definition.options
     let uuid = try TablePropertyReader.takeID(from: &options)
     var properties = TableProperties()
     try TablePropertyReader.apply(options, to: &properties, isNew: true)
-    let columns = try TableReader(definition, schema, catalog).columns()
+    let columns = try TableReader(definition, keyspace, schema.catalog).columns()
     var table = TableSchema(
-      id: catalog.nextTableID, keyspace: schema.name, name: name, columns: columns,
+      id: schema.catalog.nextTableID, keyspace: keyspace.name, name: name, columns: columns,
       uuid: uuid ?? newTableUUID())
     table.properties = properties
     table.properties.isCompact = options.isCompactStorage
@@ -63,11 +63,13 @@ extension WideColumnEngine {
     _ alteration: TableAlteration, _ context: StatementContext
   ) throws(EngineError) {
     let (name, isTolerant) = (alteration.name, alteration.isChangeTolerant)
-    if alteration.toleratesAbsence, lacks(name, context, { $0.tables[name.name] != nil }) { return }
-    var schema = try keyspace(of: alteration.name, context)
-    guard var table = schema.tables[alteration.name.name] else {
+    if alteration.toleratesAbsence, schema.lacks(name, context, { $0.tables[name.name] != nil }) {
+      return
+    }
+    var keyspace = try schema.keyspace(of: alteration.name, context)
+    guard var table = keyspace.tables[alteration.name.name] else {
       throw .invalidRequest(
-        "Table '\(schema.name).\(alteration.name.name)' doesn't exist", at: alteration.name.span)
+        "Table '\(keyspace.name).\(alteration.name.name)' doesn't exist", at: alteration.name.span)
     }
     guard !table.isView else {
       throw .invalidRequest(
@@ -79,18 +81,18 @@ extension WideColumnEngine {
     case .add(let listed):
       var columns: [TableDefinition.Column] = []
       for column in listed where !isTolerant || table.slot(of: column.name.text) == nil {
-        try add(column, to: &table, schema)
+        try add(column, to: &table, keyspace)
         columns.append(column)
       }
       try Self.checkCounters(columns, in: table)
-      try addToViews(columns, of: table, &schema)
+      try addToViews(columns, of: table, &keyspace)
     case .drop(let names, let timestamp):
       for name in names where !isTolerant || table.slot(of: name.text) != nil {
-        try drop(name, timestamp, from: &table, schema, context)
+        try drop(name, timestamp, from: &table, keyspace, context)
       }
     case .rename(let renamings):
       for renaming in renamings where !isTolerant || table.slot(of: renaming.old.text) != nil {
-        try rename(renaming, in: &table, &schema)
+        try rename(renaming, in: &table, &keyspace)
       }
     case .options(var options):
       guard try TablePropertyReader.takeID(from: &options) == nil else {
@@ -98,7 +100,7 @@ extension WideColumnEngine {
       }
       try TablePropertyReader.apply(options, to: &table.properties, isNew: false)
       try Self.checkTimeToLive(of: table)
-      guard table.properties.graceSeconds > 0 || schema.views(of: table.name).isEmpty else {
+      guard table.properties.graceSeconds > 0 || keyspace.views(of: table.name).isEmpty else {
         throw .invalidRequest(
           "Cannot alter gc_grace_seconds of the base table of a materialized view to 0, since this"
             + " value is used to TTL undelivered updates. Setting gc_grace_seconds too low might"
@@ -108,20 +110,25 @@ extension WideColumnEngine {
       // Cassandra disables this by default.
       throw .invalidRequest("DROP COMPACT STORAGE is disabled. Enable in cassandra.yaml to use.")
     }
-    if isTolerant, schema.tables[table.name] == table { return }
-    schema.tables[table.name] = table
+    if isTolerant, keyspace.tables[table.name] == table { return }
+    keyspace.tables[table.name] = table
     // If the table has no views, only its own schema has changed.
-    if views(of: table).isEmpty { try put(table) } else { try replace(schema) }
+    if schema.views(of: table).isEmpty {
+      try schema.put(table)
+    } else {
+      try schema.replace(keyspace)
+    }
     try withStorageErrors { () throws(StorageError) in try store.reconfigure(table) }
   }
 
   private func add(
-    _ definition: TableDefinition.Column, to table: inout TableSchema, _ schema: KeyspaceSchema
+    _ definition: TableDefinition.Column, to table: inout TableSchema, _ keyspace: KeyspaceSchema
   ) throws(EngineError) {
     let name = definition.name.text
-    let catalog = catalog
+    let catalog = schema.catalog
     let type = try CQLType.resolved(
-      definition.type, keyspace: schema.name, userType: { catalog.userType($0, $1) },
+      definition.type, keyspace: keyspace.name,
+      userType: { catalog.userType($0, $1) },
       isColumn: false)
     guard table.slot(of: name) == nil else {
       throw .invalidRequest(
@@ -186,9 +193,9 @@ extension WideColumnEngine {
 
   /// Adds new base table columns to the views that select `*`.
   private func addToViews(
-    _ columns: [TableDefinition.Column], of base: TableSchema, _ schema: inout KeyspaceSchema
+    _ columns: [TableDefinition.Column], of base: TableSchema, _ keyspace: inout KeyspaceSchema
   ) throws(EngineError) {
-    for var view in schema.views(of: base.name) where view.view?.includesAllColumns == true {
+    for var view in keyspace.views(of: base.name) where view.view?.includesAllColumns == true {
       for definition in columns {
         guard let slot = base.slot(of: definition.name.text) else { continue }
         var column = base.columns[slot]
@@ -196,13 +203,13 @@ extension WideColumnEngine {
         column.id = id
         view.setColumns(view.columns + [column])
       }
-      schema.tables[view.name] = view
+      keyspace.tables[view.name] = view
     }
   }
 
   private func drop(
     _ name: Identifier, _ timestamp: Term?, from table: inout TableSchema,
-    _ schema: KeyspaceSchema, _ context: StatementContext
+    _ keyspace: KeyspaceSchema, _ context: StatementContext
   ) throws(EngineError) {
     guard let slot = table.slot(of: name.text) else {
       throw .invalidRequest(
@@ -223,7 +230,7 @@ extension WideColumnEngine {
         "Cannot drop column \(name.text) because it has dependent secondary indexes"
           + " (\(indexes.joined(separator: ", ")))", at: name.span)
     }
-    let views = schema.views(of: table.name).map(\.name)
+    let views = keyspace.views(of: table.name).map(\.name)
     guard views.isEmpty else {
       throw .invalidRequest(
         "Cannot drop column \(name.text) on base table \(table.name) with materialized views",
@@ -241,7 +248,7 @@ extension WideColumnEngine {
   }
 
   private func rename(
-    _ renaming: Renaming, in table: inout TableSchema, _ schema: inout KeyspaceSchema
+    _ renaming: Renaming, in table: inout TableSchema, _ keyspace: inout KeyspaceSchema
   ) throws(EngineError) {
     guard let slot = table.slot(of: renaming.old.text) else {
       throw .invalidRequest(
@@ -265,10 +272,10 @@ extension WideColumnEngine {
           + " (\(indexes.map(\.name).joined(separator: ", ")))", at: renaming.old.span)
     }
     table.renameColumn(renaming.old.text, to: renaming.new.text)
-    for var view in schema.views(of: table.name) {
+    for var view in keyspace.views(of: table.name) {
       view.renameColumn(renaming.old.text, to: renaming.new.text)
       try view.view?.renameColumn(renaming.old.text, to: renaming.new.text)
-      schema.tables[view.name] = view
+      keyspace.tables[view.name] = view
     }
   }
 }

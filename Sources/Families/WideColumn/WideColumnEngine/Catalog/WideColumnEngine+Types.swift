@@ -9,32 +9,32 @@ extension WideColumnEngine {
     _ definition: UserTypeDefinition, _ context: StatementContext
   ) throws(EngineError) {
     let name = definition.name.name
-    var schema = try keyspace(of: definition.name, context)
-    guard schema.types[name] == nil else {
+    var keyspace = try schema.keyspace(of: definition.name, context)
+    guard keyspace.types[name] == nil else {
       if definition.toleratesExisting { return }
       throw .invalidRequest(
         "A user type with name '\(name)' already exists", at: definition.name.span)
     }
-    var type = UserType(keyspace: schema.name, name: name, fields: [], isFrozen: false)
+    var type = UserType(keyspace: keyspace.name, name: name, fields: [], isFrozen: false)
     for field in definition.fields {
       guard type.index(of: field.name.text) == nil else {
         throw .invalidRequest(
           "Duplicate field name '\(field.name.text)' in type '\(name)'", at: field.name.span)
       }
-      type.fields.append(try self.field(field, schema))
+      type.fields.append(try self.field(field, keyspace))
     }
     try type.checkSize()
-    schema.types[name] = type
-    schema.typeOrder.append(name)
-    try replace(schema)
+    keyspace.types[name] = type
+    keyspace.typeOrder.append(name)
+    try schema.replace(keyspace)
   }
 
   private func field(
-    _ field: UserTypeDefinition.Field, _ schema: KeyspaceSchema
+    _ field: UserTypeDefinition.Field, _ keyspace: KeyspaceSchema
   ) throws(EngineError) -> UserType.Field {
-    let catalog = catalog
+    let catalog = schema.catalog
     let type = try CQLType.resolved(
-      field.type, keyspace: schema.name, userType: { catalog.userType($0, $1) })
+      field.type, keyspace: keyspace.name, userType: { catalog.userType($0, $1) })
     if type == .counter {
       throw .invalidRequest("A user type cannot contain counters", at: field.name.span)
     }
@@ -49,13 +49,15 @@ extension WideColumnEngine {
     _ alteration: UserTypeAlteration, _ context: StatementContext
   ) throws(EngineError) {
     let (name, isTolerant) = (alteration.name.name, alteration.isChangeTolerant)
-    if alteration.toleratesAbsence, lacks(alteration.name, context, { $0.types[name] != nil }) {
+    if alteration.toleratesAbsence,
+      schema.lacks(alteration.name, context, { $0.types[name] != nil })
+    {
       return
     }
-    var schema = try keyspace(of: alteration.name, context)
-    guard var type = schema.types[name] else {
+    var keyspace = try schema.keyspace(of: alteration.name, context)
+    guard var type = keyspace.types[name] else {
       throw .invalidRequest(
-        "Type \(schema.name).\(name) doesn't exist", at: alteration.name.span)
+        "Type \(keyspace.name).\(name) doesn't exist", at: alteration.name.span)
     }
     switch alteration.change {
     case .alterType(let field, _):
@@ -67,18 +69,18 @@ extension WideColumnEngine {
           "Cannot add field \(definition.name.text) to type \(CQLType.quotedIfNeeded(name)): a"
             + " field with name \(definition.name.text) already exists", at: definition.name.span)
       }
-      let field = try field(definition, schema)
+      let field = try field(definition, keyspace)
       let addition =
         "Cannot add new field \(field.name) of type \(definition.type.text) to user type"
         + " \(CQLType.quotedIfNeeded(name))"
-      guard !field.type.contains(userType: schema.name, name) else {
+      guard !field.type.contains(userType: keyspace.name, name) else {
         throw .invalidRequest(
           "\(addition) as it would create a circular reference", at: definition.name.span)
       }
       // Altering a type used in a partition key would change the key's encoding, so old and new
       // keys would not match.
-      let tables = (schema.sortedTables + schema.sortedViews).filter { table in
-        table.partitionColumns.contains { $0.type.contains(userType: schema.name, name) }
+      let tables = (keyspace.sortedTables + keyspace.sortedViews).filter { table in
+        table.partitionColumns.contains { $0.type.contains(userType: keyspace.name, name) }
       }
       guard tables.isEmpty else {
         throw .invalidRequest(
@@ -91,9 +93,9 @@ extension WideColumnEngine {
         try rename(renaming, in: &type)
       }
     }
-    schema.replace(type)
-    for name in schema.typeOrder { try schema.types[name]?.checkSize() }
-    try replace(schema)
+    keyspace.replace(type)
+    for name in keyspace.typeOrder { try keyspace.types[name]?.checkSize() }
+    try schema.replace(keyspace)
   }
 
   private func rename(
@@ -117,14 +119,14 @@ extension WideColumnEngine {
     guard let keyspaceName = drop.name.keyspace ?? context.evaluation.keyspace else {
       throw .noKeyspace(at: drop.name.span)
     }
-    guard var schema = catalog.keyspaces[keyspaceName], schema.types[name] != nil else {
+    guard var keyspace = schema.catalog.keyspaces[keyspaceName], keyspace.types[name] != nil else {
       if drop.toleratesAbsence { return }
       throw .invalidRequest(
         "Type '\(keyspaceName).\(name)' doesn't exist", at: drop.name.span)
     }
-    let types = schema.typeOrder.filter { other in
+    let types = keyspace.typeOrder.filter { other in
       other != name
-        && schema.types[other]?.fields.contains {
+        && keyspace.types[other]?.fields.contains {
           $0.type.contains(userType: keyspaceName, name)
         } == true
     }
@@ -133,7 +135,7 @@ extension WideColumnEngine {
         "Cannot drop user type '\(keyspaceName).\(name)' as it is still used by user types"
           + " \(types.joined(separator: ", "))", at: drop.name.span)
     }
-    let tables = (schema.sortedTables + schema.sortedViews).filter { table in
+    let tables = (keyspace.sortedTables + keyspace.sortedViews).filter { table in
       table.columns.contains { $0.type.contains(userType: keyspaceName, name) }
     }
     guard tables.isEmpty else {
@@ -141,9 +143,9 @@ extension WideColumnEngine {
         "Cannot drop user type '\(keyspaceName).\(name)' as it is still used by tables"
           + " \(tables.map(\.name).joined(separator: ", "))", at: drop.name.span)
     }
-    schema.types[name] = nil
-    schema.typeOrder.removeAll { $0 == name }
-    try replace(schema)
+    keyspace.types[name] = nil
+    keyspace.typeOrder.removeAll { $0 == name }
+    try schema.replace(keyspace)
   }
 }
 

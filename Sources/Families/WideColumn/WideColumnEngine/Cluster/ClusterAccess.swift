@@ -83,11 +83,11 @@ extension StorageNode {
     package var factors: [String: Int]
   }
 
-  package static var clusterName: String { WideColumnEngine.clusterName }
-  package static var partitioner: String { WideColumnEngine.partitioner }
+  package static var clusterName: String { NodeContext.clusterName }
+  package static var partitioner: String { NodeContext.partitioner }
 
   package var keyspaces: [Keyspace] {
-    core.catalog.sortedKeyspaces.map { keyspace in
+    core.schema.catalog.sortedKeyspaces.map { keyspace in
       let factors = keyspace.replication.options.map { ($0.key, Int($0.value) ?? 0) }
       return Keyspace(
         name: keyspace.name, strategy: keyspace.replication.strategy,
@@ -95,7 +95,7 @@ extension StorageNode {
     }
   }
 
-  package var schemaVersion: String { UUIDText.text(core.schemaVersion) }
+  package var schemaVersion: String { UUIDText.text(core.schema.version) }
 
   /// The size of its SSTables. As in Cassandra, memtables and the commit log do not count.
   package var load: String {

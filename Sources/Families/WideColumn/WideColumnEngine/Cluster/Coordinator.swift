@@ -68,15 +68,10 @@ extension WideColumnEngine {
   func cursor(
     _ table: UInt32, _ range: KeyRange, filterPrefix: [UInt8]? = nil, remote: () -> CellRead
   ) throws(EngineError) -> CellCursor {
-    guard let coordinator else { return try store.cursor(table, range, filterPrefix: filterPrefix) }
+    guard let coordinator = node.coordinator else {
+      return try store.cursor(table, range, filterPrefix: filterPrefix)
+    }
     return CellCursor(try coordinator.cells(remote()), range)
   }
 
-  /// Runs work against the node's own store, even in the middle of a statement that it coordinates.
-  func locally<Result>(_ work: () throws(EngineError) -> Result) throws(EngineError) -> Result {
-    let outer = coordinator
-    coordinator = nil
-    defer { coordinator = outer }
-    return try work()
-  }
 }

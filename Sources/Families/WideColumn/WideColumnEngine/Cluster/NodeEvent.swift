@@ -17,7 +17,7 @@ extension StorageNode {
   /// Pushes the event's type and the remainder of its body to the drivers that have registered.
   /// - Parameter host: nil if all nodes share one address for clients.
   package func announce(_ event: NodeEvent, host: String?, port: Int) {
-    let address = host.flatMap { IPAddressText.bytes(of: $0) } ?? core.serverAddress.address
+    let address = host.flatMap { IPAddressText.bytes(of: $0) } ?? core.node.serverAddress.address
     var body: [UInt8] = []
     body.append(event.rawValue.utf8, sizedBy: UInt16.self)
     body.append(UInt8(address.count))

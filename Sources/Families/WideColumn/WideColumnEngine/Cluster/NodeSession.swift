@@ -49,10 +49,10 @@ package final class NodeSession {
   }
 
   /// Exposes the cluster to statements until it is set to nil.
-  package func setCluster(_ cluster: (any ClusterAccess)?) { node.core.cluster = cluster }
+  package func setCluster(_ cluster: (any ClusterAccess)?) { node.core.node.cluster = cluster }
 
   /// Makes the node's engine read and write through a coordinator, until it is set to nil.
   package func setCoordinator(_ coordinator: (any Coordinator)?) {
-    node.core.coordinator = coordinator
+    node.core.node.coordinator = coordinator
   }
 }

@@ -8,7 +8,7 @@ extension StorageNode {
   package func partition(ofKeyText text: String, in id: UInt32) throws(EngineError)
     -> (token: Int64, prefix: [UInt8])
   {
-    guard let table = core.tablesByID[id] else { throw .missingTree(id) }
+    guard let table = core.schema.tablesByID[id] else { throw .missingTree(id) }
     guard !text.isEmpty else { throw .invalidRequest("Key may not be empty") }
     let columns = Array(table.partitionColumns)
     let parts = columns.count == 1 ? [text] : Self.components(of: text)

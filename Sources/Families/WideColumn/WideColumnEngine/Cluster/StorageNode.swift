@@ -37,9 +37,8 @@ package final class StorageNode {
   package init(
     _ environment: Environment, timestamps: (any TimestampSource)? = nil, dataCenters: [String] = []
   ) throws(EngineError) {
-    core = try WideColumnEngine(environment: environment)
-    core.clock.source = timestamps
-    if !dataCenters.isEmpty { core.dataCenters = dataCenters }
+    core = try WideColumnEngine(
+      environment: environment, timestamps: timestamps, dataCenters: dataCenters)
     for table in core.store.sortedTrees {
       let tombstones = table.tree.rangeDeletes(from: [], to: [0xFF])
       // A crash interrupted `discard`.
@@ -59,7 +58,7 @@ package final class StorageNode {
 
   package func sync() throws(EngineError) {
     guard core.store.log.nextSyncMilliseconds != nil else { return }
-    try core.withStorageErrors { () throws(StorageError) in try core.store.log.sync() }
+    try withStorageErrors { () throws(StorageError) in try core.store.log.sync() }
   }
 
   package func openSession(named name: String) -> NodeSession { NodeSession(name, on: self) }
@@ -68,61 +67,58 @@ package final class StorageNode {
   package func coordinating<Result>(
     _ coordinator: any Coordinator, _ work: () throws(EngineError) -> Result
   ) throws(EngineError) -> Result {
-    let outer = core.coordinator
-    core.coordinator = coordinator
-    defer { core.coordinator = outer }
-    return try work()
+    try core.node.withCoordinator(coordinator, work)
   }
 
   // MARK: - Schema
 
-  package var schema: Schema { Schema(catalog: core.catalog) }
+  package var schema: Schema { Schema(catalog: core.schema.catalog) }
 
   /// The number of schema changes in the cluster that this node has seen.
   package func schemaEpoch() throws(EngineError) -> Int {
-    let text = try core.withStorageErrors { () throws(StorageError) in
-      try core.schemaStore.setting(Self.epochSetting)
+    let text = try withStorageErrors { () throws(StorageError) in
+      try core.store.schema.setting(Self.epochSetting)
     }
     return text.flatMap { Int($0) } ?? 0
   }
 
   package func setSchemaEpoch(_ epoch: Int) throws(EngineError) {
-    try core.withStorageErrors { () throws(StorageError) in
-      try core.schemaStore.set(Self.epochSetting, to: "\(epoch)")
+    try withStorageErrors { () throws(StorageError) in
+      try core.store.schema.set(Self.epochSetting, to: "\(epoch)")
     }
   }
 
   /// Changes this node's schema to another's, and builds the new indexes from its own rows.
   package func adopt(_ schema: Schema) throws(EngineError) {
-    let old = core.tablesByID
+    let old = core.schema.tablesByID
     let new = schema.tables
     for table in new {
       guard let known = old[table.id] else {
-        try core.withStorageErrors { () throws(StorageError) in try core.store.openTable(table) }
+        try withStorageErrors { () throws(StorageError) in try core.store.openTable(table) }
         continue
       }
       for index in table.indexes where !known.indexes.contains(where: { $0.id == index.id }) {
         try core.buildIndex(index, of: table)
       }
     }
-    try core.adopt(schema.catalog)
+    try core.schema.adopt(schema.catalog)
     for table in new {
       guard let known = old[table.id], known != table else { continue }
-      try core.withStorageErrors { () throws(StorageError) in try core.store.reconfigure(table) }
+      try withStorageErrors { () throws(StorageError) in try core.store.reconfigure(table) }
       for index in known.indexes where !table.indexes.contains(where: { $0.id == index.id }) {
         try core.removeEntries(of: index, in: table)
       }
     }
-    for id in old.keys.sorted() where core.tablesByID[id] == nil { core.store.dropTable(id) }
+    for id in old.keys.sorted() where core.schema.tablesByID[id] == nil { core.store.dropTable(id) }
   }
 
   /// Computes the rows of the materialized views that an earlier schema lacked, from this node's
   /// base rows. They belong on the views' own replicas.
   package func buildViews(since earlier: Schema, emit: (Mutation) -> Void) throws(EngineError) {
     for view in schema.tables where earlier.catalog.nextTableID <= view.id {
-      guard let base = view.view.flatMap({ core.catalog.table(view.keyspace, $0.baseName) })
+      guard let base = view.view.flatMap({ core.schema.catalog.table(view.keyspace, $0.baseName) })
       else { continue }
-      try core.locally { () throws(EngineError) in
+      try core.node.locally { () throws(EngineError) in
         try core.buildView(view, of: base, core.context(keyspace: view.keyspace), emit: emit)
       }
     }
@@ -135,7 +131,7 @@ package final class StorageNode {
   package func apply(_ changes: [Mutation.Change], to id: UInt32, updatesViews: Bool)
     throws(EngineError) -> Mutation
   {
-    guard let table = core.tablesByID[id] else { return Mutation() }
+    guard let table = core.schema.tablesByID[id] else { return Mutation() }
     var (own, derived) = (Mutation(changes, in: id), Mutation())
     if !table.indexes.isEmpty {
       let maintenance = IndexMaintenance(table)
@@ -144,9 +140,9 @@ package final class StorageNode {
         for entry in (try? maintenance.entries(for: change)) ?? [] { own.add(entry, to: id) }
       }
     }
-    if updatesViews, !core.views(of: table).isEmpty {
+    if updatesViews, !core.schema.views(of: table).isEmpty {
       do throws(EngineError) {
-        derived = try core.locally { () throws(EngineError) in
+        derived = try core.node.locally { () throws(EngineError) in
           try core.viewChanges(of: table, changes, core.context(keyspace: table.keyspace))
         }
       } catch {
@@ -155,11 +151,11 @@ package final class StorageNode {
       }
     }
     let timestamp = core.clock.source?.latestTimestamp ?? 0
-    try core.withStorageErrors { () throws(StorageError) in
+    try withStorageErrors { () throws(StorageError) in
       try core.store.apply(own, lastTimestamp: timestamp)
     }
-    core.lastTableID = id
-    core.writeCount += 1
+    core.activity.noteUse(of: id)
+    core.activity.noteChange()
     return derived
   }
 
@@ -169,7 +165,7 @@ package final class StorageNode {
   /// The length of the part of a cell's key that identifies its row, and of the part that
   /// identifies its column; nil for an index entry.
   package func layout(ofKey key: [UInt8], in table: UInt32) -> (row: Int, column: Int)? {
-    guard let location = core.tablesByID[table].flatMap({ CellLocation(key, $0) }) else {
+    guard let location = core.schema.tablesByID[table].flatMap({ CellLocation(key, $0) }) else {
       return nil
     }
     let column = key.count - location.path.count
@@ -182,18 +178,19 @@ package final class StorageNode {
     rowCount: Int
   ) {
     let trace = ReadTrace()
-    (trace.tableID, trace.table) = (table, core.tablesByID[table]?.qualifiedName ?? "")
+    (trace.tableID, trace.table) = (table, core.schema.tablesByID[table]?.qualifiedName ?? "")
     trace.access = partition == nil ? "partitions by their tokens" : "1 partition by its key"
     (trace.partitionCount, trace.lastPartition) = (partition == nil ? partitionCount : 1, partition)
     (trace.rowCount, trace.resultCount) = (rowCount, rowCount)
     for iterator in iterators { trace.add(iterator.counters, iterator.tableNumbers) }
     trace.mergeCount = core.store.trees[table]?.mergeCount ?? 0
-    (core.lastRead, core.lastTableID) = (trace, table)
+    core.activity.record(trace)
+    core.activity.noteUse(of: table)
   }
 
   /// Removes the partitions and index entries of some tokens from the disk.
   package func discard(_ tokens: [ClosedRange<Int64>], of id: UInt32) throws(EngineError) {
-    guard let table = core.tablesByID[id] else { return }
+    guard let table = core.schema.tablesByID[id] else { return }
     var changes = tokens.map { range in
       Mutation.Change.delete(
         KeyRange(tokens: range), timestamp: Self.discardedTimestamp,
@@ -214,14 +211,14 @@ package final class StorageNode {
         try cursor.next()
       }
     }
-    try core.withStorageErrors { () throws(StorageError) in
+    try withStorageErrors { () throws(StorageError) in
       try core.store.apply(Mutation(changes, in: id), lastTimestamp: core.store.lastTimestamp)
     }
     try purge(id)
   }
 
   private func purge(_ id: UInt32) throws(EngineError) {
-    try core.withStorageErrors { () throws(StorageError) in
+    try withStorageErrors { () throws(StorageError) in
       try core.store.flush()
       try tree(of: id)?.compact()
     }

@@ -10,9 +10,10 @@ extension WideColumnEngine {
     switch description {
     case .cluster:
       return Self.rows(
-        ["cluster", "partitioner", "snitch"], [[Self.clusterName, Self.partitioner, Self.snitch]])
+        ["cluster", "partitioner", "snitch"],
+        [[NodeContext.clusterName, NodeContext.partitioner, NodeContext.snitch]])
     case .keyspaces:
-      let names = catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces
+      let names = schema.catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces
       return Self.rows(Self.listed, names.map { [$0, "keyspace", $0] })
     case .tables: return listed("table", context) { $0.sortedTables.map(\.name) }
     case .types: return listed("type", context) { $0.typeOrder }
@@ -30,8 +31,8 @@ extension WideColumnEngine {
   private func listed(
     _ kind: String, _ context: StatementContext, _ names: (KeyspaceSchema) -> [String]
   ) -> TypedRows {
-    let current = context.evaluation.keyspace.flatMap { catalog.keyspaces[$0] }
-    let keyspaces = current.map { [$0] } ?? catalog.sortedKeyspaces
+    let current = context.evaluation.keyspace.flatMap { schema.catalog.keyspaces[$0] }
+    let keyspaces = current.map { [$0] } ?? schema.catalog.sortedKeyspaces
     return Self.rows(
       Self.listed,
       keyspaces.flatMap { keyspace in names(keyspace).map { [keyspace.name, kind, $0] } })

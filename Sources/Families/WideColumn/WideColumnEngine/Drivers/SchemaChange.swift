@@ -26,7 +26,7 @@ struct SchemaChange: Equatable {
   }
 
   /// - Returns: nil if the statement does not change the schema.
-  init?(_ statement: Statement, _ context: StatementContext, _ engine: WideColumnEngine) {
+  init?(_ statement: Statement, _ context: StatementContext, _ schema: SchemaManager) {
     let target: Target
     let changed: QualifiedName
     switch statement {
@@ -54,7 +54,7 @@ struct SchemaChange: Equatable {
     if drop.kind == .type { self.target = .type }
     if drop.kind == .index {
       verb = .updated
-      name = engine.table(withIndex: drop.name.name, in: keyspace)?.name
+      name = schema.table(withIndex: drop.name.name, in: keyspace)?.name
     }
   }
 }
@@ -65,14 +65,14 @@ extension WideColumnEngine {
   func changeSchemaAndNotify(
     _ statement: Statement, _ context: StatementContext
   ) throws(EngineError) -> SchemaChange? {
-    let change = SchemaChange(statement, context, self)
-    let count = writeCount
+    let change = SchemaChange(statement, context, schema)
+    let count = schema.changeCount
     var hasChanged = false
     func run() throws(EngineError) {
-      try locally { () throws(EngineError) in try changeSchema(statement, context) }
-      hasChanged = writeCount > count
+      try node.locally { () throws(EngineError) in try changeSchema(statement, context) }
+      hasChanged = schema.changeCount > count
     }
-    if let coordinator {
+    if let coordinator = node.coordinator {
       let isTruncation = if case .truncate = statement { true } else { false }
       try coordinator.changeSchema(isTruncation: isTruncation, run)
     } else {
@@ -80,7 +80,7 @@ extension WideColumnEngine {
     }
     guard let change, hasChanged else { return nil }
     push(.text(change.text))
-    cluster?.announce(schemaChange: change.text)
+    node.cluster?.announce(schemaChange: change.text)
     return change
   }
 }

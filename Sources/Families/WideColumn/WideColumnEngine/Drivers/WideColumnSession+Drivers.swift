@@ -23,14 +23,14 @@ extension WideColumnSession {
     }
     (lastTrace, statementConsistency) = (nil, nil)
     if request.kind == .registration {
-      (isListening, engine.serverAddress) = (true, InetEndpoint(request.serverAddress))
+      (isListening, engine.node.serverAddress) = (true, InetEndpoint(request.serverAddress))
       return .tag("", notices: [])
     }
     if request.kind == .prompt, let statement = request.statement {
       return try execute(prompt: statement, request)
     }
-    if engine.cluster?.hasPorts == false { engine.cluster = nil }
-    engine.serverAddress = InetEndpoint(request.serverAddress)
+    if engine.node.cluster?.hasPorts == false { engine.node.cluster = nil }
+    engine.node.serverAddress = InetEndpoint(request.serverAddress)
     keyspace = request.keyspace.isEmpty ? nil : request.keyspace
     (consistency, serialConsistency) = (request.consistency, request.serialConsistency)
     hasChosenConsistency = true
@@ -66,7 +66,7 @@ extension WideColumnSession {
         try tracingWrite { () throws(EngineError) in try engine.execute(batch, context: context) },
         batch.modifications.first, context, request)
     case .use(let name):
-      try engine.checkKeyspace(name)
+      try engine.schema.checkKeyspace(name)
       keyspace = name.text
       lastTrace = .other(context.summary)
       return .tag("USE \(name.text)", notices: [])
@@ -98,8 +98,8 @@ extension WideColumnSession {
       throw .invalidRequest("ANY ConsistencyLevel is only supported for writes")
     }
     let plan =
-      if case .select(let kept) = try engine.cachedPlan(parser, context) { kept } else {
-        try engine.plan(statement, parser, context)
+      if case .select(let kept) = try engine.planner.cachedPlan(parser, context) { kept } else {
+        try engine.planner.plan(statement, parser, context)
       }
     let isPaged = request.pageSize.map { $0 < plan.limit } ?? false
     var warnings = plan.warnings
@@ -146,8 +146,9 @@ extension WideColumnSession {
   ) throws(EngineError) -> Outcome {
     try checkWriteConsistency()
     let plan =
-      if case .modification(let kept) = try engine.cachedPlan(parser, context) { kept } else {
-        try engine.plan(modification, parser, context)
+      if case .modification(let kept) = try engine.planner.cachedPlan(parser, context) { kept } else
+      {
+        try engine.planner.plan(modification, parser, context)
       }
     let rows = try tracingWrite { () throws(EngineError) in try engine.execute(plan) }
     return response(rows, modification, context, request)
@@ -186,7 +187,7 @@ extension WideColumnSession {
     _ request: CQLRequest
   ) -> Outcome {
     guard let rows, let modification,
-      let table = try? engine.table(modification.table, context)
+      let table = try? engine.schema.table(modification.table, context)
     else { return .tag("", notices: []) }
     return response(rows, of: table, request, isFixed: true)
   }
@@ -209,7 +210,7 @@ extension WideColumnSession {
   ) {
     guard let (id, clientAddress) = request.trace else { return }
     let steps =
-      switch (lastTrace, engine.coordinator) {
+      switch (lastTrace, engine.node.coordinator) {
       case (_, let coordinator?): coordinator.traceSteps
       case (.read(let trace)?, nil): engine.steps(of: trace)
       case (.write(let trace)?, nil): engine.steps(of: trace)
@@ -217,11 +218,11 @@ extension WideColumnSession {
       }
     let time = engine.environment.time
     let duration = (time.monotonicNanoseconds &- startedNanoseconds) / 1000
-    engine.traces.append(
+    engine.activity.record(
       QueryTrace(
         id: id, request: String(decoding: text, as: UTF8.self),
         consistency: consistency.rawValue, client: InetEndpoint(clientAddress),
-        server: engine.serverAddress,
+        server: engine.node.serverAddress,
         startedMilliseconds: time.nowMilliseconds, durationMicroseconds: Int32(clamping: duration),
         steps: steps))
   }

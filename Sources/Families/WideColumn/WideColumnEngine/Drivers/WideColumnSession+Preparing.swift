@@ -11,7 +11,7 @@ extension WideColumnSession {
     var outline = StatementOutline()
     switch parsed.statement {
     case .select(let select):
-      let table = try engine.table(select.table, context)
+      let table = try engine.schema.table(select.table, context)
       let (collector, context) = Self.collectingMarkers(context, table)
       let plan = try SelectPlan(select, table: table, context: context)
       outline = StatementOutline(
@@ -28,7 +28,7 @@ extension WideColumnSession {
       }
     default:
       guard let modification = parsed.statement.modification else { break }
-      let table = try engine.table(modification.table, context)
+      let table = try engine.schema.table(modification.table, context)
       outline.markers = try markers(of: modification, context)
       outline.keyMarkers = parsed.statement.keyMarkers(of: table)
     }
@@ -54,9 +54,9 @@ extension WideColumnSession {
   private func markers(
     of modification: Modification, _ context: StatementContext
   ) throws(EngineError) -> [Int: MarkerCollector.MarkerInfo] {
-    let table = try engine.table(modification.table, context)
+    let table = try engine.schema.table(modification.table, context)
     let (collector, context) = Self.collectingMarkers(context, table)
-    let plan = try engine.plan(modification, context: context)
+    let plan = try engine.planner.plan(modification, context: context)
     // Planning does not evaluate TIMESTAMP and TTL, so evaluate them here to record their markers.
     _ = try WriteTime(plan.attributes, table: table, timestamp: 0, context: context)
     return collector.markersByIndex

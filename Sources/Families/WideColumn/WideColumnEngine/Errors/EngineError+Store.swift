@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 extension EngineError {
   /// A key in the table's LSM tree does not match the table's schema.
@@ -14,4 +15,11 @@ extension EngineError {
   static func missingTree(_ id: UInt32) -> EngineError {
     EngineError("ServerError", .reference, "table \(id) was dropped while it was being read")
   }
+}
+
+/// Runs a storage operation and converts its error to an `EngineError`.
+func withStorageErrors<Result>(
+  _ work: () throws(StorageError) -> Result
+) throws(EngineError) -> Result {
+  do throws(StorageError) { return try work() } catch { throw error.engineError }
 }

@@ -42,7 +42,7 @@ final class IndexReader {
     self.table = table
     pointsToPartitions = column.isPartition || column.isStatic
     if case .slice(let start, let end) = restriction.kind {
-      guard engine.coordinator == nil, let range = Self.range(index, column.type, start, end)
+      guard engine.node.coordinator == nil, let range = Self.range(index, column.type, start, end)
       else { return nil }
       cursor = try engine.store.cursor(table.id, range)
       guard let rowKeys = try Self.sortedRowKeys(under: cursor, index, table) else { return nil }

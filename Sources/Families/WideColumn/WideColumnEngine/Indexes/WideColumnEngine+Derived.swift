@@ -6,7 +6,7 @@ extension WideColumnEngine {
     to mutation: inout Mutation, _ context: StatementContext
   ) throws(EngineError) {
     for part in mutation.parts {
-      guard let table = tablesByID[part.table] else { continue }
+      guard let table = schema.tablesByID[part.table] else { continue }
       if !table.indexes.isEmpty {
         let maintenance = IndexMaintenance(table)
         for change in part.changes {

@@ -69,9 +69,9 @@ extension WideColumnEngine {
   func viewTarget(
     of tree: TableTree, _ arguments: [String]? = nil, _ partition: PartitionKey? = nil
   ) -> ViewTarget {
-    let table = tablesByID[tree.table.id] ?? tree.table
+    let table = schema.tablesByID[tree.table.id] ?? tree.table
     let statements = ExperimentStatements(table: table)
-    let viewKeys = views(of: table).flatMap { $0.columns.filter(\.isPrimaryKey).map(\.name) }
+    let viewKeys = schema.views(of: table).flatMap { $0.columns.filter(\.isPrimaryKey).map(\.name) }
     return ViewTarget(
       family: "cql", arguments: arguments ?? [table.qualifiedName],
       read: partition.flatMap(statements.read), write: statements.write(viewKeys: Set(viewKeys)))

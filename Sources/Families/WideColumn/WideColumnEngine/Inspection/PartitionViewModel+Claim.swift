@@ -53,7 +53,7 @@ extension WideColumnEngine {
   func partitionViewModel(
     _ tree: TableTree, _ partition: PartitionKey, text: String
   ) throws(EngineError) -> PartitionViewModel {
-    let table = tablesByID[tree.table.id] ?? tree.table
+    let table = schema.tablesByID[tree.table.id] ?? tree.table
     let now = environment.time.nowMilliseconds
     let range = KeyRange(prefix: partition.prefix)
     var options = ReadOptions(from: range.lower, to: range.upper)

@@ -9,7 +9,7 @@ extension WideColumnEngine {
   func diagnose(_ trace: ReadTrace) -> ReadPathViewModel {
     var viewModel = explain(trace)
     guard let restrictions = trace.restrictions else { return viewModel }
-    if trace.resultCount == 0, coordinator == nil, let tree = store.trees[trace.tableID] {
+    if trace.resultCount == 0, node.coordinator == nil, let tree = store.trees[trace.tableID] {
       viewModel.findings = explainEmptyResult(of: trace, restrictions, tree)
     }
     viewModel.findings += Self.unusedIndexes(restrictions, chosen: trace.index)

@@ -23,7 +23,9 @@ extension WideColumnEngine {
       viewModel.boundLabels[bound] = writer.rowText(of: bound)
     }
     // After a flush or a compaction, the last read's trace no longer matches the SSTables shown.
-    if let lastRead, lastRead.tableID == tree.table.id, lastRead.mergeCount == tree.mergeCount {
+    if let lastRead = activity.lastRead, lastRead.tableID == tree.table.id,
+      lastRead.mergeCount == tree.mergeCount
+    {
       viewModel.readSources = readSources(of: lastRead, in: tree)
     }
     return viewModel

@@ -40,7 +40,7 @@ extension WideColumnEngine {
       let (tree, key) = try partition(arguments, topic)
       return try partitionViewModel(tree, key, text: arguments[0])
     case "cql.readpath":
-      guard let trace = lastRead else {
+      guard let trace = activity.lastRead else {
         throw EngineError("view", .reference, "nothing has been read yet")
       }
       return explain(trace)
@@ -67,7 +67,7 @@ extension WideColumnEngine {
 
   /// A key formatter that uses the table's current schema.
   func keyFormatter(_ tree: TableTree) -> CellKeyFormatter {
-    CellKeyFormatter(table: tablesByID[tree.table.id] ?? tree.table)
+    CellKeyFormatter(table: schema.tablesByID[tree.table.id] ?? tree.table)
   }
 
   /// The Bloom filter results for a partition.
@@ -80,7 +80,7 @@ extension WideColumnEngine {
   }
 
   /// The tree of the table that was read or written last.
-  var lastUsedTree: TableTree? { store.trees[lastTableID] ?? store.sortedTrees.first }
+  var lastUsedTree: TableTree? { store.trees[activity.lastTableID] ?? store.sortedTrees.first }
 
   /// The tree of the named table, or of the most recently used table if no name is given.
   private func tree(_ arguments: [String], at index: Int) throws(EngineError) -> TableTree {
@@ -148,7 +148,7 @@ extension WideColumnEngine {
   }
 
   private func logSnapshot() throws(EngineError) -> any ViewModel {
-    let tables = tablesByID
+    let tables = schema.tablesByID
     return try withStorageErrors { () throws(StorageError) in
       try store.log.log.viewModel(
         subject: "cql", policy: "sync=\(store.log.policy.rawValue)", countMax: 8,

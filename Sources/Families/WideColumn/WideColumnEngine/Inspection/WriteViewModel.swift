@@ -84,6 +84,6 @@ extension WideColumnEngine {
     let count = store.trees.count
     return DefinitionViewModel(
       statement: text, effect: "the schema now has \(counted(count, "table"))",
-      schemaVersion: UUIDText.text(schemaVersion))
+      schemaVersion: UUIDText.text(schema.version))
   }
 }

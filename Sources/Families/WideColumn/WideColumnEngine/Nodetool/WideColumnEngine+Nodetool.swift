@@ -8,14 +8,14 @@ extension WideColumnEngine {
     case .help: return try Self.help(about: command.arguments.first)
     case .flush, .compact:
       let trees = try tables(of: command).compactMap { store.trees[$0.id] }
-      writeCount += 1
-      cluster?.noteChange()
+      activity.noteChange()
+      node.cluster?.noteChange()
       let report = try withStorageErrors { () throws(StorageError) in
         try command.verb == .flush ? flush(trees) : compact(trees)
       }
-      return cluster.map { "\($0.localNode.name): \(report)" } ?? report
+      return node.cluster.map { "\($0.localNode.name): \(report)" } ?? report
     case .status, .ring, .getEndpoints, .describeCluster, .repair, .cleanup:
-      guard let cluster else {
+      guard let cluster = node.cluster else {
         throw EngineError(
           "usage", .usage, "nodetool \(command.verb.rawValue) needs a token ring",
           hint: "`\\topology cql cluster` starts one.")
@@ -39,21 +39,21 @@ extension WideColumnEngine {
   /// The tables and materialized views that a command names: all of them if it names none.
   private func tables(of command: NodetoolCommand) throws(EngineError) -> [TableSchema] {
     guard let name = command.arguments.first else {
-      return catalog.sortedKeyspaces.flatMap { $0.sortedTables + $0.sortedViews }
+      return schema.catalog.sortedKeyspaces.flatMap { $0.sortedTables + $0.sortedViews }
     }
     guard !VirtualTables.isSystem(name) else {
       throw .invalidRequest(
         "Loupe computes the tables of \(name), so they have no SSTables or replicas",
         hint: "Name one of your own keyspaces.")
     }
-    guard let keyspace = catalog.keyspaces[name] else {
+    guard let keyspace = schema.catalog.keyspaces[name] else {
       let parts = name.split(separator: ".")
       guard parts.count != 2 else {
         throw .invalidRequest(
           "Keyspace '\(name)' does not exist",
           hint: "Separate the keyspace and the table with a space.")
       }
-      let nearest = NearestName.find(name, among: catalog.keyspaces.keys.sorted())
+      let nearest = NearestName.find(name, among: schema.catalog.keyspaces.keys.sorted())
       throw .unknownKeyspace(name, at: nil, nearest: nearest)
     }
     let all = keyspace.sortedTables + keyspace.sortedViews

@@ -46,7 +46,7 @@ struct CachedPlan {
     if let term = plan.attributes.timeToLive { terms.append((term, .timeToLive)) }
     if let term = plan.attributes.timestamp { terms.append((term, .timestamp)) }
     var bare = plan
-    // Avoid a retain cycle: the context references the engine, which references the plan.
+    // Each later statement brings its own context, so keep no references to this one.
     bare.context.evaluation.userType = { _, _ in nil }
     bare.context.evaluation.markers = .none
     bare.context.text = []

@@ -27,7 +27,7 @@ final class TableLoader: BulkLoader {
     let keyspace = parts.count == 2 ? parts[0] : session.keyspace ?? Self.keyspaceName
     let tableName = parts.last ?? table.name
     name = "\(CQLType.quotedIfNeeded(keyspace)).\(CQLType.quotedIfNeeded(tableName))"
-    guard session.engine.catalog.table(keyspace, tableName) == nil else {
+    guard session.engine.schema.catalog.table(keyspace, tableName) == nil else {
       throw .tableAlreadyExists(name)
     }
     columns = table.columns.map { TableShape.Column(Self.folded($0.name), $0.type) }
@@ -52,7 +52,7 @@ final class TableLoader: BulkLoader {
     keyIndex = table.keyIndex
     var creations = ["CREATE TABLE \(name) (\(types.joined(separator: ", ")))"]
     var removals = ["DROP TABLE IF EXISTS \(name)"]
-    if session.engine.catalog.keyspaces[keyspace] == nil, parts.count < 2 {
+    if session.engine.schema.catalog.keyspaces[keyspace] == nil, parts.count < 2 {
       let quoted = CQLType.quotedIfNeeded(keyspace)
       creations.insert(
         "CREATE KEYSPACE \(quoted) WITH replication = "

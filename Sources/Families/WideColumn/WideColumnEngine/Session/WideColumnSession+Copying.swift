@@ -76,7 +76,7 @@ extension WideColumnSession {
   func execute(
     _ copy: CopyStatement, _ context: StatementContext
   ) throws(EngineError) -> Outcome {
-    let table = try engine.table(copy.table, context)
+    let table = try engine.schema.table(copy.table, context)
     var names: [Identifier] = []
     let all = table.columns.map { Identifier(text: $0.name, span: copy.table.span) }
     for name in copy.columns ?? all {
@@ -121,7 +121,7 @@ extension WideColumnSession {
         }
         let modification = Self.modification(
           kept.map { names[$0] }, terms, table, copy)
-        _ = try engine.execute(try engine.plan(modification, context: context))
+        _ = try engine.execute(try engine.planner.plan(modification, context: context))
       } catch {
         var located = error
         located.span = nil

@@ -11,7 +11,8 @@ extension WideColumnSession {
     let words = before.map { token in
       String(decoding: bytes[token.start..<token.end], as: UTF8.self)
     }
-    let all = CompletionSource(engine: engine, keyspace: keyspace).candidates(after: words)
+    let all = CompletionSource(catalog: engine.schema.catalog, keyspace: keyspace).candidates(
+      after: words)
     let lower = typed.lowercased()
     let matching = all.filter { $0.text.lowercased().hasPrefix(lower) && $0.text != typed }
     return CompletionList(
@@ -37,7 +38,7 @@ extension WideColumnSession {
 
 /// Generates the completion candidates for a position in a statement.
 struct CompletionSource {
-  let engine: WideColumnEngine
+  let catalog: Catalog
   /// The session's current keyspace.
   let keyspace: String?
 
@@ -94,7 +95,7 @@ struct CompletionSource {
   }
 
   private var keyspaces: [CompletionList.Candidate] {
-    (engine.catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces).map {
+    (catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces).map {
       CompletionList.Candidate(CQLType.quotedIfNeeded($0), summary: "keyspace")
     }
   }
@@ -105,7 +106,7 @@ struct CompletionSource {
         CompletionList.Candidate($0.name, summary: "table")
       }
     }
-    guard let schema = engine.catalog.keyspaces[keyspace] else { return [] }
+    guard let schema = catalog.keyspaces[keyspace] else { return [] }
     return schema.sortedTables.map {
       CompletionList.Candidate(CQLType.quotedIfNeeded($0.name), summary: "table")
     }
@@ -121,9 +122,9 @@ struct CompletionSource {
     }
     guard let keywordIndex, keywordIndex + 1 < words.count else { return nil }
     if keywordIndex + 3 < words.count, words[keywordIndex + 2] == "." {
-      return engine.catalog.table(words[keywordIndex + 1], words[keywordIndex + 3])
+      return catalog.table(words[keywordIndex + 1], words[keywordIndex + 3])
         ?? VirtualTables.table(words[keywordIndex + 1], words[keywordIndex + 3])
     }
-    return keyspace.flatMap { engine.catalog.table($0, words[keywordIndex + 1]) }
+    return keyspace.flatMap { catalog.table($0, words[keywordIndex + 1]) }
   }
 }

@@ -8,7 +8,7 @@ extension WideColumnSession {
     switch command {
     case .consistency(let level):
       guard let level else {
-        if !hasChosenConsistency, let levels = engine.cluster?.defaultLevels {
+        if !hasChosenConsistency, let levels = engine.node.cluster?.defaultLevels {
           return .tag("The topology sets the level: \(levels).", notices: [])
         }
         return .tag("Current consistency level is \(consistency.rawValue).", notices: [])

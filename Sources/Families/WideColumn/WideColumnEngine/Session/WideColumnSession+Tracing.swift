@@ -1,21 +1,6 @@
 import EngineAPI
 import Storage
 
-/// Statistics of one write, for `\why` and TRACING.
-struct WriteTrace: Equatable, Sendable {
-  var parts: [Part] = []
-  /// The LSN of the write's commit log record.
-  var lsn: UInt64 = 0
-
-  /// The changes to one table.
-  struct Part: Equatable, Sendable {
-    var table: UInt32
-    var cellCount = 0
-    var deletionCount = 0
-    var indexEntryCount = 0
-  }
-}
-
 /// The trace of a session's last statement, for `\why`.
 enum StatementTrace {
   case read(ReadTrace)
@@ -28,9 +13,9 @@ enum StatementTrace {
 extension WideColumnSession {
   /// Runs a write and records its trace.
   func tracingWrite<Result>(_ run: () throws(EngineError) -> Result) throws(EngineError) -> Result {
-    engine.lastWrite = nil
+    engine.activity.beginWrite()
     let result = try run()
-    lastTrace = .write(engine.lastWrite ?? WriteTrace())
+    lastTrace = .write(engine.activity.lastWrite ?? WriteTrace())
     return result
   }
 
@@ -41,7 +26,7 @@ extension WideColumnSession {
   /// - Parameter rows: the `[applied]` result of a lightweight transaction.
   func outcome(ofWrite rows: TypedRows?) -> Outcome {
     if let rows { return .rows(rows.list) }
-    guard isTracing, engine.coordinator == nil, case .write(let trace)? = lastTrace else {
+    guard isTracing, engine.node.coordinator == nil, case .write(let trace)? = lastTrace else {
       return .tag("", notices: [])
     }
     return .tag("", notices: Self.tracingNotices(engine.steps(of: trace)))
@@ -49,29 +34,11 @@ extension WideColumnSession {
 }
 
 extension WideColumnEngine {
-  /// Records a mutation's change counts as the last write trace.
-  func recordWriteTrace(_ mutation: Mutation) {
-    var trace = WriteTrace(lsn: store.log.log.newest.last?.lsn ?? 0)
-    for part in mutation.parts {
-      var counts = WriteTrace.Part(table: part.table)
-      for change in part.changes {
-        switch change {
-        case .put(let key, _) where key.first == StorageKey.indexSection:
-          counts.indexEntryCount += 1
-        case .put: counts.cellCount += 1
-        case .delete: counts.deletionCount += 1
-        }
-      }
-      trace.parts.append(counts)
-    }
-    lastWrite = trace
-  }
-
   func explain(_ trace: WriteTrace) -> WriteViewModel {
     let log = store.log.log
     return WriteViewModel(
       tables: trace.parts.map { part in
-        let table = tablesByID[part.table]
+        let table = schema.tablesByID[part.table]
         return WriteViewModel.TableState(
           table: table?.qualifiedName ?? "(dropped)", cellCount: part.cellCount,
           deletionCount: part.deletionCount, indexEntryCount: part.indexEntryCount,

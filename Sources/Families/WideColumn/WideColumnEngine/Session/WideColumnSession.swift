@@ -41,7 +41,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     }
     let parser = CQLParser(statement.withUnsafeBytes { Array($0) })
     var context = engine.context(for: self, text: parser.text, .parameters(parameters))
-    switch try engine.cachedPlan(parser, context) {
+    switch try engine.planner.cachedPlan(parser, context) {
     case .select(let plan): return try read(plan, context)
     case .modification(let plan): return try modify(plan)
     case nil:
@@ -69,17 +69,21 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     _ statement: Statement, _ parser: CQLParser, _ context: StatementContext
   ) throws(EngineError) -> Outcome {
     switch statement {
-    case .select(let select): return try read(try engine.plan(select, parser, context), context)
-    case .insert(let insert): return try modify(try engine.plan(.insert(insert), parser, context))
-    case .update(let update): return try modify(try engine.plan(.update(update), parser, context))
-    case .delete(let delete): return try modify(try engine.plan(.delete(delete), parser, context))
+    case .select(let select):
+      return try read(try engine.planner.plan(select, parser, context), context)
+    case .insert(let insert):
+      return try modify(try engine.planner.plan(.insert(insert), parser, context))
+    case .update(let update):
+      return try modify(try engine.planner.plan(.update(update), parser, context))
+    case .delete(let delete):
+      return try modify(try engine.planner.plan(.delete(delete), parser, context))
     case .batch(let batch):
       return outcome(
         ofWrite: try tracingWrite { () throws(EngineError) in
           try engine.execute(batch, context: context)
         })
     case .use(let name):
-      try engine.checkKeyspace(name)
+      try engine.schema.checkKeyspace(name)
       keyspace = name.text
       lastTrace = .other(context.summary)
       return .tag("", notices: [])
@@ -106,7 +110,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   private func read(_ plan: SelectPlan, _ context: StatementContext) throws(EngineError) -> Outcome
   {
     let rows = try open(plan, context)
-    if isTracing, engine.coordinator == nil {
+    if isTracing, engine.node.coordinator == nil {
       let (engine, trace) = (engine, rows.trace)
       rows.tracing = { Self.tracingNotices(engine.steps(of: trace)).joined(separator: "\n") }
     }
@@ -125,9 +129,10 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     trace.keyspace = context.evaluation.keyspace
     trace.restrictions = plan.restrictions
     (lastTrace, lastReadText) = (.read(trace), context.text)
-    if engine.coordinator == nil { engine.lastRead = trace }
+    if engine.node.coordinator == nil { engine.activity.record(trace) }
     if let tree = engine.store.trees[plan.table.id] {
-      (engine.lastTableID, trace.mergeCount) = (plan.table.id, tree.mergeCount)
+      engine.activity.noteUse(of: plan.table.id)
+      trace.mergeCount = tree.mergeCount
     }
     return SelectRows(plan, producer, context: context.evaluation, trace: trace, after: state)
   }
@@ -140,7 +145,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
 
   var restoreStatements: [String]? {
     var statements: [String] = []
-    if let keyspace, engine.catalog.keyspaces[keyspace] != nil {
+    if let keyspace, engine.schema.catalog.keyspaces[keyspace] != nil {
       statements.append("USE \(CQLType.quotedIfNeeded(keyspace));")
     }
     if hasChosenConsistency { statements.append("CONSISTENCY \(consistency.rawValue);") }

@@ -14,11 +14,11 @@ extension WideColumnEngine {
     let current = context.evaluation.keyspace
     switch description {
     case .cluster:
-      let snitch = cluster?.snitch ?? Self.snitch
+      let snitch = node.cluster?.snitch ?? NodeContext.snitch
       return
-        "Cluster: \(Self.clusterName)\nPartitioner: \(Self.partitioner)\nSnitch: \(snitch)"
+        "Cluster: \(NodeContext.clusterName)\nPartitioner: \(NodeContext.partitioner)\nSnitch: \(snitch)"
     case .keyspaces:
-      let names = catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces
+      let names = schema.catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces
       return names.map(CQLType.quotedIfNeeded).joined(separator: "  ")
     case .tables: return listed(current) { $0.sortedTables.map(\.name) }
     case .types: return listed(current) { $0.typeOrder }
@@ -29,10 +29,6 @@ extension WideColumnEngine {
     }
   }
 
-  static let clusterName = "Loupe Cluster"
-  static let partitioner = "Murmur3Partitioner"
-  static let snitch = "SimpleSnitch"
-
   /// The schema objects that a DESCRIBE prints; empty for the forms that only list names.
   func elements(
     of description: ShellCommand.Description, hasInternals: Bool, _ context: StatementContext
@@ -41,14 +37,14 @@ extension WideColumnEngine {
     let current = context.evaluation.keyspace
     switch description {
     case .cluster, .keyspaces, .tables, .types, .functions, .aggregates: return []
-    case .schema: return catalog.sortedKeyspaces.flatMap(definitions.elements)
+    case .schema: return schema.catalog.sortedKeyspaces.flatMap(definitions.elements)
     case .keyspace(let name, let isOnly):
       guard let name = name ?? current else { throw .noKeyspace(at: nil) }
       let keyspace = try keyspace(named: name)
       return isOnly ? [definitions.element(of: keyspace)] : definitions.elements(of: keyspace)
     case .table(let name): return try table(name, definitions, context)
     case .view(let name):
-      let view = try table(name, context)
+      let view = try schema.table(name, context)
       guard view.isView else {
         throw .invalidRequest(
           "Materialized view '\(name.name)' not found in '\(view.keyspace)'",
@@ -57,7 +53,7 @@ extension WideColumnEngine {
       return definitions.elements(of: view, in: nil)
     case .type(let name):
       guard let keyspace = name.keyspace ?? current else { throw .noKeyspace(at: name.span) }
-      guard let type = catalog.userType(keyspace, name.name) else {
+      guard let type = schema.catalog.userType(keyspace, name.name) else {
         throw .invalidRequest(
           "User defined type '\(name.name)' not found in '\(keyspace)'", at: name.span)
       }
@@ -79,10 +75,10 @@ extension WideColumnEngine {
 
   private func keyspace(named name: String) throws(EngineError) -> KeyspaceSchema {
     if VirtualTables.isSystem(name) { return VirtualTables.schema(of: name) }
-    guard let keyspace = catalog.keyspaces[name] else {
+    guard let keyspace = schema.catalog.keyspaces[name] else {
       throw .invalidRequest(
         "'\(name)' not found in keyspaces",
-        hint: NearestName.hint(name, among: catalog.keyspaces.keys.sorted()))
+        hint: NearestName.hint(name, among: schema.catalog.keyspaces.keys.sorted()))
     }
     return keyspace
   }
@@ -91,10 +87,10 @@ extension WideColumnEngine {
   private func listed(
     _ keyspace: String?, _ names: (KeyspaceSchema) -> [String]
   ) -> String {
-    if let keyspace = keyspace.flatMap({ catalog.keyspaces[$0] }) {
+    if let keyspace = keyspace.flatMap({ schema.catalog.keyspaces[$0] }) {
       return Self.columns(names(keyspace))
     }
-    let parts = catalog.sortedKeyspaces.map { keyspace in
+    let parts = schema.catalog.sortedKeyspaces.map { keyspace in
       let title = "Keyspace \(keyspace.name)"
       let line = String(repeating: "-", count: title.count)
       return "\(title)\n\(line)\n\(Self.columns(names(keyspace)))"
@@ -110,15 +106,15 @@ extension WideColumnEngine {
     _ name: QualifiedName, _ definitions: DefinitionText, _ context: StatementContext
   ) throws(EngineError) -> [SchemaElement] {
     let keyspaceName = name.keyspace ?? context.evaluation.keyspace
-    if let keyspaceName, let keyspace = catalog.keyspaces[keyspaceName],
+    if let keyspaceName, let keyspace = schema.catalog.keyspaces[keyspaceName],
       keyspace.tables[name.name] == nil
     {
       throw .invalidRequest(
         "Table '\(name.name)' not found in keyspace '\(keyspaceName)'", at: name.span,
         hint: NearestName.hint(name.name, among: keyspace.tables.keys.sorted()))
     }
-    let table = try table(name, context)
-    return definitions.elements(of: table, in: catalog.keyspaces[table.keyspace])
+    let table = try schema.table(name, context)
+    return definitions.elements(of: table, in: schema.catalog.keyspaces[table.keyspace])
   }
 
   private func index(
@@ -127,7 +123,7 @@ extension WideColumnEngine {
     guard let keyspace = name.keyspace ?? context.evaluation.keyspace else {
       throw .noKeyspace(at: name.span)
     }
-    guard let table = table(withIndex: name.name, in: keyspace),
+    guard let table = schema.table(withIndex: name.name, in: keyspace),
       let index = definitions.elements(of: table, in: nil).first(where: {
         $0.kind == .index && $0.name == name.name
       })
@@ -141,26 +137,26 @@ extension WideColumnEngine {
   private func anything(
     _ name: QualifiedName, _ definitions: DefinitionText, _ context: StatementContext
   ) throws(EngineError) -> [SchemaElement] {
-    let isKeyspace = catalog.keyspaces[name.name] != nil || VirtualTables.isSystem(name.name)
+    let isKeyspace = schema.catalog.keyspaces[name.name] != nil || VirtualTables.isSystem(name.name)
     if name.keyspace == nil, isKeyspace {
       return definitions.elements(of: try keyspace(named: name.name))
     }
     if let keyspace = name.keyspace ?? context.evaluation.keyspace {
-      if catalog.table(keyspace, name.name) != nil || VirtualTables.isSystem(keyspace) {
+      if schema.catalog.table(keyspace, name.name) != nil || VirtualTables.isSystem(keyspace) {
         return try table(name, definitions, context)
       }
-      if table(withIndex: name.name, in: keyspace) != nil {
+      if schema.table(withIndex: name.name, in: keyspace) != nil {
         return try index(name, definitions, context)
       }
-      if let type = catalog.userType(keyspace, name.name) {
+      if let type = schema.catalog.userType(keyspace, name.name) {
         return [definitions.element(of: type)]
       }
     }
     let keyspace = name.keyspace ?? context.evaluation.keyspace
-    let tables = keyspace.flatMap { catalog.keyspaces[$0]?.tables.keys.sorted() }
+    let tables = keyspace.flatMap { schema.catalog.keyspaces[$0]?.tables.keys.sorted() }
     throw .invalidRequest(
       "'\(name.name)' not found in \(keyspace.map { "keyspace '\($0)'" } ?? "keyspaces")",
       at: name.span,
-      hint: NearestName.hint(name.name, among: tables ?? catalog.keyspaces.keys.sorted()))
+      hint: NearestName.hint(name.name, among: tables ?? schema.catalog.keyspaces.keys.sorted()))
   }
 }

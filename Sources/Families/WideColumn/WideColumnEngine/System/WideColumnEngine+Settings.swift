@@ -27,9 +27,9 @@ extension WideColumnEngine {
   func setCommitLogSync(_ policy: CommitLogSync) throws(EngineError) {
     try withStorageErrors { () throws(StorageError) in
       if policy == .batch { try store.log.sync() }
-      try schemaStore.set("commitlog_sync", to: policy.rawValue)
+      try store.schema.set("commitlog_sync", to: policy.rawValue)
     }
     store.log.policy = policy
-    writeCount += 1
+    activity.noteChange()
   }
 }

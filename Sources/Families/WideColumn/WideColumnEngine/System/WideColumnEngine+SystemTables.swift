@@ -17,14 +17,18 @@ extension WideColumnEngine {
     }
     switch table.name {
     case "local":
-      return [localCells.merging(cluster?.localNode.cells(at: serverAddress) ?? [:]) { $1 }]
+      return [
+        localCells.merging(node.cluster?.localNode.cells(at: node.serverAddress) ?? [:]) { $1 }
+      ]
     case "peers", "peers_v2":
-      return (cluster?.peers ?? []).map { localCells.merging($0.cells(at: serverAddress)) { $1 } }
+      return (node.cluster?.peers ?? []).map {
+        localCells.merging($0.cells(at: node.serverAddress)) { $1 }
+      }
     case "keyspaces": return keyspaceCells
     case "tables":
-      return (systemTables + catalog.sortedKeyspaces.flatMap(\.sortedTables)).map(tableCells)
+      return (systemTables + schema.catalog.sortedKeyspaces.flatMap(\.sortedTables)).map(tableCells)
     case "columns":
-      let tables = catalog.sortedKeyspaces.flatMap { $0.sortedTables + $0.sortedViews }
+      let tables = schema.catalog.sortedKeyspaces.flatMap { $0.sortedTables + $0.sortedViews }
       return (systemTables + tables).flatMap(columnCells)
     case "types": return each { $0.typeOrder.compactMap($0.typeCells) }
     case "indexes": return each { $0.sortedTables.flatMap(indexCells) }
@@ -35,8 +39,8 @@ extension WideColumnEngine {
     case "dropped_columns": return each { $0.sortedTables.flatMap(droppedCells) }
     case "settings":
       return settings.map { ["name": bytes($0.name), "value": bytes($0.value)] }
-    case "sessions": return traces.events.map(\.cells)
-    case "events": return traces.events.flatMap(\.eventCells)
+    case "sessions": return activity.driverTraces.events.map(\.cells)
+    case "events": return activity.driverTraces.events.flatMap(\.eventCells)
     default: return []
     }
   }
@@ -58,7 +62,7 @@ extension WideColumnEngine {
 
   private func each(
     _ cells: (KeyspaceSchema) -> [[String: [UInt8]?]]
-  ) -> [[String: [UInt8]?]] { catalog.sortedKeyspaces.flatMap(cells) }
+  ) -> [[String: [UInt8]?]] { schema.catalog.sortedKeyspaces.flatMap(cells) }
 
   /// The rows of `system_views.settings`.
   var settings: [(name: String, value: String)] {
@@ -71,31 +75,21 @@ extension WideColumnEngine {
   private var localCells: [String: [UInt8]?] {
     [
       "key": bytes("local"), "bootstrapped": bytes("COMPLETED"),
-      "broadcast_address": serverAddress.address, "broadcast_port": number(7000),
-      "cluster_name": bytes(Self.clusterName), "cql_version": bytes("3.4.5"),
+      "broadcast_address": node.serverAddress.address, "broadcast_port": number(7000),
+      "cluster_name": bytes(NodeContext.clusterName), "cql_version": bytes("3.4.5"),
       "data_center": bytes(ReplicationReader.dataCenter), "gossip_generation": number(1),
-      "host_id": [UInt8](repeating: 0x10, count: 16), "listen_address": serverAddress.address,
+      "host_id": [UInt8](repeating: 0x10, count: 16), "listen_address": node.serverAddress.address,
       "listen_port": number(7000), "native_protocol_version": bytes("5"),
-      "partitioner": bytes("org.apache.cassandra.dht.\(Self.partitioner)"),
+      "partitioner": bytes("org.apache.cassandra.dht.\(NodeContext.partitioner)"),
       "rack": bytes("rack1"), "release_version": bytes("4.0.0"),
-      "rpc_address": serverAddress.address,
-      "rpc_port": number(serverAddress.port), "schema_version": schemaVersion,
+      "rpc_address": node.serverAddress.address,
+      "rpc_port": number(node.serverAddress.port), "schema_version": schema.version,
       "tokens": Composite.value(ofElements: [bytes("-9223372036854775808")]),
     ]
   }
 
-  /// Computes the schema version as a hash of the whole schema.
-  func newSchemaVersion() -> [UInt8] {
-    let parts = catalog.sortedKeyspaces.flatMap { keyspace in
-      [.string(keyspace.name), SchemaCodec.json(keyspace)]
-        + (keyspace.sortedTables + keyspace.sortedViews).map { SchemaCodec.json($0) }
-    }
-    let text = Array(parts.map { $0.serialized() }.joined().utf8)
-    return [UInt64(1), 2].flatMap { BigEndian.bytes(StableHash.hash(text, seed: $0)) }
-  }
-
   private var keyspaceCells: [[String: [UInt8]?]] {
-    var rows = catalog.sortedKeyspaces.map { keyspace -> [String: [UInt8]?] in
+    var rows = schema.catalog.sortedKeyspaces.map { keyspace -> [String: [UInt8]?] in
       let options = [
         Property.Entry(
           key: "class", value: Replication.package + keyspace.replication.strategy)

@@ -11,14 +11,14 @@ extension WideColumnEngine {
     guard let (view, base) = try newView(definition, context) else { return }
     // Reserve the view's ID before writing under it. Otherwise, after a failed build, a later table
     // could reuse the ID and replay this view's log records.
-    var reserved = catalog
+    var reserved = schema.catalog
     reserved.nextTableID = view.id + 1
-    try adopt(reserved)
+    try schema.adopt(reserved)
     try withStorageErrors { () throws(StorageError) in try store.openTable(view) }
     do throws(EngineError) {
       // In a cluster, every node builds its part afterward.
       if clock.source == nil { try buildView(view, of: base, context, emit: write) }
-      try put(view)
+      try schema.put(view)
     } catch {
       store.dropTable(view.id)
       throw error
@@ -37,12 +37,12 @@ extension WideColumnEngine {
         "Cannot create a materialized view on a table in a different keyspace",
         at: definition.base.span)
     }
-    let schema = try keyspace(of: definition.name, context)
-    guard let base = schema.tables[definition.base.name] else {
+    let keyspace = try schema.keyspace(of: definition.name, context)
+    guard let base = keyspace.tables[definition.base.name] else {
       throw .invalidRequest(
         "Base table '\(definition.base.name)' doesn't exist", at: definition.base.span)
     }
-    if let existing = schema.tables[name] {
+    if let existing = keyspace.tables[name] {
       guard existing.isView else {
         throw .invalidRequest(
           "Cannot create materialized view '\(name)' - a table with the same name already exists",
@@ -50,11 +50,11 @@ extension WideColumnEngine {
       }
       if definition.toleratesExisting { return nil }
       throw .alreadyExists(
-        "Cannot add already existing table \"\(name)\" to keyspace \"\(schema.name)\"")
+        "Cannot add already existing table \"\(name)\" to keyspace \"\(keyspace.name)\"")
     }
     let columns = try ViewReader(definition, base, context).columns()
     var view = TableSchema(
-      id: catalog.nextTableID, keyspace: schema.name, name: name, columns: columns,
+      id: schema.catalog.nextTableID, keyspace: keyspace.name, name: name, columns: columns,
       uuid: newTableUUID())
     view.view = ViewSchema(
       baseName: base.name, includesAllColumns: definition.selection == .all,
@@ -123,10 +123,10 @@ extension WideColumnEngine {
   func alterView(
     _ name: QualifiedName, _ options: TableOptions, _ context: StatementContext
   ) throws(EngineError) {
-    var schema = try keyspace(of: name, context)
-    guard var view = schema.tables[name.name], view.isView else {
+    var keyspace = try schema.keyspace(of: name, context)
+    guard var view = keyspace.tables[name.name], view.isView else {
       throw .invalidRequest(
-        "Materialized view '\(schema.name).\(name.name)' doesn't exist", at: name.span)
+        "Materialized view '\(keyspace.name).\(name.name)' doesn't exist", at: name.span)
     }
     var options = options
     guard try TablePropertyReader.takeID(from: &options) == nil else {
@@ -144,8 +144,8 @@ extension WideColumnEngine {
         "Cannot set or alter default_time_to_live for a materialized view. Data in a materialized "
           + "view always expire at the same time than the corresponding data in the parent table.")
     }
-    schema.tables[view.name] = view
-    try replace(schema)
+    keyspace.tables[view.name] = view
+    try schema.replace(keyspace)
     let changed = view
     try withStorageErrors { () throws(StorageError) in try store.reconfigure(changed) }
   }
@@ -155,7 +155,7 @@ extension WideColumnEngine {
     of base: TableSchema, _ context: StatementContext
   ) throws(EngineError) -> [ViewPlan] {
     var plans: [ViewPlan] = []
-    for view in views(of: base) {
+    for view in schema.views(of: base) {
       plans.append(try ViewPlan(base: base, view: view, context: context))
     }
     return plans

@@ -57,7 +57,7 @@ struct RowWriter {
   ) throws(EngineError) -> Row? {
     let isNeeded = changes.contains { change in
       // In a cluster, the replica that leads the write adds the increment to its own shard.
-      if case .increment = change.change { return engine.coordinator == nil }
+      if case .increment = change.change { return engine.node.coordinator == nil }
       return change.change.readsList
     }
     guard isNeeded else { return nil }

@@ -2,23 +2,6 @@ import EngineAPI
 
 /// Executes modifications and batches, with or without conditions.
 extension WideColumnEngine {
-  /// Plans one modification.
-  func plan(
-    _ modification: Modification, context: StatementContext
-  ) throws(EngineError) -> ModificationPlan {
-    switch modification {
-    case .insert(let statement):
-      return try ModificationPlan(
-        statement, table: try table(statement.table, context), context: context)
-    case .update(let statement):
-      return try ModificationPlan(
-        statement, table: try table(statement.table, context), context: context)
-    case .delete(let statement):
-      return try ModificationPlan(
-        statement, table: try table(statement.table, context), context: context)
-    }
-  }
-
   /// Runs one modification.
   /// - Returns: the `[applied]` result of a lightweight transaction; nil for any other write.
   func execute(_ plan: ModificationPlan) throws(EngineError) -> TypedRows? {
@@ -72,7 +55,7 @@ extension WideColumnEngine {
   ) throws(EngineError) -> TypedRows? {
     var plans: [ModificationPlan] = []
     for (index, modification) in batch.modifications.enumerated() {
-      let plan = try plan(modification, context: contexts?[index] ?? context)
+      let plan = try planner.plan(modification, context: contexts?[index] ?? context)
       try checkWritable(plan.table)
       plans.append(plan)
     }
@@ -86,7 +69,7 @@ extension WideColumnEngine {
     }
     var writer = RowWriter(engine: self)
     for plan in plans { try write(plan, timestamp, to: &writer) }
-    try BatchSize.check(writer.mutation, tablesByID)
+    try BatchSize.check(writer.mutation, schema.tablesByID)
     try commit(writer.mutation, isLogged: batch.kind == .logged, context)
     return nil
   }
@@ -144,10 +127,10 @@ extension WideColumnEngine {
       }
       var writer = RowWriter(engine: self)
       for plan in plans { try write(plan, timestamp, to: &writer) }
-      if coordinator != nil { try validate(writer.mutation, context) }
+      if node.coordinator != nil { try validate(writer.mutation, context) }
       return ConditionalResult(mutation: writer.mutation, rows: ConditionalWrite.applied)
     }
-    if let coordinator {
+    if let coordinator = node.coordinator {
       let table = plans[0].table.id
       return try coordinator.compareAndSet(
         table: table, partition: partition.prefix, evaluate: evaluate

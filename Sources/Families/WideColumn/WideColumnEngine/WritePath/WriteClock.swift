@@ -3,20 +3,28 @@
 ///
 /// Its only state is the last timestamp, which every commit log record stores, so a reopened engine
 /// continues with the same sequence.
-struct WriteClock {
+final class WriteClock {
   /// The last generated timestamp.
-  var last: Int64 = 0
+  private(set) var last: Int64
   /// Set on a node of a cluster, whose timestamps must be comparable with those of other nodes.
-  var source: (any TimestampSource)?
+  let source: (any TimestampSource)?
 
-  mutating func next(nowMilliseconds: Int64) -> Int64 {
+  init(last: Int64, source: (any TimestampSource)?) {
+    self.last = last
+    self.source = source
+  }
+
+  /// Discards the timestamps that were generated after the last stored one.
+  func resume(from stored: Int64) { last = stored }
+
+  func next(nowMilliseconds: Int64) -> Int64 {
     last = source?.nextTimestamp() ?? max(last + 1, nowMilliseconds * 1000)
     return last
   }
 
   /// Advances the clock to a client's timestamp, so that later writes supersede it. A timestamp far
   /// in the future is ignored, since adopting it would make other clients' writes ineffective.
-  mutating func observe(_ timestamp: Int64, nowMilliseconds: Int64) {
+  func observe(_ timestamp: Int64, nowMilliseconds: Int64) {
     if timestamp / 1000 <= nowMilliseconds + Self.leadMillisecondsMax {
       last = max(last, timestamp)
       source?.observe(timestamp)
@@ -26,7 +34,7 @@ struct WriteClock {
   private static let leadMillisecondsMax: Int64 = 1000
 
   /// A stamp that sorts new list elements after all earlier ones.
-  mutating func nextListStamp() -> Int64 {
+  func nextListStamp() -> Int64 {
     last = source?.nextTimestamp() ?? last + 1
     return last
   }

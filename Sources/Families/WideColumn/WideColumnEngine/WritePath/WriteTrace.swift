@@ -1,0 +1,33 @@
+/// Statistics of one write, for `\why` and TRACING.
+struct WriteTrace: Equatable, Sendable {
+  var parts: [Part] = []
+  /// The LSN of the write's commit log record.
+  var lsn: UInt64 = 0
+
+  /// The changes to one table.
+  struct Part: Equatable, Sendable {
+    var table: UInt32
+    var cellCount = 0
+    var deletionCount = 0
+    var indexEntryCount = 0
+  }
+}
+
+extension WriteTrace {
+  /// Counts a mutation's changes.
+  init(_ mutation: Mutation, lsn: UInt64) {
+    self.init(lsn: lsn)
+    for part in mutation.parts {
+      var counts = Part(table: part.table)
+      for change in part.changes {
+        switch change {
+        case .put(let key, _) where key.first == StorageKey.indexSection:
+          counts.indexEntryCount += 1
+        case .put: counts.cellCount += 1
+        case .delete: counts.deletionCount += 1
+        }
+      }
+      parts.append(counts)
+    }
+  }
+}
