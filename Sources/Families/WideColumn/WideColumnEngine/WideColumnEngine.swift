@@ -14,8 +14,15 @@ final class WideColumnEngine: Engine {
   let clock: WriteClock
   let schema: SchemaManager
   let node: NodeContext
-  let activity = RecentActivity()
+  let activity: RecentActivity
+  let settings: SettingsTable
   let planner: StatementPlanner
+  let partitionReader: PartitionReader
+  let systemTables: SystemTableReader
+  let derived: DerivedUpdates
+  let mutationWriter: MutationWriter
+  let indexEntries: IndexEntryWriter
+  let modifications: ModificationExecutor
   private(set) var sources: ValueSources
   private(set) var sessions: [WideColumnSession] = []
 
@@ -33,13 +40,23 @@ final class WideColumnEngine: Engine {
       catalog = try schemaStore.catalog()
       let tables = catalog.sortedKeyspaces.flatMap { $0.sortedTables + $0.sortedViews }
       store = try CellStore(environment, schema: schemaStore, tables: tables)
-      let policy = try schemaStore.setting("commitlog_sync")
-      store.log.policy = policy.flatMap(CommitLogSync.init) ?? .periodic
     } catch { throw error.engineError }
     clock = WriteClock(last: store.lastTimestamp, source: timestamps)
     schema = SchemaManager(catalog, store: store, clock: clock)
     node = NodeContext(dataCenters: dataCenters)
+    activity = RecentActivity()
+    settings = SettingsTable(store: store, activity: activity)
     planner = StatementPlanner(schema: schema)
+    partitionReader = PartitionReader(store: store, node: node)
+    systemTables = SystemTableReader(
+      schema: schema, node: node, activity: activity, settings: settings)
+    derived = DerivedUpdates(schema: schema, partitionReader: partitionReader, clock: clock)
+    mutationWriter = MutationWriter(store: store, derived: derived, node: node, activity: activity)
+    indexEntries = IndexEntryWriter(store: store, clock: clock, mutationWriter: mutationWriter)
+    modifications = ModificationExecutor(
+      time: environment.time, clock: clock, schema: schema, node: node, planner: planner,
+      partitionReader: partitionReader, mutationWriter: mutationWriter, settings: settings)
+    try settings.load()
   }
 
   var events = EventQueue()
@@ -83,50 +100,4 @@ final class WideColumnEngine: Engine {
         userType: { [schema] in schema.catalog.userType($0, $1) }, budget: environment.budget))
   }
 
-  // MARK: - Writing
-
-  /// Stores a mutation together with the index and view updates derived from it. A coordinator
-  /// sends it to the replicas instead.
-  /// - Parameter isLogged: whether the mutation comes from a logged batch.
-  func commit(_ mutation: Mutation, isLogged: Bool = false, _ context: StatementContext)
-    throws(EngineError)
-  {
-    guard !mutation.isEmpty else { return }
-    if let coordinator = node.coordinator {
-      try validate(mutation, context)
-      return try coordinator.write(mutation, isLogged: isLogged)
-    }
-    var mutation = mutation
-    if let table = mutation.parts.first?.table { activity.noteUse(of: table) }
-    try addDerived(to: &mutation, context)
-    try write(mutation)
-    activity.record(WriteTrace(mutation, lsn: store.log.log.newest.last?.lsn ?? 0))
-  }
-
-  /// Cassandra's default limit: half the size of a commit log segment.
-  static let mutationSizeBytesMax = 16 << 20
-
-  /// Refuses a mutation that the replicas could not store.
-  func validate(_ mutation: Mutation, _ context: StatementContext) throws(EngineError) {
-    var whole = mutation
-    try node.locally { () throws(EngineError) in try addDerived(to: &whole, context) }
-    try checkSize(of: whole)
-  }
-
-  private func checkSize(of mutation: Mutation) throws(EngineError) {
-    let size = mutation.sizeBytes
-    guard size <= Self.mutationSizeBytesMax else {
-      throw .oversizedMutation(
-        size, max: Self.mutationSizeBytesMax,
-        tables: mutation.parts.compactMap { schema.tablesByID[$0.table]?.qualifiedName })
-    }
-  }
-
-  /// Stores a mutation without deriving index or view updates.
-  func write(_ mutation: Mutation) throws(EngineError) {
-    try checkSize(of: mutation)
-    try withStorageErrors { () throws(StorageError) in
-      try store.apply(mutation, lastTimestamp: clock.last)
-    }
-  }
 }

@@ -9,7 +9,7 @@ extension WideColumnEngine {
     _ definition: IndexDefinition, _ context: StatementContext
   ) throws(EngineError) {
     guard let (index, table) = try newIndex(definition, context) else { return }
-    try buildIndex(index, of: table)
+    try indexEntries.build(index, of: table)
     var indexed = table
     indexed.nextIndexID += 1
     indexed.indexes.append(index)
@@ -205,42 +205,4 @@ extension WideColumnEngine {
     }
   }
 
-  /// Indexes the table's existing rows, skipping values that the index would reject in a write.
-  func buildIndex(_ index: IndexSchema, of table: TableSchema) throws(EngineError) {
-    var only = table
-    only.indexes = [index]
-    let maintenance = IndexMaintenance(only)
-    let cursor = try store.cursor(
-      table.id, KeyRange([StorageKey.dataSection], [StorageKey.dataSection + 1]))
-    try cursor.seek(to: [])
-    var mutation = Mutation()
-    var size = 0
-    while cursor.isValid {
-      if environment.interrupt.isSet { throw .interrupted() }
-      for entry in (try? maintenance.entries(for: .put(key: cursor.key, cell: cursor.cell))) ?? [] {
-        size += entry.sizeBytes
-        mutation.add(entry, to: table.id)
-      }
-      if size >= Self.buildBatchSizeBytes {
-        try write(mutation)
-        mutation = Mutation()
-        size = 0
-      }
-      try cursor.next()
-    }
-    if !mutation.isEmpty { try write(mutation) }
-  }
-
-  /// The approximate size of each write batch while an index or a view is being built.
-  static let buildBatchSizeBytes = 64 << 10
-
-  func removeEntries(of index: IndexSchema, in table: TableSchema) throws(EngineError) {
-    var mutation = Mutation()
-    let now = environment.time.nowMilliseconds
-    mutation.add(
-      .delete(
-        KeyRange(prefix: StorageKey.index(index.id)),
-        timestamp: clock.next(nowMilliseconds: now), atMilliseconds: now), to: table.id)
-    try write(mutation)
-  }
 }

@@ -201,7 +201,7 @@ extension WideColumnEngine {
     let dropped = table.indexes.filter { $0.name == drop.name.name }
     table.indexes.removeAll { $0.name == drop.name.name }
     try schema.put(table)
-    for index in dropped { try removeEntries(of: index, in: table) }
+    for index in dropped { try indexEntries.removeEntries(of: index, in: table) }
   }
 
   /// Removes all rows from a table and its materialized views.

@@ -61,17 +61,3 @@ package protocol TimestampSource: AnyObject {
   func nextTimestamp() -> Int64
   func observe(_ timestamp: Int64)
 }
-
-extension WideColumnEngine {
-  /// A cursor over the node's own store, or over the replicas if it coordinates the statement.
-  /// - Parameter range: includes all of the read's ranges.
-  func cursor(
-    _ table: UInt32, _ range: KeyRange, filterPrefix: [UInt8]? = nil, remote: () -> CellRead
-  ) throws(EngineError) -> CellCursor {
-    guard let coordinator = node.coordinator else {
-      return try store.cursor(table, range, filterPrefix: filterPrefix)
-    }
-    return CellCursor(try coordinator.cells(remote()), range)
-  }
-
-}

@@ -53,7 +53,7 @@ package final class StorageNode {
   package var syncsEveryWrite: Bool { core.store.log.policy == .batch }
 
   package func setSyncsEveryWrite(_ isBatch: Bool) throws(EngineError) {
-    try core.setCommitLogSync(isBatch ? .batch : .periodic)
+    try core.settings.setCommitLogSync(isBatch ? .batch : .periodic)
   }
 
   package func sync() throws(EngineError) {
@@ -98,7 +98,7 @@ package final class StorageNode {
         continue
       }
       for index in table.indexes where !known.indexes.contains(where: { $0.id == index.id }) {
-        try core.buildIndex(index, of: table)
+        try core.indexEntries.build(index, of: table)
       }
     }
     try core.schema.adopt(schema.catalog)
@@ -106,7 +106,7 @@ package final class StorageNode {
       guard let known = old[table.id], known != table else { continue }
       try withStorageErrors { () throws(StorageError) in try core.store.reconfigure(table) }
       for index in known.indexes where !table.indexes.contains(where: { $0.id == index.id }) {
-        try core.removeEntries(of: index, in: table)
+        try core.indexEntries.removeEntries(of: index, in: table)
       }
     }
     for id in old.keys.sorted() where core.schema.tablesByID[id] == nil { core.store.dropTable(id) }
@@ -119,7 +119,8 @@ package final class StorageNode {
       guard let base = view.view.flatMap({ core.schema.catalog.table(view.keyspace, $0.baseName) })
       else { continue }
       try core.node.locally { () throws(EngineError) in
-        try core.buildView(view, of: base, core.context(keyspace: view.keyspace), emit: emit)
+        try core.derived.viewMaintenance(core.context(keyspace: view.keyspace))
+          .build(view, of: base, emit: emit)
       }
     }
   }
@@ -143,7 +144,7 @@ package final class StorageNode {
     if updatesViews, !core.schema.views(of: table).isEmpty {
       do throws(EngineError) {
         derived = try core.node.locally { () throws(EngineError) in
-          try core.viewChanges(of: table, changes, core.context(keyspace: table.keyspace))
+          try core.derived.viewChanges(of: table, changes, core.context(keyspace: table.keyspace))
         }
       } catch {
         // A row that is not valid in the view must not block its base row.

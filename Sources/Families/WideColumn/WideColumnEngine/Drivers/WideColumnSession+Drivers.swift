@@ -63,7 +63,9 @@ extension WideColumnSession {
     case .batch(let batch):
       try checkWriteConsistency()
       return response(
-        try tracingWrite { () throws(EngineError) in try engine.execute(batch, context: context) },
+        try tracingWrite { () throws(EngineError) in
+          try engine.modifications.execute(batch, context: context)
+        },
         batch.modifications.first, context, request)
     case .use(let name):
       try engine.schema.checkKeyspace(name)
@@ -150,7 +152,7 @@ extension WideColumnSession {
       {
         try engine.planner.plan(modification, parser, context)
       }
-    let rows = try tracingWrite { () throws(EngineError) in try engine.execute(plan) }
+    let rows = try tracingWrite { () throws(EngineError) in try engine.modifications.execute(plan) }
     return response(rows, modification, context, request)
   }
 
@@ -176,7 +178,7 @@ extension WideColumnSession {
       contexts.append(own)
     }
     let rows = try tracingWrite { () throws(EngineError) in
-      try engine.execute(batch, context: context, contexts: contexts)
+      try engine.modifications.execute(batch, context: context, contexts: contexts)
     }
     return response(rows, batch.modifications.first, contexts.first ?? context, request)
   }

@@ -32,7 +32,7 @@ final class IndexReader {
   /// index that may store an equal value with a different encoding.
   init?(
     _ index: IndexSchema, _ restriction: Restriction, _ table: TableSchema,
-    _ engine: WideColumnEngine
+    _ partitionReader: PartitionReader
   ) throws(EngineError) {
     let slot = table.slot(of: index.columnName) ?? restriction.firstSlot
     let column = table.columns[slot]
@@ -42,16 +42,16 @@ final class IndexReader {
     self.table = table
     pointsToPartitions = column.isPartition || column.isStatic
     if case .slice(let start, let end) = restriction.kind {
-      guard engine.node.coordinator == nil, let range = Self.range(index, column.type, start, end)
+      guard partitionReader.isLocal, let range = Self.range(index, column.type, start, end)
       else { return nil }
-      cursor = try engine.store.cursor(table.id, range)
+      cursor = try partitionReader.store.cursor(table.id, range)
       guard let rowKeys = try Self.sortedRowKeys(under: cursor, index, table) else { return nil }
       entries = .sorted(rowKeys[...])
     } else {
       let term = Self.term(of: restriction, at: slot, index)
       guard let prefix = IndexKey.prefix(index, on: column.type, term: term) else { return nil }
       let range = KeyRange(prefix: prefix)
-      cursor = try engine.cursor(table.id, range) {
+      cursor = try partitionReader.cursor(table.id, range) {
         CellRead(table: table.id, scope: .tokens(prefix: prefix), ranges: [range])
       }
       entries = .term(prefix: prefix, start: prefix)

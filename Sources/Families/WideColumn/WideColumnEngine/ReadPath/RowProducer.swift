@@ -26,7 +26,7 @@ final class RowProducer {
   }
 
   private let plan: SelectPlan
-  private let engine: WideColumnEngine
+  private let partitionReader: PartitionReader
   private let now: Int64
   private let trace: ReadTrace
   private var source: Source
@@ -42,11 +42,12 @@ final class RowProducer {
 
   /// - Parameter state: the paging state of the previous page; nil for the first page.
   init(
-    _ plan: SelectPlan, _ engine: WideColumnEngine, now: Int64, trace: ReadTrace,
+    _ plan: SelectPlan, _ partitionReader: PartitionReader, _ systemTables: SystemTableReader,
+    now: Int64, trace: ReadTrace,
     after state: PagingState? = nil
   ) throws(EngineError) {
     self.plan = plan
-    self.engine = engine
+    self.partitionReader = partitionReader
     self.now = now
     self.trace = trace
     let table = plan.table
@@ -55,12 +56,12 @@ final class RowProducer {
     trace.table = table.qualifiedName
     trace.tableID = table.id
     let keys = try plan.restrictions.partitionKeys()
-    if let rows = engine.virtualRows(of: table) {
+    if let rows = systemTables.rows(of: table) {
       source = .virtual(rows, next: 0)
       trace.access = "a virtual table, computed on each read"
     } else if plan.restrictions.usesIndex, let chosen = plan.restrictions.chosenIndex,
       keys == nil || chosen.index.storageAttached == nil,
-      let reader = try IndexReader(chosen.index, chosen.restriction, table, engine)
+      let reader = try IndexReader(chosen.index, chosen.restriction, table, partitionReader)
     {
       source = .index(reader)
       (trace.access, trace.index) = ("index \(chosen.index.name)", chosen.index.name)
@@ -70,7 +71,7 @@ final class RowProducer {
       trace.isPartial = !keys.isEmpty
     } else {
       let range = plan.restrictions.scannedRange
-      let scanner = try engine.cursor(table.id, range) {
+      let scanner = try partitionReader.cursor(table.id, range) {
         CellRead(
           table: table.id, scope: .tokens(prefix: KeyRange.rowsPrefix), ranges: [range],
           rowLimit: plan.nearest == nil ? plan.limit : .max)
@@ -133,7 +134,7 @@ final class RowProducer {
 
   /// Also lets the clients of other families run during a long scan.
   private func checkInterrupt() throws(EngineError) {
-    let budget = engine.environment.budget
+    let budget = partitionReader.budget
     if budget.interrupt.isPauseRequested { budget.scheduler?.pause() }
     if budget.interrupt.isSet { throw .interrupted() }
   }
@@ -250,9 +251,10 @@ final class RowProducer {
     if let scanner {
       cursor = scanner
     } else {
-      cursor = try engine.partitionCursor(plan.table, prefix, rows: ranges, limit: plan.limit)
+      cursor = try partitionReader.partitionCursor(
+        plan.table, prefix, rows: ranges, limit: plan.limit)
     }
-    let staticRow = try engine.staticRow(of: plan.table, in: prefix, cursor, now: now)
+    let staticRow = try partitionReader.staticRow(of: plan.table, in: prefix, cursor, now: now)
     if resumption?.partition != prefix { resumption = nil }
     let rest = resumption.map {
       $0.isPartitionExhausted ? [] : KeyRange.intersection(ranges, [$0.remainingRange])

@@ -92,7 +92,8 @@ extension WideColumnSession {
       groupBy: [], orderBy: [], perPartitionLimit: nil, limit: nil, allowsFiltering: false)
     let plan = try SelectPlan(select, table: table, context: context)
     let trace = ReadTrace()
-    let producer = try RowProducer(plan, engine, now: context.nowMilliseconds, trace: trace)
+    let producer = try RowProducer(
+      plan, engine.partitionReader, engine.systemTables, now: context.nowMilliseconds, trace: trace)
     let rows = SelectRows(plan, producer, context: context.evaluation, trace: trace)
     return .rows(CopiedRows(rows, names.map(\.text), plan.selection.outputs.map(\.type), copy))
   }
@@ -121,7 +122,8 @@ extension WideColumnSession {
         }
         let modification = Self.modification(
           kept.map { names[$0] }, terms, table, copy)
-        _ = try engine.execute(try engine.planner.plan(modification, context: context))
+        _ = try engine.modifications.execute(
+          try engine.planner.plan(modification, context: context))
       } catch {
         var located = error
         located.span = nil

@@ -80,7 +80,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     case .batch(let batch):
       return outcome(
         ofWrite: try tracingWrite { () throws(EngineError) in
-          try engine.execute(batch, context: context)
+          try engine.modifications.execute(batch, context: context)
         })
     case .use(let name):
       try engine.schema.checkKeyspace(name)
@@ -104,7 +104,9 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   }
 
   private func modify(_ plan: ModificationPlan) throws(EngineError) -> Outcome {
-    outcome(ofWrite: try tracingWrite { () throws(EngineError) in try engine.execute(plan) })
+    outcome(
+      ofWrite: try tracingWrite { () throws(EngineError) in try engine.modifications.execute(plan) }
+    )
   }
 
   private func read(_ plan: SelectPlan, _ context: StatementContext) throws(EngineError) -> Outcome
@@ -124,7 +126,8 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   ) throws(EngineError) -> SelectRows {
     let trace = ReadTrace()
     let producer = try RowProducer(
-      plan, engine, now: context.nowMilliseconds, trace: trace, after: state)
+      plan, engine.partitionReader, engine.systemTables, now: context.nowMilliseconds, trace: trace,
+      after: state)
     if context.evaluation.markers.isEmpty { trace.statement = context.text }
     trace.keyspace = context.evaluation.keyspace
     trace.restrictions = plan.restrictions

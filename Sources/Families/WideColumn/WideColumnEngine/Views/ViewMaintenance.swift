@@ -10,7 +10,8 @@ import EngineAPI
 /// **Source:** Cassandra, "Materialized Views" (CASSANDRA-6477). **Differs:** Cassandra keeps the
 /// base's timestamps and needs shadowable tombstones for that.
 struct ViewMaintenance {
-  let engine: WideColumnEngine
+  let partitionReader: PartitionReader
+  let clock: WriteClock
   let context: StatementContext
 
   private var now: Int64 { context.nowMilliseconds }
@@ -23,9 +24,9 @@ struct ViewMaintenance {
     let byRow = ChangesByRow(changes, base)
     for (partition, prefixes) in try affectedRows(base, changes) {
       for prefix in prefixes {
-        if engine.environment.interrupt.isSet { throw .interrupted() }
+        if partitionReader.budget.interrupt.isSet { throw .interrupted() }
         let row = try RowOverlay(
-          prefix, byRow.changes(of: prefix), of: base, in: engine.store, now: now)
+          prefix, byRow.changes(of: prefix), of: base, in: partitionReader.store, now: now)
         for plan in views {
           let old = row.before.flatMap { plan.row(of: view(base, partition, $0)) }
           let new = row.after.flatMap { plan.row(of: view(base, partition, $0)) }
@@ -36,8 +37,41 @@ struct ViewMaintenance {
     return result
   }
 
+  /// Populates a view from the existing rows of its base table.
+  func build(
+    _ view: TableSchema, of base: TableSchema, emit: (Mutation) throws(EngineError) -> Void
+  ) throws(EngineError) {
+    let plan = try ViewPlan(base: base, view: view, context: context)
+    let scanner = try partitionReader.store.cursor(
+      base.id, KeyRange([StorageKey.dataSection], [StorageKey.dataSection + 1]))
+    try scanner.seek(to: [])
+    while scanner.isValid {
+      var offset = 1
+      guard
+        let partition = PartitionKey(
+          stored: scanner.key, columnCount: base.partitionCount, at: &offset)
+      else { throw .damagedKey(of: base) }
+      let prefix = partition.prefix
+      let reader = RowReader(
+        base, try partitionReader.partitionCursor(base, prefix), partition: prefix,
+        ranges: [KeyRange(prefix: StorageKey.rows(in: prefix))], isReversed: false,
+        now: context.nowMilliseconds)
+      var mutation = Mutation()
+      while let row = try reader.next() {
+        if partitionReader.budget.interrupt.isSet { throw .interrupted() }
+        try insert(row, partition, plan, to: &mutation)
+        if mutation.sizeBytes >= MutationWriter.buildBatchSizeBytes {
+          try emit(mutation)
+          mutation = Mutation()
+        }
+      }
+      try emit(mutation)
+      try scanner.seek(to: StorageKey.successor(of: prefix))
+    }
+  }
+
   /// Adds the view row for a base row while the view is being built.
-  func insert(
+  private func insert(
     _ row: Row, _ partition: PartitionKey, _ plan: ViewPlan, to result: inout Mutation
   ) throws(EngineError) {
     guard let new = plan.row(of: view(plan.base, partition, row)) else { return }
@@ -65,7 +99,7 @@ struct ViewMaintenance {
       }
     }
     for change in changes {
-      if engine.environment.interrupt.isSet { throw .interrupted() }
+      if partitionReader.budget.interrupt.isSet { throw .interrupted() }
       switch change {
       case .put(let key, _):
         guard let location = CellLocation(key, base), !location.isStatic else { continue }
@@ -99,7 +133,7 @@ struct ViewMaintenance {
       }
     }
     let ranges = KeyRange.intersection([range], [all])
-    return try engine.rows(of: base, in: prefix, ranges, now: now).map(\.clustering)
+    return try partitionReader.rows(of: base, in: prefix, ranges, now: now).map(\.clustering)
   }
 
   // MARK: - View rows
@@ -113,7 +147,7 @@ struct ViewMaintenance {
       _ = try PartitionKey(checked: new.partition.values)
       for value in new.row.clustering { try ClusteringKey.check(value) }
     }
-    let timestamp = engine.clock.next(nowMilliseconds: now)
+    let timestamp = clock.next(nowMilliseconds: now)
     let oldPrefix = old.map {
       view.rowPrefix(in: $0.partition.prefix, clustering: $0.row.clustering)
     }

@@ -17,7 +17,9 @@ extension WideColumnEngine {
     try withStorageErrors { () throws(StorageError) in try store.openTable(view) }
     do throws(EngineError) {
       // In a cluster, every node builds its part afterward.
-      if clock.source == nil { try buildView(view, of: base, context, emit: write) }
+      if clock.source == nil {
+        try derived.viewMaintenance(context).build(view, of: base, emit: mutationWriter.write)
+      }
       try schema.put(view)
     } catch {
       store.dropTable(view.id)
@@ -85,41 +87,6 @@ extension WideColumnEngine {
     return String(decoding: context.text[first.span.start..<end], as: UTF8.self)
   }
 
-  /// Populates a view from the existing rows of its base table.
-  func buildView(
-    _ view: TableSchema, of base: TableSchema, _ context: StatementContext,
-    emit: (Mutation) throws(EngineError) -> Void
-  ) throws(EngineError) {
-    let plan = try ViewPlan(base: base, view: view, context: context)
-    let maintenance = ViewMaintenance(engine: self, context: context)
-    let scanner = try store.cursor(
-      base.id, KeyRange([StorageKey.dataSection], [StorageKey.dataSection + 1]))
-    try scanner.seek(to: [])
-    while scanner.isValid {
-      var offset = 1
-      guard
-        let partition = PartitionKey(
-          stored: scanner.key, columnCount: base.partitionCount, at: &offset)
-      else { throw .damagedKey(of: base) }
-      let prefix = partition.prefix
-      let reader = RowReader(
-        base, try partitionCursor(base, prefix), partition: prefix,
-        ranges: [KeyRange(prefix: StorageKey.rows(in: prefix))], isReversed: false,
-        now: context.nowMilliseconds)
-      var mutation = Mutation()
-      while let row = try reader.next() {
-        if environment.interrupt.isSet { throw .interrupted() }
-        try maintenance.insert(row, partition, plan, to: &mutation)
-        if mutation.sizeBytes >= Self.buildBatchSizeBytes {
-          try emit(mutation)
-          mutation = Mutation()
-        }
-      }
-      try emit(mutation)
-      try scanner.seek(to: StorageKey.successor(of: prefix))
-    }
-  }
-
   func alterView(
     _ name: QualifiedName, _ options: TableOptions, _ context: StatementContext
   ) throws(EngineError) {
@@ -150,16 +117,6 @@ extension WideColumnEngine {
     try withStorageErrors { () throws(StorageError) in try store.reconfigure(changed) }
   }
 
-  /// The plans for all materialized views of a table.
-  func viewPlans(
-    of base: TableSchema, _ context: StatementContext
-  ) throws(EngineError) -> [ViewPlan] {
-    var plans: [ViewPlan] = []
-    for view in schema.views(of: base) {
-      plans.append(try ViewPlan(base: base, view: view, context: context))
-    }
-    return plans
-  }
 }
 
 /// Builds and validates the columns of a CREATE MATERIALIZED VIEW statement.

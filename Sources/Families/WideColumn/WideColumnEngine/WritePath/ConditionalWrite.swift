@@ -8,7 +8,7 @@ import EngineAPI
 struct ConditionalWrite {
   let plans: [ModificationPlan]
   let isBatch: Bool
-  let engine: WideColumnEngine
+  let partitionReader: PartitionReader
   let now: Int64
 
   private static let appliedColumn = SelectionPlan.Output(name: "[applied]", type: .boolean)
@@ -81,13 +81,13 @@ struct ConditionalWrite {
   /// The result of a write that is not applied; nil if all conditions hold.
   func notAppliedResult(in partition: PartitionKey) throws(EngineError) -> TypedRows? {
     let (checks, prefix) = (try checks(), partition.prefix)
-    let staticRow = try engine.staticRow(of: table, in: prefix, now: now)
+    let staticRow = try partitionReader.staticRow(of: table, in: prefix, now: now)
     var rows: [[UInt8]: Row] = [:]
     var holds = true
     for check in checks {
       var row: Row?
       if let clustering = check.clustering {
-        row = try engine.row(of: table, in: prefix, clustering: clustering, now: now)
+        row = try partitionReader.row(of: table, in: prefix, clustering: clustering, now: now)
         rows[table.rowPrefix(in: [], clustering: clustering)] = row
       }
       let view = RowView(table: table, partition: partition, staticRow: staticRow, row: row)
@@ -106,7 +106,7 @@ struct ConditionalWrite {
   private func firstRow(of partition: PartitionKey) throws(EngineError) -> Row? {
     let prefix = partition.prefix
     let reader = RowReader(
-      table, try engine.partitionCursor(table, prefix, limit: 1), partition: prefix,
+      table, try partitionReader.partitionCursor(table, prefix, limit: 1), partition: prefix,
       ranges: [KeyRange(prefix: StorageKey.rows(in: prefix))], isReversed: false, now: now)
     return try reader.next()
   }

@@ -2,7 +2,8 @@ import EngineAPI
 
 /// Converts the column changes of statements to the cells of a mutation.
 struct RowWriter {
-  let engine: WideColumnEngine
+  private let partitionReader: PartitionReader
+  private let clock: WriteClock
   private(set) var mutation = Mutation()
   /// The current values of the counters that this mutation has already changed, by cell key.
   private var counterValues: [[UInt8]: Int64] = [:]
@@ -18,14 +19,17 @@ struct RowWriter {
   /// The mutation size at which the memory budget is checked next.
   private var nextPollBytes = StatementBudget.batchSizeBytes
 
-  init(engine: WideColumnEngine) { self.engine = engine }
+  init(_ partitionReader: PartitionReader, _ clock: WriteClock) {
+    self.partitionReader = partitionReader
+    self.clock = clock
+  }
 
   /// - Throws: if the statement is canceled, or there is no memory to log and apply the mutation.
   private mutating func poll() throws(EngineError) {
-    if engine.environment.interrupt.isSet { throw .interrupted() }
+    if partitionReader.budget.interrupt.isSet { throw .interrupted() }
     guard mutation.sizeBytes >= nextPollBytes else { return }
     nextPollBytes = mutation.sizeBytes + StatementBudget.batchSizeBytes
-    try engine.environment.budget.checkLimits(taking: 4 * mutation.sizeBytes)
+    try partitionReader.budget.checkLimits(taking: 4 * mutation.sizeBytes)
   }
 
   /// Adds a statement's changes to one partition to the mutation.
@@ -39,7 +43,7 @@ struct RowWriter {
       let row = StorageKey.staticRow(in: prefix)
       clustering = []
       let present = try readRowIfNeeded(staticChanges, [], plan.table) { () throws(EngineError) in
-        try engine.staticRow(of: plan.table, in: prefix, now: time.nowMilliseconds)
+        try partitionReader.staticRow(of: plan.table, in: prefix, now: time.nowMilliseconds)
       }
       try write(staticChanges, in: row, present, plan.table, at: time)
     }
@@ -57,7 +61,7 @@ struct RowWriter {
   ) throws(EngineError) -> Row? {
     let isNeeded = changes.contains { change in
       // In a cluster, the replica that leads the write adds the increment to its own shard.
-      if case .increment = change.change { return engine.node.coordinator == nil }
+      if case .increment = change.change { return partitionReader.isLocal }
       return change.change.readsList
     }
     guard isNeeded else { return nil }
@@ -86,7 +90,7 @@ struct RowWriter {
         put(StorageKey.column(StorageKey.markerID, in: row), [], table, at: time)
       }
       let present = try readRowIfNeeded(changes, clustering, table) { () throws(EngineError) in
-        try engine.row(
+        try partitionReader.row(
           of: table, in: prefix, clustering: clustering, now: time.nowMilliseconds)
       }
       try write(changes, in: row, present, table, at: time)
@@ -183,7 +187,7 @@ struct RowWriter {
     at time: WriteTime, isPrepending: Bool
   ) {
     var stamp = ListStamp(microseconds: 0, isPrepending: isPrepending)
-    if case .list = column.type { stamp.microseconds = engine.clock.nextListStamp() }
+    if case .list = column.type { stamp.microseconds = clock.nextListStamp() }
     for part in CellPath.parts(of: value, column.type, stamp: stamp) {
       if let element = part.key {
         put(key + part.path, part.value, table, at: time, element: (element, column.type))

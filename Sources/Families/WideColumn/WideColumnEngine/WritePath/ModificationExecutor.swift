@@ -1,27 +1,54 @@
 import EngineAPI
 
 /// Executes modifications and batches, with or without conditions.
-extension WideColumnEngine {
+///
+/// Invariant: a statement or batch becomes one mutation, which is committed only after all of its
+/// parts have been validated.
+final class ModificationExecutor {
+  private let time: any TimeSource
+  private let clock: WriteClock
+  private let schema: SchemaManager
+  private let node: NodeContext
+  private let planner: StatementPlanner
+  private let partitionReader: PartitionReader
+  private let mutationWriter: MutationWriter
+  private let settings: SettingsTable
+
+  init(
+    time: any TimeSource, clock: WriteClock, schema: SchemaManager, node: NodeContext,
+    planner: StatementPlanner, partitionReader: PartitionReader, mutationWriter: MutationWriter,
+    settings: SettingsTable
+  ) {
+    self.time = time
+    self.clock = clock
+    self.schema = schema
+    self.node = node
+    self.planner = planner
+    self.partitionReader = partitionReader
+    self.mutationWriter = mutationWriter
+    self.settings = settings
+  }
+
   /// Runs one modification.
   /// - Returns: the `[applied]` result of a lightweight transaction; nil for any other write.
   func execute(_ plan: ModificationPlan) throws(EngineError) -> TypedRows? {
     let context = plan.context
-    if try changeSetting(plan) { return nil }
+    if try settings.update(plan) { return nil }
     try checkWritable(plan.table)
     guard !plan.condition.isPresent else {
       return try executeConditionally([plan], isBatch: false, context)
     }
     let timestamp = timestamp(for: context)
-    var writer = RowWriter(engine: self)
+    var writer = RowWriter(partitionReader, clock)
     try write(plan, timestamp, to: &writer)
-    try commit(writer.mutation, context)
+    try mutationWriter.commit(writer.mutation, context)
     return nil
   }
 
   /// The timestamp of a write without USING TIMESTAMP: the client's default, or else the clock's
   /// next.
   private func timestamp(for context: StatementContext) -> Int64 {
-    let now = environment.time.nowMilliseconds
+    let now = time.nowMilliseconds
     guard let timestamp = context.timestamp else { return clock.next(nowMilliseconds: now) }
     clock.observe(timestamp, nowMilliseconds: now)
     return timestamp
@@ -37,10 +64,10 @@ extension WideColumnEngine {
   private func write(
     _ plan: ModificationPlan, _ timestamp: Int64, to writer: inout RowWriter
   ) throws(EngineError) {
-    let time = try WriteTime(
+    let writeTime = try WriteTime(
       plan.attributes, table: plan.table, timestamp: timestamp, context: plan.context)
     for key in try plan.restrictions.partitionKeys() ?? [] {
-      try writer.write(plan, to: key, at: time)
+      try writer.write(plan, to: key, at: writeTime)
     }
   }
 
@@ -67,10 +94,10 @@ extension WideColumnEngine {
     if let term = batch.attributes.timestamp {
       timestamp = try WriteTime.timestamp(term, context) ?? timestamp
     }
-    var writer = RowWriter(engine: self)
+    var writer = RowWriter(partitionReader, clock)
     for plan in plans { try write(plan, timestamp, to: &writer) }
     try BatchSize.check(writer.mutation, schema.tablesByID)
-    try commit(writer.mutation, isLogged: batch.kind == .logged, context)
+    try mutationWriter.commit(writer.mutation, isLogged: batch.kind == .logged, context)
     return nil
   }
 
@@ -119,15 +146,16 @@ extension WideColumnEngine {
     _ plans: [ModificationPlan], isBatch: Bool, _ context: StatementContext
   ) throws(EngineError) -> TypedRows {
     let conditional = ConditionalWrite(
-      plans: plans, isBatch: isBatch, engine: self, now: context.nowMilliseconds)
+      plans: plans, isBatch: isBatch, partitionReader: partitionReader, now: context.nowMilliseconds
+    )
     let partition = try conditional.partition()
     func evaluate(at timestamp: Int64) throws(EngineError) -> ConditionalResult {
       if let refused = try conditional.notAppliedResult(in: partition) {
         return ConditionalResult(rows: refused)
       }
-      var writer = RowWriter(engine: self)
+      var writer = RowWriter(partitionReader, clock)
       for plan in plans { try write(plan, timestamp, to: &writer) }
-      if node.coordinator != nil { try validate(writer.mutation, context) }
+      if node.coordinator != nil { try mutationWriter.validate(writer.mutation, context) }
       return ConditionalResult(mutation: writer.mutation, rows: ConditionalWrite.applied)
     }
     if let coordinator = node.coordinator {
@@ -138,8 +166,8 @@ extension WideColumnEngine {
       .rows
     }
     // The client's timestamp is ignored, so that a transaction is later than those before it.
-    let result = try evaluate(at: clock.next(nowMilliseconds: environment.time.nowMilliseconds))
-    try commit(result.mutation, context)
+    let result = try evaluate(at: clock.next(nowMilliseconds: time.nowMilliseconds))
+    try mutationWriter.commit(result.mutation, context)
     return result.rows
   }
 }

@@ -1,7 +1,32 @@
 import EngineAPI
 
-/// Helpers that read individual rows from the store.
-extension WideColumnEngine {
+/// Opens cursors and reads individual rows, so that its callers work the same on a standalone
+/// engine and in a cluster. It keeps no state between calls.
+final class PartitionReader {
+  let store: CellStore
+  let budget: StatementBudget
+  private let node: NodeContext
+
+  init(store: CellStore, node: NodeContext) {
+    self.store = store
+    self.node = node
+    budget = store.environment.budget
+  }
+
+  /// Whether cells currently come from ``store`` and not from the replicas.
+  var isLocal: Bool { node.coordinator == nil }
+
+  /// A cursor over the node's own store, or over the replicas if it coordinates the statement.
+  /// - Parameter range: includes all of the read's ranges.
+  func cursor(
+    _ table: UInt32, _ range: KeyRange, filterPrefix: [UInt8]? = nil, remote: () -> CellRead
+  ) throws(EngineError) -> CellCursor {
+    guard let coordinator = node.coordinator else {
+      return try store.cursor(table, range, filterPrefix: filterPrefix)
+    }
+    return CellCursor(try coordinator.cells(remote()), range)
+  }
+
   /// A cursor over one partition. It skips SSTables whose Bloom filters rule the partition out.
   /// - Parameter rows: the rows that will be read, so that replicas send no others; nil for all.
   func partitionCursor(

@@ -1,11 +1,31 @@
 import EngineAPI
 import Storage
 
-/// Changes settings through statements such as `UPDATE system_views.settings SET value = 'batch'
-/// WHERE name = 'commitlog_sync'`.
-extension WideColumnEngine {
+/// `system_views.settings`, the only system table that accepts an UPDATE, as in
+/// `UPDATE system_views.settings SET value = 'batch' WHERE name = 'commitlog_sync'`.
+///
+/// Invariant: a changed setting is durable before it takes effect.
+struct SettingsTable {
+  let store: CellStore
+  let activity: RecentActivity
+
+  var rows: [(name: String, value: String)] {
+    [
+      ("commitlog_sync", store.log.policy.rawValue),
+      ("commitlog_sync_period_in_ms", String(CommitLogSync.periodMilliseconds)),
+    ]
+  }
+
+  /// Applies the stored settings at startup.
+  func load() throws(EngineError) {
+    let policy = try withStorageErrors { () throws(StorageError) in
+      try store.schema.setting("commitlog_sync")
+    }
+    store.log.policy = policy.flatMap(CommitLogSync.init) ?? .periodic
+  }
+
   /// - Returns: whether the modification was an update of a setting.
-  func changeSetting(_ plan: ModificationPlan) throws(EngineError) -> Bool {
+  func update(_ plan: ModificationPlan) throws(EngineError) -> Bool {
     guard plan.table.keyspace == "system_views", plan.table.name == "settings",
       plan.kind == .update, case .set(let value?) = plan.changes.first?.change,
       let key = try plan.restrictions.partitionKeys()?.first

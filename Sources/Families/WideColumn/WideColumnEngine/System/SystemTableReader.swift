@@ -1,9 +1,15 @@
 import EngineAPI
 
-/// Generates the contents of the system tables.
-extension WideColumnEngine {
+/// Generates the contents of the system tables from the engine's current state. ``VirtualTables``
+/// defines their columns.
+struct SystemTableReader {
+  let schema: SchemaManager
+  let node: NodeContext
+  let activity: RecentActivity
+  let settings: SettingsTable
+
   /// The rows of a virtual table in key order; nil for a stored table.
-  func virtualRows(of table: TableSchema) -> [VirtualRow]? {
+  func rows(of table: TableSchema) -> [VirtualRow]? {
     guard VirtualTables.isSystem(table.keyspace) else { return nil }
     let cells = table.keyspace == "system_virtual_schema" ? virtualCells(table) : cells(table)
     let rows = cells.map { VirtualRow($0, of: table) }
@@ -38,7 +44,7 @@ extension WideColumnEngine {
       }
     case "dropped_columns": return each { $0.sortedTables.flatMap(droppedCells) }
     case "settings":
-      return settings.map { ["name": bytes($0.name), "value": bytes($0.value)] }
+      return settings.rows.map { ["name": bytes($0.name), "value": bytes($0.value)] }
     case "sessions": return activity.driverTraces.events.map(\.cells)
     case "events": return activity.driverTraces.events.flatMap(\.eventCells)
     default: return []
@@ -63,14 +69,6 @@ extension WideColumnEngine {
   private func each(
     _ cells: (KeyspaceSchema) -> [[String: [UInt8]?]]
   ) -> [[String: [UInt8]?]] { schema.catalog.sortedKeyspaces.flatMap(cells) }
-
-  /// The rows of `system_views.settings`.
-  var settings: [(name: String, value: String)] {
-    [
-      ("commitlog_sync", store.log.policy.rawValue),
-      ("commitlog_sync_period_in_ms", String(CommitLogSync.periodMilliseconds)),
-    ]
-  }
 
   private var localCells: [String: [UInt8]?] {
     [
