@@ -28,12 +28,3 @@ extension StorageNode {
   /// Notifies the registered drivers of a schema change on another node.
   package func announce(schemaChange text: String) { core.push(.text(text)) }
 }
-
-extension WideColumnEngine {
-  /// Sends an event to the sessions of the drivers that have registered.
-  func push(_ event: Reply) {
-    for session in sessions where session.isListening {
-      events.append(.reply(event), to: session.name)
-    }
-  }
-}

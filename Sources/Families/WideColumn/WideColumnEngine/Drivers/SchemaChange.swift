@@ -58,29 +58,3 @@ struct SchemaChange: Equatable {
     }
   }
 }
-
-extension WideColumnEngine {
-  /// Changes the schema and notifies the registered sessions.
-  /// - Returns: nil if the schema is unchanged, as can happen with `IF NOT EXISTS`.
-  func changeSchemaAndNotify(
-    _ statement: Statement, _ context: StatementContext
-  ) throws(EngineError) -> SchemaChange? {
-    let change = SchemaChange(statement, context, schema)
-    let count = schema.changeCount
-    var hasChanged = false
-    func run() throws(EngineError) {
-      try node.locally { () throws(EngineError) in try changeSchema(statement, context) }
-      hasChanged = schema.changeCount > count
-    }
-    if let coordinator = node.coordinator {
-      let isTruncation = if case .truncate = statement { true } else { false }
-      try coordinator.changeSchema(isTruncation: isTruncation, run)
-    } else {
-      try run()
-    }
-    guard let change, hasChanged else { return nil }
-    push(.text(change.text))
-    node.cluster?.announce(schemaChange: change.text)
-    return change
-  }
-}

@@ -35,6 +35,18 @@ final class ValueSources {
     let low = random.next() & 0x3FFF_FFFF_FFFF_FFFF | 1 << 63
     return BigEndian.bytes(high) + BigEndian.bytes(low)
   }
+
+  /// Generates the ID of a table or view: random bytes, marked as a version 1 UUID.
+  func tableUUID() -> [UInt8] {
+    var bytes: [UInt8] = []
+    for _ in 0..<2 {
+      withUnsafeBytes(of: random.next().bigEndian) { bytes.append(contentsOf: $0) }
+    }
+    bytes[6] = bytes[6] & 0x0F | 0x10
+    bytes[8] = bytes[8] & 0x3F | 0x80
+    return bytes
+  }
+
 }
 
 /// The inputs for evaluating terms during one execution of a statement.

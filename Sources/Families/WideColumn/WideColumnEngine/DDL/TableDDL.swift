@@ -5,8 +5,12 @@ import Storage
 ///
 /// **Source:** Cassandra 4.0, `CreateTableStatement` and `AlterTableStatement`, for the validation
 /// rules and error messages.
-extension WideColumnEngine {
-  func createTable(
+struct TableDDL {
+  let schema: SchemaManager
+  let store: CellStore
+  let clock: WriteClock
+
+  func create(
     _ definition: TableDefinition, _ context: StatementContext
   ) throws(EngineError) {
     guard let table = try newTable(definition, context) else { return }
@@ -33,11 +37,11 @@ extension WideColumnEngine {
     let columns = try TableReader(definition, keyspace, schema.catalog).columns()
     var table = TableSchema(
       id: schema.catalog.nextTableID, keyspace: keyspace.name, name: name, columns: columns,
-      uuid: uuid ?? newTableUUID())
+      uuid: uuid ?? context.evaluation.sources.tableUUID())
     table.properties = properties
     table.properties.isCompact = options.isCompactStorage
     try Self.checkTimeToLive(of: table)
-    try Self.checkName(name, "table", at: definition.name.span)
+    try SchemaName.check(name, "table", at: definition.name.span)
     return table
   }
 
@@ -47,19 +51,9 @@ extension WideColumnEngine {
     }
   }
 
-  func newTableUUID() -> [UInt8] {
-    var bytes: [UInt8] = []
-    for _ in 0..<2 {
-      withUnsafeBytes(of: sources.random.next().bigEndian) { bytes.append(contentsOf: $0) }
-    }
-    bytes[6] = bytes[6] & 0x0F | 0x10
-    bytes[8] = bytes[8] & 0x3F | 0x80
-    return bytes
-  }
-
   // MARK: - ALTER TABLE
 
-  func alterTable(
+  func alter(
     _ alteration: TableAlteration, _ context: StatementContext
   ) throws(EngineError) {
     let (name, isTolerant) = (alteration.name, alteration.isChangeTolerant)

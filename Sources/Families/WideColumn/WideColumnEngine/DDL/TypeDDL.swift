@@ -4,8 +4,10 @@ import EngineAPI
 ///
 /// **Source:** Cassandra 4.0, `CreateTypeStatement` and related classes, for the validation rules
 /// and error messages.
-extension WideColumnEngine {
-  func createType(
+struct TypeDDL {
+  let schema: SchemaManager
+
+  func create(
     _ definition: UserTypeDefinition, _ context: StatementContext
   ) throws(EngineError) {
     let name = definition.name.name
@@ -45,7 +47,7 @@ extension WideColumnEngine {
     return UserType.Field(name: field.name.text, type: type)
   }
 
-  func alterType(
+  func alter(
     _ alteration: UserTypeAlteration, _ context: StatementContext
   ) throws(EngineError) {
     let (name, isTolerant) = (alteration.name.name, alteration.isChangeTolerant)
@@ -114,7 +116,7 @@ extension WideColumnEngine {
     }
   }
 
-  func dropType(_ drop: DropStatement, _ context: StatementContext) throws(EngineError) {
+  func drop(_ drop: DropStatement, _ context: StatementContext) throws(EngineError) {
     let name = drop.name.name
     guard let keyspaceName = drop.name.keyspace ?? context.evaluation.keyspace else {
       throw .noKeyspace(at: drop.name.span)

@@ -1,11 +1,14 @@
 import EngineAPI
 
-/// CREATE INDEX. All entries are written before the index is added to the schema, so a failed or
+/// CREATE and DROP INDEX. All entries are written before the index is added to the schema, so a failed or
 /// canceled build leaves only unreferenced entries.
 ///
 /// **Source:** Cassandra 4.0, `CreateIndexStatement`, for the validation rules and error messages.
-extension WideColumnEngine {
-  func createIndex(
+struct IndexDDL {
+  let schema: SchemaManager
+  let indexEntries: IndexEntryWriter
+
+  func create(
     _ definition: IndexDefinition, _ context: StatementContext
   ) throws(EngineError) {
     guard let (index, table) = try newIndex(definition, context) else { return }
@@ -14,6 +17,23 @@ extension WideColumnEngine {
     indexed.nextIndexID += 1
     indexed.indexes.append(index)
     try schema.put(indexed)
+  }
+
+  func drop(
+    _ drop: DropStatement, _ context: StatementContext
+  ) throws(EngineError) {
+    guard let keyspace = drop.name.keyspace ?? context.evaluation.keyspace else {
+      throw .noKeyspace(at: drop.name.span)
+    }
+    guard var table = schema.table(withIndex: drop.name.name, in: keyspace) else {
+      if drop.toleratesAbsence { return }
+      throw .invalidRequest(
+        "Index '\(keyspace).\(drop.name.name)' doesn't exist'", at: drop.name.span)
+    }
+    let dropped = table.indexes.filter { $0.name == drop.name.name }
+    table.indexes.removeAll { $0.name == drop.name.name }
+    try schema.put(table)
+    for index in dropped { try indexEntries.removeEntries(of: index, in: table) }
   }
 
   /// The index to create and its table; nil if the index exists and IF NOT EXISTS was given.
