@@ -1,8 +1,20 @@
 import EngineAPI
 import Storage
 
-/// Maintenance operations that the shell calls between statements.
+/// The views and maintenance operations that the shell calls between statements.
 extension WideColumnEngine {
+  var topics: [Topic] { inspector.topics }
+
+  func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
+    try inspector.viewModel(of: topic, arguments: arguments)
+  }
+
+  func arguments(of topic: String, after words: [String]) -> [String] {
+    inspector.arguments(of: topic, after: words)
+  }
+
+  var changeCount: Int? { activity.changeCount + schema.changeCount }
+
   func advance() throws(EngineError) {
     guard let due = store.log.nextSyncMilliseconds, due <= environment.time.nowMilliseconds
     else { return }
@@ -27,7 +39,7 @@ extension WideColumnEngine {
       return .tag(task == .flush ? "FLUSH" : "CHECKPOINT", notices: [])
     case .compact(oneStep: true):
       let hasMore = try withStorageErrors { () throws(StorageError) in
-        try store.compactStep(maxEntries: Self.compactionStepEntryCount)
+        try store.compactStep(maxEntries: CellStore.compactionStepEntryCount)
       }
       return .tag(
         "COMPACT", notices: [hasMore ? "more compactions are pending" : "no compaction is pending"])
@@ -36,9 +48,6 @@ extension WideColumnEngine {
       return .tag("COMPACT", notices: [])
     }
   }
-
-  /// The number of entries that one `\compact step` merges.
-  static let compactionStepEntryCount = 1000
 
   var unsyncedWrites: UnsyncedWrites { store.log.log.unsyncedWrites }
 

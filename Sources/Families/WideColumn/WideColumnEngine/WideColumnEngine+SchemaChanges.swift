@@ -35,15 +35,4 @@ extension WideColumnEngine {
       events.append(.reply(event), to: session.name)
     }
   }
-
-  private var ddl: DDLExecutor {
-    DDLExecutor(
-      schema: schema,
-      keyspaces: KeyspaceDDL(schema: schema, store: store, dataCenters: node.dataCenters),
-      tables: TableDDL(schema: schema, store: store, clock: clock), types: TypeDDL(schema: schema),
-      indexes: IndexDDL(schema: schema, indexEntries: indexEntries),
-      views: ViewDDL(
-        schema: schema, store: store, clock: clock, derived: derived,
-        mutationWriter: mutationWriter))
-  }
 }

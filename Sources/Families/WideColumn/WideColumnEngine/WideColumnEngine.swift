@@ -1,13 +1,30 @@
 import EngineAPI
 import Storage
 
-/// The cql engine. It owns the catalog, the LSM trees that store the rows, and the sessions.
+/// The cql engine. It creates the parts listed below, connects them, and owns the sessions.
 ///
 ///     session ─► parser ─► plan (restrictions, changes) ─┬─► row producer ─► cells of a tree
 ///                                                        └─► mutation ─► commit log ─► trees
 ///
 /// A row is a set of cells, each with its own timestamp, and reads return the newest version of
 /// each cell. Nothing is updated in place: an UPDATE adds cells, and a DELETE adds tombstones.
+///
+/// | Part | Owns or does |
+/// | --- | --- |
+/// | ``CellStore`` | The commit log and an LSM tree per table |
+/// | ``SchemaManager`` | The catalog and its version |
+/// | ``NodeContext`` | The link to the cluster |
+/// | ``RecentActivity`` | The traces of the last statements |
+/// | ``StatementPlanner`` | The plan cache |
+/// | ``PartitionReader``, ``SystemTableReader`` | Supply the rows of a read |
+/// | ``ModificationExecutor`` | Turns INSERT, UPDATE, DELETE and BATCH into mutations |
+/// | ``MutationWriter``, ``DerivedUpdates`` | Store a mutation with its index and view updates |
+/// | ``DDLExecutor`` | CREATE, ALTER, DROP and TRUNCATE |
+/// | ``SchemaDescriber``, ``LocalNodetool`` | DESCRIBE and `nodetool` |
+/// | ``StorageInspector``, ``TraceExplainer`` | `\view`, `\why` and TRACING |
+///
+/// Invariant: no part refers to the engine, and each refers only to parts created before it, so
+/// there are no reference cycles.
 final class WideColumnEngine: Engine {
   let environment: Environment
   let store: CellStore
@@ -25,6 +42,8 @@ final class WideColumnEngine: Engine {
   let modifications: ModificationExecutor
   private(set) var sources: ValueSources
   private(set) var sessions: [WideColumnSession] = []
+  var events = EventQueue()
+  var statementQueue = StatementQueue()
 
   /// - Parameters:
   ///   - timestamps: nil for a standalone engine.
@@ -59,8 +78,32 @@ final class WideColumnEngine: Engine {
     try settings.load()
   }
 
-  var events = EventQueue()
-  var statementQueue = StatementQueue()
+  // MARK: - Parts that are created on demand
+
+  var ddl: DDLExecutor {
+    DDLExecutor(
+      schema: schema,
+      keyspaces: KeyspaceDDL(schema: schema, store: store, dataCenters: node.dataCenters),
+      tables: TableDDL(schema: schema, store: store, clock: clock), types: TypeDDL(schema: schema),
+      indexes: IndexDDL(schema: schema, indexEntries: indexEntries),
+      views: ViewDDL(
+        schema: schema, store: store, clock: clock, derived: derived,
+        mutationWriter: mutationWriter))
+  }
+
+  var describer: SchemaDescriber { SchemaDescriber(schema: schema, node: node) }
+
+  var explainer: TraceExplainer { TraceExplainer(store: store, schema: schema, node: node) }
+
+  var nodetool: LocalNodetool {
+    LocalNodetool(store: store, schema: schema, node: node, activity: activity)
+  }
+
+  var inspector: StorageInspector {
+    StorageInspector(store: store, schema: schema, activity: activity, explainer: explainer)
+  }
+
+  // MARK: - Sessions
 
   func openSession(named name: String) -> any Session {
     let session = WideColumnSession(name: name, engine: self)
@@ -72,12 +115,12 @@ final class WideColumnEngine: Engine {
 
   func closeSession(_ session: WideColumnSession) { sessions.removeAll { $0 === session } }
 
+  // MARK: - Statements
+
   func reseed(_ seed: UInt64) {
     sources = ValueSources(
       random: SeededRandom(seed: StableHash.hash("cql.values", seed: seed)))
   }
-
-  var changeCount: Int? { activity.changeCount + schema.changeCount }
 
   /// Creates the execution context for a session's statement.
   func context(
@@ -99,5 +142,4 @@ final class WideColumnEngine: Engine {
         nowMilliseconds: environment.time.nowMilliseconds, sources: sources,
         userType: { [schema] in schema.catalog.userType($0, $1) }, budget: environment.budget))
   }
-
 }

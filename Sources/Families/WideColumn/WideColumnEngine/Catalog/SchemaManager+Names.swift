@@ -52,5 +52,4 @@ extension SchemaManager {
       throw .unknownKeyspace(name.text, at: name.span, nearest: nearest)
     }
   }
-
 }

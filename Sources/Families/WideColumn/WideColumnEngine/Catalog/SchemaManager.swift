@@ -144,5 +144,4 @@ final class SchemaManager {
       baseTableIDs.insert(base.id)
     }
   }
-
 }

@@ -94,7 +94,6 @@ struct DDLExecutor {
     if table.isView { throw .invalidRequest("Cannot CREATE TRIGGER for a materialized view") }
     throw .invalidRequest("Trigger class '\(className)' couldn't be loaded")
   }
-
 }
 
 extension EngineError {

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// CREATE and DROP INDEX. All entries are written before the index is added to the schema, so a failed or
-/// canceled build leaves only unreferenced entries.
+/// CREATE and DROP INDEX. All entries are written before the index is added to the schema, so a
+/// failed or canceled build leaves only unreferenced entries.
 ///
 /// **Source:** Cassandra 4.0, `CreateIndexStatement`, for the validation rules and error messages.
 struct IndexDDL {
@@ -224,5 +224,4 @@ struct IndexDDL {
     default: "collections containing durations"
     }
   }
-
 }

@@ -45,5 +45,4 @@ struct KeyspaceDDL {
     try schema.adopt(changed)
     for table in keyspace.tables.values.map(\.id).sorted() { store.dropTable(table) }
   }
-
 }

@@ -20,5 +20,4 @@ enum SchemaName {
         ? .invalidRequest(message, at: span) : .configuration(message, at: span)
     }
   }
-
 }

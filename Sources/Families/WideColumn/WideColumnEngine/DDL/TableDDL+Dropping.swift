@@ -73,5 +73,4 @@ extension TableDDL {
     try schema.put(empty)
     store.dropTable(table.id)
   }
-
 }

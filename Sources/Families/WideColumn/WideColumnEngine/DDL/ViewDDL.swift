@@ -122,5 +122,4 @@ struct ViewDDL {
     let changed = view
     try withStorageErrors { () throws(StorageError) in try store.reconfigure(changed) }
   }
-
 }

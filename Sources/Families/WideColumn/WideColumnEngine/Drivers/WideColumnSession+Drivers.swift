@@ -74,8 +74,8 @@ extension WideColumnSession {
       return .tag("USE \(name.text)", notices: [])
     case .shell(.describe(let description, let hasInternals)):
       lastTrace = .other(context.summary)
-      let rows = try engine.rows(of: description, hasInternals: hasInternals, context)
-      return response(rows, of: WideColumnEngine.describedTable, request, isFixed: false)
+      let rows = try engine.describer.rows(of: description, hasInternals: hasInternals, context)
+      return response(rows, of: SchemaDescriber.describedTable, request, isFixed: false)
     // cqlsh commands are available only at the prompt.
     case .shell: throw parser.noViableAlternative(among: [])
     case .authorization(let what):
@@ -148,8 +148,9 @@ extension WideColumnSession {
   ) throws(EngineError) -> Outcome {
     try checkWriteConsistency()
     let plan =
-      if case .modification(let kept) = try engine.planner.cachedPlan(parser, context) { kept } else
-      {
+      if case .modification(let kept) = try engine.planner.cachedPlan(parser, context) {
+        kept
+      } else {
         try engine.planner.plan(modification, parser, context)
       }
     let rows = try tracingWrite { () throws(EngineError) in try engine.modifications.execute(plan) }
@@ -214,8 +215,8 @@ extension WideColumnSession {
     let steps =
       switch (lastTrace, engine.node.coordinator) {
       case (_, let coordinator?): coordinator.traceSteps
-      case (.read(let trace)?, nil): engine.steps(of: trace)
-      case (.write(let trace)?, nil): engine.steps(of: trace)
+      case (.read(let trace)?, nil): engine.explainer.steps(of: trace)
+      case (.write(let trace)?, nil): engine.explainer.steps(of: trace)
       default: [String]()
       }
     let time = engine.environment.time

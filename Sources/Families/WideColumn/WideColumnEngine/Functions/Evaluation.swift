@@ -46,7 +46,6 @@ final class ValueSources {
     bytes[8] = bytes[8] & 0x3F | 0x80
     return bytes
   }
-
 }
 
 /// The inputs for evaluating terms during one execution of a statement.

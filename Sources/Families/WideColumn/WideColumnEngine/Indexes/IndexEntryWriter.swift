@@ -41,5 +41,4 @@ struct IndexEntryWriter {
         timestamp: clock.next(nowMilliseconds: now), atMilliseconds: now), to: table.id)
     try mutationWriter.write(mutation)
   }
-
 }

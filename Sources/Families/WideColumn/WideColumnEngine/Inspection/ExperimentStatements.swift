@@ -1,5 +1,3 @@
-import Storage
-
 /// Builds the CQL statements that experiments run against a table.
 struct ExperimentStatements {
   let table: TableSchema
@@ -60,20 +58,5 @@ struct ExperimentStatements {
     case .inet: "'127.0.0.1'"
     default: nil
     }
-  }
-}
-
-extension WideColumnEngine {
-  /// The view target for a table: its view arguments, and statements that read and write it.
-  /// - Parameter arguments: the view's arguments; nil for just the table name.
-  func viewTarget(
-    of tree: TableTree, _ arguments: [String]? = nil, _ partition: PartitionKey? = nil
-  ) -> ViewTarget {
-    let table = schema.tablesByID[tree.table.id] ?? tree.table
-    let statements = ExperimentStatements(table: table)
-    let viewKeys = schema.views(of: table).flatMap { $0.columns.filter(\.isPrimaryKey).map(\.name) }
-    return ViewTarget(
-      family: "cql", arguments: arguments ?? [table.qualifiedName],
-      read: partition.flatMap(statements.read), write: statements.write(viewKeys: Set(viewKeys)))
   }
 }

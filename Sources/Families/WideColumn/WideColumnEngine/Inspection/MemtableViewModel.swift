@@ -81,10 +81,11 @@ struct MemtableViewModel: ViewModel {
   }
 }
 
-extension WideColumnEngine {
+extension StorageInspector {
   func memtableViewModel() -> MemtableViewModel {
     let tables = store.sortedTrees.map { tree in
-      let writer = keyFormatter(tree)
+      let inspector = inspect(tree)
+      let writer = inspector.keyFormatter
       let state = tree.tree.viewModel(
         subject: "", memtableSizeBytesMax: CellStore.memtableSizeBytesMax, keyText: writer.keyText)
       var bounds = ""
@@ -93,13 +94,14 @@ extension WideColumnEngine {
       }
       return MemtableViewModel.TableState(
         table: tree.table.qualifiedName, memtable: state.memtable,
-        isFlushing: state.flushing != nil, bounds: bounds, target: viewTarget(of: tree))
+        isFlushing: state.flushing != nil, bounds: bounds, target: inspector.viewTarget())
     }
     return MemtableViewModel(
       tables: tables, entryCount: tables.reduce(0) { $0 + $1.memtable.entryCount },
       unsyncedRecordCount: store.log.log.unsyncedRecordCount, durableLSN: store.log.log.durableLSN,
       currentTable: lastUsedTree?.table.qualifiedName,
-      newestWrites: lastUsedTree.map { MemtableWrite.newest(in: $0.tree, keyFormatter($0)) } ?? [])
+      newestWrites: lastUsedTree.map { MemtableWrite.newest(in: $0.tree, inspect($0).keyFormatter) }
+        ?? [])
   }
 }
 

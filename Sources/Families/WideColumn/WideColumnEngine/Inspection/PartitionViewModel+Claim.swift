@@ -48,20 +48,19 @@ extension PartitionViewModel {
   }
 }
 
-extension WideColumnEngine {
+extension TableInspector {
   /// - Parameter text: the partition key as the user typed it.
   func partitionViewModel(
-    _ tree: TableTree, _ partition: PartitionKey, text: String
+    _ partition: PartitionKey, text: String, now: Int64
   ) throws(EngineError) -> PartitionViewModel {
-    let table = schema.tablesByID[tree.table.id] ?? tree.table
-    let now = environment.time.nowMilliseconds
+    let table = table
     let range = KeyRange(prefix: partition.prefix)
     var options = ReadOptions(from: range.lower, to: range.upper)
     options.includesTombstones = true
     let writer = CellKeyFormatter(table: table)
     var viewModel = PartitionViewModel(
       table: table.qualifiedName, key: writer.partitionText(partition), token: partition.token,
-      target: viewTarget(of: tree, [text, table.qualifiedName], partition))
+      target: viewTarget([text, table.qualifiedName], partition))
     let grace = Int64(table.properties.graceSeconds) * 1000
     for deletion in tree.tree.rangeDeletes(from: range.lower, to: range.upper) {
       viewModel.add(deletion, writer.rangeText(deletion, in: partition), grace: grace, now: now)
@@ -108,7 +107,7 @@ extension PartitionViewModel {
     deletions.append(
       CellState(
         row: text, column: "", value: nil, timestamp: deletion.timestamp, millisecondsLeft: nil,
-        graceMilliseconds: left, source: WideColumnEngine.sourceName(deletion.source)))
+        graceMilliseconds: left, source: TableInspector.sourceName(deletion.source)))
   }
 
   fileprivate mutating func add(

@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// The read path of a statement, as shown by `\why`, `\view cql.readpath` and TRACING.
 struct ReadPathViewModel: ViewModel {
@@ -90,47 +89,5 @@ struct ReadPathViewModel: ViewModel {
     // A filter is checked once per key, so one SSTable can account for several of these.
     let lookups = counted(bloomNegativeCount, "SSTable lookup")
     return "\(cost); Bloom filters avoided \(lookups)"
-  }
-}
-
-extension WideColumnEngine {
-  /// Builds the view from a read trace and the current state of the LSM trees.
-  func explain(_ trace: ReadTrace) -> ReadPathViewModel {
-    ReadPathViewModel(
-      table: trace.table, access: trace.accessText, partitionCount: trace.partitionCount,
-      rowCount: trace.rowCount, filteredCount: trace.filteredCount,
-      resultCount: trace.resultCount, sources: sources(of: trace),
-      blocksFromDisk: trace.counters.blocksFromDisk,
-      blocksFromCache: trace.counters.blocksFromCache,
-      tombstoneCount: trace.counters.tombstonesSteppedOver,
-      coveredCount: trace.counters.coveredSteppedOver,
-      olderVersionCount: trace.counters.versionsSteppedOver,
-      bloomNegativeCount: trace.counters.bloomNegatives, readTableCount: trace.tableNumbers.count,
-      again: store.trees[trace.tableID] == nil ? [] : trace.repeatSteps)
-  }
-
-  private func sources(of trace: ReadTrace) -> [ReadPathViewModel.SourceState] {
-    guard let tree = store.trees[trace.tableID] else { return [] }
-    var states = [
-      ReadPathViewModel.SourceState(name: "memtable", verdict: "searched", isRead: true)
-    ]
-    let filters = trace.lastPartition.map { bloomViewModel(tree, $0).filters }
-    for (level, numbers) in tree.tree.tableNumbers.enumerated() {
-      for number in numbers {
-        let filter = filters?.first { $0.table == number }
-        let isRead = trace.tableNumbers.contains(number)
-        let verdict =
-          if let filter, trace.partitionCount == 1, !isRead {
-            filter.isInRange
-              ? "bloom filter ✗: the partition is not there" : "outside its key range"
-          } else if isRead, trace.partitionCount == 1, filter?.probes.isEmpty == false {
-            "bloom filter ✓: read"
-          } else { isRead ? "read" : "not touched" }
-        states.append(
-          ReadPathViewModel.SourceState(
-            name: "L\(level) #\(number)", verdict: verdict, isRead: isRead))
-      }
-    }
-    return states
   }
 }

@@ -1,4 +1,3 @@
-import DataFormats
 import EngineAPI
 
 /// The effects of a write, as shown by `\why` and TRACING.
@@ -70,20 +69,5 @@ struct DefinitionViewModel: ViewModel {
         "this change would survive a power failure now",
         afterPowerCut: [.run("SELECT schema_version FROM system.local;", due: version)])
     }
-  }
-}
-
-extension WideColumnEngine {
-  /// - Parameter text: the statement text.
-  func explainDefinition(_ text: String) -> DefinitionViewModel {
-    guard !text.lowercased().hasPrefix("truncate") else {
-      return DefinitionViewModel(
-        statement: text,
-        effect: "the table's files were replaced with empty ones, without writing tombstones")
-    }
-    let count = store.trees.count
-    return DefinitionViewModel(
-      statement: text, effect: "the schema now has \(counted(count, "table"))",
-      schemaVersion: UUIDText.text(schema.version))
   }
 }

@@ -11,8 +11,8 @@ extension WideColumnSession {
     let words = before.map { token in
       String(decoding: bytes[token.start..<token.end], as: UTF8.self)
     }
-    let all = CompletionSource(catalog: engine.schema.catalog, keyspace: keyspace).candidates(
-      after: words)
+    let all = CompletionSource(catalog: engine.schema.catalog, keyspace: keyspace)
+      .candidates(after: words)
     let lower = typed.lowercased()
     let matching = all.filter { $0.text.lowercased().hasPrefix(lower) && $0.text != typed }
     return CompletionList(

@@ -34,8 +34,9 @@ extension WideColumnSession {
     case .show(let what) where what.uppercased().hasPrefix("HOST"):
       return .tag("Connected to Loupe Cluster at 127.0.0.1:9042", notices: [])
     case .describe(let description, let hasInternals):
-      return try engine.describe(description, hasInternals: hasInternals, context)
-    case .nodetool(let line): return .tag(try engine.run(try NodetoolCommand(line)), notices: [])
+      return try engine.describer.describe(description, hasInternals: hasInternals, context)
+    case .nodetool(let line):
+      return .tag(try engine.nodetool.run(try NodetoolCommand(line)), notices: [])
     case .paging:
       return .tag("Results are paged automatically.", notices: [])
     case .expand(false?): return .tag("Expanded output is disabled.", notices: [])

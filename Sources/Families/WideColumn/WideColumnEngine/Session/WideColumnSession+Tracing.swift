@@ -1,5 +1,4 @@
 import EngineAPI
-import Storage
 
 /// The trace of a session's last statement, for `\why`.
 enum StatementTrace {
@@ -29,41 +28,6 @@ extension WideColumnSession {
     guard isTracing, engine.node.coordinator == nil, case .write(let trace)? = lastTrace else {
       return .tag("", notices: [])
     }
-    return .tag("", notices: Self.tracingNotices(engine.steps(of: trace)))
-  }
-}
-
-extension WideColumnEngine {
-  func explain(_ trace: WriteTrace) -> WriteViewModel {
-    let log = store.log.log
-    return WriteViewModel(
-      tables: trace.parts.map { part in
-        let table = schema.tablesByID[part.table]
-        return WriteViewModel.TableState(
-          table: table?.qualifiedName ?? "(dropped)", cellCount: part.cellCount,
-          deletionCount: part.deletionCount, indexEntryCount: part.indexEntryCount,
-          isView: table?.isView ?? false)
-      }, lsn: trace.lsn, isDurable: trace.lsn < log.durableLSN, durableLSN: log.durableLSN)
-  }
-
-  /// The steps of a read, one per line.
-  func steps(of trace: ReadTrace) -> [String] {
-    let path = explain(trace)
-    let sources = path.sources.map { "\($0.name): \($0.verdict)" }
-    return ["\(path.table) by \(path.access)"] + sources + [
-      "read \(counted(path.rowCount, "row")) of \(counted(path.partitionCount, "partition")),"
-        + " \(counted(path.tombstoneCount + path.coveredCount, "dead cell")),"
-        + " \(counted(path.blocksFromDisk, "block")) from disk, \(path.blocksFromCache) cached"
-    ] + (path.claim.map { [$0.words] } ?? [])
-  }
-
-  /// The steps of a write, one per line.
-  func steps(of trace: WriteTrace) -> [String] {
-    let write = explain(trace)
-    guard !write.tables.isEmpty else { return ["nothing was written"] }
-    return [
-      "appended to the commit log at \(String(trace.lsn, radix: 16))"
-        + (write.isDurable ? ", synced" : ", not synced yet")
-    ] + write.tables.map { "written to the memtable of \($0.summary)" }
+    return .tag("", notices: Self.tracingNotices(engine.explainer.steps(of: trace)))
   }
 }

@@ -104,17 +104,16 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   }
 
   private func modify(_ plan: ModificationPlan) throws(EngineError) -> Outcome {
-    outcome(
-      ofWrite: try tracingWrite { () throws(EngineError) in try engine.modifications.execute(plan) }
-    )
+    let rows = try tracingWrite { () throws(EngineError) in try engine.modifications.execute(plan) }
+    return outcome(ofWrite: rows)
   }
 
   private func read(_ plan: SelectPlan, _ context: StatementContext) throws(EngineError) -> Outcome
   {
     let rows = try open(plan, context)
     if isTracing, engine.node.coordinator == nil {
-      let (engine, trace) = (engine, rows.trace)
-      rows.tracing = { Self.tracingNotices(engine.steps(of: trace)).joined(separator: "\n") }
+      let (explainer, trace) = (engine.explainer, rows.trace)
+      rows.tracing = { Self.tracingNotices(explainer.steps(of: trace)).joined(separator: "\n") }
     }
     return .rows(rows)
   }
@@ -166,9 +165,9 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   func why() -> (any ViewModel)? {
     switch lastTrace {
     case nil: nil
-    case .read(let trace)?: engine.diagnose(trace)
-    case .write(let trace)?: engine.explain(trace)
-    case .definition(let text)?: engine.explainDefinition(text)
+    case .read(let trace)?: engine.explainer.diagnose(trace)
+    case .write(let trace)?: engine.explainer.explain(trace)
+    case .definition(let text)?: engine.explainer.explainDefinition(text)
     case .other(let text)?:
       DefinitionViewModel(statement: text, effect: "no row was read or written")
     }

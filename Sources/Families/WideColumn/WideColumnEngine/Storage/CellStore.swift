@@ -27,6 +27,8 @@ final class CellStore {
   static let logSizeBytesMax = 16 << 20
   /// The number of entries that incremental compaction merges for each change written.
   static let mergedEntriesPerChange = 16
+  /// The number of entries that one `\compact step` merges.
+  static let compactionStepEntryCount = 1000
 
   let environment: Environment
   let schema: SchemaStore

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// Generates the contents of the system tables from the engine's current state. ``VirtualTables``
-/// defines their columns.
+/// Generates the contents of the system tables from the engine's current state.
+/// ``VirtualTables`` defines their columns.
 struct SystemTableReader {
   let schema: SchemaManager
   let node: NodeContext

@@ -47,5 +47,4 @@ struct DerivedUpdates {
     }
     return plans
   }
-
 }

@@ -70,5 +70,4 @@ final class MutationWriter {
         tables: mutation.parts.compactMap { schema.tablesByID[$0.table]?.qualifiedName })
     }
   }
-
 }

@@ -1,8 +1,13 @@
 import EngineAPI
 import Storage
 
-/// The `\view` topics of the cql engine.
-extension WideColumnEngine {
+/// The `\view` topics of the cql engine. It resolves their arguments and builds their view models.
+struct StorageInspector {
+  let store: CellStore
+  let schema: SchemaManager
+  let activity: RecentActivity
+  let explainer: TraceExplainer
+
   var topics: [Topic] {
     [
       Topic("cql.lsm", "SSTable levels, key ranges and amplification", syntax: "[TABLE]", pane: 3),
@@ -22,28 +27,29 @@ extension WideColumnEngine {
     switch topic {
     case "cql.lsm":
       if arguments.isEmpty, store.trees.isEmpty { return NoTableViewModel() }
-      return lsmViewModel(try tree(arguments, at: 0))
+      return inspect(try tree(arguments, at: 0)).lsmViewModel(lastRead: activity.lastRead)
     case "cql.flush", "cql.compaction":
       let tree = try tree(arguments, at: 0)
-      let writer = keyFormatter(tree)
+      let writer = inspect(tree).keyFormatter
       return tree.tree.mergeViewModel(
         topic == "cql.flush" ? .flush : .compaction, subject: "cql:\(tree.table.qualifiedName)",
-        target: viewTarget(of: tree), keyText: writer.keyText, boundText: writer.rowText,
+        target: inspect(tree).viewTarget(), keyText: writer.keyText, boundText: writer.rowText,
         valueText: writer.valueText)
     case "cql.memtable": return memtableViewModel()
     case "cql.sstable": return try tableSnapshot(arguments)
     case "cql.bloom":
       let (tree, key) = try partition(arguments, topic)
-      return bloomViewModel(tree, key.prefix, target: viewTarget(of: tree, nil, key))
+      return inspect(tree).bloomViewModel(key.prefix, target: inspect(tree).viewTarget(nil, key))
     case "cql.wal": return try logSnapshot()
     case "cql.partition":
       let (tree, key) = try partition(arguments, topic)
-      return try partitionViewModel(tree, key, text: arguments[0])
+      return try inspect(tree).partitionViewModel(
+        key, text: arguments[0], now: store.environment.time.nowMilliseconds)
     case "cql.readpath":
       guard let trace = activity.lastRead else {
         throw EngineError("view", .reference, "nothing has been read yet")
       }
-      return explain(trace)
+      return explainer.explain(trace)
     case "cql.recovery": return store.recovery
     default:
       throw EngineError(
@@ -65,19 +71,7 @@ extension WideColumnEngine {
     }
   }
 
-  /// A key formatter that uses the table's current schema.
-  func keyFormatter(_ tree: TableTree) -> CellKeyFormatter {
-    CellKeyFormatter(table: schema.tablesByID[tree.table.id] ?? tree.table)
-  }
-
-  /// The Bloom filter results for a partition.
-  func bloomViewModel(
-    _ tree: TableTree, _ partition: [UInt8], target: ViewTarget? = nil
-  ) -> BloomViewModel {
-    tree.tree.bloomViewModel(
-      partition, to: StorageKey.successor(of: partition), target: target,
-      keyText: keyFormatter(tree).keyText)
-  }
+  func inspect(_ tree: TableTree) -> TableInspector { TableInspector(tree: tree, schema: schema) }
 
   /// The tree of the table that was read or written last.
   var lastUsedTree: TableTree? { store.trees[activity.lastTableID] ?? store.sortedTrees.first }
@@ -132,8 +126,8 @@ extension WideColumnEngine {
       try UInt64(digits.drop { $0 == "#" }).flatMap { (number) throws(StorageError) in
         try tree.tree.tableViewModel(
           number, block: block,
-          target: viewTarget(of: tree, ["\(TableTree.name(tree.table.id))-\(number)"]),
-          keyText: keyFormatter(tree).keyText)
+          target: inspect(tree).viewTarget(["\(TableTree.name(tree.table.id))-\(number)"]),
+          keyText: inspect(tree).keyFormatter.keyText)
       }
     }
     guard let viewModel else {

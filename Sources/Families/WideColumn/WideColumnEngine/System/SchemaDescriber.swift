@@ -1,7 +1,10 @@
 import EngineAPI
 
-/// The DESCRIBE command.
-extension WideColumnEngine {
+/// The DESCRIBE command, which prints the schema as CQL statements or lists of names.
+struct SchemaDescriber {
+  let schema: SchemaManager
+  let node: NodeContext
+
   func describe(
     _ description: ShellCommand.Description, hasInternals: Bool, _ context: StatementContext
   ) throws(EngineError) -> Outcome {
@@ -15,8 +18,8 @@ extension WideColumnEngine {
     switch description {
     case .cluster:
       let snitch = node.cluster?.snitch ?? NodeContext.snitch
-      return
-        "Cluster: \(NodeContext.clusterName)\nPartitioner: \(NodeContext.partitioner)\nSnitch: \(snitch)"
+      return "Cluster: \(NodeContext.clusterName)\nPartitioner: \(NodeContext.partitioner)\n"
+        + "Snitch: \(snitch)"
     case .keyspaces:
       let names = schema.catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces
       return names.map(CQLType.quotedIfNeeded).joined(separator: "  ")

@@ -3,7 +3,7 @@ import EngineAPI
 /// The result of DESCRIBE for drivers, including cqlsh. Since Cassandra 4.0, it is a set of rows.
 ///
 /// **Source:** Cassandra 4.0, `DescribeStatement`.
-extension WideColumnEngine {
+extension SchemaDescriber {
   func rows(
     of description: ShellCommand.Description, hasInternals: Bool, _ context: StatementContext
   ) throws(EngineError) -> TypedRows {

@@ -2,7 +2,12 @@ import EngineAPI
 import Storage
 
 /// The commands of `nodetool` that concern one node. The cluster runs the others.
-extension WideColumnEngine {
+struct LocalNodetool {
+  let store: CellStore
+  let schema: SchemaManager
+  let node: NodeContext
+  let activity: RecentActivity
+
   func run(_ command: NodetoolCommand) throws(EngineError) -> String {
     switch command.verb {
     case .help: return try Self.help(about: command.arguments.first)
@@ -80,8 +85,8 @@ extension WideColumnEngine {
     guard before.sstables > 0 else { return "no SSTables to compact; `nodetool flush` writes them" }
     for tree in trees.map(\.tree) {
       try tree.startFullCompaction()
-      while try tree.step(maxEntries: Self.compactionStepEntryCount) {
-        if environment.interrupt.isSet { throw .interrupted }
+      while try tree.step(maxEntries: CellStore.compactionStepEntryCount) {
+        if store.environment.interrupt.isSet { throw .interrupted }
       }
     }
     return "compacted \(counted(before.sstables, "SSTable")) into \(sstableCount), "

@@ -2,18 +2,20 @@ import EngineAPI
 import Storage
 
 /// Explains an empty result and an unused index. It runs only for `\why`.
-extension WideColumnEngine {
+struct ReadDiagnosis {
+  let store: CellStore
+  let node: NodeContext
+
   /// A search of the stored cells stops after this many.
   private static let cellsSearchedMax = 5_000
 
-  func diagnose(_ trace: ReadTrace) -> ReadPathViewModel {
-    var viewModel = explain(trace)
-    guard let restrictions = trace.restrictions else { return viewModel }
+  func findings(for trace: ReadTrace) -> [String] {
+    guard let restrictions = trace.restrictions else { return [] }
+    var findings: [String] = []
     if trace.resultCount == 0, node.coordinator == nil, let tree = store.trees[trace.tableID] {
-      viewModel.findings = explainEmptyResult(of: trace, restrictions, tree)
+      findings = explainEmptyResult(of: trace, restrictions, tree)
     }
-    viewModel.findings += Self.unusedIndexes(restrictions, chosen: trace.index)
-    return viewModel
+    return findings + Self.unusedIndexes(restrictions, chosen: trace.index)
   }
 
   private static func unusedIndexes(_ restrictions: Restrictions, chosen: String?) -> [String] {
@@ -56,7 +58,7 @@ extension WideColumnEngine {
       if !tree.tree.rangeDeletes(from: range.lower, to: range.upper).isEmpty {
         findings.append("the partition has a tombstone, which hides older data in its range")
       }
-      let now = environment.time.nowMilliseconds
+      let now = store.environment.time.nowMilliseconds
       var (deletedCount, expiredCount) = (0, 0)
       visitCells(in: range, of: tree) { _, _, header in
         if case .tombstone = header.kind { deletedCount += 1 }

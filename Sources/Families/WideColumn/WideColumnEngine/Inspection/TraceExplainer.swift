@@ -1,0 +1,109 @@
+import DataFormats
+import EngineAPI
+import Storage
+
+/// Turns the trace of a statement into the view of `\why` and the steps of TRACING.
+struct TraceExplainer {
+  let store: CellStore
+  let schema: SchemaManager
+  let node: NodeContext
+
+  // MARK: - Reads
+
+  /// The read path, with the reasons for an empty result or an unused index.
+  func diagnose(_ trace: ReadTrace) -> ReadPathViewModel {
+    var viewModel = explain(trace)
+    viewModel.findings = ReadDiagnosis(store: store, node: node).findings(for: trace)
+    return viewModel
+  }
+
+  /// Builds the view from a read trace and the current state of the LSM trees.
+  func explain(_ trace: ReadTrace) -> ReadPathViewModel {
+    ReadPathViewModel(
+      table: trace.table, access: trace.accessText, partitionCount: trace.partitionCount,
+      rowCount: trace.rowCount, filteredCount: trace.filteredCount,
+      resultCount: trace.resultCount, sources: sources(of: trace),
+      blocksFromDisk: trace.counters.blocksFromDisk,
+      blocksFromCache: trace.counters.blocksFromCache,
+      tombstoneCount: trace.counters.tombstonesSteppedOver,
+      coveredCount: trace.counters.coveredSteppedOver,
+      olderVersionCount: trace.counters.versionsSteppedOver,
+      bloomNegativeCount: trace.counters.bloomNegatives, readTableCount: trace.tableNumbers.count,
+      again: store.trees[trace.tableID] == nil ? [] : trace.repeatSteps)
+  }
+
+  private func sources(of trace: ReadTrace) -> [ReadPathViewModel.SourceState] {
+    guard let tree = store.trees[trace.tableID] else { return [] }
+    var states = [
+      ReadPathViewModel.SourceState(name: "memtable", verdict: "searched", isRead: true)
+    ]
+    let filters = trace.lastPartition.map {
+      TableInspector(tree: tree, schema: schema).bloomViewModel($0).filters
+    }
+    for (level, numbers) in tree.tree.tableNumbers.enumerated() {
+      for number in numbers {
+        let filter = filters?.first { $0.table == number }
+        let isRead = trace.tableNumbers.contains(number)
+        let verdict =
+          if let filter, trace.partitionCount == 1, !isRead {
+            filter.isInRange
+              ? "bloom filter ✗: the partition is not there" : "outside its key range"
+          } else if isRead, trace.partitionCount == 1, filter?.probes.isEmpty == false {
+            "bloom filter ✓: read"
+          } else { isRead ? "read" : "not touched" }
+        states.append(
+          ReadPathViewModel.SourceState(
+            name: "L\(level) #\(number)", verdict: verdict, isRead: isRead))
+      }
+    }
+    return states
+  }
+
+  /// The steps of a read, one per line.
+  func steps(of trace: ReadTrace) -> [String] {
+    let path = explain(trace)
+    let sources = path.sources.map { "\($0.name): \($0.verdict)" }
+    return ["\(path.table) by \(path.access)"] + sources + [
+      "read \(counted(path.rowCount, "row")) of \(counted(path.partitionCount, "partition")),"
+        + " \(counted(path.tombstoneCount + path.coveredCount, "dead cell")),"
+        + " \(counted(path.blocksFromDisk, "block")) from disk, \(path.blocksFromCache) cached"
+    ] + (path.claim.map { [$0.words] } ?? [])
+  }
+
+  // MARK: - Writes and schema changes
+
+  func explain(_ trace: WriteTrace) -> WriteViewModel {
+    let log = store.log.log
+    return WriteViewModel(
+      tables: trace.parts.map { part in
+        let table = schema.tablesByID[part.table]
+        return WriteViewModel.TableState(
+          table: table?.qualifiedName ?? "(dropped)", cellCount: part.cellCount,
+          deletionCount: part.deletionCount, indexEntryCount: part.indexEntryCount,
+          isView: table?.isView ?? false)
+      }, lsn: trace.lsn, isDurable: trace.lsn < log.durableLSN, durableLSN: log.durableLSN)
+  }
+
+  /// The steps of a write, one per line.
+  func steps(of trace: WriteTrace) -> [String] {
+    let write = explain(trace)
+    guard !write.tables.isEmpty else { return ["nothing was written"] }
+    return [
+      "appended to the commit log at \(String(trace.lsn, radix: 16))"
+        + (write.isDurable ? ", synced" : ", not synced yet")
+    ] + write.tables.map { "written to the memtable of \($0.summary)" }
+  }
+
+  /// - Parameter text: the statement text.
+  func explainDefinition(_ text: String) -> DefinitionViewModel {
+    guard !text.lowercased().hasPrefix("truncate") else {
+      return DefinitionViewModel(
+        statement: text,
+        effect: "the table's files were replaced with empty ones, without writing tombstones")
+    }
+    let count = store.trees.count
+    return DefinitionViewModel(
+      statement: text, effect: "the schema now has \(counted(count, "table"))",
+      schemaVersion: UUIDText.text(schema.version))
+  }
+}
