@@ -38,7 +38,7 @@ public struct CheckpointFormat: Sendable {
   ///   - earliest: the oldest format version that can still be read; nil to read only the current
   ///     one.
   public init(name: String, magic: String, readingFrom earliest: Int? = nil) {
-    precondition(magic.utf8.count == 8, "a magic has 8 bytes")
+    precondition(magic.utf8.count == 8, "a magic number has 8 bytes")
     self.name = name
     self.magic = Array(magic.utf8)
     let own = self.magic[7]

@@ -32,9 +32,9 @@ extension WriteAheadLog {
     on disk: any Disk, prefix: String, from lsn: LSN,
     visit: (LSN, [UInt8]) throws(StorageError) -> Void
   ) throws(StorageError) -> (WriteAheadLog, LogRecovery) {
-    var opening = try LogReplayer(disk, prefix: prefix, from: lsn)
-    let log = try opening.run(from: lsn, visit)
-    return (log, opening.recovery)
+    var replayer = try LogReplayer(disk, prefix: prefix, from: lsn)
+    let log = try replayer.run(from: lsn, visit)
+    return (log, replayer.recovery)
   }
 }
 
@@ -59,6 +59,7 @@ private struct LogReplayer {
     closedLSN = names.compactMap { LogFormat.closedLSN(ofFile: $0, prefix: prefix) }.max() ?? 0
   }
 
+  /// Replays the segments in order, and returns a log that appends to the last one.
   mutating func run(
     from lsn: UInt64, _ visit: (UInt64, [UInt8]) throws(StorageError) -> Void
   ) throws(StorageError) -> WriteAheadLog {
@@ -86,6 +87,7 @@ private struct LogReplayer {
       disk: disk, prefix: prefix, file: file, fileName: name, base: lsn, end: lsn)
   }
 
+  /// Validates one segment, passes its records to `visit`, and returns a log that ends there.
   private mutating func readSegment(
     _ base: LSN, _ visit: (LSN, [UInt8]) throws(StorageError) -> Void
   ) throws(StorageError) -> WriteAheadLog {
@@ -146,6 +148,8 @@ private struct LogReplayer {
     return nil
   }
 
+  /// Checks where a segment's readable records end. An earlier segment must reach the next one. In
+  /// the last segment, a torn tail is truncated, and the loss of durable records is an error.
   private mutating func checkEnd(
     _ reader: inout LogReader, _ name: String, next: LSN?
   ) throws(StorageError) {
@@ -177,12 +181,12 @@ private struct LogReplayer {
   /// loss.
   private func checkNotTruncated(_ end: LSN, file: String, offset: Int) throws(StorageError) {
     guard end < closedLSN else { return }
-    let note = LogFormat.closeMarkerName(prefix: prefix, lsn: closedLSN)
+    let marker = LogFormat.closeMarkerName(prefix: prefix, lsn: closedLSN)
     throw .damaged(
       file: file, offset: offset,
       reason:
         "the log ends here, but it was \(counted(closedLSN - end, "byte")) longer when it was "
-        + "closed. Restore the missing part, or remove the file '\(note)' to continue without "
+        + "closed. Restore the missing part, or remove the file '\(marker)' to continue without "
         + "it")
   }
 

@@ -12,14 +12,23 @@ import EngineAPI
 /// snapshot covers its records (see `WriteAheadLog+Recycling`). Sync markers (``mark()``) are
 /// internal and are never returned to the owner.
 ///
-/// Invariants:
-/// 1. `durableLSN <= writtenLSN <= endLSN`.
-/// 2. The segments are contiguous: each begins at the LSN where the one before it ends.
-/// 3. After a failed write or sync, nothing beyond `durableLSN` is guaranteed; the owner must roll
-///    back or retry.
-///
 /// The owner implements group commit by appending any number of records before one ``write()`` and
-/// ``sync()``. See ``LogFormat`` for the file format.
+/// ``sync()``. After a failed write or sync, nothing beyond `durableLSN` is guaranteed, and the
+/// owner must retry or roll back. See ``LogFormat`` for the file format.
+///
+/// Invariants:
+/// 1. `segmentBase <= durableLSN <= writtenLSN <= endLSN`. Asserted whenever one of the first three
+///    moves.
+/// 2. A segment is durable to its end before the next one begins, at that same LSN. So only the
+///    last segment can have a torn tail. Asserted in ``startSegment()``; recovery reports a gap as
+///    corruption. Only ``abandonSegment(beyond:)`` leaves a gap, after records that nothing needs.
+/// 3. Recovery replays a prefix of the log that includes every synced record, or it reports
+///    corruption. `LogRecoveryTests` checks this.
+///
+/// **Source:** ARIES (Mohan et al., 1992) for the write-ahead rule and LSNs; LevelDB's log for
+/// checksummed records. **Differs:** payloads are opaque, so redo and undo are left to the owner.
+/// A record is never split into blocks, and its header says how much of the log was unsynced, which
+/// lets recovery distinguish corruption from a torn write.
 public final class WriteAheadLog {
   /// A log sequence number: a byte position in the log, not counting segment headers.
   public typealias LSN = UInt64
@@ -104,13 +113,14 @@ public final class WriteAheadLog {
 
   private func append(_ payload: UnsafeBufferPointer<UInt8>, size: UInt32) -> LSN {
     let lsn = endLSN
-    let undurable = UInt32(min(lsn - durableLSN, LSN(UInt32.max)))
+    // Recovery uses this size to find out which earlier records were already durable.
+    let unsyncedSize = UInt32(min(lsn - durableLSN, LSN(UInt32.max)))
     let checksum = LogFormat.checksum(
-      lsn: lsn, size: size, unsyncedSize: undurable, payload: UnsafeRawBufferPointer(payload))
+      lsn: lsn, size: size, unsyncedSize: unsyncedSize, payload: UnsafeRawBufferPointer(payload))
     buffer.append(atMost: LogFormat.recordHeaderSize) { header in
       header.put(littleEndian: checksum)
       header.put(littleEndian: size)
-      header.put(littleEndian: undurable)
+      header.put(littleEndian: unsyncedSize)
     }
     buffer.append(contentsOf: payload)
     return lsn
@@ -121,8 +131,10 @@ public final class WriteAheadLog {
   public func write() throws(StorageError) {
     guard !buffer.isEmpty else { return }
     highestLSN = max(highestLSN, endLSN)
+    // The flag stays set if either attempt throws.
     hasFailedWrite = true
     do throws(DiskError) { try file.write(buffer, at: fileOffset(of: writtenLSN)) } catch {
+      // On a full disk, delete the spare segment to free space, and try once more.
       guard error.code == .full, removeSpare() else { throw .device(error) }
       try onDisk { () throws(DiskError) in
         try file.write(buffer, at: fileOffset(of: writtenLSN))
@@ -131,6 +143,7 @@ public final class WriteAheadLog {
     hasFailedWrite = false
     writtenLSN += LSN(buffer.count)
     buffer.removeAll(keepingCapacity: true)
+    assertLSNOrder()
   }
 
   /// Makes everything appended so far durable.
@@ -141,12 +154,13 @@ public final class WriteAheadLog {
     durableLSN = writtenLSN
     unsyncedRecordCount = 0
     syncCount += 1
+    assertLSNOrder()
   }
 
-  /// Removes the newest record, which must still be in the buffer. Used after a failed ``write()``.
-  /// - Parameter lsn: the LSN of that record.
+  /// Removes the end of the buffer, usually its newest record. Used after a failed ``write()``.
+  /// - Parameter lsn: the LSN of the first record to remove.
   public func removeBuffered(from lsn: LSN) {
-    precondition(lsn >= writtenLSN && lsn <= endLSN, "the record is not in the buffer")
+    precondition(lsn >= writtenLSN && lsn <= endLSN, "only buffered records can be removed")
     guard lsn < endLSN else { return }
     buffer.removeSubrange(Int(lsn - writtenLSN)...)
     newest.removeAll(from: lsn)
@@ -169,13 +183,13 @@ public final class WriteAheadLog {
   /// The log remains usable.
   public func close() throws(StorageError) {
     try sync()
-    let reached = try onDisk { () throws(DiskError) in
+    let markers = try onDisk { () throws(DiskError) in
       try disk.names().filter { LogFormat.closedLSN(ofFile: $0, prefix: prefix) != nil }
     }
     let name = LogFormat.closeMarkerName(prefix: prefix, lsn: durableLSN)
-    guard durableLSN > 0, reached.last != name else { return }
+    guard durableLSN > 0, markers.last != name else { return }
     try onDisk { () throws(DiskError) in
-      if let old = reached.last {
+      if let old = markers.last {
         try disk.rename(old, to: name)
       } else {
         _ = try disk.open(name, create: true)
@@ -196,6 +210,7 @@ public final class WriteAheadLog {
     durableLSN = base
     unsyncedRecordCount = 0
     segmentRecordCount = 0
+    assertLSNOrder()
   }
 
   /// The base LSN that ``abandonSegment(beyond:)`` would choose: past any data that the current
@@ -214,6 +229,7 @@ public final class WriteAheadLog {
     segmentRecordCount -= unsyncedRecordCount
     unsyncedRecordCount = 0
     newest.removeAll(from: durableLSN)
+    assertLSNOrder()
     try onDisk { () throws(DiskError) in
       try file.truncate(toSizeBytes: fileOffset(of: durableLSN))
       try file.sync()
@@ -235,9 +251,11 @@ public final class WriteAheadLog {
     try sync()
     let base = endLSN
     guard base != segmentBase else { return }
+    assert(durableLSN == base, "a segment is durable before the next one begins")
     (file, fileName) = try Self.createSegment(on: disk, prefix: prefix, base: base)
     segmentBase = base
     segmentRecordCount = 0
+    assertLSNOrder()
   }
 
   /// Reads the payload of a record in the current segment, for views; nil if the record is missing
@@ -259,6 +277,13 @@ public final class WriteAheadLog {
     return bytes.count == size ? Array(bytes[LogFormat.recordHeaderSize...]) : nil
   }
 
+  /// Asserts invariant 1. `writtenLSN <= endLSN` follows from the definition of ``endLSN``.
+  private func assertLSNOrder() {
+    assert(segmentBase <= durableLSN, "only the current segment has unsynced records")
+    assert(durableLSN <= writtenLSN, "a record is written before it is durable")
+  }
+
+  /// The position of an LSN in the current segment's file.
   func fileOffset(of lsn: LSN) -> Int { LogFormat.segmentHeaderSize + Int(lsn - segmentBase) }
 
   /// The base LSNs of all segments on a disk, ascending.
