@@ -43,10 +43,11 @@ struct Arena {
   @inline(never)
   private mutating func allocateChunk(_ size: Int) -> UnsafeMutableRawPointer {
     if size > chunkSizeBytesMax / 4 {
-      let own = UnsafeMutableRawPointer.allocate(byteCount: size, alignment: 64)
-      chunks.append(own)
+      // A large allocation gets its own chunk, so the rest of the current one stays usable.
+      let chunk = UnsafeMutableRawPointer.allocate(byteCount: size, alignment: 64)
+      chunks.append(chunk)
       sizeBytes += size
-      return own
+      return chunk
     }
     chunkSizeBytes = min(max(2 * chunkSizeBytes, 4 * size), chunkSizeBytesMax)
     let chunk = UnsafeMutableRawPointer.allocate(byteCount: chunkSizeBytes, alignment: 64)

@@ -1,19 +1,24 @@
 /// The sorted in-memory buffer of an LSM tree's newest entries. After a crash it is rebuilt from
 /// the WAL.
 ///
-///     insert ─► arena   │trailer│sizes│key│value│  …   entries never move
-///                 ▲
-///     B+tree      └── leaves of up to 64 (first 8 key bytes, pointer), linked both ways
+///     inner node                [ c·8 ]                key·sequence number
+///                          ┌───────┴───────┐
+///     leaves        [ a·9 a·4 b·7 ] ◄─► [ c·8 c·5 ]    up to 64 × (first 8 key bytes, pointer)
+///                      │
+///     arena            └─► │trailer│sizes│key│value│
 ///
-/// Entries are ordered by key bytes, then newest first. Range tombstones are stored separately.
+/// An overwrite or a delete adds an entry, so a key can have several versions. Range tombstones are
+/// stored separately.
 ///
 /// Invariants:
-/// 1. All leaves are at the same depth; every node except the root and the last leaf has 1 ... 64
-///    entries.
-/// 2. Entries ascend within a leaf and from leaf to leaf; no two have the same key and sequence
-///    number.
+/// 1. Each entry has a higher sequence number than all that were inserted before it.
+/// 2. Entries are ordered by key bytes and then newest first, within a leaf and from leaf to leaf.
 /// 3. Every entry of child `i` is less than separator `i`, and at least separator `i − 1`.
-/// 4. ``sizeBytes`` is the total arena size of the entries, plus the size of the range tombstones.
+/// 4. All leaves are at the same depth. A node has 1 ... 64 entries unless the tree is empty.
+/// 5. An entry never moves or changes, so pointers to it are valid until the memtable is released.
+///
+/// Each insert asserts 1, and asserts 2 to 4 for the nodes that it changes. Tests check 2 to 4 for
+/// the whole tree with ``checkInvariants()``. ``Arena`` provides 5.
 ///
 /// **Source:** LevelDB's memtable. **Differs:** uses a B+tree instead of a skip list. With a
 /// million random keys, an insert was measured at 235 ns versus 1087 ns, and a lookup at 211 ns
@@ -24,6 +29,7 @@ final class Memtable {
 
   let tree: UnsafeMutablePointer<MemtableTree>
   private(set) var rangeTombstones = RangeTombstones()
+  /// The total size of the entries and range tombstones, without the tree's nodes.
   private(set) var sizeBytes = 0
   /// The sequence numbers of the first and last entries; 0 if the memtable is empty.
   private(set) var firstSequence: UInt64 = 0
@@ -35,6 +41,7 @@ final class Memtable {
   private var lastTimestamp = Int64.min
   /// Cell timestamps are nondecreasing from this sequence number onward.
   private(set) var ascendingSequence: UInt64 = .max
+
   /// Creates an empty memtable that will be flushed at `sizeBytesMax`.
   init(sizeBytesMax: Int) {
     let chunk = min(max(sizeBytesMax / Self.chunkSizeDivisor, 16 << 10), 1 << 20)
@@ -63,13 +70,14 @@ final class Memtable {
       key: key.baseAddress ?? placeholder, keyCount: key.count,
       trailer: entryTrailer(sequence, kind),
       value: value.baseAddress ?? placeholder, valueCount: value.count)
-    count(sequence, sizeBytes: key.count &+ value.count, isTombstone)
+    recordInsert(sequence, sizeBytes: key.count &+ value.count, isTombstone: isTombstone)
   }
 
   /// Adds a range tombstone.
   /// - Parameter retention: determines which older range tombstones are still needed.
   func insert(_ tombstone: RangeTombstone, keeping retention: RetentionRule) {
-    count(tombstone.sequence, sizeBytes: tombstone.start.count + tombstone.end.count, true)
+    recordInsert(
+      tombstone.sequence, sizeBytes: tombstone.start.count + tombstone.end.count, isTombstone: true)
     rangeTombstones.insert(tombstone, keeping: retention)
   }
 
@@ -84,8 +92,10 @@ final class Memtable {
     lastTimestamp = timestamp
   }
 
+  /// Updates the size, the sequence range and the tombstone count.
   @inline(__always)
-  private func count(_ sequence: UInt64, sizeBytes size: Int, _ isTombstone: Bool) {
+  private func recordInsert(_ sequence: UInt64, sizeBytes size: Int, isTombstone: Bool) {
+    assert(sequence > lastSequence, "sequence numbers increase with every insert")
     sizeBytes &+= MemtableEntry.headerSizeBytes &+ size
     if firstSequence == 0 { firstSequence = sequence }
     lastSequence = sequence

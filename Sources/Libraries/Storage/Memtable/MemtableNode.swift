@@ -66,6 +66,7 @@ struct MemtableNode: Equatable {
     let prefixes = prefixes
     while low < high {
       let middle = (low &+ high) >> 1
+      // Read the entry itself only if the prefixes are equal.
       let prefix = prefixes[middle]
       let isBefore =
         prefix != target.prefix
@@ -77,6 +78,7 @@ struct MemtableNode: Equatable {
 
   /// Inserts an entry at `index`. The node must not be full.
   func insert(_ entry: MemtableEntry, prefix: UInt64, at index: Int) {
+    assert(count < Self.entryCountMax, "a full node is split before an insert")
     let moved = count - index
     (prefixes + index + 1).update(from: prefixes + index, count: moved)
     (entries + index + 1).update(from: entries + index, count: moved)
@@ -125,7 +127,7 @@ struct MemtableEntry {
     @inline(__always) get { base + Self.headerSizeBytes + keyCount }
   }
 
-  /// Whether this entry sorts before `target`, given that their key prefixes are equal.
+  /// Whether this entry sorts before `target`: by key, and then by descending trailer.
   @inline(__always)
   func isBefore(_ target: MemtableTarget) -> Bool {
     let order = compareBytes(key, keyCount, target.key, target.keyCount)

@@ -11,12 +11,12 @@ extension MemtableTree {
     var previous: MemtableNode?
     var leaf: MemtableNode? = firstLeaf
     while let node = leaf {
-      if node.previous != previous { return "a leaf's link back is wrong" }
+      if node.previous != previous { return "a leaf's link to the previous leaf is wrong" }
       for index in 0..<node.count {
         let entry = node.entries[index]
         if let before, !before.isBefore(MemtableTarget(entry)) { return "entries do not ascend" }
         if node.prefixes[index] != keyPrefix(entry.key, entry.keyCount) {
-          return "a prefix is not that of its key"
+          return "a prefix does not match its key"
         }
         before = entry
       }
@@ -24,7 +24,7 @@ extension MemtableTree {
       previous = node
       leaf = node.next
     }
-    return found == count ? nil : "leaves hold \(found) entries, counted were \(count)"
+    return found == count ? nil : "the leaves have \(found) entries, not \(count)"
   }
 
   private func check(
@@ -34,9 +34,9 @@ extension MemtableTree {
     if node.count == 0, level > 0 || count > 0 { return "a node is empty" }
     for index in 0..<node.count {
       let entry = node.entries[index]
-      if let lower, entry.isBefore(MemtableTarget(lower)) { return "an entry is left of its node" }
+      if let lower, entry.isBefore(MemtableTarget(lower)) { return "an entry is below its range" }
       if let upper, !entry.isBefore(MemtableTarget(upper)) {
-        return "an entry is right of its node"
+        return "an entry is above its range"
       }
     }
     guard level > 0 else { return nil }
@@ -48,5 +48,23 @@ extension MemtableTree {
       }
     }
     return nil
+  }
+}
+
+/// Constant-time checks for assertions.
+extension MemtableNode {
+  /// Whether the entry at `index` sorts strictly between its neighbors in this node.
+  func isOrdered(around index: Int) -> Bool {
+    let entry = entries[index]
+    if index > 0, !entries[index - 1].isBefore(MemtableTarget(entry)) { return false }
+    return index + 1 == count || entry.isBefore(MemtableTarget(entries[index + 1]))
+  }
+
+  /// Whether the children on both sides of a separator have entries, and it divides them.
+  func separatesChildren(at index: Int) -> Bool {
+    let (left, right) = (children[index], children[index + 1])
+    guard left.count > 0, right.count > 0 else { return false }
+    let separator = MemtableTarget(entries[index])
+    return left.entries[left.count - 1].isBefore(separator) && !right.entries[0].isBefore(separator)
   }
 }

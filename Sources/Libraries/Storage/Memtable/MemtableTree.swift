@@ -1,4 +1,5 @@
-/// The memtable's insert-only B+tree. Its nodes and entries share one arena.
+/// The memtable's insert-only B+tree. Its nodes and entries share one arena. ``Memtable`` has a
+/// drawing and the invariants.
 ///
 /// Full nodes are split on the way down, so a split never propagates upward. When appending to the
 /// rightmost leaf, the split starts a new leaf instead of halving the old one, so ascending inserts
@@ -28,6 +29,7 @@ struct MemtableTree {
     let target = MemtableTarget(key, keyCount, trailer: trailer)
     let leaf = leafForInsert(target)
     let index = leaf.lowerBound(target)
+    // Copy the entry into the arena, in the layout of `MemtableEntry`.
     let pointer = arena.allocate(MemtableEntry.headerSizeBytes + keyCount + valueCount)
     pointer.storeBytes(of: trailer, as: UInt64.self)
     pointer.storeBytes(of: UInt32(keyCount), toByteOffset: 8, as: UInt32.self)
@@ -36,6 +38,7 @@ struct MemtableTree {
     (pointer + MemtableEntry.headerSizeBytes + keyCount).copyMemory(
       from: value, byteCount: valueCount)
     leaf.insert(MemtableEntry(base: pointer), prefix: target.prefix, at: index)
+    assert(leaf.isOrdered(around: index), "a leaf's entries ascend")
     count &+= 1
     generation &+= 1
   }
@@ -71,6 +74,8 @@ struct MemtableTree {
     return isEqual ? index + 1 : index
   }
 
+  /// Descends to the leaf where `target` belongs. Every full node on the path is split first, so
+  /// the leaf has room for the entry, and each parent has room for a separator.
   private mutating func leafForInsert(_ target: MemtableTarget) -> MemtableNode {
     if root.count == MemtableNode.entryCountMax { growRoot(target) }
     var node = root
@@ -80,6 +85,7 @@ struct MemtableTree {
       let child = node.children[index]
       if child.count == MemtableNode.entryCountMax {
         split(child, at: index, of: node, isLeaf: level == 1, target)
+        // The target may now belong to the new right sibling.
         index = node.lowerBound(target)
       }
       node = node.children[index]
@@ -88,6 +94,7 @@ struct MemtableTree {
     return node
   }
 
+  /// Splits the root under a new one. Only this adds a level, so all leaves stay at the same depth.
   private mutating func growRoot(_ target: MemtableTarget) {
     let newRoot = MemtableNode(clearing: arena.allocate(MemtableNode.innerSizeBytes))
     newRoot.children[0] = root
@@ -96,19 +103,23 @@ struct MemtableTree {
     height += 1
   }
 
+  /// Splits `node`, the full child `index` of `parent`, before `target` is inserted.
   private mutating func split(
     _ node: MemtableNode, at index: Int, of parent: MemtableNode, isLeaf: Bool,
     _ target: MemtableTarget
   ) {
     let half = MemtableNode.entryCountMax / 2
     guard isLeaf else {
+      // The middle separator moves up to the parent, and stays in neither half.
       let right = MemtableNode(clearing: arena.allocate(MemtableNode.innerSizeBytes))
       right.children.update(from: node.children + half + 1, count: node.count - half)
       node.moveTail(from: half + 1, to: right)
       node.count = half
       parent.insert(node.entries[half], prefix: node.prefixes[half], child: right, at: index)
+      assert(parent.separatesChildren(at: index), "a separator divides its two children")
       return
     }
+    // A leaf keeps all entries: the parent gets a copy of the first one in the right half.
     let right = MemtableNode(clearing: arena.allocate(MemtableNode.leafSizeBytes))
     let last = node.count - 1
     let isAppend =
@@ -123,5 +134,6 @@ struct MemtableTree {
     node.next?.previous = right
     node.next = right
     parent.insert(right.entries[0], prefix: right.prefixes[0], child: right, at: index)
+    assert(parent.separatesChildren(at: index), "a separator divides its two children")
   }
 }

@@ -46,6 +46,7 @@ struct BlockBuilder {
     _ key: UnsafeRawPointer, _ keyCount: Int, trailer: UInt64, _ value: UnsafeRawPointer,
     _ valueCount: Int
   ) {
+    // A restart point stores its whole key, so that a search can start decoding there.
     var shared = 0
     if entriesSinceRestart == restartInterval || entryCount == 0 {
       restarts.append(UInt32(buffer.count))
@@ -53,16 +54,16 @@ struct BlockBuilder {
     } else {
       shared = commonPrefix(key, keyCount)
     }
-    let rest = keyCount &- shared
-    buffer.reserve(30 &+ rest &+ valueCount)
+    let unshared = keyCount &- shared
+    buffer.reserve(30 &+ unshared &+ valueCount)
     buffer.append(varint: shared)
-    buffer.append(varint: rest)
+    buffer.append(varint: unshared)
     buffer.append(varint: valueCount)
     buffer.append(fixed64: trailer)
-    buffer.append(key + shared, rest)
+    buffer.append(key + shared, unshared)
     buffer.append(value, valueCount)
     lastKey.truncate(to: shared)
-    lastKey.append(key + shared, rest)
+    lastKey.append(key + shared, unshared)
     entriesSinceRestart &+= 1
     entryCount &+= 1
   }
@@ -81,6 +82,7 @@ struct BlockBuilder {
     entryCount = 0
   }
 
+  /// The number of leading bytes that a key shares with the previous one, compared eight at a time.
   @inline(__always)
   private func commonPrefix(_ key: UnsafeRawPointer, _ keyCount: Int) -> Int {
     let common = min(keyCount, lastKey.count)

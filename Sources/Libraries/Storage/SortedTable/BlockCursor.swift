@@ -72,6 +72,7 @@ struct BlockCursor {
       nextOffset = entriesEnd
       return true
     }
+    // Prefix compression decodes only forward, so scan from the last restart point before here.
     var restart = block.restartCount - 1
     while restart > 0, block.restart(restart) >= target { restart -= 1 }
     guard jump(toRestart: restart) else { return false }
@@ -84,6 +85,7 @@ struct BlockCursor {
   /// Seeks to the first entry at or after `target`, or past the last entry if there is none.
   mutating func seek(_ target: MemtableTarget) -> Bool {
     guard let block else { return false }
+    // Binary search for the last restart point before the target, then scan forward from it.
     var low = 0
     var high = block.restartCount - 1
     while low < high {
@@ -111,27 +113,29 @@ struct BlockCursor {
   @inline(__always)
   private func isRestart(_ start: Int, before target: MemtableTarget) -> Bool? {
     var position = start
-    guard let shared = varint(&position), shared == 0, let rest = varint(&position),
-      varint(&position) != nil, rest <= entriesEnd &- position &- 8
+    guard let shared = varint(&position), shared == 0, let unshared = varint(&position),
+      varint(&position) != nil, unshared <= entriesEnd &- position &- 8
     else { return nil }
-    let order = compareBytes(base + position + 8, rest, target.key, target.keyCount)
+    let order = compareBytes(base + position + 8, unshared, target.key, target.keyCount)
     return order != 0 ? order < 0 : loadLittleEndian(base, position) > target.trailer
   }
 
+  /// Decodes the entry at ``offset``. ``key`` still holds the previous key, so only the unshared
+  /// suffix is copied.
   @inline(__always)
   private mutating func decode() -> Bool {
     var position = offset
-    guard let shared = varint(&position), let rest = varint(&position),
+    guard let shared = varint(&position), let unshared = varint(&position),
       let valueSize = varint(&position),
-      shared <= keyCount, rest <= EntryLimits.keySizeBytesMax,
-      rest &+ valueSize <= entriesEnd &- position &- 8
+      shared <= keyCount, unshared <= EntryLimits.keySizeBytesMax,
+      unshared &+ valueSize <= entriesEnd &- position &- 8
     else { return false }
     trailer = loadLittleEndian(base, position)
     position &+= 8
-    if shared &+ rest > keyCapacity { growKey(to: shared &+ rest) }
-    (key + shared).copyMemory(from: base + position, byteCount: rest)
-    keyCount = shared &+ rest
-    valueOffset = position &+ rest
+    if shared &+ unshared > keyCapacity { growKey(to: shared &+ unshared) }
+    (key + shared).copyMemory(from: base + position, byteCount: unshared)
+    keyCount = shared &+ unshared
+    valueOffset = position &+ unshared
     valueCount = valueSize
     nextOffset = valueOffset &+ valueSize
     return true

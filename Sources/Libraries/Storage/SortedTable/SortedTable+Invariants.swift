@@ -1,5 +1,5 @@
 extension SortedTable {
-  /// Reads all data blocks and checks them against the index, filter and properties.
+  /// Reads all data blocks and checks their order, the filter and the properties.
   /// - Returns: a description of the first violated invariant, or nil if all hold.
   func checkInvariants() throws(StorageError) -> String? {
     var cursor = RunCursor([self], meter: ReadMeter(), fillsCache: false)
@@ -20,7 +20,7 @@ extension SortedTable {
       }
       let size = properties.filterPrefixSizeBytes
       let hash = BloomFilter.hash(entry.key, size > 0 ? min(size, key.count) : key.count)
-      if !mayContain(hash: hash) { return "the filter denies a key that is there" }
+      if !mayContain(hash: hash) { return "the filter has a false negative" }
       found.entryCount += 1
       found.sequenceMin = min(found.sequenceMin, entry.trailer >> 8)
       found.sequenceMax = max(found.sequenceMax, entry.trailer >> 8)
@@ -33,14 +33,14 @@ extension SortedTable {
 
   private func compare(_ found: TableProperties) -> String? {
     if found.entryCount != properties.entryCount {
-      return "it has \(found.entryCount) entries and says \(properties.entryCount)"
+      return "it has \(found.entryCount) entries, but its properties say \(properties.entryCount)"
     }
     guard rangeTombstones.isEmpty else { return nil }
     if found.smallest != properties.smallest || found.largest != properties.largest {
-      return "its key range is not what it says"
+      return "its key range does not match its properties"
     }
     if found.sequenceMin != properties.sequenceMin || found.sequenceMax != properties.sequenceMax {
-      return "its sequence numbers are not what it says"
+      return "its sequence numbers do not match its properties"
     }
     return nil
   }

@@ -5,13 +5,24 @@ import EngineAPI
 ///     file    [block][block]…[filter][range deletes][index][properties][footer]
 ///     memory  filter, range deletes, index, properties; blocks on demand, through the cache
 ///
+/// A point lookup narrows the search in four steps, and usually reads one data block:
+///
+///     key ─► filter ─► index ─► restart points ─► entries
+///            may it    which    binary search     scan from the
+///            be here?  block?   in the block      restart point
+///
 /// Invariants:
 /// 1. Keys ascend, and the sequence numbers of each key descend.
 /// 2. A block's separator is at least its last key and at most the next block's first key.
-/// 3. Every key's hash is in the filter.
+/// 3. If there is a filter, it contains every key (or its prefix), so it has no false negatives.
 /// 4. The counts, key bounds and sequence range in the properties match the entries.
+/// 5. No part of the file is used before its checksum is verified (``TableReader``).
 ///
-/// Format: ``TableFormat``.
+/// ``TableBuilderState`` asserts the key order, 2 and 3 while it writes a table. Tests check 1, 3
+/// and 4 with ``checkInvariants()``. A reader asserts nothing about a file: corruption is an error.
+///
+/// **Source:** LevelDB's `Table`. **Differs:** one Bloom filter covers the whole table, and range
+/// tombstones have a block of their own. ``TableFormat`` has the format and its differences.
 final class SortedTable {
   let number: UInt64
   let fileName: String
@@ -25,6 +36,7 @@ final class SortedTable {
   let parts: TableParts
   let file: any DiskFile
   private let cache: BlockCache
+  /// The cached copy of each data block, by block index. The cache clears a slot on eviction.
   private let slots: UnsafeMutablePointer<Block?>
 
   /// Opens a finished SSTable and loads its metadata.

@@ -31,16 +31,21 @@ struct TableBuilderState {
 
   var sizeBytes: Int { writtenSizeBytes + pending.count + block.sizeBytes }
 
+  /// Empties ``pending`` after it has been written to the file.
   mutating func didWrite() {
     writtenSizeBytes += pending.count
     pending.removeAll()
   }
 
+  /// Adds an entry to the current data block, or to a new one if it does not fit.
   @inline(__always)
   mutating func add(
     _ key: UnsafeRawPointer, _ keyCount: Int, trailer: UInt64, _ value: UnsafeRawPointer,
     _ valueCount: Int
   ) {
+    assert(
+      compareBytes(block.last, UnsafeRawBufferPointer(start: key, count: keyCount)) <= 0,
+      "an SSTable's keys ascend")
     if !block.isEmpty,
       block.sizeBytes &+ keyCount &+ valueCount &+ 16 > settings.blockSizeBytes
     {
@@ -93,6 +98,7 @@ struct TableBuilderState {
   private mutating func addToFilter(_ key: UnsafeRawPointer, _ keyCount: Int) {
     let size = settings.filterPrefixSizeBytes
     let hash = BloomFilter.hash(key, size > 0 ? min(size, keyCount) : keyCount)
+    // Keys arrive in order, so the versions of a key and the keys with a prefix are adjacent.
     if hashes.last != hash { hashes.append(hash) }
   }
 
@@ -101,13 +107,17 @@ struct TableBuilderState {
   mutating func finishBlock(separatedFrom next: UnsafeRawBufferPointer?) {
     guard !block.isEmpty else { return }
     if next == nil { properties.largest = Array(block.last) }
-    let separatorSize = Self.separatorSize(block.last, next)
-    index.append(varint: separatorSize.size)
-    if let base = block.last.baseAddress { index.append(base, separatorSize.size) }
-    if separatorSize.isRaised {
+    // An index entry is the separator, followed by the block's offset and size.
+    let separator = Self.shortestSeparator(block.last, next)
+    index.append(varint: separator.size)
+    if let base = block.last.baseAddress { index.append(base, separator.size) }
+    if separator.incrementsLastByte {
       index.base.storeBytes(
-        of: block.last[separatorSize.size - 1] + 1, toByteOffset: index.count - 1, as: UInt8.self)
+        of: block.last[separator.size - 1] + 1, toByteOffset: index.count - 1, as: UInt8.self)
     }
+    assert(
+      isSeparatorValid(size: separator.size, before: next),
+      "a separator is between its block's last key and the next block's first key")
     block.finish()
     let handle = append(block.buffer.bytes, compresses: settings.compressesBlocks)
     index.append(varint: handle.offset)
@@ -116,11 +126,19 @@ struct TableBuilderState {
     block.removeAll()
   }
 
+  /// Checks invariant 2 of ``SortedTable`` for the separator at the end of ``index``.
+  private func isSeparatorValid(size: Int, before next: UnsafeRawBufferPointer?) -> Bool {
+    let separator = UnsafeRawBufferPointer(start: index.base + (index.count - size), count: size)
+    if let next, compareBytes(separator, next) > 0 { return false }
+    return compareBytes(block.last, separator) <= 0
+  }
+
   /// Finds a short separator in `last ..< next`, like LevelDB's `FindShortestSeparator`. Returns
-  /// the length of a prefix of `last`, and whether to increment its final byte.
-  private static func separatorSize(
+  /// the length of a prefix of `last`, and whether to increment its final byte. For example, the
+  /// separator of "apple" and "cherry" is "b".
+  private static func shortestSeparator(
     _ last: UnsafeRawBufferPointer, _ next: UnsafeRawBufferPointer?
-  ) -> (size: Int, isRaised: Bool) {
+  ) -> (size: Int, incrementsLastByte: Bool) {
     guard let next else { return (last.count, false) }
     var common = 0
     while common < min(last.count, next.count), last[common] == next[common] { common += 1 }
@@ -152,6 +170,7 @@ struct TableBuilderState {
   mutating func appendFilter() -> BlockHandle {
     guard !hashes.isEmpty else { return .none }
     let filter = BloomFilter(hashes: hashes, bitsPerKey: settings.bloomBitsPerKey)
+    assert(hashes.allSatisfy { filter.mayContain($0) }, "a Bloom filter has no false negatives")
     scratch.removeAll()
     filter.write(to: &scratch)
     return append(scratch.bytes)
