@@ -76,13 +76,13 @@ public final class LSMIterator {
 
   /// Moves to the next key. Requires ``isValid``.
   public func next() throws(StorageError) {
-    precondition(isValid, "an iterator moves on from an entry only")
+    precondition(isValid, "next() requires a valid iterator")
     try state.pointee.next()
   }
 
   /// Moves to the previous key. Requires ``isValid``.
   public func previous() throws(StorageError) {
-    precondition(isValid, "an iterator moves on from an entry only")
+    precondition(isValid, "previous() requires a valid iterator")
     try state.pointee.previous()
   }
 }

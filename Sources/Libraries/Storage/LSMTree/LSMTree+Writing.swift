@@ -74,13 +74,13 @@ extension LSMTree {
       return WriteReceipt(sequence: lastSequence, isDurable: false, stall: nil)
     }
     precondition(
-      options.log == .tree || position >= memtablePosition, "positions in a log never go back")
+      options.log == .tree || position >= memtablePosition, "log positions never decrease")
     let stall = try makeRoom(for: batch.count)
     let first = lastSequence + 1
     batch.assignSequenceNumbers(from: first)
     if log != nil { try logBatch(batch) }
     if let fault = apply(batch.bytes, from: first, count: batch.count) {
-      preconditionFailure("a batch suits the tree's merge rule: \(fault)")
+      preconditionFailure("a batch must be valid under the tree's merge rule: \(fault)")
     }
     lastSequence += UInt64(batch.count)
     memtablePosition = max(memtablePosition, position)

@@ -164,7 +164,9 @@ final class Manifest {
     edit.flushedPosition = state.flushedPosition
     change(&edit)
     var next = state
-    if let fault = next.apply(edit) { preconditionFailure("a tree makes sound edits: \(fault)") }
+    if let fault = next.apply(edit) {
+      preconditionFailure("a version edit must be valid: \(fault)")
+    }
     if log.segmentSizeBytes > Self.logSizeBytesMax { try rotate(log) }
     do throws(StorageError) {
       log.append(edit.bytes)

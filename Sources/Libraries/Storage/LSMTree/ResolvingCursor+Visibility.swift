@@ -1,4 +1,5 @@
 extension ResolvingCursor {
+  /// Copies the merge's current entry as the best version so far.
   mutating func takeWinner() {
     let entry = merge.entry.pointee
     valueBuffer.removeAll()
@@ -22,12 +23,13 @@ extension ResolvingCursor {
     return header.timestamp < winner.timestamp
   }
 
-  mutating func showBuffered() -> Bool {
-    let isShown = resolve(
+  /// Makes the buffered winner the current entry if it is visible, and returns whether it is.
+  mutating func resolveBuffered() -> Bool {
+    let isVisible = resolve(
       winner.trailer, UnsafeRawPointer(keyBuffer.base), keyBuffer.count,
       UnsafeRawPointer(valueBuffer.base), valueBuffer.count)
-    entryLocation = isShown ? .buffered : .invalid
-    return isShown
+    entryLocation = isVisible ? .buffered : .invalid
+    return isVisible
   }
 
   /// Decides whether a key's winning version is visible, and whether it is a tombstone.
@@ -36,6 +38,7 @@ extension ResolvingCursor {
     _ trailer: UInt64, _ key: UnsafeRawPointer, _ keyCount: Int, _ value: UnsafeRawPointer,
     _ valueCount: Int
   ) -> Bool {
+    assert(trailer >> 8 <= scope.sequence, "a read never sees a write after its snapshot")
     if !scope.rangeTombstones.isEmpty,
       isCovered(trailer, UnsafeRawBufferPointer(start: key, count: keyCount), value, valueCount)
     {
@@ -50,6 +53,7 @@ extension ResolvingCursor {
     return scope.includesTombstones
   }
 
+  /// Whether a range tombstone that the reader sees deletes this version.
   func isCovered(
     _ trailer: UInt64, _ key: UnsafeRawBufferPointer, _ value: UnsafeRawPointer, _ valueCount: Int
   ) -> Bool {

@@ -6,13 +6,30 @@ import EngineAPI
 ///     merge      a·9 put  a·4 put  b·7 delete  b·2 put  c·5 put
 ///     reader     a·9 ───────────── (b skipped) ───────── c·5
 ///
-/// It is not reference counted, so its creator must free it. When moving forward under
-/// ``MergeRule/newest``, it returns entries without copying. Otherwise it copies the winner into
-/// buffers and leaves the merge past the key, in the direction of travel.
+/// The winner of a key is its newest version under ``MergeRule/newest``, and the cell with the
+/// highest timestamp under ``MergeRule/cell``. The key is skipped if a range tombstone covers the
+/// winner, or if the winner is deleted or expired and the reader did not ask for tombstones.
+///
+/// When moving forward under ``MergeRule/newest``, the first visible version wins, and is returned
+/// without copying. Otherwise the cursor compares the key's versions, copies the winner into
+/// buffers, and leaves the merge past the key in the direction of travel.
+///
+/// Invariants:
+/// 1. A scan in one direction returns each key at most once, in order and within the bounds.
+///    `LSMTreeTests` checks this against a model.
+/// 2. A version that is newer than the read's sequence number never wins. Asserted in `resolve`.
+/// 3. The cursor is invalid while it searches, so an error leaves it invalid. Asserted in
+///    `findForward` and `findBackward`.
+///
+/// ``LSMIterator`` owns this struct and calls ``free()``, which also frees the merge.
+///
+/// **Source:** LevelDB's `DBIter`. **Differs:** it also applies range tombstones, expiry and
+/// Cassandra's timestamp rule.
 struct ResolvingCursor {
   /// The visibility rules and key bounds of a read.
   struct Scope {
     var rule: MergeRule
+    /// The read's snapshot: versions with a higher sequence number are invisible.
     var sequence: UInt64
     /// The memtable's ``Memtable/ascendingSequence``.
     var ascendingSequence: UInt64
@@ -31,6 +48,7 @@ struct ResolvingCursor {
   /// After this many versions of one key, a seek past the others is cheaper than reading them.
   private static let sequentialSkipCountMax = 16
 
+  /// Where the current key and value are stored.
   enum EntryLocation {
     case invalid
     /// The current entry is the merge's current entry.
@@ -44,11 +62,14 @@ struct ResolvingCursor {
   let meter: ReadMeter
   var entryLocation = EntryLocation.invalid
   var isForward = true
+  /// The buffered entry's key, or the key whose versions are being compared or skipped.
   var keyBuffer = RawBuffer(capacity: 64)
+  /// The value of ``winner``.
   var valueBuffer = RawBuffer(capacity: 256)
+  /// The best version so far of the key in ``keyBuffer``.
   var winner: (trailer: UInt64, source: EntrySource) = (0, .memtable)
   var isTombstone = false
-  private var steppedOverCount: UInt32 = 0
+  private var skippedCount: UInt32 = 0
 
   init(_ merge: MergingCursor, scope: Scope, meter: ReadMeter) {
     self.merge = merge
@@ -99,7 +120,7 @@ struct ResolvingCursor {
 
   mutating func seekToFirst() throws(StorageError) {
     if let lower = scope.lowerBound { return try seekForward(to: lower) }
-    begin(isForward: true)
+    beginSearch(isForward: true)
     try merge.seekToFirst()
     try findForward(skippingKey: false)
   }
@@ -113,7 +134,7 @@ struct ResolvingCursor {
 
   mutating func seekToLast() throws(StorageError) {
     if let upper = scope.upperBound { return try seekBackward(before: upper, inclusive: false) }
-    begin(isForward: false)
+    beginSearch(isForward: false)
     try merge.seekToLast()
     try findBackward()
   }
@@ -125,13 +146,13 @@ struct ResolvingCursor {
     try seekBackward(before: key, inclusive: true)
   }
 
-  private mutating func begin(isForward: Bool) {
+  private mutating func beginSearch(isForward: Bool) {
     entryLocation = .invalid
     self.isForward = isForward
   }
 
   private mutating func seekForward(to key: [UInt8]) throws(StorageError) {
-    begin(isForward: true)
+    beginSearch(isForward: true)
     try withTarget(key, trailer: .max) { (merge, target) throws(StorageError) in
       try merge.seek(target)
     }
@@ -145,7 +166,7 @@ struct ResolvingCursor {
   private mutating func seekBackward(
     before key: [UInt8], inclusive: Bool
   ) throws(StorageError) {
-    begin(isForward: false)
+    beginSearch(isForward: false)
     // Trailers sort in descending order, so 0 comes after all versions of the key.
     try withTarget(key, trailer: inclusive ? 0 : .max) { (merge, target) throws(StorageError) in
       try merge.seek(before: target)
@@ -167,6 +188,7 @@ struct ResolvingCursor {
   @inline(__always)
   mutating func next() throws(StorageError) {
     if isForward, entryLocation == .inMerge {
+      // The merge is still on the current key, whose older versions must be skipped.
       let entry = merge.entry
       keyBuffer.removeAll()
       keyBuffer.append(entry.pointee.key, entry.pointee.keyCount)
@@ -174,8 +196,9 @@ struct ResolvingCursor {
       try merge.next()
       return try findForward(skippingKey: true)
     }
+    // The entry is buffered, so the merge has already left its key.
     let wasForward = isForward
-    begin(isForward: true)
+    beginSearch(isForward: true)
     if !wasForward { try reverseDirection() }
     try findForward(skippingKey: false)
   }
@@ -187,7 +210,8 @@ struct ResolvingCursor {
         keyBuffer.removeAll()
         keyBuffer.append(entry.key, entry.keyCount)
       }
-      begin(isForward: false)
+      // Reverse direction by moving the merge before the newest version of the current key.
+      beginSearch(isForward: false)
       try merge.seek(
         before: MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: .max))
     } else {
@@ -201,24 +225,27 @@ struct ResolvingCursor {
     try merge.seek(MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: 0))
   }
 
-  /// Counts a skipped entry.
+  /// Counts a skipped entry, and checks for an interrupt at regular intervals.
   @inline(__always)
-  private mutating func stepOver() throws(StorageError) {
-    steppedOverCount &+= 1
-    if steppedOverCount % Self.pollEntryCount == 0, scope.interrupt?.isSet == true {
+  private mutating func countSkipped() throws(StorageError) {
+    skippedCount &+= 1
+    if skippedCount % Self.pollEntryCount == 0, scope.interrupt?.isSet == true {
       entryLocation = .invalid
       throw .interrupted
     }
   }
 
+  /// Advances to the next key that the reader sees, starting at the merge's current entry.
+  /// - Parameter skippingKey: whether to skip the remaining versions of the key in ``keyBuffer``.
   private mutating func findForward(skippingKey: Bool) throws(StorageError) {
+    assert(!isValid, "the cursor is invalid while it searches")
     var isSkipping = skippingKey
     while merge.isValid {
       let entry = merge.entry
       if isSkipping {
         if isCurrentKey(entry) {
           meter.counters.pointee.versionsSteppedOver &+= 1
-          try stepOver()
+          try countSkipped()
           try merge.next()
           continue
         }
@@ -226,15 +253,17 @@ struct ResolvingCursor {
       }
       if isBeyondUpper(entry) { return }
       if entry.pointee.trailer >> 8 > scope.sequence {
-        try stepOver()
+        // This version was written after the read began.
+        try countSkipped()
         try merge.next()
         continue
       }
       if scope.rule == .cell {
         if try collectForward() { return }
-        try stepOver()
+        try countSkipped()
         continue
       }
+      // Versions come newest first, so this one is the winner.
       if resolve(
         entry.pointee.trailer, entry.pointee.key, entry.pointee.keyCount, entry.pointee.value,
         entry.pointee.valueCount)
@@ -242,10 +271,11 @@ struct ResolvingCursor {
         entryLocation = .inMerge
         return
       }
+      // The winner is deleted or expired, which also hides the key's older versions.
       keyBuffer.removeAll()
       keyBuffer.append(entry.pointee.key, entry.pointee.keyCount)
       isSkipping = true
-      try stepOver()
+      try countSkipped()
       try merge.next()
     }
   }
@@ -256,7 +286,7 @@ struct ResolvingCursor {
     keyBuffer.removeAll()
     keyBuffer.append(merge.entry.pointee.key, merge.entry.pointee.keyCount)
     try collectWinner()
-    return showBuffered()
+    return resolveBuffered()
   }
 
   /// Reads the versions of the buffered key, starting from the visible one at the merge's position.
@@ -294,7 +324,9 @@ struct ResolvingCursor {
     try merge.seek(before: MemtableTarget(keyBuffer.base, keyBuffer.count, trailer: .max))
   }
 
+  /// Moves back to the previous key that the reader sees, starting at the merge's current entry.
   private mutating func findBackward() throws(StorageError) {
+    assert(!isValid, "the cursor is invalid while it searches")
     while merge.isValid {
       let entry = merge.entry
       if isBeyondLower(entry) { return }
@@ -316,8 +348,8 @@ struct ResolvingCursor {
         }
         try merge.previous()
       }
-      if hasWinner, showBuffered() { return }
-      try stepOver()
+      if hasWinner, resolveBuffered() { return }
+      try countSkipped()
     }
   }
 }

@@ -1,11 +1,24 @@
 /// A cursor over one input of a merge: a memtable or a sorted run of tables.
+///
+///     memtable: leaf and index ──┐
+///                                ├─► entry ─► MergingCursor
+///     run: RunCursor ────────────┘
+///
+/// Invariants:
+/// 1. ``entry`` has a fixed address, which ``MergingCursor`` keeps. Every move overwrites it.
+/// 2. Only a valid cursor can step, as ``next()`` and ``previous()`` assert. An error leaves the
+///    cursor invalid.
+/// 3. Inserts into a memtable do not change the current entry. They can shift it to another index
+///    or leaf, so the next step finds it again and asserts that it is the same entry.
 final class SourceCursor {
   /// The current entry. Its pointers are valid until the cursor moves.
   struct Entry {
     var isValid = false
     var key: UnsafeRawPointer
     var keyCount = 0
+    /// The first eight bytes of the key; see `keyPrefix`.
     var prefix: UInt64 = 0
+    /// The sequence number and kind; see `entryTrailer`.
     var trailer: UInt64 = 0
     var value: UnsafeRawPointer
     var valueCount = 0
@@ -19,6 +32,7 @@ final class SourceCursor {
   private struct MemtablePosition {
     var leaf: MemtableNode
     var index: Int
+    /// The tree's ``MemtableTree/generation`` when the position was computed.
     var generation: Int
   }
 
@@ -95,6 +109,7 @@ final class SourceCursor {
     unverifiedPrefix = nil
   }
 
+  /// Seeks to the first entry at or after the target's key and trailer.
   func seek(_ target: MemtableTarget) throws(StorageError) {
     switch kind {
     case .memtable(let memtable, let position):
@@ -103,7 +118,7 @@ final class SourceCursor {
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.seek(target)
-      take(cursor)
+      loadEntry(cursor)
     }
   }
 
@@ -120,7 +135,7 @@ final class SourceCursor {
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.seekToFirst()
-      take(cursor)
+      loadEntry(cursor)
     }
   }
 
@@ -132,37 +147,40 @@ final class SourceCursor {
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.seekToLast()
-      take(cursor)
+      loadEntry(cursor)
     }
   }
 
   @inline(__always)
   func next() throws(StorageError) {
+    assert(entry.pointee.isValid, "next() requires a valid cursor")
     switch kind {
     case .memtable(let memtable, let position):
-      refresh(memtable, position)
+      reseekIfChanged(memtable, position)
       move(memtable, position, position.pointee.leaf, position.pointee.index &+ 1)
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.next()
-      take(cursor)
+      loadEntry(cursor)
     }
   }
 
   func previous() throws(StorageError) {
+    assert(entry.pointee.isValid, "previous() requires a valid cursor")
     switch kind {
     case .memtable(let memtable, let position):
-      refresh(memtable, position)
+      reseekIfChanged(memtable, position)
       moveBefore(memtable, position, position.pointee.leaf, position.pointee.index)
     case .run(let cursor):
       entry.pointee.isValid = false
       try cursor.pointee.previous()
-      take(cursor)
+      loadEntry(cursor)
     }
   }
 
+  /// Points ``entry`` at the run's current entry, if it has one.
   @inline(__always)
-  private func take(_ cursor: UnsafeMutablePointer<RunCursor>) {
+  private func loadEntry(_ cursor: UnsafeMutablePointer<RunCursor>) {
     guard cursor.pointee.isValid else { return }
     let entries = cursor.pointee.entries
     let key = UnsafeRawPointer(entries.key)
@@ -174,24 +192,30 @@ final class SourceCursor {
 
   /// Finds the current entry's position again if the memtable has changed.
   @inline(__always)
-  private func refresh(_ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>) {
+  private func reseekIfChanged(
+    _ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>
+  ) {
     guard position.pointee.generation != memtable.tree.pointee.generation else { return }
     let current = entry.pointee
     let target = MemtableTarget(current.key, current.keyCount, trailer: current.trailer)
     let (leaf, index) = memtable.tree.pointee.seek(target)
+    assert(
+      index < leaf.count && leaf.entries[index].key == current.key,
+      "a memtable never moves or removes an entry")
     position.pointee.leaf = leaf
     position.pointee.index = index
   }
 
+  /// Positions the cursor on `index` in `leaf`, or on the next leaf if `index` is past the end.
   @inline(__always)
   private func move(
     _ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>, _ leaf: MemtableNode,
     _ index: Int
   ) {
     if index < leaf.count {
-      take(memtable, position, leaf, index)
+      loadEntry(memtable, position, leaf, index)
     } else if let next = leaf.next, next.count > 0 {
-      take(memtable, position, next, 0)
+      loadEntry(memtable, position, next, 0)
     } else {
       entry.pointee.isValid = false
     }
@@ -203,16 +227,17 @@ final class SourceCursor {
     _ index: Int
   ) {
     if index > 0 {
-      take(memtable, position, leaf, index - 1)
+      loadEntry(memtable, position, leaf, index - 1)
     } else if let previous = leaf.previous {
-      take(memtable, position, previous, previous.count - 1)
+      loadEntry(memtable, position, previous, previous.count - 1)
     } else {
       entry.pointee.isValid = false
     }
   }
 
+  /// Points ``entry`` at an entry of a leaf, and records its position.
   @inline(__always)
-  private func take(
+  private func loadEntry(
     _ memtable: Memtable, _ position: UnsafeMutablePointer<MemtablePosition>, _ leaf: MemtableNode,
     _ index: Int
   ) {

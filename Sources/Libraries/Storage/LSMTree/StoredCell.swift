@@ -39,7 +39,7 @@ public enum StoredCell {
   public static func bytes(
     _ kind: Kind, timestamp: Int64, flags: UInt8 = 0, value: [UInt8] = []
   ) -> [UInt8] {
-    precondition(flags <= engineFlagsMask, "a cell has six flags of the engine's own")
+    precondition(flags <= engineFlagsMask, "an engine can use only six flag bits of a cell")
     var bytes: [UInt8] = []
     bytes.reserveCapacity(expiringHeaderSizeBytes + value.count)
     OrderedEncoding.append(timestamp, to: &bytes)
