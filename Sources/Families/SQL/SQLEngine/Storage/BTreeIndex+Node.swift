@@ -1,8 +1,8 @@
 extension BTreeIndex {
   /// A page of the tree. A leaf holds its entries either in ``keys`` or in ``packed``.
   final class Node {
-    /// A leaf's entries, unless they are packed. In an internal node, the separator keys: the first
-    /// entry of every child except the first.
+    /// A leaf's entries, unless they are packed. In an internal node, the separator keys: a lower
+    /// bound for every child except the first. The entry that it was copied from may be gone.
     var keys: [TreeKey]
     var children: [Node]
     private(set) var packed = PackedKeys()
@@ -23,6 +23,13 @@ extension BTreeIndex {
     var isPacked: Bool { keys.isEmpty && packed.count > 0 }
     var count: Int { keys.count &+ packed.count }
     var last: TreeKey? { count > 0 ? self[count - 1] : nil }
+
+    /// Whether the node's keys are sorted and its size is valid, for assertions.
+    var isWellFormed: Bool {
+      let size = isLeaf ? count : children.count
+      guard size >= 1, size <= BTreeIndex.fanOut else { return false }
+      return (isLeaf || keys.count == size - 1) && BTreeIndex.isSorted(entries)
+    }
 
     /// - Complexity: O(count) for a packed leaf.
     var entries: [TreeKey] { isPacked ? (0..<count).map { packed[$0] } : keys }

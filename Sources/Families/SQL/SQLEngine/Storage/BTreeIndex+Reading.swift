@@ -117,15 +117,17 @@ extension BTreeIndex {
         (lastLeaf, lastPosition) = (node, end)
         return
       }
-      // Each separator is the first entry of the child to its right.
+      // Each separator is a lower bound for the child to its right.
       for child in first...end {
-        let around =
+        let bounds =
           child > 0 && child < entries.count ? entries.baseAddress?.advanced(by: child - 1) : nil
-        collect(from: lower, to: upper, below: node.children[child], within: around, into: &found)
+        collect(from: lower, to: upper, below: node.children[child], within: bounds, into: &found)
       }
     }
   }
 
+  /// One step of a range scan: descends to the leaf for `lower` and reads it. Leaves are not
+  /// linked, so the result is the key from which the next step descends.
   @inline(__always)
   private func collect<Item>(
     from lower: TreeKey, to upper: TreeKey, limit: Int, into found: inout [Item],
@@ -204,6 +206,7 @@ extension BTreeIndex {
     return path
   }
 
+  /// The position of the first entry that is greater than the key.
   @inline(__always)
   private static func upperBound(_ entries: [TreeKey], _ key: TreeKey) -> Int {
     let position = lowerBound(entries, key)
@@ -234,12 +237,12 @@ extension BTreeIndex {
           return "an entry left of a separator is not below it"
         }
         let before = count
-        if let broken = check(child, depth + 1) { return broken }
+        if let violation = check(child, depth + 1) { return violation }
         if position > 0, count == before { return "a child without entries" }
       }
       return nil
     }
-    if let broken = check(root, 1) { return broken }
+    if let violation = check(root, 1) { return violation }
     return count == entryCount ? nil : "\(count) entries, \(entryCount) counted"
   }
 }

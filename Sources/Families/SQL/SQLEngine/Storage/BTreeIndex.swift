@@ -9,11 +9,22 @@
 /// An entry stays until VACUUM removes its row version. Entries carry no visibility information, so
 /// scans check the heap.
 ///
+/// A full node splits in half, except at the right edge, where ascending inserts leave the nodes
+/// full. Nodes are never merged; they are removed once they are empty.
+///
 /// Invariants:
 /// 1. Entries are sorted by key, and then by row version.
-/// 2. All leaves are at the same depth, and only an empty tree has an empty leaf. A full node
-///    splits in half, except at the right edge, where ascending inserts leave the nodes full. Nodes
-///    are never merged; they are removed once they are empty.
+/// 2. An internal node has one separator less than it has children. Every entry under child `i` is
+///    less than separator `i`, and at least separator `i − 1`.
+/// 3. A node has at most ``fanOut`` entries or children, and only an empty tree has an empty leaf.
+/// 4. All leaves are at the same depth, because levels are added and removed only at the root.
+///
+/// A split asserts 1 to 3 for its two halves, and a bulk load asserts 1. Every change of height
+/// asserts 4 along one path. Tests check the whole tree with ``checkInvariants()``.
+///
+/// **Source:** Comer, "The Ubiquitous B-Tree", 1979; PostgreSQL's nbtree. **Differs:** nodes are
+/// objects in memory that hold a fixed number of entries, not 8 kB pages, and recovery rebuilds the
+/// tree from the heap. Leaves are not linked: a scan descends from the root again for each leaf.
 final class BTreeIndex {
   /// The maximum number of entries in a leaf, and of children in an internal node.
   static let fanOut = 128
@@ -74,6 +85,8 @@ final class BTreeIndex {
     insert(key)
   }
 
+  /// Adds an entry. Two shortcuts avoid the search from the root: an insert next to the last
+  /// lookup, and an append after the highest key.
   func insert(_ key: TreeKey) {
     entryCount += 1
     if insertInLastLeaf(key) || appendToRightmostLeaf(key) {
@@ -82,8 +95,10 @@ final class BTreeIndex {
     }
     let splitsBefore = splitCount
     if let right = insert(key, into: root, isRightmost: true) {
-      root = Node([Self.first(of: right)], [root, right])
+      // The root was split, so the tree grows by one level.
+      root = Node([Self.lowestEntry(in: right)], [root, right])
       height += 1
+      assertLeafDepth()
     }
     lastAccess = LastAccess(kind: .insert, key: key, splitCount: splitCount - splitsBefore)
   }
@@ -113,7 +128,9 @@ final class BTreeIndex {
     return true
   }
 
-  /// - Returns: the new right sibling if the node was split.
+  /// Inserts into a subtree. A split propagates upward as the recursion returns.
+  /// - Parameter isRightmost: whether the node is the last one on its level.
+  /// - Returns: the new right sibling if the node was split. The caller adds it to the parent.
   private func insert(_ key: TreeKey, into node: Node, isRightmost: Bool) -> Node? {
     if node.isLeaf { node.unpack() }
     let position = Self.lowerBound(node.keys, key)
@@ -137,10 +154,12 @@ final class BTreeIndex {
     guard
       let right = insert(key, into: node.children[child], isRightmost: isRightmost && isLast)
     else { return nil }
+    // The child was split: add its new sibling, whose lowest entry becomes the separator.
     lastSplit?.recordParent(node, ofChild: child)
-    node.keys.insert(Self.first(of: right), at: child)
+    node.keys.insert(Self.lowestEntry(in: right), at: child)
     node.children.insert(right, at: child + 1)
     guard node.children.count > Self.fanOut else { return nil }
+    // Now this node overflows too. The separator at `middle` stays in neither half.
     splitCount += 1
     let full = PageSplit.Page(node)
     let middle = isRightmost && isLast ? Self.fanOut - 1 : Self.fanOut / 2
@@ -152,10 +171,16 @@ final class BTreeIndex {
     return sibling
   }
 
+  /// Checks the two halves of a split, and records them for `\view sql.split`.
   private func recordSplit(of full: PageSplit.Page, into left: Node, _ right: Node) {
+    assert(left.isWellFormed && right.isWellFormed, "a split leaves two sorted nodes of valid size")
+    assert(
+      left.last.map { $0 <= Self.lowestEntry(in: right) } ?? true,
+      "a split moves the higher keys to the right sibling")
     lastSplit?.levels.append(
       PageSplit.Level(
-        full: full, left: .init(left), right: .init(right), separator: Self.first(of: right).version
+        full: full, left: .init(left), right: .init(right),
+        separator: Self.lowestEntry(in: right).version
       ))
   }
 
@@ -165,6 +190,7 @@ final class BTreeIndex {
   private static func split(_ leaf: Node, for key: TreeKey, at position: Int, isAtEnd: Bool) -> Node
   {
     let middle = isAtEnd ? fanOut : fanOut / 2
+    // Leave room for the key on its side, so that the left leaf ends up with `middle` entries.
     let cut = position < middle ? middle - 1 : middle
     let right = Node([])
     right.keys.reserveCapacity(fanOut)
@@ -178,7 +204,8 @@ final class BTreeIndex {
     return right
   }
 
-  private static func first(of node: Node) -> TreeKey {
+  /// The lowest entry in a subtree, which must not be empty.
+  private static func lowestEntry(in node: Node) -> TreeKey {
     var node = node
     while let child = node.children.first { node = child }
     return node[0]
@@ -230,18 +257,26 @@ final class BTreeIndex {
     }
   }
 
-  /// Unlinks an empty child from its parent.
+  /// Unlinks an empty child from its parent. An internal node that has lost all its children looks
+  /// like an empty leaf, so it is unlinked in turn.
   private static func removeIfEmpty(_ child: Int, of node: Node) {
     guard node.children[child].isLeaf, node.children[child].count == 0 else { return }
     node.children.remove(at: child)
     if !node.keys.isEmpty { node.keys.remove(at: max(child - 1, 0)) }
   }
 
+  /// Removes levels from the top while the root has only one child.
   private func collapseRoot() {
     while root.children.count == 1 {
       root = root.children[0]
       height -= 1
+      assertLeafDepth()
     }
+  }
+
+  /// Asserts invariant 4 along the path to the first leaf.
+  private func assertLeafDepth() {
+    assert(path(to: .below([])).count == height - 1, "every leaf is at the bottom level")
   }
 
   /// All entries, in ascending order.
@@ -265,6 +300,7 @@ final class BTreeIndex {
 
   /// Bulk-loads the tree from sorted entries, replacing its contents.
   func build(sorted: [TreeKey]) {
+    assert(Self.isSorted(sorted), "a bulk load gets its entries in order")
     (entryCount, lastLeaf, lastSplit, vectorCache) = (sorted.count, nil, nil, nil)
     // Use a fill factor of 90%, so that the first inserts do not split every node.
     let fill = Self.fanOut * 9 / 10
@@ -272,24 +308,32 @@ final class BTreeIndex {
       let leaf = sorted[start..<min(start + fill, sorted.count)]
       return sorted.count < Self.packedEntryCountMin ? Node(Array(leaf)) : Node(packing: leaf)
     }
+    // Build each level from the one below it, until a single node remains as the root.
     height = 1
     while level.count > 1 {
       height += 1
       level = stride(from: 0, to: level.count, by: fill).map { start in
         let children = Array(level[start..<min(start + fill, level.count)])
-        return Node(children.dropFirst().map { Self.first(of: $0) }, children)
+        return Node(children.dropFirst().map { Self.lowestEntry(in: $0) }, children)
       }
       // If the last node has only one child, merge it into its left sibling.
       if level.count > 1, let last = level.last, last.children.count == 1 {
         level.removeLast()
         let sibling = level[level.count - 1]
-        sibling.keys.append(Self.first(of: last))
+        sibling.keys.append(Self.lowestEntry(in: last))
         sibling.children += last.children
       }
     }
     root = level.first ?? Node([])
+    assertLeafDepth()
   }
 
+  /// Whether no entry is less than the one before it, for assertions.
+  static func isSorted(_ entries: [TreeKey]) -> Bool {
+    zip(entries, entries.dropFirst()).allSatisfy { $0.0 <= $0.1 }
+  }
+
+  /// The position of the first entry that is not less than the key.
   @inline(__always)
   static func lowerBound(_ entries: [TreeKey], _ key: TreeKey) -> Int {
     entries.withUnsafeBufferPointer { buffer in

@@ -1,4 +1,28 @@
-/// Decides which row versions are visible to a statement, like `HeapTupleSatisfiesMVCC`.
+/// Decides which row versions are visible to a statement. ``Transaction`` has an overview of MVCC.
+///
+/// A version is visible if the statement sees the writes of its `xmin`, which inserted it, and does
+/// not see those of its `xmax`, which deleted or updated it. For a statement of transaction 8:
+///
+///     writer   at the snapshot   now         are its writes seen?
+///     4        committed         committed   yes
+///     5        aborted           aborted     no
+///     6        running           committed   no: it is in snapshot.running
+///     7        running           running     no
+///     8        running           running     those of earlier commands
+///     9        not started       committed   no: it is not below snapshot.xmax
+///
+/// Invariants:
+/// 1. The writes of another transaction are visible only if it has committed and the snapshot
+///    includes it. An aborted transaction never commits, which ``TransactionManager`` asserts.
+/// 2. A statement sees the earlier commands of its own transaction, but not its own writes or those
+///    of a subtransaction that was rolled back.
+/// 3. ``collect(_:into:)`` selects exactly the versions that ``sees(_:)`` accepts, and asserts so.
+///
+/// `InterleavingTests` checks the resulting isolation levels with concurrent sessions.
+///
+/// **Source:** PostgreSQL's `HeapTupleSatisfiesMVCC`. **Differs:** versions have no hint bits,
+/// because the commit status is an array lookup. A snapshot lists no subtransactions, so each ID is
+/// first mapped to its top-level transaction.
 struct Visibility {
   let manager: TransactionManager
   let snapshot: MVCCSnapshot
@@ -32,7 +56,10 @@ struct Visibility {
         isLastXminVisible = seesWrites(lastXmin, lastCommand)
       }
       if isLastXminVisible, version.xmax == 0 || !seesWrites(version.xmax, version.cmax) {
+        assert(sees(version), "a page scan returns only visible versions")
         slots.append(slot)
+      } else {
+        assert(!sees(version), "a page scan returns every visible version")
       }
     }
   }
@@ -66,9 +93,11 @@ enum VersionState: Equatable {
 }
 
 extension Visibility {
-  /// The current state of a row version, regardless of the snapshot.
+  /// The current state of a row version, regardless of the snapshot. Writers use it to detect
+  /// conflicts with transactions that their snapshot does not include.
   func state(of version: RowVersion, index: Int) -> VersionState {
     if version.isRemoved { return .dead }
+    // The insert must have committed, or belong to this transaction.
     switch manager.status(of: version.xmin) {
     case .aborted: return .dead
     case .running:
@@ -77,6 +106,7 @@ extension Visibility {
       }
     case .committed: break
     }
+    // A delete or update counts unless its transaction aborted.
     guard version.xmax != 0 else { return .live }
     switch manager.status(of: version.xmax) {
     case .aborted: return .live

@@ -20,6 +20,10 @@ typealias TransactionID = UInt32
 ///    exception is ``TransactionManager/revive(_:)``, which reopens subtransactions temporarily,
 ///    while no other statement runs.
 /// 3. An ID that has written anything is never reused.
+/// 4. The status of a running transaction is never discarded.
+///
+/// ``end(_:as:)`` asserts that an aborted ID never commits (2). ``recycle(_:)`` and
+/// ``truncate(below:)`` assert 4.
 final class TransactionManager {
   /// The commit status of a transaction.
   enum Status: UInt8 { case running, committed, aborted }
@@ -70,9 +74,13 @@ final class TransactionManager {
     return index < topLevelIDs.count ? topLevelIDs[index] : id
   }
 
+  /// Commits or aborts transactions. No row version changes: readers look up the status.
   /// - Parameter ids: the IDs to mark as committed or aborted, in ascending order.
   func end(_ ids: [TransactionID], as status: Status) {
     for id in ids where id >= base {
+      assert(
+        status == .aborted || statuses[Int(id - base)] != .aborted,
+        "an aborted transaction never commits")
       statuses[Int(id - base)] = status
       if let index = running.firstIndex(of: id) { running.remove(at: index) }
     }
@@ -120,6 +128,7 @@ final class TransactionManager {
   /// no IDs. Snapshots that list the ID as running will not see its next owner's writes either.
   func recycle(_ id: TransactionID) {
     guard id >= base, id + 1 == nextID else { return }
+    assert(status(of: id) != .running, "only the ID of a finished transaction is recycled")
     statuses.removeLast()
     topLevelIDs.removeLast()
   }
@@ -137,6 +146,7 @@ final class TransactionManager {
   /// one.
   /// - Parameter id: a horizon below which every snapshot sees all committed transactions.
   func truncate(below id: TransactionID) {
+    assert(id <= (running.first ?? id), "the status of a running transaction is never discarded")
     if id > base {
       statuses.removeFirst(Int(id - base))
       topLevelIDs.removeFirst(Int(id - base))
@@ -152,6 +162,12 @@ final class TransactionManager {
 }
 
 /// An MVCC snapshot, which determines whose committed writes a statement or a transaction sees.
+///
+///     ID         3    4    5    6    7    │  8    9
+///     running         4         6         │  xmax
+///     includes   yes  no   yes  no   yes  │  no   no
+///
+/// An included transaction may have aborted, so ``Visibility`` also checks its status.
 struct MVCCSnapshot: Equatable, Sendable {
   /// The first ID that was unassigned when the snapshot was taken. It and all later IDs are
   /// invisible.
@@ -165,6 +181,7 @@ struct MVCCSnapshot: Equatable, Sendable {
   func includes(_ id: TransactionID) -> Bool {
     guard id < xmax else { return false }
     guard let oldest = running.first, id >= oldest else { return true }
+    // Binary search: the transaction had finished unless it is in the list.
     var low = 0
     var high = running.count
     while low < high {
