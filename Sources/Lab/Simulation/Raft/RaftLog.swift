@@ -9,8 +9,19 @@ package struct Entry: Hashable, Sendable {
 
 /// The replicated log. A snapshot may have replaced a prefix of it (§7).
 ///
-///     snapshot │ entries
-///     …  4@2   │ 5@2  6@3  7@3
+///        snapshot │ entries                  index@term
+///     …  4@2      │ 5@2  6@3  7@3
+///        ▲          ▲         ▲
+///        │          │         lastIndex
+///        │          firstIndex
+///        snapshotIndex
+///
+/// Invariants:
+/// 1. Indexes start at 1 and have no gaps. Asserted in ``replace(from:with:)``.
+/// 2. The log starts where the snapshot ends, and the snapshot covers only applied entries.
+///    Asserted in ``RaftNode/assertInvariants(since:)``.
+/// 3. Only uncommitted entries are replaced. Asserted where a follower handles AppendEntries.
+/// 4. Terms never decrease along the log. This depends on correct peers, so it is not asserted.
 package struct RaftLog: Equatable, Sendable {
   package private(set) var snapshotIndex = 0
   private(set) var snapshotTerm = 0
@@ -77,14 +88,14 @@ package struct RaftLog: Equatable, Sendable {
   /// removed.
   var indexOfCommittedChange: Int {
     var committed = snapshotIndex
-    var (last, lastBeginning): (Int?, Int?)
+    var (last, lastStart): (Int?, Int?)
     for (offset, entry) in entries.enumerated() {
       switch entry.command {
       case .change:
         committed = last ?? committed
-        (last, lastBeginning) = (firstIndex + offset, firstIndex + offset)
+        (last, lastStart) = (firstIndex + offset, firstIndex + offset)
       case .endChange:
-        committed = max(committed, lastBeginning ?? committed)
+        committed = max(committed, lastStart ?? committed)
         last = firstIndex + offset
       default: break
       }

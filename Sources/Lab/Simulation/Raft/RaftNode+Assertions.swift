@@ -28,13 +28,17 @@ extension RaftNode {
       currentTerm > before.term || before.votedFor == nil || votedFor == before.votedFor,
       "a node votes at most once per term (§5.2)")
     assert(log.snapshotIndex <= lastApplied, "a snapshot covers only applied entries (§7)")
+    assert(
+      log.snapshotIndex == (snapshot?.index ?? 0), "the log starts where the snapshot ends (§7)")
     assert(lastApplied <= commitIndex, "only committed entries are applied (§5.3)")
     assert(lastApplied <= log.lastIndex, "applied entries stay in the log or its snapshot")
     // This defect skips the term check that also keeps the commit index inside the log.
     assert(
       commitIndex <= log.lastIndex || options.defect == .countsOldTerms,
       "the commit index is inside the log")
-    assert(isLeader || (pendingWrites.isEmpty && pendingReads.isEmpty), "only leaders have clients")
+    assert(
+      isLeader || (pendingWrites.isEmpty && pendingReads.isEmpty),
+      "only a leader has pending client requests")
     switch role {
     case .follower: break
     case .preCandidate: assert(leader == nil, "a pre-candidate has no leader")

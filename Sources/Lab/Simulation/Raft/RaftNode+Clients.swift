@@ -2,14 +2,16 @@ extension RaftNode {
   package mutating func handle(_ request: ClientRequest, _ effects: inout Changes) {
     let before = monotonicState
     defer { assertInvariants(since: before) }
-    take(request, from: nil, &effects)
+    handleClientRequest(request, from: nil, &effects)
   }
 
   /// Handles a client request (§8).
   /// - Parameter origin: the node that forwarded the request, or nil if this node received it.
-  mutating func take(_ request: ClientRequest, from origin: Int?, _ effects: inout Changes) {
+  mutating func handleClientRequest(
+    _ request: ClientRequest, from origin: Int?, _ effects: inout Changes
+  ) {
     if case .read(let key) = request.command, options.reads == .local {
-      return respond(request.number, of: origin, .value(newestValue(of: key)), &effects)
+      return respond(request.number, via: origin, .value(newestValue(of: key)), &effects)
     }
     guard isLeader else { return forwardToLeader(request, from: origin, &effects) }
     guard !request.command.isRead else { return read(request, from: origin, &effects) }
@@ -19,13 +21,13 @@ extension RaftNode {
     if let reason {
       // A forwarded request may be a duplicate whose first copy still commits, so it is not
       // refused.
-      if origin == nil { respond(request.number, of: nil, .refused(reason), &effects) }
+      if origin == nil { respond(request.number, via: nil, .refused(reason), &effects) }
       return
     }
     // Register the client first: a single-node cluster commits the entry during `append`.
     pendingWrites.append(
       PendingWrite(index: log.lastIndex + 1, request: request.number, origin: origin))
-    append(request.command, handedOnAs: origin == nil ? 0 : request.number, &effects)
+    append(request.command, forwardedAs: origin == nil ? 0 : request.number, &effects)
     if isLeader { sendNewEntries(&effects) }
   }
 
@@ -48,8 +50,9 @@ extension RaftNode {
     }
   }
 
+  /// Responds to a client, through the node that forwarded its request if there is one.
   private func respond(
-    _ request: Int, of origin: Int?, _ response: CommandResult, _ effects: inout Changes
+    _ request: Int, via origin: Int?, _ response: CommandResult, _ effects: inout Changes
   ) {
     if let origin {
       send(.forwardResponse(request, response), to: origin, &effects)
@@ -71,7 +74,7 @@ extension RaftNode {
     while let first = pendingWrites.first, first.index <= lastApplied {
       pendingWrites.removeFirst()
       if first.index == lastApplied, let response {
-        self.respond(first.request, of: first.origin, response, &effects)
+        self.respond(first.request, via: first.origin, response, &effects)
       }
     }
   }
@@ -88,7 +91,7 @@ extension RaftNode {
     }
     while let first = pendingWrites.first, first.index <= index {
       pendingWrites.removeFirst()
-      respond(first.request, of: first.origin, .done, &effects)
+      respond(first.request, via: first.origin, .done, &effects)
     }
   }
 
@@ -115,11 +118,11 @@ extension RaftNode {
   /// Serves a read under a lease (thesis §6.4.1), or after a heartbeat round (thesis §6.4).
   private mutating func read(_ request: ClientRequest, from origin: Int?, _ effects: inout Changes)
   {
-    let isCertain =
+    let skipsHeartbeatRound =
       options.defect == .readsUnconfirmed
       || (hasLease && effects.now < leaseEnd && hasCommittedInCurrentTerm)
-    guard !isCertain else {
-      return respond(request.number, of: origin, registers.apply(request.command), &effects)
+    guard !skipsHeartbeatRound else {
+      return respond(request.number, via: origin, registers.apply(request.command), &effects)
     }
     pendingReads.append(PendingRead(request: request, origin: origin, round: round + 1))
     broadcastHeartbeat(&effects)
@@ -142,7 +145,7 @@ extension RaftNode {
     while let first = pendingReads.first, first.round <= confirmed {
       pendingReads.removeFirst()
       respond(
-        first.request.number, of: first.origin, registers.apply(first.request.command), &effects)
+        first.request.number, via: first.origin, registers.apply(first.request.command), &effects)
     }
   }
 }

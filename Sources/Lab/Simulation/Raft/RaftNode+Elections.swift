@@ -80,6 +80,7 @@ extension RaftNode {
     votes = [Bool?](repeating: nil, count: max(membership.progress.count, id + 1))
     votes[id] = true
     resetElectionTimer(&effects)
+    // A sole voter wins with its own vote.
     guard electionResult != .won else { return handleElectionWon(&effects) }
     let content = RaftMessage.Content.requestVote(
       lastLogIndex: log.lastIndex, lastLogTerm: log.lastTerm, isPreVote: isPreVote,
@@ -95,6 +96,8 @@ extension RaftNode {
     from candidate: Int, in newTerm: Int, endingAt index: Int, _ lastTerm: Int, isPreVote: Bool,
     _ effects: inout Changes
   ) {
+    // A repeated request gets the same vote again. A pre-vote for a later term is not a vote, so
+    // the node can grant several.
     let canVote =
       votedFor == candidate || (votedFor == nil && leader == nil)
       || (isPreVote && newTerm > currentTerm)
@@ -120,8 +123,9 @@ extension RaftNode {
     }
   }
 
+  /// Counts a vote or pre-vote. A duplicate, or a response to another phase, changes nothing.
   mutating func handleRequestVoteResponse(
-    _ isGranted: Bool, of voter: Int, isPreVote: Bool, _ effects: inout Changes
+    _ isGranted: Bool, from voter: Int, isPreVote: Bool, _ effects: inout Changes
   ) {
     guard role == (isPreVote ? .preCandidate : .candidate), voter < votes.count else { return }
     if votes[voter] == nil { votes[voter] = isGranted }
@@ -163,8 +167,9 @@ extension RaftNode {
     (role, leader) = (.leader, id)
     effects.trace("becomes leader in term \(currentTerm)")
     for node in membership.progress.indices {
-      guard let known = membership.progress[node] else { continue }
-      membership.progress[node] = Progress(nextIndex: log.lastIndex + 1, isLearner: known.isLearner)
+      guard let progress = membership.progress[node] else { continue }
+      membership.progress[node] = Progress(
+        nextIndex: log.lastIndex + 1, isLearner: progress.isLearner)
     }
     (round, roundStarts, leaseEnd, hasLease) = (0, [], .min, options.reads == .lease)
     effects.setTimer(Self.electionTimer, after: options.electionTimeout.lowerBound)
@@ -180,9 +185,9 @@ extension RaftNode {
   mutating func checkQuorum(_ effects: inout Changes) {
     effects.setTimer(Self.electionTimer, after: options.electionTimeout.lowerBound)
     guard options.checksQuorum else { return }
-    let own = id
+    let leaderID = id
     let result = membership.result { node in
-      node == own || membership[node]?.isRecentlyActive == true
+      node == leaderID || membership[node]?.isRecentlyActive == true
     }
     guard result == .won else {
       effects.trace("has lost contact with the majority")

@@ -2,10 +2,11 @@ extension RaftNode {
   // Leader role.
 
   /// Appends a command to the leader's log (§5.3).
+  /// - Parameter request: the request number if another node forwarded the command.
   /// - Returns: the index of the new entry.
   @discardableResult
   mutating func append(
-    _ command: Command, handedOnAs request: Int = 0, _ effects: inout Changes
+    _ command: Command, forwardedAs request: Int = 0, _ effects: inout Changes
   ) -> Int {
     assert(isLeader, "only a leader creates entries (§5.3)")
     let entry = Entry(term: currentTerm, command: command, request: request)
@@ -15,6 +16,7 @@ extension RaftNode {
     default: break
     }
     effects.write(.entries(from: log.lastIndex, [entry]))
+    // The leader's own copy counts toward the majority.
     _ = membership.progress[id]?.accept(log.lastIndex)
     commitReplicatedEntries(&effects)
     return log.lastIndex
@@ -44,6 +46,7 @@ extension RaftNode {
     effects.send(
       RaftMessage(term: currentTerm, content: content), to: node, after: options.shippingDelay)
     membership.progress[node]?.sentCommit = commitIndex
+    // Pipeline the next entries, or wait for the response to a probe.
     if progress.state == .replicate {
       membership.progress[node]?.nextIndex += entries.count
     } else if !entries.isEmpty {
@@ -67,6 +70,7 @@ extension RaftNode {
     roundStarts.append((round, effects.now))
     for node in membership.progress.indices where node != id {
       guard let progress = membership.progress[node] else { continue }
+      // A follower may commit only the entries that are known to match the leader's.
       send(
         .heartbeat(commit: min(progress.matchIndex, commitIndex), round: round), to: node, &effects)
     }
@@ -77,12 +81,12 @@ extension RaftNode {
   /// Updates a follower's progress. After a rejection the leader lowers `nextIndex` and retries
   /// (§5.3).
   mutating func handleResponse(
-    _ response: RaftMessage.Content, of sender: Int, _ effects: inout Changes
+    _ response: RaftMessage.Content, from sender: Int, _ effects: inout Changes
   ) {
     guard membership[sender] != nil else { return }
     membership.progress[sender]?.isRecentlyActive = true
     switch response {
-    case .appendAccepted(let index): handleAppendAccepted(index, of: sender, &effects)
+    case .appendAccepted(let index): handleAppendAccepted(index, from: sender, &effects)
     case .appendRejected(let index, let hintIndex, let hintTerm):
       let hint =
         options.sendsConflictHints
@@ -91,11 +95,14 @@ extension RaftNode {
         sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
     case .heartbeatResponse(let confirmedRound):
+      // The follower is reachable, so retry any AppendEntries that was lost.
       membership.progress[sender]?.isPaused = false
-      if let known = membership[sender], known.matchIndex < log.lastIndex || known.state == .probe {
+      if let follower = membership[sender],
+        follower.matchIndex < log.lastIndex || follower.state == .probe
+      {
         sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
-      if let known = membership[sender], confirmedRound > known.round {
+      if let follower = membership[sender], confirmedRound > follower.round {
         membership.progress[sender]?.round = confirmedRound
         serveConfirmedReads(&effects)
       }
@@ -103,11 +110,15 @@ extension RaftNode {
     }
   }
 
-  private mutating func handleAppendAccepted(_ index: Int, of sender: Int, _ effects: inout Changes)
-  {
+  /// Records that a follower's log matches up to `index`, commits if that completes a majority, and
+  /// sends the follower its remaining entries.
+  private mutating func handleAppendAccepted(
+    _ index: Int, from sender: Int, _ effects: inout Changes
+  ) {
     guard var progress = membership[sender] else { return }
     let hasAdvanced = progress.accept(index)
     guard hasAdvanced || (progress.matchIndex == index && progress.state == .probe) else { return }
+    // The probe has found where the logs match, so the leader can start pipelining.
     if progress.state == .probe, progress.matchIndex + 1 >= log.firstIndex {
       (progress.state, progress.isPaused) = (.replicate, false)
       progress.nextIndex = max(progress.matchIndex + 1, progress.nextIndex)
@@ -118,8 +129,8 @@ extension RaftNode {
     if options.announcesCommits {
       if hasCommitted {
         broadcastAppendEntries(&effects)
-      } else if let known = membership[sender], commitIndex > known.sentCommit,
-        known.sentCommit < known.nextIndex - 1
+      } else if let follower = membership[sender], commitIndex > follower.sentCommit,
+        follower.sentCommit < follower.nextIndex - 1
       {
         sendAppendEntries(to: sender, evenIfEmpty: true, &effects)
       }
@@ -152,12 +163,12 @@ extension RaftNode {
     guard let leader else { return }
     guard previous >= commitIndex else {
       // Committed entries are identical on all nodes, so only the entries after them can be new.
-      let known = commitIndex - previous
-      guard entries.count > known, let term = log.term(at: commitIndex) else {
+      let committedCount = commitIndex - previous
+      guard entries.count > committedCount, let term = log.term(at: commitIndex) else {
         return send(.appendAccepted(index: commitIndex), to: leader, &effects)
       }
       return handleAppendEntries(
-        Array(entries[known...]), after: commitIndex, term, commit: commit, &effects)
+        Array(entries[committedCount...]), after: commitIndex, term, commit: commit, &effects)
     }
     // The consistency check, which maintains Log Matching (§5.3).
     guard log.term(at: previous) == previousTerm else {
@@ -168,17 +179,18 @@ extension RaftNode {
     }
     // Truncate only at a conflict (§5.3), because the message may be delayed or duplicated.
     var index = previous + 1
-    var known = 0
-    while known < entries.count, log.term(at: index) == entries[known].term {
+    var matchingCount = 0
+    while matchingCount < entries.count, log.term(at: index) == entries[matchingCount].term {
       index += 1
-      known += 1
+      matchingCount += 1
     }
-    if known < entries.count {
+    if matchingCount < entries.count {
       assert(index > commitIndex, "a committed entry is never overwritten (§5.4)")
-      let new = entries[known...]
+      let new = entries[matchingCount...]
       log.replace(from: index, with: new)
       effects.write(.entries(from: index, Array(new)))
     }
+    // Entries after `last` may be left over from an old leader, so they must not be committed.
     let last = previous + entries.count
     advanceCommitIndex(to: min(commit, last), &effects)
     send(.appendAccepted(index: last), to: leader, &effects)
@@ -278,8 +290,8 @@ extension RaftNode {
     // Replication progress is the leader's volatile state and does not belong in a snapshot.
     var membership = membership
     for node in membership.progress.indices {
-      guard let known = membership.progress[node] else { continue }
-      membership.progress[node] = Progress(nextIndex: 1, isLearner: known.isLearner)
+      guard let progress = membership.progress[node] else { continue }
+      membership.progress[node] = Progress(nextIndex: 1, isLearner: progress.isLearner)
     }
     snapshot = RaftSnapshot(
       index: lastApplied, term: term, membership: membership, registers: registers, state: state)

@@ -5,18 +5,28 @@
 ///        └────────────────────────┴─ a leader or higher term ┴──────────────────┘
 ///
 /// Raft guarantees five properties (Figure 3). They span nodes, so ``RaftInvariants`` checks them
-/// from outside. A node asserts its local invariants itself (`assertInvariants`).
+/// from outside.
 /// 1. Election Safety: at most one leader is elected in a term.
 /// 2. Leader Append-Only: a leader never overwrites or deletes entries in its log.
 /// 3. Log Matching: logs with the same index and term are identical up to that index.
 /// 4. Leader Completeness: a leader has every entry committed in earlier terms.
 /// 5. State Machine Safety: no two nodes apply different entries at the same index.
 ///
+/// A node asserts its local invariants after every step (``assertInvariants(since:)``), including:
+/// 6. `currentTerm`, `commitIndex` and `lastApplied` never decrease while the node runs.
+/// 7. A node votes at most once per term, and a candidate or leader has voted for itself.
+/// 8. `log.snapshotIndex <= lastApplied <= commitIndex`.
+///
+/// A node does no I/O. Each step handles one message (`receive`), timer (`wake`) or client request
+/// (`handle`), and records its disk writes, messages and timers in ``Changes``.
+///
 /// **Source:** "§" and "Figure" refer to D. Ongaro, J. Ousterhout, "In Search of an Understandable
 /// Consensus Algorithm (Extended Version)", 2014. "Thesis" is D. Ongaro, "Consensus: Bridging
 /// Theory and Practice", 2014.
 /// **Differs:** as in etcd's raft, a membership change takes effect when it is applied, heartbeats
-/// are separate messages, and a leader probes a follower before it pipelines entries.
+/// are separate messages, and a leader probes a follower before it pipelines entries. The node
+/// contains a small state machine (``Registers``). Branches on `options.defect` are bugs that are
+/// injected on purpose, and are not part of Raft.
 package struct RaftNode: NodeLogic {
   package typealias Changes = Effects<RaftMessage, RaftRecord>
 
@@ -58,8 +68,10 @@ package struct RaftNode: NodeLogic {
   package var leader: Int?
   package var commitIndex = 0
   package var lastApplied = 0
+  /// The state machine that committed entries are applied to.
   var registers = Registers()
   package var membership: Membership
+  /// Each node's response in the current election or pre-vote; nil until it responds.
   var votes: [Bool?] = []
   var electionTimeout: Tick = 0
   /// When the last message from a leader arrived, by this node's clock.
@@ -90,6 +102,7 @@ package struct RaftNode: NodeLogic {
 
   // Startup and recovery.
 
+  /// Starts or restarts the node as a follower. Only the persisted records survive a crash.
   package mutating func start(from records: [RaftRecord], _ effects: inout Changes) {
     self = RaftNode(id: id, options: options, membership: initialMembership)
     for record in records { replay(record) }
@@ -153,7 +166,7 @@ package struct RaftNode: NodeLogic {
         from: sender, in: message.term, endingAt: lastIndex, lastTerm, isPreVote: isPreVote,
         &effects)
     case .requestVoteResponse(let isGranted, let isPreVote):
-      handleRequestVoteResponse(isGranted, of: sender, isPreVote: isPreVote, &effects)
+      handleRequestVoteResponse(isGranted, from: sender, isPreVote: isPreVote, &effects)
     case .appendEntries(let index, let previousTerm, let entries, let commit):
       recognizeLeader(sender, &effects)
       handleAppendEntries(entries, after: index, previousTerm, commit: commit, &effects)
@@ -165,10 +178,10 @@ package struct RaftNode: NodeLogic {
       recognizeLeader(sender, &effects)
       handleInstallSnapshot(snapshot, from: sender, &effects)
     case .appendAccepted, .appendRejected, .heartbeatResponse:
-      if isLeader { handleResponse(message.content, of: sender, &effects) }
+      if isLeader { handleResponse(message.content, from: sender, &effects) }
     case .timeoutNow:
       if membership.isVoter(id), !isLeader { startElection(isTransfer: true, &effects) }
-    case .forward(let request): take(request, from: sender, &effects)
+    case .forward(let request): handleClientRequest(request, from: sender, &effects)
     case .forwardResponse(let request, let response): effects.reply(response, to: request)
     }
   }
@@ -197,6 +210,7 @@ package struct RaftNode: NodeLogic {
     }
   }
 
+  /// Handles an expired timer. A leader uses its election timer to check its quorum.
   package mutating func wake(_ timer: Int, _ effects: inout Changes) {
     let before = monotonicState
     defer { assertInvariants(since: before) }
