@@ -25,6 +25,7 @@ extension TokenRing {
       }
     }
     self.init(entries, locations: locations)
+    assert(hasDistinctTokens, "tokens are distinct")
   }
 
   /// The ring with one more node. Each new token splits the widest range of the node that owns the
@@ -41,10 +42,13 @@ extension TokenRing {
         (loads[entries[$0].node], widths[$0]) < (loads[entries[$1].node], widths[$1])
       }
       guard let index = widest else { break }
+      // The new token takes the start of the range, and the old token keeps `widths[index]`.
       widths[index] -= tokenCount == 1 ? widths[index] / 2 : min(fairWidth, widths[index] / 8 * 7)
       added.append(
         Entry(token: entries[index].token &- Int64(bitPattern: widths[index]), node: node))
     }
-    return TokenRing(entries + added, locations: locations + [location])
+    let ring = TokenRing(entries + added, locations: locations + [location])
+    assert(ring.hasDistinctTokens, "tokens are distinct")
+    return ring
   }
 }

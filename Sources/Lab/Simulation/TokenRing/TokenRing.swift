@@ -32,7 +32,24 @@ package enum ReplicationStrategy: Equatable, Sendable {
 /// Consistent hashing over signed 64-bit tokens. A node owns the range that ends at each of its
 /// tokens: `(previous token, token]`. The lowest token also owns everything above the highest.
 ///
+///          ┌──► -60 ─────► -10 ─────► 30 ─────► 80 ───┐
+///          │    n1         n2    ▲    n3        n1    │
+///          │                  token 5                 │
+///          └──────────────────────────────────────────┘
+///
+/// The replicas of a token are its owner and the next distinct nodes clockwise. With three
+/// replicas, token 5 is on n3, n1 and n2. A node with several tokens has virtual nodes (vnodes).
+///
+/// Invariants:
+/// 1. The entries are sorted and never empty, so every token has an owner. `init` ensures this.
+/// 2. Tokens are distinct. Asserted wherever tokens are allocated.
+/// 3. A range's replicas are distinct nodes: as many as the replication factor, or all nodes (of
+///    the data center) if there are fewer. Asserted in ``replicas(at:_:)``.
+/// 4. Adding or removing a node moves no other node's token. `TokenRingTests` checks this.
+///
 /// **Source:** Cassandra 4.0, `TokenMetadata`, `SimpleStrategy` and `NetworkTopologyStrategy`.
+/// **Differs:** a ring is an immutable value, so a join or leave builds a second ring. Tokens are
+/// allocated deterministically (`TokenRing+Allocation`).
 package struct TokenRing: Equatable, Sendable {
   package struct Entry: Equatable, Sendable {
     package var token: Int64
@@ -57,7 +74,12 @@ package struct TokenRing: Equatable, Sendable {
 
   package func tokens(of node: Int) -> [Int64] { entries.filter { $0.node == node }.map(\.token) }
 
-  /// The entry whose range contains a token.
+  /// Invariant 2, for assertions.
+  var hasDistinctTokens: Bool {
+    zip(entries, entries.dropFirst()).allSatisfy { $0.0.token < $0.1.token }
+  }
+
+  /// The index of the entry whose range contains a token. Past the last entry, the ring wraps.
   package func index(of token: Int64) -> Int {
     let index = entries.partitionPoint { $0.token < token }
     return index == entries.count ? 0 : index
@@ -86,22 +108,25 @@ package struct TokenRing: Equatable, Sendable {
   /// The replicas of an entry's range, in ring order.
   package func replicas(at index: Int, _ strategy: ReplicationStrategy) -> [Int] {
     let order = preferenceList(at: index)
+    assert(Set(order).count == order.count, "a range's replicas are distinct nodes")
     guard case .perDataCenter(let factors) = strategy else {
       return Array(order.prefix(strategy.factor))
     }
     var chosen = NodeSet()
     for (dataCenter, factor) in factors.enumerated() {
       let local = order.filter { locations[$0].dataCenter == dataCenter }
-      var repeatsLeft = factor - Set(local.map { locations[$0].rack }).count
+      // A rack is used again only if there are fewer racks than replicas.
+      var rackRepeatsLeft = factor - Set(local.map { locations[$0].rack }).count
       var (racks, count) = (Set<Int>(), 0)
       for node in local where count < factor {
         if !racks.insert(locations[node].rack).inserted {
-          guard repeatsLeft > 0 else { continue }
-          repeatsLeft -= 1
+          guard rackRepeatsLeft > 0 else { continue }
+          rackRepeatsLeft -= 1
         }
         chosen.insert(node)
         count += 1
       }
+      assert(count >= min(factor, local.count), "racks never reduce the number of replicas")
     }
     return order.filter(chosen.contains)
   }
@@ -129,6 +154,7 @@ package struct TokenRing: Equatable, Sendable {
     return shares
   }
 
+  /// The ring without a node's tokens. Each of its ranges merges into the next one clockwise.
   package func removing(_ node: Int) -> TokenRing {
     TokenRing(entries.filter { $0.node != node }, locations: locations)
   }

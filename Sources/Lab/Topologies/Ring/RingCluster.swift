@@ -9,6 +9,22 @@ import Simulation
 ///
 /// The ring moves and compares cells, and the family's ``RingDatabase`` gives them meaning. All
 /// state is on the environment's disk: the file `ring`, and each node's files under its name.
+///
+/// Invariants:
+/// 1. A write succeeds only after the acknowledgments meet its consistency level. At ANY, a stored
+///    hint is enough. A write that times out is not undone, and may be on some replicas.
+/// 2. A read succeeds only after the responses meet its level. With read repair, a stale replica
+///    counts only once it is repaired. So if R + W > N, a read includes a replica that acknowledged
+///    each earlier write, unless the quorum is sloppy or the write is at ANY.
+/// 3. Only the response of a node that was contacted counts, and it counts once.
+/// 4. An operation ends at most once, in success or in a timeout (`RingOperation.close`).
+///
+/// `succeed` asserts 1 in `RingCluster+Writes` and 2 in `RingCluster+Reads`, and ``RingOperation``
+/// asserts 3. `\shake` checks what clients observe under random faults.
+///
+/// **Source:** DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", 2007;
+/// Cassandra 4.0, `StorageProxy`. **Differs:** all nodes share one ``placement``, so they never
+/// disagree about the ring. Only their views of which nodes are up can differ.
 package final class RingCluster {
   /// Cassandra's `write_request_timeout_in_ms` and `read_request_timeout_in_ms`.
   package static let writeTimeout = 2 * Ticks.second
@@ -210,6 +226,7 @@ package final class RingCluster {
     isWrite: Bool
   ) -> ReplicaPlan {
     let replicas = placement.replicas(of: token, table.strategy)
+    // During a join or leave, writes also go to the future replicas, so that those miss nothing.
     var pending: [Int] = []
     if isWrite, let movement, !movement.isFinished {
       pending = movement.future.replicas(of: token, table.strategy).filter {
@@ -220,6 +237,7 @@ package final class RingCluster {
       level, replicas: replicas, pending: pending, table.strategy,
       dataCenter: members[coordinator].location.dataCenter,
       locations: (movement?.future ?? placement).ring.locations)
+    // A sloppy quorum also counts the next nodes on the ring, which hold the write as a hint.
     var fallbacks: [Int] = []
     if level.isSloppy {
       fallbacks = placement.ring.preferenceList(at: placement.ring.index(of: token))

@@ -69,11 +69,14 @@ package final class RingOperation {
 
   var isOpen: Bool { end == nil }
 
+  /// Responses are a set of nodes, so a duplicated message counts once.
   func recordResponse(from node: Int) {
+    assert(contacted.contains(node), "only a node that was contacted responds")
     responded.insert(node)
     if isOpen { counted.insert(node) }
   }
 
+  /// Ends the operation. The caller responds to the client only if this returns true.
   /// - Returns: false if the operation had already ended.
   func close(at now: Tick, isSuccessful: Bool) -> Bool {
     guard isOpen else { return false }

@@ -19,9 +19,14 @@ package struct ReplicaRead {
 /// data, and the others for a digest. If the digests differ, it fetches the data from all of them,
 /// merges it, and repairs the stale ones before it responds.
 ///
+///     read ─► start ─► query ─► resolve ─┬─ digests match ─► succeed
+///                                        └─ mismatch ─► query for data ─► reconcile
+///                                                       ─► repair stale replicas ─► succeed
+///
 /// **Source:** Cassandra 4.0, `AbstractReadExecutor` and `BlockingReadRepair`. **Differs:** a read
 /// speculates after a fixed delay, more than once, and in range scans too.
 extension RingCluster {
+  /// The coordinator's state for one read.
   private final class Read {
     let request: ReplicaRead
     let operation: RingOperation
@@ -32,8 +37,8 @@ extension RingCluster {
     var pages: [Int: ReplicaPage] = [:]
     var digests: [Int: UInt64] = [:]
     var hasMismatch = false
-    /// Once repairs are under way: the nodes that have the merged data.
-    var current: NodeSet?
+    /// The nodes that count as having the merged data; nil until the responses are merged.
+    var upToDate: NodeSet?
 
     init(
       _ request: ReplicaRead, _ operation: RingOperation, _ run: StatementRun, spares: [Int],
@@ -71,6 +76,7 @@ extension RingCluster {
     do throws(EngineError) {
       plan = try availablePlan(for: first, at: level, from: run.coordinator, isWrite: false)
     } catch { return done(.failure(error)) }
+    // Extend the scan over the following ranges for as long as they have the same replicas.
     var last = tokens.lowerBound
     let ring = placement.ring
     while true {
@@ -102,6 +108,7 @@ extension RingCluster {
       ? 2 * Self.dataCenterDistance : 0
   }
 
+  /// Queries the nearest live replicas that meet the level, and starts the timeout.
   private func start(
     _ request: ReplicaRead, _ kind: RingOperation.Kind, _ plan: ReplicaPlan, _ run: StatementRun,
     done: @escaping Completion<ReplicaPage>
@@ -120,10 +127,11 @@ extension RingCluster {
     speculate(read)
     network.after(Self.readTimeout, on: run.coordinator) { [self] in
       guard operation.close(at: network.now, isSuccessful: false) else { return }
-      done(.failure(timeout(operation, run, isRead: true, counting: read.current)))
+      done(.failure(timeout(operation, run, isRead: true, counting: read.upToDate)))
     }
   }
 
+  /// Speculative retry: if the read is still open after a delay, queries one more replica.
   private func speculate(_ read: Read) {
     guard let delay = read.operation.plan.table.speculationDelay, !read.spares.isEmpty else {
       return
@@ -132,10 +140,10 @@ extension RingCluster {
     let distance = roundTripDelay(from: coordinator, to: read.operation.contacted.nodes)
     network.after(delay + distance, on: coordinator) { [self] in
       let requirement = read.operation.plan.requirement
-      let useful =
+      let usable =
         read.hasMismatch || read.pages.isEmpty ? NodeSet(read.pages.keys) : read.operation.responded
-      guard read.operation.isOpen, read.current == nil,
-        let index = read.spares.firstIndex(where: { requirement.needs($0, besides: useful) })
+      guard read.operation.isOpen, read.upToDate == nil,
+        let index = read.spares.firstIndex(where: { requirement.needs($0, besides: usable) })
       else { return }
       let node = read.spares.remove(at: index)
       network.detail("Speculating read retry on \(members[node].name)", at: coordinator)
@@ -144,6 +152,7 @@ extension RingCluster {
     }
   }
 
+  /// Asks a node for the data, or only for its digest.
   private func query(_ node: Int, _ read: Read, forData wantsData: Bool) {
     read.operation.contacted.insert(node)
     let verbs =
@@ -158,7 +167,7 @@ extension RingCluster {
         return try read.request.fetch(process.replica)
       }
     } receive: { [self] (page: ReplicaPage) in
-      guard read.current == nil else { return }
+      guard read.upToDate == nil else { return }
       read.operation.recordResponse(from: node)
       guard read.operation.isOpen else { return }
       if wantsData { read.pages[node] = page }
@@ -167,6 +176,7 @@ extension RingCluster {
     }
   }
 
+  /// The response of a fallback node in a sloppy quorum: the hints that it holds for the partition.
   private func hintedPage(of partition: PartitionData, in store: NodeStore) throws(EngineError)
     -> ReplicaPage
   {
@@ -176,6 +186,8 @@ extension RingCluster {
     return ReplicaPage(merged.cells.isEmpty ? [] : [merged])
   }
 
+  /// Runs after each response. Once enough nodes have responded, it returns the data if all digests
+  /// match. Otherwise it fetches the data from the nodes that sent a digest, and reconciles it.
   private func resolve(_ read: Read) {
     let (operation, requirement) = (read.operation, read.operation.plan.requirement)
     let withData = NodeSet(read.pages.keys)
@@ -194,11 +206,16 @@ extension RingCluster {
   }
 
   private func succeed(_ read: Read, _ page: ReplicaPage) {
+    assert(
+      read.operation.plan.requirement.isMet(by: read.upToDate ?? read.operation.responded),
+      "a read succeeds only after enough replicas have responded or been repaired")
     if read.operation.close(at: network.now, isSuccessful: true) { read.done(.success(page)) }
   }
 
   // MARK: - Read repair
 
+  /// Merges the nodes' pages, and sends each stale replica the cells that it lacks. The read waits
+  /// for those repairs, so that a later quorum read cannot return older data.
   private func reconcile(_ read: Read, _ nodes: [Int]) {
     let (operation, isReversed) = (read.operation, read.request.isReversed)
     // Beyond the nearest boundary, one replica's tombstones are still unknown.
@@ -208,18 +225,18 @@ extension RingCluster {
     let pages = nodes.compactMap { read.pages[$0]?.clipped(to: boundary, isReversed: isReversed) }
     let merged = ReplicaPage(pages.reduce([]) { merge($0, $1.partitions) }, boundary: boundary)
     let repairs = settings.repairsOnRead && operation.plan.table.repairsOnRead
-    var current = NodeSet(nodes)
+    var upToDate = NodeSet(nodes)
     for (node, page) in zip(nodes, pages)
     where read.request.allowsRepair && operation.plan.replicas.contains(node) {
       let missing = Self.cells(of: merged.partitions, missingFrom: page.partitions)
       guard !missing.isEmpty else { continue }
       operation.stale.insert(node)
       guard repairs else { continue }
-      current.remove(node)
+      upToDate.remove(node)
       repair(node, with: missing, read, merged)
     }
-    read.current = current
-    if operation.plan.requirement.isMet(by: current) { succeed(read, merged) }
+    read.upToDate = upToDate
+    if operation.plan.requirement.isMet(by: upToDate) { succeed(read, merged) }
   }
 
   private func repair(
@@ -233,8 +250,8 @@ extension RingCluster {
       }
     } receive: { [self] in
       read.operation.repaired.insert(node)
-      read.current?.insert(node)
-      if read.operation.plan.requirement.isMet(by: read.current ?? NodeSet()) {
+      read.upToDate?.insert(node)
+      if read.operation.plan.requirement.isMet(by: read.upToDate ?? NodeSet()) {
         succeed(read, merged)
       }
     }
@@ -242,25 +259,27 @@ extension RingCluster {
 
   /// Merges two sorted lists of partitions.
   package func merge(_ one: [PartitionData], _ other: [PartitionData]) -> [PartitionData] {
-    var (merged, rest) = ([PartitionData](), other[...])
+    var (merged, remaining) = ([PartitionData](), other[...])
     for var partition in one {
-      while let next = rest.first, next.precedes(partition) { merged.append(rest.removeFirst()) }
-      if let next = rest.first, next.key == partition.key {
-        rest.removeFirst()
+      while let next = remaining.first, next.precedes(partition) {
+        merged.append(remaining.removeFirst())
+      }
+      if let next = remaining.first, next.key == partition.key {
+        remaining.removeFirst()
         if next.cells != partition.cells {
           partition.cells = database.merge(partition.cells, next.cells)
         }
       }
       merged.append(partition)
     }
-    return merged + rest
+    return merged + remaining
   }
 
   /// The cells of a merged result that one replica's partitions lack.
-  package static func cells(of merged: [PartitionData], missingFrom own: [PartitionData])
+  package static func cells(of merged: [PartitionData], missingFrom stored: [PartitionData])
     -> [PartitionData]
   {
-    let known = Dictionary(own.map { ($0.key, $0.cells) }) { first, _ in first }
+    let known = Dictionary(stored.map { ($0.key, $0.cells) }) { first, _ in first }
     return merged.compactMap { partition in
       guard known[partition.key] != partition.cells else { return nil }
       let present = Set(known[partition.key] ?? [])

@@ -4,6 +4,10 @@ import Simulation
 /// The write path. A coordinator sends an update to every replica that is up, whatever the
 /// consistency level. The level only determines how many acknowledgments the client waits for.
 ///
+///     write ─► start ─┬─ replica is up ──► send ─► acknowledge ─► level met: succeed
+///                     ├─ replica is down ► sendToFallback (sloppy quorum), or storeHint
+///                     └─ after 2 s ──────► expire: hints for silent replicas; fail if still open
+///
 /// **Source:** Cassandra 4.0, `StorageProxy.sendToHintedReplicas`; the Dynamo paper, section 4.6.
 extension RingCluster {
   /// How long a sloppy quorum waits for a node before it tries the next one on the ring.
@@ -43,14 +47,15 @@ extension RingCluster {
     logBatch(updates, plans, run, done: done)
   }
 
+  /// Starts one write for each update, and completes when all succeed or one fails.
   func send(
     _ updates: [PartitionData], _ plans: [ReplicaPlan], _ run: StatementRun,
     done: @escaping Completion<Void>
   ) {
     guard !updates.isEmpty else { return done(.success(())) }
-    let each = updates.count == 1 ? done : Self.gathering(updates.count, done)
+    let completion = updates.count == 1 ? done : Self.gathering(updates.count, done)
     for (update, plan) in zip(updates, plans) {
-      start(makeWrite(update, plan, run, from: run.coordinator), done: each)
+      start(makeWrite(update, plan, run, from: run.coordinator), done: completion)
     }
   }
 
@@ -58,11 +63,11 @@ extension RingCluster {
   package static func gathering(_ count: Int, _ done: @escaping Completion<Void>) -> Completion<
     Void
   > {
-    var openCount = count
+    var remainingCount = count
     return { result in
-      guard openCount > 0 else { return }
-      if case .failure = result { openCount = 0 } else { openCount -= 1 }
-      if openCount == 0 { done(result) }
+      guard remainingCount > 0 else { return }
+      if case .failure = result { remainingCount = 0 } else { remainingCount -= 1 }
+      if remainingCount == 0 { done(result) }
     }
   }
 
@@ -112,6 +117,7 @@ extension RingCluster {
     Write(update, run.begin(.write, update, plan, at: network.now), run, sender: node)
   }
 
+  /// Sends an update to its replicas and pending replicas, and starts its timeout.
   func start(_ write: Write, done: @escaping Completion<Void>) {
     let plan = write.operation.plan
     write.done = done
@@ -144,7 +150,7 @@ extension RingCluster {
     } receive: { [self] in
       acknowledge(write, from: node)
     }
-    if write.operation.plan.level.isSloppy { watch(node, onBehalfOf: node, write) }
+    if write.operation.plan.level.isSloppy { scheduleFallback(node, onBehalfOf: node, write) }
   }
 
   /// Applies an update on a replica, and passes on the updates of derived tables.
@@ -162,22 +168,29 @@ extension RingCluster {
     for update in derived { forward(update, from: node, toReplicaAt: rank) }
   }
 
+  /// Counts an acknowledgment. Late ones are recorded too, so that their replicas get no hint.
   private func acknowledge(_ write: Write, from node: Int) {
     write.operation.recordResponse(from: node)
     if write.operation.plan.requirement.isMet(by: write.operation.responded) { succeed(write) }
   }
 
   private func succeed(_ write: Write) {
+    assert(
+      write.operation.plan.level == .any
+        || write.operation.plan.requirement.isMet(by: write.operation.responded),
+      "a write succeeds only after enough replicas have acknowledged it")
     guard write.operation.close(at: network.now, isSuccessful: true) else { return }
     write.done?(.success(()))
     write.done = nil
   }
 
+  /// Runs at the timeout, even after a success: stores hints for the replicas that have not
+  /// responded, and fails the write if it is still open.
   private func expire(_ write: Write) {
     let operation = write.operation
     for node in operation.plan.replicas + operation.plan.pending
     where !operation.responded.contains(node) && !operation.hinted.contains(node) {
-      // A replica that was down already had its chance at a hint, unless a fallback was asked.
+      // `start` has already tried to store a hint for a down replica, unless it asked a fallback.
       guard operation.contacted.contains(node) || !operation.plan.fallbacks.isEmpty else {
         continue
       }
@@ -224,7 +237,8 @@ extension RingCluster {
 
   // MARK: - Sloppy quorums
 
-  private func watch(_ node: Int, onBehalfOf replica: Int, _ write: Write) {
+  /// Asks a fallback node if neither `node` nor the replica that it represents responds in time.
+  private func scheduleFallback(_ node: Int, onBehalfOf replica: Int, _ write: Write) {
     let delay = Self.fallbackDelay + roundTripDelay(from: write.sender, to: [node])
     network.after(delay, on: write.sender) { [self] in
       let responded = write.operation.responded
@@ -250,7 +264,7 @@ extension RingCluster {
       operation.hinted.insert(replica)
       acknowledge(write, from: node)
     }
-    watch(node, onBehalfOf: replica, write)
+    scheduleFallback(node, onBehalfOf: replica, write)
     return true
   }
 }
