@@ -41,7 +41,7 @@ struct BannedWord: Sendable {
   /// Words that are also banned in comments and string literals.
   static let anywhere: [BannedWord] = [
     BannedWord("TODO", "do it, or open an issue", everywhere),
-    BannedWord("FIXME", "mend it, or open an issue", everywhere),
+    BannedWord("FIXME", "fix it, or open an issue", everywhere),
   ]
 
   private init(

@@ -185,6 +185,24 @@ import Testing
     }
   }
 
+  @Test func `identifiers contain no retired words`() {
+    for file in tree.swiftFiles {
+      for (index, line) in file.code.enumerated() {
+        for (word, replacement) in RetiredWords.find(in: line, of: file) {
+          expect(false, file, index + 1, "'\(word)' is retired; instead: \(replacement)")
+        }
+      }
+    }
+  }
+
+  @Test(arguments: [
+    ("let lastPlace = 0", 1), ("func tell(_ answer: Int)", 2), ("placeholder.replace(x)", 0),
+  ])
+  func `retired words are found inside camel-case names`(line: String, count: Int) {
+    let file = SourceFile(path: "Sources/Base/Core/File.swift", bytes: Array(line.utf8))
+    #expect(RetiredWords.find(in: file.code[0], of: file).count == count)
+  }
+
   private func expect(_ holds: Bool, _ file: SourceFile, _ line: Int, _ message: String) {
     if !holds { Issue.record(Comment(rawValue: "\(file.path):\(line): \(message)")) }
   }

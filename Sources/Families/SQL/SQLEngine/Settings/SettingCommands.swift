@@ -58,7 +58,9 @@ struct SettingCommands {
 
   private func key(of name: Identifier) throws(EngineError) -> String {
     do throws(EngineError) { return try SettingNames.key(of: name.text) } catch {
-      throw .sql(error.code, error.message, at: name.span, detail: error.detail)
+      var located = EngineError.sql(code: error.code, error.message, detail: error.detail)
+      located.span = name.span.source
+      throw located
     }
   }
 
