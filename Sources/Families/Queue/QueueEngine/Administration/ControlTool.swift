@@ -20,7 +20,7 @@ enum ControlTool {
 
   static let subcommands: [Subcommand] =
     listSubcommands + userSubcommands + hostSubcommands + policySubcommands + queueSubcommands
-    + clusterSubcommands + nodeSubcommands
+    + definitionSubcommands + clusterSubcommands + nodeSubcommands
   private static let knownOptions = ToolOption.control + subcommands.flatMap(\.options)
 
   static func run(
