@@ -12,7 +12,7 @@ extension QueueEngine {
         failure = error
         try broker.drainDeadLetters()
       }
-      try broker.onDisk { () throws(StorageError) in
+      try withEngineError { () throws(StorageError) in
         try broker.wal.commit(at: now)
       }
       if let failure { throw failure }
@@ -40,7 +40,7 @@ extension QueueEngine {
       hasLostConfirms = false
       throw EngineError("disk", .device, "a disk write failed, and the broker restarted")
     }
-    try broker.onDisk { () throws(StorageError) in try broker.wal.flushBuffers() }
+    try withEngineError { () throws(StorageError) in try broker.wal.flushBuffers() }
   }
 
   var unsyncedWrites: UnsyncedWrites { broker.wal.log?.unsyncedWrites ?? .none }
@@ -50,7 +50,7 @@ extension QueueEngine {
   var changeCount: Int? { broker.changeCount }
 
   func close() throws(EngineError) {
-    try broker.onDisk { () throws(StorageError) in try broker.wal.log?.close() }
+    try withEngineError { () throws(StorageError) in try broker.wal.log?.close() }
   }
 
   func reseed(_ seed: UInt64) {
@@ -62,10 +62,10 @@ extension QueueEngine {
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     switch task {
     case .checkpoint:
-      try broker.onDisk { () throws(StorageError) in try broker.writeCheckpoint() }
+      try withEngineError { () throws(StorageError) in try broker.writeCheckpoint() }
       return .tag("CHECKPOINT", notices: [])
     case .flush:
-      try broker.onDisk { () throws(StorageError) in try broker.wal.log?.sync() }
+      try withEngineError { () throws(StorageError) in try broker.wal.log?.sync() }
       return .tag("FLUSH", notices: [])
     case .compact:
       throw EngineError(

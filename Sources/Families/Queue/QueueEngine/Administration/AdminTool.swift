@@ -21,7 +21,7 @@ enum AdminTool {
       if let password = line.loginPassword,
         !Password.matches(password, for: broker.users[user]?.passwordHash ?? [])
       {
-        throw Broker.loginRefused
+        throw .loginRefused
       }
       if let account = broker.users[user] { try checkTags(of: account, line) }
       let outcome = try session.engine.withConnection(named: name, user: user, host: host) {

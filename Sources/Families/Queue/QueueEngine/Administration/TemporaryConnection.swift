@@ -51,12 +51,13 @@ extension QueueSession {
     if let cluster = broker.cluster, let remote = connection.host.queues[queue],
       remote.remote != nil
     {
-      try broker.check(connection, .read, "queue", queue)
-      try broker.checkOwner(of: remote, connection)
+      try connection.checkAccess(.read, "queue", queue)
+      try connection.checkOwnership(of: remote)
       let result = try cluster.result(of: .take(count: count, disposition), at: remote)
       return result.entries.reversed().enumerated().reversed().map { later, entry in
         Record(
-          broker.fetchedFields(entry, tag: entry.sequence, readyCount: result.readyCount + later))
+          DeliveryRecord.fields(
+            ofFetched: entry, tag: entry.sequence, readyCount: result.readyCount + later))
       }
     }
     try perform(QueueRequest(.queueDeclare, [.queue: queue], flags: [.passive]))

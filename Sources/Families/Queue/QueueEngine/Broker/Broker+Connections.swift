@@ -18,7 +18,7 @@ extension Broker {
         host: hosts[VirtualHost.defaultName] ?? VirtualHost(name: VirtualHost.defaultName))
       connections[address.connection] = connection
     } else if sessions.isRemote(session) {
-      throw Self.connectionLost
+      throw .connectionLost
     } else {
       connection = try connect(
         address.connection, user: User.guestName, host: VirtualHost.defaultName)
@@ -37,7 +37,7 @@ extension Broker {
   func connect(_ name: String, user userName: String, host hostName: String) throws(EngineError)
     -> Connection
   {
-    guard let user = users[userName] else { throw Self.loginRefused }
+    guard let user = users[userName] else { throw .loginRefused }
     let host = try host(hostName)
     guard user.permissions[hostName] != nil else {
       throw .amqp(
@@ -49,17 +49,6 @@ extension Broker {
     connections[name] = connection
     return connection
   }
-
-  static var connectionLost: EngineError {
-    // Avoid the category `device`, which would restart the broker.
-    var error = EngineError(
-      String(ReplyCode.connectionForced.rawValue), .reference,
-      "CONNECTION_FORCED - the broker no longer has this connection")
-    error.scope = .connection
-    return error
-  }
-
-  static var loginRefused: EngineError { LoginCheck.refusal(mechanism: "PLAIN") }
 
   func accepts(password: String, of user: String) -> Bool {
     users[user].map { Password.matches(password, for: $0.passwordHash) } ?? false
@@ -108,21 +97,5 @@ extension Broker {
     guard let connection = connections[address.connection] else { return }
     if isLogin || !sessions.hasSessions(of: address.connection) { return try close(connection) }
     if let channel = connection.channels[name] { try close(channel) }
-  }
-}
-
-/// Access control.
-extension Broker {
-  /// Checks the user's permission for a resource. Throws 403 (ACCESS_REFUSED) if it is missing.
-  func check(
-    _ connection: Connection, _ action: Permissions.Action, _ kind: String, _ name: String
-  ) throws(EngineError) {
-    guard connection.origin == nil else { return }
-    let host = connection.host
-    let name = kind == "exchange" && name.isEmpty ? "amq.default" : name
-    if try connection.user.permissions[host.name]?.allows(action, name) == true { return }
-    throw .amqp(
-      .accessRefused,
-      "access to \(host.resource(kind, name)) refused for user '\(connection.user.name)'")
   }
 }

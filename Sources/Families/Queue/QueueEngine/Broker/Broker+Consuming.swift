@@ -14,8 +14,8 @@ extension Broker {
       throw .amqp(.notAllowed, "attempt to reuse consumer tag '\(tag)'")
     }
     if request[.queue] == Self.replyPrefix { return try subscribeToReplies(request, on: channel) }
-    let name = try resolvedQueueName(request[.queue], channel)
-    try check(channel.connection, .read, "queue", name)
+    let name = try channel.resolvedQueueName(request[.queue])
+    try channel.connection.checkAccess(.read, "queue", name)
     let queue = try queue(name, for: channel)
     // A replica applies only requests that the client's node has validated.
     if channel.connection.origin == nil {
@@ -30,7 +30,7 @@ extension Broker {
       return try subscribe(remote: queue, request, isBrief: isBrief, on: channel, cluster)
     }
     // RabbitMQ ignores the flag for quorum queues and streams.
-    let isExclusive = request.has(.exclusive) && queue.kind != .stream && !usesFifoRules(queue)
+    let isExclusive = request.has(.exclusive) && queue.kind != .stream && !queue.usesFifoRules
     let isTaken =
       queue.hasSingleActiveConsumer
       ? isExclusive
@@ -96,7 +96,7 @@ extension Broker {
     if queue.exclusiveConsumer === consumer { queue.exclusiveConsumer = nil }
     if queue.activeConsumer === consumer {
       // A quorum queue ignores consumer priorities here.
-      queue.activeConsumer = usesFifoRules(queue) ? queue.subscribers.first : queue.consumers.first
+      queue.activeConsumer = queue.usesFifoRules ? queue.subscribers.first : queue.consumers.first
     }
     // Prevent later acknowledgments from unblocking the removed consumer.
     consumer.credit = 0
@@ -108,21 +108,15 @@ extension Broker {
   func fetch(_ name: String, isAutoAck: Bool, on channel: Channel) throws(EngineError)
     -> [Value.Field]?
   {
-    let name = try resolvedQueueName(name, channel)
-    try check(channel.connection, .read, "queue", name)
+    let name = try channel.resolvedQueueName(name)
+    try channel.connection.checkAccess(.read, "queue", name)
     let queue = try queue(name, for: channel)
     if let cluster, queue.remote != nil {
       return try fetch(remote: queue, isAutoAck: isAutoAck, on: channel, cluster)
     }
     return try takeDelivery(from: queue, isAutoAck: isAutoAck, on: channel).map {
-      fetchedFields($0, tag: $0.sequence, readyCount: queue.readyCount)
+      DeliveryRecord.fields(ofFetched: $0, tag: $0.sequence, readyCount: queue.readyCount)
     }
-  }
-
-  func fetchedFields(_ entry: QueuedMessage, tag: UInt64, readyCount: Int) -> [Value.Field] {
-    var fields = deliveryFields(entry.message, tag: tag, isRedelivered: entry.isRedelivered)
-    fields.insert(Value.Field("message_count", .int64(Int64(readyCount))), at: 5)
-    return fields
   }
 
   /// - Returns: the message as its client sees it, with its delivery tag as its `sequence`.
@@ -137,7 +131,7 @@ extension Broker {
           + "supported by quorum queues with single active consumer")
     }
     touch(queue)
-    guard let entry = try takeFirst(of: queue) else {
+    guard let entry = try queue.takeFirst(wal.pages) else {
       trace.note(
         queue,
         .empty(
@@ -160,31 +154,17 @@ extension Broker {
     trace.note(queue, isAutoAck ? .fetchedWithoutAck : .fetched)
     try dropExpired(in: queue)
     return QueuedMessage(
-      message: Self.deliveredMessage(entry, of: queue, isFetched: true), sequence: tag,
+      message: queue.deliveredMessage(entry, isFetched: true), sequence: tag,
       expiry: entry.expiry,
       deliveryCount: entry.deliveryCount)
   }
 
-  /// The first ready messages of a queue, without removing them.
-  func ready(in queue: Queue, _ countMax: Int) throws(EngineError) -> [QueuedMessage] {
-    if let log = queue.stream {
-      return try onDisk { () throws(StorageError) in try log.prefix(countMax, wal.pages) }
-    }
-    var found = queue.returned.prefix(countMax)
-    for level in queue.levels.indices.reversed() where found.count < countMax {
-      found += try onDisk { () throws(StorageError) in
-        try queue.levels[level].prefix(countMax - found.count, wal.pages)
-      }
-    }
-    return found
-  }
-
   func peek(_ queue: Queue, _ countMax: Int) throws(EngineError) -> [Record] {
     let holder = try reachableHolder(of: queue)
-    return try holder.broker.ready(in: holder.queue, countMax).map { entry in
-      let message = queue.kind == .stream ? Self.deliveredMessage(entry, of: queue) : entry.message
-      let fields = deliveryFields(message, tag: 0, isRedelivered: entry.isRedelivered)
-      return Record(Self.brief(Array(fields.dropFirst())))
+    return try holder.queue.ready(countMax, holder.broker.wal.pages).map { entry in
+      let message = queue.kind == .stream ? queue.deliveredMessage(entry) : entry.message
+      let fields = DeliveryRecord.fields(of: message, tag: 0, isRedelivered: entry.isRedelivered)
+      return Record(DeliveryRecord.brief(Array(fields.dropFirst())))
     }
   }
 }

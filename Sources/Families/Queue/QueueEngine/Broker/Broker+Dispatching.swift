@@ -16,7 +16,7 @@ extension Broker {
     var paused: [Consumer] = []
     defer { for consumer in paused { _ = unblock(consumer) } }
     while !queue.isDeleted, queue.readyCount > 0, let consumer = nextConsumer(of: queue) {
-      guard let entry = try takeFirst(of: queue) else { return false }
+      guard let entry = try queue.takeFirst(wal.pages) else { return false }
       if consumer.isAutoAck {
         discard(entry, of: queue)
       } else if queue.stores(entry.message) {
@@ -24,7 +24,7 @@ extension Broker {
       }
       send(entry, from: queue, to: consumer)
       try dropExpired(in: queue)
-      guard consumer.isAutoAck, consumer.prefetchCount > 0, usesFifoCredit(queue) else {
+      guard consumer.isAutoAck, consumer.prefetchCount > 0, queue.usesFifoCredit else {
         continue
       }
       automaticCounts[ObjectIdentifier(consumer), default: 0] += 1
@@ -35,7 +35,7 @@ extension Broker {
       }
     }
     // A quorum queue applies its length limit to requeued messages only after it has redelivered.
-    if usesFifoRules(queue), queue.settings.hasLengthLimit {
+    if queue.usesFifoRules, queue.settings.hasLengthLimit {
       if try dropExcess(of: queue) { try dropExpired(in: queue) }
       queue.updateOverflow()
     }
@@ -60,7 +60,7 @@ extension Broker {
         consumer.takeCredit()
         // A quorum queue blocks a consumer as soon as its credit is used up; a classic queue waits
         // for its next turn.
-        if usesFifoRules(queue), !consumer.hasCredit {
+        if queue.usesFifoRules, !consumer.hasCredit {
           block(consumer)
         } else {
           queue.consumers.append(consumer)
@@ -109,7 +109,8 @@ extension Broker {
   /// Delivers a newly published message directly to an idle consumer, without enqueuing it.
   func deliverDirectly(_ message: Message, from queue: Queue, to consumer: Consumer) {
     let deadline =
-      machineVersion == .classicRules ? QueuedMessage.never : expiry(of: message, in: queue)
+      queue.machineVersion == .classicRules
+      ? QueuedMessage.never : queue.expiry(of: message, at: now)
     let entry = QueuedMessage(message: message, sequence: queue.takeSequence(), expiry: deadline)
     if !consumer.isAutoAck {
       if queue.stores(message) {
@@ -133,7 +134,7 @@ extension Broker {
     trace.note(
       queue,
       .handed(consumer: consumer.tag, session: channel.session, isAutomatic: consumer.isAutoAck))
-    let message = Self.deliveredMessage(entry, of: queue)
+    let message = queue.deliveredMessage(entry)
     if let node = channel.connection.origin {
       let sent = QueuedMessage(
         message: message, sequence: tag, expiry: entry.expiry, deliveryCount: entry.deliveryCount)
@@ -151,10 +152,10 @@ extension Broker {
 
   func push(_ message: Message, tag: UInt64, isRedelivered: Bool, to consumer: Consumer) {
     let session = consumer.channel.session
-    var fields = deliveryFields(
-      message, tag: tag, isRedelivered: isRedelivered, isForWire: sessions.isRemote(session))
+    var fields = DeliveryRecord.fields(
+      of: message, tag: tag, isRedelivered: isRedelivered, isForWire: sessions.isRemote(session))
     fields.insert(Value.Field("deliver", .text(consumer.tag)), at: 0)
-    push(consumer.isBrief ? Self.brief(fields) : fields, to: session)
+    push(consumer.isBrief ? DeliveryRecord.brief(fields) : fields, to: session)
   }
 
   func countUnacked(_ entry: QueuedMessage, of queue: Queue) {
@@ -178,65 +179,4 @@ extension Broker {
 
   /// The acknowledgment timeout: RabbitMQ's `consumer_timeout`.
   static let consumerTimeoutMilliseconds: Int64 = 1_800_000
-
-  /// A message as a consumer receives it. A stream adds its offset as a header, and a quorum queue
-  /// the number of earlier deliveries.
-  /// - Parameter isFetched: true for `basic.get`, which includes the count even if it is 0.
-  static func deliveredMessage(_ entry: QueuedMessage, of queue: Queue, isFetched: Bool = false)
-    -> Message
-  {
-    let header: (name: String, value: Int64)
-    switch queue.kind {
-    case .stream: header = ("x-stream-offset", Int64(clamping: entry.sequence))
-    case .quorum where entry.deliveryCount > 0 || isFetched:
-      header = ("x-delivery-count", Int64(entry.deliveryCount))
-    default: return entry.message
-    }
-    let message = entry.message
-    var properties = message.properties
-    properties.headers.setAndSort(header.name, .integer(header.value, .int64))
-    return Message(
-      exchange: message.exchange, routingKey: message.routingKey, properties: properties,
-      body: message.body)
-  }
-
-  /// Omits default-valued fields, so that a message fits on one terminal line.
-  static func brief(_ fields: [Value.Field]) -> [Value.Field] {
-    var brief: [Value.Field] = []
-    for field in fields {
-      switch field.name {
-      case "exchange": if field.value != .text("") { brief.append(field) }
-      case "redelivered": if field.value != .boolean(false) { brief.append(field) }
-      case "properties":
-        var properties = MessageProperties(recordValue: field.value).fields
-        if properties[field: "delivery_mode"]?.integer == 2 {
-          brief.append(Value.Field("persistent", .boolean(true)))
-        }
-        properties.remove("delivery_mode")
-        if !properties.isEmpty {
-          brief.append(Value.Field("properties", FieldValue.table(properties).displayValue))
-        }
-      default: brief.append(field)
-      }
-    }
-    return brief
-  }
-
-  /// The fields of a delivery as sent to the client.
-  /// - Parameter isForWire: the body is passed on as bytes, without checking whether it is text.
-  func deliveryFields(
-    _ message: Message, tag: UInt64, isRedelivered: Bool, isForWire: Bool = false
-  ) -> [Value.Field] {
-    let body = isForWire ? .bytes(message.body) : Value(textOrBytes: message.body)
-    var fields: [Value.Field] = []
-    // Reserve room for one more field, which callers insert.
-    fields.reserveCapacity(7)
-    fields.append(Value.Field("delivery_tag", .int64(Int64(tag))))
-    fields.append(Value.Field("body", body))
-    fields.append(Value.Field("exchange", .text(message.exchange)))
-    fields.append(Value.Field("routing_key", .text(message.routingKey)))
-    fields.append(Value.Field("redelivered", .boolean(isRedelivered)))
-    fields.append(Value.Field("properties", message.properties.recordValue))
-    return fields
-  }
 }

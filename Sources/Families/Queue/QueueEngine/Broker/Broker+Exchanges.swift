@@ -17,7 +17,7 @@ extension Broker {
     let host = connection.host
     let (kind, isDelayed) = try Self.kind(of: plan)
     try Self.refuseDefault(plan.name)
-    try check(connection, .configure, "exchange", plan.name)
+    try connection.checkAccess(.configure, "exchange", plan.name)
     let resource = host.resource("exchange", plan.name)
     if let existing = host.exchanges[plan.name] {
       try Equivalence.check("type", resource, current: existing.typeName, plan.type)
@@ -34,8 +34,8 @@ extension Broker {
         throw .precondition(
           "invalid type '\(alternate.typeName)' for arg 'alternate-exchange' in \(resource)")
       }
-      try check(connection, .read, "exchange", plan.name)
-      try check(connection, .write, "exchange", name)
+      try connection.checkAccess(.read, "exchange", plan.name)
+      try connection.checkAccess(.write, "exchange", name)
     }
     let exchange = Exchange(
       name: plan.name, kind: kind, isDelayed: isDelayed, isDurable: plan.isDurable,
@@ -79,7 +79,7 @@ extension Broker {
 
   func add(_ exchange: Exchange, to host: VirtualHost) {
     host.add(exchange)
-    applyPolicies(to: exchange, in: host)
+    host.applyPolicies(to: exchange)
     cluster?.noteAdded(.exchange(exchange, in: host), isDurable: exchange.isDurable, at: now)
     changeCount += 1
   }
@@ -93,7 +93,7 @@ extension Broker {
       throw .amqp(
         .accessRefused, "deletion of system \(host.resource("exchange", name)) not allowed")
     }
-    try check(connection, .configure, "exchange", name)
+    try connection.checkAccess(.configure, "exchange", name)
     guard let exchange = host.exchanges[name] else { return }
     if ifUnused, !exchange.bindings.isEmpty {
       throw .precondition("\(host.resource("exchange", name)) in use")
@@ -122,7 +122,7 @@ extension Broker {
     if source.kind == .headers { try HeaderMatch.check(plan.arguments) }
     if case .queue(let queue) = destination {
       try cluster?.expectUp(queue)
-      try checkOwner(of: queue, connection)
+      try connection.checkOwnership(of: queue)
     }
     guard source.bindings[Binding.id(destination, plan.routingKey, plan.arguments)] == nil else {
       return
@@ -158,7 +158,7 @@ extension Broker {
     let asJSON = FieldValue(plan.arguments.json)?.table ?? plan.arguments
     let storedID = Binding.id(destination, plan.routingKey, asJSON)
     guard let binding = source.bindings[id] ?? source.bindings[storedID] else { return }
-    if case .queue(let queue) = destination { try checkOwner(of: queue, connection) }
+    if case .queue(let queue) = destination { try connection.checkOwnership(of: queue) }
     remove(binding, of: host)
   }
 
@@ -168,10 +168,10 @@ extension Broker {
   {
     let host = connection.host
     let kind = plan.isQueue ? "queue" : "exchange"
-    try check(connection, .write, kind, plan.destination)
+    try connection.checkAccess(.write, kind, plan.destination)
     if !plan.isQueue { try Self.refuseDefault(plan.destination) }
     try Self.refuseDefault(plan.source)
-    try check(connection, .read, "exchange", plan.source)
+    try connection.checkAccess(.read, "exchange", plan.source)
     let source = try host.exchange(plan.source)
     guard plan.isQueue else { return (source, .exchange(try host.exchange(plan.destination))) }
     return (source, .queue(try host.queue(plan.destination)))

@@ -28,7 +28,7 @@ extension Broker {
   /// Removes expired messages from the head of a queue, and sets a timer for the next expiry.
   /// - Parameter isInterruptible: false if the caller is in the middle of moving other messages.
   func dropExpired(in queue: Queue, isInterruptible: Bool = false) throws(EngineError) {
-    while let first = try firstReady(of: queue) {
+    while let first = try queue.firstReady(wal.pages) {
       if first.expiry > now {
         if first.expiry < queue.expiryTimer {
           queue.expiryTimer = first.expiry
@@ -36,7 +36,7 @@ extension Broker {
         }
         return
       }
-      guard let entry = try takeFirst(of: queue) else { return }
+      guard let entry = try queue.takeFirst(wal.pages) else { return }
       changeCount += 1
       queue.traffic.note(.expired, at: now)
       trace.note(queue, .expiredAtHead)
@@ -60,11 +60,11 @@ extension Broker {
     else { return false }
     var dropped: [Message] = []
     defer {
-      if queue.kind == .quorum, machineVersion < .singleCredit { dropped.reverse() }
+      if queue.kind == .quorum, queue.machineVersion < .singleCredit { dropped.reverse() }
       for message in dropped { deadLetter(message, .maxLength, from: queue) }
     }
     var hasDropped = false
-    while queue.isOverLimit, let entry = try takeFirst(of: queue) {
+    while queue.isOverLimit, let entry = try queue.takeFirst(wal.pages) {
       hasDropped = true
       discard(entry, of: queue)
       trace.note(queue, .droppedHead)

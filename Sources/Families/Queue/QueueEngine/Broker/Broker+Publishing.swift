@@ -1,8 +1,19 @@
 import EngineAPI
 import Storage
 
-/// Enqueuing of routed messages.
+/// Routing and enqueuing of messages.
 extension Broker {
+  /// The destinations of a message that can be reached now.
+  func route(_ message: Message, from exchange: Exchange, in host: VirtualHost) -> Route {
+    var route = Router(host: host).route(message, from: exchange, trace: &trace)
+    if exchange.name.isEmpty, route.queues.isEmpty || !message.additionalKeys.isEmpty {
+      route.replies = replyAddresses(of: message)
+    }
+    // RabbitMQ removes a queue from its routing tables while the queue's node is down.
+    if let cluster { route.queues.removeAll(where: cluster.isDown) }
+    return route
+  }
+
   /// Enqueues a message in every queue of its route.
   /// - Returns: false if any queue rejected it.
   func deliver(
@@ -56,7 +67,7 @@ extension Broker {
     if queue.kind == .quorum, let publisher { queue.register(publisher) }
     let settings = queue.settings
     if settings.hasLengthLimit, settings.overflow != .dropHead,
-      isFull(queue, for: message, from: publisher)
+      queue.isFull(for: message, from: publisher, isDeadLetter: isPublishingDeadLetters)
     {
       if settings.overflow == .rejectPublishDeadLetter {
         deadLetter(message, .maxLength, from: queue)
@@ -80,7 +91,7 @@ extension Broker {
       return true
     }
     let entry = QueuedMessage(
-      message: message, sequence: queue.takeSequence(), expiry: expiry(of: message, in: queue))
+      message: message, sequence: queue.takeSequence(), expiry: queue.expiry(of: message, at: now))
     add(entry, to: queue)
     trace.note(queue, .queued(position: queue.readyCount))
     if trace.obstacle == nil {
@@ -89,17 +100,6 @@ extension Broker {
     let hasDropped = try dropExcess(of: queue)
     if hasDropped || queue.readyCount == 1 || queue.levels.count > 1 { try dropExpired(in: queue) }
     return true
-  }
-
-  /// Whether the queue's length limit rejects this message.
-  private func isFull(_ queue: Queue, for message: Message, from publisher: Channel?) -> Bool {
-    // A quorum queue rejects publishes per channel, so dead letters, which have no channel, are
-    // accepted.
-    if usesFifoRules(queue) { return queue.blocks(publisher) && !isPublishingDeadLetters }
-    if queue.kind == .quorum { return queue.isOverLimit }
-    if let countMax = queue.settings.countMax, queue.readyCount >= countMax { return true }
-    guard let sizeMax = queue.settings.sizeBytesMax else { return false }
-    return queue.readySizeBytes + message.body.count > sizeMax
   }
 
   /// Appends a new message to a queue, and journals it if the queue persists it.
@@ -126,36 +126,6 @@ extension Broker {
     let size = (entry.sizeBytes + Self.entrySizeBytes) * (isRemoved ? -1 : 1)
     queue.transientSizeBytes += size
     transientSizeBytes += size
-  }
-
-  /// A message's expiration time, from the smaller of its own TTL and the queue's.
-  func expiry(of message: Message, in queue: Queue) -> Int64 {
-    let messageTTL = message.properties.fields.isEmpty ? nil : message.properties.expiration
-    guard let lifetime = queue.settings.messageLifetime else {
-      return messageTTL.flatMap { Int64($0) }.map(now.later(by:)) ?? QueuedMessage.never
-    }
-    return now.later(by: min(lifetime, messageTTL.flatMap { Int64($0) } ?? lifetime))
-  }
-
-  /// The first ready message, without removing it.
-  func firstReady(of queue: Queue) throws(EngineError) -> QueuedMessage? {
-    if let entry = queue.returned.first { return entry }
-    for level in queue.levels.indices.reversed() where !queue.levels[level].isEmpty {
-      return try onDisk { () throws(StorageError) in try queue.levels[level].first(wal.pages) }
-    }
-    return nil
-  }
-
-  /// Dequeues the first ready message. It stays in the journal and the size accounting until it is
-  /// discarded.
-  func takeFirst(of queue: Queue) throws(EngineError) -> QueuedMessage? {
-    if let entry = queue.returned.popFirst() { return entry }
-    for level in queue.levels.indices.reversed() where !queue.levels[level].isEmpty {
-      return try onDisk { () throws(StorageError) in
-        try queue.levels[level].popFirst(wal.pages)
-      }
-    }
-    return nil
   }
 
   /// Permanently removes a message from a queue's journal and accounting.

@@ -17,7 +17,7 @@ extension Broker {
     } else {
       try Self.refuseReserved("queue", plan.name)
     }
-    try check(connection, .configure, "queue", plan.name)
+    try connection.checkAccess(.configure, "queue", plan.name)
     if let there = host.queues[plan.name] {
       try cluster?.expectUp(there)
       try checkEquivalence(there, plan, resource, connection)
@@ -30,8 +30,8 @@ extension Broker {
         throw .precondition(
           "invalid type '\(exchange.typeName)' for arg 'x-dead-letter-exchange' in \(resource)")
       }
-      try check(connection, .read, "queue", plan.name)
-      try check(connection, .write, "exchange", name)
+      try connection.checkAccess(.read, "queue", plan.name)
+      try connection.checkAccess(.write, "exchange", name)
     }
     plan.kind = try QueueArguments.kind(plan.arguments, resource)
     try QueueArguments.check(plan.arguments, plan.kind, resource)
@@ -53,26 +53,13 @@ extension Broker {
     _ queue: Queue, _ plan: QueueSpec, _ resource: String, _ connection: Connection
   ) throws(EngineError) {
     guard plan.isExclusive ? queue.owner === connection : !queue.isExclusive else {
-      throw Self.locked(queue)
+      throw .locked(queue)
     }
     let isDurable = plan.isDurable && !plan.isExclusive
     try Equivalence.check("durable", resource, current: queue.isDurable, isDurable)
     try Equivalence.check("auto_delete", resource, current: queue.isAutoDelete, plan.isAutoDelete)
     try Equivalence.check(
       QueueArguments.names(for: queue.kind), resource, current: queue.arguments, plan.arguments)
-  }
-
-  private static func locked(_ queue: Queue) -> EngineError {
-    .amqp(
-      .resourceLocked,
-      "cannot obtain exclusive access to locked \(queue.description). It could be originally "
-        + "declared on another connection or the exclusive property value does not match that of "
-        + "the original declaration.")
-  }
-
-  /// - Throws: 405 if the queue belongs to another connection.
-  func checkOwner(of queue: Queue, _ connection: Connection) throws(EngineError) {
-    if queue.isExclusive, queue.owner !== connection { throw Self.locked(queue) }
   }
 
   /// - Parameter number: the queue's number from the journal, or nil for a new queue.
@@ -85,7 +72,7 @@ extension Broker {
     host.add(queue)
     queuesByNumber[queue.number] = queue
     cluster?.register(queue, at: now)
-    applyPolicies(to: queue)
+    host.applyPolicies(to: queue)
     touch(queue)
     changeCount += 1
     return queue
@@ -94,18 +81,10 @@ extension Broker {
   /// Looks up a queue and checks exclusive ownership. An empty name means the channel's last
   /// declared queue.
   func queue(_ name: String, for channel: Channel) throws(EngineError) -> Queue {
-    let queue = try channel.connection.host.queue(try resolvedQueueName(name, channel))
-    try checkOwner(of: queue, channel.connection)
+    let queue = try channel.connection.host.queue(try channel.resolvedQueueName(name))
+    try channel.connection.checkOwnership(of: queue)
     lastUsedQueueNumber = queue.number
     return queue
-  }
-
-  func resolvedQueueName(_ name: String, _ channel: Channel) throws(EngineError) -> String {
-    guard name.isEmpty else { return name }
-    guard !channel.lastQueue.isEmpty else {
-      throw .amqp(.notFound, "no previously declared queue")
-    }
-    return channel.lastQueue
   }
 
   /// Removes all ready messages.
@@ -172,10 +151,10 @@ extension Broker {
   func deleteQueue(_ name: String, ifUnused: Bool, ifEmpty: Bool, on channel: Channel)
     throws(EngineError) -> Int
   {
-    let name = try resolvedQueueName(name, channel)
-    try check(channel.connection, .configure, "queue", name)
+    let name = try channel.resolvedQueueName(name)
+    try channel.connection.checkAccess(.configure, "queue", name)
     guard let queue = channel.connection.host.queues[name] else { return 0 }
-    try checkOwner(of: queue, channel.connection)
+    try channel.connection.checkOwnership(of: queue)
     if queue.kind == .quorum, ifUnused || ifEmpty {
       throw .amqp(
         .notImplemented,

@@ -53,7 +53,7 @@ extension Broker {
   /// Drops the reply if the requester has disconnected.
   func sendReply(_ message: Message, to address: String) {
     if let channel = replyChannels[address], let consumer = channel.replyConsumer {
-      let fields = deliveryFields(message, tag: channel.takeTag(), isRedelivered: false)
+      let fields = DeliveryRecord.fields(of: message, tag: channel.takeTag(), isRedelivered: false)
       push([Value.Field("deliver", .text(consumer.tag))] + fields, to: channel.session)
       changeCount += 1
     } else if let cluster {

@@ -29,7 +29,7 @@ extension Broker {
         trace.note(
           queue,
           disposition == .discard ? .discarded(count: group.count) : .back(count: group.count))
-        for batch in batches(group) { try settle(batch: batch, as: disposition, on: channel) }
+        for batch in Self.batches(group) { try settle(batch: batch, as: disposition, on: channel) }
       }
     }
     channel.sharedCount = max(0, channel.sharedCount)
@@ -69,15 +69,15 @@ extension Broker {
 
   /// Splits rejected deliveries of one queue as RabbitMQ's channel does: first each message from
   /// `basic.get`, then the messages of each consumer.
-  private func batches(_ deliveries: [Delivery]) -> [[Delivery]] {
-    guard machineVersion != .classicRules else { return [deliveries] }
+  private static func batches(_ deliveries: [Delivery]) -> [[Delivery]] {
+    let queue = deliveries[0].queue
+    guard queue.machineVersion != .classicRules else { return [deliveries] }
     let byConsumer = Dictionary(grouping: deliveries.filter { $0.consumer != nil }) {
       $0.consumer?.tag ?? ""
     }
     let batches =
       deliveries.filter { $0.consumer == nil }.map { [$0] }
       + byConsumer.sorted { $0.key < $1.key }.map(\.value)
-    let queue = deliveries[0].queue
     // Without a delivery limit, a quorum queue re-enqueues each message individually.
     guard queue.kind == .quorum, queue.settings.deliveryLimit == nil else { return batches }
     return batches.joined().map { [$0] }
@@ -127,7 +127,7 @@ extension Broker {
     } else {
       for delivery in deliveries { requeue(delivery, toQuorum: queue, isClosing: isClosing) }
     }
-    if !usesFifoRules(queue) { _ = try dropExcess(of: queue) }
+    if !queue.usesFifoRules { _ = try dropExcess(of: queue) }
     try dropExpired(in: queue)
   }
 
@@ -143,7 +143,7 @@ extension Broker {
       trace.note(queue, .overDeliveryLimit)
       discard(entry, of: queue)
       deadLetter(entry.message, .deliveryLimit, from: queue)
-      if machineVersion == .fifoCredit { delivery.consumer?.giveCredit(1) }
+      if queue.machineVersion == .fifoCredit { delivery.consumer?.giveCredit(1) }
     } else if isClosing || queue.settings.deliveryLimit != nil {
       queue.returned.append(entry)
     } else {

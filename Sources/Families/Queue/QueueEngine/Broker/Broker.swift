@@ -44,7 +44,6 @@ final class Broker {
   /// Whether a dead letter is being published, in which case any further one is
   /// ``DeadLetter/isChained``.
   var isPublishingDeadLetters = false
-  var routingMark = 0
   var lastBlockNumber: UInt64 = 0
   /// Counts every change that a later command could observe.
   var changeCount = 0
@@ -66,8 +65,6 @@ final class Broker {
   var outgoing: [(node: Int, queue: Queue, event: QueueEvent)] = []
   /// Set in a ``QuorumReplica``, whose dead letters are published by its leader's node.
   var deadLetters: [(message: Message, reason: DeadLetter.Reason)]?
-  /// The version of the Raft log entry that a ``QuorumReplica`` is applying.
-  var machineVersion = MachineVersion.current
 
   init(_ environment: Environment, wal: BrokerWAL) {
     self.environment = environment
@@ -125,11 +122,6 @@ final class Broker {
     let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
     let drawn = (0..<22).map { _ in letters[random.below(letters.count)] }
     return prefix + "-" + String(decoding: drawn, as: UTF8.self)
-  }
-
-  /// Runs page I/O, converting a storage error to an engine error.
-  func onDisk<Result>(_ work: () throws(StorageError) -> Result) throws(EngineError) -> Result {
-    do throws(StorageError) { return try work() } catch { throw error.engineError }
   }
 
   /// Checks the statement budget. Call it only when no message is in transit, except in

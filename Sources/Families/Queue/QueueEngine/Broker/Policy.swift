@@ -131,14 +131,14 @@ struct PolicyValues: Equatable {
   var fields: FieldTable { values }
 }
 
-extension Broker {
+extension VirtualHost {
   /// The policy with the highest priority, or nil if the list is empty.
   private func highestPriority(_ policies: [Policy]) -> Policy? {
     policies.max { ($0.priority, $1.name) < ($1.priority, $0.name) }
   }
 
-  func applyPolicies(to exchange: Exchange, in host: VirtualHost) {
-    let policy = highestPriority(host.policies.filter { $0.matches(exchange.name, isQueue: false) })
+  func applyPolicies(to exchange: Exchange) {
+    let policy = highestPriority(policies.filter { $0.matches(exchange.name, isQueue: false) })
     exchange.policy = policy?.name
     exchange.alternate =
       exchange.arguments[field: "alternate-exchange"]?.string
@@ -149,36 +149,11 @@ extension Broker {
     let matches = { (policy: Policy) in
       policy.matches(queue.name, isQueue: true) && policy.isApplicable(queue.kind)
     }
-    let policy = highestPriority(queue.host.policies.filter(matches))
-    let bounds = highestPriority(queue.host.operatorPolicies.filter(matches))
+    let policy = highestPriority(policies.filter(matches))
+    let bounds = highestPriority(operatorPolicies.filter(matches))
     (queue.policy, queue.operatorPolicy) = (policy?.name, bounds?.name)
     queue.settings = QueueSettings(
       arguments: queue.arguments, policy: PolicyValues(policy, bounds),
       kind: queue.kind)
-  }
-
-  /// Reapplies policies after one is added or removed. Messages over a new limit or TTL are dropped
-  /// immediately.
-  func applyPolicies(in host: VirtualHost) throws(EngineError) {
-    changeCount += 1
-    for exchange in host.sortedExchanges { applyPolicies(to: exchange, in: host) }
-    var changed: [Queue] = []
-    for queue in host.sortedQueues {
-      let before = queue.settings
-      applyPolicies(to: queue)
-      // Skip enforcement during replay, because the policy's effects were journaled separately.
-      guard queue.settings != before, !wal.isReplaying else { continue }
-      touch(queue)
-      changed.append(queue)
-    }
-    for queue in changed { try enforceSettings(of: queue, isInterruptible: true) }
-  }
-
-  /// Removes the messages that a queue's new settings do not allow.
-  func enforceSettings(of queue: Queue, isInterruptible: Bool) throws(EngineError) {
-    applyRetention(to: queue)
-    _ = try dropExcess(of: queue, isInterruptible: isInterruptible)
-    try dropExpired(in: queue, isInterruptible: isInterruptible)
-    queue.updateOverflow()
   }
 }

@@ -11,6 +11,7 @@ final class VirtualHost {
   private(set) var queues: NameTable<Queue> = [:]
   var policies: [Policy] = []
   var operatorPolicies: [Policy] = []
+  private var lastRoutingMark = 0
 
   init(name: String, description: String = "", tags: [String] = []) {
     self.name = name
@@ -63,4 +64,10 @@ final class VirtualHost {
   var sortedQueues: [Queue] { queues.sortedValues }
 
   var sortedExchanges: [Exchange] { exchanges.sortedValues }
+
+  /// A number that no queue or exchange of this virtual host has as its `routingMark` yet.
+  func takeRoutingMark() -> Int {
+    lastRoutingMark += 1
+    return lastRoutingMark
+  }
 }

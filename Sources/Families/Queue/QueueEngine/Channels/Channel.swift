@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// An AMQP channel: its consumers and their unacknowledged deliveries.
 final class Channel {
   /// The name of the session that uses this channel.
@@ -57,6 +59,15 @@ final class Channel {
   }
 
   var sortedConsumers: [Consumer] { consumers.sortedValues }
+
+  /// An empty name means the last declared queue.
+  func resolvedQueueName(_ name: String) throws(EngineError) -> String {
+    guard name.isEmpty else { return name }
+    guard !lastQueue.isEmpty else {
+      throw .amqp(.notFound, "no previously declared queue")
+    }
+    return lastQueue
+  }
 }
 
 /// A direct reply-to consumer, which receives replies without a queue.

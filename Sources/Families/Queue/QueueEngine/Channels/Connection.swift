@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// A client connection: a user in a virtual host, with its channels and exclusive queues.
 ///
 /// The user, the virtual host and the exclusive queues outlast any channel; ``SessionDirectory``
@@ -38,5 +40,24 @@ final class Connection {
       let number = Int(name[name.utf8.index(after: dot)...]), number > 0
     else { return (name, 0) }
     return (String(name[..<dot]), number)
+  }
+}
+
+/// Access control.
+extension Connection {
+  /// Checks the user's permission for a resource. Throws 403 (ACCESS_REFUSED) if it is missing.
+  func checkAccess(_ action: Permissions.Action, _ kind: String, _ name: String) throws(EngineError)
+  {
+    guard origin == nil else { return }
+    let name = kind == "exchange" && name.isEmpty ? "amq.default" : name
+    if try user.permissions[host.name]?.allows(action, name) == true { return }
+    throw .amqp(
+      .accessRefused,
+      "access to \(host.resource(kind, name)) refused for user '\(user.name)'")
+  }
+
+  /// - Throws: 405 if the queue belongs to another connection.
+  func checkOwnership(of queue: Queue) throws(EngineError) {
+    if queue.isExclusive, queue.owner !== self { throw .locked(queue) }
   }
 }

@@ -43,7 +43,7 @@ extension Broker {
     changeCount += 1
     let tag = channel.takeTag()
     if !isAutoAck { trackUnacked(entry, of: queue, for: channel, tag: tag, nil) }
-    return fetchedFields(entry, tag: tag, readyCount: result.readyCount)
+    return DeliveryRecord.fields(ofFetched: entry, tag: tag, readyCount: result.readyCount)
   }
 
   /// - Returns: the consumer's tag.

@@ -23,14 +23,10 @@ enum MachineVersion: UInt8, Comparable {
   static func < (a: MachineVersion, b: MachineVersion) -> Bool { a.rawValue < b.rawValue }
 }
 
-extension Broker {
-  /// Whether a queue is a quorum queue to which ``MachineVersion/fifoRules`` apply.
-  func usesFifoRules(_ queue: Queue) -> Bool {
-    queue.kind == .quorum && machineVersion != .classicRules
-  }
+extension Queue {
+  /// Whether this is a quorum queue to which ``MachineVersion/fifoRules`` apply.
+  var usesFifoRules: Bool { kind == .quorum && machineVersion != .classicRules }
 
-  /// Whether a queue is a quorum queue to which ``MachineVersion/fifoCredit`` applies.
-  func usesFifoCredit(_ queue: Queue) -> Bool {
-    queue.kind == .quorum && machineVersion >= .fifoCredit
-  }
+  /// Whether this is a quorum queue to which ``MachineVersion/fifoCredit`` applies.
+  var usesFifoCredit: Bool { kind == .quorum && machineVersion >= .fifoCredit }
 }

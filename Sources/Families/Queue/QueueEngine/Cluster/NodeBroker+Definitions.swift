@@ -154,11 +154,11 @@ extension Broker {
   fileprivate func takeMessages(of queue: Queue) throws(EngineError) -> [UInt8] {
     var bytes: [UInt8] = []
     if let log = queue.stream {
-      try onDisk { () throws(StorageError) in try log.loadPages(wal.pages) }
+      try withEngineError { () throws(StorageError) in try log.loadPages(wal.pages) }
       log.encode(to: &bytes)
       log.reset(wal.pages)
     } else {
-      bytes.append(list: try ready(in: queue, queue.readyCount)) {
+      bytes.append(list: try queue.ready(queue.readyCount, wal.pages)) {
         TransientStateWriter.append($1, to: &$0)
       }
       _ = try purge(queue)

@@ -149,7 +149,7 @@ package final class QuorumReplica {
       guard let version = MachineVersion(rawValue: header >> 4) else {
         throw reader.makeError("an entry was written by a newer version of Loupe")
       }
-      broker.machineVersion = version
+      queue.machineVersion = version
       switch header & 0xF {
       case 0: return (time, .command(try QueueCommand.read(&reader)))
       case 1: return (time, .timers)
@@ -164,7 +164,7 @@ package final class QuorumReplica {
     if isFirst { broker.touch(queue) }
     if !queue.isDeleted { try apply(entry) }
     // Snapshots of that version do not store it, and all members must agree.
-    if broker.machineVersion == .classicRules { queue.overflow = OverflowState() }
+    if queue.machineVersion == .classicRules { queue.overflow = OverflowState() }
     return takeEffects()
   }
 

@@ -126,7 +126,7 @@ enum CommandTable {
   private static let localCommands = [
     Command("peek", [.queue], [.number("count", "the number of messages; 10 by default")]) {
       (call, broker, channel) throws(EngineError) in
-      try broker.check(channel.connection, .read, "queue", call.word(0))
+      try channel.connection.checkAccess(.read, "queue", call.word(0))
       let queue = try broker.queue(call.word(0), for: channel)
       return .records(try broker.peek(queue, try call.number("count", max: 10_000) ?? 10))
     },

@@ -27,7 +27,7 @@ extension QueueViewModel {
     var ready = queue.returned.prefix(Self.readyShownMax)
     for level in queue.levels.reversed() where ready.count < Self.readyShownMax {
       let wanted = Self.readyShownMax - ready.count
-      let entries = try broker.onDisk { () throws(StorageError) in
+      let entries = try withEngineError { () throws(StorageError) in
         try level.preview(wanted, broker.wal.pages)
       }
       ready += entries

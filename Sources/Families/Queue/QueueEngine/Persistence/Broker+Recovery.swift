@@ -15,7 +15,7 @@ extension Broker {
     let broker = Broker(environment, wal: BrokerWAL(environment.disk))
     var report = RecoveryViewModel()
     try broker.addDefaults()
-    try broker.onDisk { () throws(StorageError) in try broker.recover(&report) }
+    try withEngineError { () throws(StorageError) in try broker.recover(&report) }
     broker.wal.isReplaying = false
     try broker.setTimers()
     broker.changeCount = 0
@@ -43,7 +43,8 @@ extension Broker {
   private func setTimers() throws(EngineError) {
     for host in sortedHosts {
       for queue in host.sortedQueues {
-        guard let first = try firstReady(of: queue), first.expiry != QueuedMessage.never else {
+        guard let first = try queue.firstReady(wal.pages), first.expiry != QueuedMessage.never
+        else {
           continue
         }
         queue.expiryTimer = first.expiry

@@ -46,7 +46,7 @@ enum TransientState {
     broker.wal.isReplaying = true
     defer { broker.wal.isReplaying = false }
     var reader = TransientStateReader(broker)
-    let isRead = try broker.onDisk { () throws(StorageError) in
+    let isRead = try withEngineError { () throws(StorageError) in
       let result = bytes.withUnsafeBytes { (bytes) -> Result<Bool, StorageError> in
         do throws(StorageError) { return .success(try reader.read(bytes)) } catch {
           return .failure(error)

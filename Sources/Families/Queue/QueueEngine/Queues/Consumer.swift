@@ -11,7 +11,7 @@ final class Consumer {
   /// The maximum number of unacknowledged messages, or 0 for no limit.
   let prefetchCount: Int
   let arguments: FieldTable
-  /// Whether deliveries omit default-valued fields; see ``Broker/brief(_:)``.
+  /// Whether deliveries omit default-valued fields; see ``DeliveryRecord/brief(_:)``.
   let isBrief: Bool
   /// The number of additional messages that it may receive now.
   var credit: Int

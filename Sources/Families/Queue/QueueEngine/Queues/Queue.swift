@@ -72,6 +72,8 @@ final class Queue {
   var placement: QueuePlacement?
   /// Set if the messages are on another node or in a Raft group.
   var remote: RemoteQueue?
+  /// The version of the Raft log entry that a ``QuorumReplica`` is applying.
+  var machineVersion = MachineVersion.current
 
   init(_ plan: QueueSpec, number: UInt64, host: VirtualHost, settings: QueueSettings, now: Int64) {
     self.number = number

@@ -16,7 +16,7 @@ extension Broker {
           + "\(Self.bodySizeBytesMax)")
     }
     let connection = channel.connection
-    try check(connection, .write, "exchange", request[.exchange])
+    try connection.checkAccess(.write, "exchange", request[.exchange])
     let exchange = try connection.host.exchange(request[.exchange])
     if exchange.isInternal {
       throw .amqp(

@@ -20,8 +20,8 @@ extension Broker {
     case .exchangeUnbind, .queueUnbind: try unbind(try binding(request, channel), by: connection)
     case .queueDeclare: return try declareQueue(request, on: channel)
     case .queuePurge:
-      let name = try resolvedQueueName(request[.queue], channel)
-      try check(connection, .read, "queue", name)
+      let name = try channel.resolvedQueueName(request[.queue])
+      try connection.checkAccess(.read, "queue", name)
       return .records([["messages": .int64(Int64(try purge(try queue(name, for: channel))))]])
     case .queueDelete:
       let count = try deleteQueue(
@@ -38,7 +38,9 @@ extension Broker {
     case .publish: return try publish(request, on: channel)
     case .get:
       let fields = try fetch(request[.queue], isAutoAck: request.has(.noAck), on: channel)
-      return .records([fields.map { Record(isBrief ? Self.brief($0) : $0) } ?? ["empty": true]])
+      return .records([
+        fields.map { Record(isBrief ? DeliveryRecord.brief($0) : $0) } ?? ["empty": true]
+      ])
     case .ack, .nack, .reject: return try settle(request, on: channel)
     case .recover:
       guard request.has(.requeue) else { throw .amqp(.notImplemented, "requeue=false") }
@@ -78,7 +80,7 @@ extension Broker {
   }
 
   private func logIn(_ request: QueueRequest, as connection: String) throws(EngineError) {
-    guard accepts(password: request[.password], of: request[.user]) else { throw Self.loginRefused }
+    guard accepts(password: request[.password], of: request[.user]) else { throw .loginRefused }
     try connect(connection, user: request[.user], host: request[.vhost])
     changeCount += 1
   }
@@ -111,7 +113,7 @@ extension Broker {
     if request.has(.passive) {
       queue = try channel.connection.host.queue(request[.queue])
       touch(queue)
-      try checkOwner(of: queue, channel.connection)
+      try channel.connection.checkOwnership(of: queue)
     } else {
       let plan = QueueSpec(
         name: request[.queue], isDurable: request.has(.durable),
@@ -140,7 +142,7 @@ extension Broker {
     }
     // An empty queue name means the last declared queue. An empty routing key then defaults to its
     // name.
-    let name = try resolvedQueueName(request[.queue], channel)
+    let name = try channel.resolvedQueueName(request[.queue])
     return BindingSpec(
       source: request[.exchange], destination: name,
       routingKey: key.isEmpty && request[.queue].isEmpty ? name : key, arguments: request.arguments)

@@ -39,13 +39,14 @@ extension QueueSession: RemoteExecution {
     let outcome = try server.sendRequest(request.storedWords)
     guard case .records(let records) = outcome, let record = records.first else { return outcome }
     if call.command.name == "consume" { briefConsumers.insert(record.text("consumer_tag")) }
-    return call.command.name == "get" ? .records([Record(Broker.brief(record.fields))]) : outcome
+    return call.command.name == "get"
+      ? .records([Record(DeliveryRecord.brief(record.fields))]) : outcome
   }
 
   func formatPush(_ push: Push) -> Push {
     guard case .record(let record) = push, briefConsumers.contains(record.text("deliver")) else {
       return push
     }
-    return .record(Record(Broker.brief(record.fields)))
+    return .record(Record(DeliveryRecord.brief(record.fields)))
   }
 }

@@ -5,7 +5,7 @@ import Storage
 /// credit. Only retention deletes messages.
 extension Broker {
   func append(_ message: Message, to log: StreamLog, of queue: Queue) throws(EngineError) {
-    let stored = storedInStream(message)
+    let stored = Self.storedForm(of: message, in: queue)
     needsMajority = true
     trace.note(queue, .appended(offset: log.nextOffset))
     wal.write { $0.append(stored, at: now, to: queue) }
@@ -19,13 +19,13 @@ extension Broker {
 
   /// RabbitMQ stores a stream's messages in the AMQP 1.0 format, which has no `cluster_id`. A
   /// header can be an array or a table only if its name begins with `x-`.
-  private func storedInStream(_ message: Message) -> Message {
+  private static func storedForm(of message: Message, in queue: Queue) -> Message {
     var properties = message.properties
     guard !properties.fields.isEmpty else { return message }
     properties.fields.remove("cluster_id")
     let headers = properties.headers.filter { field in
       switch field.value {
-      case .array, .table: field.name.hasPrefix("x-") && machineVersion >= .singleCredit
+      case .array, .table: field.name.hasPrefix("x-") && queue.machineVersion >= .singleCredit
       default: true
       }
     }
@@ -78,7 +78,7 @@ extension Broker {
     case .next: log.nextOffset
     case .offset(let offset): max(offset, log.firstOffset)
     case .time(let time):
-      try onDisk { () throws(StorageError) in try log.offset(at: time, wal.pages) }
+      try withEngineError { () throws(StorageError) in try log.offset(at: time, wal.pages) }
     }
   }
 
@@ -100,20 +100,13 @@ extension Broker {
     // If retention has deleted the consumer's next message, it skips to the oldest one left.
     let offset = max(consumer.streamOffset, log.firstOffset)
     if consumer.readAhead.last?.sequence != offset {
-      let entries = try onDisk { () throws(StorageError) in try log.read(from: offset, wal.pages) }
+      let entries = try withEngineError { () throws(StorageError) in
+        try log.read(from: offset, wal.pages)
+      }
       consumer.readAhead = entries.reversed()
     }
     guard let entry = consumer.readAhead.popLast() else { return nil }
     consumer.streamOffset = offset + 1
     return entry
-  }
-}
-
-extension EngineError {
-  static func unsupportedByStream(_ operation: String, _ queue: Queue) -> EngineError {
-    .amqp(
-      .notImplemented, "\(operation) not supported by stream queues \(queue.description)",
-      hint: "Read a stream with `consume NAME prefetch=10 x-stream-offset=first`, and ack each "
-        + "message. Only retention deletes messages.")
   }
 }

@@ -1,0 +1,33 @@
+import EngineAPI
+
+/// The exchanges of the delayed message plugin.
+extension Broker {
+  /// Holds a message in its exchange until the delay has elapsed.
+  func hold(_ message: Message, in exchange: Exchange, of host: VirtualHost) {
+    guard let delay = DelayedMessage.delay(of: message) else { return }
+    lastDelayNumber += 1
+    let delayed = DelayedMessage(
+      message: message, exchange: exchange.name, host: host.name, due: now + delay)
+    add(delayed, number: lastDelayNumber)
+    if exchange.isDurable { wal.write { $0.delay(delayed, number: lastDelayNumber) } }
+  }
+
+  func add(_ message: DelayedMessage, number: UInt64) {
+    lastDelayNumber = max(lastDelayNumber, number)
+    delayed[number] = message
+    timers.add(.delay(number: number), due: message.due)
+    changeCount += 1
+  }
+
+  /// Routes a delayed message as if it were published now.
+  func release(delayed number: UInt64) throws(EngineError) {
+    guard let waiting = delayed.removeValue(forKey: number) else { return }
+    changeCount += 1
+    guard let host = hosts[waiting.host], let exchange = host.exchanges[waiting.exchange] else {
+      return
+    }
+    if exchange.isDurable { wal.write { $0.release(delayed: number) } }
+    let message = waiting.released
+    _ = try deliver(message, by: route(message, from: exchange, in: host), in: host)
+  }
+}
