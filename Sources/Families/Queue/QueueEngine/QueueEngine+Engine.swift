@@ -6,7 +6,7 @@ extension QueueEngine {
   func advance() throws(EngineError) {
     defer { broker.cluster?.didAdvance?() }
     let now = environment.time.nowMilliseconds
-    if let due = broker.timers.nextDue, due <= now {
+    if let due = broker.clock.timers.nextDue, due <= now {
       var failure: EngineError?
       do throws(EngineError) { try broker.advance(to: now) } catch {
         failure = error
@@ -27,7 +27,7 @@ extension QueueEngine {
 
   var nextDeadlineMilliseconds: Int64? {
     let next = min(
-      broker.timers.nextDue ?? .max, broker.wal.log?.nextSyncMilliseconds ?? .max,
+      broker.clock.timers.nextDue ?? .max, broker.wal.log?.nextSyncMilliseconds ?? .max,
       broker.cluster?.wakeMilliseconds ?? .max)
     return next < Self.horizonMilliseconds ? next : nil
   }
@@ -54,7 +54,7 @@ extension QueueEngine {
   }
 
   func reseed(_ seed: UInt64) {
-    broker.random = SeededRandom(seed: StableHash.hash("queue.names", seed: seed))
+    broker.names = NameGenerator(SeededRandom(seed: StableHash.hash("queue.names", seed: seed)))
   }
 
   var restoreStatements: [String]? { TransientState.statements(for: broker) }

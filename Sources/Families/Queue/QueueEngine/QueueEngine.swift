@@ -21,12 +21,12 @@ final class QueueEngine: Engine {
   var hasLostConfirms = false
 
   var events: EventQueue {
-    get { broker.events }
-    set { broker.events = newValue }
+    get { broker.outbox.events }
+    set { broker.outbox.events = newValue }
   }
 
   func openSession(named name: String) -> any Session {
-    broker.sessions.add(name)
+    broker.connections.sessions.add(name)
     return QueueSession(name: name, engine: self)
   }
 
@@ -47,8 +47,8 @@ final class QueueEngine: Engine {
     _ words: [[UInt8]], for session: QueueSession, _ command: () throws(EngineError) -> Outcome
   ) throws(EngineError) -> Outcome {
     session.lastRequest = nil
-    broker.now = max(broker.now, environment.time.nowMilliseconds)
-    (broker.trace, broker.needsMajority) = (Trace(), false)
+    broker.clock.advance(to: environment.time.nowMilliseconds)
+    (broker.trace, broker.wal.needsMajority) = (Trace(), false)
     do throws(EngineError) {
       let outcome = try command()
       try broker.publishDeadLetters()
@@ -71,7 +71,7 @@ final class QueueEngine: Engine {
       return try TransientState.resume(words.dropFirst().first ?? [], broker)
     }
     if name == SessionDirectory.remoteCommand {
-      broker.sessions.markRemote(session.name)
+      broker.connections.sessions.markRemote(session.name)
       return .tag("", notices: [])
     }
     if name == ManagementRequest.command {
@@ -110,7 +110,7 @@ final class QueueEngine: Engine {
   /// Commits the command's journal record, and writes a checkpoint if one is due.
   func commit() throws(EngineError) {
     do throws(StorageError) {
-      try broker.wal.commit(at: broker.now)
+      try broker.wal.commit(at: broker.clock.now)
     } catch { throw error.engineError }
     if let log = broker.wal.log, log.isCheckpointDue {
       // The command is already in the journal, so a failed checkpoint does not fail it.
@@ -135,21 +135,21 @@ final class QueueEngine: Engine {
     do throws(StorageError) { try broker.wal.log?.rollBackAfterError() } catch {
       // Ignore the error: the recovery below reads the actual state of the disk.
     }
-    var events = broker.events
-    let sessions = broker.sessions
-    let closure = Broker.forcedClosure("a disk write failed, and the broker restarted")
-    for connection in broker.sortedConnections {
+    var outbox = broker.outbox
+    let sessions = broker.connections.sessions
+    let reason = "a disk write failed, and the broker restarted"
+    for connection in broker.connections.sorted {
       let names =
         sessions.isRemote(connection.name)
         ? [connection.name] : connection.sortedChannels.filter(\.isOpen).map(\.session)
-      for name in names { events.append(.record(Record(closure)), to: name) }
+      for name in names { outbox.forceClose(name, reason: reason) }
     }
     do throws(EngineError) {
       (broker, recoveryReport) = try Broker.opened(environment)
     } catch {
       // While the disk is unreadable, every command that writes fails.
     }
-    (broker.events, broker.sessions) = (events, sessions)
+    (broker.outbox, broker.connections.sessions) = (outbox, sessions)
     broker.changeCount += 1
   }
 

@@ -45,7 +45,8 @@ import Testing
       "queue.declare q x-message-ttl=5 x-dead-letter-exchange=amq.fanout", "publish q 1",
       "publish q 2", "publish q 3",
     ] { _ = try session.execute(line) }
-    let queues = try #require((host.engine as? QueueEngine)?.broker.hosts["/"]).sortedQueues
+    let queues = try #require((host.engine as? QueueEngine)?.broker.metadata.hosts["/"])
+      .sortedQueues
     clock.advance(byMilliseconds: 10)
     interrupt.set()
     #expect(throws: EngineError.self) { try host.advance() }

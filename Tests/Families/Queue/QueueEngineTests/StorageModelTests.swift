@@ -64,7 +64,8 @@ import Testing
   @Test func `a quorum queue keeps paged messages that are not marked persistent`() throws {
     let harness = try FamilyHarness(queueEngineFamily)
     _ = harness.run("queue.declare q durable x-queue-type=quorum")
-    let queue = try #require((harness.host.engine as? QueueEngine)?.broker.hosts["/"]?.queues["q"])
+    let queue = try #require(
+      (harness.host.engine as? QueueEngine)?.broker.metadata.hosts["/"]?.queues["q"])
     // Quorum queues are never lazy; this makes one page as early as a lazy queue does.
     queue.settings.isLazy = true
     let body = [UInt8](repeating: 0x61, count: 1 << 20)
@@ -174,7 +175,7 @@ private final class ModelRun {
   /// Returns the first violated invariant. Reads pages without changing the lists.
   func violation() throws -> String? {
     let broker = try broker
-    let queue = try #require(broker.hosts["/"]?.queues["q"])
+    let queue = try #require(broker.metadata.hosts["/"]?.queues["q"])
     var found: [QueuedMessage] = []
     for list in queue.levels.reversed() {
       var entries: [QueuedMessage] = []
@@ -210,7 +211,8 @@ private final class ModelRun {
     if broker.wal.pages.livePageCount != pageCount { return "pages have leaked" }
     let transient = (state.ready + state.held.map(\.item)).filter { !$0.isPersistent }
     let transientSize = transient.reduce(0) { $0 + $1.sizeBytes + 128 }
-    return broker.transientSizeBytes == transientSize ? nil : "the size of transient messages"
+    return broker.memory.transientSizeBytes == transientSize
+      ? nil : "the size of transient messages"
   }
 
   private static func size(_ entries: [QueuedMessage]) -> Int {

@@ -19,11 +19,11 @@ enum AdminTool {
     let user = line.arguments.option("--username") ?? User.guestName
     do throws(EngineError) {
       if let password = line.loginPassword,
-        !Password.matches(password, for: broker.users[user]?.passwordHash ?? [])
+        !Password.matches(password, for: broker.metadata.users[user]?.passwordHash ?? [])
       {
         throw .loginRefused
       }
-      if let account = broker.users[user] { try checkTags(of: account, line) }
+      if let account = broker.metadata.users[user] { try checkTags(of: account, line) }
       let outcome = try session.engine.withConnection(named: name, user: user, host: host) {
         (session) throws(EngineError) in try run(line, session)
       }

@@ -26,11 +26,11 @@ extension Broker {
 
   private func addHost(_ definition: Definition) throws(EngineError) {
     let name = try definition.text("name")
-    let host = hosts[name] ?? VirtualHost(name: name)
-    let metadata = Definition(.host, definition.json["metadata"] ?? [:])
-    host.description = metadata.json["description"]?.stringValue ?? host.description
-    host.tags = metadata.strings("tags")
-    hosts[name] = host
+    let host = metadata.hosts[name] ?? VirtualHost(name: name)
+    let details = Definition(.host, definition.json["metadata"] ?? [:])
+    host.description = details.json["description"]?.stringValue ?? host.description
+    host.tags = details.strings("tags")
+    metadata.add(host)
     wal.define(.host(host))
   }
 
@@ -50,21 +50,19 @@ extension Broker {
       hash = bytes
     } else {
       hash = Password.hash(
-        definition.json["password"]?.stringValue ?? "", salt: randomSalt())
+        definition.json["password"]?.stringValue ?? "", salt: names.makeSalt())
     }
-    let user = users[name] ?? User(name: name, passwordHash: hash)
+    let user = metadata.users[name] ?? User(name: name, passwordHash: hash)
     user.passwordHash = hash
     user.tags = definition.strings("tags")
-    users[name] = user
+    metadata.add(user)
     wal.define(.user(user))
   }
-
-  func randomSalt() -> [UInt8] { (0..<4).map { _ in UInt8(random.below(256)) } }
 
   private func addPermission(_ definition: Definition) throws(EngineError) {
     let name = try definition.text("user")
     let host = try definition.text("vhost")
-    guard let user = users[name], hosts[host] != nil else {
+    guard let user = metadata.users[name], metadata.hosts[host] != nil else {
       throw .usage(
         "a permission refers to user '\(name)' and vhost '\(host)', but one of them does not exist")
     }
@@ -105,7 +103,7 @@ extension Broker {
 
   private func existingHost(_ definition: Definition) throws(EngineError) -> VirtualHost {
     let name = definition.json["vhost"]?.stringValue ?? VirtualHost.defaultName
-    guard let host = hosts[name] else {
+    guard let host = metadata.hosts[name] else {
       throw .usage(
         "Please create virtual host \"\(name)\" prior to importing definitions.",
         hint: "rabbitmqctl add_vhost \(name)")
@@ -194,9 +192,9 @@ extension Broker {
   func drop(_ definition: Definition) throws(EngineError) {
     changeCount += 1
     let name = definition.json["name"]?.stringValue ?? ""
-    let host = hosts[definition.json["vhost"]?.stringValue ?? VirtualHost.defaultName]
+    let host = metadata.hosts[definition.json["vhost"]?.stringValue ?? VirtualHost.defaultName]
     switch definition.kind {
-    case .host: if let host = hosts[name] { try delete(host) }
+    case .host: if let host = metadata.hosts[name] { try delete(host) }
     case .user: try deleteUser(name)
     case .permission: clearPermissions(of: try definition.text("user"), in: host?.name ?? "")
     case .policy, .operatorPolicy:
@@ -219,28 +217,28 @@ extension Broker {
 /// Deletion of virtual hosts, users, permissions and policies.
 extension Broker {
   func delete(_ host: VirtualHost) throws(EngineError) {
-    for connection in sortedConnections where connection.host === host {
+    for connection in connections.sorted where connection.host === host {
       try forceClose(connection, reason: "vhost '\(host.name)' is deleted")
     }
     for queue in host.sortedQueues { delete(queue) }
     for exchange in host.sortedExchanges { delete(exchange, of: host) }
-    for user in sortedUsers { user.permissions[host.name] = nil }
-    hosts[host.name] = nil
+    metadata.remove(host)
     wal.drop(.host(host))
     changeCount += 1
   }
 
   func deleteUser(_ name: String) throws(EngineError) {
-    guard let user = users.removeValue(forKey: name) else { return }
+    guard let user = metadata.removeUser(named: name) else { return }
     wal.drop(.user(user))
     changeCount += 1
-    for connection in sortedConnections where connection.user === user {
+    for connection in connections.sorted where connection.user === user {
       try forceClose(connection, reason: "user '\(name)' is deleted")
     }
   }
 
   func clearPermissions(of name: String, in host: String) {
-    guard let user = users[name], let old = user.permissions.removeValue(forKey: host) else {
+    guard let user = metadata.users[name], let old = user.permissions.removeValue(forKey: host)
+    else {
       return
     }
     wal.drop(.permission(old, of: user, in: host))

@@ -24,7 +24,7 @@ extension ControlTool {
       options: [ToolOption("--global", nil, .flag)]
     ) { (call) throws(EngineError) in
       let host = call.arguments.isSet("--global") ? nil : try call.host()
-      let connections = call.broker.clientConnections.filter { host == nil || $0.host === host }
+      let connections = call.broker.connections.clients.filter { host == nil || $0.host === host }
       for connection in connections {
         try call.broker.forceClose(connection, reason: call.words[0])
       }

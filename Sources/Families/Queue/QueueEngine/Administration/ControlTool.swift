@@ -174,10 +174,10 @@ extension ControlTool {
     },
     Subcommand(name: "status", wordCount: 0, syntax: "", summary: "Shows the broker's status.") {
       (call) throws(EngineError) in
-      let queues = call.broker.hosts.values.reduce(0) { $0 + $1.queues.count }
+      let queues = call.broker.metadata.hosts.values.reduce(0) { $0 + $1.queues.count }
       return .tag(
         "RabbitMQ 3.10 in one process\nqueues: \(queues)\nconnections: "
-          + "\(call.broker.clientConnections.count)", notices: [])
+          + "\(call.broker.connections.clients.count)", notices: [])
     },
     Subcommand(
       name: "await_startup", wordCount: 0, syntax: "",
@@ -197,7 +197,7 @@ extension ControlTool {
       summary: "Creates a user. Permissions are set separately.", optionalCount: 1
     ) { (call) throws(EngineError) in
       let name = call.words[0]
-      guard call.broker.users[name] == nil else {
+      guard call.broker.metadata.users[name] == nil else {
         throw refused("User \"\(name)\" already exists")
       }
       let password = call.words.count > 1 ? call.words[1] : ""
@@ -220,7 +220,7 @@ extension ControlTool {
       summary: "Changes a user's password."
     ) { (call) throws(EngineError) in
       let user = try call.user(call.words[0])
-      user.passwordHash = Password.hash(call.words[1], salt: call.broker.randomSalt())
+      user.passwordHash = Password.hash(call.words[1], salt: call.broker.names.makeSalt())
       call.broker.wal.define(.user(user))
       call.broker.changeCount += 1
       return .tag("Changing password for user \"\(user.name)\" ...", notices: [])
@@ -239,7 +239,7 @@ extension ControlTool {
       name: "authenticate_user", wordCount: 2, syntax: "USER PASSWORD",
       summary: "Checks a user's password."
     ) { (call) throws(EngineError) in
-      guard let user = call.broker.users[call.words[0]],
+      guard let user = call.broker.metadata.users[call.words[0]],
         Password.matches(call.words[1], for: user.passwordHash)
       else { throw refused("failed to authenticate user \"\(call.words[0])\"") }
       return .tag("Authenticating user \"\(user.name)\" ...\nSuccess", notices: [])
@@ -259,7 +259,7 @@ extension ControlTool {
     {
       (call) throws(EngineError) in
       var rows = ListRows()
-      for user in call.broker.sortedUsers {
+      for user in call.broker.metadata.sortedUsers {
         rows.add([("user", user.name), ("tags", "[\(user.tags.joined(separator: ", "))]")])
       }
       return .rows(rows.list(["user", "tags"]))
@@ -274,7 +274,7 @@ extension ControlTool {
       options: [ToolOption("--description"), ToolOption("--tags")]
     ) { (call) throws(EngineError) in
       let name = call.words[0]
-      guard call.broker.hosts[name] == nil else {
+      guard call.broker.metadata.hosts[name] == nil else {
         throw refused("Virtual host '\(name)' already exists")
       }
       let metadata: JSON = [
@@ -288,7 +288,7 @@ extension ControlTool {
       name: "delete_vhost", wordCount: 1, syntax: "VHOST",
       summary: "Removes a virtual host and everything in it."
     ) { (call) throws(EngineError) in
-      guard let host = call.broker.hosts[call.words[0]] else {
+      guard let host = call.broker.metadata.hosts[call.words[0]] else {
         throw refused("Virtual host '\(call.words[0])' does not exist")
       }
       try call.broker.delete(host)
@@ -299,7 +299,7 @@ extension ControlTool {
       optionalCount: .max
     ) { (call) throws(EngineError) in
       var rows = ListRows()
-      for host in call.broker.sortedHosts {
+      for host in call.broker.metadata.sortedHosts {
         rows.add([
           ("name", host.name), ("description", host.description), ("tracing", "false"),
           ("tags", "[\(host.tags.joined(separator: ", "))]"),
@@ -340,7 +340,7 @@ extension ControlTool {
     ) { (call) throws(EngineError) in
       let host = try call.host()
       var rows = ListRows()
-      for user in call.broker.sortedUsers {
+      for user in call.broker.metadata.sortedUsers {
         guard let permissions = user.permissions[host.name] else { continue }
         rows.add([
           ("user", user.name), ("configure", permissions.configure.text),

@@ -10,7 +10,7 @@ enum DefinitionsFile {
   }
 
   static func json(_ broker: Broker) -> JSON {
-    let all = broker.definitions(ofDurableOnly: false)
+    let all = broker.metadata.definitions(ofDurableOnly: false)
     var members = Definition.Kind.allCases.compactMap { kind -> JSON.Member? in
       guard let name = kind.member else { return nil }
       let listed = all.filter { $0.kind == kind && !isPrivate($0, broker) }
@@ -27,7 +27,7 @@ enum DefinitionsFile {
 
   /// Exclusive queues and their bindings are not exported.
   private static func isPrivate(_ definition: Definition, _ broker: Broker) -> Bool {
-    let host = broker.hosts[definition.json["vhost"]?.stringValue ?? ""]
+    let host = broker.metadata.hosts[definition.json["vhost"]?.stringValue ?? ""]
     let isToQueue = definition.json["destination_type"] == "queue"
     guard definition.kind == .queue || isToQueue else { return false }
     let name = definition.json[isToQueue ? "destination" : "name"]?.stringValue ?? ""

@@ -151,7 +151,7 @@ extension ControlTool {
 
   static func connections(_ broker: Broker, _ columns: [String]) -> RowList {
     var rows = ListRows()
-    for connection in broker.listedBrokers.flatMap(\.clientConnections) {
+    for connection in broker.listedBrokers.flatMap(\.connections.clients) {
       rows.add([
         ("name", connection.name), ("user", connection.user.name), ("vhost", connection.host.name),
         ("channels", "\(connection.channels.count)"), ("state", "running"),
@@ -167,7 +167,7 @@ extension ControlTool {
 
   static func channels(_ broker: Broker, _ columns: [String]) -> RowList {
     var rows = ListRows()
-    for connection in broker.listedBrokers.flatMap(\.clientConnections) {
+    for connection in broker.listedBrokers.flatMap(\.connections.clients) {
       for channel in connection.sortedChannels {
         rows.add([
           ("name", channel.session), ("number", "\(channel.number)"),

@@ -11,14 +11,14 @@ struct ToolCall {
   var broker: Broker { session.engine.broker }
 
   func host() throws(EngineError) -> VirtualHost {
-    if let host = broker.hosts[hostName] { return host }
+    if let host = broker.metadata.hosts[hostName] { return host }
     throw ControlTool.refused(
       "Virtual host '\(hostName)' does not exist",
-      hint: NearestName.hint(hostName, among: broker.hosts.sortedNames))
+      hint: NearestName.hint(hostName, among: broker.metadata.hosts.sortedNames))
   }
 
   func user(_ name: String) throws(EngineError) -> User {
-    if let user = broker.users[name] { return user }
+    if let user = broker.metadata.users[name] { return user }
     throw ControlTool.refused("User \"\(name)\" does not exist")
   }
 

@@ -7,7 +7,7 @@ extension Broker {
   /// - Parameter isLoggingIn: whether the session is about to authenticate. Until then it has no
   ///   user.
   func channel(of session: String, isLoggingIn: Bool = false) throws(EngineError) -> Channel {
-    if let lastChannel, lastChannel.isOpen, lastChannel.session == session { return lastChannel }
+    if let channel = connections.cachedChannel(of: session) { return channel }
     let address = Connection.address(ofSession: session)
     let connection: Connection
     if let open = connections[address.connection] {
@@ -15,20 +15,15 @@ extension Broker {
     } else if isLoggingIn {
       connection = Connection(
         name: address.connection, user: User(name: "", passwordHash: []),
-        host: hosts[VirtualHost.defaultName] ?? VirtualHost(name: VirtualHost.defaultName))
-      connections[address.connection] = connection
-    } else if sessions.isRemote(session) {
+        host: metadata.hosts[VirtualHost.defaultName] ?? VirtualHost(name: VirtualHost.defaultName))
+      connections.add(connection)
+    } else if connections.sessions.isRemote(session) {
       throw .connectionLost
     } else {
       connection = try connect(
         address.connection, user: User.guestName, host: VirtualHost.defaultName)
     }
-    let channel =
-      connection.channels[session]
-      ?? Channel(session: session, number: max(1, address.channel), connection: connection)
-    connection.channels[session] = channel
-    lastChannel = channel
-    return channel
+    return connections.openChannel(of: session, number: max(1, address.channel), on: connection)
   }
 
   /// Opens a connection, replacing any existing one with the same name.
@@ -37,21 +32,11 @@ extension Broker {
   func connect(_ name: String, user userName: String, host hostName: String) throws(EngineError)
     -> Connection
   {
-    guard let user = users[userName] else { throw .loginRefused }
-    let host = try host(hostName)
-    guard user.permissions[hostName] != nil else {
-      throw .amqp(
-        .notAllowed, "access to vhost '\(hostName)' refused for user '\(userName)'",
-        hint: "rabbitmqctl set_permissions -p \(hostName) \(userName) '.*' '.*' '.*'")
-    }
+    let (user, host) = try metadata.authorize(userName, in: hostName)
     if let old = connections[name] { try close(old) }
     let connection = Connection(name: name, user: user, host: host)
-    connections[name] = connection
+    connections.add(connection)
     return connection
-  }
-
-  func accepts(password: String, of user: String) -> Bool {
-    users[user].map { Password.matches(password, for: $0.passwordHash) } ?? false
   }
 
   /// Closes a channel, requeuing its unacknowledged messages and canceling its consumers.
@@ -65,7 +50,7 @@ extension Broker {
   func close(_ connection: Connection) throws(EngineError) {
     guard connection.isOpen else { return }
     connection.isOpen = false
-    connections[connection.name] = nil
+    connections.remove(named: connection.name)
     changeCount += 1
     // Messages that one channel returns must not be delivered to another one that is closing.
     for channel in connection.sortedChannels { channel.isClosing = true }
@@ -75,27 +60,22 @@ extension Broker {
 
   /// Closes a connection from the broker's side, and notifies its AMQP client if it has one.
   func forceClose(_ connection: Connection, reason: String) throws(EngineError) {
-    if sessions.isRemote(connection.name) {
-      push(Self.forcedClosure(reason), to: connection.name)
+    if connections.sessions.isRemote(connection.name) {
+      outbox.forceClose(connection.name, reason: reason)
     }
     try close(connection)
-  }
-
-  static func forcedClosure(_ reason: String) -> [Value.Field] {
-    [
-      Value.Field("close", .int32(Int32(ReplyCode.connectionForced.rawValue))),
-      Value.Field("text", .text("CONNECTION_FORCED - \(reason)")),
-    ]
   }
 
   /// Ends a session. The connection closes with its last session, or with the session through
   /// which an AMQP client logged in.
   func endSession(_ name: String) throws(EngineError) {
     let address = Connection.address(ofSession: name)
-    let isLogin = address.channel == 0 && sessions.isRemote(name)
-    sessions.remove(name)
+    let isLogin = address.channel == 0 && connections.sessions.isRemote(name)
+    connections.sessions.remove(name)
     guard let connection = connections[address.connection] else { return }
-    if isLogin || !sessions.hasSessions(of: address.connection) { return try close(connection) }
+    if isLogin || !connections.sessions.hasSessions(of: address.connection) {
+      return try close(connection)
+    }
     if let channel = connection.channels[name] { try close(channel) }
   }
 }

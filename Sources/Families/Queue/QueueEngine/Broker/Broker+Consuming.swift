@@ -37,7 +37,7 @@ extension Broker {
       : queue.exclusiveConsumer != nil || isExclusive && queue.consumerCount > 0
     if isTaken { throw .amqp(.accessRefused, "\(queue.description) in exclusive use") }
     let consumer = Consumer(
-      tag: tag.isEmpty ? makeName("amq.ctag") : tag, channel: channel, queue: queue,
+      tag: tag.isEmpty ? names.makeName("amq.ctag") : tag, channel: channel, queue: queue,
       isAutoAck: request.has(.noAck), isExclusive: isExclusive,
       prefetchCount: channel.prefetchCount, arguments: request.arguments, isBrief: isBrief)
     if let log = queue.stream {
@@ -55,22 +55,9 @@ extension Broker {
     return consumer.tag
   }
 
-  func add(_ consumer: Consumer) {
-    let queue = consumer.queue
-    changeCount += 1
-    consumer.channel.consumers[consumer.tag] = consumer
-    queue.subscribers.append(consumer)
-    queue.consumers.append(consumer)
-    queue.hasHadConsumers = true
-    if consumer.isExclusive { queue.exclusiveConsumer = consumer }
-    if queue.hasSingleActiveConsumer, queue.activeConsumer == nil {
-      queue.activeConsumer = consumer
-    }
-  }
-
   func cancel(_ tag: String, on channel: Channel) throws(EngineError) {
     if channel.replyConsumer?.tag == tag {
-      setReplyConsumer(nil, of: channel)
+      connections.setReplyConsumer(nil, of: channel)
       changeCount += 1
       return
     }
@@ -81,26 +68,11 @@ extension Broker {
     guard let consumer = channel.consumers.removeValue(forKey: tag) else { return }
     changeCount += 1
     let queue = consumer.queue
-    detach(consumer)
+    scheduler.detach(consumer)
     guard queue.remote == nil else { return }
     if queue.isAutoDelete, queue.consumerCount == 0 { return delete(queue) }
-    touch(queue)
+    clock.touch(queue)
     try dispatch(queue)
-  }
-
-  /// Removes a consumer from its queue. Its unacknowledged messages stay with its channel.
-  func detach(_ consumer: Consumer) {
-    let queue = consumer.queue
-    queue.consumers.remove(consumer)
-    queue.subscribers.remove(consumer)
-    if queue.exclusiveConsumer === consumer { queue.exclusiveConsumer = nil }
-    if queue.activeConsumer === consumer {
-      // A quorum queue ignores consumer priorities here.
-      queue.activeConsumer = queue.usesFifoRules ? queue.subscribers.first : queue.consumers.first
-    }
-    // Prevent later acknowledgments from unblocking the removed consumer.
-    consumer.credit = 0
-    consumer.blockNumber = 0
   }
 
   /// Fetches the first message of a queue, as `basic.get` does.
@@ -130,7 +102,7 @@ extension Broker {
         "cannot obtain access to locked \(queue.description). basic.get operations are not "
           + "supported by quorum queues with single active consumer")
     }
-    touch(queue)
+    clock.touch(queue)
     guard let entry = try queue.takeFirst(wal.pages) else {
       trace.note(
         queue,
@@ -140,8 +112,8 @@ extension Broker {
       return nil
     }
     changeCount += 1
-    queue.traffic.note(.delivered, at: now)
-    if entry.isRedelivered { queue.traffic.note(.redelivered, at: now) }
+    queue.traffic.note(.delivered, at: clock.now)
+    if entry.isRedelivered { queue.traffic.note(.redelivered, at: clock.now) }
     let tag = channel.takeTag()
     if isAutoAck {
       discard(entry, of: queue)
@@ -166,5 +138,10 @@ extension Broker {
       let fields = DeliveryRecord.fields(of: message, tag: 0, isRedelivered: entry.isRedelivered)
       return Record(DeliveryRecord.brief(Array(fields.dropFirst())))
     }
+  }
+
+  func add(_ consumer: Consumer) {
+    changeCount += 1
+    scheduler.attach(consumer)
   }
 }

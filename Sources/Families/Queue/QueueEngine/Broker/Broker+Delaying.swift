@@ -5,25 +5,25 @@ extension Broker {
   /// Holds a message in its exchange until the delay has elapsed.
   func hold(_ message: Message, in exchange: Exchange, of host: VirtualHost) {
     guard let delay = DelayedMessage.delay(of: message) else { return }
-    lastDelayNumber += 1
-    let delayed = DelayedMessage(
-      message: message, exchange: exchange.name, host: host.name, due: now + delay)
-    add(delayed, number: lastDelayNumber)
-    if exchange.isDurable { wal.write { $0.delay(delayed, number: lastDelayNumber) } }
+    let number = delayed.lastNumber + 1
+    let held = DelayedMessage(
+      message: message, exchange: exchange.name, host: host.name, due: clock.now + delay)
+    add(held, number: number)
+    if exchange.isDurable { wal.write { $0.delay(held, number: number) } }
   }
 
   func add(_ message: DelayedMessage, number: UInt64) {
-    lastDelayNumber = max(lastDelayNumber, number)
-    delayed[number] = message
-    timers.add(.delay(number: number), due: message.due)
+    delayed.add(message, number: number)
+    clock.schedule(.delay(number: number), due: message.due)
     changeCount += 1
   }
 
   /// Routes a delayed message as if it were published now.
   func release(delayed number: UInt64) throws(EngineError) {
-    guard let waiting = delayed.removeValue(forKey: number) else { return }
+    guard let waiting = delayed.remove(number) else { return }
     changeCount += 1
-    guard let host = hosts[waiting.host], let exchange = host.exchanges[waiting.exchange] else {
+    guard let host = metadata.hosts[waiting.host], let exchange = host.exchanges[waiting.exchange]
+    else {
       return
     }
     if exchange.isDurable { wal.write { $0.release(delayed: number) } }

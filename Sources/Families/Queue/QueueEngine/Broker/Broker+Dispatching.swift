@@ -14,8 +14,8 @@ extension Broker {
   private func dispatchRound(_ queue: Queue) throws(EngineError) -> Bool {
     var automaticCounts: [ObjectIdentifier: Int] = [:]
     var paused: [Consumer] = []
-    defer { for consumer in paused { _ = unblock(consumer) } }
-    while !queue.isDeleted, queue.readyCount > 0, let consumer = nextConsumer(of: queue) {
+    defer { for consumer in paused { _ = scheduler.unblock(consumer) } }
+    while !queue.isDeleted, queue.readyCount > 0, let consumer = scheduler.nextConsumer(of: queue) {
       guard let entry = try queue.takeFirst(wal.pages) else { return false }
       if consumer.isAutoAck {
         discard(entry, of: queue)
@@ -30,7 +30,7 @@ extension Broker {
       automaticCounts[ObjectIdentifier(consumer), default: 0] += 1
       if automaticCounts[ObjectIdentifier(consumer)] == consumer.prefetchCount {
         queue.consumers.remove(consumer)
-        block(consumer)
+        scheduler.block(consumer)
         paused.append(consumer)
       }
     }
@@ -42,75 +42,20 @@ extension Broker {
     return !paused.isEmpty
   }
 
-  /// The next consumer in round-robin order, or nil if all are at their prefetch limit. A consumer
-  /// at its limit is blocked until a delivery is settled.
-  func nextConsumer(of queue: Queue) -> Consumer? {
-    if queue.hasSingleActiveConsumer {
-      guard let consumer = queue.activeConsumer, consumer.blockNumber == 0 else { return nil }
-      if canReceive(consumer) {
-        consumer.takeCredit()
-        return consumer
-      }
-      queue.consumers.remove(consumer)
-      block(consumer)
-      return nil
-    }
-    while let consumer = queue.consumers.popFirst() {
-      if canReceive(consumer) {
-        consumer.takeCredit()
-        // A quorum queue blocks a consumer as soon as its credit is used up; a classic queue waits
-        // for its next turn.
-        if queue.usesFifoRules, !consumer.hasCredit {
-          block(consumer)
-        } else {
-          queue.consumers.append(consumer)
-        }
-        return consumer
-      }
-      block(consumer)
-    }
-    return nil
-  }
-
-  func canReceive(_ consumer: Consumer) -> Bool {
-    guard consumer.hasCredit else { return false }
-    guard consumer.channel.isFull else { return true }
-    consumer.channel.waitingQueues.append(consumer.queue)
-    return false
-  }
-
-  private func block(_ consumer: Consumer) {
-    lastBlockNumber += 1
-    consumer.blockNumber = lastBlockNumber
-  }
-
-  /// Returns a blocked consumer to the rotation if it has credit.
-  /// - Returns: whether the consumer was unblocked.
-  func unblock(_ consumer: Consumer) -> Bool {
-    guard consumer.blockNumber != 0, consumer.hasCredit, !consumer.queue.isDeleted else {
-      return false
-    }
-    consumer.blockNumber = 0
-    consumer.queue.consumers.append(consumer)
-    return true
-  }
-
   /// Resumes delivery from a channel's waiting queues once it is below its prefetch limit.
   func resume(_ channel: Channel) throws(EngineError) {
     guard !channel.isFull, !channel.waitingQueues.isEmpty else { return }
-    let queues = channel.waitingQueues
+    let waitingQueues = channel.waitingQueues
     channel.waitingQueues.removeAll()
-    let waiting = channel.consumers.values.filter { $0.blockNumber != 0 }
-      .sorted { $0.blockNumber < $1.blockNumber }
-    for consumer in waiting { _ = unblock(consumer) }
-    for queue in queues { try dispatch(queue) }
+    scheduler.unblockConsumers(of: channel)
+    for queue in waitingQueues { try dispatch(queue) }
   }
 
   /// Delivers a newly published message directly to an idle consumer, without enqueuing it.
   func deliverDirectly(_ message: Message, from queue: Queue, to consumer: Consumer) {
     let deadline =
       queue.machineVersion == .classicRules
-      ? QueuedMessage.never : queue.expiry(of: message, at: now)
+      ? QueuedMessage.never : queue.expiry(of: message, at: clock.now)
     let entry = QueuedMessage(message: message, sequence: queue.takeSequence(), expiry: deadline)
     if !consumer.isAutoAck {
       if queue.stores(message) {
@@ -118,7 +63,7 @@ extension Broker {
         kept.deliveryCount = 1
         wal.write { $0.enqueue(kept, level: queue.level(of: message), in: queue) }
       } else {
-        noteTransient(entry, in: queue)
+        memory.noteTransient(entry, in: queue)
       }
     }
     send(entry, from: queue, to: consumer)
@@ -129,8 +74,8 @@ extension Broker {
     let tag = channel.takeTag()
     channel.sentCount += 1
     changeCount += 1
-    queue.traffic.note(.delivered, at: now)
-    if entry.isRedelivered { queue.traffic.note(.redelivered, at: now) }
+    queue.traffic.note(.delivered, at: clock.now)
+    if entry.isRedelivered { queue.traffic.note(.redelivered, at: clock.now) }
     trace.note(
       queue,
       .handed(consumer: consumer.tag, session: channel.session, isAutomatic: consumer.isAutoAck))
@@ -140,9 +85,11 @@ extension Broker {
         message: message, sequence: tag, expiry: entry.expiry, deliveryCount: entry.deliveryCount)
       let event = QueueEvent(
         content: .delivery(sent, channel: channel.session, consumer: consumer.tag))
-      outgoing.append((node, queue, event))
+      outbox.send(event, of: queue, to: node)
     } else {
-      push(message, tag: tag, isRedelivered: entry.isRedelivered, to: consumer)
+      outbox.deliver(
+        message, tag: tag, isRedelivered: entry.isRedelivered, to: consumer,
+        isForWire: connections.sessions.isRemote(channel.session))
     }
     guard !consumer.isAutoAck else { return }
     consumer.unackedCount += 1
@@ -150,31 +97,16 @@ extension Broker {
     trackUnacked(entry, of: queue, for: channel, tag: tag, consumer)
   }
 
-  func push(_ message: Message, tag: UInt64, isRedelivered: Bool, to consumer: Consumer) {
-    let session = consumer.channel.session
-    var fields = DeliveryRecord.fields(
-      of: message, tag: tag, isRedelivered: isRedelivered, isForWire: sessions.isRemote(session))
-    fields.insert(Value.Field("deliver", .text(consumer.tag)), at: 0)
-    push(consumer.isBrief ? DeliveryRecord.brief(fields) : fields, to: session)
-  }
-
-  func countUnacked(_ entry: QueuedMessage, of queue: Queue) {
-    if queue.stream == nil { unackedCount += 1 }
-    queue.countUnacked(entry)
-  }
-
   /// Records a delivery as unacknowledged on a channel.
   func trackUnacked(
     _ entry: QueuedMessage, of queue: Queue, for channel: Channel, tag: UInt64,
     _ consumer: Consumer?
   ) {
-    countUnacked(entry, of: queue)
+    memory.countUnacked(entry, of: queue)
     channel.unacked.append(
-      Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: now))
+      Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: clock.now))
     guard !channel.hasTimer else { return }
-    channel.hasTimer = true
-    timers.add(
-      .acknowledgement(session: channel.session), due: now + Self.consumerTimeoutMilliseconds)
+    clock.scheduleTimeout(of: channel, at: clock.now + Self.consumerTimeoutMilliseconds)
   }
 
   /// The acknowledgment timeout: RabbitMQ's `consumer_timeout`.

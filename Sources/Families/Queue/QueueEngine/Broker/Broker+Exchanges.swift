@@ -80,7 +80,7 @@ extension Broker {
   func add(_ exchange: Exchange, to host: VirtualHost) {
     host.add(exchange)
     host.applyPolicies(to: exchange)
-    cluster?.noteAdded(.exchange(exchange, in: host), isDurable: exchange.isDurable, at: now)
+    cluster?.noteAdded(.exchange(exchange, in: host), isDurable: exchange.isDurable, at: clock.now)
     changeCount += 1
   }
 
@@ -109,11 +109,7 @@ extension Broker {
     if exchange.isDurable { wal.drop(.exchange(exchange, in: host)) }
     for binding in exchange.sortedBindings { remove(binding, of: host, deletesSource: false) }
     for binding in exchange.sources { remove(binding, of: host) }
-    guard exchange.isDelayed else { return }
-    for (number, message) in delayed
-    where message.exchange == exchange.name && message.host == host.name {
-      delayed[number] = nil
-    }
+    if exchange.isDelayed { delayed.removeAll(heldBy: exchange, in: host) }
   }
 
   /// Binds a destination to an exchange. An existing identical binding is left unchanged.
@@ -135,7 +131,7 @@ extension Broker {
 
   func add(_ binding: Binding, in host: VirtualHost) {
     if binding.isDurable { wal.define(.binding(binding, in: host)) }
-    cluster?.noteAdded(.binding(binding, in: host), isDurable: binding.isDurable, at: now)
+    cluster?.noteAdded(.binding(binding, in: host), isDurable: binding.isDurable, at: clock.now)
     binding.source.add(binding)
     switch binding.destination {
     case .queue(let queue): queue.sources.append(binding)

@@ -5,48 +5,43 @@ extension Broker {
   /// Fires all timers that are due by `end`. Each fires at its own due time, so that timers it sets
   /// are relative to that time.
   func advance(to end: Int64) throws(EngineError) {
-    while let due = timers.nextDue, due <= end, let (time, action) = timers.popFirst() {
-      now = max(now, time)
+    while let action = clock.popTimer(dueBy: end) {
       switch action {
       case .messages(let number):
-        guard let queue = queuesByNumber[number] else { continue }
+        guard let queue = queues[number] else { continue }
         queue.expiryTimer = QueuedMessage.never
         try dropExpired(in: queue, isInterruptible: true)
       case .idleness(let number):
-        guard let queue = queuesByNumber[number] else { continue }
+        guard let queue = queues[number] else { continue }
         queue.hasIdleTimer = false
         deleteIfIdle(queue)
       case .delay(let number): try release(delayed: number)
       case .acknowledgement(let session): try checkConsumerTimeout(session)
       }
       try publishDeadLetters()
-      if let next = timers.nextDue, next <= end { try pollBudget() }
+      if let next = clock.timers.nextDue, next <= end { try pollBudget() }
     }
-    now = max(now, end)
+    clock.advance(to: end)
   }
 
   /// Removes expired messages from the head of a queue, and sets a timer for the next expiry.
   /// - Parameter isInterruptible: false if the caller is in the middle of moving other messages.
   func dropExpired(in queue: Queue, isInterruptible: Bool = false) throws(EngineError) {
     while let first = try queue.firstReady(wal.pages) {
-      if first.expiry > now {
-        if first.expiry < queue.expiryTimer {
-          queue.expiryTimer = first.expiry
-          timers.add(.messages(queue: queue.number), due: first.expiry)
-        }
+      if first.expiry > clock.now {
+        if first.expiry < queue.expiryTimer { clock.scheduleExpiry(in: queue, at: first.expiry) }
         return
       }
       guard let entry = try queue.takeFirst(wal.pages) else { return }
       changeCount += 1
-      queue.traffic.note(.expired, at: now)
+      queue.traffic.note(.expired, at: clock.now)
       trace.note(queue, .expiredAtHead)
       discard(entry, of: queue)
       deadLetter(entry.message, .expired, from: queue)
       guard isInterruptible else { continue }
       do throws(EngineError) { try pollBudget() } catch {
         // The remaining messages expire when time next advances.
-        queue.expiryTimer = now
-        timers.add(.messages(queue: queue.number), due: now)
+        clock.scheduleExpiry(in: queue, at: clock.now)
         throw error
       }
     }
@@ -74,44 +69,26 @@ extension Broker {
     return hasDropped
   }
 
-  /// Marks a queue as used, which restarts its `x-expires` timer.
-  func touch(_ queue: Queue) {
-    queue.lastUse = now
-    guard let lifetime = queue.settings.idleLifetime, !queue.hasIdleTimer else { return }
-    queue.hasIdleTimer = true
-    timers.add(.idleness(queue: queue.number), due: now.later(by: lifetime))
-  }
-
   private func deleteIfIdle(_ queue: Queue) {
     guard let lifetime = queue.settings.idleLifetime, queue.consumerCount == 0, queue.remote == nil
     else { return }
     let due = queue.lastUse.later(by: lifetime)
-    guard due > now else { return delete(queue) }
-    queue.hasIdleTimer = true
-    timers.add(.idleness(queue: queue.number), due: due)
+    guard due > clock.now else { return delete(queue) }
+    clock.scheduleIdleCheck(of: queue, at: due)
   }
 
   /// Closes a channel whose oldest unacknowledged delivery has exceeded the consumer timeout.
   private func checkConsumerTimeout(_ session: String) throws(EngineError) {
-    let address = Connection.address(ofSession: session)
-    guard let channel = connections[address.connection]?.channels[session] else { return }
+    guard let channel = connections.channel(of: session) else { return }
     channel.hasTimer = false
     guard let oldest = channel.unacked.oldest else { return }
-    guard oldest.time + Self.consumerTimeoutMilliseconds <= now else {
-      channel.hasTimer = true
-      timers.add(
-        .acknowledgement(session: session), due: oldest.time + Self.consumerTimeoutMilliseconds)
-      return
-    }
+    let due = oldest.time + Self.consumerTimeoutMilliseconds
+    guard due <= clock.now else { return clock.scheduleTimeout(of: channel, at: due) }
     let error = EngineError.precondition(
       "delivery acknowledgement on channel \(channel.number) timed out. Timeout value used: "
         + "\(Self.consumerTimeoutMilliseconds) ms. This timeout value can be configured, see "
         + "consumers doc guide to learn more")
     try close(channel)
-    push(
-      [
-        Value.Field("close", .int32(Int32(ReplyCode.preconditionFailed.rawValue))),
-        Value.Field("text", .text(error.message)),
-      ], to: session)
+    outbox.close(session, .preconditionFailed, text: error.message)
   }
 }

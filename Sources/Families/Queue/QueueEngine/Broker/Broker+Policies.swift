@@ -13,7 +13,7 @@ extension Broker {
       host.applyPolicies(to: queue)
       // Skip enforcement during replay, because the policy's effects were journaled separately.
       guard queue.settings != before, !wal.isReplaying else { continue }
-      touch(queue)
+      clock.touch(queue)
       changed.append(queue)
     }
     for queue in changed { try enforceSettings(of: queue, isInterruptible: true) }

@@ -19,11 +19,7 @@ extension Broker {
   func deliver(
     _ message: Message, by route: Route, in host: VirtualHost, from publisher: Channel? = nil
   ) throws(EngineError) -> Bool {
-    if !isPublishingDeadLetters, let first = route.queues.first,
-      !route.queues.contains(where: { $0.number == lastUsedQueueNumber })
-    {
-      lastUsedQueueNumber = first.number
-    }
+    if !deadLetters.isPublishing { queues.noteUse(ofOneOf: route.queues) }
     var isAccepted = true
     let late = publisher.map { Self.lateQueues(in: route, for: $0) } ?? []
     for queue in route.queues where !queue.isDeleted && !late.contains(queue.number) {
@@ -67,7 +63,7 @@ extension Broker {
     if queue.kind == .quorum, let publisher { queue.register(publisher) }
     let settings = queue.settings
     if settings.hasLengthLimit, settings.overflow != .dropHead,
-      queue.isFull(for: message, from: publisher, isDeadLetter: isPublishingDeadLetters)
+      queue.isFull(for: message, from: publisher, isDeadLetter: deadLetters.isPublishing)
     {
       if settings.overflow == .rejectPublishDeadLetter {
         deadLetter(message, .maxLength, from: queue)
@@ -75,23 +71,24 @@ extension Broker {
       trace.note(queue, .refused)
       return false
     }
-    queue.traffic.note(.published, at: now)
+    queue.traffic.note(.published, at: clock.now)
     if let log = queue.stream {
       try append(message, to: log, of: queue)
       return true
     }
     defer { queue.updateOverflow() }
-    if queue.readyCount == 0, let consumer = nextConsumer(of: queue) {
+    if queue.readyCount == 0, let consumer = scheduler.nextConsumer(of: queue) {
       deliverDirectly(message, from: queue, to: consumer)
       return true
     }
     if settings.messageLifetime == 0, settings.deadLetterExchange == nil, queue.kind == .classic {
-      queue.traffic.note(.expired, at: now)
+      queue.traffic.note(.expired, at: clock.now)
       trace.note(queue, .expired)
       return true
     }
     let entry = QueuedMessage(
-      message: message, sequence: queue.takeSequence(), expiry: queue.expiry(of: message, at: now))
+      message: message, sequence: queue.takeSequence(),
+      expiry: queue.expiry(of: message, at: clock.now))
     add(entry, to: queue)
     trace.note(queue, .queued(position: queue.readyCount))
     if trace.obstacle == nil {
@@ -105,37 +102,27 @@ extension Broker {
   /// Appends a new message to a queue, and journals it if the queue persists it.
   func add(_ entry: QueuedMessage, to queue: Queue) {
     let level = queue.level(of: entry.message)
-    if queue.kind == .quorum { needsMajority = true }
+    if queue.kind == .quorum { wal.needsMajority = true }
     if queue.stores(entry.message) {
       wal.write { $0.enqueue(entry, level: level, in: queue) }
     } else {
-      noteTransient(entry, in: queue)
+      memory.noteTransient(entry, in: queue)
     }
     queue.levels[level].append(entry)
-    if queue.levels[level].needsPaging(queue.limits), deadLetters == nil {
+    if queue.levels[level].needsPaging(queue.limits), wal.allowsPaging {
       // If the page write fails, the messages stay in memory.
       try? queue.levels[level].writePages(queue.limits, to: wal.pages)
     }
   }
 
-  /// The approximate per-message overhead in bytes.
-  private static let entrySizeBytes = 128
-
-  /// Updates the transient byte counts after an in-memory-only message is added or removed.
-  func noteTransient(_ entry: QueuedMessage, in queue: Queue, isRemoved: Bool = false) {
-    let size = (entry.sizeBytes + Self.entrySizeBytes) * (isRemoved ? -1 : 1)
-    queue.transientSizeBytes += size
-    transientSizeBytes += size
-  }
-
   /// Permanently removes a message from a queue's journal and accounting.
   func discard(_ entry: QueuedMessage, of queue: Queue) {
     if queue.isDeleted || queue.kind == .stream { return }
-    if queue.kind == .quorum { needsMajority = true }
+    if queue.kind == .quorum { wal.needsMajority = true }
     if queue.stores(entry.message) {
       wal.write { $0.remove(entry, level: queue.level(of: entry.message), from: queue) }
     } else {
-      noteTransient(entry, in: queue, isRemoved: true)
+      memory.noteTransient(entry, in: queue, isRemoved: true)
     }
   }
 }

@@ -13,7 +13,7 @@ extension Broker {
       {
         throw .precondition("Cannot declare a server-named queue for type rabbit_\(type)_queue")
       }
-      plan.name = makeName("amq.gen")
+      plan.name = names.makeName("amq.gen")
     } else {
       try Self.refuseReserved("queue", plan.name)
     }
@@ -21,8 +21,8 @@ extension Broker {
     if let there = host.queues[plan.name] {
       try cluster?.expectUp(there)
       try checkEquivalence(there, plan, resource, connection)
-      touch(there)
-      lastUsedQueueNumber = there.number
+      clock.touch(there)
+      queues.noteUse(of: there)
       return there
     }
     if let exchange = plan.arguments[field: "x-dead-letter-exchange"] {
@@ -40,7 +40,7 @@ extension Broker {
     // An exclusive queue is never durable, because its connection cannot survive a restart.
     plan.isDurable = plan.isDurable && !plan.isExclusive
     let queue = makeQueue(plan, in: host)
-    lastUsedQueueNumber = queue.number
+    queues.noteUse(of: queue)
     if plan.isExclusive {
       queue.owner = connection
       connection.exclusiveQueues.append(queue)
@@ -64,16 +64,14 @@ extension Broker {
 
   /// - Parameter number: the queue's number from the journal, or nil for a new queue.
   func makeQueue(_ plan: QueueSpec, number: UInt64? = nil, in host: VirtualHost) -> Queue {
-    lastQueueNumber = max(lastQueueNumber + (number == nil ? 1 : 0), number ?? 0)
     let settings = QueueSettings(
       arguments: plan.arguments, policy: PolicyValues(), kind: plan.kind)
     let queue = Queue(
-      plan, number: number ?? lastQueueNumber, host: host, settings: settings, now: now)
-    host.add(queue)
-    queuesByNumber[queue.number] = queue
-    cluster?.register(queue, at: now)
+      plan, number: number ?? queues.nextNumber, host: host, settings: settings, now: clock.now)
+    queues.add(queue)
+    cluster?.register(queue, at: clock.now)
     host.applyPolicies(to: queue)
-    touch(queue)
+    clock.touch(queue)
     changeCount += 1
     return queue
   }
@@ -83,7 +81,7 @@ extension Broker {
   func queue(_ name: String, for channel: Channel) throws(EngineError) -> Queue {
     let queue = try channel.connection.host.queue(try channel.resolvedQueueName(name))
     try channel.connection.checkOwnership(of: queue)
-    lastUsedQueueNumber = queue.number
+    queues.noteUse(of: queue)
     return queue
   }
 
@@ -99,52 +97,14 @@ extension Broker {
     changeCount += 1
     queue.returned.removeAll()
     for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
-    let held = deliveries(of: queue)
+    let held = connections.deliveries(of: queue)
     if queue.isDurable {
       wal.write {
         $0.purge(queue, keeping: held.map(\.entry).filter { queue.stores($0.message) })
       }
     }
-    resetTransientSize(held.map(\.entry), in: queue)
+    memory.resetTransientSize(held.map(\.entry), in: queue)
     return count
-  }
-
-  /// Resets a queue's transient byte count to that of `entries`, its remaining unacknowledged
-  /// messages.
-  private func resetTransientSize(_ entries: [QueuedMessage], in queue: Queue) {
-    transientSizeBytes -= queue.transientSizeBytes
-    queue.transientSizeBytes = 0
-    for entry in entries where !queue.stores(entry.message) { noteTransient(entry, in: queue) }
-  }
-
-  /// A queue's unacknowledged deliveries on all channels, sorted by sequence number.
-  func deliveries(of queue: Queue) -> [Delivery] {
-    guard queue.unackedCount > 0 else { return [] }
-    return allDeliveries.filter { $0.queue === queue }
-      .sorted { $0.entry.sequence < $1.entry.sequence }
-  }
-
-  /// The unacknowledged deliveries of all channels, unordered.
-  var allDeliveries: [Delivery] {
-    connections.values.flatMap(\.channels.values).flatMap { channel in
-      channel.unacked.all + (channel.transaction?.dispositions ?? []).flatMap(\.deliveries)
-    }
-  }
-
-  /// The consumer count in `queue.declare-ok`. A stream reports none. A quorum queue omits standby
-  /// consumers, but counts each unacknowledged `basic.get` and each canceled consumer that still
-  /// has messages.
-  func reportedConsumerCount(of queue: Queue) -> Int {
-    guard queue.kind == .quorum else { return queue.kind == .stream ? 0 : queue.consumerCount }
-    let activeCount = min(queue.consumerCount, queue.hasSingleActiveConsumer ? 1 : .max)
-    guard queue.unackedCount > 0,
-      queue.subscribers.reduce(0, { $0 + $1.unackedCount }) != queue.unackedCount
-    else { return activeCount }
-    let held = deliveries(of: queue)
-    let cancelled = Set(
-      held.compactMap(\.consumer).filter { !queue.subscribers.contains($0) }
-        .map(ObjectIdentifier.init))
-    return activeCount + held.count { $0.consumer == nil } + cancelled.count
   }
 
   /// - Returns: the number of ready messages that were deleted.
@@ -178,19 +138,18 @@ extension Broker {
     guard !queue.isDeleted else { return }
     queue.isDeleted = true
     changeCount += 1
-    queue.host.removeQueue(queue.name)
-    queuesByNumber[queue.number] = nil
+    queues.remove(queue)
     cluster?.remove(queue)
     if queue.isDurable { wal.drop(.queue(queue)) }
     for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
     queue.returned.removeAll()
     queue.stream?.reset(wal.pages)
-    resetTransientSize([], in: queue)
+    memory.resetTransientSize([], in: queue)
     for consumer in queue.subscribers {
       consumer.channel.consumers[consumer.tag] = nil
       // A consumer on another node is notified by that node.
       guard consumer.channel.connection.origin == nil else { continue }
-      push([Value.Field("cancel", .text(consumer.tag))], to: consumer.channel.session)
+      outbox.cancel(consumer)
     }
     queue.consumers.removeAll()
     queue.subscribers.removeAll()

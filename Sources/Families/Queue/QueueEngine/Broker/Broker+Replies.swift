@@ -15,17 +15,12 @@ extension Broker {
   {
     guard request.has(.noAck) else { throw .precondition("reply consumer cannot acknowledge") }
     guard channel.replyConsumer == nil else { throw .precondition("reply consumer already set") }
-    let tag = request[.consumerTag].isEmpty ? makeName("amq.ctag") : request[.consumerTag]
+    let tag = request[.consumerTag].isEmpty ? names.makeName("amq.ctag") : request[.consumerTag]
     let node = cluster.map { ".n\($0.node + 1)" } ?? ""
-    setReplyConsumer(ReplyConsumer(tag: tag, suffix: makeName("g1") + node), of: channel)
+    connections.setReplyConsumer(
+      ReplyConsumer(tag: tag, suffix: names.makeName("g1") + node), of: channel)
     changeCount += 1
     return tag
-  }
-
-  func setReplyConsumer(_ consumer: ReplyConsumer?, of channel: Channel) {
-    if let old = channel.replyConsumer { replyChannels[old.address] = nil }
-    channel.replyConsumer = consumer
-    if let consumer { replyChannels[consumer.address] = channel }
   }
 
   /// The routing keys of a message that are the addresses of connected requesters.
@@ -40,7 +35,7 @@ extension Broker {
 
   private func hasRequester(at address: String) -> Bool {
     address.hasPrefix(Self.replyPrefix)
-      && listedBrokers.contains { $0.replyChannels[address] != nil }
+      && listedBrokers.contains { $0.connections.replyChannels[address] != nil }
   }
 
   /// An RPC server declares an address to learn whether the requester is still waiting.
@@ -52,9 +47,8 @@ extension Broker {
 
   /// Drops the reply if the requester has disconnected.
   func sendReply(_ message: Message, to address: String) {
-    if let channel = replyChannels[address], let consumer = channel.replyConsumer {
-      let fields = DeliveryRecord.fields(of: message, tag: channel.takeTag(), isRedelivered: false)
-      push([Value.Field("deliver", .text(consumer.tag))] + fields, to: channel.session)
+    if let channel = connections.replyChannels[address], let consumer = channel.replyConsumer {
+      outbox.deliver(reply: message, to: consumer, on: channel)
       changeCount += 1
     } else if let cluster {
       for node in cluster.runningNodes

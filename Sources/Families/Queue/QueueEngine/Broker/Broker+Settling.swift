@@ -11,16 +11,16 @@ extension Broker {
     changeCount += 1
     for group in Self.byQueue(deliveries) {
       let queue = group[0].queue
-      noteReleased(group, of: queue)
+      memory.noteReleased(group, of: queue)
       guard !queue.isDeleted else { continue }
-      lastUsedQueueNumber = queue.number
+      queues.noteUse(of: queue)
       guard queue.remote == nil else {
         settle(remote: group, of: queue, as: disposition, on: channel)
         continue
       }
       switch disposition {
       case .acknowledge:
-        queue.traffic.note(.acknowledged, at: now, count: group.count)
+        queue.traffic.note(.acknowledged, at: clock.now, count: group.count)
         trace.note(
           queue,
           queue.stream == nil ? .acknowledged(count: group.count) : .credited(count: group.count))
@@ -34,11 +34,6 @@ extension Broker {
     }
     channel.sharedCount = max(0, channel.sharedCount)
     try resume(channel)
-  }
-
-  private func noteReleased(_ deliveries: [Delivery], of queue: Queue) {
-    if queue.stream == nil { unackedCount -= deliveries.count }
-    queue.noteReleased(deliveries)
   }
 
   /// Settles deliveries of one local queue, and then dispatches more messages from it.
@@ -62,7 +57,7 @@ extension Broker {
       consumer.unackedCount -= 1
       channel.sharedCount -= 1
       consumer.giveCredit(1)
-      if unblock(consumer) { isUnblocked = true }
+      if scheduler.unblock(consumer) { isUnblocked = true }
     }
     if isUnblocked { try dispatch(queue) }
   }
@@ -157,13 +152,13 @@ extension Broker {
   /// Requeues a channel's messages without canceling its consumers.
   func requeueAll(of channel: Channel, to queue: Queue) throws(EngineError) {
     let held = channel.unacked.takeAll()
-    noteReleased(held, of: queue)
+    memory.noteReleased(held, of: queue)
     channel.sharedCount = 0
     try requeue(Self.inRequeueOrder(held, to: queue), to: queue, isClosing: true)
     for consumer in held.compactMap(\.consumer) {
       consumer.unackedCount -= 1
       consumer.giveCredit(1)
-      _ = unblock(consumer)
+      _ = scheduler.unblock(consumer)
     }
   }
 
@@ -171,7 +166,7 @@ extension Broker {
   func release(_ channel: Channel) throws(EngineError) {
     channel.isOpen = false
     release(remote: channel)
-    setReplyConsumer(nil, of: channel)
+    connections.setReplyConsumer(nil, of: channel)
     changeCount += 1
     var held = channel.unacked.takeAll()
     for (_, deliveries) in channel.transaction?.dispositions ?? [] { held += deliveries }
@@ -180,23 +175,23 @@ extension Broker {
     let consumers = channel.sortedConsumers
     channel.consumers = [:]
     channel.waitingQueues.removeAll()
-    var queues = OrderedObjects<Queue>()
+    var affected = OrderedObjects<Queue>()
     for consumer in consumers {
-      detach(consumer)
-      queues.append(consumer.queue)
+      scheduler.detach(consumer)
+      affected.append(consumer.queue)
     }
     for group in Self.byQueue(held) {
       let queue = group[0].queue
-      noteReleased(group, of: queue)
+      memory.noteReleased(group, of: queue)
       guard !queue.isDeleted, queue.remote == nil else { continue }
       try requeue(Self.inRequeueOrder(group, to: queue), to: queue, isClosing: true)
-      queues.append(queue)
+      affected.append(queue)
     }
-    for queue in queues where !queue.isDeleted && queue.remote == nil {
+    for queue in affected where !queue.isDeleted && queue.remote == nil {
       if queue.isAutoDelete, queue.hasHadConsumers, queue.consumerCount == 0 {
         delete(queue)
       } else {
-        touch(queue)
+        clock.touch(queue)
         try dispatch(queue)
       }
     }

@@ -13,13 +13,13 @@ extension Channel {
 extension Broker {
   /// Runs a command. Its result precedes the deliveries that it causes.
   func serve(_ command: QueueCommand, at queue: Queue) throws(EngineError) {
-    let position = outgoing.count
+    let position = outbox.remoteEventCount
     var result = QueueResult()
     do throws(EngineError) { try perform(command, at: queue, &result) } catch {
       guard error.scope != nil, error.category != .device else { throw error }
       result.error = error
     }
-    outgoing.insert((command.origin, queue, QueueEvent(content: .result(result))), at: position)
+    outbox.send(QueueEvent(content: .result(result)), of: queue, to: command.origin, at: position)
   }
 
   private func perform(_ command: QueueCommand, at queue: Queue, _ result: inout QueueResult)
@@ -49,12 +49,13 @@ extension Broker {
       try resume(channel)
     case .closeChannel: try close(channel.connection)
     case .count(let isUse):
-      if isUse { touch(queue) }
+      if isUse { clock.touch(queue) }
       result.readyCount = queue.readyCount
-      result.consumerCount = isUse ? reportedConsumerCount(of: queue) : queue.consumerCount
+      result.consumerCount =
+        isUse ? connections.reportedConsumerCount(of: queue) : queue.consumerCount
     case .purge: result.readyCount = try purge(queue)
     case .take(let count, let verdict):
-      defer { connections[channel.connection.name] = nil }
+      defer { connections.remove(named: channel.connection.name) }
       while result.entries.count < count,
         let entry = try takeDelivery(from: queue, isAutoAck: false, on: channel)
       {
@@ -63,9 +64,9 @@ extension Broker {
       result.readyCount = queue.readyCount
       try settle(channel.unacked.takeAll(), as: verdict, on: channel)
     case .resume:
-      for channel in proxies(of: command.origin) where channel.isClosing {
+      for channel in connections.proxies(of: command.origin) where channel.isClosing {
         channel.isClosing = false
-        chooseActiveConsumer(of: queue)
+        scheduler.chooseActiveConsumer(of: queue)
         try resume(channel)
       }
       try dispatch(queue)
@@ -82,16 +83,12 @@ extension Broker {
     channel.hasTimer = true
     connection.origin = node
     connection.channels[name] = channel
-    connections[connectionName] = connection
+    connections.add(connection)
     return channel
   }
 
-  func proxies(of node: Int) -> [Channel] {
-    sortedConnections.filter { $0.origin == node }.flatMap(\.sortedChannels)
-  }
-
   func closeProxies(of node: Int) throws(EngineError) {
-    let channels = proxies(of: node)
+    let channels = connections.proxies(of: node)
     for channel in channels { channel.isClosing = true }
     for channel in channels { try close(channel.connection) }
   }
@@ -101,16 +98,11 @@ extension Broker {
   ///
   /// **Source:** RabbitMQ 3.10, rabbit_fifo, `{down, Pid, noconnection}`.
   func suspendProxies(of node: Int, at queue: Queue) throws(EngineError) {
-    let channels = proxies(of: node)
+    let channels = connections.proxies(of: node)
     for channel in channels { channel.isClosing = true }
     for channel in channels { try requeueAll(of: channel, to: queue) }
-    chooseActiveConsumer(of: queue)
+    scheduler.chooseActiveConsumer(of: queue)
     try dispatch(queue)
-    outgoing.append((node, queue, QueueEvent(content: .suspension)))
-  }
-
-  private func chooseActiveConsumer(of queue: Queue) {
-    guard let active = queue.activeConsumer, active.channel.isClosing else { return }
-    queue.activeConsumer = queue.subscribers.first { !$0.channel.isClosing } ?? active
+    outbox.send(QueueEvent(content: .suspension), of: queue, to: node)
   }
 }

@@ -13,7 +13,8 @@ extension Broker {
   {
     guard let cluster, queue.remote != nil else {
       return (
-        queue.readyCount, isForDeletion ? queue.consumerCount : reportedConsumerCount(of: queue)
+        queue.readyCount,
+        isForDeletion ? queue.consumerCount : connections.reportedConsumerCount(of: queue)
       )
     }
     let result = try cluster.result(
@@ -22,10 +23,10 @@ extension Broker {
   }
 
   func forward(_ message: Message, to queue: Queue, _ cluster: ClusterContext) {
-    let isAwaited = !isPublishingDeadLetters && cluster.run?.awaitsConfirms == true
+    let isAwaited = !deadLetters.isPublishing && cluster.run?.awaitsConfirms == true
     cluster.send(
       .enqueue(message, isAwaited: isAwaited), to: queue,
-      isPartOfStatement: !isPublishingDeadLetters)
+      isPartOfStatement: !deadLetters.isPublishing)
     noteForwarding(to: queue)
   }
 
@@ -52,7 +53,7 @@ extension Broker {
     _ cluster: ClusterContext
   ) throws(EngineError) -> String {
     var request = request
-    if request[.consumerTag].isEmpty { request[.consumerTag] = makeName("amq.ctag") }
+    if request[.consumerTag].isEmpty { request[.consumerTag] = names.makeName("amq.ctag") }
     let subscription = QueueOperation.Subscription(
       request: request, prefetchCount: channel.prefetchCount,
       sharedPrefetchCount: channel.sharedPrefetchCount)
@@ -123,7 +124,9 @@ extension Broker {
       let tag = channel.takeTag()
       changeCount += 1
       channel.remote?.deliveryCount += 1
-      push(entry.message, tag: tag, isRedelivered: entry.isRedelivered, to: consumer)
+      outbox.deliver(
+        entry.message, tag: tag, isRedelivered: entry.isRedelivered, to: consumer,
+        isForWire: connections.sessions.isRemote(consumer.channel.session))
       guard !consumer.isAutoAck else { return }
       consumer.unackedCount += 1
       trackUnacked(entry, of: queue, for: channel, tag: tag, consumer)
@@ -143,8 +146,8 @@ extension Broker {
       }
       for consumer in queue.subscribers {
         consumer.channel.consumers[consumer.tag] = nil
-        push([Value.Field("cancel", .text(consumer.tag))], to: consumer.channel.session)
-        detach(consumer)
+        outbox.cancel(consumer)
+        scheduler.detach(consumer)
       }
       for channel in cluster.channels.values {
         channel.remote?.firstValidTags[queue.number] = channel.nextTag

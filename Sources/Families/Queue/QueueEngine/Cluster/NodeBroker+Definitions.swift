@@ -24,7 +24,7 @@ extension NodeBroker {
     for definition in broker.durableDefinitions {
       var entry = CatalogEntry(definition: definition, version: (0, 0), isDurable: true)
       if definition.kind == .policy { try ClusterContext.check(try definition.table("definition")) }
-      if let queue = broker.queue(definedBy: definition) {
+      if let queue = broker.metadata.queue(definedBy: definition) {
         try ClusterContext.check(queue.arguments, prefix: "x-")
         let count = ClusterContext.memberCount(for: queue.arguments, queue.kind)
         let placement = QueuePlacement(
@@ -39,7 +39,7 @@ extension NodeBroker {
     }
     try engine.commit()
     // The journal has no entry for emptying a stream.
-    if broker.queuesByNumber.values.contains(where: { $0.kind == .stream }) {
+    if broker.queues.all.contains(where: { $0.kind == .stream }) {
       _ = try engine.perform(.checkpoint)
     }
     try engine.close()
@@ -63,7 +63,9 @@ extension NodeBroker {
     }
     let present = Dictionary(broker.durableDefinitions.map { ($0.key, $0) }) { first, _ in first }
     for entry in definitions where !entry.isDeleted {
-      if let queue = broker.queue(definedBy: entry.definition), let placement = entry.placement {
+      if let queue = broker.metadata.queue(definedBy: entry.definition),
+        let placement = entry.placement
+      {
         context.attach(queue, placement)
       } else if present[entry.definition.key] != entry.definition {
         try add(entry)
@@ -167,12 +169,6 @@ extension Broker {
   }
 
   fileprivate var durableDefinitions: [Definition] {
-    [.setting("sync", wal.syncPolicy.rawValue)] + definitions(ofDurableOnly: true)
-  }
-
-  fileprivate func queue(definedBy definition: Definition) -> Queue? {
-    guard definition.kind == .queue else { return nil }
-    return hosts[definition.json["vhost"]?.stringValue ?? ""]?
-      .queues[definition.json["name"]?.stringValue ?? ""]
+    [.setting("sync", wal.syncPolicy.rawValue)] + metadata.definitions(ofDurableOnly: true)
   }
 }

@@ -26,7 +26,7 @@ extension QuorumReplica {
 
 extension NodeBroker {
   package var queues: [QueueOverview] {
-    broker.sortedHosts.flatMap(\.sortedQueues).compactMap { queue in
+    broker.metadata.sortedHosts.flatMap(\.sortedQueues).compactMap { queue in
       guard let placement = queue.placement else { return nil }
       let prefix = queue.host.name == VirtualHost.defaultName ? "" : queue.host.name + "/"
       return QueueOverview(
@@ -37,5 +37,5 @@ extension NodeBroker {
   }
 
   /// The number of client connections.
-  package var connectionCount: Int { broker.connections.values.count { $0.origin == nil } }
+  package var connectionCount: Int { broker.connections.clientCount }
 }

@@ -50,14 +50,14 @@ package final class NodeBroker {
       [unowned broker = queueEngine.broker, context = context] definition, isDeleted in
       guard ![.exchange, .queue, .binding].contains(definition.kind) else { return }
       guard !isDeleted else { return context.noteDeleted(definition) }
-      context.noteAdded(definition, isDurable: true, at: broker.now)
+      context.noteAdded(definition, isDurable: true, at: broker.clock.now)
     }
     if !records.isEmpty { try step { () throws(EngineError) in try adoptCatalog() } }
   }
 
   /// Runs background work as one journal record.
   func step(_ work: () throws(EngineError) -> Void) throws(EngineError) {
-    broker.now = max(broker.now, queueEngine.environment.time.nowMilliseconds)
+    broker.clock.advance(to: queueEngine.environment.time.nowMilliseconds)
     broker.trace = Trace()
     try work()
     try broker.publishDeadLetters()
@@ -68,10 +68,9 @@ package final class NodeBroker {
     var output = context.output
     context.output = Output()
     output.catalogRecord = context.catalog.takeRecord()
-    output.events = broker.outgoing.compactMap { node, queue, event in
+    output.events = broker.outbox.takeRemoteEvents().compactMap { node, queue, event in
       queue.placement.map { (node, $0.id, event) }
     }
-    broker.outgoing = []
     return output
   }
 
@@ -104,19 +103,15 @@ package final class NodeBroker {
   package static let remoteMark = [Array(SessionDirectory.remoteCommand.utf8)]
 
   package func closeChannel(of session: String) throws(EngineError) {
-    guard let channel = existingChannel(of: session) else { return }
+    guard let channel = broker.connections.channel(of: session) else { return }
     try step { () throws(EngineError) in try broker.close(channel) }
-  }
-
-  private func existingChannel(of session: String) -> Channel? {
-    broker.connections[Connection.address(ofSession: session).connection]?.channels[session]
   }
 
   /// Reconnects a session of the prompt as a driver's automatic recovery does: with the same user,
   /// virtual host, prefetch limit and confirm mode.
   /// - Returns: whether the old channel had consumers, messages or a transaction, which are lost.
   package func recover(_ session: String, from old: NodeBroker) throws(EngineError) -> Bool {
-    guard let previous = old.existingChannel(of: session) else { return false }
+    guard let previous = old.broker.connections.channel(of: session) else { return false }
     let connection = previous.connection
     if broker.connections[connection.name] == nil {
       try broker.connect(connection.name, user: connection.user.name, host: connection.host.name)
@@ -144,7 +139,7 @@ package final class NodeBroker {
   /// Handles an event from a classic queue.
   package func receive(_ event: QueueEvent, from id: String) {
     guard let queue = context.queues[id] else { return }
-    broker.now = max(broker.now, queueEngine.environment.time.nowMilliseconds)
+    broker.clock.advance(to: queueEngine.environment.time.nowMilliseconds)
     broker.receive(event, from: queue, context)
   }
 

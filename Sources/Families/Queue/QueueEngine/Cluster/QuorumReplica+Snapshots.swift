@@ -15,14 +15,14 @@ extension QuorumReplica {
 
   package func snapshot() -> [UInt8] {
     var bytes: [UInt8] = []
-    bytes.append(number: broker.now)
+    bytes.append(number: broker.clock.now)
     bytes.append(flag: queue.isDeleted)
     bytes.append(table: policy)
     writeMessages(to: &bytes)
     var writer = TransientStateWriter(broker)
     writer.write()
     bytes.append(sized: writer.bytes)
-    bytes.append(list: broker.sortedConnections.flatMap(\.sortedChannels), Self.write)
+    bytes.append(list: broker.connections.sorted.flatMap(\.sortedChannels), Self.write)
     bytes.append(list: clients.sorted { $0.key < $1.key }) { bytes, item in
       let client = item.value
       for number in [item.key, client.boot, client.commandCount, client.receivedCount] {
@@ -39,7 +39,8 @@ extension QuorumReplica {
     // A replica writes no pages.
     let ready = queue.levels[0].inMemory
     let entries =
-      queue.returned.elements + ready.front + ready.back + broker.deliveries(of: queue).map(\.entry)
+      queue.returned.elements + ready.front + ready.back
+      + broker.connections.deliveries(of: queue).map(\.entry)
     bytes.append(list: entries.sorted { $0.sequence < $1.sequence }) {
       TransientStateWriter.append($1, to: &$0)
     }
@@ -62,7 +63,7 @@ extension QuorumReplica {
     try reset()
     var (isGone, state, proxies) = (false, [UInt8](), [Proxy]())
     try read(snapshot) { (reader) throws(RecordError) in
-      broker.now = try reader.number()
+      broker.clock = BrokerClock(now: try reader.number())
       isGone = try reader.flag()
       configure(try reader.table())
       try readMessages(&reader)
@@ -93,8 +94,7 @@ extension QuorumReplica {
   }
 
   private func restore(_ proxy: Proxy) {
-    let connection = broker.connections[Connection.address(ofSession: proxy.name).connection]
-    guard let channel = connection?.channels[proxy.name] else { return }
+    guard let channel = broker.connections.channel(of: proxy.name) else { return }
     (channel.connection.origin, channel.isClosing) = (proxy.origin, proxy.isSuspended)
     var canceled: [String: Consumer] = [:]
     var deliveries: [Delivery] = []

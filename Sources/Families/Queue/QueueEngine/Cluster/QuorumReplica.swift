@@ -63,11 +63,11 @@ package final class QuorumReplica {
   private static func makeQueue(_ definition: Definition, _ environment: Environment)
     throws(EngineError) -> (Broker, Queue)
   {
-    let broker = Broker(environment, wal: BrokerWAL(MemoryDisk()))
+    let broker = Broker(environment, wal: BrokerWAL(MemoryDisk(), allowsPaging: false))
     let host = VirtualHost(name: try definition.text("vhost"))
-    broker.hosts[host.name] = host
-    broker.users[User.guestName] = User(name: User.guestName, passwordHash: [])
-    broker.deadLetters = []
+    broker.metadata.add(host)
+    broker.metadata.add(User(name: User.guestName, passwordHash: []))
+    broker.deadLetters = DeadLetterBacklog(isForReplica: true)
     let arguments = try definition.table("arguments")
     let plan = QueueSpec(
       name: try definition.text("name"),
@@ -75,7 +75,8 @@ package final class QuorumReplica {
       isDurable: true, arguments: arguments)
     let queue = broker.makeQueue(plan, in: host)
     // The `x-expires` timer starts with the first entry.
-    (broker.timers, queue.hasIdleTimer) = (TimerQueue(), false)
+    broker.clock.removeAllTimers()
+    queue.hasIdleTimer = false
     return (broker, queue)
   }
 
@@ -140,7 +141,7 @@ package final class QuorumReplica {
     return nextDeadlineMilliseconds ?? .max <= now ? Self.start(kind: 1, at: now) : nil
   }
 
-  package var nextDeadlineMilliseconds: Int64? { broker.timers.nextDue }
+  package var nextDeadlineMilliseconds: Int64? { broker.clock.timers.nextDue }
 
   package func apply(_ bytes: [UInt8]) throws(EngineError) -> Effects {
     let (time, entry) = try read(bytes) { (reader) throws(RecordError) -> (Int64, Entry) in
@@ -158,10 +159,10 @@ package final class QuorumReplica {
       default: throw reader.makeError("an entry has an unknown kind")
       }
     }
-    let isFirst = broker.now == 0
+    let isFirst = broker.clock.now == 0
     broker.trace = Trace()
     try broker.advance(to: time)
-    if isFirst { broker.touch(queue) }
+    if isFirst { broker.clock.touch(queue) }
     if !queue.isDeleted { try apply(entry) }
     // Snapshots of that version do not store it, and all members must agree.
     if queue.machineVersion == .classicRules { queue.overflow = OverflowState() }
@@ -174,7 +175,7 @@ package final class QuorumReplica {
     case .timers: break
     case .policy(let values):
       configure(values)
-      broker.touch(queue)
+      broker.clock.touch(queue)
       try broker.enforceSettings(of: queue, isInterruptible: false)
     case .suspension(let node):
       guard clients[node]?.isSuspended == false else { return }
@@ -193,7 +194,7 @@ package final class QuorumReplica {
     let node = command.origin
     if command.boot > clients[node]?.boot ?? 0 {
       try broker.closeProxies(of: node)
-      broker.outgoing.removeAll { $0.node == node }
+      broker.outbox.discardRemoteEvents(for: node)
       clients[node] = Client(boot: command.boot)
     }
     guard clients[node]?.boot == command.boot, clients[node]?.commandCount == command.number - 1
@@ -208,8 +209,8 @@ package final class QuorumReplica {
   }
 
   private func takeEffects() -> Effects {
-    var effects = Effects(deadLetters: broker.deadLetters ?? [])
-    for (node, _, event) in broker.outgoing {
+    var effects = Effects(deadLetters: broker.deadLetters.takeForLeader())
+    for (node, _, event) in broker.outbox.takeRemoteEvents() {
       guard let (boot, count) = clients[node].map({ ($0.boot, $0.receivedCount + $0.events.count) })
       else { continue }
       clients[node]?.events.append(event)
@@ -219,7 +220,6 @@ package final class QuorumReplica {
         effects.batches.append(Batch(node: node, boot: boot, start: count, events: [event]))
       }
     }
-    (broker.outgoing, broker.deadLetters) = ([], [])
     return effects
   }
 

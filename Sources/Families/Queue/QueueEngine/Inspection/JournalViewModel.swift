@@ -47,7 +47,7 @@ struct JournalViewModel: ViewModel {
     }
     failure = engine.checkpointFailure?.description
     cut = engine.recoveryReport.log.cut?.summary
-    for host in broker.sortedHosts {
+    for host in broker.metadata.sortedHosts {
       for queue in host.sortedQueues {
         let contents = QueueContents(queue, broker)
         persistentCount += contents.durableCount
@@ -168,6 +168,6 @@ enum JournalEntryFormatter {
   }
 
   private static func name(_ number: UInt64, _ broker: Broker) -> String {
-    broker.queuesByNumber[number]?.name ?? "(deleted queue)"
+    broker.queues[number]?.name ?? "(deleted queue)"
   }
 }

@@ -5,7 +5,7 @@ struct QueueContents: Equatable, Sendable {
   var transientCount = 0
 
   init(_ queue: Queue, _ broker: Broker) {
-    let held = broker.deliveries(of: queue).map(\.entry)
+    let held = broker.connections.deliveries(of: queue).map(\.entry)
     var inMemory = held + queue.returned.elements
     for level in queue.levels {
       inMemory += level.inMemory.front + level.inMemory.back

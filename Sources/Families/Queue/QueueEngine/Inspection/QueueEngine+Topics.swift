@@ -26,7 +26,7 @@ extension QueueEngine {
   }
 
   private func state(of topic: String, _ arguments: [String]) throws(EngineError) -> any ViewModel {
-    let now = max(broker.now, environment.time.nowMilliseconds)
+    let now = max(broker.clock.now, environment.time.nowMilliseconds)
     switch topic {
     case "queue.broker":
       let queue = followedQueue
@@ -58,20 +58,19 @@ extension QueueEngine {
 
   /// The queue that was used last, or else the newest.
   private var followedQueue: Queue? {
-    broker.queuesByNumber[broker.lastUsedQueueNumber]
-      ?? broker.queuesByNumber.values.max { $0.number < $1.number }
+    broker.queues.defaultForViews
   }
 
   private func host(_ name: String?) throws(EngineError) -> VirtualHost {
-    try broker.host(name ?? VirtualHost.defaultName)
+    try broker.metadata.host(name ?? VirtualHost.defaultName)
   }
 
   func arguments(of topic: String, after words: [String]) -> [String] {
-    let hosts = broker.sortedHosts.map(\.name)
+    let hosts = broker.metadata.sortedHosts.map(\.name)
     switch topic {
     case "queue.broker" where words.isEmpty: return hosts
     case "queue.queue" where words.isEmpty:
-      let queues = broker.hosts[VirtualHost.defaultName]?.queues ?? [:]
+      let queues = broker.metadata.hosts[VirtualHost.defaultName]?.queues ?? [:]
       return Array(queues.sortedNames.prefix(Self.argumentCountMax))
     default: return []
     }

@@ -50,15 +50,17 @@ extension QueueViewModel {
           heldCount: consumer.unackedCount,
           isActive: !queue.hasSingleActiveConsumer || queue.activeConsumer === consumer,
           isAutomatic: consumer.isAutoAck, isChannelFull: channel.isFull,
-          isRemote: channel.connection.origin != nil || broker.sessions.isRemote(channel.session)))
+          isRemote: channel.connection.origin != nil
+            || broker.connections.sessions.isRemote(channel.session)))
     }
     guard unackedCount > 0 else { return }
-    let channels = broker.sortedConnections.flatMap(\.sortedChannels)
+    let channels = broker.connections.sorted.flatMap(\.sortedChannels)
     for channel in channels where !channel.unacked.isEmpty {
       var fetched = Holder(
         session: channel.clientSession, consumer: "", prefetchCount: 0, heldCount: 0,
         isActive: true,
-        isRemote: channel.connection.origin != nil || broker.sessions.isRemote(channel.session))
+        isRemote: channel.connection.origin != nil
+          || broker.connections.sessions.isRemote(channel.session))
       for delivery in channel.unacked.prefix(Self.deliveriesScannedMax)
       where delivery.queue === queue {
         if let index = delivery.consumer.flatMap({ indexes[ObjectIdentifier($0)] }) {

@@ -19,7 +19,7 @@ struct RecoveryViewModel: ViewModel {
   var messageCount = 0
 
   mutating func note(_ broker: Broker) {
-    for host in broker.sortedHosts {
+    for host in broker.metadata.sortedHosts {
       for queue in host.sortedQueues {
         queueCount += 1
         messageCount += queue.readyCount

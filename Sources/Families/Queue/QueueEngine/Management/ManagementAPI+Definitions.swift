@@ -97,7 +97,7 @@ extension ManagementAPI {
       try call.refuse(name, unless: "classic", "undefined", "")
     }
     let name = JSON.string(call["vhost"])
-    let isNew = call.broker.hosts[call["vhost"]] == nil
+    let isNew = call.broker.metadata.hosts[call["vhost"]] == nil
     try call.broker.add(Definition(.host, ["name": name, "metadata": call.body]))
     if isNew {
       let all: JSON = ["configure": ".*", "write": ".*", "read": ".*"]
@@ -115,11 +115,11 @@ extension ManagementAPI {
   // MARK: - Users and permissions
 
   private static func listUsers(_ call: ManagementCall) throws(EngineError) -> JSON {
-    .array(call.broker.sortedUsers.map { Definition.user($0).json })
+    .array(call.broker.metadata.sortedUsers.map { Definition.user($0).json })
   }
 
   private static func showUser(_ call: ManagementCall) throws(EngineError) -> JSON {
-    Definition.user(try call.found(call.broker.users[call["user"]])).json
+    Definition.user(try call.found(call.broker.metadata.users[call["user"]])).json
   }
 
   /// As in RabbitMQ, a body without a password or a hash removes the user's password.
@@ -137,22 +137,24 @@ extension ManagementAPI {
       password.isEmpty
       ? ["password_hash": .string(hash), "hashing_algorithm": algorithm]
       : ["password": .string(password)]
-    let isNew = call.broker.users[call["user"]] == nil
+    let isNew = call.broker.metadata.users[call["user"]] == nil
     try call.broker.add(
       Definition(.user, secret.merging(["name": .string(call["user"]), "tags": tags])))
     return ManagementResponse(isNew: isNew)
   }
 
   private static func deleteUser(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
-    try call.broker.deleteUser(try call.found(call.broker.users[call["user"]]).name)
+    try call.broker.deleteUser(try call.found(call.broker.metadata.users[call["user"]]).name)
     return .noContent
   }
 
   /// The permissions of the user and in the virtual host that the path names, if it does.
   private static func permissions(_ call: ManagementCall) throws(EngineError) -> [JSON] {
     let hosts = try call.listedHosts()
-    var users = call.broker.sortedUsers
-    if let name = call.segments["user"] { users = [try call.found(call.broker.users[name])] }
+    var users = call.broker.metadata.sortedUsers
+    if let name = call.segments["user"] {
+      users = [try call.found(call.broker.metadata.users[name])]
+    }
     return users.flatMap { user in
       hosts.compactMap { host in
         user.permissions[host.name].map { Definition.permission($0, of: user, in: host.name).json }
@@ -171,7 +173,9 @@ extension ManagementAPI {
   private static func putPermission(_ call: ManagementCall) throws(EngineError)
     -> ManagementResponse
   {
-    guard let user = call.broker.users[call["user"]], call.broker.hosts[call["vhost"]] != nil else {
+    guard let user = call.broker.metadata.users[call["user"]],
+      call.broker.metadata.hosts[call["vhost"]] != nil
+    else {
       throw .usage("vhost_or_user_not_found")
     }
     try call.require("configure", "write", "read")

@@ -119,7 +119,7 @@ extension ManagementAPI {
       "message_bytes_ready": .int(held.readySizeBytes),
       "message_bytes_unacknowledged": .int(held.unackedSizeBytes),
       "message_stats": statistics(
-        of: [held], [("publish", .published)] + deliveryEvents, at: call.broker.now),
+        of: [held], [("publish", .published)] + deliveryEvents, at: call.broker.clock.now),
     ])
   }
 

@@ -28,7 +28,7 @@ extension ManagementAPI {
       "product_name": "RabbitMQ", "cluster_name": .string(Broker.clusterName),
       "node": .string(broker.nodeName), "rates_mode": "basic",
       "exchange_types": .array(types.sorted().map { ["name": .string($0), "enabled": true] }),
-      "message_stats": statistics(of: held, deliveryEvents, at: broker.now),
+      "message_stats": statistics(of: held, deliveryEvents, at: broker.clock.now),
       "queue_totals": totals(of: held),
       "object_totals": [
         "channels": .int(connections.reduce(0) { $0 + $1.channels.count }),
@@ -84,7 +84,7 @@ extension ManagementAPI {
     -> [(connection: Connection, node: String)]
   {
     call.broker.listedBrokers.flatMap { broker in
-      broker.clientConnections.filter { call.user.isMonitor || $0.user.name == call.user.name }
+      broker.connections.clients.filter { call.user.isMonitor || $0.user.name == call.user.name }
         .map { ($0, broker.nodeName) }
     }
   }

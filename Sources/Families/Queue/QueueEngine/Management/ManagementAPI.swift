@@ -84,10 +84,10 @@ enum ManagementAPI {
       let allowed = (methods + ["OPTIONS"]).joined(separator: ", ")
       return ManagementResponse(method == "OPTIONS" ? 200 : 405, headers: [("allow", allowed)])
     }
-    guard engine.broker.accepts(password: request.password, of: request.user),
-      let user = engine.broker.users[request.user]
+    guard engine.broker.metadata.accepts(password: request.password, of: request.user),
+      let user = engine.broker.metadata.users[request.user]
     else { return .loginFailed }
-    try authorize(user, route, host: segments["vhost"].flatMap { engine.broker.hosts[$0] })
+    try authorize(user, route, host: segments["vhost"].flatMap { engine.broker.metadata.hosts[$0] })
     guard segments.allSatisfy({ $0.key == "key" || ShortString.bytes(of: $0.value).count <= 255 })
     else { throw .usage("a name is limited to 255 bytes") }
     let call = ManagementCall(

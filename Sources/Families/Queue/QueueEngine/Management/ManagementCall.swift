@@ -28,11 +28,11 @@ struct ManagementCall {
     return object
   }
 
-  func host() throws(EngineError) -> VirtualHost { try found(broker.hosts[self["vhost"]]) }
+  func host() throws(EngineError) -> VirtualHost { try found(broker.metadata.hosts[self["vhost"]]) }
 
   /// The virtual host in which the request creates an object.
   func targetHost() throws(EngineError) -> VirtualHost {
-    if let host = broker.hosts[self["vhost"]] { return host }
+    if let host = broker.metadata.hosts[self["vhost"]] { return host }
     throw EngineError("not_found", .reference, "vhost_not_found")
   }
 
@@ -44,7 +44,7 @@ struct ManagementCall {
 
   /// The virtual host in the path, or else all that the user may see.
   func listedHosts() throws(EngineError) -> [VirtualHost] {
-    segments["vhost"] != nil ? [try host()] : broker.sortedHosts.filter(user.canSee)
+    segments["vhost"] != nil ? [try host()] : broker.metadata.sortedHosts.filter(user.canSee)
   }
 
   /// Runs AMQP methods as the user, so that the user's permissions apply.

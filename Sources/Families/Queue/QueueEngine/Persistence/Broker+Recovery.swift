@@ -14,7 +14,7 @@ extension Broker {
   {
     let broker = Broker(environment, wal: BrokerWAL(environment.disk))
     var report = RecoveryViewModel()
-    try broker.addDefaults()
+    try broker.metadata.addDefaults()
     try withEngineError { () throws(StorageError) in try broker.recover(&report) }
     broker.wal.isReplaying = false
     try broker.setTimers()
@@ -29,7 +29,7 @@ extension Broker {
     var reader = EntryReader(self)
     let checkpoint = try Self.checkpointFormat.loadNewest(on: disk) { _ in
       // A checkpoint replaces the defaults of a new broker.
-      (hosts, users) = ([:], [:])
+      metadata = MetadataStore()
     } apply: { body in
       try reader.apply(body)
     }
@@ -41,14 +41,13 @@ extension Broker {
   }
 
   private func setTimers() throws(EngineError) {
-    for host in sortedHosts {
+    for host in metadata.sortedHosts {
       for queue in host.sortedQueues {
         guard let first = try queue.firstReady(wal.pages), first.expiry != QueuedMessage.never
         else {
           continue
         }
-        queue.expiryTimer = first.expiry
-        timers.add(.messages(queue: queue.number), due: first.expiry)
+        clock.scheduleExpiry(in: queue, at: first.expiry)
       }
     }
   }
@@ -72,16 +71,16 @@ extension Broker {
   {
     var writer = EntryWriter()
     writer.define(.setting("sync", wal.syncPolicy.rawValue))
-    for definition in definitions(ofDurableOnly: true) { writer.define(definition) }
+    for definition in metadata.definitions(ofDurableOnly: true) { writer.define(definition) }
     var pages: [Page] = []
-    let held = Dictionary(grouping: allDeliveries, by: \.queue.number)
-    for host in sortedHosts {
+    let held = Dictionary(grouping: connections.allDeliveries, by: \.queue.number)
+    for host in metadata.sortedHosts {
       for queue in host.sortedQueues where queue.isDurable {
         try write(queue, held[queue.number] ?? [], &writer, &file, &pages)
       }
     }
-    for (number, message) in delayed.sorted(by: { $0.key < $1.key })
-    where hosts[message.host]?.exchanges[message.exchange]?.isDurable == true {
+    for (number, message) in delayed.sorted
+    where metadata.hosts[message.host]?.exchanges[message.exchange]?.isDurable == true {
       writer.delay(message, number: number)
       try Self.drain(&writer, into: &file)
     }
@@ -131,27 +130,5 @@ extension Broker {
         try Self.drain(&writer, into: &file)
       }
     }
-  }
-
-  /// All definitions in dependency order, so that they can be replayed.
-  func definitions(ofDurableOnly isDurableOnly: Bool) -> [Definition] {
-    var all: [Definition] = sortedHosts.map { .host($0) } + sortedUsers.map { .user($0) }
-    for user in sortedUsers {
-      for (host, permissions) in zip(user.permissions.sortedNames, user.permissions.sortedValues) {
-        all.append(.permission(permissions, of: user, in: host))
-      }
-    }
-    for host in sortedHosts {
-      all += host.policies.map { .policy($0, in: host, isOperatorPolicy: false) }
-      all += host.operatorPolicies.map { .policy($0, in: host, isOperatorPolicy: true) }
-      let exchanges = host.sortedExchanges.filter { $0.isDurable || !isDurableOnly }
-      all += exchanges.filter { !$0.isPredeclared }.map { .exchange($0, in: host) }
-      all += host.sortedQueues.filter { $0.isDurable || !isDurableOnly }.map { .queue($0) }
-      for exchange in exchanges {
-        all += exchange.sortedBindings.filter { $0.isDurable || !isDurableOnly }
-          .map { .binding($0, in: host) }
-      }
-    }
-    return all
   }
 }

@@ -24,6 +24,8 @@ final class BrokerWAL {
   private static let recordSizeBytesMax = 64 << 20
 
   let pages: PageStore
+  /// False in a ``QuorumReplica``, whose snapshots need all messages in memory.
+  let allowsPaging: Bool
   var log: WriteAheadLog?
   var syncPolicy = SyncPolicy.confirm
   /// True during replay, when nothing is appended to the journal.
@@ -33,10 +35,16 @@ final class BrokerWAL {
   private var writer = EntryWriter()
   /// Whether the running command's reply acknowledges durability.
   private var isSyncRequired = false
+  /// Whether the running statement has changed a quorum queue, which is replicated to a majority of
+  /// nodes.
+  var needsMajority = false
   /// Whether buffered confirms need a sync before they are sent.
   private(set) var hasPendingSync = false
 
-  init(_ disk: any Disk) { pages = PageStore(disk) }
+  init(_ disk: any Disk, allowsPaging: Bool = true) {
+    pages = PageStore(disk)
+    self.allowsPaging = allowsPaging
+  }
 
   /// Appends entries to the running command's record.
   @inline(__always)

@@ -37,7 +37,7 @@ struct EntryReader {
       broker.add(
         DelayedMessage(message: message, exchange: try reader.text(), host: host, due: due),
         number: number)
-    case .release: broker.delayed[try reader.number()] = nil
+    case .release: _ = broker.delayed.remove(try reader.number())
     case .enqueue, .remove, .deliver, .page, .counter: try changeQueue(kind, &reader)
     case .append, .startSegment, .removeSegment, .stream: try changeStream(kind, &reader)
     }
@@ -48,7 +48,7 @@ struct EntryReader {
     let level = Int(try reader.byte())
     let sequence: UInt64 = try reader.number()
     let pages = broker.wal.pages
-    let found = broker.queuesByNumber[number]
+    let found = broker.queues[number]
     if kind == .page {
       let page = try reader.page(in: sequence)
       pages.adopt(page)
@@ -80,7 +80,7 @@ struct EntryReader {
   private func changeStream(_ kind: EntryWriter.Kind, _ reader: inout RecordReader)
     throws(RecordError)
   {
-    guard let log = broker.queuesByNumber[try reader.number()]?.stream else {
+    guard let log = broker.queues[try reader.number()]?.stream else {
       throw reader.makeError("an entry refers to a stream that does not exist")
     }
     let pages = broker.wal.pages
@@ -97,7 +97,7 @@ struct EntryReader {
   }
 
   private func purge(_ reader: inout RecordReader) throws {
-    let queue = broker.queuesByNumber[try reader.number()]
+    let queue = broker.queues[try reader.number()]
     let kept = try reader.list { (reader) throws(RecordError) in
       (level: Int(try reader.byte()), sequence: try reader.number(UInt64.self))
     }

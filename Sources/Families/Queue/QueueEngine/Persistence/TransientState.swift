@@ -19,23 +19,13 @@ enum TransientState {
   static func statements(for broker: Broker) -> [String]? {
     // While there is no image, the host calls this after every statement, so the checks must be
     // cheap.
-    guard broker.transientSizeBytes <= transientSizeBytesMax,
-      broker.unackedCount <= unackedCountMax,
-      broker.queuesByNumber[broker.pagedQueueNumber].map(hasTransientPages) != true
+    guard broker.memory.transientSizeBytes <= transientSizeBytesMax,
+      broker.memory.unackedCount <= unackedCountMax,
+      !broker.queues.hasTransientPages()
     else { return nil }
-    if let queue = broker.queuesByNumber.values.first(where: hasTransientPages) {
-      broker.pagedQueueNumber = queue.number
-      return nil
-    }
     var writer = TransientStateWriter(broker)
     writer.write()
     return ["\(command) \(Base64.text(of: writer.bytes))"]
-  }
-
-  private static func hasTransientPages(_ queue: Queue) -> Bool {
-    queue.levels.contains { level in
-      level.pages.elements.contains { !queue.isDurable || $0.persistentCount < $0.count }
-    }
   }
 
   static func resume(_ text: [UInt8], _ broker: Broker) throws(EngineError) -> Outcome {
@@ -67,24 +57,26 @@ struct TransientStateWriter {
   init(_ broker: Broker) { self.broker = broker }
 
   mutating func write() {
-    for number in [broker.lastQueueNumber, broker.lastDelayNumber, broker.lastBlockNumber] {
+    for number in [
+      broker.queues.lastNumber, broker.delayed.lastNumber, broker.scheduler.lastBlockNumber,
+    ] {
       bytes.append(number: number)
     }
-    let transient = broker.sortedHosts.flatMap(Self.transientDefinitions)
+    let transient = broker.metadata.sortedHosts.flatMap(Self.transientDefinitions)
     bytes.append(list: transient) { $0.append(definition: $1) }
-    bytes.append(list: broker.sortedConnections) { bytes, connection in
+    bytes.append(list: broker.connections.sorted) { bytes, connection in
       bytes.append(text: connection.name)
       bytes.append(text: connection.user.name)
       bytes.append(text: connection.host.name)
       Self.append(connection.exclusiveQueues, to: &bytes)
       bytes.append(list: connection.sortedChannels) { Self.append($1, to: &$0) }
     }
-    let queues = broker.queuesByNumber.values.sorted { $0.number < $1.number }
+    let queues = broker.queues.sorted
     bytes.append(list: queues) { Self.append($1, to: &$0) }
-    let channels = broker.sortedConnections.flatMap(\.sortedChannels)
+    let channels = broker.connections.sorted.flatMap(\.sortedChannels)
     bytes.append(list: channels) { Self.append(heldBy: $1, to: &$0) }
-    let delayed = broker.delayed.sorted { $0.key < $1.key }.filter { _, message in
-      broker.hosts[message.host]?.exchanges[message.exchange]?.isDurable == false
+    let delayed = broker.delayed.sorted.filter { _, message in
+      broker.metadata.hosts[message.host]?.exchanges[message.exchange]?.isDurable == false
     }
     bytes.append(list: delayed) { bytes, item in
       bytes.append(number: item.key)
@@ -93,11 +85,11 @@ struct TransientStateWriter {
       bytes.append(text: item.value.exchange)
       bytes.append(message: item.value.message)
     }
-    bytes.append(list: broker.timers.all) { bytes, timer in
+    bytes.append(list: broker.clock.timers.all) { bytes, timer in
       bytes.append(number: timer.due)
       Self.append(timer.duty, to: &bytes)
     }
-    bytes.append(number: broker.lastUsedQueueNumber)
+    bytes.append(number: broker.queues.lastUsedNumber)
     writeOverflow(of: queues, channels)
   }
 

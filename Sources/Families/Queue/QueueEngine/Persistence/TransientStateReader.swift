@@ -19,9 +19,9 @@ struct TransientStateReader {
   init(_ broker: Broker) {
     self.broker = broker
     deletedQueue = Queue(
-      QueueSpec(name: ""), number: 0, host: broker.detachedHost,
+      QueueSpec(name: ""), number: 0, host: broker.queues.detachedHost,
       settings: QueueSettings(arguments: [], policy: PolicyValues(), kind: .classic),
-      now: broker.now)
+      now: broker.clock.now)
     deletedQueue.isDeleted = true
   }
 
@@ -61,18 +61,19 @@ struct TransientStateReader {
       let due: Int64 = try reader.number()
       let host = try reader.text()
       let exchange = try reader.text()
-      broker.delayed[number] = DelayedMessage(
+      let held = DelayedMessage(
         message: try reader.message(), exchange: exchange, host: host, due: due)
+      broker.delayed.add(held, number: number)
     }
-    broker.timers = TimerQueue()
+    broker.clock.removeAllTimers()
     for _ in 0..<(try reader.count()) {
       let due: Int64 = try reader.number()
-      broker.timers.add(try task(&reader), due: due)
+      broker.clock.schedule(try task(&reader), due: due)
     }
-    broker.lastQueueNumber = max(broker.lastQueueNumber, numbers[0])
-    broker.lastDelayNumber = max(broker.lastDelayNumber, numbers[1])
-    broker.lastBlockNumber = numbers[2]
-    broker.lastUsedQueueNumber = try reader.number()
+    broker.queues.skipNumbers(to: numbers[0])
+    broker.delayed.skipNumbers(to: numbers[1])
+    broker.scheduler = ConsumerScheduler(lastBlockNumber: numbers[2])
+    broker.queues.restore(lastUsedNumber: try reader.number())
     if !reader.isAtEnd { try readOverflow(&reader) }
   }
 
@@ -92,17 +93,17 @@ struct TransientStateReader {
 
   private func queue(_ number: UInt64, _ reader: RecordReader) throws(RecordError) -> Queue {
     if number == 0 { return deletedQueue }
-    guard let queue = broker.queuesByNumber[number] else { throw reader.makeError("no such queue") }
+    guard let queue = broker.queues[number] else { throw reader.makeError("no such queue") }
     return queue
   }
 
   private func readConnection(_ reader: inout RecordReader) throws(RecordError) {
     let name = try reader.text()
-    let user = broker.users[try reader.text()]
-    let host = broker.hosts[try reader.text()]
+    let user = broker.metadata.users[try reader.text()]
+    let host = broker.metadata.hosts[try reader.text()]
     guard let user, let host else { throw reader.makeError("a connection of nobody") }
     let connection = Connection(name: name, user: user, host: host)
-    broker.connections[name] = connection
+    broker.connections.add(connection)
     for _ in 0..<(try reader.count()) {
       let queue = try queue(try reader.number(), reader)
       queue.owner = connection
@@ -123,7 +124,7 @@ struct TransientStateReader {
       let replyConsumer = try reader.optional { (reader) throws(RecordError) in
         ReplyConsumer(tag: try reader.text(), suffix: try reader.text())
       }
-      broker.setReplyConsumer(replyConsumer, of: channel)
+      broker.connections.setReplyConsumer(replyConsumer, of: channel)
       for _ in 0..<(try reader.count()) {
         channel.waitingQueues.append(try queue(try reader.number(), reader))
       }
@@ -131,8 +132,7 @@ struct TransientStateReader {
   }
 
   private func channel(_ session: String, _ reader: RecordReader) throws(RecordError) -> Channel {
-    let address = Connection.address(ofSession: session)
-    guard let channel = broker.connections[address.connection]?.channels[session] else {
+    guard let channel = broker.connections.channel(of: session) else {
       throw reader.makeError("no such channel")
     }
     return channel
@@ -154,7 +154,7 @@ struct TransientStateReader {
     for level in queue.levels.indices {
       for _ in 0..<(try reader.count()) {
         let entry = try Self.entry(&reader)
-        broker.noteTransient(entry, in: queue)
+        broker.memory.noteTransient(entry, in: queue)
         changes.append(.insert(entry, level: level, queue))
       }
     }
@@ -214,7 +214,7 @@ struct TransientStateReader {
       let isMandatory = try reader.flag()
       var route = Route(replies: message.exchange.isEmpty ? broker.replyAddresses(of: message) : [])
       for _ in 0..<(try reader.count()) {
-        if let queue = broker.queuesByNumber[try reader.number()] { route.queues.append(queue) }
+        if let queue = broker.queues[try reader.number()] { route.queues.append(queue) }
       }
       for _ in 0..<(try reader.count()) {
         let name = try reader.text()
@@ -242,12 +242,12 @@ struct TransientStateReader {
     let time: Int64 = try reader.number()
     let name = try reader.optional { (reader) throws(RecordError) in try reader.text() }
     let entry = try Self.entry(&reader)
-    broker.countUnacked(entry, of: queue)
+    broker.memory.countUnacked(entry, of: queue)
     if !queue.isDeleted {
       if queue.stores(entry.message) {
         changes.append(.remove(entry, queue))
       } else {
-        broker.noteTransient(entry, in: queue)
+        broker.memory.noteTransient(entry, in: queue)
       }
     }
     return Delivery(

@@ -57,4 +57,13 @@ final class Consumer {
   func takeCredit() { if credit != .max { credit -= 1 } }
 
   func giveCredit(_ count: Int) { if credit != .max { credit += count } }
+
+  /// Whether it can receive a message now. If only its channel's limit prevents that, the queue is
+  /// added to the channel's `waitingQueues`.
+  func requestDelivery() -> Bool {
+    guard hasCredit else { return false }
+    guard channel.isFull else { return true }
+    channel.waitingQueues.append(queue)
+    return false
+  }
 }

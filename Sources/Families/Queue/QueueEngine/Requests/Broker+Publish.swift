@@ -36,7 +36,7 @@ extension Broker {
     }
     cluster?.run?.awaitsConfirms = channel.isConfirming
     let isAccepted = try deliver(message, by: route, in: connection.host, from: channel)
-    if route.isEmpty, request.has(.mandatory) { returnMessage(message, to: channel) }
+    if route.isEmpty, request.has(.mandatory) { outbox.returnMessage(message, to: channel) }
     guard channel.isConfirming else { return Self.routingOutcome(route, isAccepted) }
     trace.isConfirmed = isAccepted
     wal.requireSync()
@@ -60,18 +60,6 @@ extension Broker {
       isAccepted
         ? "to \(route.queues.count) queues: \(names)\(route.queues.count > 4 ? " …" : "")"
         : "refused: a queue is full", notices: [])
-  }
-
-  func returnMessage(_ message: Message, to channel: Channel) {
-    push(
-      [
-        Value.Field("return", .int32(Int32(ReplyCode.noRoute.rawValue))),
-        Value.Field("text", .text(ReplyCode.noRoute.name)),
-        Value.Field("exchange", .text(message.exchange)),
-        Value.Field("routing_key", .text(message.routingKey)),
-        Value.Field("body", Value(textOrBytes: message.body)),
-        Value.Field("properties", message.properties.recordValue),
-      ], to: channel.session)
   }
 
   /// Validates a request's properties and builds the message.

@@ -80,7 +80,9 @@ extension Broker {
   }
 
   private func logIn(_ request: QueueRequest, as connection: String) throws(EngineError) {
-    guard accepts(password: request[.password], of: request[.user]) else { throw .loginRefused }
+    guard metadata.accepts(password: request[.password], of: request[.user]) else {
+      throw .loginRefused
+    }
     try connect(connection, user: request[.user], host: request[.vhost])
     changeCount += 1
   }
@@ -112,7 +114,7 @@ extension Broker {
     let queue: Queue
     if request.has(.passive) {
       queue = try channel.connection.host.queue(request[.queue])
-      touch(queue)
+      clock.touch(queue)
       try channel.connection.checkOwnership(of: queue)
     } else {
       let plan = QueueSpec(
@@ -250,7 +252,7 @@ extension Broker {
         isAccepted = false
       }
       if publication.isMandatory, publication.route.isEmpty {
-        returnMessage(publication.message, to: channel)
+        outbox.returnMessage(publication.message, to: channel)
       }
     }
     for (verdict, deliveries) in transaction.dispositions {

@@ -14,7 +14,7 @@ package enum LoginCheck {
   static func result(of words: [[UInt8]], at broker: Broker) -> Outcome? {
     guard words.count == 3, words[0] == command else { return nil }
     let (user, password) = (ShortString.text(of: words[1]), ShortString.text(of: words[2]))
-    return .value(.boolean(broker.accepts(password: password, of: user)))
+    return .value(.boolean(broker.metadata.accepts(password: password, of: user)))
   }
 
   package static func refusal(mechanism: String) -> EngineError {

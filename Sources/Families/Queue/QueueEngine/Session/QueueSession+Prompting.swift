@@ -104,7 +104,7 @@ extension QueueSession: PromptSupport {
   private var openHost: VirtualHost? {
     let address = Connection.address(ofSession: name)
     return engine.broker.connections[address.connection]?.host
-      ?? engine.broker.hosts[VirtualHost.defaultName]
+      ?? engine.broker.metadata.hosts[VirtualHost.defaultName]
   }
 
   func hint(after text: String) -> String? {

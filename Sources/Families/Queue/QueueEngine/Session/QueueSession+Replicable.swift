@@ -4,6 +4,6 @@ import EngineAPI
 extension QueueSession: Replicable {
   /// A quorum queue's confirm requires a majority of replicas; a classic queue's requires none.
   var replicationRequirement: ReplicationRequirement? {
-    engine.broker.needsMajority ? ReplicationRequirement(requiredReplicas: .majority) : nil
+    engine.broker.wal.needsMajority ? ReplicationRequirement(requiredReplicas: .majority) : nil
   }
 }

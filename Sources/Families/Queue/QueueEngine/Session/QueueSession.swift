@@ -138,7 +138,7 @@ final class QueueSession: Session {
   }
 
   var restoreStatements: [String]? {
-    engine.broker.sessions.isRemote(name) ? [SessionDirectory.remoteCommand] : []
+    engine.broker.connections.sessions.isRemote(name) ? [SessionDirectory.remoteCommand] : []
   }
 
   func close() { engine.close(self) }

@@ -6,10 +6,10 @@ import Storage
 extension Broker {
   func append(_ message: Message, to log: StreamLog, of queue: Queue) throws(EngineError) {
     let stored = Self.storedForm(of: message, in: queue)
-    needsMajority = true
+    wal.needsMajority = true
     trace.note(queue, .appended(offset: log.nextOffset))
-    wal.write { $0.append(stored, at: now, to: queue) }
-    log.append(stored, at: now, deadLetters == nil ? wal.pages : nil)
+    wal.write { $0.append(stored, at: clock.now, to: queue) }
+    log.append(stored, at: clock.now, wal.allowsPaging ? wal.pages : nil)
     try dispatch(queue)
     guard log.segments.last?.sizeBytes ?? 0 >= queue.settings.segmentSizeBytesMax else { return }
     wal.write { $0.change(.startSegment, of: queue) }
@@ -43,7 +43,7 @@ extension Broker {
     // The newest segment with messages is always kept.
     while log.segments[1]?.count ?? 0 > 0, let oldest = log.segments.first,
       log.sizeBytes > settings.sizeBytesMax ?? .max
-        || now - oldest.newestMilliseconds > settings.ageMillisecondsMax ?? .max
+        || clock.now - oldest.newestMilliseconds > settings.ageMillisecondsMax ?? .max
     {
       wal.write { $0.change(.removeSegment, of: queue) }
       log.removeFirstSegment(wal.pages)
@@ -55,7 +55,8 @@ extension Broker {
   func checkStreamConsumer(_ request: QueueRequest, of queue: Queue, on channel: Channel)
     throws(EngineError)
   {
-    if let value = request.arguments[field: "x-stream-offset"], StreamOffset(value, now: now) == nil
+    if let value = request.arguments[field: "x-stream-offset"],
+      StreamOffset(value, now: clock.now) == nil
     {
       throw .precondition(
         "invalid arg 'x-stream-offset' for \(queue.description): {invalid_stream_offset_arg,"
@@ -72,7 +73,7 @@ extension Broker {
 
   /// The offset of a new consumer's first message. It can be beyond the end of the stream.
   func startOffset(_ arguments: FieldTable, in log: StreamLog) throws(EngineError) -> UInt64 {
-    switch StreamOffset(arguments[field: "x-stream-offset"], now: now) ?? .next {
+    switch StreamOffset(arguments[field: "x-stream-offset"], now: clock.now) ?? .next {
     case .first: log.firstOffset
     case .last: log.nextOffset - UInt64(min(1, log.count))
     case .next: log.nextOffset
@@ -85,7 +86,8 @@ extension Broker {
   /// Sends each consumer its next messages, as far as its prefetch limit allows.
   func dispatch(_ log: StreamLog, of queue: Queue) throws(EngineError) {
     for consumer in queue.subscribers {
-      while max(consumer.streamOffset, log.firstOffset) < log.nextOffset, canReceive(consumer),
+      while max(consumer.streamOffset, log.firstOffset) < log.nextOffset,
+        consumer.requestDelivery(),
         let entry = try takeNext(in: log, for: consumer)
       {
         consumer.takeCredit()
