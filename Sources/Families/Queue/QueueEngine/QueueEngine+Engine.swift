@@ -62,7 +62,7 @@ extension QueueEngine {
   func perform(_ task: MaintenanceTask) throws(EngineError) -> Outcome {
     switch task {
     case .checkpoint:
-      try withEngineError { () throws(StorageError) in try broker.writeCheckpoint() }
+      try withEngineError { () throws(StorageError) in try CheckpointWriter(broker).write() }
       return .tag("CHECKPOINT", notices: [])
     case .flush:
       try withEngineError { () throws(StorageError) in try broker.wal.log?.sync() }

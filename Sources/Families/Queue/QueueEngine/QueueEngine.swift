@@ -14,7 +14,7 @@ final class QueueEngine: Engine {
 
   init(_ environment: Environment) throws(EngineError) {
     self.environment = environment
-    (broker, recoveryReport) = try Broker.opened(environment)
+    (broker, recoveryReport) = try BrokerRecovery.open(environment)
   }
 
   /// Whether a restart discarded publishes whose confirms were waiting for a group sync.
@@ -115,7 +115,7 @@ final class QueueEngine: Engine {
     if let log = broker.wal.log, log.isCheckpointDue {
       // The command is already in the journal, so a failed checkpoint does not fail it.
       do throws(StorageError) {
-        try broker.writeCheckpoint()
+        try CheckpointWriter(broker).write()
         checkpointFailure = nil
       } catch {
         checkpointFailure = error
@@ -145,7 +145,7 @@ final class QueueEngine: Engine {
       for name in names { outbox.forceClose(name, reason: reason) }
     }
     do throws(EngineError) {
-      (broker, recoveryReport) = try Broker.opened(environment)
+      (broker, recoveryReport) = try BrokerRecovery.open(environment)
     } catch {
       // While the disk is unreadable, every command that writes fails.
     }

@@ -9,7 +9,8 @@ extension ControlTool {
       name: "cluster_status", wordCount: 0, syntax: "",
       summary: "Lists a cluster's nodes, those that are running, and network partitions."
     ) { (call) throws(EngineError) in
-      let (name, nodes) = (call.broker.nodeName, call.broker.nodeNames)
+      let lookup = ClusterLookup(call.broker)
+      let (name, nodes) = (lookup.nodeName, lookup.nodeNames)
       let separate = (call.broker.cluster?.directory?.partitionedNodes ?? []).map(rabbitName)
       let sections: [[String]] = [
         ["Cluster status of node \(name) ..."], ["Disk Nodes"], nodes.all, ["Running Nodes"],
@@ -73,8 +74,8 @@ extension ControlTool {
     func list(_ nodes: [Int]) -> String {
       "[\(nodes.sorted().map(rabbitName).joined(separator: ", "))]"
     }
-    let holder = broker.holder(of: queue)
-    let (node, state, online) = broker.status(of: queue, placement)
+    let holder = ClusterLookup(broker).holder(of: queue)
+    let (node, state, online) = ClusterLookup(broker).status(of: queue, placement)
     var row: ListRows.Cells = []
     if placement.isQuorum {
       row = [
@@ -89,18 +90,5 @@ extension ControlTool {
     ]
     row += cells(of: queue, broker).filter { defining.contains($0.name) }
     return row + (holder.map { cells(of: $0.queue, $0.broker) } ?? [])
-  }
-}
-
-extension Broker {
-  /// A queue's home node or leader, its state, and the reachable members of a quorum queue.
-  func status(of queue: Queue, _ placement: QueuePlacement)
-    -> (node: Int?, state: String, online: [Int])
-  {
-    let state = holder(of: queue) == nil ? "down" : "running"
-    guard placement.isQuorum else { return (placement.home, state, []) }
-    let members = cluster?.directory?.members(of: placement) ?? []
-    let isMinority = state == "running" && members.count <= placement.nodes.count / 2
-    return (members.leader?.node, isMinority ? "minority" : state, members.map(\.node))
   }
 }

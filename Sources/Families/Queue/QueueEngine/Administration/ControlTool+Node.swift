@@ -38,7 +38,7 @@ extension ControlTool {
   ) -> Subcommand {
     Subcommand(name: name, wordCount: 0, syntax: "", summary: summary) {
       (call) throws(EngineError) in
-      .tag(text(call.broker.nodeName), notices: [])
+      .tag(text(ClusterLookup(call.broker).nodeName), notices: [])
     }
   }
 
@@ -53,17 +53,5 @@ extension ControlTool {
         hint: "The management API and delayed messages are built in.")
     }
     return .tag("Plugin configuration unchanged.", notices: [])
-  }
-}
-
-/// The names of nodes, whether or not the broker is part of a cluster.
-extension Broker {
-  static let clusterName = "rabbit@localhost"
-
-  var nodeName: String { cluster.map { rabbitName(of: $0.node) } ?? Self.clusterName }
-
-  var nodeNames: (all: [String], running: [String]) {
-    guard let cluster else { return ([nodeName], [nodeName]) }
-    return (cluster.allNodes.map(rabbitName), cluster.runningNodes.map(rabbitName))
   }
 }

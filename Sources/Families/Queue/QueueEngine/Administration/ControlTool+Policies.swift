@@ -28,7 +28,7 @@ extension ControlTool {
       guard let number = Int(priority) else {
         throw .usage("\"\(priority)\" priority must be a number")
       }
-      try call.broker.add(
+      try DefinitionEditor(call.broker).add(
         Definition(
           isOperatorPolicy ? .operatorPolicy : .policy,
           [
@@ -55,7 +55,8 @@ extension ControlTool {
       guard policies.contains(where: { $0.name == call.words[0] }) else {
         throw refused("Parameter does not exist", hint: "rabbitmqctl list_policies")
       }
-      try call.broker.deletePolicy(call.words[0], of: host, isOperatorPolicy: isOperatorPolicy)
+      try DefinitionEditor(call.broker).deletePolicy(
+        call.words[0], of: host, isOperatorPolicy: isOperatorPolicy)
       return .tag("Clearing policy \"\(call.words[0])\" on vhost \"\(host.name)\" ...", notices: [])
     }
   }

@@ -35,7 +35,7 @@ extension ControlTool {
       summary: "Closes a session's connection, as a network failure would.",
       optionalCount: 1
     ) { (call) throws(EngineError) in
-      let other = call.broker.listedBrokers.first {
+      let other = ClusterLookup(call.broker).listedBrokers.first {
         $0 !== call.broker && $0.connections[call.words[0]] != nil
       }
       if call.broker.connections[call.words[0]] == nil, let node = other?.cluster?.node {

@@ -201,7 +201,7 @@ extension ControlTool {
         throw refused("User \"\(name)\" already exists")
       }
       let password = call.words.count > 1 ? call.words[1] : ""
-      try call.broker.add(
+      try DefinitionEditor(call.broker).add(
         Definition(.user, ["name": .string(name), "password": .string(password), "tags": []]))
       return .tag(
         "Adding user \"\(name)\" ...\n"
@@ -212,7 +212,7 @@ extension ControlTool {
     Subcommand(name: "delete_user", wordCount: 1, syntax: "USER", summary: "Removes a user.") {
       (call) throws(EngineError) in
       let user = try call.user(call.words[0])
-      try call.broker.deleteUser(user.name)
+      try DefinitionEditor(call.broker).deleteUser(user.name)
       return .tag("Deleting user \"\(user.name)\" ...", notices: [])
     },
     Subcommand(
@@ -281,7 +281,8 @@ extension ControlTool {
         "description": .string(call.arguments.option("--description") ?? ""),
         "tags": .string(call.arguments.option("--tags") ?? ""),
       ]
-      try call.broker.add(Definition(.host, ["name": .string(name), "metadata": metadata]))
+      try DefinitionEditor(call.broker).add(
+        Definition(.host, ["name": .string(name), "metadata": metadata]))
       return .tag("Adding vhost \"\(name)\" ...", notices: [])
     },
     Subcommand(
@@ -291,7 +292,7 @@ extension ControlTool {
       guard let host = call.broker.metadata.hosts[call.words[0]] else {
         throw refused("Virtual host '\(call.words[0])' does not exist")
       }
-      try call.broker.delete(host)
+      try DefinitionEditor(call.broker).delete(host)
       return .tag("Deleting vhost \"\(host.name)\" ...", notices: [])
     },
     Subcommand(
@@ -314,7 +315,7 @@ extension ControlTool {
         "Sets name patterns for the resources that a user may configure, write to and read from."
     ) { (call) throws(EngineError) in
       let (user, host) = (try call.user(call.words[0]), try call.host())
-      try call.broker.add(
+      try DefinitionEditor(call.broker).add(
         Definition(
           .permission,
           [
@@ -330,7 +331,7 @@ extension ControlTool {
       summary: "Revokes a user's access to a virtual host."
     ) { (call) throws(EngineError) in
       let (user, host) = (try call.user(call.words[0]), try call.host())
-      call.broker.clearPermissions(of: user.name, in: host.name)
+      DefinitionEditor(call.broker).clearPermissions(of: user.name, in: host.name)
       return .tag(
         "Clearing permissions for user \"\(user.name)\" in vhost \"\(host.name)\" ...", notices: [])
     },

@@ -97,7 +97,7 @@ enum DefinitionsFile {
     var count = 0
     for json in listed {
       do throws(EngineError) {
-        try broker.add(Definition(kind, json))
+        try DefinitionEditor(broker).add(Definition(kind, json))
         count += 1
       } catch {
         // A binding may refer to a queue that was skipped.
@@ -122,7 +122,7 @@ enum DefinitionsFile {
         continue
       }
       let names = ["name", "vhost"].map { JSON.Member($0, parameter[$0] ?? .null) }
-      try broker.add(Definition(.operatorPolicy, .object(members + names)))
+      try DefinitionEditor(broker).add(Definition(.operatorPolicy, .object(members + names)))
     }
   }
 }

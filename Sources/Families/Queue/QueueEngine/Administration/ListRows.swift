@@ -133,7 +133,7 @@ extension ControlTool {
 
   static func consumers(_ host: VirtualHost, _ columns: [String], _ broker: Broker) -> RowList {
     var rows = ListRows()
-    for queue in host.sortedQueues.compactMap({ broker.holder(of: $0)?.queue }) {
+    for queue in host.sortedQueues.compactMap({ ClusterLookup(broker).holder(of: $0)?.queue }) {
       for consumer in queue.subscribers {
         let isActive = !queue.hasSingleActiveConsumer || queue.activeConsumer === consumer
         rows.add([
@@ -151,7 +151,7 @@ extension ControlTool {
 
   static func connections(_ broker: Broker, _ columns: [String]) -> RowList {
     var rows = ListRows()
-    for connection in broker.listedBrokers.flatMap(\.connections.clients) {
+    for connection in ClusterLookup(broker).listedBrokers.flatMap(\.connections.clients) {
       rows.add([
         ("name", connection.name), ("user", connection.user.name), ("vhost", connection.host.name),
         ("channels", "\(connection.channels.count)"), ("state", "running"),
@@ -167,7 +167,7 @@ extension ControlTool {
 
   static func channels(_ broker: Broker, _ columns: [String]) -> RowList {
     var rows = ListRows()
-    for connection in broker.listedBrokers.flatMap(\.connections.clients) {
+    for connection in ClusterLookup(broker).listedBrokers.flatMap(\.connections.clients) {
       for channel in connection.sortedChannels {
         rows.add([
           ("name", channel.session), ("number", "\(channel.number)"),

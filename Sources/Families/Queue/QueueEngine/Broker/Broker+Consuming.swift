@@ -1,58 +1,10 @@
 import EngineAPI
-import Storage
 
 /// Consumer registration and cancellation, and `basic.get`.
 extension Broker {
-  /// - Returns: the consumer's tag.
-  func subscribe(_ request: QueueRequest, isBrief: Bool, on channel: Channel) throws(EngineError)
-    -> String
-  {
-    let tag = request[.consumerTag]
-    if channel.consumers[tag] != nil
-      || !tag.isEmpty && channel.replyConsumer?.tag == tag
-    {
-      throw .amqp(.notAllowed, "attempt to reuse consumer tag '\(tag)'")
-    }
-    if request[.queue] == Self.replyPrefix { return try subscribeToReplies(request, on: channel) }
-    let name = try channel.resolvedQueueName(request[.queue])
-    try channel.connection.checkAccess(.read, "queue", name)
-    let queue = try queue(name, for: channel)
-    // A replica applies only requests that the client's node has validated.
-    if channel.connection.origin == nil {
-      try QueueArguments.checkConsumer(request.arguments, of: queue)
-    }
-    if queue.kind == .stream { try checkStreamConsumer(request, of: queue, on: channel) }
-    if queue.kind != .classic, channel.sharedPrefetchCount > 0 {
-      throw .amqp(.notImplemented, "\(queue.description) does not support global qos")
-    }
-    if channel.sharedPrefetchCount > 0 { try checkSharedPrefetch(on: channel, adding: queue) }
-    if let cluster, queue.remote != nil {
-      return try subscribe(remote: queue, request, isBrief: isBrief, on: channel, cluster)
-    }
-    // RabbitMQ ignores the flag for quorum queues and streams.
-    let isExclusive = request.has(.exclusive) && queue.kind != .stream && !queue.usesFifoRules
-    let isTaken =
-      queue.hasSingleActiveConsumer
-      ? isExclusive
-      : queue.exclusiveConsumer != nil || isExclusive && queue.consumerCount > 0
-    if isTaken { throw .amqp(.accessRefused, "\(queue.description) in exclusive use") }
-    let consumer = Consumer(
-      tag: tag.isEmpty ? names.makeName("amq.ctag") : tag, channel: channel, queue: queue,
-      isAutoAck: request.has(.noAck), isExclusive: isExclusive,
-      prefetchCount: channel.prefetchCount, arguments: request.arguments, isBrief: isBrief)
-    if let log = queue.stream {
-      consumer.streamOffset = try startOffset(request.arguments, in: log)
-      trace.note(queue, .attached(offset: consumer.streamOffset))
-    }
-    add(consumer)
-    try dispatch(queue)
-    guard queue.stream == nil else { return consumer.tag }
-    trace.note(
-      queue,
-      .subscribed(
-        readyCount: queue.readyCount, unackedCount: queue.unackedCount, obstacle: consumer.obstacle)
-    )
-    return consumer.tag
+  func add(_ consumer: Consumer) {
+    changeCount += 1
+    scheduler.attach(consumer)
   }
 
   func cancel(_ tag: String, on channel: Channel) throws(EngineError) {
@@ -73,22 +25,6 @@ extension Broker {
     if queue.isAutoDelete, queue.consumerCount == 0 { return delete(queue) }
     clock.touch(queue)
     try dispatch(queue)
-  }
-
-  /// Fetches the first message of a queue, as `basic.get` does.
-  /// - Returns: nil if none is ready.
-  func fetch(_ name: String, isAutoAck: Bool, on channel: Channel) throws(EngineError)
-    -> [Value.Field]?
-  {
-    let name = try channel.resolvedQueueName(name)
-    try channel.connection.checkAccess(.read, "queue", name)
-    let queue = try queue(name, for: channel)
-    if let cluster, queue.remote != nil {
-      return try fetch(remote: queue, isAutoAck: isAutoAck, on: channel, cluster)
-    }
-    return try takeDelivery(from: queue, isAutoAck: isAutoAck, on: channel).map {
-      DeliveryRecord.fields(ofFetched: $0, tag: $0.sequence, readyCount: queue.readyCount)
-    }
   }
 
   /// - Returns: the message as its client sees it, with its delivery tag as its `sequence`.
@@ -129,19 +65,5 @@ extension Broker {
       message: queue.deliveredMessage(entry, isFetched: true), sequence: tag,
       expiry: entry.expiry,
       deliveryCount: entry.deliveryCount)
-  }
-
-  func peek(_ queue: Queue, _ countMax: Int) throws(EngineError) -> [Record] {
-    let holder = try reachableHolder(of: queue)
-    return try holder.queue.ready(countMax, holder.broker.wal.pages).map { entry in
-      let message = queue.kind == .stream ? queue.deliveredMessage(entry) : entry.message
-      let fields = DeliveryRecord.fields(of: message, tag: 0, isRedelivered: entry.isRedelivered)
-      return Record(DeliveryRecord.brief(Array(fields.dropFirst())))
-    }
-  }
-
-  func add(_ consumer: Consumer) {
-    changeCount += 1
-    scheduler.attach(consumer)
   }
 }

@@ -7,7 +7,7 @@ extension Broker {
   func route(_ message: Message, from exchange: Exchange, in host: VirtualHost) -> Route {
     var route = Router(host: host).route(message, from: exchange, trace: &trace)
     if exchange.name.isEmpty, route.queues.isEmpty || !message.additionalKeys.isEmpty {
-      route.replies = replyAddresses(of: message)
+      route.replies = DirectReplies(self).addresses(of: message)
     }
     // RabbitMQ removes a queue from its routing tables while the queue's node is down.
     if let cluster { route.queues.removeAll(where: cluster.isDown) }
@@ -32,7 +32,7 @@ extension Broker {
       }
     }
     for exchange in route.delays { hold(message, in: exchange, of: host) }
-    for address in route.replies { sendReply(message, to: address) }
+    for address in route.replies { DirectReplies(self).send(message, to: address) }
     return isAccepted
   }
 
@@ -56,8 +56,8 @@ extension Broker {
     throws(EngineError) -> Bool
   {
     changeCount += 1
-    if let cluster, queue.remote != nil {
-      forward(message, to: queue, cluster)
+    if queue.remote != nil, let client = RemoteQueueClient(self) {
+      client.forward(message, to: queue)
       return true
     }
     if queue.kind == .quorum, let publisher { queue.register(publisher) }

@@ -1,67 +1,7 @@
 import EngineAPI
 
-/// Queue declaration, purging and deletion.
+/// Queue creation, purging and deletion.
 extension Broker {
-  /// Creates a queue, or checks that the existing one is equivalent.
-  func declare(_ plan: QueueSpec, by connection: Connection) throws(EngineError) -> Queue {
-    let host = connection.host
-    var plan = plan
-    let resource = host.resource("queue", plan.name)
-    if plan.name.isEmpty {
-      if let type = plan.arguments[field: "x-queue-type"]?.string,
-        ["quorum", "stream"].contains(type)
-      {
-        throw .precondition("Cannot declare a server-named queue for type rabbit_\(type)_queue")
-      }
-      plan.name = names.makeName("amq.gen")
-    } else {
-      try Self.refuseReserved("queue", plan.name)
-    }
-    try connection.checkAccess(.configure, "queue", plan.name)
-    if let there = host.queues[plan.name] {
-      try cluster?.expectUp(there)
-      try checkEquivalence(there, plan, resource, connection)
-      clock.touch(there)
-      queues.noteUse(of: there)
-      return there
-    }
-    if let exchange = plan.arguments[field: "x-dead-letter-exchange"] {
-      guard let name = exchange.string else {
-        throw .precondition(
-          "invalid type '\(exchange.typeName)' for arg 'x-dead-letter-exchange' in \(resource)")
-      }
-      try connection.checkAccess(.read, "queue", plan.name)
-      try connection.checkAccess(.write, "exchange", name)
-    }
-    plan.kind = try QueueArguments.kind(plan.arguments, resource)
-    try QueueArguments.check(plan.arguments, plan.kind, resource)
-    if plan.kind != .classic { try QueueArguments.checkReplicated(plan, resource) }
-    try cluster?.check(plan, resource)
-    // An exclusive queue is never durable, because its connection cannot survive a restart.
-    plan.isDurable = plan.isDurable && !plan.isExclusive
-    let queue = makeQueue(plan, in: host)
-    queues.noteUse(of: queue)
-    if plan.isExclusive {
-      queue.owner = connection
-      connection.exclusiveQueues.append(queue)
-    }
-    if queue.isDurable { wal.define(.queue(queue)) }
-    return queue
-  }
-
-  private func checkEquivalence(
-    _ queue: Queue, _ plan: QueueSpec, _ resource: String, _ connection: Connection
-  ) throws(EngineError) {
-    guard plan.isExclusive ? queue.owner === connection : !queue.isExclusive else {
-      throw .locked(queue)
-    }
-    let isDurable = plan.isDurable && !plan.isExclusive
-    try Equivalence.check("durable", resource, current: queue.isDurable, isDurable)
-    try Equivalence.check("auto_delete", resource, current: queue.isAutoDelete, plan.isAutoDelete)
-    try Equivalence.check(
-      QueueArguments.names(for: queue.kind), resource, current: queue.arguments, plan.arguments)
-  }
-
   /// - Parameter number: the queue's number from the journal, or nil for a new queue.
   func makeQueue(_ plan: QueueSpec, number: UInt64? = nil, in host: VirtualHost) -> Queue {
     let settings = QueueSettings(
@@ -73,15 +13,6 @@ extension Broker {
     host.applyPolicies(to: queue)
     clock.touch(queue)
     changeCount += 1
-    return queue
-  }
-
-  /// Looks up a queue and checks exclusive ownership. An empty name means the channel's last
-  /// declared queue.
-  func queue(_ name: String, for channel: Channel) throws(EngineError) -> Queue {
-    let queue = try channel.connection.host.queue(try channel.resolvedQueueName(name))
-    try channel.connection.checkOwnership(of: queue)
-    queues.noteUse(of: queue)
     return queue
   }
 
@@ -104,32 +35,6 @@ extension Broker {
       }
     }
     memory.resetTransientSize(held.map(\.entry), in: queue)
-    return count
-  }
-
-  /// - Returns: the number of ready messages that were deleted.
-  func deleteQueue(_ name: String, ifUnused: Bool, ifEmpty: Bool, on channel: Channel)
-    throws(EngineError) -> Int
-  {
-    let name = try channel.resolvedQueueName(name)
-    try channel.connection.checkAccess(.configure, "queue", name)
-    guard let queue = channel.connection.host.queues[name] else { return 0 }
-    try channel.connection.checkOwnership(of: queue)
-    if queue.kind == .quorum, ifUnused || ifEmpty {
-      throw .amqp(
-        .notImplemented,
-        "cannot delete \(queue.description). queue.delete operations with "
-          + "\(ifUnused ? "if-unused" : "if-empty") flag set are not supported by quorum queues")
-    }
-    guard queue.kind != .stream else {
-      // RabbitMQ ignores both conditions for a stream, and reports no messages.
-      delete(queue)
-      return 0
-    }
-    let (count, consumerCount) = try counts(of: queue, isForDeletion: true)
-    if ifEmpty, count > 0 { throw .precondition("\(queue.description) not empty") }
-    if ifUnused, consumerCount > 0 { throw .precondition("\(queue.description) in use") }
-    delete(queue)
     return count
   }
 
@@ -156,5 +61,21 @@ extension Broker {
     (queue.activeConsumer, queue.exclusiveConsumer) = (nil, nil)
     for binding in queue.sources { remove(binding, of: queue.host) }
     queue.owner?.exclusiveQueues.remove(queue)
+  }
+
+  /// The numbers of ready messages and of consumers, wherever the queue is.
+  /// - Parameter isForDeletion: a quorum queue without a majority can still be deleted.
+  func counts(of queue: Queue, isForDeletion: Bool = false) throws(EngineError)
+    -> (ready: Int, consumers: Int)
+  {
+    guard let cluster, queue.remote != nil else {
+      return (
+        queue.readyCount,
+        isForDeletion ? queue.consumerCount : connections.reportedConsumerCount(of: queue)
+      )
+    }
+    let result = try cluster.result(
+      of: .count(isUse: !isForDeletion), at: queue, fallback: QueueResult())
+    return (result.readyCount, result.consumerCount)
   }
 }

@@ -15,7 +15,7 @@ extension Broker {
       guard !queue.isDeleted else { continue }
       queues.noteUse(of: queue)
       guard queue.remote == nil else {
-        settle(remote: group, of: queue, as: disposition, on: channel)
+        RemoteQueueClient(self)?.settle(group, of: queue, as: disposition, on: channel)
         continue
       }
       switch disposition {
@@ -165,7 +165,7 @@ extension Broker {
   /// Tears down a channel: requeues its unacknowledged messages and removes its consumers.
   func release(_ channel: Channel) throws(EngineError) {
     channel.isOpen = false
-    release(remote: channel)
+    RemoteQueueClient(self)?.release(channel)
     connections.setReplyConsumer(nil, of: channel)
     changeCount += 1
     var held = channel.unacked.takeAll()

@@ -9,7 +9,9 @@ import Storage
 ///                            └─► BrokerWAL  durable changes, in order
 ///
 /// Its state is divided among the structs in `State/`. None of them refers to the broker, so a
-/// mutating call on one cannot reenter it.
+/// mutating call on one cannot reenter it. The jobs that only use a broker are stateless structs:
+/// ``RequestHandler``, ``DefinitionEditor``, ``BrokerRecovery``, ``CheckpointWriter``,
+/// ``DirectReplies``, ``ClusterLookup``, ``RemoteQueueClient`` and ``ProxyServer``.
 ///
 /// **Source:** RabbitMQ 3.10: rabbit_amqqueue_process.
 /// **Differs:** each step is journaled atomically, so a dead letter is never in both queues or in

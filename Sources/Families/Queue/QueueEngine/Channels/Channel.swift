@@ -68,6 +68,12 @@ final class Channel {
     }
     return lastQueue
   }
+
+  /// The name of the client's session. A proxy's own name has a suffix that makes it unique.
+  var clientSession: String {
+    guard connection.origin != nil, let end = session.lastIndex(of: "#") else { return session }
+    return String(session[..<end])
+  }
 }
 
 /// A direct reply-to consumer, which receives replies without a queue.
@@ -76,7 +82,7 @@ struct ReplyConsumer: Equatable {
   /// The part of a message's `reply_to` after `amq.rabbitmq.reply-to.`.
   var suffix: String
 
-  var address: String { "\(Broker.replyPrefix).\(suffix)" }
+  var address: String { "\(DirectReplies.addressPrefix).\(suffix)" }
 }
 
 /// The publishes and acknowledgments deferred until `tx.commit`.

@@ -21,7 +21,7 @@ extension NodeBroker {
     let broker = engine.broker
     var entries: [CatalogEntry] = []
     var quorumQueues: [(placement: QueuePlacement, messages: [UInt8])] = []
-    for definition in broker.durableDefinitions {
+    for definition in Self.durableDefinitions(of: broker) {
       var entry = CatalogEntry(definition: definition, version: (0, 0), isDurable: true)
       if definition.kind == .policy { try ClusterContext.check(try definition.table("definition")) }
       if let queue = broker.metadata.queue(definedBy: definition) {
@@ -32,7 +32,7 @@ extension NodeBroker {
           nodes: Array(nodes.prefix(count)))
         entry.placement = placement
         if placement.isQuorum, queue.readyCount > 0 {
-          quorumQueues.append((placement, try broker.takeMessages(of: queue)))
+          quorumQueues.append((placement, try takeMessages(of: queue, from: broker)))
         }
       }
       entries.append(entry)
@@ -57,11 +57,13 @@ extension NodeBroker {
   func adoptCatalog() throws(EngineError) {
     context.recording = .nothing
     defer { context.recording = .all }
-    for definition in broker.durableDefinitions.reversed()
+    for definition in Self.durableDefinitions(of: broker).reversed()
     where context.catalog.entries[definition.key]?.isDeleted != false {
-      try broker.drop(definition)
+      try DefinitionEditor(broker).drop(definition)
     }
-    let present = Dictionary(broker.durableDefinitions.map { ($0.key, $0) }) { first, _ in first }
+    let present = Dictionary(Self.durableDefinitions(of: broker).map { ($0.key, $0) }) { first, _ in
+      first
+    }
     for entry in definitions where !entry.isDeleted {
       if let queue = broker.metadata.queue(definedBy: entry.definition),
         let placement = entry.placement
@@ -95,13 +97,13 @@ extension NodeBroker {
       context.recording = .deletions
       for change in ordered.reversed() where change.new.isDeleted && change.old?.isDeleted == false
       {
-        try broker.drop(change.new.definition)
+        try DefinitionEditor(broker).drop(change.new.definition)
       }
       var hasReplaced = false
       for (key, entry, old) in ordered where context.catalog.entries[key]?.isDeleted == false {
         if let old, !old.isDeleted, Self.isRebuilt(entry, after: old) {
           context.recording = .nothing
-          try broker.drop(old.definition)
+          try DefinitionEditor(broker).drop(old.definition)
           (context.recording, hasReplaced) = (.deletions, true)
         }
         try add(entry)
@@ -143,32 +145,33 @@ extension NodeBroker {
   private func add(_ entry: CatalogEntry) throws(EngineError) {
     context.applied = entry
     defer { context.applied = nil }
-    do throws(EngineError) { try broker.add(entry.definition) } catch {
+    do throws(EngineError) { try DefinitionEditor(broker).add(entry.definition) } catch {
       // Another node has deleted the virtual host, user, exchange or queue that it refers to.
       guard error.category == .usage else { throw error }
     }
   }
-}
 
-extension Broker {
   /// Empties a queue.
   /// - Returns: its messages, in the format with which a ``QuorumReplica`` starts.
-  fileprivate func takeMessages(of queue: Queue) throws(EngineError) -> [UInt8] {
+  private static func takeMessages(of queue: Queue, from broker: Broker) throws(EngineError)
+    -> [UInt8]
+  {
     var bytes: [UInt8] = []
     if let log = queue.stream {
-      try withEngineError { () throws(StorageError) in try log.loadPages(wal.pages) }
+      try withEngineError { () throws(StorageError) in try log.loadPages(broker.wal.pages) }
       log.encode(to: &bytes)
-      log.reset(wal.pages)
+      log.reset(broker.wal.pages)
     } else {
-      bytes.append(list: try queue.ready(queue.readyCount, wal.pages)) {
+      bytes.append(list: try queue.ready(queue.readyCount, broker.wal.pages)) {
         TransientStateWriter.append($1, to: &$0)
       }
-      _ = try purge(queue)
+      _ = try broker.purge(queue)
     }
     return bytes
   }
 
-  fileprivate var durableDefinitions: [Definition] {
-    [.setting("sync", wal.syncPolicy.rawValue)] + metadata.definitions(ofDurableOnly: true)
+  private static func durableDefinitions(of broker: Broker) -> [Definition] {
+    [.setting("sync", broker.wal.syncPolicy.rawValue)]
+      + broker.metadata.definitions(ofDurableOnly: true)
   }
 }

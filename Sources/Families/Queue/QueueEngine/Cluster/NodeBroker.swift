@@ -132,7 +132,7 @@ package final class NodeBroker {
   package func serve(_ command: QueueCommand, at id: String) throws(EngineError) {
     // Ignore commands for a deleted queue. The sender sees the deletion in the definitions.
     guard let queue = context.queues[id], queue.remote == nil else { return }
-    try step { () throws(EngineError) in try broker.serve(command, at: queue) }
+    try step { () throws(EngineError) in try ProxyServer(broker).serve(command, at: queue) }
     if case .enqueue(_, true) = command.operation { try queueEngine.flushBuffers() }
   }
 
@@ -140,7 +140,7 @@ package final class NodeBroker {
   package func receive(_ event: QueueEvent, from id: String) {
     guard let queue = context.queues[id] else { return }
     broker.clock.advance(to: queueEngine.environment.time.nowMilliseconds)
-    broker.receive(event, from: queue, context)
+    RemoteQueueClient(broker)?.receive(event, from: queue)
   }
 
   /// Handles one event of a batch from a quorum queue, unless it is a duplicate.
@@ -153,11 +153,11 @@ package final class NodeBroker {
   }
 
   package func receive(_ reply: DirectReply) throws(EngineError) {
-    broker.sendReply(reply.message, to: reply.address)
+    DirectReplies(broker).send(reply.message, to: reply.address)
   }
 
   package func handleLoss(of node: Int) throws(EngineError) {
-    try step { () throws(EngineError) in try broker.handleLoss(of: node, context) }
+    try step { () throws(EngineError) in try RemoteQueueClient(broker)?.handleLoss(of: node) }
   }
 
   // MARK: - Quorum queues

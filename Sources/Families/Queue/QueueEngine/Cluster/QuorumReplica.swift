@@ -180,7 +180,7 @@ package final class QuorumReplica {
     case .suspension(let node):
       guard clients[node]?.isSuspended == false else { return }
       clients[node]?.isSuspended = true
-      try broker.suspendProxies(of: node, at: queue)
+      try ProxyServer(broker).suspendProxies(of: node, at: queue)
     }
   }
 
@@ -193,7 +193,7 @@ package final class QuorumReplica {
   private func apply(_ command: QueueCommand) throws(EngineError) {
     let node = command.origin
     if command.boot > clients[node]?.boot ?? 0 {
-      try broker.closeProxies(of: node)
+      try ProxyServer(broker).closeProxies(of: node)
       broker.outbox.discardRemoteEvents(for: node)
       clients[node] = Client(boot: command.boot)
     }
@@ -205,7 +205,7 @@ package final class QuorumReplica {
       clients[node]?.receivedCount += 1
     }
     if case .resume = command.operation { clients[node]?.isSuspended = false }
-    try broker.serve(command, at: queue)
+    try ProxyServer(broker).serve(command, at: queue)
   }
 
   private func takeEffects() -> Effects {

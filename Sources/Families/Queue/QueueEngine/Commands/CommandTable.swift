@@ -127,8 +127,9 @@ enum CommandTable {
     Command("peek", [.queue], [.number("count", "the number of messages; 10 by default")]) {
       (call, broker, channel) throws(EngineError) in
       try channel.connection.checkAccess(.read, "queue", call.word(0))
-      let queue = try broker.queue(call.word(0), for: channel)
-      return .records(try broker.peek(queue, try call.number("count", max: 10_000) ?? 10))
+      let queue = try QueueHandler(broker: broker, channel: channel).queue(call.word(0))
+      let count = try call.number("count", max: 10_000) ?? 10
+      return .records(try ConsumeHandler(broker: broker, channel: channel).peek(queue, count))
     },
     Command("journal.sync", [.mode], optionalCount: 1) { (call, broker, _) throws(EngineError) in
       if call.wordCount > 0 {
@@ -136,7 +137,7 @@ enum CommandTable {
           let known = BrokerWAL.SyncPolicy.allCases.map(\.rawValue).joined(separator: ", ")
           throw .usage("journal.sync must be one of \(known)")
         }
-        try broker.add(.setting("sync", policy.rawValue))
+        try DefinitionEditor(broker).add(.setting("sync", policy.rawValue))
       }
       return .tag("sync=\(broker.wal.syncPolicy.rawValue)", notices: [])
     },

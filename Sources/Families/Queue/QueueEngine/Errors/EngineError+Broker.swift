@@ -27,4 +27,8 @@ extension EngineError {
   }
 
   static var loginRefused: EngineError { LoginCheck.refusal(mechanism: "PLAIN") }
+
+  static func reservedName(_ kind: String, _ name: String) -> EngineError {
+    .amqp(.accessRefused, "\(kind) name '\(name)' contains reserved prefix 'amq.*'")
+  }
 }

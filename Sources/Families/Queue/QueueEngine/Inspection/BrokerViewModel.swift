@@ -135,7 +135,7 @@ struct BrokerViewModel: ViewModel {
 
 extension BrokerViewModel.QueueState {
   init(_ queue: Queue, _ broker: Broker) {
-    let queue = broker.holder(of: queue)?.queue ?? queue
+    let queue = ClusterLookup(broker).holder(of: queue)?.queue ?? queue
     readyCount = queue.readyCount
     unackedCount = queue.unackedCount
     consumerCount = queue.consumerCount

@@ -51,7 +51,7 @@ extension QueueEngine {
   }
 
   private func contents(of queue: Queue, now: Int64) throws(EngineError) -> any ViewModel {
-    let holder = try broker.reachableHolder(of: queue)
+    let holder = try ClusterLookup(broker).reachableHolder(of: queue)
     if let log = holder.queue.stream { return StreamViewModel(log, of: holder.queue) }
     return try QueueViewModel(holder.queue, holder.broker, now: now)
   }

@@ -22,7 +22,7 @@ struct RatesViewModel: ViewModel {
   init(_ broker: Broker, now: Int64) {
     var all: [QueueRates] = []
     for host in broker.metadata.sortedHosts {
-      for queue in host.sortedQueues.compactMap({ broker.holder(of: $0)?.queue }) {
+      for queue in host.sortedQueues.compactMap({ ClusterLookup(broker).holder(of: $0)?.queue }) {
         let recent = { (event: Traffic.Event) in queue.traffic.recent(event, at: now) }
         all.append(
           QueueRates(

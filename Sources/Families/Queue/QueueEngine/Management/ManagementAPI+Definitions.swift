@@ -79,7 +79,8 @@ extension ManagementAPI {
       "description": .string(host.description), "tags": .array(host.tags.map { .string($0) }),
     ]
     return metadata.merging(["name": .string(host.name), "metadata": metadata, "tracing": false])
-      .merging(totals(of: host.queues.values.compactMap { broker.holder(of: $0)?.queue }))
+      .merging(
+        totals(of: host.queues.values.compactMap { ClusterLookup(broker).holder(of: $0)?.queue }))
   }
 
   private static func listHosts(_ call: ManagementCall) throws(EngineError) -> JSON {
@@ -98,17 +99,17 @@ extension ManagementAPI {
     }
     let name = JSON.string(call["vhost"])
     let isNew = call.broker.metadata.hosts[call["vhost"]] == nil
-    try call.broker.add(Definition(.host, ["name": name, "metadata": call.body]))
+    try DefinitionEditor(call.broker).add(Definition(.host, ["name": name, "metadata": call.body]))
     if isNew {
       let all: JSON = ["configure": ".*", "write": ".*", "read": ".*"]
-      try call.broker.add(
+      try DefinitionEditor(call.broker).add(
         Definition(.permission, all.merging(["user": .string(call.user.name), "vhost": name])))
     }
     return ManagementResponse(isNew: isNew)
   }
 
   private static func deleteHost(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
-    try call.broker.delete(try call.host())
+    try DefinitionEditor(call.broker).delete(try call.host())
     return .noContent
   }
 
@@ -138,13 +139,14 @@ extension ManagementAPI {
       ? ["password_hash": .string(hash), "hashing_algorithm": algorithm]
       : ["password": .string(password)]
     let isNew = call.broker.metadata.users[call["user"]] == nil
-    try call.broker.add(
+    try DefinitionEditor(call.broker).add(
       Definition(.user, secret.merging(["name": .string(call["user"]), "tags": tags])))
     return ManagementResponse(isNew: isNew)
   }
 
   private static func deleteUser(_ call: ManagementCall) throws(EngineError) -> ManagementResponse {
-    try call.broker.deleteUser(try call.found(call.broker.metadata.users[call["user"]]).name)
+    try DefinitionEditor(call.broker).deleteUser(
+      try call.found(call.broker.metadata.users[call["user"]]).name)
     return .noContent
   }
 
@@ -181,7 +183,7 @@ extension ManagementAPI {
     try call.require("configure", "write", "read")
     let isNew = user.permissions[call["vhost"]] == nil
     let names: JSON = ["user": .string(user.name), "vhost": .string(call["vhost"])]
-    try call.broker.add(Definition(.permission, call.body.merging(names)))
+    try DefinitionEditor(call.broker).add(Definition(.permission, call.body.merging(names)))
     return ManagementResponse(isNew: isNew)
   }
 
@@ -189,7 +191,7 @@ extension ManagementAPI {
     -> ManagementResponse
   {
     _ = try showPermission(call)
-    call.broker.clearPermissions(of: call["user"], in: call["vhost"])
+    DefinitionEditor(call.broker).clearPermissions(of: call["user"], in: call["vhost"])
     return .noContent
   }
 
@@ -220,14 +222,15 @@ extension ManagementAPI {
       "apply-to": .string(try call.text("apply-to") ?? "all"),
       "priority": .int(try call.integer("priority", atLeast: .min) ?? 0),
     ]
-    try call.broker.add(Definition(.policy, policy))
+    try DefinitionEditor(call.broker).add(Definition(.policy, policy))
     return ManagementResponse(isNew: isNew)
   }
 
   private static func deletePolicy(_ call: ManagementCall) throws(EngineError) -> ManagementResponse
   {
     _ = try showPolicy(call)
-    try call.broker.deletePolicy(call["name"], of: try call.host(), isOperatorPolicy: false)
+    try DefinitionEditor(call.broker).deletePolicy(
+      call["name"], of: try call.host(), isOperatorPolicy: false)
     return .noContent
   }
 }

@@ -26,7 +26,7 @@ extension ManagementAPI {
   {
     let isNew = try call.targetHost().queues[call["queue"]] == nil
     try call.refuse("exclusive", unless: false, "false")
-    try call.refuse("node", unless: .string(call.broker.nodeName))
+    try call.refuse("node", unless: .string(ClusterLookup(call.broker).nodeName))
     var request = QueueRequest(
       .queueDeclare, [.queue: call["queue"]], flags: try call.flags(.durable, .autoDelete, .passive)
     )
@@ -107,7 +107,7 @@ extension ManagementAPI {
       "effective_policy_definition": PolicyValues(policy, bounds).fields.json,
     ]
     let json = definition.merging(placement(of: queue, call.broker))
-    guard let held = call.broker.holder(of: queue)?.queue else { return json }
+    guard let held = ClusterLookup(call.broker).holder(of: queue)?.queue else { return json }
     guard call.query["disable_stats"] != "true" else {
       return call.query["enable_queue_totals"] == "true" ? json.merging(totals(of: [held])) : json
     }
@@ -125,9 +125,9 @@ extension ManagementAPI {
 
   private static func placement(of queue: Queue, _ broker: Broker) -> JSON {
     guard let placement = queue.placement else {
-      return ["node": .string(broker.nodeName), "state": "running"]
+      return ["node": .string(ClusterLookup(broker).nodeName), "state": "running"]
     }
-    let (node, state, online) = broker.status(of: queue, placement)
+    let (node, state, online) = ClusterLookup(broker).status(of: queue, placement)
     let json: JSON = ["node": .optional(node.map(rabbitName)), "state": .string(state)]
     guard placement.isQuorum else { return json }
     func names(_ nodes: [Int]) -> JSON {
@@ -170,7 +170,7 @@ extension ManagementAPI {
   }
 
   static func consumers(of queue: Queue, _ broker: Broker) -> [JSON] {
-    guard let held = broker.holder(of: queue)?.queue else { return [] }
+    guard let held = ClusterLookup(broker).holder(of: queue)?.queue else { return [] }
     return held.subscribers.map { consumer in
       [
         "consumer_tag": .string(consumer.tag), "ack_required": .bool(!consumer.isAutoAck),

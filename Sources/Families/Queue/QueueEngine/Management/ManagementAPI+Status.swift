@@ -19,14 +19,14 @@ extension ManagementAPI {
   private static func overview(_ call: ManagementCall) throws(EngineError) -> JSON {
     let (broker, hosts) = (call.broker, try call.listedHosts())
     let queues = hosts.flatMap(\.queues.values)
-    let held = queues.compactMap { broker.holder(of: $0)?.queue }
+    let held = queues.compactMap { ClusterLookup(broker).holder(of: $0)?.queue }
     let connections = visibleConnections(call).map(\.connection)
     let version = JSON.string(rabbitMQVersion)
     let types = Exchange.Kind.allCases.map(\.rawValue) + [Exchange.delayedType]
     return [
       "management_version": version, "rabbitmq_version": version, "product_version": version,
-      "product_name": "RabbitMQ", "cluster_name": .string(Broker.clusterName),
-      "node": .string(broker.nodeName), "rates_mode": "basic",
+      "product_name": "RabbitMQ", "cluster_name": .string(ClusterLookup.clusterName),
+      "node": .string(ClusterLookup(broker).nodeName), "rates_mode": "basic",
       "exchange_types": .array(types.sorted().map { ["name": .string($0), "enabled": true] }),
       "message_stats": statistics(of: held, deliveryEvents, at: broker.clock.now),
       "queue_totals": totals(of: held),
@@ -45,7 +45,7 @@ extension ManagementAPI {
   }
 
   private static func clusterName(_ call: ManagementCall) throws(EngineError) -> JSON {
-    ["name": .string(Broker.clusterName)]
+    ["name": .string(ClusterLookup.clusterName)]
   }
 
   /// The broker has no resource alarms, and a virtual host runs whenever its node does.
@@ -54,7 +54,7 @@ extension ManagementAPI {
   }
 
   private static func listNodes(_ call: ManagementCall) throws(EngineError) -> JSON {
-    let nodes = call.broker.nodeNames
+    let nodes = ClusterLookup(call.broker).nodeNames
     return .array(
       nodes.all.map {
         ["name": .string($0), "type": "disc", "running": .bool(nodes.running.contains($0))]
@@ -83,9 +83,9 @@ extension ManagementAPI {
   private static func visibleConnections(_ call: ManagementCall)
     -> [(connection: Connection, node: String)]
   {
-    call.broker.listedBrokers.flatMap { broker in
+    ClusterLookup(call.broker).listedBrokers.flatMap { broker in
       broker.connections.clients.filter { call.user.isMonitor || $0.user.name == call.user.name }
-        .map { ($0, broker.nodeName) }
+        .map { ($0, ClusterLookup(broker).nodeName) }
     }
   }
 
@@ -108,7 +108,7 @@ extension ManagementAPI {
     guard call.user.isAdministrator || connection.user.name == call.user.name else {
       throw .notAuthorized("User not authorised to access object")
     }
-    guard node == call.broker.nodeName else {
+    guard node == ClusterLookup(call.broker).nodeName else {
       throw .usage("Loupe cannot close a connection on another node (\(node))")
     }
     try call.broker.forceClose(connection, reason: "Closed via management plugin")

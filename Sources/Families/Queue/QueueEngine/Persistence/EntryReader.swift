@@ -24,7 +24,8 @@ struct EntryReader {
     case .define, .drop:
       let definition = try reader.definition()
       do throws(EngineError) {
-        try kind == .define ? broker.add(definition) : broker.drop(definition)
+        try kind == .define
+          ? DefinitionEditor(broker).add(definition) : DefinitionEditor(broker).drop(definition)
       } catch { throw reader.makeError(error.message) }
     case .purge: try purge(&reader)
     case .delay:

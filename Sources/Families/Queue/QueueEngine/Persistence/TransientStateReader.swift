@@ -49,7 +49,7 @@ struct TransientStateReader {
     let numbers: [UInt64] = [try reader.number(), try reader.number(), try reader.number()]
     for _ in 0..<(try reader.count()) {
       let definition = try reader.definition()
-      do throws(EngineError) { try broker.add(definition) } catch {
+      do throws(EngineError) { try DefinitionEditor(broker).add(definition) } catch {
         throw reader.makeError(error.message)
       }
     }
@@ -212,7 +212,8 @@ struct TransientStateReader {
     for _ in 0..<(try reader.count()) {
       let message = try reader.message()
       let isMandatory = try reader.flag()
-      var route = Route(replies: message.exchange.isEmpty ? broker.replyAddresses(of: message) : [])
+      var route = Route(
+        replies: message.exchange.isEmpty ? DirectReplies(broker).addresses(of: message) : [])
       for _ in 0..<(try reader.count()) {
         if let queue = broker.queues[try reader.number()] { route.queues.append(queue) }
       }

@@ -61,9 +61,7 @@ extension Queue {
   /// A message as a consumer receives it. A stream adds its offset as a header, and a quorum queue
   /// the number of earlier deliveries.
   /// - Parameter isFetched: true for `basic.get`, which includes the count even if it is 0.
-  func deliveredMessage(_ entry: QueuedMessage, isFetched: Bool = false)
-    -> Message
-  {
+  func deliveredMessage(_ entry: QueuedMessage, isFetched: Bool = false) -> Message {
     let header: (name: String, value: Int64)
     switch kind {
     case .stream: header = ("x-stream-offset", Int64(clamping: entry.sequence))

@@ -1,7 +1,7 @@
 import EngineAPI
 
 /// An AMQP method with its fields. The prompt's parser (``Call``) or the wire protocol creates it,
-/// and ``Broker/execute(_:on:isBrief:)`` runs it.
+/// and ``RequestHandler/execute(_:isBrief:)`` runs it.
 ///
 /// Only the fields in the method's ``AMQPMethod/layout`` may be set or read.
 package struct QueueRequest: Request {

@@ -21,7 +21,7 @@ final class MessageLoader: DetailedLoader {
   /// - Throws: `conflict` if the queue exists and has messages, which the rows would be mixed with.
   init(_ table: TableShape, in host: VirtualHost, of broker: Broker) throws(EngineError) {
     if let queue = host.queues[table.name],
-      case let existing = try broker.reachableHolder(of: queue).queue,
+      case let existing = try ClusterLookup(broker).reachableHolder(of: queue).queue,
       existing.readyCount + existing.unackedCount > 0
     {
       throw EngineError(
@@ -39,7 +39,7 @@ final class MessageLoader: DetailedLoader {
     queue = table.name
     target = "queue \(table.name)"
     guard let queue = host.queues[table.name] else { return }
-    let holder = try broker.reachableHolder(of: queue).queue
+    let holder = try ClusterLookup(broker).reachableHolder(of: queue).queue
     if holder.settings.hasLengthLimit {
       inferredSettings.append(
         InferredSetting("the queue drops messages beyond its length limit", otherwise: "into NAME"))
@@ -91,8 +91,9 @@ extension QueueSession {
 
   /// Exports a queue's ready messages without removing them.
   func exportSource(_ text: String) throws(EngineError) -> ExportedRows? {
-    let queue = try engine.broker.queue(text, for: try engine.broker.channel(of: name))
-    let holder = try engine.broker.reachableHolder(of: queue)
+    let channel = try engine.broker.channel(of: name)
+    let queue = try QueueHandler(broker: engine.broker, channel: channel).queue(text)
+    let holder = try ClusterLookup(engine.broker).reachableHolder(of: queue)
     return .rows(QueueRows(holder.queue, holder.broker))
   }
 }

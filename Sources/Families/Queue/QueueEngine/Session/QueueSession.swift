@@ -97,8 +97,8 @@ final class QueueSession: Session {
   /// Runs a request within the current step.
   @discardableResult
   func perform(_ request: QueueRequest) throws(EngineError) -> Outcome {
-    try engine.broker.execute(
-      request, on: try channel(isLoggingIn: request.method == .connectionOpen))
+    let channel = try channel(isLoggingIn: request.method == .connectionOpen)
+    return try RequestHandler(broker: engine.broker, channel: channel).execute(request)
   }
 
   /// Runs a prompt command within the current step.
@@ -122,7 +122,8 @@ final class QueueSession: Session {
       if let prefetch { channel.prefetchCount = prefetch }
       defer { if prefetch != nil { channel.prefetchCount = prefetchCount } }
       let isBrief = call.command.name != method.rawValue
-      return try engine.broker.execute(request, on: channel, isBrief: isBrief)
+      return try RequestHandler(broker: engine.broker, channel: channel)
+        .execute(request, isBrief: isBrief)
     }
   }
 
@@ -133,7 +134,7 @@ final class QueueSession: Session {
       channel.sentCount = 0
       try engine.broker.resume(channel)
     }
-    engine.broker.giveCredit(to: channel)
+    RemoteQueueClient(engine.broker)?.giveCredit(to: channel)
     return channel
   }
 

@@ -51,38 +51,6 @@ extension Broker {
     if log.count < oldCount { trace.note(queue, .truncated(count: oldCount - log.count)) }
   }
 
-  /// Validates a `basic.consume` on a stream.
-  func checkStreamConsumer(_ request: QueueRequest, of queue: Queue, on channel: Channel)
-    throws(EngineError)
-  {
-    if let value = request.arguments[field: "x-stream-offset"],
-      StreamOffset(value, now: clock.now) == nil
-    {
-      throw .precondition(
-        "invalid arg 'x-stream-offset' for \(queue.description): {invalid_stream_offset_arg,"
-          + "{\(value.typeName),\(ErlangText.term(value))}}",
-        hint: "Use first, last, next, an offset, or an age such as 10m.")
-    }
-    guard channel.prefetchCount > 0 else {
-      throw .precondition(
-        "consumer prefetch count is not set for '\(queue.description)'",
-        hint: "Add prefetch=N to `consume`, or run basic.qos first.")
-    }
-    if request.has(.noAck) { throw .unsupportedByStream("automatic acknowledgement", queue) }
-  }
-
-  /// The offset of a new consumer's first message. It can be beyond the end of the stream.
-  func startOffset(_ arguments: FieldTable, in log: StreamLog) throws(EngineError) -> UInt64 {
-    switch StreamOffset(arguments[field: "x-stream-offset"], now: clock.now) ?? .next {
-    case .first: log.firstOffset
-    case .last: log.nextOffset - UInt64(min(1, log.count))
-    case .next: log.nextOffset
-    case .offset(let offset): max(offset, log.firstOffset)
-    case .time(let time):
-      try withEngineError { () throws(StorageError) in try log.offset(at: time, wal.pages) }
-    }
-  }
-
   /// Sends each consumer its next messages, as far as its prefetch limit allows.
   func dispatch(_ log: StreamLog, of queue: Queue) throws(EngineError) {
     for consumer in queue.subscribers {

@@ -1,11 +1,16 @@
 import EngineAPI
 
-/// Applies definitions from the journal, a checkpoint or a file.
-extension Broker {
+/// Adds and removes definitions, for the journal's replay, a cluster's catalog, imports and the
+/// administration tools. Unlike a client's request, a change is not checked against permissions.
+struct DefinitionEditor {
+  private let broker: Broker
+
+  init(_ broker: Broker) { self.broker = broker }
+
   /// Creates the object that a definition describes, unless it exists.
   /// - Throws: if the definition is invalid.
   func add(_ definition: Definition) throws(EngineError) {
-    changeCount += 1
+    broker.changeCount += 1
     switch definition.kind {
     case .host: try addHost(definition)
     case .user: try addUser(definition)
@@ -15,23 +20,26 @@ extension Broker {
     case .queue: try addQueue(definition)
     case .binding: try addBinding(definition)
     case .setting:
-      wal.syncPolicy = BrokerWAL.SyncPolicy(rawValue: try definition.text("value")) ?? .confirm
-      wal.define(definition)
+      broker.wal.syncPolicy =
+        BrokerWAL.SyncPolicy(rawValue: try definition.text("value")) ?? .confirm
+      broker.wal.define(definition)
     }
   }
 
   /// False while the journal or a cluster's catalog is applied. These can hold definitions that an
   /// earlier release accepted.
-  private var isAddingNewDefinition: Bool { !wal.isReplaying && cluster?.applied == nil }
+  private var isAddingNewDefinition: Bool {
+    !broker.wal.isReplaying && broker.cluster?.applied == nil
+  }
 
   private func addHost(_ definition: Definition) throws(EngineError) {
     let name = try definition.text("name")
-    let host = metadata.hosts[name] ?? VirtualHost(name: name)
+    let host = broker.metadata.hosts[name] ?? VirtualHost(name: name)
     let details = Definition(.host, definition.json["metadata"] ?? [:])
     host.description = details.json["description"]?.stringValue ?? host.description
     host.tags = details.strings("tags")
-    metadata.add(host)
-    wal.define(.host(host))
+    broker.metadata.add(host)
+    broker.wal.define(.host(host))
   }
 
   private func addUser(_ definition: Definition) throws(EngineError) {
@@ -50,19 +58,19 @@ extension Broker {
       hash = bytes
     } else {
       hash = Password.hash(
-        definition.json["password"]?.stringValue ?? "", salt: names.makeSalt())
+        definition.json["password"]?.stringValue ?? "", salt: broker.names.makeSalt())
     }
-    let user = metadata.users[name] ?? User(name: name, passwordHash: hash)
+    let user = broker.metadata.users[name] ?? User(name: name, passwordHash: hash)
     user.passwordHash = hash
     user.tags = definition.strings("tags")
-    metadata.add(user)
-    wal.define(.user(user))
+    broker.metadata.add(user)
+    broker.wal.define(.user(user))
   }
 
   private func addPermission(_ definition: Definition) throws(EngineError) {
     let name = try definition.text("user")
     let host = try definition.text("vhost")
-    guard let user = metadata.users[name], metadata.hosts[host] != nil else {
+    guard let user = broker.metadata.users[name], broker.metadata.hosts[host] != nil else {
       throw .usage(
         "a permission refers to user '\(name)' and vhost '\(host)', but one of them does not exist")
     }
@@ -71,7 +79,7 @@ extension Broker {
       write: try NamePattern(try definition.text("write")),
       read: try NamePattern(try definition.text("read")))
     user.permissions[host] = permissions
-    wal.define(.permission(permissions, of: user, in: host))
+    broker.wal.define(.permission(permissions, of: user, in: host))
   }
 
   private func addPolicy(_ definition: Definition) throws(EngineError) {
@@ -89,7 +97,7 @@ extension Broker {
       definition: try definition.table("definition"))
     try Policy.check(policy.definition, isOperatorPolicy: isOperators)
     if isAddingNewDefinition { try Policy.checkEnumValues(policy.definition) }
-    if cluster != nil { try ClusterContext.check(policy.definition) }
+    if broker.cluster != nil { try ClusterContext.check(policy.definition) }
     if isOperators {
       host.operatorPolicies.removeAll { $0.name == policy.name }
       host.operatorPolicies.append(policy)
@@ -97,13 +105,13 @@ extension Broker {
       host.policies.removeAll { $0.name == policy.name }
       host.policies.append(policy)
     }
-    wal.define(.policy(policy, in: host, isOperatorPolicy: isOperators))
-    try applyPolicies(in: host)
+    broker.wal.define(.policy(policy, in: host, isOperatorPolicy: isOperators))
+    try broker.applyPolicies(in: host)
   }
 
   private func existingHost(_ definition: Definition) throws(EngineError) -> VirtualHost {
     let name = definition.json["vhost"]?.stringValue ?? VirtualHost.defaultName
-    guard let host = metadata.hosts[name] else {
+    guard let host = broker.metadata.hosts[name] else {
       throw .usage(
         "Please create virtual host \"\(name)\" prior to importing definitions.",
         hint: "rabbitmqctl add_vhost \(name)")
@@ -126,8 +134,8 @@ extension Broker {
       name: name, kind: kind, isDelayed: isDelayed, isDurable: definition.flag("durable"),
       isAutoDelete: definition.flag("auto_delete"), isInternal: definition.flag("internal"),
       arguments: arguments)
-    add(exchange, to: host)
-    if exchange.isDurable { wal.define(.exchange(exchange, in: host)) }
+    broker.add(exchange, to: host)
+    if exchange.isDurable { broker.wal.define(.exchange(exchange, in: host)) }
   }
 
   private func addQueue(_ definition: Definition) throws(EngineError) {
@@ -146,13 +154,13 @@ extension Broker {
     if isAddingNewDefinition, plan.kind != .classic {
       try QueueArguments.checkReplicated(plan, resource)
     }
-    try cluster?.check(plan, resource)
-    plan.isExclusive = cluster?.applied?.isExclusive == true
+    try broker.cluster?.check(plan, resource)
+    plan.isExclusive = broker.cluster?.applied?.isExclusive == true
     // Queue numbers are internal to the journal, so they are ignored in imported files.
     let number =
-      wal.isReplaying ? definition.number("number").map { UInt64($0.magnitude) } : nil
-    let queue = makeQueue(plan, number: number, in: host)
-    if queue.isDurable { wal.define(.queue(queue)) }
+      broker.wal.isReplaying ? definition.number("number").map { UInt64($0.magnitude) } : nil
+    let queue = broker.makeQueue(plan, number: number, in: host)
+    if queue.isDurable { broker.wal.define(.queue(queue)) }
   }
 
   private func addBinding(_ definition: Definition) throws(EngineError) {
@@ -172,7 +180,7 @@ extension Broker {
     else { return }
     let binding = Binding(
       source: source, destination: destination, routingKey: key, arguments: arguments)
-    add(binding, in: host)
+    broker.add(binding, in: host)
   }
 
   private func endpoints(of definition: Definition, in host: VirtualHost) throws(EngineError)
@@ -190,17 +198,19 @@ extension Broker {
 
   /// Removes the object that a definition names, if it exists.
   func drop(_ definition: Definition) throws(EngineError) {
-    changeCount += 1
+    broker.changeCount += 1
     let name = definition.json["name"]?.stringValue ?? ""
-    let host = metadata.hosts[definition.json["vhost"]?.stringValue ?? VirtualHost.defaultName]
+    let host = broker.metadata.hosts[
+      definition.json["vhost"]?.stringValue ?? VirtualHost.defaultName]
     switch definition.kind {
-    case .host: if let host = metadata.hosts[name] { try delete(host) }
+    case .host: if let host = broker.metadata.hosts[name] { try delete(host) }
     case .user: try deleteUser(name)
     case .permission: clearPermissions(of: try definition.text("user"), in: host?.name ?? "")
     case .policy, .operatorPolicy:
       if let host { try deletePolicy(name, of: host, isOperatorPolicy: definition.kind != .policy) }
-    case .exchange: if let host, let exchange = host.exchanges[name] { delete(exchange, of: host) }
-    case .queue: if let queue = host?.queues[name] { delete(queue) }
+    case .exchange:
+      if let host, let exchange = host.exchanges[name] { broker.delete(exchange, of: host) }
+    case .queue: if let queue = host?.queues[name] { broker.delete(queue) }
     case .binding:
       guard let host, let (source, destination) = try endpoints(of: definition, in: host) else {
         return
@@ -208,41 +218,43 @@ extension Broker {
       let id = Binding.id(
         destination, definition.json["routing_key"]?.stringValue ?? "",
         try definition.table("arguments"))
-      if let binding = source.bindings[id] { remove(binding, of: host, deletesSource: false) }
-    case .setting: wal.syncPolicy = .confirm
+      if let binding = source.bindings[id] {
+        broker.remove(binding, of: host, deletesSource: false)
+      }
+    case .setting: broker.wal.syncPolicy = .confirm
     }
   }
-}
 
-/// Deletion of virtual hosts, users, permissions and policies.
-extension Broker {
+  // MARK: - Deletion
+
   func delete(_ host: VirtualHost) throws(EngineError) {
-    for connection in connections.sorted where connection.host === host {
-      try forceClose(connection, reason: "vhost '\(host.name)' is deleted")
+    for connection in broker.connections.sorted where connection.host === host {
+      try broker.forceClose(connection, reason: "vhost '\(host.name)' is deleted")
     }
-    for queue in host.sortedQueues { delete(queue) }
-    for exchange in host.sortedExchanges { delete(exchange, of: host) }
-    metadata.remove(host)
-    wal.drop(.host(host))
-    changeCount += 1
+    for queue in host.sortedQueues { broker.delete(queue) }
+    for exchange in host.sortedExchanges { broker.delete(exchange, of: host) }
+    broker.metadata.remove(host)
+    broker.wal.drop(.host(host))
+    broker.changeCount += 1
   }
 
   func deleteUser(_ name: String) throws(EngineError) {
-    guard let user = metadata.removeUser(named: name) else { return }
-    wal.drop(.user(user))
-    changeCount += 1
-    for connection in connections.sorted where connection.user === user {
-      try forceClose(connection, reason: "user '\(name)' is deleted")
+    guard let user = broker.metadata.removeUser(named: name) else { return }
+    broker.wal.drop(.user(user))
+    broker.changeCount += 1
+    for connection in broker.connections.sorted where connection.user === user {
+      try broker.forceClose(connection, reason: "user '\(name)' is deleted")
     }
   }
 
   func clearPermissions(of name: String, in host: String) {
-    guard let user = metadata.users[name], let old = user.permissions.removeValue(forKey: host)
+    guard let user = broker.metadata.users[name],
+      let old = user.permissions.removeValue(forKey: host)
     else {
       return
     }
-    wal.drop(.permission(old, of: user, in: host))
-    changeCount += 1
+    broker.wal.drop(.permission(old, of: user, in: host))
+    broker.changeCount += 1
   }
 
   func deletePolicy(_ name: String, of host: VirtualHost, isOperatorPolicy: Bool)
@@ -255,7 +267,7 @@ extension Broker {
     } else {
       host.policies.removeAll { $0.name == name }
     }
-    wal.drop(.policy(policy, in: host, isOperatorPolicy: isOperatorPolicy))
-    try applyPolicies(in: host)
+    broker.wal.drop(.policy(policy, in: host, isOperatorPolicy: isOperatorPolicy))
+    try broker.applyPolicies(in: host)
   }
 }

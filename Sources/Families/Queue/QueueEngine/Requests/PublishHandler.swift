@@ -1,14 +1,17 @@
 import EngineAPI
 
-/// `basic.publish`: validates a message, routes it, and confirms or returns it.
-extension Broker {
+/// Runs a channel's `basic.publish`: validates the message, routes it, and confirms or returns it.
+struct PublishHandler {
+  let broker: Broker
+  let channel: Channel
+
   /// RabbitMQ's `max_message_size`.
   static let bodySizeBytesMax = 128 << 20
 
-  /// Publishes a message on a channel.
+  /// Publishes a message.
   /// - Returns: the publisher confirm in confirm mode; otherwise a description of the routing
   ///   outcome.
-  func publish(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Outcome {
+  func publish(_ request: QueueRequest) throws(EngineError) -> Outcome {
     if request.has(.immediate) { throw .amqp(.notImplemented, "immediate=true") }
     guard request.body.count <= Self.bodySizeBytesMax else {
       throw .precondition(
@@ -23,23 +26,23 @@ extension Broker {
         .accessRefused,
         "cannot publish to internal \(connection.host.resource("exchange", exchange.name))")
     }
-    let message = try message(request, on: channel)
-    trace.begin(message, exchange)
-    let route = route(message, from: exchange, in: connection.host)
-    trace.note(route, isMandatory: request.has(.mandatory))
+    let message = try message(request)
+    broker.trace.begin(message, exchange)
+    let route = broker.route(message, from: exchange, in: connection.host)
+    broker.trace.note(route, isMandatory: request.has(.mandatory))
     if channel.transaction != nil {
       channel.transaction?.publications.append(
         .init(message: message, route: route, isMandatory: request.has(.mandatory)))
-      changeCount += 1
-      trace.isDeferred = true
+      broker.changeCount += 1
+      broker.trace.isDeferred = true
       return .tag("waits for tx.commit", notices: [])
     }
-    cluster?.run?.awaitsConfirms = channel.isConfirming
-    let isAccepted = try deliver(message, by: route, in: connection.host, from: channel)
-    if route.isEmpty, request.has(.mandatory) { outbox.returnMessage(message, to: channel) }
+    broker.cluster?.run?.awaitsConfirms = channel.isConfirming
+    let isAccepted = try broker.deliver(message, by: route, in: connection.host, from: channel)
+    if route.isEmpty, request.has(.mandatory) { broker.outbox.returnMessage(message, to: channel) }
     guard channel.isConfirming else { return Self.routingOutcome(route, isAccepted) }
-    trace.isConfirmed = isAccepted
-    wal.requireSync()
+    broker.trace.isConfirmed = isAccepted
+    broker.wal.requireSync()
     return .records([["confirm": .text(isAccepted ? "ack" : "nack")]])
   }
 
@@ -63,12 +66,11 @@ extension Broker {
   }
 
   /// Validates a request's properties and builds the message.
-  private func message(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Message
-  {
+  private func message(_ request: QueueRequest) throws(EngineError) -> Message {
     var properties = request.properties
     var keys: [String] = []
     if !properties.fields.isEmpty {
-      try checkProperties(properties, channel)
+      try checkProperties(properties)
       for name in ["CC", "BCC"] {
         guard let more = properties.keys(inHeader: name) else {
           throw .precondition(
@@ -79,7 +81,7 @@ extension Broker {
       }
       // Remove `BCC`, so that consumers cannot see the other recipients.
       if properties.headers[field: "BCC"] != nil { properties.headers.remove("BCC") }
-      if properties.fields[field: "reply_to"] == .text(Self.replyPrefix) {
+      if properties.fields[field: "reply_to"] == .text(DirectReplies.addressPrefix) {
         guard let consumer = channel.replyConsumer else {
           throw .precondition("fast reply consumer does not exist")
         }
@@ -92,9 +94,7 @@ extension Broker {
       body: request.body)
   }
 
-  private func checkProperties(_ properties: MessageProperties, _ channel: Channel)
-    throws(EngineError)
-  {
+  private func checkProperties(_ properties: MessageProperties) throws(EngineError) {
     if let user = properties.fields[field: "user_id"]?.string, user != channel.connection.user.name
     {
       throw .precondition(

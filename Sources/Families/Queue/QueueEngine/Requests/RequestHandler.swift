@@ -1,55 +1,62 @@
 import EngineAPI
 
-/// Runs requests, from the prompt and from AMQP clients alike.
-extension Broker {
+/// Runs a channel's requests, from the prompt and from AMQP clients alike. It handles logins,
+/// prefetch limits, acknowledgments and transactions itself, and passes on the other methods.
+///
+/// A handler is a struct of two references, so creating one for each request allocates nothing.
+///
+/// **Source:** RabbitMQ 3.10, rabbit_channel.
+struct RequestHandler {
+  let broker: Broker
+  let channel: Channel
+
+  private var exchangeHandler: ExchangeHandler { ExchangeHandler(broker: broker, channel: channel) }
+  private var queueHandler: QueueHandler { QueueHandler(broker: broker, channel: channel) }
+  private var consumeHandler: ConsumeHandler { ConsumeHandler(broker: broker, channel: channel) }
+
   /// - Parameter isBrief: whether a new consumer's deliveries omit fields with default values.
-  func execute(_ request: QueueRequest, on channel: Channel, isBrief: Bool = false)
-    throws(EngineError) -> Outcome
-  {
+  func execute(_ request: QueueRequest, isBrief: Bool = false) throws(EngineError) -> Outcome {
     let connection = channel.connection
     let request = Self.removingLineBreaks(from: request, in: connection.host)
     switch request.method {
     case .connectionOpen: try logIn(request, as: connection.name)
-    case .connectionClose: try close(connection)
+    case .connectionClose: try broker.close(connection)
     case .channelOpen: break
-    case .channelClose: try close(channel)
-    case .exchangeDeclare: try declareExchange(request, by: connection)
+    case .channelClose: try broker.close(channel)
+    case .exchangeDeclare: try exchangeHandler.declare(request)
     case .exchangeDelete:
-      try deleteExchange(request[.exchange], ifUnused: request.has(.ifUnused), by: connection)
-    case .exchangeBind, .queueBind: try bind(try binding(request, channel), by: connection)
-    case .exchangeUnbind, .queueUnbind: try unbind(try binding(request, channel), by: connection)
-    case .queueDeclare: return try declareQueue(request, on: channel)
+      try exchangeHandler.delete(request[.exchange], ifUnused: request.has(.ifUnused))
+    case .exchangeBind, .queueBind: try exchangeHandler.bind(request)
+    case .exchangeUnbind, .queueUnbind: try exchangeHandler.unbind(request)
+    case .queueDeclare: return try queueHandler.declare(request)
     case .queuePurge:
-      let name = try channel.resolvedQueueName(request[.queue])
-      try connection.checkAccess(.read, "queue", name)
-      return .records([["messages": .int64(Int64(try purge(try queue(name, for: channel))))]])
+      return .records([["messages": .int64(Int64(try queueHandler.purge(request[.queue])))]])
     case .queueDelete:
-      let count = try deleteQueue(
-        request[.queue], ifUnused: request.has(.ifUnused), ifEmpty: request.has(.ifEmpty),
-        on: channel)
+      let count = try queueHandler.delete(
+        request[.queue], ifUnused: request.has(.ifUnused), ifEmpty: request.has(.ifEmpty))
       return .records([["messages": .int64(Int64(count))]])
-    case .qos: try setPrefetch(request, on: channel)
+    case .qos: try setPrefetch(request)
     case .consume:
-      let tag = try subscribe(request, isBrief: isBrief, on: channel)
+      let tag = try consumeHandler.subscribe(request, isBrief: isBrief)
       return .records([["consumer_tag": .text(tag)]])
     case .cancel:
-      try cancel(request[.consumerTag], on: channel)
+      try broker.cancel(request[.consumerTag], on: channel)
       return .records([["consumer_tag": .text(request[.consumerTag])]])
-    case .publish: return try publish(request, on: channel)
+    case .publish: return try PublishHandler(broker: broker, channel: channel).publish(request)
     case .get:
-      let fields = try fetch(request[.queue], isAutoAck: request.has(.noAck), on: channel)
+      let fields = try consumeHandler.fetch(request[.queue], isAutoAck: request.has(.noAck))
       return .records([
         fields.map { Record(isBrief ? DeliveryRecord.brief($0) : $0) } ?? ["empty": true]
       ])
-    case .ack, .nack, .reject: return try settle(request, on: channel)
+    case .ack, .nack, .reject: return try settle(request)
     case .recover:
       guard request.has(.requeue) else { throw .amqp(.notImplemented, "requeue=false") }
       try Self.refuseStreams(among: channel.unacked.all, "basic.recover")
-      try settle(channel.unacked.takeAll(), as: .requeue, on: channel)
-    case .confirmSelect, .txSelect: try select(isConfirming: request.method != .txSelect, channel)
-    case .txCommit: try commit(channel)
+      try broker.settle(channel.unacked.takeAll(), as: .requeue, on: channel)
+    case .confirmSelect, .txSelect: try select(isConfirming: request.method != .txSelect)
+    case .txCommit: try commit()
     case .txRollback:
-      let transaction = try takeTransaction(of: channel)
+      let transaction = try takeTransaction()
       channel.unacked.restore(transaction.dispositions.flatMap(\.deliveries))
     }
     return .tag(request.method.rawValue + "-ok", notices: [])
@@ -80,94 +87,34 @@ extension Broker {
   }
 
   private func logIn(_ request: QueueRequest, as connection: String) throws(EngineError) {
-    guard metadata.accepts(password: request[.password], of: request[.user]) else {
+    guard broker.metadata.accepts(password: request[.password], of: request[.user]) else {
       throw .loginRefused
     }
-    try connect(connection, user: request[.user], host: request[.vhost])
-    changeCount += 1
-  }
-
-  private func declareExchange(_ request: QueueRequest, by connection: Connection)
-    throws(EngineError)
-  {
-    guard !request.has(.passive) else {
-      try Self.refuseDefault(request[.exchange])
-      _ = try connection.host.exchange(request[.exchange])
-      return
-    }
-    let plan = ExchangeSpec(
-      name: request[.exchange], type: request[.type], isDurable: request.has(.durable),
-      isAutoDelete: request.has(.autoDelete), isInternal: request.has(.internal),
-      arguments: request.arguments)
-    try declare(plan, by: connection)
-  }
-
-  private func declareQueue(_ request: QueueRequest, on channel: Channel) throws(EngineError)
-    -> Outcome
-  {
-    if request[.queue].hasPrefix(Self.replyPrefix) {
-      try expectRequester(at: request[.queue], in: channel.connection.host)
-      return .records([
-        ["queue": .text(request[.queue]), "messages": .int64(0), "consumers": .int64(1)]
-      ])
-    }
-    let queue: Queue
-    if request.has(.passive) {
-      queue = try channel.connection.host.queue(request[.queue])
-      clock.touch(queue)
-      try channel.connection.checkOwnership(of: queue)
-    } else {
-      let plan = QueueSpec(
-        name: request[.queue], isDurable: request.has(.durable),
-        isExclusive: request.has(.exclusive), isAutoDelete: request.has(.autoDelete),
-        arguments: request.arguments)
-      queue = try declare(plan, by: channel.connection)
-    }
-    let (readyCount, consumerCount) = try counts(of: queue)
-    channel.lastQueue = queue.name
-    return .records([
-      [
-        "queue": .text(queue.name), "messages": .int64(Int64(readyCount)),
-        "consumers": .int64(Int64(consumerCount)),
-      ]
-    ])
-  }
-
-  private func binding(_ request: QueueRequest, _ channel: Channel) throws(EngineError)
-    -> BindingSpec
-  {
-    let key = request[.routingKey]
-    guard request.method == .queueBind || request.method == .queueUnbind else {
-      return BindingSpec(
-        source: request[.source], destination: request[.destination], isQueue: false,
-        routingKey: key, arguments: request.arguments)
-    }
-    // An empty queue name means the last declared queue. An empty routing key then defaults to its
-    // name.
-    let name = try channel.resolvedQueueName(request[.queue])
-    return BindingSpec(
-      source: request[.exchange], destination: name,
-      routingKey: key.isEmpty && request[.queue].isEmpty ? name : key, arguments: request.arguments)
+    try broker.connect(connection, user: request[.user], host: request[.vhost])
+    broker.changeCount += 1
   }
 
   /// Limits the unacknowledged messages of each later consumer, or of the whole channel.
-  private func setPrefetch(_ request: QueueRequest, on channel: Channel) throws(EngineError) {
+  private func setPrefetch(_ request: QueueRequest) throws(EngineError) {
     let (size, count) = request.prefetch
     guard size == 0 else { throw .amqp(.notImplemented, "prefetch_size!=0 (\(size))") }
-    if request.has(.global), count > 0 { try checkSharedPrefetch(on: channel) }
+    if request.has(.global), count > 0 {
+      try RemoteQueueClient(broker)?.checkSharedPrefetch(on: channel)
+    }
     let oldLimit = channel.sharedPrefetchCount
-    changeCount += 1
+    broker.changeCount += 1
     if request.has(.global) {
       if channel.sharedPrefetchCount == 0 { channel.sharedCount = channel.unacked.count }
       channel.sharedPrefetchCount = count
     } else {
       (channel.prefetchCount, channel.sharedPrefetchCount) = (count, 0)
     }
-    giveCredit(to: channel, isLimitNew: channel.sharedPrefetchCount != oldLimit)
-    try resume(channel)
+    RemoteQueueClient(broker)?.giveCredit(
+      to: channel, isLimitNew: channel.sharedPrefetchCount != oldLimit)
+    try broker.resume(channel)
   }
 
-  private func settle(_ request: QueueRequest, on channel: Channel) throws(EngineError) -> Outcome {
+  private func settle(_ request: QueueRequest) throws(EngineError) -> Outcome {
     let verdict: Transaction.Disposition =
       request.method == .ack ? .acknowledge : request.has(.requeue) ? .requeue : .discard
     let isMultiple = request.has(.multiple)
@@ -198,11 +145,11 @@ extension Broker {
     }
     if channel.transaction != nil {
       channel.transaction?.dispositions.append((verdict, held))
-      trace.isDeferred = true
-      changeCount += 1
+      broker.trace.isDeferred = true
+      broker.changeCount += 1
       return .tag("waits for tx.commit", notices: [])
     }
-    try settle(held, as: verdict, on: channel)
+    try broker.settle(held, as: verdict, on: channel)
     if verdict == .acknowledge, held.count == 1 {
       return .tag("1 message acknowledged", notices: [])
     }
@@ -221,44 +168,44 @@ extension Broker {
     throw .unsupportedByStream(operation, queue)
   }
 
-  private func select(isConfirming: Bool, _ channel: Channel) throws(EngineError) {
+  private func select(isConfirming: Bool) throws(EngineError) {
     guard isConfirming ? channel.transaction == nil : !channel.isConfirming else {
       let modes = isConfirming ? "tx to confirm" : "confirm to tx"
       throw .precondition("cannot switch from \(modes) mode")
     }
     channel.isConfirming = isConfirming
     if !isConfirming, channel.transaction == nil { channel.transaction = Transaction() }
-    changeCount += 1
+    broker.changeCount += 1
   }
 
   /// Returns the channel's transaction and starts the next one.
-  private func takeTransaction(of channel: Channel) throws(EngineError) -> Transaction {
+  private func takeTransaction() throws(EngineError) -> Transaction {
     guard let transaction = channel.transaction else {
       throw .precondition("channel is not transactional")
     }
     channel.transaction = Transaction()
-    changeCount += 1
+    broker.changeCount += 1
     return transaction
   }
 
   /// Applies a transaction: first its publishes, then its acknowledgments and rejections.
-  private func commit(_ channel: Channel) throws(EngineError) {
-    let transaction = try takeTransaction(of: channel)
-    cluster?.run?.awaitsConfirms = true
+  private func commit() throws(EngineError) {
+    let transaction = try takeTransaction()
+    broker.cluster?.run?.awaitsConfirms = true
     var isAccepted = true
     for publication in transaction.publications {
       let host = channel.connection.host
-      if try !deliver(publication.message, by: publication.route, in: host, from: channel) {
+      if try !broker.deliver(publication.message, by: publication.route, in: host, from: channel) {
         isAccepted = false
       }
       if publication.isMandatory, publication.route.isEmpty {
-        outbox.returnMessage(publication.message, to: channel)
+        broker.outbox.returnMessage(publication.message, to: channel)
       }
     }
     for (verdict, deliveries) in transaction.dispositions {
-      try settle(deliveries, as: verdict, on: channel)
+      try broker.settle(deliveries, as: verdict, on: channel)
     }
-    wal.requireSync()
+    broker.wal.requireSync()
     if !isAccepted { throw .precondition("partial tx completion") }
   }
 }

@@ -1,25 +1,22 @@
 import EngineAPI
 
-extension Channel {
-  /// The name of the client's session. A proxy's own name has a suffix that makes it unique.
-  var clientSession: String {
-    guard connection.origin != nil, let end = session.lastIndex(of: "#") else { return session }
-    return String(session[..<end])
-  }
-}
-
 /// The queue's side of commands from other nodes. Each remote channel is represented by a proxy: a
 /// connection with one channel, whose deliveries become ``QueueEvent``s.
-extension Broker {
+struct ProxyServer {
+  private let broker: Broker
+
+  init(_ broker: Broker) { self.broker = broker }
+
   /// Runs a command. Its result precedes the deliveries that it causes.
   func serve(_ command: QueueCommand, at queue: Queue) throws(EngineError) {
-    let position = outbox.remoteEventCount
+    let position = broker.outbox.remoteEventCount
     var result = QueueResult()
     do throws(EngineError) { try perform(command, at: queue, &result) } catch {
       guard error.scope != nil, error.category != .device else { throw error }
       result.error = error
     }
-    outbox.send(QueueEvent(content: .result(result)), of: queue, to: command.origin, at: position)
+    broker.outbox.send(
+      QueueEvent(content: .result(result)), of: queue, to: command.origin, at: position)
   }
 
   private func perform(_ command: QueueCommand, at queue: Queue, _ result: inout QueueResult)
@@ -28,10 +25,10 @@ extension Broker {
     var channel: Channel { proxy(named: command.channel, from: command.origin, in: queue.host) }
     switch command.operation {
     case .enqueue(let message, let isAwaited):
-      result.isAccepted = try deliver(message, by: Route(queues: [queue]), in: queue.host)
-      if isAwaited { wal.requireSync() }
+      result.isAccepted = try broker.deliver(message, by: Route(queues: [queue]), in: queue.host)
+      if isAwaited { broker.wal.requireSync() }
     case .get(let isAutomatic):
-      let fetched = try takeDelivery(from: queue, isAutoAck: isAutomatic, on: channel)
+      let fetched = try broker.takeDelivery(from: queue, isAutoAck: isAutomatic, on: channel)
       result.entries = fetched.map { [$0] } ?? []
       result.readyCount = queue.readyCount
     case .consume(let subscription):
@@ -39,43 +36,44 @@ extension Broker {
       request[.queue] = queue.name
       channel.prefetchCount = subscription.prefetchCount
       channel.sharedPrefetchCount = subscription.sharedPrefetchCount
-      result.tag = try subscribe(request, isBrief: false, on: channel)
-    case .cancel(let tag): try cancel(tag, on: channel)
+      result.tag = try ConsumeHandler(broker: broker, channel: channel).subscribe(
+        request, isBrief: false)
+    case .cancel(let tag): try broker.cancel(tag, on: channel)
     case .settle(let verdict, let tags):
       // Ignore the tags of messages that were requeued while the node was partitioned.
-      try settle(tags.compactMap { channel.unacked.take($0) }, as: verdict, on: channel)
+      try broker.settle(tags.compactMap { channel.unacked.take($0) }, as: verdict, on: channel)
     case .credit(let count):
       (channel.sharedPrefetchCount, channel.sentCount) = (count, 0)
-      try resume(channel)
-    case .closeChannel: try close(channel.connection)
+      try broker.resume(channel)
+    case .closeChannel: try broker.close(channel.connection)
     case .count(let isUse):
-      if isUse { clock.touch(queue) }
+      if isUse { broker.clock.touch(queue) }
       result.readyCount = queue.readyCount
       result.consumerCount =
-        isUse ? connections.reportedConsumerCount(of: queue) : queue.consumerCount
-    case .purge: result.readyCount = try purge(queue)
+        isUse ? broker.connections.reportedConsumerCount(of: queue) : queue.consumerCount
+    case .purge: result.readyCount = try broker.purge(queue)
     case .take(let count, let verdict):
-      defer { connections.remove(named: channel.connection.name) }
+      defer { broker.connections.remove(named: channel.connection.name) }
       while result.entries.count < count,
-        let entry = try takeDelivery(from: queue, isAutoAck: false, on: channel)
+        let entry = try broker.takeDelivery(from: queue, isAutoAck: false, on: channel)
       {
         result.entries.append(entry)
       }
       result.readyCount = queue.readyCount
-      try settle(channel.unacked.takeAll(), as: verdict, on: channel)
+      try broker.settle(channel.unacked.takeAll(), as: verdict, on: channel)
     case .resume:
-      for channel in connections.proxies(of: command.origin) where channel.isClosing {
+      for channel in broker.connections.proxies(of: command.origin) where channel.isClosing {
         channel.isClosing = false
-        scheduler.chooseActiveConsumer(of: queue)
-        try resume(channel)
+        broker.scheduler.chooseActiveConsumer(of: queue)
+        try broker.resume(channel)
       }
-      try dispatch(queue)
+      try broker.dispatch(queue)
     }
   }
 
   private func proxy(named name: String, from node: Int, in host: VirtualHost) -> Channel {
     let connectionName = Connection.address(ofSession: name).connection
-    if let channel = connections[connectionName]?.channels[name] { return channel }
+    if let channel = broker.connections[connectionName]?.channels[name] { return channel }
     let connection = Connection(
       name: connectionName, user: User(name: User.guestName, passwordHash: []), host: host)
     let channel = Channel(session: name, number: 1, connection: connection)
@@ -83,14 +81,14 @@ extension Broker {
     channel.hasTimer = true
     connection.origin = node
     connection.channels[name] = channel
-    connections.add(connection)
+    broker.connections.add(connection)
     return channel
   }
 
   func closeProxies(of node: Int) throws(EngineError) {
-    let channels = connections.proxies(of: node)
+    let channels = broker.connections.proxies(of: node)
     for channel in channels { channel.isClosing = true }
-    for channel in channels { try close(channel.connection) }
+    for channel in channels { try broker.close(channel.connection) }
   }
 
   /// A quorum queue has lost contact with a node. Its consumers stay subscribed, but their messages
@@ -98,11 +96,11 @@ extension Broker {
   ///
   /// **Source:** RabbitMQ 3.10, rabbit_fifo, `{down, Pid, noconnection}`.
   func suspendProxies(of node: Int, at queue: Queue) throws(EngineError) {
-    let channels = connections.proxies(of: node)
+    let channels = broker.connections.proxies(of: node)
     for channel in channels { channel.isClosing = true }
-    for channel in channels { try requeueAll(of: channel, to: queue) }
-    scheduler.chooseActiveConsumer(of: queue)
-    try dispatch(queue)
-    outbox.send(QueueEvent(content: .suspension), of: queue, to: node)
+    for channel in channels { try broker.requeueAll(of: channel, to: queue) }
+    broker.scheduler.chooseActiveConsumer(of: queue)
+    try broker.dispatch(queue)
+    broker.outbox.send(QueueEvent(content: .suspension), of: queue, to: node)
   }
 }
