@@ -229,10 +229,10 @@ struct Program {
   private func makeInteractive(_ console: Console, _ options: Arguments) -> Interactive {
     let runningLine = ProgressIndicator()
     for stream in [output, errors] {
-      let mayLeave = stream.shouldFlush
+      let shouldFlush = stream.shouldFlush
       stream.shouldFlush = {
         runningLine.hide()
-        return mayLeave()
+        return shouldFlush()
       }
     }
     let interactive = Interactive(

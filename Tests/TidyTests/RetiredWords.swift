@@ -21,8 +21,9 @@ enum RetiredWords {
     })
 
   /// A learner does answer an exercise, and one enum label is a published JSON key.
-  private static func allowsAnswer(_ file: SourceFile) -> Bool {
-    file.module.hasPrefix("Lessons") || file.module == "Simulation" && file.hasJSONLabel
+  private static func isAllowed(_ word: String, in file: SourceFile) -> Bool {
+    if file.module.hasPrefix("Lessons") { return word.hasPrefix("answer") }
+    return word == "answered" && file.module == "Simulation"
   }
 
   /// The retired words in a line of code, with their replacements. Test names are prose, and are
@@ -31,7 +32,7 @@ enum RetiredWords {
     guard !line.contains(UInt8(ascii: "`")) else { return [] }
     return words(in: line).compactMap { word in
       guard let replacement = replacementsByWord[word] else { return nil }
-      return word.hasPrefix("answer") && allowsAnswer(file) ? nil : (word, replacement)
+      return isAllowed(word, in: file) ? nil : (word, replacement)
     }
   }
 
@@ -51,11 +52,5 @@ enum RetiredWords {
     }
     endWord()
     return words
-  }
-}
-
-extension SourceFile {
-  fileprivate var hasJSONLabel: Bool {
-    path.hasSuffix("/Command.swift") || path.hasSuffix("/RingNode+Coordination.swift")
   }
 }

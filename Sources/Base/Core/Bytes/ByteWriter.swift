@@ -34,7 +34,7 @@ public struct ByteWriter {
   /// Writes one byte.
   @inlinable @inline(__always)
   public mutating func put(_ byte: UInt8) {
-    precondition(count < buffer.count, "a writer was given too little room")
+    precondition(count < buffer.count, "the writer's buffer is too small")
     buffer[count] = byte
     count &+= 1
   }
@@ -42,7 +42,7 @@ public struct ByteWriter {
   /// Writes raw bytes, with no length prefix.
   @inlinable @inline(__always)
   public mutating func put(_ bytes: UnsafeRawBufferPointer) {
-    precondition(bytes.count <= buffer.count &- count, "a writer was given too little room")
+    precondition(bytes.count <= buffer.count &- count, "the writer's buffer is too small")
     guard let source = bytes.baseAddress, let target = buffer.baseAddress else { return }
     (target + count).copyMemory(from: source, byteCount: bytes.count)
     count &+= bytes.count

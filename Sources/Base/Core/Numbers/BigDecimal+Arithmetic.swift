@@ -116,7 +116,7 @@ extension BigDecimal {
   public static func divide(
     _ a: BigDecimal, _ b: BigDecimal, scale: Int, _ rounding: Rounding = .halfUp
   ) -> BigDecimal {
-    precondition(!b.isZero, "division by zero is the caller's to refuse")
+    precondition(!b.isZero, "the caller must check for division by zero")
     let weight = a.weight - b.weight
     let count = weight + 1 + (scale + 3) / 4 + 1
     if a.isZero || count < 0 { return BigDecimal(zeroWithScale: max(0, scale)) }

@@ -26,7 +26,7 @@ extension KeyValueEngine {
       try repairLog()
       try store.sync(at: now)
     } catch {
-      assert(!store.health.isHealthy, "what a disk refused leaves something to do")
+      assert(!store.health.isHealthy, "a failed write remains pending")
     }
   }
 

@@ -78,7 +78,7 @@ extension LineEditor {
     case .killToLineStart: kill { $0.lineStart..<$0.cursor }
     case .killToLineEnd: kill { $0.cursor..<max($0.lineEnd, $0.cursor) }
     case .yank: change { $0.insert(EditBuffer.string(killBuffer[...])) }
-    default: preconditionFailure("every command is performed by one of the three")
+    default: preconditionFailure("every command has a handler")
     }
   }
 

@@ -16,7 +16,7 @@ struct EditBuffer: Equatable, Sendable {
   var cursor: Int
 
   init(scalars: [Unicode.Scalar] = [], cursor: Int = 0) {
-    precondition((0...scalars.count).contains(cursor), "the cursor stands inside the text")
+    precondition((0...scalars.count).contains(cursor), "the cursor is inside the text")
     self.scalars = scalars
     self.cursor = cursor
   }

@@ -382,8 +382,8 @@ public struct ScriptRunner {
   /// - Returns: whether the script continues.
   private mutating func recordFailure(_ failure: ExitStatus) -> Bool {
     if status == .ok || failure != .statementFailed { status = failure }
-    let goesOn = console.script.stopsOnError.map { !$0 } ?? keepsGoing
-    return goesOn && failure == .statementFailed
+    let continues = console.script.stopsOnError.map { !$0 } ?? keepsGoing
+    return continues && failure == .statementFailed
   }
 }
 

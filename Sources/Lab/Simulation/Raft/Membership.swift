@@ -147,7 +147,7 @@ package struct Membership: Equatable, Sendable {
   private func assertInvariants() {
     assert(
       members == NodeSet(progress.indices.filter { progress[$0] != nil }),
-      "exactly the members have a progress")
+      "progress is tracked for exactly the members")
     assert(!learners.nodes.contains(where: isVoter), "no voter is a learner")
     assert(learnersNext.nodes.allSatisfy(outgoing.contains), "future learners are outgoing voters")
   }

@@ -162,7 +162,7 @@ struct KeyEntry: Equatable {
   /// Trailing zeros are dropped. They are redundant, because no key is a prefix of another.
   @inline(__always)
   init(_ key: UnsafeRawBufferPointer, kinds: UInt8 = 0, record: Int) {
-    guard let base = key.baseAddress else { preconditionFailure("a key has a byte at least") }
+    guard let base = key.baseAddress else { preconditionFailure("a key is not empty") }
     var count = key.count
     while count > 0, key[count - 1] == 0 { count &-= 1 }
     var prefix: UInt64 = 0

@@ -91,7 +91,7 @@ struct CollectionSource: ChangeSource {
     for (let event = log.tryNext(); event !== null; event = log.tryNext()) {
       const token = event._id._data, last = EJSON.stringify({token: event._id});
       if (event.documentKey === undefined) {
-        // The collection was dropped or renamed: whatever has its name now is read anew.
+        // The collection was dropped or renamed: reload the collection that now has its name.
         if (changes.length > 0) break;
         return truncation(event._id);
       }

@@ -134,13 +134,13 @@ struct PathExpander {
   // MARK: - Node filters
 
   /// Whether a path may end at a node, and whether it may be expanded past it.
-  private typealias FilterResult = (ends: Bool, goesOn: Bool)
+  private typealias FilterResult = (ends: Bool, continues: Bool)
 
   private func evaluate(_ node: UInt32, at depth: Int, _ store: GraphStore) -> FilterResult {
     let (byID, byLabel) = (evaluateID(node, at: depth), evaluateLabels(node, at: depth, store))
     return (
       byID.ends && byLabel.ends && depth >= minLevel,
-      byID.goesOn && byLabel.goesOn && depth < maxLevel
+      byID.continues && byLabel.continues && depth < maxLevel
     )
   }
 
@@ -193,7 +193,7 @@ struct PathExpander {
         count += 1
         guard try body(path(to: index, steps)) else { return }
       }
-      guard verdict.goesOn else { continue }
+      guard verdict.continues else { continue }
       var found: [Int] = []
       for link in self.links(of: step, store) {
         guard satisfiesUniqueness(link, at: index, steps, &seen) else { continue }

@@ -35,7 +35,7 @@ extension QueryCompiler {
         return .boolean(type.holds(value) != isNegated)
       }
     case .comparison(let first, let others): return try comparison(first, others, in: scope)
-    default: preconditionFailure("the caller has looked at the kind")
+    default: preconditionFailure("the caller has checked the kind")
     }
   }
 

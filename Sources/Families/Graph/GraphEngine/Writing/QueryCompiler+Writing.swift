@@ -24,7 +24,7 @@ extension QueryCompiler {
     case .forEach(let variable, let list, let clauses):
       addLine("Foreach")
       return ([Self.each(try forEach(variable, list, clauses, in: scope))], scope)
-    default: preconditionFailure("the caller has looked at the clause")
+    default: preconditionFailure("the caller has checked the clause")
     }
   }
 

@@ -124,7 +124,7 @@ struct Database {
 
   /// Presizes an empty database for `count` keys.
   mutating func reserve(_ count: Int) {
-    precondition(table.count == 0, "room is made before the first key")
+    precondition(table.count == 0, "the table is allocated before the first insert")
     table.destroy()
     table = EntryTable(heap: heap, seed: table.seed, capacity: count)
   }

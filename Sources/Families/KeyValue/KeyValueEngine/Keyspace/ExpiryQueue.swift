@@ -41,7 +41,7 @@ struct ExpiryQueue {
   /// Checks the invariants. Used by tests.
   func checkInvariants() {
     for (index, entry) in entries.enumerated() {
-      precondition(entry.queueIndex == index, "an entry knows its place in the queue")
+      precondition(entry.queueIndex == index, "an entry stores its index in the queue")
       precondition(!heap.order.precedes(entry, entries[(index - 1) / 2]), "a parent is due first")
     }
   }

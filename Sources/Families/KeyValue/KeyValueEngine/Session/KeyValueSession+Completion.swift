@@ -43,8 +43,8 @@ extension KeyValueSession {
       prefix: prefix, argument: parts.dropFirst().first?.content(in: text) ?? [],
       isQuoted: current.isQuoted,
       isLowercase: Self.isLowercase(prefix.isEmpty ? words.first.map(Array.init) ?? [] : prefix))
-    let (candidates, isCut) = self.candidates(after: words[...], completion)
-    return CompletionList(replaced: current.range, candidates: candidates, isTruncated: isCut)
+    let (candidates, isTruncated) = self.candidates(after: words[...], completion)
+    return CompletionList(replaced: current.range, candidates: candidates, isTruncated: isTruncated)
   }
 
   /// The partially typed word being completed.
@@ -76,7 +76,7 @@ extension KeyValueSession {
 
   private func candidates(
     after words: ArraySlice<Word>, _ completion: Completion
-  ) -> (candidates: [CompletionList.Candidate], isCut: Bool) {
+  ) -> (candidates: [CompletionList.Candidate], isTruncated: Bool) {
     let commands = PromptCommands.shared
     if words.isEmpty {
       return (completion.isQuoted ? [] : pageCandidates(commands.commands, completion), false)
@@ -97,12 +97,12 @@ extension KeyValueSession {
       let fields = fieldCandidates(
         ofHash: completion.argument, beginningWith: completion.prefix,
         isQuoted: completion.isQuoted)
-      return (candidates + fields.candidates, fields.isCut)
+      return (candidates + fields.candidates, fields.isTruncated)
     }
     guard expected.contains(where: { syntax.nodes[$0].isKey }) else { return (candidates, false) }
     let keys = keyCandidates(completion, ofType: commands.valueType(ofPage: page))
     candidates += keys.candidates
-    return (candidates, keys.isCut)
+    return (candidates, keys.isTruncated)
   }
 
   /// Candidates for command or subcommand names, sorted.
@@ -147,7 +147,7 @@ extension KeyValueSession {
   /// keys are scanned, so typing stays responsive on a large database.
   private func keyCandidates(
     _ completion: Completion, ofType type: String?
-  ) -> (candidates: [CompletionList.Candidate], isCut: Bool) {
+  ) -> (candidates: [CompletionList.Candidate], isTruncated: Bool) {
     let table = engine.keyspace.databases[databaseIndex].pointee.table
     let now = engine.environment.time.nowMilliseconds
     var found: [(key: [UInt8], type: String)] = []

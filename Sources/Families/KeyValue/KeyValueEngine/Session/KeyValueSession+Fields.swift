@@ -10,14 +10,14 @@ extension KeyValueSession {
   /// - Parameter key: the unquoted key.
   func fieldCandidates(
     ofHash key: [UInt8], beginningWith prefix: [UInt8], isQuoted: Bool
-  ) -> (candidates: [CompletionList.Candidate], isCut: Bool) {
+  ) -> (candidates: [CompletionList.Candidate], isTruncated: Bool) {
     let now = engine.environment.time.nowMilliseconds
     let found = key.withUnsafeBytes {
       engine.keyspace.databases[databaseIndex].pointee.table.find($0)
     }
     guard let entry = found, entry.expiry.map({ $0 > now }) ?? true else { return ([], false) }
     var fields: [[UInt8]] = []
-    var isCut = false
+    var isTruncated = false
     func add(_ field: Word) {
       if field.starts(with: prefix) { fields.append(Array(field)) }
     }
@@ -31,7 +31,7 @@ extension KeyValueSession {
       }
     case .tableHash, .expiringHash:
       let table = TableValue(payload: entry.payload).table
-      isCut = table.pointee.scan(from: 0, count: Self.scannedFieldsMax) { add($0.key) } != 0
+      isTruncated = table.pointee.scan(from: 0, count: Self.scannedFieldsMax) { add($0.key) } != 0
     default: return ([], false)
     }
     fields.sort { $0.lexicographicallyPrecedes($1) }
@@ -39,6 +39,6 @@ extension KeyValueSession {
       CompletionList.Candidate(
         isQuoted ? QuotedBytes.text(of: field) : QuotedBytes.plain(field), summary: "field")
     }
-    return (candidates, isCut || fields.count > Self.fieldCandidatesMax)
+    return (candidates, isTruncated || fields.count > Self.fieldCandidatesMax)
   }
 }

@@ -57,7 +57,7 @@ extension Listpack {
     var found = 0
     while offset < endOffset {
       let nextOffset = next(offset)
-      precondition(previous(nextOffset) == offset, "an element reads backwards")
+      precondition(previous(nextOffset) == offset, "an element can be decoded backward")
       offset = nextOffset
       found += 1
     }

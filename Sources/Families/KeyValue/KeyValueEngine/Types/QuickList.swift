@@ -173,7 +173,7 @@ struct QuickList: Equatable {
     var previous: Node?
     var node = header.pointee.first
     while let present = node {
-      precondition(present.previous == previous, "links are answered")
+      precondition(present.previous == previous, "links are symmetric")
       precondition(present.pack.count > 0, "no node is empty")
       precondition(
         present.pack.count == 1

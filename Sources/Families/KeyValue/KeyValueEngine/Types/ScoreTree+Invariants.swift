@@ -37,7 +37,7 @@ extension ScoreTree {
         node.scores[index] == child.scores[0] && node.entries[index] == child.entries[0],
         "a branch holds each child's smallest element")
       let count = check(child)
-      precondition(node.counts[index] == count, "a branch counts what lies below")
+      precondition(node.counts[index] == count, "a branch stores the size of each subtree")
       total += count
     }
     return total

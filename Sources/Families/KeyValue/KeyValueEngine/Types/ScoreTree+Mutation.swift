@@ -131,7 +131,7 @@ extension ScoreTree {
     guard node.level > 0 else {
       let index = node.count(before: score) { Self.compare($0, member) < 0 }
       precondition(
-        index < node.count && node.entries[index] == entry, "what is removed is in the tree")
+        index < node.count && node.entries[index] == entry, "the removed element is in the tree")
       node.closeGap(at: index)
       return
     }

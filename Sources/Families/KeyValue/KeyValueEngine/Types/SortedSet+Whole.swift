@@ -70,7 +70,8 @@ extension Entry {
       set.pointee.members.checkInvariants()
       set.pointee.scores.checkInvariants()
       precondition(
-        set.pointee.members.count == set.pointee.scores.count, "table and tree hold the same")
+        set.pointee.members.count == set.pointee.scores.count,
+        "the table and the tree hold the same members")
       set.pointee.members.forEach { precondition($0.kind == .score, "members have scores") }
     }
     var last: (member: [UInt8], score: Double)?

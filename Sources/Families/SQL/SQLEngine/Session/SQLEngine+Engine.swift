@@ -24,7 +24,7 @@ extension SQLEngine {
   var restoreStatements: [String]? { statementStatistics.restoringCommand.map { [$0] } ?? [] }
 
   func flushBuffers() throws(EngineError) {
-    isAttended = true
+    isInteractive = true
     // A node's WAL is replicated, so it must not depend on when the shell is idle.
     guard failure == nil, replication == nil, let log = database.log.log else { return }
     database.log.appendSequences(database.sequences)

@@ -34,7 +34,7 @@ final class SQLEngine: Engine {
   var stepCount = 0
   /// Whether no statement has run since the shell last waited for input, which suggests interactive
   /// use.
-  var isAttended = true
+  var isInteractive = true
   var pace = StatementPace()
   /// The last value of `clock_timestamp()`. Sessions save it, so a replay continues from it.
   var lastClockReading = Int64.min

@@ -59,8 +59,8 @@ extension SQLSession {
     if activity.isTerminated { return .failure(signals.reportTermination()) }
     activity.begin(statement, atMicroseconds: evaluation.statementTime)
     engine.pace.record(atMicroseconds: evaluation.statementTime)
-    recorder.beginStatement(isInteractive: engine.isAttended && !engine.pace.isTightLoop)
-    engine.isAttended = false
+    recorder.beginStatement(isInteractive: engine.isInteractive && !engine.pace.isTightLoop)
+    engine.isInteractive = false
     do throws(EngineError) {
       copyInput.data = nil
       // A driver must not change its role without logging in.

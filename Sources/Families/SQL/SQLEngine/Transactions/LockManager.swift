@@ -143,7 +143,7 @@ final class LockManager {
 
   /// Adds a request to the target's wait queue.
   func enqueue(_ target: LockTarget, _ mode: LockMode, owner: Int, subtransaction: TransactionID) {
-    precondition(waiting[owner] == nil, "a session stands in one line at most")
+    precondition(waiting[owner] == nil, "a session waits in at most one queue")
     flushFastPath()
     var state = table[target] ?? State()
     state.queue.insert(

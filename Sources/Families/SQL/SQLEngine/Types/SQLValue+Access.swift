@@ -2,12 +2,12 @@
 /// types, so the payload always matches.
 extension SQLValue {
   var boolean: Bool {
-    guard case .bool(let value) = self else { preconditionFailure("a boolean was promised") }
+    guard case .bool(let value) = self else { preconditionFailure("expected a boolean") }
     return value
   }
 
   var integer: Int64 {
-    guard case .int(let value) = self else { preconditionFailure("an integer was promised") }
+    guard case .int(let value) = self else { preconditionFailure("expected an integer") }
     return value
   }
 
@@ -15,61 +15,61 @@ extension SQLValue {
   var position: Int { Int(integer) }
 
   var double: Double {
-    guard case .double(let value) = self else { preconditionFailure("a double was promised") }
+    guard case .double(let value) = self else { preconditionFailure("expected a double") }
     return value
   }
 
   var numeric: Numeric {
-    guard case .numeric(let value) = self else { preconditionFailure("a numeric was promised") }
+    guard case .numeric(let value) = self else { preconditionFailure("expected a numeric") }
     return value
   }
 
   var bytes: [UInt8] {
-    guard case .text(let value) = self else { preconditionFailure("a text was promised") }
+    guard case .text(let value) = self else { preconditionFailure("expected a text") }
     return value
   }
 
   var string: String { String(decoding: bytes, as: UTF8.self) }
 
   var interval: Interval {
-    guard case .interval(let value) = self else { preconditionFailure("an interval was promised") }
+    guard case .interval(let value) = self else { preconditionFailure("expected an interval") }
     return value
   }
 
   var timetz: TimeTZ {
-    guard case .timetz(let value) = self else { preconditionFailure("a timetz was promised") }
+    guard case .timetz(let value) = self else { preconditionFailure("expected a timetz") }
     return value
   }
 
   var bitString: BitString {
-    guard case .bits(let value) = self else { preconditionFailure("bits were promised") }
+    guard case .bits(let value) = self else { preconditionFailure("expected a bit string") }
     return value
   }
 
   var json: JSONNode {
-    guard case .jsonb(let value) = self else { preconditionFailure("a jsonb was promised") }
+    guard case .jsonb(let value) = self else { preconditionFailure("expected a jsonb") }
     return value
   }
 
   var array: SQLArray {
-    guard case .array(let value) = self else { preconditionFailure("an array was promised") }
+    guard case .array(let value) = self else { preconditionFailure("expected an array") }
     return value
   }
 
   var range: SQLRange {
-    guard case .range(let value) = self else { preconditionFailure("a range was promised") }
+    guard case .range(let value) = self else { preconditionFailure("expected a range") }
     return value
   }
 
   var ranges: [SQLRange] {
     guard case .multirange(let value) = self else {
-      preconditionFailure("a multirange was promised")
+      preconditionFailure("expected a multirange")
     }
     return value
   }
 
   var record: SQLRecord {
-    guard case .record(let value) = self else { preconditionFailure("a record was promised") }
+    guard case .record(let value) = self else { preconditionFailure("expected a record") }
     return value
   }
 }

@@ -19,7 +19,7 @@ struct Processor {
     first, _ in first
   }
   .merging(parsingFactories) { first, _ in first }.merging(enrichFactories) { first, _ in first }
-  .merging(networkFactories) { first, _ in first }.merging(shapeMakers) { first, _ in first }
+  .merging(networkFactories) { first, _ in first }.merging(shapeFactories) { first, _ in first }
 
   /// Unsupported processors, which need external services or lookup tables that Loupe lacks.
   private static let unsupportedTypes: Set<String> = [

@@ -1,7 +1,7 @@
 import EngineAPI
 
 extension Processor {
-  static let shapeMakers: [String: Factory] = [
+  static let shapeFactories: [String: Factory] = [
     "circle": circle
   ]
 

@@ -67,13 +67,13 @@ struct TermsViewModel: ViewModel {
     var written: [[UInt8]] = []
     if field.type.isText, let analyzer = try? index.analysis.indexAnalyzer(for: field) {
       self.analyzer = analyzer.name
-      if let (text, isCut) = Self.lastValue(of: field, in: index),
+      if let (text, isTruncated) = Self.lastValue(of: field, in: index),
         let tokens = try? analyzer.tokens(in: text, AnalysisMeter(nil, sizeBytesMax: 1 << 18))
       {
         written = tokens.prefix(Self.termCountMax).map(\.bytes)
-        let more = isCut || tokens.count > written.count ? ["…"] : []
+        let more = isTruncated || tokens.count > written.count ? ["…"] : []
         sample = Sample(
-          text: text + (isCut ? " …" : ""), terms: written.map(field.text(ofTerm:)) + more)
+          text: text + (isTruncated ? " …" : ""), terms: written.map(field.text(ofTerm:)) + more)
       }
     }
     let queried = search?.lookups.filter { $0.field == field.name }.map(\.bytes) ?? []
@@ -105,7 +105,9 @@ struct TermsViewModel: ViewModel {
   }
 
   /// The first words of a field in the document that was written last.
-  private static func lastValue(of field: Field, in index: SearchIndex) -> (String, isCut: Bool)? {
+  private static func lastValue(of field: Field, in index: SearchIndex) -> (
+    String, isTruncated: Bool
+  )? {
     guard let source = index.lastDocument?.source, source.count <= 16 << 10,
       let json = try? JSON(parsing: source)
     else { return nil }

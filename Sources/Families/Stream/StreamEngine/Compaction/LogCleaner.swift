@@ -92,7 +92,7 @@ struct LogCleaner {
   private mutating func buildOffsetMap(in count: Int) throws(EngineError) {
     var transactions = CleanedTransactions(partition.abortedTransactions)
     for number in 0..<count {
-      let goesOn = try partition.visitBatches(of: number, from: 0) {
+      let continues = try partition.visitBatches(of: number, from: 0) {
         (batch, header) throws(EngineError) in
         try stopIfInterrupted()
         let growth = offsetMap.growthSizeBytes
@@ -109,7 +109,7 @@ struct LogCleaner {
         offsetMap.latestOffset = header.lastOffset
         return true
       }
-      guard goesOn else { return }
+      guard continues else { return }
     }
   }
 

@@ -34,7 +34,7 @@ struct WireSchema: Sendable {
   init(_ text: String) {
     var parser = Parser(text: Array(text.utf8))
     fields = parser.fields()
-    precondition(parser.offset == parser.text.count, "this is no schema: \(text)")
+    precondition(parser.offset == parser.text.count, "invalid schema: \(text)")
   }
 
   /// The smallest message that has an error field: it has one element in each list that leads to

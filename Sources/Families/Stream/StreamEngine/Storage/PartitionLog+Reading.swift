@@ -95,11 +95,11 @@ extension PartitionLog {
     let segment = segments[number]
     var position = try index(of: segment).position(ofOffset: offset - segment.summary.baseOffset)
     while number < segments.count {
-      let goesOn = try visitBatches(of: number, from: position) {
+      let continues = try visitBatches(of: number, from: position) {
         (batch, header) throws(EngineError) in
         header.nextOffset <= offset ? true : try body(batch, header)
       }
-      guard goesOn else { return }
+      guard continues else { return }
       number += 1
       position = 0
     }
@@ -124,8 +124,8 @@ extension PartitionLog {
     var pieceSize = Self.firstChunkSizeBytes
     while position < written {
       let piece = try read(segment, at: position, count: min(pieceSize, written - position))
-      let (used, wanted, goesOn) = try Self.visit(piece[...], at: position, of: segment, body)
-      guard goesOn else { return false }
+      let (used, wanted, continues) = try Self.visit(piece[...], at: position, of: segment, body)
+      guard continues else { return false }
       position += used
       guard used > 0 || wanted > piece.count, position + wanted <= written else {
         throw .corruptRecord("file '\(segment.fileName)' is damaged at offset \(position)")
@@ -134,9 +134,9 @@ extension PartitionLog {
     }
     guard position - written < buffered.count else { return true }
     let rest = buffered[(position - written)...]
-    let (used, _, goesOn) = try Self.visit(rest, at: position, of: segment, body)
-    assert(!goesOn || used == rest.count, "the buffer holds whole batches")
-    return goesOn
+    let (used, _, continues) = try Self.visit(rest, at: position, of: segment, body)
+    assert(!continues || used == rest.count, "the buffer holds whole batches")
+    return continues
   }
 
   private func read(
@@ -159,8 +159,8 @@ extension PartitionLog {
   private static func visit(
     _ piece: ArraySlice<UInt8>, at position: Int, of segment: LogSegment,
     _ body: (UnsafeRawBufferPointer, BatchHeader) throws(EngineError) -> Bool
-  ) throws(EngineError) -> (used: Int, wanted: Int, goesOn: Bool) {
-    typealias Visited = (used: Int, wanted: Int, goesOn: Bool)
+  ) throws(EngineError) -> (used: Int, wanted: Int, continues: Bool) {
+    typealias Visited = (used: Int, wanted: Int, continues: Bool)
     let result = piece.withUnsafeBytes { bytes -> Result<Visited, EngineError> in
       var used = 0
       do throws(EngineError) {

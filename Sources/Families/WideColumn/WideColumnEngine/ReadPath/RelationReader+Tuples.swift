@@ -101,7 +101,7 @@ extension RelationReader {
     _ relation: Relation
   ) throws(EngineError) -> (RelationOperator, Int64, names: String) {
     guard case .token(let names) = relation.left else {
-      preconditionFailure("only relations on the token are read so")
+      preconditionFailure("expected a relation on the token")
     }
     var slots: [Int] = []
     for name in names { slots.append(try slot(of: name)) }

@@ -135,7 +135,7 @@ struct RestrictionSet {
   /// Replaces the value that a column is compared with, when a cached plan is reused.
   mutating func bind(_ value: [UInt8]?, for slot: Int, _ comparison: RelationOperator) {
     guard let index = all.firstIndex(where: { $0.firstSlot == slot }) else {
-      preconditionFailure("only a restricted column gets another value")
+      preconditionFailure("only a restricted column is rebound")
     }
     guard case .slice(var start, var end) = all[index].kind else {
       all[index].kind = .equal([value])

@@ -64,10 +64,10 @@ struct PageRuns {
   }
 
   private static func read(_ contents: [HeapPage.Content], _ task: Task) -> RunResult? {
-    var (yield, sieves) = (RunResult(), task.runtimeFilters)
+    var (yield, filters) = (RunResult(), task.runtimeFilters)
     for content in contents where content.visibleSlots?.isEmpty != true {
       var page = content.batch(of: task.attributes)
-      var rows = sieves.rows(of: &page, &yield.work)
+      var rows = filters.rows(of: &page, &yield.work)
       if let test = task.test, rows?.isEmpty != true {
         guard let passing = test.rowsOfPage(&page, rows) else { return nil }
         yield.work.filtered += (rows?.count ?? page.count) - passing.count
