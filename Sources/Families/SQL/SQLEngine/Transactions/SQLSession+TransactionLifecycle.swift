@@ -147,6 +147,9 @@ extension SQLSession {
     guard !transaction.hasWritten, !transaction.isIDExposed, transaction.serializable == nil,
       engine.waiting.isEmpty
     else { return }
+    // A failed transaction was aborted at its error. A snapshot taken since then treats the ID as
+    // finished, and would see the writes of its next owner.
+    if transaction.isFailed, !database.transactions.running.isEmpty { return }
     database.transactions.recycle(transaction.id)
   }
 
