@@ -48,10 +48,10 @@ extension Binder {
           kind: .array, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
           type: SQLType(id).collated(bound.columns[0].type.asColumn.collation)))
     case .inQuery(let operand, let query, let negated):
-      let test = try bindAny(operand, OperatorName("=", span: operand.span), query, isAll: false)
+      let test = try bindComparison(operand, OperatorName("=", span: operand.span), query, .any)
       return negated ? .not(test) : test
     case .quantifiedQuery(let operand, let name, let quantifier, let query):
-      return try bindAny(operand, name, query, isAll: quantifier == .all)
+      return try bindComparison(operand, name, query, quantifier == .all ? .all : .any)
     case .quantifiedArray(let operand, let name, let quantifier, let array):
       return try bindQuantifiedArray(operand, name, quantifier == .all, array)
     default: throw .internalError("no query in the expression")
@@ -62,8 +62,8 @@ extension Binder {
     try bindQuery(query, parent: level)
   }
 
-  private func bindAny(
-    _ operand: Expression, _ name: OperatorName, _ query: Query, isAll: Bool
+  private func bindComparison(
+    _ operand: Expression, _ name: OperatorName, _ query: Query, _ kind: BoundSubquery.Kind
   ) throws(EngineError) -> BoundExpression {
     let left = try bind(operand)
     let bound = try bindInner(query)
@@ -86,15 +86,15 @@ extension Binder {
     }
     return .subquery(
       BoundSubquery(
-        kind: isAll ? .all : .any, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
+        kind: kind, plan: PlanBox(bound.plan), columns: bound.columns.map(\.id),
         test: test, type: .bool))
   }
 
-  /// Binds `(a, b) = (SELECT …)` as an ANY comparison, assuming at most one result row.
+  /// Binds `(a, b) = (SELECT …)`.
   func bindRowSubquery(_ row: Expression, _ name: OperatorName, _ query: Query)
     throws(EngineError) -> BoundExpression
   {
-    try bindAny(row, name, query, isAll: false)
+    try bindComparison(row, name, query, .row)
   }
 
   func bindCurrentOf(_ expression: Expression) throws(EngineError) -> BoundExpression {

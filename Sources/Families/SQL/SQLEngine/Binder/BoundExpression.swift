@@ -88,12 +88,14 @@ struct BoundSubquery: Sendable {
     case scalar, exists, array
     /// Quantified comparisons, which evaluate ``test`` for each row of the subquery.
     case any, all
+    /// `(a, b) = (SELECT …)`, which evaluates ``test`` for the subquery's only row.
+    case row
   }
 
   var kind: Kind
   var plan: PlanBox
   var columns: [ColumnID]
-  /// For `any` and `all`, the comparison of the left operand with one subquery row.
+  /// For `any`, `all` and `row`, the comparison of the left operand with one subquery row.
   var test: BoundExpression?
   var type: SQLType
   /// The original syntax, used to recognize identical subqueries.

@@ -135,11 +135,21 @@ extension BoundExpression {
 
   /// Whether the expression calls a STABLE function, whose result can vary between statements.
   var isStable: Bool {
-    contains { part in
-      // Exempt `||`: it is STABLE only because of output formats, which are fixed for integers and
-      // text.
-      if case .call(let call) = part { return call.volatility == .stable && call.name != "||" }
-      return false
+    // The text of these types depends on settings, such as `DateStyle`.
+    let formatted: [TypeID] = [.date, .timestamp, .timestamptz, .interval, .money]
+    let local: [TypeID] = [.date, .timestamp]
+    return contains { part in
+      switch part {
+      case .call(let call) where call.name == "||" && call.volatility == .stable:
+        return call.arguments.contains { formatted.contains($0.type.id) }
+      case .call(let call): return call.volatility == .stable
+      case .cast(let operand, let type, _):
+        let (from, to) = (operand.type.id, type.id)
+        return formatted.contains(from) && [.text, .varchar, .bpchar].contains(to)
+          || from == .timestamptz && local.contains(to)
+          || to == .timestamptz && local.contains(from)
+      default: return false
+      }
     }
   }
 }

@@ -96,20 +96,30 @@ final class SubqueryEvaluator: Evaluator {
         if batch.count > 0 { return .bool(true) }
       }
       return .bool(false)
-    case .scalar:
-      var found: SQLValue?
-      while let batch = try stream.next() {
-        guard batch.count > 0 else { continue }
-        if found != nil || batch.count > 1 {
-          throw .sql(
-            .cardinalityViolation, "more than one row returned by a subquery used as an expression")
-        }
-        found = value(batch, 0)
+    case .scalar: return try onlyRow(of: stream) { value($0, 0) }
+    case .row:
+      return try onlyRow(of: stream) { (batch) throws(EngineError) in
+        try test?.evaluate(batch, context)[0] ?? .null
       }
-      return found ?? .null
     case .array: return try gather(stream)
     case .any, .all: return try quantify(stream, context)
     }
+  }
+
+  /// Evaluates the only row of a subquery; NULL if it has none.
+  private func onlyRow(of stream: BatchStream, _ evaluate: (Batch) throws(EngineError) -> SQLValue)
+    throws(EngineError) -> SQLValue
+  {
+    var found: SQLValue?
+    while let batch = try stream.next() {
+      guard batch.count > 0 else { continue }
+      if found != nil || batch.count > 1 {
+        throw .sql(
+          .cardinalityViolation, "more than one row returned by a subquery used as an expression")
+      }
+      found = try evaluate(batch)
+    }
+    return found ?? .null
   }
 
   private func value(_ batch: Batch, _ row: Int) -> SQLValue {
