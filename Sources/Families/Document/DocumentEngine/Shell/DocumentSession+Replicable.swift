@@ -15,8 +15,10 @@ extension DocumentSession: Replicable {
     let writes = demands.filter { $0.readLevel == nil }
     // A write without a concern uses the cluster's default, which may be stronger than the others.
     if !writes.contains(where: { $0.requiredReplicas == nil }) {
+      let nodeCount = replicaNodes.all.count
       let largest = writes.max {
-        ($0.requiredReplicas?.strength ?? 0) < ($1.requiredReplicas?.strength ?? 0)
+        ($0.requiredReplicas?.count(among: nodeCount) ?? 0)
+          < ($1.requiredReplicas?.count(among: nodeCount) ?? 0)
       }
       (joined.requiredReplicas, joined.timeoutMilliseconds) = (
         largest?.requiredReplicas, largest?.timeoutMilliseconds
@@ -59,9 +61,6 @@ extension DocumentSession {
 }
 
 extension ClientSession {
-  /// The maximum number of replication requirements recorded per statement; later ones are ignored.
-  private static let requirementCountMax = 64
-
   private static let readCommands: Set<String> = ["find", "aggregate", "count", "distinct"]
 
   /// Checks that this node can serve a read, given its read preference and read concern.
@@ -102,14 +101,12 @@ extension ClientSession {
 
   /// Records a command's read and write concerns for the cluster.
   func record(concernsOf command: BSONDocument, hasWritten: Bool) {
-    guard replicaNodes != .single, replicationRequirements.count < Self.requirementCountMax else {
-      return
-    }
+    guard replicaNodes != .single else { return }
     if let level = command["readConcern"]?.document?["level"]?.text {
       let readings: [String: ReplicationRequirement.ReadLevel] = [
         "majority": .majority, "snapshot": .majority, "linearizable": .linearizable,
       ]
-      replicationRequirements.append(ReplicationRequirement(readLevel: readings[level] ?? .local))
+      require(ReplicationRequirement(readLevel: readings[level] ?? .local))
     }
     guard hasWritten else { return }
     let concern = command["writeConcern"]?.document
@@ -120,9 +117,18 @@ extension ClientSession {
       case nil: nil
       }
     let timeout = concern?["wtimeout"]?.integer.flatMap { $0 > 0 ? Int(clamping: $0) : nil }
-    replicationRequirements.append(
+    require(
       ReplicationRequirement(
         requiredReplicas: copies, timeoutMilliseconds: timeout.map { min($0, 3_600_000) }))
+  }
+
+  /// Keeps one requirement for each level, however many commands a script runs.
+  private func require(_ new: ReplicationRequirement) {
+    let isKnown = replicationRequirements.contains {
+      !$0.wantsFollower && $0.readLevel == new.readLevel
+        && $0.requiredReplicas == new.requiredReplicas
+    }
+    if !isKnown { replicationRequirements.append(new) }
   }
 }
 
@@ -137,12 +143,10 @@ extension ReplicationRequirement.ReadLevel {
 }
 
 extension ReplicationRequirement.RequiredReplicas {
-  fileprivate var strength: Double {
+  fileprivate func count(among nodeCount: Int) -> Int {
     switch self {
-    case .nodes(let count): Double(count)
-    // A majority ranks between `w: 1` and `w: 2`.
-    case .majority: 1.5
-    case .inSync(let least): Double(least)
+    case .nodes(let count), .inSync(let count): count
+    case .majority: nodeCount / 2 + 1
     }
   }
 }
