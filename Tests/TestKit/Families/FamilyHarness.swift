@@ -23,6 +23,7 @@ import Testing
 /// | `\crash`, `\restart`, `\undo`, `\redo` | same as the shell commands |
 /// | `\checkpoint`, `\flush`, `\compact` | runs a maintenance task |
 /// | `\why`, `\view TOPIC …`, `\recovery` | shows a view |
+/// | `\items TOPIC … [/ KEY …]` | lists a view's items, with their marks since the last `\items` |
 /// | `\prove` | tests the claim of the last view |
 /// | `\close B` | closes a session |
 /// | `\width 40` | truncates results at 40 columns until the next reset; by default none is |
@@ -122,6 +123,7 @@ public final class FamilyHarness {
       try show(to: output) { [unowned self] () throws(EngineError) in
         try host.engine.viewModel(of: rest.first ?? "", arguments: Array(rest.dropFirst()))
       }
+    case "items": renderer.render(try itemsFigure(rest), to: output)
     case "prove":
       guard let claim = try lastView?()?.claim, case .experiment(let experiment) = claim.basis
       else {

@@ -32,6 +32,10 @@ public struct FigureTable: Equatable, Sendable {
     public var item: String?
     /// A sentence or two shown when the user presses Enter on the row.
     public var explanation: String?
+    /// The last statement's effect on the row, drawn in the margin.
+    public var mark: ItemMark?
+    /// The number of lines that a cell may wrap to; nil for the renderer's limit.
+    public var lineCountMax: Int?
     public private(set) var isDivider = false
 
     public init(

@@ -1,7 +1,7 @@
 /// A view: the state of one structure at one point in time, as plain values.
 ///
-///     engine state ──snapshot──► Snapshot ──figure──► Figure ──render──► text
-///                                    └──JSON(reflecting:)──────────────► JSON
+///     engine state ──► ViewModel ──figure()──► Figure ──render──► text
+///                          └──JSON(reflecting:)─────────────────► JSON
 public protocol ViewModel: Equatable, Sendable {
   /// Returns the figure that draws this view.
   func figure() -> Figure
