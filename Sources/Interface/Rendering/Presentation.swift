@@ -24,6 +24,9 @@ public struct Presentation: Sendable {
   public var hasPrompt = false
   /// Whether `\o` redirects results to a file, which gets the exact bytes of the data.
   public var isRedirected = false
+  /// Set beside panes, which make room for a table up to this width. A table that is wider still
+  /// wraps its cells, and a tall JSON response is printed compactly.
+  public var tableWidthMax: Int?
   private var chosenNullText: String?
   /// Whether ``width`` is that of a real window.
   private var fitsWindow = false
@@ -65,6 +68,7 @@ public struct Presentation: Sendable {
     self.height = height
     linesShownMax = max(Self.linesShownMin, height - 2)
     fitsWindow = true
+    tableWidthMax = nil
   }
 
   /// Figures use the whole window. In pipes and lessons they have a fixed width, which leaves room

@@ -8,9 +8,13 @@ protocol NodeViewProvider: ClusterEngine {
   /// - Parameter node: nil for the node that views show by default.
   /// - Throws: if the node is stopped or has left.
   func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode
+  /// The engine of ``viewedNode(_:)``, which may be cheaper to get by itself.
+  func viewedEngine(_ node: Int?) throws(EngineError) -> any Engine
 }
 
 extension NodeViewProvider {
+  func viewedEngine(_ node: Int?) throws(EngineError) -> any Engine { try viewedNode(node).engine }
+
   /// Takes a trailing `@n2` off the arguments of a view.
   /// - Throws: `usage` if there is no such node.
   func takeNode(from arguments: inout [String]) throws(EngineError) -> Int? {
@@ -44,6 +48,14 @@ package enum NodeViews {
   package static func nodeNames(of engine: any Engine) -> [String] {
     let count = (engine as? any ClusterEngine)?.nodeCount ?? 0
     return ((engine as? any NodeViewProvider)?.members ?? Array(0..<count)).map { "n\($0 + 1)" }
+  }
+
+  /// The engine that a view's arguments select, if `engine` is a cluster. It removes the `@n2`.
+  package static func engine(in engine: any Engine, arguments: inout [String]) throws(EngineError)
+    -> (any Engine)?
+  {
+    guard let cluster = engine as? any NodeViewProvider else { return nil }
+    return try cluster.viewedEngine(try cluster.takeNode(from: &arguments))
   }
 
   /// The views of one node. A cluster has default panes of its own, so these are not among them.

@@ -49,7 +49,7 @@ import Testing
     pane.update(Self.log(["a", "b", "changed", "new"]), title: "", startsStep: true)
     let marked = """
       ╭ wal ───────────────────╮
-      │ 1  b                   │
+      │ n  record              │
       │~2  changed             │
       │+3  new                 │
       │ so: safe               │
@@ -61,8 +61,17 @@ import Testing
     pane.update(Self.log(["a", "b", "changed", "new"]), title: "", startsStep: true)
     #expect(!Self.lines(of: pane, rows: 6).contains { "+~".contains($0) })
     pane.moveSelection(by: 1)
-    #expect(pane.selectedRow?.item == "b")
-    #expect(pane.selectedRow?.explanation == "n: 1\nrecord: b (what was logged)")
+    #expect(pane.selectedRow?.item == "changed")
+    #expect(pane.selectedRow?.explanation == "n: 2\nrecord: changed (what was logged)")
+  }
+
+  @Test func `a row that only scrolls into a figure is not marked as added`() {
+    func newest(_ rows: [String]) -> Figure {
+      .table(FigureTable([.init("key")], rows: rows.map { .init([$0]) }, omittedCount: 9))
+    }
+    let pane = Pane(newest(["a", "b"]), title: "")
+    pane.update(newest(["c", "d"]), title: "", startsStep: true)
+    #expect(!Self.lines(of: pane, rows: 6).contains("+"))
   }
 
   @Test func `a picture escapes markup and characters that XML forbids`() {

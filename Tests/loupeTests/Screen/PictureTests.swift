@@ -33,6 +33,26 @@ import Testing
     #expect(!svg.contains("tiger") && !svg.contains("<b>"))
   }
 
+  @Test(
+    arguments: ["sql", "doc", "kv", "cql", "cypher", "search", "stream", "queue"],
+    ["80x24", "120x35"])
+  func `the sample's query and its whole result fit beside a pane`(family: String, size: String)
+    throws
+  {
+    let home = try ScratchHome()
+    let advice = try home.run(lines: ["\\sample shop"], ["--family", family])
+    let query = try #require(advice.split(separator: "Try:").last).split { $0.isWhitespace }
+    let script = "\\sample shop\n\(query.joined(separator: " "))\n"
+    try script.write(to: home.url.appending(path: "s.txt"), atomically: true, encoding: .utf8)
+    let options = ["--family", family, "--panes", "--size", size, "--svg", "s.svg"]
+    #expect(try home.run(["run", "s.txt"] + options).status == 0)
+    let svg = try #require(home.text(of: "s.svg"))
+    for loss in ["not shown", "hidden", "truncated", "shows the start"] {
+      #expect(!svg.contains(loss), "\(loss)")
+    }
+    #expect(svg.contains("[1"), "the first pane is shown")
+  }
+
   @Test func `without a terminal, panes act like watch`() throws {
     let home = try ScratchHome()
     let options = ["--clock", "virtual"]

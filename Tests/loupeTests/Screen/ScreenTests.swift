@@ -62,10 +62,12 @@ import Testing
   @Test func `keys type commands, which can be undone and recorded`() throws {
     let terminal = try start("--panes")
     try terminal.type("\\record r.txt\r\\topology kv raft\rSET a 1\r", until: "3 nodes")
-    try terminal.type("GET dra" + Self.focus + "x", until: "Select a row")
+    try terminal.type(Self.focus + "x", until: "Select a row")
     try terminal.type(Self.down + Self.down + "x", until: "> \\stop n2")
-    try terminal.type("", until: "◆n2")
-    try terminal.type(Self.left, until: "> \\back")
+    terminal.waitUntilQuiet()
+    #expect(!terminal.screen.contains("◆n2"), "a destructive command waits for Enter")
+    try terminal.type("\r", until: "◆n2")
+    try terminal.type("GET dra" + Self.focus + Self.left, until: "> \\back")
     try terminal.type("", until: "✗n2")
     try terminal.type(Self.right, until: "◆n2")
     try terminal.type("\r", until: "selected row")
@@ -74,6 +76,32 @@ import Testing
     try terminal.type("\\record off\r", until: "r.txt")
     terminal.waitUntilQuiet()
     #expect(home.text(of: "r.txt")?.contains("\\stop n2") == true)
+  }
+
+  @Test func `a pane scrolls through all keys, filters them and opens one`() throws {
+    let terminal = try start("--panes", columns: 100, rows: 30)
+    let fill = "EVAL \"for i = 100, 399 do redis.call('RPUSH', 'k' .. i, 'item' .. i) end\" 0\r"
+    try terminal.type(fill, until: "300 items")
+    try terminal.type("PING\r", until: "PONG")
+    try terminal.type(Self.focus + "z\u{1B}[H", until: "↓ more")
+    var seen: Set<Substring> = []
+    for _ in 0..<16 {
+      terminal.waitUntilQuiet(quietMilliseconds: 100)
+      let before = terminal.screen.text
+      seen.formUnion(before.joined().matches(of: /k[0-9]{3}/).map(\.output))
+      guard terminal.screen.contains("↓ more") else { break }
+      terminal.send("\u{1B}[6~")
+      #expect(terminal.wait { $0.text != before })
+    }
+    #expect(seen.count == 300)
+    try terminal.type("/k257\r", until: "filter: k257")
+    try terminal.type(Self.down + "\r", until: "─ k257")
+    #expect(terminal.screen.contains("item257"))
+    try terminal.type("\u{7F}", until: "filter: k257")
+    try terminal.type("V", until: "add pane")
+    try terminal.type(Self.down + "\r", until: "> \\pane wal")
+    try terminal.type(Self.focus + "0", until: "show panes")
+    #expect(terminal.screen.text.count { $0.contains("╭") } == 1)
   }
 
   @Test func `cluster time plays until it is paused, and then nothing is written`() throws {

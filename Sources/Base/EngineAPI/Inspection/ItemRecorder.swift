@@ -34,13 +34,15 @@ public final class ItemRecorder {
   /// Whether writes have gone unrecorded, because there were too many.
   public private(set) var isIncomplete = false
 
+  private var isStale = false
+
   public init() {}
 
   /// False once further reads are ignored, so that a scan can stop reporting them.
-  public var acceptsReads: Bool { reads.count < Self.readCountMax }
+  public var acceptsReads: Bool { isStale || reads.count < Self.readCountMax }
 
   /// False once writes to further items are ignored.
-  public var acceptsWrites: Bool { writes.count < Self.writeCountMax }
+  public var acceptsWrites: Bool { isStale || writes.count < Self.writeCountMax }
 
   /// Reports that a statement used an item, such as a row that its scan returned.
   public func noteRead(_ id: ItemID) {
@@ -72,12 +74,17 @@ public final class ItemRecorder {
 
   /// Makes views follow a collection, even if a statement found no item in it.
   public func noteUse(of collection: String) {
+    if isStale { removeAll() }
     guard collections.last != collection else { return }
     collections = collections.suffix(16).filter { $0 != collection } + [collection]
   }
 
+  /// Keeps the marks until the next report, for statements that can arrive at any time.
+  public func removeAllAtNextReport() { isStale = true }
+
   /// Clears the marks, before the next statement.
   public func removeAll() {
+    isStale = false
     (writes, reads, writtenKeys, readKeys, isIncomplete) = ([:], [], [:], [:], false)
   }
 

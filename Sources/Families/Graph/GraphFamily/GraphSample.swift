@@ -44,7 +44,7 @@ struct GraphSample: SampleWriter {
             + "CREATE (c)-[:BOUGHT {day: row.day, quantity: row.quantity}]->(p)"),
       ], shop.contents,
       "MATCH (:Customer {name: 'Ada'})-[:BOUGHT]->(p)<-[:BOUGHT]-(other) RETURN DISTINCT "
-        + "other.name;"
+        + "other.name ORDER BY other.name LIMIT 3;"
     )
   }
 

@@ -21,7 +21,7 @@ struct QueueSample: SampleWriter {
     return SampleScript(
       probe: "rabbitmqadmin get queue=\(queues[0].name) count=0", statements: lines,
       contents: contents,
-      exampleQuery: "peek \(queues[0].name)")
+      exampleQuery: "peek \(queues[0].name) count=3")
   }
 
   func script(for shop: Shop) -> SampleScript {

@@ -61,7 +61,7 @@ struct SQLSample: SampleWriter {
         insert(items, into: "order_items"),
       ], shop.contents,
       "SELECT name, count(*) FROM customers JOIN orders ON customer_id = customers.id GROUP BY "
-        + "name;"
+        + "name ORDER BY 2 DESC, name LIMIT 3;"
     )
   }
 

@@ -57,6 +57,7 @@ extension LineEditor {
     case .moveToLineEnd: .end
     case .submit: .enter
     case .complete: .tab
+    case .deleteBackward: .backspace
     case .interrupt: .escape
     case .unfoldPaste: editing.fold == nil ? .focus : nil
     default: nil

@@ -6,9 +6,15 @@ struct PrettyJSON {
   static let inlineColumnsMax = 60
 
   let palette: ResultPalette
+  /// If set, any value stays on one line if that is at most this wide.
+  var compactColumns: Int?
 
   func text(of value: JSON, indentation: Int = 0) -> String {
     let blanks = String(repeating: " ", count: indentation)
+    if let compactColumns, case .object = value {
+      let line = scalar(value)
+      if TextWidth.columns(of: line) <= compactColumns { return line }
+    }
     switch value {
     case .array(let elements) where !elements.isEmpty:
       if let line = inline(elements) { return line }

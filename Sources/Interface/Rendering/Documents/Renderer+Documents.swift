@@ -94,7 +94,13 @@ extension Renderer {
     output.write(Self.newline)
     if response.body.isEmpty { return }
     guard response.isJSON else { return write(plain: response.body, to: output) }
-    output.write(PrettyJSON(palette: palette).text(of: response.json) + "\n")
+    var text = PrettyJSON(palette: palette).text(of: response.json)
+    if let width = presentation.tableWidthMax, let linesMax = presentation.linesShownMax,
+      text.utf8.count(where: { $0 == 0x0A }) + 2 > linesMax
+    {
+      text = PrettyJSON(palette: palette, compactColumns: width).text(of: response.json)
+    }
+    output.write(text + "\n")
   }
 
   /// Writes a body that is not JSON, such as a text table, and ends it with a newline.

@@ -34,24 +34,30 @@ extension FigureRenderer {
     let layout = zip(shown, widths).map { (index: $0, width: $1, heading: headings[$0]) }
     let tableWidth = widths.reduce(-Self.gapColumns) { $0 + $1 + Self.gapColumns }
     var lines = titles.contains { $0.columns > 0 } ? self.lines(of: titles, layout) : []
+    if height != nil, lines.count == 1 {
+      lines[0].row = StyledLine.Row(
+        headings: headings.map(\.title), cells: [], explanation: "", columns: 0..<1, isHeading: true
+      )
+    }
     for (cells, row) in zip(grid, table.rows) {
       guard !row.isDivider else {
         lines += divider(row, columns: tableWidth)
         continue
       }
-      var rowLines = self.lines(of: cells, layout)
+      var rowLines = self.lines(of: cells, layout, countMax: row.lineCountMax)
       // Columns that do not fit at all are printed below the row, each after its heading.
-      for index in shown.dropFirst(widths.count) where cells[index].columns > 0 {
+      for index in shown.dropFirst(widths.count)
+      where cells[index].columns > 0 && row.lineCountMax != 1 {
         var line = titles[index].indented(by: 2)
         line.append(" ")
         line.append(cells[index])
         rowLines += line.wrapped(to: width, hanging: 4).prefix(Self.cellLinesMax)
       }
-      if height != nil {
+      if height != nil || row.mark != nil {
         rowLines[0].row = StyledLine.Row(
           headings: headings.map(\.title), cells: row.cells, item: row.item,
           explanation: row.explanation ?? explanation(of: cells, headings),
-          columns: 0..<max(1, tableWidth))
+          columns: 0..<max(1, tableWidth), mark: row.mark)
       }
       lines += rowLines
     }
@@ -73,15 +79,13 @@ extension FigureRenderer {
 
   /// The lines of one row: at least one.
   private func lines(
-    of cells: [StyledLine], _ layout: [(index: Int, width: Int, heading: FigureTable.Heading)]
+    of cells: [StyledLine], _ layout: [(index: Int, width: Int, heading: FigureTable.Heading)],
+    countMax: Int? = nil
   ) -> [StyledLine] {
     var lines = [StyledLine()]
     var start = 0
     for column in layout {
-      var parts = cells[column.index].wrapped(to: column.width)
-      if parts.count > Self.cellLinesMax {
-        parts[(Self.cellLinesMax - 1)...] = [StyledLine(glyphs.ellipsis, .dim)]
-      }
+      let parts = self.lines(of: cells[column.index], width: column.width, countMax: countMax)
       for (index, part) in parts.enumerated() {
         if index == lines.count { lines.append(StyledLine()) }
         let shift = column.heading.alignsRight ? column.width - part.columns : 0
@@ -91,6 +95,18 @@ extension FigureRenderer {
       start += column.width + Self.gapColumns
     }
     return lines
+  }
+
+  private func lines(of cell: StyledLine, width: Int, countMax: Int?) -> [StyledLine] {
+    guard countMax != 1 else { return [cell.fitting(width, ellipsis: glyphs.ellipsis)] }
+    var parts = cell.wrapped(to: width)
+    guard parts.count > countMax ?? Self.cellLinesMax else { return parts }
+    guard let countMax else {
+      return parts.prefix(Self.cellLinesMax - 1) + [StyledLine(glyphs.ellipsis, .dim)]
+    }
+    parts[countMax - 1].append(" " + glyphs.ellipsis, .dim)
+    parts[countMax - 1] = parts[countMax - 1].fitting(width, ellipsis: glyphs.ellipsis)
+    return Array(parts.prefix(countMax))
   }
 
   private func divider(_ row: FigureTable.Row, columns: Int) -> [StyledLine] {

@@ -74,3 +74,26 @@ struct FigureRenderer {
     }
   }
 }
+
+extension Renderer {
+  /// The lines of a window for `\watch`, each after its row's mark or a space.
+  public func markedLines(of window: ItemWindow) -> [String] {
+    figureLines(window.figure).map { line in
+      let mark = line.row?.mark?.symbol(usesASCII: presentation.usesASCII) ?? " "
+      return String(mark) + line.text(palette: palette)
+    }
+  }
+}
+
+extension ItemMark {
+  func symbol(usesASCII: Bool) -> Character { self == .read && usesASCII ? ">" : rawValue }
+
+  var role: Figure.Role {
+    switch self {
+    case .read: .accent
+    case .added: .good
+    case .changed: .warning
+    case .removed: .bad
+    }
+  }
+}

@@ -1,32 +1,48 @@
 import EngineAPI
 
-/// A figure in a box, with its scroll position, its selected row, and its recent changes.
+/// A figure or a window of items in a box, with its scroll position, selected row and marks.
 ///
 ///     ╭ wal ─ kv:db0 ───────── 2 records ╮
+///     │ LSN   record                     │   headings stay while rows scroll
 ///     │ 0/00  SET first 1              ✓ │
-///     │+0/23  SET second 2             · │   + is new and ~ has changed since the last statement
-///     │ so: a crash would lose 1 record  │   stays fixed while the rest scrolls
+///     │+0/23  SET second 2             · │   the last statement's `ItemMark`
+///     │ so: a crash would lose 1 record  │   stays too
 ///     ╰─────────────────────── ↓ 3 more ─╯
 public final class Pane {
   /// The figure drawn for one size.
-  private struct Drawing {
+  struct Drawing {
     var columns: Int
     var rows: Int
+    /// A window's short summary, which is above its rows if there is room.
+    var header: [StyledLine] = []
     var body: [StyledLine]
     var conclusion: [StyledLine]
-    /// For each line of the body: `+`, `~` or nil.
-    var marks: [Character?]
+    /// One for each line of the body.
+    var marks: [ItemMark?]
+    /// The lines of the body that can be selected, and for a window, the key of each.
+    var selectable: [Int]
+    var keys: [Int: String] = [:]
+
+    var lineCount: Int { header.count + body.count + conclusion.count }
   }
 
+  /// A window's summary scrolls with its rows if it has more lines than this.
+  private static let headerLineCountMax = 3
+
   public private(set) var panel: Figure.Panel
+  public private(set) var window: ItemWindow?
   private var previous: Figure.Panel?
-  private var drawing: Drawing?
-  private var top = 0
+  private(set) var drawing: Drawing?
+  var top = 0
   /// The index of the selected line.
-  private var selection: Int?
+  var selection: Int?
   /// The number of body lines last drawn, and the screen row of the first one.
-  private var shown = (count: 0, row: 0)
+  var shown = (count: 0, row: 0)
   private var followsChange = false
+  private var pendingAnchor: ItemWindow.Anchor?
+  private var pendingSelection: String?
+  /// Hides the table rows of a figure that do not contain this text. A window comes filtered.
+  public var filter = "" { didSet { (drawing, top) = (nil, 0) } }
 
   /// - Parameter title: used if the figure has no title.
   public init(_ figure: Figure, title: String) { panel = Self.panel(of: figure, title: title) }
@@ -36,10 +52,23 @@ public final class Pane {
   ///   baseline for change marks.
   public func update(_ figure: Figure, title: String, startsStep: Bool) {
     let new = Self.panel(of: figure, title: title)
-    guard new != panel || startsStep && previous != nil else { return }
-    if startsStep { previous = new == panel ? nil : panel }
-    (panel, drawing, followsChange) = (new, nil, true)
+    guard new != panel || startsStep && previous != nil || window != nil else { return }
+    if startsStep || window != nil { previous = new == panel || window != nil ? nil : panel }
+    if previous?.subject != new.subject { previous = nil }
+    (panel, window, drawing, followsChange) = (new, nil, nil, true)
   }
+
+  /// Shows a window of items, scrolled to its anchor.
+  /// - Parameter key: the row to select; nil keeps the selection if its row is still there.
+  public func show(_ new: ItemWindow, selecting key: String? = nil) {
+    guard new != window || key != nil else { return pendingAnchor = new.anchor }
+    pendingSelection = key ?? (new.panel.subject == panel.subject ? selectedKey : nil)
+    (panel, window, previous) = (new.panel, new, nil)
+    (drawing, selection, pendingAnchor) = (nil, nil, new.anchor)
+  }
+
+  /// The key of a window's selected row.
+  public var selectedKey: String? { pendingSelection ?? selection.flatMap { drawing?.keys[$0] } }
 
   /// Clears the change marks.
   public func clearChangeMarks() {
@@ -69,137 +98,76 @@ public final class Pane {
   @discardableResult
   public func layOut(in room: Area, usesASCII: Bool) -> Int {
     let room = room.inner
-    if let drawing, drawing.columns == room.columns, drawing.rows == room.rows {
-      return drawing.body.count + drawing.conclusion.count + 2
+    if drawing?.columns != room.columns || drawing?.rows != room.rows {
+      if pendingSelection == nil { pendingSelection = selectedKey }
+      let renderer = FigureRenderer(width: room.columns, height: room.rows, usesASCII: usesASCII)
+      drawing = window.map { drawing(of: $0, renderer, room) } ?? drawing(renderer, room)
     }
-    let renderer = FigureRenderer(width: room.columns, height: room.rows, usesASCII: usesASCII)
-    let body = renderer.body(of: panel)
-    let marks = previous.map { Self.marks(from: renderer.body(of: $0), to: body) }
-    let conclusion = renderer.conclusion(of: panel)
-    drawing = Drawing(
-      columns: room.columns, rows: room.rows, body: body, conclusion: conclusion,
-      marks: marks ?? body.map { _ in nil })
-    if let line = selection, !selectable.contains(line) {
-      selection = selectable.last { $0 < line } ?? selectable.first
+    guard let drawing else { return 2 }
+    if let key = pendingSelection { selection = drawing.keys.first { $0.value == key }?.key }
+    if let line = selection, !drawing.selectable.contains(line) {
+      selection = drawing.selectable.last { $0 < line } ?? drawing.selectable.first
     }
-    return body.count + conclusion.count + 2
+    if let pendingAnchor { top = line(of: pendingAnchor, in: drawing) }
+    (pendingAnchor, pendingSelection) = (nil, nil)
+    return drawing.lineCount + 2
   }
 
-  /// Compares table rows by their cells, or in a figure without a table, lines by their words. A
-  /// column that has grown wider therefore marks nothing.
-  private static func marks(from old: [StyledLine], to new: [StyledLine]) -> [Character?] {
-    func content(_ line: StyledLine) -> [String] {
-      line.row?.cells ?? line.plain.split { " ┄─".contains($0) }.map(String.init)
+  private func drawing(_ renderer: FigureRenderer, _ room: Area) -> Drawing {
+    func lines(of panel: Figure.Panel) -> [StyledLine] {
+      var panel = panel
+      if !filter.isEmpty {
+        panel.body = panel.body.changingTables { $0.rows.removeAll { !$0.matches(filter) } }
+      }
+      return renderer.body(of: panel)
     }
-    let known = Set(old.map(content))
-    let names = Set(old.compactMap { $0.row?.cells.first })
-    let hasTable = new.contains { $0.row != nil }
-    let marks = new.map { line -> Character? in
-      guard line.row != nil || !hasTable, !known.contains(content(line)) else { return nil }
-      return line.row?.cells.first.map(names.contains) == false ? "+" : "~"
+    let body = lines(of: panel)
+    let marks = previous.map {
+      FigureChanges.marks(
+        from: lines(of: $0), to: body, addedCount: panel.body.rowCount - $0.body.rowCount)
     }
-    // If most lines of a figure without a table changed, marks would be noise, so omit them.
-    return hasTable || marks.count { $0 != nil } * 2 <= marks.count ? marks : new.map { _ in nil }
+    return Drawing(
+      columns: room.columns, rows: room.rows, body: body,
+      conclusion: renderer.conclusion(of: panel),
+      marks: marks ?? body.map { _ in nil },
+      selectable: body.indices.filter { body[$0].row?.isHeading == false })
   }
 
-  // Drawing.
-
-  /// Draws the pane as ``layOut(in:usesASCII:)`` has laid it out.
-  /// - Parameter note: text for the bottom border.
-  public func draw(in area: Area, on canvas: inout Canvas, isFocused: Bool, note: String = "") {
-    guard let drawing else { return }
-    let inner = area.inner
-    let fits = drawing.body.count + drawing.conclusion.count <= inner.rows
-    let pinned = !fits && drawing.conclusion.count * 3 <= inner.rows ? drawing.conclusion : []
-    let lines = pinned.isEmpty ? drawing.body + drawing.conclusion : drawing.body
-    shown = (inner.rows - pinned.count, inner.top)
-    if followsChange, selection == nil { revealNewRows(of: drawing) }
-    followsChange = false
-    top = max(0, min(top, lines.count - shown.count))
-    let below = lines.count - top - shown.count
-    let notes = [top > 0 ? "↑ \(top) more" : "", below > 0 ? "↓ \(below) more" : "", note]
-    var title = FigureText(panel.title, .accent)
-    if !panel.subject.isEmpty { title.append(" \("─", .dim) \(panel.subject)" as FigureText) }
-    canvas.box(
-      area, title: title, facts: panel.facts,
-      footer: notes.filter { !$0.isEmpty }.joined(separator: " · "), isFocused: isFocused)
-    for (offset, line) in (lines.dropFirst(top).prefix(shown.count) + pinned).enumerated() {
-      let row = inner.top + offset
-      canvas.put(canvas.cells(of: line), row: row, column: inner.left, countMax: inner.columns)
-      guard offset < shown.count, top + offset < drawing.marks.count else { continue }
-      let isSelected = isFocused && top + offset == selection
-      decorate(line, drawing.marks[top + offset], isSelected, row: row, inner, on: &canvas)
+  private func drawing(of window: ItemWindow, _ renderer: FigureRenderer, _ room: Area) -> Drawing {
+    var table = panel
+    table.body = window.table
+    let summary = renderer.body(of: panel)
+    let isFixed = summary.count <= Self.headerLineCountMax && !window.headings.isEmpty
+    let before = isFixed || window.hasEarlier ? [] : summary
+    var body = before + renderer.body(of: table)
+    if window.rows.isEmpty, !window.headings.isEmpty { body.append(StyledLine("(none)", .dim)) }
+    let selectable = body.indices.dropFirst(before.count).filter {
+      body[$0].row?.isHeading == false
     }
+    let keys = window.rows.filter { !$0.content.isDivider }.map(\.key)
+    return Drawing(
+      columns: room.columns, rows: room.rows, header: isFixed ? summary : [], body: body,
+      conclusion: renderer.conclusion(of: panel), marks: body.map { $0.row?.mark },
+      selectable: selectable, keys: Dictionary(uniqueKeysWithValues: zip(selectable, keys)))
   }
 
-  /// Only the first table is followed, so that details below never scroll it out of view.
-  private func revealNewRows(of drawing: Drawing) {
+  /// The scroll position for an anchor. The headings cover the top line.
+  private func line(of anchor: ItemWindow.Anchor, in drawing: Drawing) -> Int {
+    guard case .row(let index) = anchor, index < drawing.selectable.count else {
+      return anchor == .row(0) ? 0 : drawing.body.count
+    }
+    return index == 0 && window?.hasEarlier != true ? 0 : max(0, drawing.selectable[index] - 1)
+  }
+
+  /// Scrolls to a figure's new rows, once after each update. Only the first table is followed, so
+  /// that details below never scroll it out of view.
+  func revealNewRows(of drawing: Drawing) {
+    defer { followsChange = false }
+    guard followsChange, selection == nil, window == nil else { return }
     let headings = drawing.body.lazy.compactMap(\.row).first?.headings
     let added = drawing.body.indices.filter {
-      drawing.marks[$0] == "+" && drawing.body[$0].row?.headings == headings
+      drawing.marks[$0] == .added && drawing.body[$0].row?.headings == headings
     }
     for line in added.suffix(1) + added.prefix(1) { reveal(line) }
   }
-
-  private func decorate(
-    _ line: StyledLine, _ mark: Character?, _ isSelected: Bool, row: Int, _ inner: Area,
-    on canvas: inout Canvas
-  ) {
-    if let mark {
-      let cells = canvas.cells(of: StyledLine(String(mark), mark == "+" ? .good : .warning))
-      canvas.put(cells, row: row, column: inner.left + (line.row?.columns.lowerBound ?? 0) - 1)
-    }
-    guard let span = line.row?.columns.clamped(to: 0..<inner.columns) else { return }
-    let columns = inner.left + span.lowerBound..<inner.left + span.upperBound
-    let palette = canvas.palette
-    if isSelected {
-      canvas.restyle(row: row, columns: columns) { $0 = Cell.Style(isInverse: true) }
-    } else if mark != nil, palette != .none {
-      canvas.restyle(row: row, columns: columns) { style in
-        style.background = palette.changeBackground
-        if style.background == nil, !style.isFaint { style.isBold = true }
-      }
-    }
-  }
-
-  // Selecting and scrolling.
-
-  private var selectable: [Int] {
-    guard let body = drawing?.body else { return [] }
-    return body.indices.filter { body[$0].row != nil }
-  }
-
-  /// Whether the figure has a table.
-  public var hasRows: Bool { !selectable.isEmpty }
-
-  /// The selected row's item, which key commands act on, and the explanation that Enter shows.
-  public var selectedRow: (item: String?, explanation: String)? {
-    guard let selection, let body = drawing?.body, selection < body.count else { return nil }
-    return body[selection].row.map { ($0.item, $0.explanation) }
-  }
-
-  /// Selects the next or previous row. Beyond the last one, it scrolls to the text that follows.
-  public func moveSelection(by step: Int) {
-    let current = selection ?? (step > 0 ? top - 1 : top + shown.count)
-    let next = step > 0 ? selectable.first { $0 > current } : selectable.last { $0 < current }
-    guard let next else { return scroll(by: step) }
-    selection = next
-    reveal(next)
-  }
-
-  /// Selects the table row that is drawn in a row of the screen, if there is one.
-  public func select(row: Int) {
-    let offset = row - shown.row
-    if (0..<shown.count).contains(offset), selectable.contains(top + offset) {
-      selection = top + offset
-    }
-  }
-
-  /// Scrolls by lines; a negative count scrolls up.
-  public func scroll(by count: Int) { top = max(0, top + count) }
-
-  /// The number of lines that Page Up and Page Down scroll.
-  public var pageLines: Int { max(1, shown.count - 1) }
-
-  private func reveal(_ line: Int) { top = min(line, max(top, line - shown.count + 1)) }
 }

@@ -2,7 +2,7 @@
 public enum ScreenKey: Equatable, Sendable {
   case character(Character)
   case up, down, left, right, pageUp, pageDown, home, end
-  case enter, tab, backTab, escape
+  case enter, tab, backTab, escape, backspace
   /// Ctrl-O.
   case focus
   /// Rows and columns count from 0.

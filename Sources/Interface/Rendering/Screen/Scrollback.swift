@@ -30,6 +30,10 @@ public final class Scrollback: TextOutput {
   /// Rows wrapped to the width `columns`, newest first.
   private var cache: (columns: Int, lineCount: Int, rows: [(cells: [Cell], column: Int)])?
 
+  /// Cached results, by width.
+  private var entryRowCounts: [Int: Int] = [:]
+  private var knownTableColumns: Int?
+
   public init() {}
 
   public var isClosed: Bool { false }
@@ -54,7 +58,7 @@ public final class Scrollback: TextOutput {
   public func append(_ text: String) {
     lines.append(Line(text: text, session: sessions.first { text.hasPrefix($0 + "> ") } ?? session))
     sizeBytes += text.utf8.count
-    (cache, offset) = (nil, 0)
+    (cache, offset, entryRowCounts, knownTableColumns) = (nil, 0, [:], nil)
     guard lines.count > Self.lineCountMax || sizeBytes > Self.sizeBytesMax else { return }
     droppedCount += lines.count / 2
     lines.removeFirst(lines.count / 2)
@@ -68,6 +72,7 @@ public final class Scrollback: TextOutput {
   @discardableResult
   public func take() -> [String] {
     if !unfinished.isEmpty { write("\n") }
+    (entryRowCounts, knownTableColumns) = ([:], nil)
     defer { (lines, sizeBytes, droppedCount, entryStart, cache, offset) = ([], 0, 0, 0, nil, 0) }
     let note = droppedCount > 0 ? ["(\(counted(droppedCount, "earlier line")) not kept)"] : []
     return note + lines.map(\.text)
@@ -79,6 +84,27 @@ public final class Scrollback: TextOutput {
   /// How many rows all lines take at a width, up to a limit.
   public func rowCount(columns: Int, countMax: Int) -> Int {
     min(countMax, rows(count: countMax, columns: columns).count)
+  }
+
+  /// The rows of the last statement and its result at a width, up to a limit.
+  public func entryRowCount(columns: Int, countMax: Int) -> Int {
+    if let known = entryRowCounts[columns] { return min(countMax, known) }
+    let entry = lines.dropFirst(max(0, entryStart - droppedCount)).suffix(countMax)
+    let count = entry.reduce(0) { $0 + Cell.rows(of: $1.text, columns: columns).count }
+    entryRowCounts[columns] = count
+    return min(countMax, count)
+  }
+
+  /// The width of the widest table of the last statement or the lines just before it. Other text
+  /// can wrap.
+  public var tableColumns: Int {
+    if let knownTableColumns { return knownTableColumns }
+    let entryCount = droppedCount + lines.count - entryStart
+    let columns = lines.suffix(min(200, max(entryCount, 6))).lazy.map(\.text).filter { text in
+      text.contains("│") || text.contains("-+-")
+    }.map { Cell.cells(of: $0).count }.max()
+    knownTableColumns = columns ?? 0
+    return columns ?? 0
   }
 
   /// Draws the newest lines, from the top of the areas.

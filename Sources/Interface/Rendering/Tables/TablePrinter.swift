@@ -9,6 +9,8 @@ struct TablePrinter {
   private let palette: ResultPalette
   /// The column widths, including the marker column for hidden columns, if any.
   private let widths: [Int]
+  /// Whether long values continue on further lines, because the whole table then still fits.
+  private let wrapsCells: Bool
   /// Whether any value has been truncated.
   private(set) var hasTruncated: Bool
 
@@ -25,10 +27,28 @@ struct TablePrinter {
     }
     layout = TableLayout(
       natural: natural, isShortenable: columns.map { $0.kind != .number },
-      limit: presentation.isTerminal ? presentation.width : nil, edge: style.edgeColumns,
+      limit: presentation.isTerminal ? presentation.tableWidthMax ?? presentation.width : nil,
+      edge: style.edgeColumns,
       separator: TableStyle.separatorColumns)
     widths = layout.widths + (layout.hiddenCount > 0 ? [1] : [])
-    hasTruncated = layout.truncatesText
+    let room = (presentation.linesShownMax ?? 0) - style.frameLineCount
+    let cellWidths = layout.widths
+    func lineCount(of row: [TableCell]) -> Int {
+      // A value that cannot fit is not worth wrapping.
+      zip(row, cellWidths).map {
+        $0.columns > $1 * room ? room : Self.wrapped($0, to: $1).lines.count
+      }
+      .max() ?? 1
+    }
+    let mayWrap = presentation.tableWidthMax != nil && layout.truncatesText && rows.count < room
+    wrapsCells = mayWrap && rows.map(lineCount).reduce(0, +) < room
+    hasTruncated = layout.truncatesText && !wrapsCells
+  }
+
+  private static func wrapped(_ cell: TableCell, to width: Int) -> TableCell {
+    guard cell.columns > width else { return cell }
+    let lines = cell.lines.flatMap { StyledLine($0).wrapped(to: width).map(\.plain) }
+    return TableCell(lines: lines, columns: width, role: cell.role)
   }
 
   /// Footer notes about hidden columns and truncated values.
@@ -52,7 +72,8 @@ struct TablePrinter {
   }
 
   mutating func row(_ cells: [TableCell], to sink: inout LineSink) {
-    line(cells, isHeader: false, to: &sink)
+    let wrapped = wrapsCells ? zip(cells, layout.widths).map(Self.wrapped) : cells
+    line(wrapped, isHeader: false, to: &sink)
   }
 
   /// Prints the marker for omitted rows: `… 940 rows more`.

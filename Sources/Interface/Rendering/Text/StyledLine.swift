@@ -16,6 +16,9 @@ struct StyledLine: Equatable {
     var explanation: String
     /// The screen columns that the table occupies in this line.
     var columns: Range<Int>
+    var mark: ItemMark?
+    /// Whether the line holds the headings instead of a row.
+    var isHeading = false
   }
 
   private(set) var pieces: [Piece] = []

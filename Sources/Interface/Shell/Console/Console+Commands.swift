@@ -41,6 +41,7 @@ extension Console {
   private func show(afterCommand call: MetaCall) {
     show(workbench.takeEvents(), beside: nil)
     if watch.isOn, call.command.name != "watch" { showWatched() }
+    if !watch.isOn, screen?.isOpen != true { itemRecorders.detachAll() }
   }
 
   /// Runs a script file. At the prompt, the results of a long script are hidden.

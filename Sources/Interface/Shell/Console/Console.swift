@@ -31,6 +31,7 @@ public final class Console {
   var echo: ((_ text: String, _ label: String?) -> Void)?
   package var observer: ((ConsoleEvent) -> Void)?
   var watch = Watch()
+  let itemRecorders = ItemRecorders()
   var recorder: Recorder? {
     didSet { (printer.tee, player.recorder) = (recorder?.tee, recorder) }
   }

@@ -7,7 +7,7 @@ extension MetaCommand {
   static let viewCommands: [MetaCommand] = [
     MetaCommand(
       name: "view", aliases: ["inspect"], group: .views,
-      syntax: "[NAME [ARGUMENT …] [@NODE]] [--json | --live]",
+      syntax: "[NAME [ARGUMENT …] [@NODE]] [--json | --live | OPTION …]",
       summary: "show an engine's internal state; with no argument, list the views",
       details: [
         "NAME is a view in the current family, such as `keyspace`. For a view in another "
@@ -15,14 +15,17 @@ extension MetaCommand {
         "`\\view FAMILY` lists that family's views.",
         "In a cluster, `\\view wal @n2` or `kv@n2 \\view wal` shows the state of one node.",
         "`--json` prints the state as JSON. `--live` shows it in a pane until you press `q`.",
+        "Many views can list all of their items. `--rows N` prints N of them, `--from ID` starts "
+          + "at an item, `--filter TEXT` keeps those that contain the text, and `--open ID` shows "
+          + "an item's contents. Repeat `--open` to go deeper.",
       ], argument: .topic
     ) { (call) throws(EngineError) in try ViewCommand.run(call) },
     MetaCommand(
       name: "watch", group: .views, syntax: "NAME … | SECONDS | off",
       summary: "redraw views after each statement and mark the changes",
       details: [
-        "`~` marks a changed line and `+` marks a new line. With no argument, `\\watch` "
-          + "lists the watched views.",
+        "`+` marks what the statement added, `~` what it changed, `-` what it removed and `›` "
+          + "what it read. With no argument, `\\watch` lists the watched views.",
         "A script file counts as one statement.",
         "With SECONDS, \\watch reruns the last statement at that interval until you press "
           + "Ctrl-C.",
@@ -72,11 +75,13 @@ private enum ViewCommand {
     var words = call.arguments
     let wantsJSON = remove("--json", from: &words)
     let isLive = remove("--live", from: &words)
+    let pageOptions = try ItemPage.Options(takingFrom: &words)
     if let option = words.first(where: { $0.hasPrefix("--") }) {
       throw .usage(
         "there is no option '\(option)'",
-        hint: NearestName.hint(option, among: ["--json", "--live"]))
+        hint: NearestName.hint(option, among: ["--json", "--live"] + ItemPage.Options.names))
     }
+    guard pageOptions == nil || !words.isEmpty && !isLive else { throw call.usageError() }
     guard let name = words.first else { return try ViewList(call).listOpenFamilies() }
     if words.count == 1, let family = call.workbench.families.index(named: name),
       (try? call.workbench.findTopic(name)) == nil
@@ -86,14 +91,19 @@ private enum ViewCommand {
     let found = try call.workbench.findTopic(name)
     let arguments = try call.workbench.arguments(Array(words.dropFirst()), of: found)
     let workbench = call.workbench
+    let view = Watch.View(
+      familyIndex: found.familyIndex, topic: found.topic.name, arguments: arguments)
+    if let pageOptions {
+      let page = try ItemPage(view, pageOptions, in: workbench)
+      return wantsJSON ? .json(JSON(reflecting: page)) : .view(name: view.topic, page)
+    }
     let viewModel = try workbench.viewModel(
       of: found.topic.name, arguments: arguments, family: found.familyIndex)
     if wantsJSON { return .json(JSON(reflecting: viewModel)) }
     workbench.lastView = .topic(
       found.topic.name, arguments: arguments, familyIndex: found.familyIndex)
     if isLive, let screen = call.console?.screen {
-      screen.showLive(
-        Watch.View(familyIndex: found.familyIndex, topic: found.topic.name, arguments: arguments))
+      screen.showLive(view)
       return nil
     }
     return .view(name: found.topic.name, viewModel)

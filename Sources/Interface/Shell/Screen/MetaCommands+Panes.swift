@@ -9,8 +9,8 @@ extension MetaCommand {
       summary: "open the full-screen workbench, with live views beside the prompt",
       details: [
         "The default panes depend on the current family and its topology. `+` marks a row "
-          + "that the last statement added, and `~` marks a row that it changed. If the "
-          + "workbench is already open, `\\panes` restores the default panes.",
+          + "that the last statement added, `~` one that it changed, `-` one that it removed, and "
+          + "`›` one that it read. If the workbench is already open, `\\panes` restores the default panes.",
         "`\\panes sessions A B` shows up to four sessions side by side, each with its own "
           + "prompt. `\\panes off` returns to the scrolling prompt. If Loupe is not running "
           + "in a terminal, it prints the views after each statement, as `\\watch` does.",

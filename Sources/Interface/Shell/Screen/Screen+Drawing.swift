@@ -7,6 +7,7 @@ extension Screen {
   /// - Parameter prompt: nil while a statement runs.
   public func draw(_ prompt: PromptRows?) -> Canvas {
     var canvas = Canvas(rows: size.rows, columns: size.columns, like: console.printer.presentation)
+    promptRowCount = max(1, prompt?.rows.count ?? 1)
     drawn = layOut()
     let lastRow = size.split(rows: size.rows - 1).1
     guard drawn.panes != nil else {
@@ -14,14 +15,12 @@ extension Screen {
       canvas.write("\("Panes need a window of 40 by 16.", .dim)", in: lastRow)
       return canvas
     }
-    canvas.write(" \("loupe", .dim)  \(heading)", in: size)
-    canvas.write("\(clock.text) ", in: size, alignsRight: true)
-    if showsKeys {
-      let help = Pane(keysFigure, title: "keys")
-      help.layOut(in: drawn.body, usesASCII: console.printer.presentation.usesASCII)
-      help.draw(in: drawn.body, on: &canvas, isFocused: true)
+    drawHeading(on: &canvas)
+    if let overlay = showsKeys ? Pane(keysFigure, title: "keys") : picker {
+      overlay.layOut(in: drawn.body, usesASCII: console.printer.presentation.usesASCII)
+      overlay.draw(in: drawn.body, on: &canvas, isFocused: true)
     } else {
-      if !isZoomed { drawTranscript(prompt, on: &canvas) }
+      if !isZoomed || focus == nil { drawTranscript(prompt, on: &canvas) }
       drawPanes(on: &canvas)
     }
     timelineBar = TimelineBar(timeline, columns: size.columns)
@@ -30,8 +29,34 @@ extension Screen {
     return canvas
   }
 
-  private func layOut() -> ScreenLayout {
-    var layout = ScreenLayout(size, mode: mode)
+  /// Draws the family, a tab for each pane, and the clock. In a narrow window, the tabs lose their
+  /// names, except for hidden panes.
+  private func drawHeading(on canvas: inout Canvas) {
+    var line: FigureText = " \("loupe", .dim)  \(heading) "
+    func width(_ text: FigureText) -> Int { TextWidth.columns(of: text.plain) }
+    func labels(namingAll: Bool) -> [(key: Character, text: FigureText)] {
+      zip("123456789", panes.indices).map { key, index in
+        let isShown = index < drawn.boxes.count && drawn.boxes[index] != nil
+        let label = namingAll || !isShown ? "\(key) \(panes[index].panel.title)" : "\(key)"
+        return (key, isShown ? FigureText("[\(label)]", .accent) : FigureText(" \(label) ", .dim))
+      } + [("V", FigureText(" V views", .dim))]
+    }
+    let room = size.columns - width(clock.text) - 2
+    var shown = mode == .playback || mode == .comparison ? [] : labels(namingAll: true)
+    if shown.reduce(width(line), { $0 + width($1.text) + 1 }) > room, !shown.isEmpty {
+      (line, shown) = (" \(heading) ", labels(namingAll: false))
+    }
+    tabs = []
+    for (key, text) in shown where width(line) + width(text) + 1 <= room {
+      tabs.append((width(line) + 1..<width(line) + 1 + width(text), key))
+      line.append(" \(text)" as FigureText)
+    }
+    canvas.write(line, in: size)
+    canvas.write("\(clock.text) ", in: size, alignsRight: true)
+  }
+
+  func layOut() -> ScreenLayout {
+    var layout = ScreenLayout(size, mode: mode, need: transcriptNeed)
     let usesASCII = console.printer.presentation.usesASCII
     let states = slots.map(\.pane)
     guard let room = layout.panes else { return layout }
@@ -55,12 +80,9 @@ extension Screen {
 
   func drawPanes(on canvas: inout Canvas) {
     let panes = panes
-    let hidesSome = drawn.boxes.contains(nil)
     for (index, box) in drawn.boxes.enumerated() {
       guard let box else { continue }
-      panes[index].draw(
-        in: box, on: &canvas, isFocused: focus == index,
-        note: hidesSome ? "pane \(index + 1) of \(panes.count)" : "")
+      panes[index].draw(in: box, on: &canvas, isFocused: focus == index)
     }
   }
 

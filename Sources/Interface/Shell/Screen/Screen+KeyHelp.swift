@@ -9,7 +9,12 @@ extension Screen {
   /// two.
   var keyLine: FigureText {
     if let notice { return " \(notice, .warning)" }
+    if let filterDraft {
+      return
+        " \("filter:", .accent) \(filterDraft)▏  \("Enter searches all rows, Esc clears", .dim)"
+    }
     var hints = showsKeys ? [("any key", "close")] : focus == nil ? promptHints : paneHints
+    if picker != nil { hints = [("↑↓", "select"), ("Enter", "add pane"), ("Esc", "close")] }
     func line() -> FigureText {
       let texts = hints.map { "\($0.keys, .accent) \($0.effect, .dim)" as FigureText }
       return " \(FigureText(joining: texts, separator: size.columns < 100 ? "  " : "   "))"
@@ -28,7 +33,7 @@ extension Screen {
       hints += [playHint, ("←→", "back, forward"), ("+-", "speed")]
     }
     if columns.count > 1 { hints.append(("Tab", "next session")) }
-    hints.append(("Ctrl-O", "focus panes"))
+    hints.append(("Ctrl-O", isZoomed ? "show panes" : "focus panes"))
     if mode == .comparison { hints.append(("\\compare off", "end")) }
     hints += [("PgUp", "scroll"), ("\\pane VIEW", "add")]
     let leave = console.player.playback == nil ? ("\\panes off", "leave") : ("Esc", "close")
@@ -40,20 +45,27 @@ extension Screen {
   }
 
   private var paneHints: [Hint] {
-    var hints: [Hint] = [("←→", "back, forward")]
+    guard let focus else { return [] }
+    var hints: [Hint] = panes.count > 1 ? [("Tab", "next pane")] : []
+    let lists = panes[focus].window != nil
+    hints += [("↑↓", "select"), ("Enter", lists ? "open" : "explain")]
+    if lists { hints.append(("/", "filter")) }
     if clock.isPresent { hints += [playHint, (".", "step")] }
-    hints += viewHints + [("↑↓", "select"), ("Enter", "explain"), ("z", "zoom")]
-    if panes.count > 1 { hints.append(("Tab", "next pane")) }
-    return hints + [("?", "keys"), closesWithFocus ? ("q", "close") : ("Esc", "prompt")]
+    hints += viewHints + [("z", "zoom"), ("←→", "back, forward")]
+    let canGoBack = isNested(focus) || !filter(ofPane: focus).isEmpty
+    let leave = canGoBack ? ("Esc", "back") : closesWithFocus ? ("q", "close") : ("Esc", "prompt")
+    return hints + [("?", "keys"), leave]
   }
 
   /// The keys that `\help panes` and `?` list.
   static let keys: [(keys: String, effect: String)] = [
     ("Ctrl-O, Esc", "move the focus to a pane, or back to the prompt"),
     ("Tab, Shift-Tab", "switch panes, or sessions at an empty prompt"),
-    ("Up, Down, Enter", "select a row; Enter explains it"),
+    ("1 to 9, V", "go to a pane by its tab; choose another view"),
+    ("Up, Down, Enter", "select a row; Enter opens or explains it, and Esc goes back"),
+    ("/", "show only the rows that contain a text"),
     ("PgUp, PgDn", "scroll the pane, or the transcript at an empty prompt"),
-    ("z", "maximize or restore the pane"),
+    ("z, 0", "maximize or restore the pane; maximize the prompt"),
     ("Left, Right", "go back or forward one step (\\back, \\forward)"),
     ("Space", "play or pause cluster time or a demo (\\play)"),
     (".  +  -", "run one event (\\step); change the speed (\\speed)"),
@@ -65,7 +77,10 @@ extension Screen {
     let rows =
       own.map { key -> Hint in
         let command = key.command.replacing(Figure.Key.selection, with: "ROW").trimmed
-        return (String(key.character), "\(key.label): \(command)\(key.isDraft ? " …" : "")")
+        return (
+          String(key.character),
+          "\(key.label): \(command)\(key.isDraft || Self.isDestructive(key.command) ? " …" : "")"
+        )
       } + Self.keys
     return .table(
       FigureTable(

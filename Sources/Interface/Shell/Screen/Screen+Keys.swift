@@ -11,11 +11,16 @@ extension Screen {
       showsKeys = false
       return .handled
     }
+    if let picker { return respond(to: key, inPicker: picker) }
+    if let filterDraft, let focus {
+      editFilter(filterDraft, with: key, inPane: focus)
+      return .handled
+    }
     switch key {
     case .click(let row, let column): return click(row: row, column: column)
     case .wheel(let row, let column, let count):
       if let index = pane(atRow: row, column: column) {
-        panes[index].scroll(by: count)
+        move(inPane: index, by: count) { $0.scroll(by: count) }
       } else {
         scrollback.scroll(by: count)
       }
@@ -50,6 +55,8 @@ extension Screen {
     let pane = panes[index]
     if let response = timeCommand(for: key) { return response }
     switch key {
+    case .escape where goBack(inPane: index): break
+    case .backspace: _ = goBack(inPane: index)
     case .focus, .escape, .character("q"):
       return closesWithFocus ? .run("\\panes off", isSilent: true) : moveFocus(to: nil)
     case .character("\\"):
@@ -57,11 +64,18 @@ extension Screen {
       return .ignored
     case .tab: return moveFocus(to: (index + 1) % panes.count)
     case .backTab: return moveFocus(to: (index + panes.count - 1) % panes.count)
-    case .up, .down: pane.moveSelection(by: key == .up ? -1 : 1)
-    case .pageUp, .pageDown: pane.scroll(by: key == .pageUp ? -pane.pageLines : pane.pageLines)
-    case .home, .end: pane.scroll(by: key == .home ? -1_000_000 : 1_000_000)
-    case .enter: explainSelection(of: pane)
-    case .character("z"): isZoomed.toggle()
+    case .up, .down:
+      let step = key == .up ? -1 : 1
+      move(inPane: index, by: step) { $0.moveSelection(by: step) }
+    case .pageUp, .pageDown:
+      let count = key == .pageUp ? -pane.pageLines : pane.pageLines
+      move(inPane: index, by: count) { $0.scroll(by: count) }
+    case .home, .end: jump(inPane: index, toEnd: key == .end)
+    case .enter: if !openSelection(inPane: index) { explainSelection(of: pane) }
+    case .character("/"): filterDraft = filter(ofPane: index)
+    case .character(let character) where character == "V" || ("0"..."9").contains(character):
+      return selectTab(character)
+    case .character("z"): (isZoomed, isZoomedForItem) = (!isZoomed, false)
     case .character("?"): showsKeys = true
     case .character(let character): return viewCommand(for: character, inPane: index)
     default: break
@@ -104,15 +118,37 @@ extension Screen {
       return .handled
     }
     let workbench = console.workbench
-    if index < slots.count, let family = slots[index].familyIndex,
+    if index < slots.count, let family = slots[index].view?.familyIndex,
       family != workbench.currentFamilyIndex,
       !command.hasPrefix(workbench.familyNames[family] + "/")
     {
       command = "\(workbench.families[family].name) \(command)"
     }
-    guard key.isDraft else { return .run(command, isSilent: false) }
+    guard key.isDraft || Self.isDestructive(key.command) else {
+      return .run(command, isSilent: false)
+    }
     _ = moveFocus(to: nil)
     return .draft(command)
+  }
+
+  /// Whether a key's command crashes, stops or cuts something off, and so must wait for Enter.
+  static func isDestructive(_ command: String) -> Bool {
+    guard command.hasPrefix("\\") else { return false }
+    let name = MetaCommand.named(String(command.dropFirst().prefix { !$0.isWhitespace }))?.name
+    return ["crash", "stop", "pause", "partition", "close", "reset", "remove"].contains(name)
+  }
+
+  /// Selects a pane by its number, maximizes the prompt with 0, or opens the picker with V.
+  private func selectTab(_ key: Character) -> KeyResponse {
+    guard let number = key.wholeNumberValue else {
+      openPicker()
+      return .handled
+    }
+    guard number == 0 else { return number <= panes.count ? moveFocus(to: number - 1) : .handled }
+    _ = moveFocus(to: nil)
+    isZoomed = true
+    fitPresentation()
+    return .handled
   }
 
   private func explainSelection(of pane: Pane) {
@@ -120,7 +156,7 @@ extension Screen {
       notice =
         pane.hasRows
         ? "Select a row with the up and down arrows, then press Enter."
-        : "This pane has no rows to explain."
+        : "This pane has no rows to open."
       return
     }
     isZoomed = false
@@ -129,7 +165,9 @@ extension Screen {
     for line in console.printer.renderer.lines(of: .panel(figure)) { scrollback.append(line) }
   }
 
-  private func moveFocus(to index: Int?) -> KeyResponse {
+  func moveFocus(to index: Int?) -> KeyResponse {
+    defer { fitPresentation() }
+    if focus == nil || isZoomedForItem { (isZoomed, isZoomedForItem) = (false, false) }
     guard let index, index >= 0, drawn.panes != nil else {
       (focus, isZoomed, closesWithFocus) = (nil, false, false)
       return .handled
@@ -153,10 +191,13 @@ extension Screen {
       panes[index].select(row: row)
       return moveFocus(to: index)
     }
+    if row == 0, let tab = tabs.first(where: { $0.columns.contains(column) }) {
+      return selectTab(tab.key)
+    }
     if row == size.rows - 2, drawn.panes != nil {
       return timelineBar.command(atColumn: column).map { .run($0, isSilent: false) } ?? .handled
     }
     let index = drawn.transcripts.firstIndex { $0.contains(row: row, column: column) }
-    return index.map(enterColumn) ?? .handled
+    return focus == nil && columns.isEmpty ? .handled : index.map(enterColumn) ?? .handled
   }
 }

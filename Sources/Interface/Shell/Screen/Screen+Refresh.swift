@@ -32,7 +32,9 @@ extension Screen {
     } else {
       verdict = nil
     }
-    if let index = focus, index >= panes.count { (focus, isZoomed) = (nil, false) }
+    if let index = focus, index >= panes.count {
+      (focus, isZoomed, filterDraft) = (nil, false, nil)
+    }
     startsStep = false
     let timed = timedConsoles.first ?? console
     (timeline, clock, heading) = (timed.player.timeline, Self.clockState(of: timed), currentHeading)
@@ -42,15 +44,34 @@ extension Screen {
 
   private func refreshSlots() {
     let old = slots
-    slots = figures().map { name, title, figure, familyIndex in
-      let known = old.first { $0.name == name }?.pane
-      known?.update(figure, title: title, startsStep: startsStep)
-      return Slot(name: name, pane: known ?? Pane(figure, title: title), familyIndex: familyIndex)
+    func slot(_ name: String, _ view: Watch.View?) -> Slot {
+      old.first { $0.name == name }
+        ?? Slot(name: name, pane: Pane(.text(""), title: ""), view: view)
     }
+    func show(_ figure: Figure, title: String, in slot: Slot) {
+      let isKnown = old.contains { $0.pane === slot.pane }
+      slot.pane.update(figure, title: title, startsStep: startsStep && isKnown)
+    }
+    if let figures = specialFigures() {
+      slots = figures.map { slot($0.name, nil) }
+      for (slot, made) in zip(slots, figures) { show(made.figure, title: made.title, in: slot) }
+      return
+    }
+    slots = views.map { slot($0.name, $0) }
+    for (index, slot) in slots.enumerated() {
+      if startsStep { slots[index].browser.browser.beginStep() }
+      // Clients' statements must not move the rows that the user is reading.
+      let follows = startsStep && !(followsClients && focus == index)
+      guard !loadItems(follows ? .touched : .same, inPane: index), let view = slot.view else {
+        continue
+      }
+      show(view.figure(in: console.workbench), title: view.topic, in: slot)
+    }
+    if followsClients { console.itemRecorders.clearMarksAtNextReport() }
   }
 
   /// Whether a pane's engine has a paused statement. The panes then keep their last picture.
-  private var showsBusyFamily: Bool {
+  var showsBusyFamily: Bool {
     guard console.workbench.hasPausedStatements, console.player.playback == nil,
       console.comparison == nil
     else { return false }
@@ -79,9 +100,10 @@ extension Screen {
       sessions == nil ? .family : .sessions, in: workbench)
   }
 
-  private func figures() -> [(name: String, title: String, figure: Figure, familyIndex: Int?)] {
+  /// The figures of a playback or a comparison; nil if the panes show views.
+  private func specialFigures() -> [(name: String, title: String, figure: Figure)]? {
     if let (playback, index) = console.player.playback {
-      return [("playback", playback.title, Self.figure(of: playback, at: index), nil)]
+      return [("playback", playback.title, Self.figure(of: playback, at: index))]
     }
     if let comparison = console.comparison {
       return comparison.sides.enumerated().map { index, side in
@@ -98,11 +120,10 @@ extension Screen {
           (panel.title, panel.subject) = (side.setting, panel.title)
           figure = .panel(panel)
         }
-        return ("\(index) \(side.setting) \(view?.name ?? "")", side.setting, figure, nil)
+        return ("\(index) \(side.setting) \(view?.name ?? "")", side.setting, figure)
       }
     }
-    let workbench = console.workbench
-    return views.map { ($0.name, $0.topic, $0.figure(in: workbench), $0.familyIndex) }
+    return nil
   }
 
   private static func figure(of playback: Playback, at index: Int) -> Figure {

@@ -11,16 +11,17 @@ import Workbench
 /// It does not depend on a terminal, so `--svg` and tests use it the same way as the prompt.
 ///
 /// Invariants:
-/// 1. Only ``refresh()`` reads the engines. Drawing uses what it has stored, so a key press costs
-///    the same for any amount of data, and the screen can be drawn in the middle of a statement.
+/// 1. Drawing never reads an engine, so the screen can be drawn in the middle of a statement.
+///    ``refresh()`` and the keys that browse read one window of rows, whatever the size of the data.
 /// 2. A key never changes an engine. It returns a command, which runs as if it had been typed.
 public final class Screen {
   /// A pane with the view that it shows.
   struct Slot {
     var name: String
     var pane: Pane
-    /// The family that its keys are for; nil if they need no prefix.
-    var familyIndex: Int?
+    /// Nil for a playback or a side of a comparison.
+    var view: Watch.View?
+    var browser = ViewBrowser()
   }
 
   /// A session that has its own column.
@@ -58,7 +59,16 @@ public final class Screen {
   /// The index of the pane that has the focus; nil for the prompt. The verdict is the last one.
   var focus: Int?
   var lastFocus = 0
+  /// Whether the part that has the focus fills the window.
   var isZoomed = false
+  /// Whether opening an item zoomed the pane, so that closing it restores the layout.
+  var isZoomedForItem = false
+  /// The filter that is being typed for the focused pane.
+  var filterDraft: String?
+  /// The list of views, while it is open.
+  var picker: Pane?
+  /// The columns of each tab in the last frame, with the key that selects it.
+  var tabs: [(columns: Range<Int>, key: Character)] = []
   var showsKeys = false
   /// `\view --live` opened the screen, so leaving the pane closes it.
   var closesWithFocus = false
@@ -77,6 +87,7 @@ public final class Screen {
   /// The layout of the last frame, for mouse handling.
   var drawn = ScreenLayout()
   var timelineBar = TimelineBar()
+  var promptRowCount = 1
 
   public init(_ console: Console, rows: Int, columns: Int) {
     self.console = console
@@ -88,6 +99,7 @@ public final class Screen {
   public func attach(_ other: Console) {
     guard other !== console else { return }
     console.screen = nil
+    console.itemRecorders.detachAll()
     (console, other.screen) = (other, self)
     (slots, sessions, followedFamilyIndex, focus, isZoomed) = ([], nil, nil, nil, false)
     fitPresentation()
@@ -117,7 +129,8 @@ public final class Screen {
   public func close() {
     guard isOpen else { return }
     (isOpen, slots, sessions, focus) = (false, [], nil, nil)
-    (isZoomed, showsKeys, closesWithFocus) = (false, false, false)
+    (isZoomed, showsKeys, closesWithFocus, filterDraft, picker) = (false, false, false, nil, nil)
+    console.itemRecorders.detachAll()
     console.player.unloadPlayback()
     console.watch = Watch()
     fit(to: size)
@@ -133,12 +146,34 @@ public final class Screen {
 
   /// The area available for results and the prompt.
   public var textArea: Area {
-    isOpen ? ScreenLayout(size, mode: currentMode).textArea : size
+    isOpen ? ScreenLayout(size, mode: currentMode, need: transcriptNeed).textArea : size
   }
 
-  /// Makes results as wide as the transcript.
+  /// Makes text as wide as the transcript usually is. Results may fill the window, because the
+  /// panes make room for them.
   func fitPresentation() {
-    if isOpen { fit(to: textArea) }
+    guard isOpen else { return }
+    let isMaximized = isZoomed && focus == nil
+    var area = ScreenLayout(size, mode: currentMode, need: isMaximized ? .everything : nil).textArea
+    guard currentMode == .panes else { return fit(to: area) }
+    let whole = ScreenLayout(size, mode: .panes, need: .everything).textArea
+    area.rows = whole.rows
+    fit(to: area)
+    console.printer.presentation.tableWidthMax = whole.columns
+  }
+
+  /// The room that the last statement and its result ask for. A pane that has the focus comes
+  /// first.
+  var transcriptNeed: ScreenLayout.Need? {
+    guard focus == nil else { return nil }
+    if isZoomed { return .everything }
+    let rows = scrollback.entryRowCount(columns: size.columns - 4, countMax: size.rows)
+    let usual = ScreenLayout(size, mode: mode).textArea.columns
+    let columns = max(usual, scrollback.tableColumns)
+    // A statement that wraps beside the panes may still fit under them.
+    let narrowRows = scrollback.entryRowCount(columns: columns, countMax: size.rows)
+    return ScreenLayout.Need(
+      columns: columns, rows: rows + promptRowCount, narrowRows: narrowRows + promptRowCount)
   }
 
   private func fit(to area: Area) {
@@ -165,6 +200,7 @@ public final class Screen {
       return
     }
     (startsStep, followedFamilyIndex) = (true, nil)
+    console.itemRecorders.clearMarks()
     if !Self.timeCommands.contains(command) { console.player.unloadPlayback() }
   }
 

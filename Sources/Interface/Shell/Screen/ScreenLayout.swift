@@ -11,11 +11,22 @@ import Rendering
 ///                                                   │ verdict        │
 ///                                                   └────────────────┘
 ///
-/// A heading is above them, and the timeline and the key line are below.
+/// The result comes first: the prompt grows to fit it, and the panes move on top or shrink, down to
+/// their tabs. A heading is above them, and the timeline and the key line are below.
 struct ScreenLayout {
   enum Mode: Equatable {
     case panes, lesson, playback, comparison
     case sessions(Int)
+  }
+
+  /// The room that the transcript needs for its last result and the prompt.
+  struct Need {
+    static let everything = Need(columns: 10_000, rows: 10_000, narrowRows: 10_000)
+
+    var columns: Int
+    /// The rows at the window's full width, and at ``columns``.
+    var rows: Int
+    var narrowRows: Int
   }
 
   private static let wideColumnsMin = 120
@@ -36,7 +47,7 @@ struct ScreenLayout {
   /// - Parameters:
   ///   - paneRows: how many rows the panes of a comparison need.
   ///   - verdictRows: how many rows the verdict pane needs.
-  init(_ size: Area, mode: Mode, paneRows: Int = .max, verdictRows: Int = .max) {
+  init(_ size: Area, mode: Mode, need: Need? = nil, paneRows: Int = .max, verdictRows: Int = .max) {
     guard size.rows >= Self.sizeMin.rows, size.columns >= Self.sizeMin.columns else {
       body = size.split(rows: size.rows - 1).0
       transcripts = [body]
@@ -48,15 +59,32 @@ struct ScreenLayout {
       let (upper, lower) = body.split(rows: body.rows - min(verdictRows, body.rows * 2 / 5))
       let (sides, rest) = upper.split(rows: min(paneRows, upper.rows / 2))
       (panes, text, verdict) = (sides, rest, lower)
-    } else if size.columns >= Self.wideColumnsMin {
-      let (left, right) = body.split(columns: Self.textColumns(of: size.columns, mode))
+    } else if let columns = Self.textColumns(beside: body, mode, need) {
+      let (left, right) = body.split(columns: columns)
       (text, panes) = (left, right)
     } else {
-      let (upper, lower) = body.split(rows: body.rows - Self.textRows(of: body.rows, mode))
+      let needed = mode == .panes || need?.columns == Need.everything.columns ? need?.rows : nil
+      var rows = max(Self.textRows(of: body.rows, mode), (needed ?? 0) + 2)
+      // A pane needs its border and at least one line.
+      if body.rows - rows < 3 { rows = body.rows }
+      let (upper, lower) = body.split(rows: body.rows - rows)
       (panes, text) = (upper, lower)
     }
     transcripts = [text]
     if case .sessions(let count) = mode { transcripts = text.divided(into: count) }
+  }
+
+  /// The width of the transcript's box beside the panes; nil if the panes go on top.
+  private static func textColumns(beside body: Area, _ mode: Mode, _ need: Need?) -> Int? {
+    guard body.columns >= wideColumnsMin, need?.columns != Need.everything.columns else {
+      return nil
+    }
+    let usual = textColumns(of: body.columns, mode)
+    guard mode == .panes, let need else { return usual }
+    let isTooTall = need.narrowRows + 2 > body.rows && need.rows + 2 <= body.rows
+    let columns = max(usual, need.columns + 4)
+    return isTooTall || columns > usual && body.columns - columns < PaneStack.columnsMin
+      ? nil : columns
   }
 
   private static func textColumns(of columns: Int, _ mode: Mode) -> Int {

@@ -12,7 +12,9 @@ struct Watch {
     var familyIndex: Int
     var topic: String
     var arguments: [String]
+    /// What `\watch` printed last, and where it is in the view's items.
     var lines: [String] = []
+    var browser = ViewBrowser()
 
     var name: String { ([topic] + arguments).joined(separator: " ") }
 
@@ -32,6 +34,9 @@ struct Watch {
   enum Defaults {
     case family, sessions
   }
+
+  /// The number of items that are printed for a view.
+  static let rowCount = 10
 
   var views: [View] = []
   /// Set if `views` follows the current family, as `\panes` does without a terminal.
@@ -75,7 +80,15 @@ extension Console {
     var marked = printer.presentation
     // Reserve one column for the change marks.
     marked.width -= 1
+    defer { itemRecorders.clearMarks() }
     for (index, view) in watch.views.enumerated() {
+      if let lines = itemLines(ofViewAt: index, Renderer(marked)) {
+        let unmarked = lines.map { String($0.dropFirst()) }
+        guard unmarked != view.lines || lines.contains(where: { $0.first != " " }) else { continue }
+        for line in lines { printer.target.write(line == " " ? "\n" : line + "\n") }
+        watch.views[index].lines = unmarked
+        continue
+      }
       let lines = Renderer(marked).lines(of: view.figure(in: workbench))
       guard lines != view.lines else { continue }
       for line in FrameDiff.marked(from: view.lines, to: lines) {
@@ -83,5 +96,17 @@ extension Console {
       }
       watch.views[index].lines = lines
     }
+  }
+
+  /// The marked lines of a view that lists items; nil for any other view.
+  private func itemLines(ofViewAt index: Int, _ renderer: Renderer) -> [String]? {
+    guard let source = try? ItemSource(watch.views[index], in: workbench, recorders: itemRecorders)
+    else { return nil }
+    let count = Watch.rowCount
+    var browser = watch.views[index].browser
+    browser.browser.beginStep()
+    let window = try? browser.window(of: source, .touched, pageCount: count, visibleCount: count)
+    watch.views[index].browser = browser
+    return window.map { renderer.markedLines(of: $0.visiblePart(rowCount: count)) }
   }
 }

@@ -53,6 +53,8 @@ extension NativeClusterEngine {
 extension NativeClusterEngine: NodeViewProvider {
   var members: [Int] { cluster.present.map(\.id) }
 
+  func viewedEngine(_ node: Int?) throws(EngineError) -> any Engine { try engine(of: node).1 }
+
   func viewedNode(_ node: Int?) throws(EngineError) -> ViewedNode {
     let (node, engine) = try engine(of: node)
     return ViewedNode(

@@ -63,6 +63,19 @@ extension Workbench {
     return NodeViewModel(viewModel, of: node)
   }
 
+  /// The engine that holds a view's items, and the arguments for it; nil for a cluster's own view.
+  package func browsableEngine(for topic: String, arguments: [String], family familyIndex: Int)
+    throws(EngineError) -> (engine: any BrowsableEngine, arguments: [String])?
+  {
+    let host = try host(familyIndex)
+    try host.advance()
+    var arguments = arguments
+    let engine =
+      isNodeView(topic, of: familyIndex)
+      ? try NodeViews.engine(in: host.engine, arguments: &arguments) : host.engine
+    return (engine as? any BrowsableEngine).map { ($0, arguments) }
+  }
+
   /// Whether a family runs as a cluster, and a topic is one that the engine of each node has.
   package func isNodeView(_ topic: String, of familyIndex: Int) -> Bool {
     isReplicated(familyIndex)

@@ -1,0 +1,248 @@
+import EngineAPI
+
+/// A reader's position in the items of a view: the items that are open, and the filter and the
+/// top row of each list. It reads one ``ItemWindow`` at a time, so its cost does not depend on the
+/// size of a list, except while a filter searches.
+public struct ItemBrowser {
+  /// The rows to read.
+  public enum Request: Equatable {
+    /// The same rows as before, as they are now.
+    case same
+    /// The rows that the last statement touched; the same rows if there are none.
+    case touched
+    /// Enough rows around the top one to scroll a page either way.
+    case surrounding
+    case start, end
+  }
+
+  private struct Level {
+    /// The key that was opened to reach this list; empty for the view's own list.
+    var key = ""
+    var collection: String?
+    var topKey: String?
+    var filter = ""
+  }
+
+  /// The rows that a filter examines in each direction, unless the user asked it to search.
+  private static let examinedCountMax = 5000
+  /// The number of written rows up to which they are shown unabridged.
+  private static let expandedCountMax = 2
+
+  private var levels = [Level()]
+  /// The last key of a log at the latest read, and before the last statement.
+  private var logEnd: UInt64?
+  private var oldLogEnd: UInt64?
+  private var isAtLogEnd = true
+
+  public init() {}
+
+  public var isNested: Bool { levels.count > 1 }
+
+  private var level: Level {
+    get { levels[levels.count - 1] }
+    set { levels[levels.count - 1] = newValue }
+  }
+
+  /// Only rows that contain this text are listed.
+  public var filter: String {
+    get { level.filter }
+    set { (level.filter, level.topKey, isAtLogEnd) = (newValue, nil, true) }
+  }
+
+  /// Notes that the user has scrolled to a row.
+  public mutating func scroll(to key: String?) {
+    level.topKey = key
+    if !isNested { isAtLogEnd = false }
+  }
+
+  /// Makes the log's present end the baseline for marks, before a statement's changes are read.
+  public mutating func beginStep() { oldLogEnd = logEnd }
+
+  /// Stops marking a log's records, because its engine has been replaced.
+  public mutating func forgetLogEnd() { (logEnd, oldLogEnd, isAtLogEnd) = (nil, nil, true) }
+
+  /// Opens an item of the current list.
+  /// - Returns: false if it has nothing more to show.
+  public mutating func open(_ key: String, in root: ItemList) throws(EngineError) -> Bool {
+    guard try list(in: root).open(key) != nil else { return false }
+    levels.append(Level(key: key))
+    return true
+  }
+
+  /// Returns to the list that holds the open item.
+  /// - Returns: the item's key; nil if none is open.
+  public mutating func close() -> String? { isNested ? levels.removeLast().key : nil }
+
+  /// The current list. Items that no longer exist are closed.
+  private mutating func list(in root: ItemList) throws(EngineError) -> ItemList {
+    if levels[0].collection != root.collection {
+      let isFirst = levels[0].collection == nil
+      if !isFirst { levels = [Level(filter: levels[0].filter)] }
+      levels[0].collection = root.collection
+    }
+    var list = root
+    for index in levels.indices.dropFirst() {
+      guard let opened = try list.open(levels[index].key) else {
+        levels.removeSubrange(index...)
+        break
+      }
+      list = opened
+    }
+    return list
+  }
+
+  /// Reads a window.
+  /// - Parameters:
+  ///   - pageCount: the most rows that can be visible at once.
+  ///   - visibleCount: the rows that are visible now.
+  ///   - searchesAll: whether a filter may examine the whole list.
+  public mutating func window(
+    of root: ItemList, _ request: Request, marks recorder: ItemRecorder?, pageCount: Int,
+    visibleCount: Int, searchesAll: Bool = false
+  ) throws(EngineError) -> ItemWindow {
+    let list = try list(in: root)
+    let reader = Reader(
+      list: list, filter: filter, examinedCountMax: searchesAll ? .max : Self.examinedCountMax)
+    if root.isLog { try noteEnd(of: root) }
+    let isLog = list.isLog && !isNested
+    if isLog, request == .end || request == .touched && logEnd != oldLogEnd { isAtLogEnd = true }
+    if request == .start { scroll(to: nil) }
+    var window = ItemWindow(panel: list.panel, headings: list.headings)
+    if request == .end || isLog && isAtLogEnd {
+      try reader.readEnd(count: 2 * pageCount, into: &window)
+    } else {
+      let (before, after) =
+        request == .surrounding ? (2 * pageCount, 3 * pageCount) : (0, pageCount)
+      try reader.read(around: level.topKey, before: before, after: after, into: &window)
+      if request == .touched, let recorder {
+        try follow(recorder, reader, pageCount: pageCount, visibleCount: visibleCount, &window)
+      }
+    }
+    mark(&window, list, recorder, isLog: isLog)
+    let count = list.headings.isEmpty ? nil : list.count
+    window.note = [
+      filter.isEmpty ? count.map { counted($0, "item") } : "filter: \(filter)",
+      recorder?.isIncomplete == true ? "too many changes to mark all" : nil,
+    ].compactMap { $0 }.joined(separator: " · ")
+    return window
+  }
+
+  private mutating func noteEnd(of log: ItemList) throws(EngineError) {
+    // An empty log has no last key, and every record that follows is new.
+    var end: UInt64 = 0
+    try log.scan(nil, true) { row in
+      end = (UInt64(row.key) ?? 0) &+ 1
+      return false
+    }
+    logEnd = end
+  }
+
+  /// Moves the window to the touched rows. Scattered and removed ones are gathered at its top.
+  private mutating func follow(
+    _ recorder: ItemRecorder, _ reader: Reader, pageCount: Int, visibleCount: Int,
+    _ window: inout ItemWindow
+  ) throws(EngineError) {
+    let collection = reader.list.collection
+    var keys = recorder.keys(in: collection, marked: [.added, .changed], countMax: pageCount)
+    let removed = recorder.keys(in: collection, marked: [.removed], countMax: pageCount).map {
+      let cells = recorder.removedCells(of: ItemID(collection, $0))
+      return ItemList.Row($0, .init(cells.isEmpty ? [$0] : cells, role: .dim))
+    }.filter { $0.matches(filter) }
+    if keys.isEmpty, removed.isEmpty {
+      keys = recorder.keys(in: collection, marked: [.read], countMax: pageCount)
+    }
+    var touched: [ItemList.Row] = []
+    for key in keys { touched += try reader.row(key).map { [$0] } ?? [] }
+    guard !touched.isEmpty || !removed.isEmpty else { return }
+    let wanted = Set((touched + removed).map(\.key))
+    if removed.isEmpty, let first = touched.first {
+      let indexes = window.rows.indices.filter { wanted.contains(window.rows[$0].key) }
+      if indexes.count == wanted.count, indexes.last ?? 0 < visibleCount - indexes.count { return }
+      var near = window
+      try reader.read(around: first.key, before: pageCount, after: 2 * pageCount, into: &near)
+      let found = near.rows.indices.filter { wanted.contains(near.rows[$0].key) }
+      if found.count == wanted.count, let start = found.first, let last = found.last,
+        last - start < max(visibleCount - 2, found.count)
+      {
+        // One row above shows where the touched ones are, if there is room for it.
+        let top = max(0, start - (last - start + 4 < visibleCount ? 1 : 0))
+        (near.anchor, level.topKey) = (.row(top), near.rows[top].key)
+        window = near
+        return
+      }
+    }
+    let others = window.rows.filter { !wanted.contains($0.key) }
+    let divider = others.isEmpty ? [] : [ItemList.Row("", .divider("others"))]
+    window.rows = removed + touched + divider + others
+    window.anchor = .row(0)
+  }
+
+  private func mark(
+    _ window: inout ItemWindow, _ list: ItemList, _ recorder: ItemRecorder?, isLog: Bool
+  ) {
+    let marks = window.rows.map { row -> ItemMark? in
+      guard isLog else { return recorder?.mark(of: ItemID(list.collection, row.key)) }
+      return UInt64(row.key) ?? 0 >= oldLogEnd ?? .max ? .added : nil
+    }
+    let isWritten = marks.map { $0 == .added || $0 == .changed }
+    let expands = !isLog && isWritten.count { $0 } <= Self.expandedCountMax
+    for index in window.rows.indices {
+      window.rows[index].content.mark = marks[index]
+      window.rows[index].content.lineCountMax = expands && isWritten[index] ? 3 : 1
+    }
+  }
+}
+
+/// Reads the rows of a list that match a filter.
+private struct Reader {
+  let list: ItemList
+  let filter: String
+  let examinedCountMax: Int
+
+  /// - Returns: the rows in the order of the scan, and whether more may follow.
+  private func rows(from key: String?, isBackward: Bool, count: Int) throws(EngineError)
+    -> (rows: [ItemList.Row], hasMore: Bool)
+  {
+    var (rows, hasMore, examinedCount) = ([ItemList.Row](), false, 0)
+    try list.scan(key, isBackward) { row in
+      examinedCount += 1
+      let matches = row.matches(filter)
+      hasMore = matches ? rows.count == count : examinedCount > examinedCountMax
+      if matches, !hasMore { rows.append(row) }
+      return !hasMore
+    }
+    return (rows, hasMore)
+  }
+
+  func row(_ key: String) throws(EngineError) -> ItemList.Row? {
+    var found: ItemList.Row?
+    try list.scan(key, false) { row in
+      if row.key == key, row.matches(filter) { found = row }
+      return false
+    }
+    return found
+  }
+
+  func read(around key: String?, before: Int, after: Int, into window: inout ItemWindow)
+    throws(EngineError)
+  {
+    let later = try rows(from: key, isBackward: false, count: after)
+    // Near the end, earlier rows fill the page.
+    let count = max(before, min(after, 60) - later.rows.count)
+    var earlier: (rows: [ItemList.Row], hasMore: Bool) = ([], false)
+    if key != nil {
+      earlier = try rows(from: later.rows.first?.key, isBackward: true, count: count + 1)
+      if earlier.rows.first?.key == later.rows.first?.key {
+        earlier.rows.removeFirst(min(1, earlier.rows.count))
+      }
+    }
+    window.rows = earlier.rows.reversed() + later.rows
+    (window.hasEarlier, window.hasLater) = (earlier.hasMore, later.hasMore)
+    window.anchor = .row(earlier.rows.count)
+  }
+
+  func readEnd(count: Int, into window: inout ItemWindow) throws(EngineError) {
+    let last = try rows(from: nil, isBackward: true, count: count)
+    (window.rows, window.hasEarlier, window.anchor) = (last.rows.reversed(), last.hasMore, .end)
+  }
+}

@@ -1,0 +1,84 @@
+import EngineAPI
+
+extension Pane {
+  /// The lines that the scrolling part keeps before the summary or the conclusion gets any.
+  private static let bodyLineCountMin = 4
+
+  /// Draws the pane as ``layOut(in:usesASCII:)`` has laid it out.
+  public func draw(in area: Area, on canvas: inout Canvas, isFocused: Bool) {
+    guard let drawing else { return }
+    let inner = area.inner
+    let fits = drawing.lineCount <= inner.rows
+    let isPinned = !fits && drawing.conclusion.count * 3 <= inner.rows
+    let pinned = isPinned ? drawing.conclusion : []
+    let hasHeader =
+      fits || inner.rows - pinned.count - drawing.header.count >= Self.bodyLineCountMin
+    let header = hasHeader ? drawing.header : []
+    // A list has no end to scroll to while more rows follow, and a log must end with its records.
+    var lines =
+      isPinned || window != nil && !fits ? drawing.body : drawing.body + drawing.conclusion
+    shown = (max(0, inner.rows - pinned.count - header.count), inner.top + header.count)
+    revealNewRows(of: drawing)
+    top = max(0, min(top, lines.count - shown.count))
+    if let heading = coveringHeading { lines[top] = heading }
+    var title = FigureText(panel.title, .accent)
+    if !panel.subject.isEmpty { title.append(" \("─", .dim) \(panel.subject)" as FigureText) }
+    canvas.box(
+      area, title: title, facts: panel.facts,
+      footer: footer(below: lines.count - top - shown.count),
+      isFocused: isFocused)
+    let visible = lines.dropFirst(top).prefix(shown.count)
+    for (offset, line) in (header + visible + pinned).enumerated() {
+      let cells = canvas.cells(of: line)
+      canvas.put(cells, row: inner.top + offset, column: inner.left, countMax: inner.columns)
+    }
+    for (index, line) in zip(top..., visible) where index < drawing.marks.count {
+      guard line.row?.isHeading != true else { continue }
+      let isSelected = isFocused && index == selection
+      decorate(line, drawing.marks[index], isSelected, row: shown.row + index - top, inner, &canvas)
+    }
+  }
+
+  /// The headings of the table that is scrolled past them. They are drawn over the top line.
+  var coveringHeading: StyledLine? {
+    guard let body = drawing?.body, top > 0, top < body.count, shown.count > 1,
+      let heading = body[...top].last(where: { $0.row?.isHeading == true }),
+      let next = body[(top + 1)...].prefix(shown.count - 1).first(where: { $0.row != nil })?.row
+    else { return nil }
+    return !next.isHeading && next.headings == heading.row?.headings ? heading : nil
+  }
+
+  private func footer(below: Int) -> String {
+    var notes = [top > 0 ? "↑ \(top) more" : "", below > 0 ? "↓ \(below) more" : ""]
+    if let window {
+      let arrows =
+        (top > 0 || window.hasEarlier ? "↑" : "") + (below > 0 || window.hasLater ? "↓" : "")
+      notes = [window.note, arrows.isEmpty ? "" : "\(arrows) more"]
+    } else if !filter.isEmpty {
+      notes.insert("filter: \(filter)", at: 0)
+    }
+    return notes.filter { !$0.isEmpty }.joined(separator: " · ")
+  }
+
+  private func decorate(
+    _ line: StyledLine, _ mark: ItemMark?, _ isSelected: Bool, row: Int, _ inner: Area,
+    _ canvas: inout Canvas
+  ) {
+    if let mark {
+      let symbol = String(mark.symbol(usesASCII: canvas.usesASCII))
+      let column = inner.left + (line.row?.columns.lowerBound ?? 0) - 1
+      canvas.put(canvas.cells(of: StyledLine(symbol, mark.role)), row: row, column: column)
+    }
+    guard let span = line.row?.columns.clamped(to: 0..<inner.columns) else { return }
+    let columns = inner.left + span.lowerBound..<inner.left + span.upperBound
+    let palette = canvas.palette
+    if isSelected {
+      canvas.restyle(row: row, columns: columns) { $0 = Cell.Style(isInverse: true) }
+    } else if mark != nil, mark != .read, palette != .none {
+      canvas.restyle(row: row, columns: columns) { style in
+        style.background = palette.changeBackground
+        if style.background == nil, !style.isFaint { style.isBold = true }
+      }
+    }
+  }
+}

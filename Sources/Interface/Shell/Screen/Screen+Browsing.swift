@@ -1,0 +1,154 @@
+import EngineAPI
+import EngineHost
+import Rendering
+import Workbench
+
+/// Scrolling, filtering and opening the items of a pane, and the view picker.
+extension Screen {
+  private func source(inPane index: Int) -> ItemSource? {
+    guard index < slots.count, let view = slots[index].view, !showsBusyFamily else { return nil }
+    // An error is left to the view's figure, which shows it.
+    return try? ItemSource(view, in: console.workbench, recorders: console.itemRecorders)
+  }
+
+  /// Reads a window of items into a pane.
+  /// - Returns: false if its view lists none.
+  @discardableResult
+  func loadItems(
+    _ request: ItemBrowser.Request, inPane index: Int, searchesAll: Bool = false,
+    selecting key: String? = nil
+  ) -> Bool {
+    guard let source = source(inPane: index) else { return false }
+    let pane = slots[index].pane
+    guard
+      let window = try? slots[index].browser.window(
+        of: source, request, pageCount: size.rows, visibleCount: pane.pageLines,
+        searchesAll: searchesAll)
+    else { return false }
+    pane.show(window, selecting: key)
+    return true
+  }
+
+  /// Moves within a pane, after reading more rows if the move needs them.
+  func move(inPane index: Int, by count: Int, _ move: (Pane) -> Void) {
+    let pane = panes[index]
+    if pane.needsRows(toScrollBy: count) {
+      slots[index].browser.browser.scroll(to: pane.topKey)
+      loadItems(.surrounding, inPane: index, searchesAll: true)
+      drawn = layOut()
+    }
+    move(pane)
+    if pane.window != nil { slots[index].browser.browser.scroll(to: pane.topKey) }
+  }
+
+  func jump(inPane index: Int, toEnd: Bool) {
+    guard panes[index].window != nil else {
+      return panes[index].scroll(by: toEnd ? 1_000_000 : -1_000_000)
+    }
+    loadItems(toEnd ? .end : .start, inPane: index, searchesAll: true)
+    drawn = layOut()
+    guard toEnd, panes[index].window?.rows.isEmpty == false else { return }
+    panes[index].scroll(by: 0)
+    slots[index].browser.browser.scroll(to: panes[index].topKey)
+  }
+
+  /// - Returns: false if no row is selected, or it has nothing to open.
+  func openSelection(inPane index: Int) -> Bool {
+    guard let key = panes[index].selectedKey, let source = source(inPane: index) else {
+      return false
+    }
+    slots[index].browser.browser.scroll(to: panes[index].topKey)
+    guard (try? slots[index].browser.browser.open(key, in: source.list)) == true else {
+      return false
+    }
+    if !isZoomed { (isZoomed, isZoomedForItem) = (true, true) }
+    return loadItems(.start, inPane: index)
+  }
+
+  /// Clears a pane's filter, or else closes its open item.
+  /// - Returns: false if it has neither.
+  func goBack(inPane index: Int) -> Bool {
+    guard filter(ofPane: index).isEmpty else {
+      setFilter("", inPane: index, searchesAll: false)
+      return true
+    }
+    guard index < slots.count, let key = slots[index].browser.browser.close() else { return false }
+    if isZoomedForItem, !isNested(index) { (isZoomed, isZoomedForItem) = (false, false) }
+    loadItems(.same, inPane: index, searchesAll: true, selecting: key)
+    return true
+  }
+
+  func isNested(_ index: Int) -> Bool {
+    index < slots.count && slots[index].browser.browser.isNested
+  }
+
+  // Filters.
+
+  func filter(ofPane index: Int) -> String {
+    panes[index].window == nil ? panes[index].filter : slots[index].browser.browser.filter
+  }
+
+  private func setFilter(_ text: String, inPane index: Int, searchesAll: Bool) {
+    guard panes[index].window != nil else { return panes[index].filter = text }
+    slots[index].browser.browser.filter = text
+    loadItems(.same, inPane: index, searchesAll: searchesAll)
+  }
+
+  /// Each key filters the first rows, and Enter searches all of them.
+  func editFilter(_ draft: String, with key: ScreenKey, inPane index: Int) {
+    var text = draft
+    switch key {
+    case .character(let character): text.append(character)
+    case .backspace: text = String(text.dropLast())
+    case .escape: text = ""
+    default: break
+    }
+    let isDone = text == draft && key != .backspace || key == .escape
+    filterDraft = isDone ? nil : text
+    setFilter(text, inPane: index, searchesAll: isDone)
+  }
+
+  // The view picker.
+
+  func openPicker() {
+    let workbench = console.comparison?.sides.first?.console.workbench ?? console.workbench
+    guard !showsBusyFamily, let family = workbench.currentFamily,
+      let topics = try? workbench.localHost(workbench.currentFamilyIndex).engine.topics
+    else { return }
+    let rows = topics.map { topic in
+      let name = Workbench.shortName(topic.name, family: family.name)
+      let needsArgument = !topic.syntax.isEmpty && !topic.syntax.hasPrefix("[")
+      return FigureTable.Row(
+        styled: [
+          FigureText(name, .accent), FigureText(topic.syntax, .dim), FigureText(topic.summary),
+        ],
+        item: needsArgument ? name + " " : name)
+    }
+    let headings: [FigureTable.Heading] = [
+      .init("view"), .init("arguments", isOptional: true), .init("shows"),
+    ]
+    let panel = Figure.Panel(
+      title: "views", subject: family.name, body: .table(FigureTable(headings, rows: rows)),
+      claim: nil)
+    let picker = Pane(.panel(panel), title: "")
+    picker.layOut(in: drawn.body, usesASCII: console.printer.presentation.usesASCII)
+    picker.moveSelection(by: 1)
+    self.picker = picker
+  }
+
+  func respond(to key: ScreenKey, inPicker picker: Pane) -> KeyResponse {
+    switch key {
+    case .up, .down: picker.moveSelection(by: key == .up ? -1 : 1)
+    case .wheel(_, _, let count): picker.scroll(by: count)
+    case .click(let row, _): picker.select(row: row)
+    case .enter:
+      self.picker = nil
+      guard let item = picker.selectedRow?.item else { return .handled }
+      _ = moveFocus(to: nil)
+      return item.hasSuffix(" ")
+        ? .draft("\\pane " + item) : .run("\\pane " + item, isSilent: false)
+    default: self.picker = nil
+    }
+    return .handled
+  }
+}

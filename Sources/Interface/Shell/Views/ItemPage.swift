@@ -1,0 +1,93 @@
+import EngineAPI
+import Rendering
+import Workbench
+
+/// A page of a view's items, as `\view NAME --rows 20` prints it.
+struct ItemPage: ViewModel, CustomReflectable {
+  /// The options of `\view` that select a page.
+  struct Options {
+    static let names = ["--rows", "--filter", "--from", "--open"]
+    private static let rowCountMax = 100_000
+
+    var rowCount = 20
+    var filter = ""
+    var start: String?
+    var path: [String] = []
+
+    /// Removes the options from a command's words.
+    /// - Returns: nil if there are none.
+    init?(takingFrom words: inout [String]) throws(EngineError) {
+      guard words.contains(where: Self.names.contains) else { return nil }
+      while let index = words.firstIndex(where: Self.names.contains) {
+        guard index + 1 < words.count else { throw .usage("\(words[index]) needs a value") }
+        let value = words[index + 1]
+        switch words[index] {
+        case "--filter": filter = value
+        case "--from": start = value
+        case "--open": path.append(value)
+        default:
+          guard let count = Int(value), (1...Self.rowCountMax).contains(count) else {
+            throw .usage("--rows needs a number from 1 to \(Self.rowCountMax)")
+          }
+          rowCount = count
+        }
+        words.removeSubrange(index...index + 1)
+      }
+    }
+  }
+
+  private var panel: Figure.Panel
+  private var headings: [FigureTable.Heading]
+  private var rows: [ItemList.Row] = []
+  /// The ID of the row after these.
+  private var next: String?
+
+  init(_ view: Watch.View, _ options: Options, in workbench: Workbench) throws(EngineError) {
+    guard var list = try ItemSource(view, in: workbench, recorders: nil)?.list else {
+      throw .usage("\(view.topic) has no items to list", hint: "\\view \(view.name) draws it.")
+    }
+    for key in options.path {
+      guard let opened = try list.open(key) else {
+        throw EngineError("reference", .reference, "there is no item '\(key)' to open")
+      }
+      list = opened
+    }
+    (panel, headings) = (list.panel, list.headings)
+    var (rows, next, first) = ([ItemList.Row](), String?.none, String?.none)
+    try list.scan(options.start, false) { row in
+      first = first ?? row.key
+      guard row.content.matches(options.filter) else { return !workbench.interrupt.isSet }
+      if rows.count < options.rowCount { rows.append(row) } else { next = row.key }
+      return next == nil
+    }
+    if workbench.interrupt.isSet { throw .interrupted() }
+    if let start = options.start, first != start {
+      throw EngineError("reference", .reference, "there is no item '\(start)' to start from")
+    }
+    (self.rows, self.next) = (rows, next)
+  }
+
+  func figure() -> Figure {
+    guard !headings.isEmpty else { return .panel(panel) }
+    var table = FigureTable(headings, rows: rows.map(\.content))
+    if rows.contains(where: { $0.key != $0.content.cells.first }) {
+      table.headings.insert(.init("ID"), at: 0)
+      for index in rows.indices {
+        table.rows[index].texts.insert(FigureText(rows[index].key, .dim), at: 0)
+      }
+    }
+    var panel = panel
+    panel.body = .stack(
+      [panel.body, .table(table)] + (next.map { [.text("next: --from \($0)")] } ?? []))
+    return .panel(panel)
+  }
+
+  var customMirror: Mirror {
+    let members: KeyValuePairs<String, Any> = [
+      "title": panel.title, "subject": panel.subject, "facts": panel.facts, "body": panel.body,
+      "headings": headings.map(\.title),
+      "rows": rows.map { (id: $0.key, cells: $0.content.cells) }, "next": next as Any,
+    ]
+    return Mirror(self, children: members, displayStyle: .struct)
+  }
+}
