@@ -26,6 +26,7 @@ public struct RecordReader {
 
   @inlinable public var isAtEnd: Bool { position == bytes.count }
 
+  /// Returns an error at the current offset.
   public func makeError(_ reason: String) -> RecordError {
     RecordError(offset: offset, reason: reason)
   }

@@ -7,10 +7,10 @@ public protocol StatementScheduler: AnyObject {
 /// An engine that can serve some requests while one of its statements is paused.
 ///
 /// A statement that has run for several milliseconds may be paused inside any
-/// ``StatementBudget/poll(allocating:)``. Its stack is kept, and the same thread serves other clients.
-/// An ordinary engine is not called at all until that statement ends. An engine that adopts this
-/// protocol is asked about each piece of work instead. Its wire module keeps running, and may read
-/// the properties of sessions that are not paused.
+/// ``StatementBudget/poll(allocating:)``. Its stack is kept, and the same thread serves other
+/// clients. An ordinary engine is not called at all until that statement ends. An engine that
+/// adopts this protocol is asked about each piece of work instead. Its wire module keeps running,
+/// and may read the properties of sessions that are not paused.
 ///
 /// Any work that the engine admits must leave the same state as if it had run before the paused
 /// statements, because the undo journal replays it in that order. Otherwise the engine must set

@@ -45,8 +45,8 @@ public struct ItemList {
 
   /// Visits rows until `visit` returns false, beginning with the row whose key is `start`.
   ///
-  /// If that row is gone, the scan begins where it was, or else as if `start` were nil: at the first
-  /// row, or at the last one if it runs backward. `start` may be any text that a user typed.
+  /// If that row is gone, the scan begins where it was, or else as if `start` were nil: at the
+  /// first row, or at the last one if it runs backward. `start` may be any text that a user typed.
   public typealias Scan = (_ start: String?, _ isBackward: Bool, _ visit: (Row) -> Bool)
     throws(EngineError) -> Void
 

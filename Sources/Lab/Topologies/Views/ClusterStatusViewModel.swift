@@ -1,8 +1,8 @@
 import EngineAPI
 import Simulation
 
-/// `\nodes` for a ``NativeCluster``. It has the properties of a ``NodesViewModel`` too, for programs
-/// that read it as JSON.
+/// `\nodes` for a ``NativeCluster``. It has the properties of a ``NodesViewModel`` too, for
+/// programs that read it as JSON.
 struct ClusterStatusViewModel: ViewModel {
   var family: String
   var topology: String

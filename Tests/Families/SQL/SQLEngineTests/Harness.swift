@@ -52,8 +52,8 @@ final class Harness {
 
   /// Runs one line and returns its terminal output, followed by the results of completed waits. `B:
   /// SELECT 1` runs in session B, and `advance 500` advances the clock by 500 ms. `crash`,
-  /// `reopen`, `checkpoint`, `flushBuffers`, `recovery`, `why [SESSION]` and `view TOPIC …` act on the
-  /// engine.
+  /// `reopen`, `checkpoint`, `flushBuffers`, `recovery`, `why [SESSION]` and `view TOPIC …` act on
+  /// the engine.
   func run(_ line: String) -> String {
     do throws(EngineError) {
       return try output(for: line)

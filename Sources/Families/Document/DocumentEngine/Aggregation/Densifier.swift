@@ -168,8 +168,10 @@ struct Densifier {
       guard madeCount <= Self.generatedCountMax, Self.isLess(wanted, further) else {
         throw .server(
           5_897_900,
-          "Generated \(Self.generatedCountMax + 1) documents in $densify, which is over the limit of"
-            + " \(Self.generatedCountMax). Increase the 'internalQueryMaxAllowedDensifyDocs' parameter"
+          "Generated \(Self.generatedCountMax + 1) documents in $densify, which is over "
+            + "the limit of"
+            + " \(Self.generatedCountMax). Increase the 'internalQueryMaxAllowedDensifyDocs' "
+            + "parameter"
             + " to allow more generated documents")
       }
       try context.spend()

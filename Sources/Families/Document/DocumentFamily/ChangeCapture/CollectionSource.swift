@@ -39,7 +39,8 @@ struct CollectionSource: ChangeSource {
       """
       if (\(positionsCollection).findOne({_id: \(name)}) === null) {
         const token = db.getCollection(\(name)).watch().getResumeToken();
-        \(positionsCollection).insertOne({_id: \(name), token, isReading: true, isEmptying: \(isResnapshot)});
+        \(positionsCollection).insertOne({_id: \(name), token, isReading: true, \
+        isEmptying: \(isResnapshot)});
       }
       return "";
       """, databases)
@@ -85,7 +86,8 @@ struct CollectionSource: ChangeSource {
           place: EJSON.stringify({last: row._id}, {relaxed: false})});
       });
       if (changes.length > 0) return EJSON.stringify(changes);
-      \(positionsCollection).updateOne({_id: \(name)}, {$unset: {isReading: 1, isEmptying: 1, last: 1}});
+      \(positionsCollection).updateOne({_id: \(name)}, \
+      {$unset: {isReading: 1, isEmptying: 1, last: 1}});
     }
     const log = source.watch([], {resumeAfter: place.token, fullDocument: "updateLookup"});
     for (let event = log.tryNext(); event !== null; event = log.tryNext()) {

@@ -149,7 +149,8 @@ struct GraphWriter {
           ?? "// Skipped, because no property can have this type: " + text)
     }
     line(
-      "CREATE CONSTRAINT UNIQUE_IMPORT_NAME FOR (n:\(Self.importLabel)) REQUIRE n.\(Self.key) IS UNIQUE;"
+      "CREATE CONSTRAINT UNIQUE_IMPORT_NAME FOR (n:\(Self.importLabel)) REQUIRE "
+        + "n.\(Self.key) IS UNIQUE;"
     )
     let groups = Dictionary(grouping: nodes) { store.labelNames(of: $0) }
     for (labels, nodes) in groups.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
@@ -169,7 +170,8 @@ struct GraphWriter {
             + "\(text(of: store.properties(of: $0.id)))}"
         }
       ) {
-        "MATCH (a:\(Self.importLabel) {\(Self.key): row.start}), (b:\(Self.importLabel) {\(Self.key): row.end}) "
+        "MATCH (a:\(Self.importLabel) {\(Self.key): row.start}), "
+          + "(b:\(Self.importLabel) {\(Self.key): row.end}) "
           + "CREATE (a)-[r:\(ValueText.name(type))]->(b) SET r += row.properties"
       }
     }

@@ -46,7 +46,8 @@ extension GraphStore {
       CypherType(named: type)?.holds(value) == false
     {
       throw .constraint(
-        "\(entityDescription()) with label `\(label)` must have the property `\(names)` of type \(type)"
+        "\(entityDescription()) with label `\(label)` must have the property "
+          + "`\(names)` of type \(type)"
       )
     }
     guard constraint.kind == .isUnique || constraint.kind == .isKey,

@@ -55,8 +55,15 @@ extension Binder {
       arguments: bound, directArguments: direct, isDistinct: call.isDistinct, orderBy: terms,
       filter: filter)
     try checkDistinct(call, bound, terms, at: span)
+    return try register(aggregate, isNested: wasInAggregate, at: span)
+  }
+
+  /// Adds an aggregate to the query level that it belongs to, unless that has an equal one.
+  private func register(_ aggregate: AggregateCall, isNested: Bool, at span: SyntaxSpan)
+    throws(EngineError) -> BoundExpression
+  {
     let owner = try aggregateLevel(of: aggregate, at: span)
-    guard !(owner === level ? wasInAggregate : owner.isInAggregate) else {
+    guard !(owner === level ? isNested : owner.isInAggregate) else {
       throw .sql(.groupingError, "aggregate function calls cannot be nested", at: span)
     }
     if let same = owner.aggregates.first(where: { $0.isSame(as: aggregate) }) {
@@ -201,10 +208,7 @@ extension Binder {
     }
   }
 
-  func bindWindow(
-    _ call: FunctionCall, _ over: FunctionCall.Window, _ candidates: [FunctionDefinition],
-    at span: SyntaxSpan
-  ) throws(EngineError) -> BoundExpression {
+  private func checkWindowCall(_ call: FunctionCall, at span: SyntaxSpan) throws(EngineError) {
     guard level.clause.allowsWindows else {
       throw .sql(
         .windowingError, "window functions are not allowed in \(level.clause.name)", at: span)
@@ -224,6 +228,13 @@ extension Binder {
         .featureNotSupported, "aggregate ORDER BY is not implemented for window functions", at: span
       )
     }
+  }
+
+  func bindWindow(
+    _ call: FunctionCall, _ over: FunctionCall.Window, _ candidates: [FunctionDefinition],
+    at span: SyntaxSpan
+  ) throws(EngineError) -> BoundExpression {
+    try checkWindowCall(call, at: span)
     level.isInWindow = true
     defer { level.isInWindow = false }
     let arguments = try bindAll(call.arguments.map(\.value))

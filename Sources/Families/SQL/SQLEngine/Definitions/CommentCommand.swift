@@ -14,9 +14,8 @@ struct CommentCommand {
     case (.constraint, .constraintOnDomain(let name, let domain)):
       var type = try session.names.userType(domain.name)
       guard type.domain?.checks.contains(where: { $0.name == name.text }) == true else {
-        throw .sql(
-          .undefinedObject, "constraint \"\(name.text)\" for domain \(type.name) does not exist",
-          at: name.span)
+        let message = "constraint \"\(name.text)\" for domain \(type.name) does not exist"
+        throw .sql(.undefinedObject, message, at: name.span)
       }
       type.partComments[name.text] = text
       session.catalogEditor.put(.type(type))

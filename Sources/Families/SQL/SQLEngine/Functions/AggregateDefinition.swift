@@ -27,7 +27,8 @@ struct AggregateDefinition: Sendable {
       _ types: CallTypes, _ directArguments: [SQLValue], _ context: inout EvaluationContext
     ) throws(EngineError) -> any GroupedAccumulator
 
-  /// Whether the aggregate calls user-defined functions; see ``ExecutionContext/withEvaluation(for:_:)``.
+  /// Whether the aggregate calls user-defined functions; see
+  /// ``ExecutionContext/withEvaluation(for:_:)``.
   var runsRoutines: Bool { routine != nil }
 }
 

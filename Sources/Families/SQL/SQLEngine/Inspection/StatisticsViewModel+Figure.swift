@@ -106,7 +106,8 @@ extension StatisticsViewModel {
         tables.first { $0.name == featured.table }?.sample == nil
         ? "\(featured.table) has no statistics yet; the planner will sample the table when a query "
           + "needs them"
-        : "the statistics for \(featured.table) are stale; the planner will resample the table when a "
+        : "the statistics for \(featured.table) are stale; the planner will resample the "
+          + "table when a "
           + "query needs them"
       return Claim(
         words,

@@ -266,16 +266,13 @@ struct PartitionCommands {
     session.catalogEditor.put(.index(index))
     partition.indexes.append(index.id)
     if let carried {
-      for column in carried.columns where isPrimary {
-        if let childAttribute = attributeMap[column] {
-          partition.columns[childAttribute].isNotNull = true
-        }
-      }
+      let columns = carried.columns.compactMap { attributeMap[$0] }
+      for column in columns where isPrimary { partition.columns[column].isNotNull = true }
       partition.constraints.append(
         Constraint(
           id: session.database.newObjectID(), name: index.name,
           kind: isPrimary ? .primaryKey(index: index.id) : .unique(index: index.id),
-          columns: carried.columns.compactMap { attributeMap[$0] },
+          columns: columns,
           isDeferrable: carried.isDeferrable, isInitiallyDeferred: carried.isInitiallyDeferred))
     }
     session.catalogEditor.put(.relation(partition))

@@ -30,7 +30,8 @@ struct UserAggregate {
 
 /// The per-group states of a user-defined aggregate.
 ///
-/// Its functions use the session's own evaluation context; see ``ExecutionContext/withEvaluation(for:_:)``.
+/// Its functions use the session's own evaluation context; see
+/// ``ExecutionContext/withEvaluation(for:_:)``.
 struct UserAggregateStates: GroupedAccumulator {
   private let session: SQLSession
   private let transition: any Evaluator

@@ -29,7 +29,8 @@ extension SQLRequest {
       let own = (parts[node] ?? []).joined(separator: ", ")
       let condition = "\(text) IN (\(own))" + (node == nullNode ? " OR \(text) IS NULL" : "")
       let question =
-        "COPY (SELECT \(table.insertableColumnList) FROM \(table.text) WHERE \(condition)) TO STDOUT;"
+        "COPY "
+        + "(SELECT \(table.insertableColumnList) FROM \(table.text) WHERE \(condition)) TO STDOUT;"
       let lines = try session.execute(question).lines().text
       statements.append((node, ClientStatement(table.copyStatement(with: lines))))
     }

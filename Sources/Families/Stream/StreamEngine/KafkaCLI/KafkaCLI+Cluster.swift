@@ -114,7 +114,8 @@ extension KafkaCLI {
       }
       if error != .electionNotNeeded {
         failures.append(
-          "Error completing leader election (\(type)) for partition: \(metadata.name(of: partitionID)): "
+          "Error completing leader election (\(type)) for partition: "
+            + "\(metadata.name(of: partitionID)): "
             + "org.apache.kafka.common.errors.\(error.code): \(error.message)")
       } else if !options.has("--all-topic-partitions") {
         valid.append(partitionID)

@@ -53,9 +53,7 @@ struct TableDDL {
 
   // MARK: - ALTER TABLE
 
-  func alter(
-    _ alteration: TableAlteration, _ context: StatementContext
-  ) throws(EngineError) {
+  func alter(_ alteration: TableAlteration, _ context: StatementContext) throws(EngineError) {
     let (name, isTolerant) = (alteration.name, alteration.isChangeTolerant)
     if alteration.toleratesAbsence, schema.lacks(name, context, { $0.tables[name.name] != nil }) {
       return

@@ -65,7 +65,8 @@ extension PlanReasons {
       if size.rows <= Self.smallRowCountMax {
         "the table is small"
       } else if share >= Self.highSelectivityMin {
-        "the condition is not selective (an estimated \(PlanText.integerText(share * 100))% of the rows)"
+        "the condition is not selective "
+          + "(an estimated \(PlanText.integerText(share * 100))% of the rows)"
       } else {
         "the planner estimated that it would not be faster"
       }

@@ -5,7 +5,8 @@ extension QueryFunction {
     QueryFunction(
       "FORMAT_TIMESTAMP", 1...3, always(.text), "a timestamp formatted with a pattern", formatTime),
     QueryFunction(
-      "TIMESTAMPTOSTRING", 1...3, always(.text), "a timestamp formatted with a pattern", formatTime),
+      "TIMESTAMPTOSTRING", 1...3, always(.text), "a timestamp formatted with a pattern",
+      formatTime),
     QueryFunction(
       "PARSE_TIMESTAMP", 2...3, always(.timestamp), "a timestamp parsed with a pattern", parseTime),
     QueryFunction(
