@@ -40,6 +40,8 @@ private let cases = [
   Case(name: "a wide character that just fits", text: "a日▏", width: 5, rows: ["> a日", "▏"]),
   Case(
     name: "an accent of its own has no cell", text: "e\u{301}x▏", width: 9, rows: ["> e\u{301}x▏"]),
+  Case(name: "a vowel sign has a cell", text: "कीकी▏", width: 5, rows: ["> की", "की▏"]),
+  Case(name: "a long syllable", text: "स्त्रीab▏", width: 7, rows: ["> स्त्रीa", "b▏"]),
   Case(name: "a joined emoji is one character", text: "👩‍💻▏x", width: 5, rows: ["> 👩‍💻▏x"]),
   Case(name: "a flag is one character", text: "🇩🇪🇫🇷▏", width: 5, rows: ["> 🇩🇪", "🇫🇷▏"]),
   Case(name: "a picture made wide", text: "❤\u{FE0F}▏", width: 9, rows: ["> ❤\u{FE0F}▏"]),

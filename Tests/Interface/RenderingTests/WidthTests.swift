@@ -1,4 +1,5 @@
 import EngineAPI
+import Foundation
 import Rendering
 import TestKit
 import Testing
@@ -8,14 +9,48 @@ import Testing
     let table: [(String, Int)] = [
       ("", 0), ("abc", 3), ("é", 1), ("e\u{301}", 1), ("漢字", 4), ("한글", 4), ("\u{1112}\u{1161}", 2),
       ("Ａ", 2), ("ｱ", 1), ("👍", 2), ("👍🏽", 2), ("👩‍💻", 2), ("👨‍👩‍👧‍👦", 2), ("🇩🇪", 2), ("❤", 1),
-      ("❤️", 2), ("1️⃣", 2), ("\u{200B}", 0), ("a\u{200B}b", 2), ("\u{301}", 0), ("क्ष", 2), ("नी", 1),
-      ("ภาษา", 4), ("\u{7}", 0), ("→", 1), ("█", 1), ("─", 1), ("✓", 1), ("🏴󠁧󠁢󠁥󠁮󠁧󠁿", 2), ("\u{AD}", 0),
-      ("√", 1), ("“”", 2),
+      ("❤️", 2), ("1️⃣", 2), ("\u{200B}", 0), ("a\u{200B}b", 2), ("\u{301}", 0), ("क्ष", 2), ("नी", 2),
+      ("ภาษา", 4), ("\u{7}", 0), ("→", 1), ("█", 1), ("─", 1), ("✓", 1), ("🏴󠁧󠁢󠁥󠁮󠁧󠁿", 2), ("\u{AD}", 1),
+      ("√", 1), ("“”", 2), ("किताबों की दुकान", 14), ("स्त्री", 4), ("क्\u{200D}ष", 2), ("தமிழ்", 4),
+      ("☝🏽", 2), ("\u{1F1E9}", 1),
     ]
     for (text, columns) in table {
       expectTrue(
         TextWidth.columns(of: text) == columns,
         "'\(text)' has \(TextWidth.columns(of: text)) columns, not \(columns)")
+    }
+  }
+
+  @Test func `code points are as wide as the C library says`() throws {
+    typealias Width = @convention(c) (UInt32) -> Int32
+    let symbol = try #require(dlsym(dlopen(nil, RTLD_NOW), "wcwidth"))
+    let wcwidth = unsafeBitCast(symbol, to: Width.self)
+    let locale = try #require(newlocale(1 << LC_CTYPE, "C.UTF-8", nil))
+    let previous = uselocale(locale)
+    defer {
+      uselocale(previous)
+      freelocale(locale)
+    }
+    // The widths of these depend on the version of Unicode or of the library.
+    let unsettled: [ClosedRange<UInt32>] = [
+      0x2630...0x2637, 0x268A...0x268F, 0x3164...0x3164, 0xFFA0...0xFFA0, 0xFFF9...0xFFFB,
+    ]
+    let different = (0x20..<0x10000 as Range<UInt32>).compactMap(Unicode.Scalar.init).filter {
+      let (value, expected) = ($0.value, Int(wcwidth($0.value)))
+      return expected >= 0 && expected != TextWidth.columns(ofScalar: $0)
+        && !unsettled.contains { $0.contains(value) }
+    }
+    #expect(different.map { String($0.value, radix: 16) } == [])
+  }
+
+  @Test func `a long syllable is split into cells of the same total width`() {
+    let table: [(String, [String])] = [
+      ("की", ["की"]), ("👩‍💻", ["👩‍💻"]), ("स्त्री", ["स्", "त्", "री"]), ("कीी", ["की", "ी"]),
+    ]
+    for (text, expected) in table {
+      let parts = text.flatMap(TextWidth.cellCharacters)
+      #expect(parts.map { String($0) } == expected)
+      #expect(parts.reduce(0) { $0 + TextWidth.columns(of: $1) } == TextWidth.columns(of: text))
     }
   }
 

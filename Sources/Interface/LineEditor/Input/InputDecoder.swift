@@ -6,7 +6,7 @@ import Rendering
 /// such as focus events and late query responses, are dropped so that they never reach the text.
 /// Only a lone Escape and Escape followed by a letter are passed to libedit's key maps.
 ///
-/// **Source:** ECMA-48 section 5.4; xterm's ctlseqs for the keys and for bracketed paste.
+/// **Source:** ECMA-48 section 5.4; xterm's ctlseqs for keys, the mouse and bracketed paste.
 struct InputDecoder {
   enum Event: Equatable, Sendable {
     case scalar(Unicode.Scalar)
@@ -154,12 +154,27 @@ struct InputDecoder {
   }
 
   private mutating func takeControlSequence(_ isComplete: Bool) -> Event? {
+    if start + 2 < bytes.count, bytes[start + 2] == UInt8(ascii: "M") {
+      return takeMouseReport(isComplete)
+    }
     // The Linux console sends function keys as `ESC [ [` and a letter.
     guard start + 2 < bytes.count, bytes[start + 2] == UInt8(ascii: "[") else {
       return takeSequence(parametersFrom: start + 2, isComplete)
     }
     if start + 3 < bytes.count || isComplete { start = min(start + 4, bytes.count) }
     return nil
+  }
+
+  /// A mouse report from a terminal without the SGR encoding: `ESC [ M`, then the button, column
+  /// and row, each as one byte with 32 added. These bytes are not UTF-8.
+  private mutating func takeMouseReport(_ isComplete: Bool) -> Event? {
+    guard start + 6 <= bytes.count else {
+      if isComplete { start = bytes.count }
+      return nil
+    }
+    let numbers = bytes[(start + 3)..<(start + 6)].map { Int($0) - 32 }
+    start += 6
+    return Self.mouseKey(numbers).map { .screen($0) }
   }
 
   /// Consumes a control sequence's parameter and intermediate bytes, up to its final byte.
@@ -194,7 +209,13 @@ struct InputDecoder {
     }
     let numbers = sequence.dropFirst(3).dropLast().split(separator: UInt8(ascii: ";"))
       .compactMap { UInt16(String(decoding: $0, as: UTF8.self)).map(Int.init) }
-    guard numbers.count == 3 else { return nil }
+    return mouseKey(numbers)
+  }
+
+  /// - Parameter numbers: the button, and the column and row counted from 1. A terminal reports
+  ///   a position that does not fit in a byte as a lower number.
+  private static func mouseKey(_ numbers: [Int]) -> ScreenKey? {
+    guard numbers.count == 3, numbers[1] > 0, numbers[2] > 0 else { return nil }
     let (row, column) = (numbers[2] - 1, numbers[1] - 1)
     switch numbers[0] {
     case 0: return .click(row: row, column: column)

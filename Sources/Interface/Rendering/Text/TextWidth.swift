@@ -1,18 +1,16 @@
-/// Measures the width of text in terminal columns.
+/// Measures the width of text in terminal columns, for tables, figures, the screen and the editor.
 ///
-/// The unit is the grapheme cluster, because terminals draw clusters: an emoji made of five code
-/// points is two columns wide, and a letter with three accents is one.
+/// A grapheme cluster is as wide as the sum of its code points, as wcwidth(3) and tmux count them.
+/// The exception is an emoji sequence, which terminals draw as one picture of two columns.
 ///
-/// | cluster | columns |
+/// | code point | columns |
 /// | --- | --- |
-/// | printable ASCII | 1 |
-/// | controls, combining marks on their own, joiners | 0 |
-/// | East Asian wide and fullwidth, emoji, flags, anything before U+FE0F | 2 |
-/// | several spacing letters in one cluster (Indic conjuncts) | their sum, at most 2 |
-/// | everything else | 1 |
+/// | controls, nonspacing marks, joiners | 0 |
+/// | East Asian wide and fullwidth, emoji | 2 |
+/// | everything else, including the spacing vowel signs of Indic scripts | 1 |
 ///
-/// **Source:** Unicode Standard Annex #11 (widths) and #29 (clusters). **Differs:** ambiguous
-/// characters are narrow, as terminals draw them outside East Asian locales.
+/// **Source:** Unicode Standard Annex #11 (widths) and #29 (clusters), and glibc's wcwidth(3).
+/// **Differs:** ambiguous characters are narrow, as terminals draw them outside East Asian locales.
 public enum TextWidth {
   /// The display width of a string. Control characters have zero width.
   /// - Complexity: O(n); one comparison per byte for ASCII.
@@ -42,24 +40,37 @@ public enum TextWidth {
     }
   }
 
-  /// The display width of one grapheme cluster: 0, 1 or 2.
+  /// The display width of one grapheme cluster. An Indic syllable can be wider than two columns.
   public static func columns(of character: Character) -> Int {
     if let ascii = character.asciiValue { return ascii >= 0x20 && ascii < 0x7F ? 1 : 0 }
     var sum = 0
     var isJoined = false
     for scalar in character.unicodeScalars {
-      switch scalar.value {
-      case 0xFE0F where sum > 0: return 2
-      case 0x200D: isJoined = true
-      // A skin tone modifier after a base emoji adds no width.
-      case 0x1F3FB...0x1F3FF where sum > 0: break
-      default:
-        if !isJoined || sum == 0 { sum += columns(of: scalar) }
-      }
-      if sum >= 2 { return 2 }
-      if scalar.value != 0x200D { isJoined = false }
+      // The emoji variation selector, a skin tone or a joined emoji makes an emoji sequence.
+      let isModifier = scalar.value == 0xFE0F || (0x1F3FB...0x1F3FF).contains(scalar.value)
+      if sum > 0, isModifier || (isJoined && scalar.properties.isEmoji) { return 2 }
+      sum += columns(ofScalar: scalar)
+      isJoined = scalar.value == 0x200D
     }
     return sum
+  }
+
+  /// Splits a cluster into parts of at most two columns, which fit in the cells of a grid. A vowel
+  /// sign stays with its consonant if there is room.
+  public static func cellCharacters(of character: Character) -> [Character] {
+    guard columns(of: character) > 2 else { return [character] }
+    var characters: [Character] = []
+    var (part, used) = ("", 0)
+    for scalar in character.unicodeScalars {
+      let width = columns(ofScalar: scalar)
+      if width > 0, used + width > 2 || scalar.properties.generalCategory != .spacingMark {
+        characters += part
+        (part, used) = ("", 0)
+      }
+      part.unicodeScalars.append(scalar)
+      used += width
+    }
+    return characters + part
   }
 
   /// Truncates text to a display width, ending it with an ellipsis if anything was removed.
@@ -91,18 +102,22 @@ public enum TextWidth {
     return alignsRight ? blanks + text : text + blanks
   }
 
-  private static func columns(of scalar: Unicode.Scalar) -> Int {
+  /// The display width of one code point: 0, 1 or 2.
+  public static func columns(ofScalar scalar: Unicode.Scalar) -> Int {
     let value = scalar.value
-    if value < 0x300 {
-      return value < 0x20 || (0x7F..<0xA0).contains(value) || value == 0xAD ? 0 : 1
-    }
+    if value < 0x300 { return value < 0x20 || (0x7F..<0xA0).contains(value) ? 0 : 1 }
     if isWide(value) { return 2 }
+    switch value {
     // Hangul vowels and final consonants combine with the preceding consonant into one syllable
     // block.
-    if (0x1160...0x11FF).contains(value) || (0xD7B0...0xD7FF).contains(value) { return 0 }
+    case 0x1160...0x11FF, 0xD7B0...0xD7FF: return 0
+    // Signs that precede a number are format characters, but are visible.
+    case 0x600...0x605, 0x6DD, 0x70F, 0x890, 0x891, 0x8E2, 0x110BD, 0x110CD: return 1
+    default: break
+    }
     switch scalar.properties.generalCategory {
-    case .nonspacingMark, .enclosingMark, .spacingMark, .format, .control, .surrogate,
-      .lineSeparator, .paragraphSeparator:
+    case .nonspacingMark, .enclosingMark, .format, .control, .surrogate, .lineSeparator,
+      .paragraphSeparator:
       return 0
     default: return 1
     }
