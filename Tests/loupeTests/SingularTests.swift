@@ -32,7 +32,7 @@ import Testing
   func `a count of one uses the singular`(family: String, lines: [String]) throws {
     let home = try ScratchHome()
     let views = try home.run(lines: ["\\view"], ["--family", family]).split(separator: "\n")
-      .dropFirst().map { "\\view " + $0.prefix { $0 != "\t" } }
+      .filter { $0.contains("\t") }.dropFirst().map { "\\view " + $0.prefix { $0 != "\t" } }
     try #require(views.count > 2)
     let all = lines + ["\\why"] + views + ["\\checkpoint", "\\crash"] + views
     // "Added 1 nodes" is what cypher-shell prints.

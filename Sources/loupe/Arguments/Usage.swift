@@ -58,7 +58,7 @@ enum Usage {
     Option(
       ["--size"], value: "120x32", .pictureSize, "with --svg: terminal size in columns and rows"),
     Option(["--seed"], value: "N", .seed, "random seed; with learn: an incident's variant"),
-    Option(["--clock"], value: "virtual", .clock, "advance time only with \\clock"),
+    Option(["--clock"], value: "virtual", .clock, "move time only with \\advance"),
     Option(["--keep-going"], .keepGoing, "continue after a statement fails"),
     Option(["--timeout"], value: "SECONDS", .timeout, "exit with status 5 after this many seconds"),
     Option(["--memory"], value: "SIZE", .memory, "memory limit, such as 500MB or 4GB"),

@@ -215,7 +215,8 @@ struct Interactive {
   private func greet() {
     let workbench = console.workbench
     let greeting = Greeting(
-      families: builtFamilies, folder: workbench.folderPath, isNarrow: terminal?.isOpen == true)
+      families: builtFamilies, folder: workbench.folderPath, isBesidePanes: terminal?.isOpen == true
+    )
     for line in greeting.lines { console.printer.output.write(line + "\n") }
     if let problem = history.problem {
       console.printer.errors.write("history: \(problem)\n")

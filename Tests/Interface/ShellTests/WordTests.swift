@@ -84,6 +84,10 @@ import Testing
         "\\view ", true, "0..<5 keyword", "[NAME [ARGUMENT …] [@NODE]] [--json | --live]",
         "6..<6 keys key --json --live"
       ),
+      ("\\pane o", true, "0..<5 keyword", "-", "6..<7"),
+      ("\\pane c", true, "0..<5 keyword", "-", "6..<7 close"),
+      ("\\pane close k", true, "0..<5 keyword", "-", "12..<13 keys key"),
+      ("\\watch o", true, "0..<6 keyword", "-", "7..<8 off"),
       ("\\reset o", true, "0..<6 keyword", "-", "7..<8 other"),
       ("\\nope x", true, "0..<5 error", "-", "7..<7"),
       ("\\format j", true, "0..<7 keyword", "-", "8..<9 json jsonl"),

@@ -64,9 +64,14 @@ struct CommandCompletion {
     case .family: return workbench.families.map { .init($0.name, summary: $0.system) }
     case .session: return sessions
     case .topic:
-      let names = topicArguments(after: words)
-      let isOne = command.name == "view" && !words.isEmpty
-      return names.map { .init($0) } + (isOne ? [] : topics(options: command.name == "view"))
+      let names = topicArguments(after: words).map { CompletionList.Candidate($0) }
+      guard words.isEmpty else {
+        // Only `\watch` takes several views.
+        let takesView = command.name == "watch" || (command.name == "pane" && words == ["close"])
+        return names + (takesView ? topics : [])
+      }
+      let others = ["view": ["--json", "--live"], "watch": ["off"], "pane": ["close"]]
+      return topics + (others[command.name] ?? []).map { .init($0) }
     case .format: return OutputFormat.allCases.map { .init($0.rawValue) }
     case .file:
       let others = ["record": "off", "run": "--echo"]
@@ -160,17 +165,15 @@ struct CommandCompletion {
     return []
   }
 
-  private func topics(options: Bool) -> [CompletionList.Candidate] {
+  private var topics: [CompletionList.Candidate] {
     // A family that fails to open offers no topics. The error is reported when it is opened
     // explicitly.
     let topics = (try? workbench.topics()) ?? []
     let family = workbench.currentFamily?.name ?? ""
-    let short = topics.map {
+    return topics.map {
       CompletionList.Candidate(
         Workbench.shortName($0.name, family: family), summary: $0.summary)
     }
-    let extra = options ? ["--json", "--live"] : ["off"]
-    return short + extra.map { .init($0) }
   }
 
   /// Multiword topics, such as `XGROUP CREATE`, are completed one word at a time.

@@ -27,7 +27,7 @@ extension EngineError {
     EngineError(
       "waiting", .conflict, "\(label) is still waiting, and no remaining statement can unblock it",
       hint:
-        "Unblock it from another session, advance time with \\clock, "
+        "Unblock it from another session, move time with \\advance, "
         + "or cancel it with Ctrl-C."
     )
   }

@@ -13,7 +13,7 @@ struct HelpSystem {
 
   /// - Throws: `reference` for an unknown topic, suggesting the closest match.
   func page(_ words: [String]) throws(EngineError) -> Outcome {
-    guard !words.isEmpty else { return view(overview) }
+    guard !words.isEmpty else { return view(HelpOverview.tasks(in: workbench)) }
     let (glossary, term) = (
       console?.hooks.glossary() ?? Glossary(markdown: ""), words.joined(separator: " ")
     )
@@ -48,6 +48,7 @@ struct HelpSystem {
     let first = words[0]
     if words.count == 1 {
       if first == "keys" { return keys }
+      if first == "commands" { return HelpOverview.commands }
       if let group = MetaCommand.Group(rawValue: first) { return page(of: group) }
       let bare = first.hasPrefix("\\") ? String(first.dropFirst()) : first
       if let command = MetaCommand.named(bare) { return page(of: command) }
@@ -78,7 +79,9 @@ struct HelpSystem {
     let families = workbench.families.map { ($0.name, $0.summary) }
     let pages = workbench.currentFamily?.manual().pages.map { ($0.name, $0.summary) } ?? []
     let groups = MetaCommand.Group.allCases.map { ($0.rawValue, $0.title) }
-    let others = [("keys", "keyboard shortcuts"), ("glossary", "database terms")]
+    let others = [
+      ("commands", "all commands"), ("keys", "keyboard shortcuts"), ("glossary", "database terms"),
+    ]
     return commands + families + groups + others + pages
   }
 
@@ -88,38 +91,12 @@ struct HelpSystem {
 
   // Help pages.
 
-  /// The top-level help page, which fits an 80×24 screen and points to all other pages.
-  private var overview: [String] {
-    // The fault commands are omitted to fit one screen; \help topology refers to them.
-    let groups = MetaCommand.Group.allCases.filter { $0 != .faults }.map { group in
-      let names = MetaCommand.all.filter { $0.group == group }.map { "\\\($0.name)" }
-      return (group.rawValue, names.joined(separator: " "))
-    }
-    let other = workbench.families.prefix(2).last?.name ?? ""
-    let own = workbench.currentFamily?.name ?? other
-    let first = "Type a statement. `\(other)` switches to \(other); "
-    return [first + "`\(other) …` runs one statement there."] + familyLines
-      + ["", "Or type a command. For help on a group, type \\help GROUP, as in \\help basics:"]
-      + HelpColumns.lines(groups + [("keys", "keyboard shortcuts")])
-      + [
-        "",
-        "\\help NAME explains a command, statement or term. Try \\help \(own), \\help glossary.",
-      ]
-  }
-
-  /// The family list, with two families per line if needed to fit the screen.
-  private var familyLines: [String] {
-    let lines = HelpColumns.lines(workbench.families.map { ($0.name, $0.system) })
-    guard lines.count > 4 else { return lines }
-    let half = (lines.count + 1) / 2
-    let pairs = (0..<half).map { (lines[$0], half + $0 < lines.count ? lines[half + $0] : "") }
-    let width = pairs.map(\.0.count).max() ?? 0
-    return pairs.map { $0 + String(repeating: " ", count: width + 4 - $0.count) + $1 }
-  }
-
   private func page(of group: MetaCommand.Group) -> [String] {
-    let commands = MetaCommand.all.filter { $0.group == group }
-    return [group.title, ""] + HelpColumns.lines(commands.map { (usage($0), $0.summary) })
+    let lines = HelpColumns.lines(group.commands.map { (usage($0), $0.summary) })
+    let related = HelpOverview.related(to: group).map {
+      HelpColumns.wrap($0, to: HelpColumns.width)
+    }
+    return [group.title, ""] + lines + (related.map { [""] + $0 } ?? [])
   }
 
   private func usage(_ command: MetaCommand) -> String {
@@ -134,7 +111,7 @@ struct HelpSystem {
 
   private func page(of command: MetaCommand) -> [String] {
     var lines = [usage(command), "", sentence(command.summary)]
-    for paragraph in command.details {
+    for paragraph in HelpOverview.preference(over: command.name) + command.details {
       lines.append("")
       lines += HelpColumns.wrap(paragraph, to: HelpColumns.width)
     }

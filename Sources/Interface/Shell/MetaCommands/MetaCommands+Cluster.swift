@@ -50,7 +50,7 @@ extension MetaCommand {
         "Cluster time is simulated. It advances only with `\\advance` or `\\step`, or while "
           + "a statement waits for other nodes. These waits take no real time. Under "
           + "`loupe serve`, it also follows the wall clock. `\\help faults` "
-          + "lists the faults that you can inject. \\undo and \\rewind also revert faults.",
+          + "lists the faults that you can inject. \\undo also reverts faults.",
       ],
       examples: [
         .init("\\topology sql cluster", "starts a primary and two asynchronous standbys"),
@@ -73,8 +73,9 @@ extension MetaCommand {
   ]
 
   /// Cluster commands. The cluster's engine parses their arguments.
-  private static let faultCommands = ClusterCommand.all.map { command in
-    MetaCommand(
+  private static let faultCommands = ClusterCommand.all.map { command -> MetaCommand in
+    if command.name == advanceCommand.name { return advanceCommand }
+    return MetaCommand(
       name: command.name, group: .faults, syntax: command.syntax, summary: command.summary
     ) { (call) throws(EngineError) in
       if command.name == "step" { return try TimelineCommand.step(call) }

@@ -9,7 +9,8 @@ extension MetaCommand {
       summary: "show help for a command, family or statement",
       details: [
         "TOPIC can be a backslash command, a family, `keys`, or a statement or group of "
-          + "statements in the current family. With no argument, \\help shows an overview."
+          + "statements in the current family. With no argument, \\help shows the main commands "
+          + "by task. `\\help commands` lists all of them."
       ],
       examples: [
         .init("\\help undo", "explains \\undo"),

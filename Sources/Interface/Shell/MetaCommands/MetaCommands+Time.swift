@@ -97,10 +97,25 @@ extension MetaCommand {
       details: [
         "DURATION is a number followed by ms, s, m, h or d. Events scheduled during that "
           + "interval, such as key expirations, are processed in order.",
-        "With `--clock virtual`, the clock advances only when you run this command.",
+        "With `--clock virtual`, the clock advances only with this command or `\\advance`.",
       ], examples: [.init("\\clock +60s", "advances the clock by one minute")]
     ) { (call) throws(EngineError) in try ClockCommand.run(call) },
   ]
+
+  /// It belongs to the faults, because in a cluster it is a step that `\undo` reverts.
+  static let advanceCommand = MetaCommand(
+    name: "advance", group: .faults, syntax: "DURATION",
+    summary: "move time forward, with or without a cluster",
+    details: [
+      "In a cluster, \\advance runs the simulation for up to an hour, as in `200ms` or `10s`, and "
+        + "shows what happened. It acts on the current family's cluster, or else on the only "
+        + "cluster that exists. `\\undo` reverts it.",
+      "Without such a cluster, it advances the clock that all families share, and shows the new "
+        + "time. DURATION is a number followed by ms, s, m, h or d. Events scheduled during that "
+        + "interval, such as key expirations, are processed in order. `\\undo` does not set this "
+        + "clock back.",
+    ], examples: [.init("\\advance 60s", "expires a key that has a TTL of one minute")]
+  ) { (call) throws(EngineError) in try ClockCommand.advance(call) }
 }
 
 /// Implements `\fork`.
@@ -161,7 +176,19 @@ private enum ForkCommand {
   }
 }
 
-/// Implements `\clock`.
+extension Workbench {
+  /// Whether there is no cluster for cluster commands to act on, so `\advance` moves the clock.
+  var advancesClock: Bool {
+    do throws(EngineError) {
+      _ = try clusterHost()
+      return false
+    } catch {
+      return currentFamily.map { error == .noCluster($0.name) } ?? false
+    }
+  }
+}
+
+/// Implements `\clock` and `\advance`.
 private enum ClockCommand {
   static func run(_ call: MetaCall) throws(EngineError) -> Outcome? {
     try call.expect(0...1)
@@ -171,7 +198,24 @@ private enum ClockCommand {
       }
       try call.workbench.moveClock(byMilliseconds: duration)
     }
-    let clock = call.workbench.clock
+    return time(of: call.workbench.clock)
+  }
+
+  static func advance(_ call: MetaCall) throws(EngineError) -> Outcome? {
+    let workbench = call.workbench
+    guard workbench.advancesClock else {
+      return try workbench.runClusterCommand("advance \(call.rest)")
+    }
+    let text = call.rest.dropFirst(call.rest.hasPrefix("+") ? 1 : 0)
+    guard let duration = Duration.milliseconds(text) else { throw call.usageError() }
+    try workbench.waitForStatements()
+    let step = workbench.steps.last + 1
+    try workbench.moveClock(byMilliseconds: duration)
+    if !workbench.steps.isHeld { workbench.steps.rename(step, to: "\\advance \(text)") }
+    return time(of: workbench.clock)
+  }
+
+  private static func time(of clock: WorkbenchClock) -> Outcome {
     var text = InstantText.text(ofMilliseconds: clock.nowMilliseconds)
     if clock.isVirtual { text += " (virtual)" }
     if clock.offsetMilliseconds > 0 { text += " (real time +\(clock.offsetMilliseconds) ms)" }

@@ -37,7 +37,10 @@ public final class RecoveryLog {
     let isAtServer = workbench.chosenServer(of: workbench.currentFamilyIndex) != nil
     let isAboutHere = call.namesLocalEngine ?? (!isAtServer || name == "set" || name == "unset")
     guard isAboutHere, !PasswordText.isIn("\\\(name) \(call.rest)") else { return false }
-    guard Self.loggedCommands.contains(name), name != "copy" || !call.writesFile else {
+    // Clusters are not recovered, and neither is their time.
+    let movesClock = name == "advance" && workbench.advancesClock
+    guard Self.loggedCommands.contains(name) || movesClock, name != "copy" || !call.writesFile
+    else {
       return false
     }
     let session = workbench.currentSessionName

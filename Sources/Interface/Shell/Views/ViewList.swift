@@ -11,14 +11,19 @@ struct ViewList {
   init(_ call: MetaCall) { self.call = call }
 
   /// The current family's views come first. On a terminal, the other open families follow by name
-  /// only, and only if that scrolls nothing out of the window.
+  /// only, and only if that scrolls nothing out of the window. The last line names all other
+  /// families, whose engines stay closed.
   func listOpenFamilies() throws(EngineError) -> Outcome {
     guard !workbench.families.isEmpty else { throw .noFamilies() }
     let all = try workbench.topics()
-    guard call.showsListsAsPages else { return rows(all) }
+    let otherNames = workbench.families.map(\.name).filter { $0 != workbench.currentFamily?.name }
+    let pointer =
+      otherNames.isEmpty
+      ? [] : ["\\view FAMILY lists the views of \(otherNames.joined(separator: ", "))."]
+    guard call.showsListsAsPages else { return rows(all, notices: pointer) }
     let own = try workbench.localHost(workbench.currentFamilyIndex).engine.topics
     var lines = self.lines(own)
-    let advice = ["", "\\view NAME draws one. \\view FAMILY lists the views of another family."]
+    let advice = ["", "\\view NAME draws a view, and \\panes keeps views on the screen."] + pointer
     let others = all.dropFirst(own.count).map(\.name).joined(separator: ", ")
     if !others.isEmpty {
       let more = [""] + HelpColumns.wrap("Other open families: \(others)", to: HelpColumns.width)
@@ -38,7 +43,7 @@ struct ViewList {
       topics.map { ($0.syntax.isEmpty ? $0.name : "\($0.name) \($0.syntax)", $0.summary) })
   }
 
-  private func rows(_ topics: [Topic]) -> Outcome {
+  private func rows(_ topics: [Topic], notices: [String] = []) -> Outcome {
     var batch = RowBatch(columnCount: 3)
     for topic in topics {
       batch.append(topic.name)
@@ -46,6 +51,8 @@ struct ViewList {
       batch.append(topic.summary)
     }
     let columns = ["view", "arguments", "what"].map { Column($0, type: "text", kind: .text) }
-    return .rows(RowList(columns: columns, batch: batch))
+    let list = RowList(columns: columns, batch: batch)
+    list.notices = notices
+    return .rows(list)
   }
 }

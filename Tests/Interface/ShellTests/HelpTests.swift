@@ -1,0 +1,48 @@
+import EngineAPI
+import Testing
+
+@testable import Shell
+@testable import Workbench
+
+/// A new user can find the main commands, and they work without preparation.
+@Suite struct HelpTests {
+  private let harness = ShellHarness()
+
+  private func commands(in text: String) -> Set<String> {
+    let names = text.split(separator: "\\").dropFirst().map { String($0.prefix(while: \.isLetter)) }
+    return Set(names)
+  }
+
+  @Test func `the overview fits a small window and teaches one command for each task`() {
+    let text = harness.reply("\\help")
+    let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(lines.count <= 23 && lines.allSatisfy { $0.count <= 78 }, "\(text)")
+    let named = commands(in: text)
+    #expect(named.allSatisfy { MetaCommand.named($0) != nil }, "\(named)")
+    #expect(named.isSuperset(of: ["undo", "advance", "view", "panes", "stop", "partition"]))
+    for name in ["rewind", "back", "forward", "clock", "step", "play", "watch", "pane"] {
+      #expect(!named.contains(name) && harness.run("\\help \(name)").contains("Prefer"), "\(name)")
+    }
+  }
+
+  @Test func `the reference lists every command, and the cluster page lists the faults`() {
+    #expect(commands(in: harness.run("\\help commands")) == Set(MetaCommand.names))
+    let faults = MetaCommand.Group.faults.commands.map(\.name)
+    #expect(commands(in: harness.run("\\help cluster")).isSuperset(of: faults))
+  }
+
+  @Test func `the list of views names the other families without opening them`() {
+    #expect(harness.run("\\view").contains("lists the views of other"))
+    #expect(!harness.workbench.isOpen(1))
+  }
+
+  @Test func `advance moves the clock unless there is a cluster`() {
+    let other = ShellHarness()
+    #expect(harness.run("\\advance 2h") == other.run("\\clock +2h"))
+    #expect(harness.run("\\timeline").contains("\\advance 2h"))
+    #expect(harness.run("\\advance soon").contains("usage: \\advance DURATION"))
+    _ = harness.run("\\topology raft")
+    _ = harness.run("\\advance 1s")
+    #expect(harness.run("\\clock") == other.run("\\clock"))
+  }
+}
