@@ -133,7 +133,7 @@ struct Track {
     let text = TextWidth.fitting(label, columns: room.count, ellipsis: ellipsis)
     guard text != ellipsis else { return }
     var index = room.lowerBound
-    for character in text {
+    for character in text.flatMap(TextWidth.cellCharacters) {
       let width = TextWidth.columns(of: character)
       guard width > 0, index < room.upperBound else { continue }
       cells[index] = StyledLine.Piece(text: String(character), role: role)

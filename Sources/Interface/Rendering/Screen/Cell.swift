@@ -46,6 +46,10 @@ struct Cell: Equatable {
 
   static func append(_ character: Character, _ style: Style, to cells: inout [Cell]) {
     let width = TextWidth.columns(of: character)
+    guard width <= 2 else {
+      for part in TextWidth.cellCharacters(of: character) { append(part, style, to: &cells) }
+      return
+    }
     if width > 0 { cells.append(Cell(character: character, style: style, width: UInt8(width))) }
     if width == 2 { cells.append(Cell(style: style, width: 0)) }
   }

@@ -70,7 +70,9 @@ struct CommandCompletion {
         let takesView = command.name == "watch" || (command.name == "pane" && words == ["close"])
         return names + (takesView ? topics : [])
       }
-      let others = ["view": ["--json", "--live"], "watch": ["off"], "pane": ["close"]]
+      let others = [
+        "view": ["--json", "--live"] + ItemPage.Options.names, "watch": ["off"], "pane": ["close"],
+      ]
       return topics + (others[command.name] ?? []).map { .init($0) }
     case .format: return OutputFormat.allCases.map { .init($0.rawValue) }
     case .file:
