@@ -90,14 +90,14 @@ struct BTreePages {
     return (shown.map { text.text(ofVersion: $0.version) }, 0)
   }
 
-  private static func first(of node: BTreeIndex.Node) -> TreeKey? {
+  static func first(of node: BTreeIndex.Node) -> TreeKey? {
     var node = node
     while let child = node.children.first { node = child }
     return node.entries.first
   }
 
   /// The leaf at the end of the path, or the first leaf.
-  func leaf(_ database: Database) -> BTreeViewModel.Leaf {
+  func leaf(_ engine: SQLEngine) -> BTreeViewModel.Leaf {
     var (node, number) = (tree.root, 1)
     for depth in 0..<levelStarts.count - 1 {
       let step = depth < path.count ? path[depth] : 0
@@ -108,23 +108,23 @@ struct BTreePages {
     let shownMax = BTreeViewModel.entriesShownMax
     let start = max(0, min((entryIndex ?? 0) - shownMax / 2, node.entries.count - shownMax))
     let end = min(node.entries.count, start + shownMax)
-    let heap = database.heaps[text.relation.heap]
     let entries = (start..<end).map { position in
       let index = node.entries[position].version
-      var isDead = true
-      if let heap, index < heap.versionCount, !heap.version(index).isRemoved {
-        let version = heap.version(index)
-        isDead =
-          database.transactions.status(of: version.xmin) == .aborted
-          || version.xmax != 0 && database.transactions.status(of: version.xmax) == .committed
-      }
       return BTreeViewModel.Leaf.Entry(
         key: text.text(ofVersion: index),
-        isTouched: position == entryIndex && tree.lastAccess?.kind != .removal, isDead: isDead)
+        isTouched: position == entryIndex && tree.lastAccess?.kind != .removal,
+        isDead: isDead(index, engine))
     }
     return BTreeViewModel.Leaf(
       number: number, entries: entries, omittedBefore: start, omittedAfter: node.entries.count - end
     )
+  }
+
+  /// Whether no snapshot can see an entry's row version.
+  func isDead(_ index: Int, _ engine: SQLEngine) -> Bool {
+    guard let heap = engine.database.heaps[text.relation.heap], index < heap.versionCount
+    else { return true }
+    return heap.version(index).isRemoved || engine.isRemovable(heap.version(index))
   }
 
   var touch: BTreeViewModel.Touch? {

@@ -2,23 +2,31 @@ import EngineAPI
 
 extension BTreeViewModel {
   func figure() -> Figure {
-    let percent = fill >= 1 ? 100 : min(99, Int((fill * 100).rounded()))
     var parts: [Figure] = [
       entryCount == 0
         ? .text("The index is empty: its root is a leaf with no entries.")
         : .layers(LayeredTree(levels: levelNames, root: Self.node(root, columnsMax: 66)))
     ]
+    if !notes.isEmpty { parts.append(.notes(notes)) }
+    return .panel(panel(body: .stack(parts)))
+  }
+
+  /// The entries around the last access, and its path from the root.
+  var notes: [FigureNote] {
     var notes = entryCount == 0 ? [] : [FigureNote("p\(leaf.number)", leafText)]
     if let touch { notes.append(FigureNote("last", FigureText(Self.description(touch, columns)))) }
-    if !notes.isEmpty { parts.append(.notes(notes)) }
-    return .panel(
-      Figure.Panel(
-        title: "btree", subject: "sql:\(index)",
-        facts: [
-          counted(entryCount, "entry", "entries"), "height \(height)",
-          counted(pageCount, "page"), "fill \(percent) %",
-          "\(fanOut) per page",
-        ], body: .stack(parts), claim: claim, keys: keys))
+    return notes
+  }
+
+  func panel(body: Figure) -> Figure.Panel {
+    let percent = fill >= 1 ? 100 : min(99, Int((fill * 100).rounded()))
+    return Figure.Panel(
+      title: "btree", subject: "sql:\(index)",
+      facts: [
+        counted(entryCount, "entry", "entries"), "height \(height)",
+        counted(pageCount, "page"), "fill \(percent) %",
+        "\(fanOut) per page",
+      ], body: body, claim: claim, keys: keys)
   }
 
   private var keys: [Figure.Key] {

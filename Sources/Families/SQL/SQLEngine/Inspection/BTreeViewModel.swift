@@ -62,7 +62,7 @@ struct BTreeViewModel: ViewModel {
     struct Entry: Equatable, Sendable {
       var key: String
       var isTouched: Bool
-      /// Its row version was replaced, deleted or rolled back, and awaits VACUUM.
+      /// No snapshot can see its row version, so VACUUM may remove it.
       var isDead: Bool
     }
 
@@ -98,7 +98,7 @@ struct BTreeViewModel: ViewModel {
     root = reader.root
     touch = reader.touch
     growth = reader.growth(among: root.leaves, engine)
-    leaf = reader.leaf(engine.database)
+    leaf = reader.leaf(engine)
     typedTable = ProofTable(text.relation, engine).typedName
     typedColumn = definition.keys.first?.attribute.map {
       Deparser.quoted(text.relation.columns[$0].name)

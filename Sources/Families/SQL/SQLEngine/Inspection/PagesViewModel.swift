@@ -82,7 +82,7 @@ struct PagesViewModel: ViewModel {
     }
   }
 
-  private static func page(_ page: HeapPage, _ number: Int, _ visibility: Visibility) -> Page {
+  static func page(_ page: HeapPage, _ number: Int, _ visibility: Visibility) -> Page {
     var result = Page(
       number: number, liveCount: 0, deadCount: 0, doubtfulCount: 0,
       removedCount: page.removedCount, isAllVisible: false)

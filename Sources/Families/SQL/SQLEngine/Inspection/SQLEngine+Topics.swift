@@ -26,6 +26,7 @@ extension SQLEngine {
       Topic(
         "sql.locks", "the locks that sessions hold, and those they wait for", syntax: "[TABLE]",
         sessionPane: 2),
+      Topic("sql.waits", "the wait-for graph of blocked sessions, and the last deadlock"),
       Topic("sql.transactions", "open transactions: isolation level, snapshot, reads and writes"),
       Topic("sql.wal", "the write-ahead log: its records, and which are durable", pane: 3),
       Topic("sql.recovery", "the WAL records that the last recovery replayed and rolled back"),
@@ -58,6 +59,7 @@ extension SQLEngine {
     case "sql.plan": return try PlanViewModel(self, arguments)
     case "sql.slow": return try SlowViewModel(self, arguments)
     case "sql.locks": return try LocksViewModel(self, arguments)
+    case "sql.waits": return WaitsViewModel(self)
     case "sql.transactions": return TransactionsViewModel(self)
     case "sql.wal":
       if let viewModel = WALViewModel(self) { return viewModel }
@@ -93,7 +95,7 @@ extension SQLEngine {
   }
 
   /// The table that was written last, or else the newest table. Views without arguments show it.
-  private var lastWrittenTable: Relation? {
+  var lastWrittenTable: Relation? {
     let tables = database.catalog.relations.filter {
       $0.kind == .table && database.heaps[$0.heap] != nil
     }
@@ -104,9 +106,13 @@ extension SQLEngine {
   /// table.
   private func indexOrDefault(_ name: String?) throws(EngineError) -> IndexDefinition? {
     if let name { return try index(named: name) }
-    guard let table = lastWrittenTable else { return nil }
-    return ([table.primaryKeyIndex].compactMap { $0 } + table.indexes).lazy
-      .compactMap(database.catalog.index).first { database.indexes[$0.storage] != nil }
+    return lastWrittenTable.flatMap { storedIndexes(of: $0).first }
+  }
+
+  /// A table's indexes that have pages, beginning with its primary key.
+  func storedIndexes(of table: Relation) -> [IndexDefinition] {
+    ([table.primaryKeyIndex].compactMap { $0 } + table.indexes)
+      .compactMap(database.catalog.index).filter { database.indexes[$0.storage] != nil }
   }
 
   /// Whether a session at the prompt is connected to the database of an object. Views prefer such

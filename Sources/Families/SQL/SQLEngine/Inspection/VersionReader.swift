@@ -10,10 +10,10 @@ struct VersionReader {
   private static let chainLengthMax = 64
   private static let chainShownMax = 4
 
-  private let engine: SQLEngine
-  private let relation: Relation
-  private let heap: Heap
-  private let text: TableText
+  let engine: SQLEngine
+  let relation: Relation
+  let heap: Heap
+  let text: TableText
   private let formattingSession: SQLSession
   private let keyColumns: [Int]
 
@@ -68,7 +68,7 @@ struct VersionReader {
     return (versions, start > 0 || versions.count < storedCount)
   }
 
-  private func exists(_ index: Int) -> Bool {
+  func exists(_ index: Int) -> Bool {
     index >= 0 && index < heap.versionCount && !heap.version(index).isRemoved
   }
 
@@ -159,7 +159,7 @@ struct VersionReader {
   }
 
   /// Whether a session's next statement would see a version.
-  private func sees(_ session: SQLSession?, _ version: RowVersion) -> Bool {
+  func sees(_ session: SQLSession?, _ version: RowVersion) -> Bool {
     let manager = engine.database.transactions
     let view = session?.transaction?.snapshot ?? session?.run?.snapshot ?? manager.takeSnapshot()
     return Visibility(

@@ -6,44 +6,60 @@ extension VersionsViewModel {
     var parts: [Figure] = [
       versions.isEmpty ? .text("Table \(table) has no recent row versions.") : .table(grid(shown))
     ]
-    let notes =
-      blocked.prefix(Self.viewersShownMax).map { FigureNote("locks", $0.waitText) }
-      + shown.compactMap(viewModelNote) + [transactionsNote, vacuumNote].compactMap { $0 }
+    let notes = sessionNotes + [transactionsNote, vacuumNote].compactMap { $0 }
     if !notes.isEmpty { parts.append(.notes(notes)) }
-    return .panel(
-      Figure.Panel(
-        title: "mvcc", subject: "sql:\(table)" + (key.isEmpty ? "" : " (\(key))"),
-        facts: (isPartial ? ["most recently written rows"] : []) + ["next T\(nextID)"],
-        body: .stack(parts),
-        claim: claim,
-        keys: [
-          .init("A", "session A", "\\session A"), .init("B", "session B", "\\session B"),
-          .init("l", "begin at level", "BEGIN ISOLATION LEVEL ", isDraft: true),
-          .init("u", "update", "UPDATE \(reach.typedName) SET ", isDraft: true),
-          .init("V", "vacuum", "VACUUM \(reach.typedName);"),
-        ], participants: shown.map(\.session)))
+    return .panel(panel(body: .stack(parts)))
   }
 
+  /// The sessions' waits, and then their snapshots.
+  var sessionNotes: [FigureNote] {
+    blocked.prefix(Self.viewersShownMax).map { FigureNote("locks", $0.waitText) }
+      + shownViewers.compactMap(viewModelNote)
+  }
+
+  func panel(body: Figure) -> Figure.Panel {
+    Figure.Panel(
+      title: "mvcc", subject: "sql:\(table)" + (key.isEmpty ? "" : " (\(key))"),
+      facts: (isPartial ? ["most recently written rows"] : []) + ["next T\(nextID)"],
+      body: body, claim: claim,
+      keys: [
+        .init("A", "session A", "\\session A"), .init("B", "session B", "\\session B"),
+        .init("l", "begin at level", "BEGIN ISOLATION LEVEL ", isDraft: true),
+        .init("u", "update", "UPDATE \(reach.typedName) SET ", isDraft: true),
+        .init("v", "vacuum", "VACUUM \(reach.typedName);", isDraft: true),
+      ], participants: shownViewers.map(\.session))
+  }
+
+  private var shownViewers: [Viewer] { shownViewerIndexes.map { viewers[$0] } }
+
   /// If not all sessions fit, those in a transaction are preferred.
-  private var shownViewers: [Viewer] {
+  var shownViewerIndexes: [Int] {
     let ranked = viewers.indices.sorted {
       (viewers[$0].transaction == nil ? 1 : 0, $0) < (viewers[$1].transaction == nil ? 1 : 0, $1)
     }
-    return ranked.prefix(Self.viewersShownMax).sorted().map { viewers[$0] }
+    return ranked.prefix(Self.viewersShownMax).sorted()
   }
 
   private func grid(_ shown: [Viewer]) -> FigureTable {
     let hasRemovable = versions.contains(where: \.isRemovable)
-    let rows = versions.map { version in
-      FigureTable.Row(
-        styled: [
-          "v\(version.number)", Self.text(version.xmin, version.xminMark),
-          version.xmax == 0 ? FigureText("-", .dim) : Self.text(version.xmax, version.xmaxMark),
-          FigureText(version.text),
-        ] + shown.map { Self.cell(version, $0) }
-          + (hasRemovable ? [FigureText(version.isRemovable ? "✝" : "", .bad)] : []),
-        role: version.isRemovable ? .dim : .plain, explanation: Self.explanation(version))
-    }
+    return FigureTable(
+      Self.headings(shown, hasRemovable: hasRemovable),
+      rows: versions.map { Self.row($0, shown, hasRemovable: hasRemovable) },
+      omittedCount: versionCount - versions.count, omittedWhat: "older versions")
+  }
+
+  static func row(_ version: Version, _ shown: [Viewer], hasRemovable: Bool) -> FigureTable.Row {
+    FigureTable.Row(
+      styled: [
+        "v\(version.number)", Self.text(version.xmin, version.xminMark),
+        version.xmax == 0 ? FigureText("-", .dim) : Self.text(version.xmax, version.xmaxMark),
+        FigureText(version.text),
+      ] + shown.map { Self.cell(version, $0) }
+        + (hasRemovable ? [FigureText(version.isRemovable ? "✝" : "", .bad)] : []),
+      role: version.isRemovable ? .dim : .plain, explanation: Self.explanation(version))
+  }
+
+  static func headings(_ shown: [Viewer], hasRemovable: Bool) -> [FigureTable.Heading] {
     let sessions = shown.map { viewer in
       FigureTable.Heading(
         viewer.transaction.map { "\(viewer.session) T\($0)" } ?? viewer.session,
@@ -56,9 +72,7 @@ extension VersionsViewModel {
       .init("xmax", alignsRight: true, meaning: "the transaction that replaced or deleted it"),
       .init("row"),
     ]
-    return FigureTable(
-      headings + sessions + (hasRemovable ? [.init("")] : []), rows: rows,
-      omittedCount: versionCount - versions.count, omittedWhat: "older versions")
+    return headings + sessions + (hasRemovable ? [.init("")] : [])
   }
 
   private static func text(_ id: TransactionID, _ mark: String) -> FigureText {

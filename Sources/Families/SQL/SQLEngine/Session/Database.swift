@@ -9,6 +9,10 @@ final class Database {
   var catalog: Catalog
   var heaps: [ObjectID: Heap] = [:]
   var indexes: [ObjectID: BTreeIndex] = [:]
+  /// The recorder of all heaps; nil unless a view is open.
+  var itemRecorder: ItemRecorder? {
+    didSet { for heap in heaps.values { heap.recorder = itemRecorder } }
+  }
   let statistics = StatisticsStore()
   private(set) var sequences: [ObjectID: SequenceState] = [:]
   /// The write-ahead log.
@@ -70,6 +74,8 @@ final class Database {
     let heap = Heap(id: id)
     if !isTemporary { heap.changes = heapLog }
     heaps[id] = heap
+    heap.recorder = itemRecorder
+    itemRecorder?.noteUse(of: heap.collection)
     return heap
   }
 
@@ -83,7 +89,9 @@ final class Database {
   /// - Parameter storages: maps each storage ID to the object that used it.
   func release(_ storages: [ObjectID: ObjectID]) {
     for (storage, id) in storages where catalog.objects[id]?.storageID != storage {
-      heaps[storage] = nil
+      if let heap = heaps.removeValue(forKey: storage) {
+        itemRecorder?.noteRelease(of: heap, successor: catalog.relation(id)?.heap)
+      }
       indexes[storage] = nil
       statistics.forget(storage)
     }

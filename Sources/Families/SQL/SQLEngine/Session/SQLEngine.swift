@@ -44,6 +44,8 @@ final class SQLEngine: Engine {
   private var earlierChangeCount = 0
   /// The sessions with a blocked statement, in the order in which they began to wait.
   var waiting: [SQLSession] = []
+  /// The most recent deadlock, for `\view sql.waits`.
+  var lastDeadlock: WaitsViewModel.Deadlock?
   /// The last query's result, if its rows are still being produced on demand.
   weak var pulledRows: PulledRows?
   var pausedRuns: [PausedRun] = []
@@ -126,6 +128,8 @@ final class SQLEngine: Engine {
     for statement in statementQueue.pausedStatements() { statement.interrupt() }
     do throws(StorageError) {
       try database.log.log?.rollBackAfterError()
+      let recorder = itemRecorder
+      defer { itemRecorder = recorder }
       database = Database(
         environment: environment, lastVersion: database.catalog.numbers.lastVersion)
       for session in sessions { session.database = database }

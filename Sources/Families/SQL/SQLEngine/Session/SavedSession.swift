@@ -237,6 +237,7 @@ struct TemporaryObjects {
     for _ in 0..<(try reader.count()) {
       let heap = try heap(&reader)
       database.heaps[heap.id] = heap
+      heap.recorder = database.itemRecorder
     }
     for relation in session.catalog.relations where relation.schema == session.temporarySchema {
       if relation.onCommit != .preserve { session.hasCommitActions = true }

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// A table's row versions (heap tuples) in insertion order, stored in columnar pages.
 ///
 /// Invariants:
@@ -31,6 +33,8 @@ final class Heap {
   var liveCount: Int { versionCount - vacuumMark.removedCount }
   /// Writes changes to the WAL; nil for temporary tables and during WAL replay.
   var changes: HeapLog?
+  /// Receives the versions that statements read and write; nil unless a view is open.
+  var recorder: ItemRecorder?
 
   init(id: ObjectID) { self.id = id }
 
@@ -44,6 +48,7 @@ final class Heap {
     writablePage().append(row, RowVersion(xmin: writer, cmin: command, next: index))
     versionCount += 1
     changes?.insert(row, at: index, of: self, by: writer)
+    recorder?.noteInserts(index..<versionCount, in: self)
     return index
   }
 
@@ -65,6 +70,7 @@ final class Heap {
       versionCount += part
     }
     changes?.insert(columns, rows: 0..<count, at: first, of: self, by: writer)
+    recorder?.noteInserts(first..<versionCount, in: self)
     return first..<versionCount
   }
 
@@ -127,6 +133,7 @@ final class Heap {
   /// Marks a version as deleted by setting its xmax.
   /// - Parameter next: the version that replaces it, for recovery; nil for a plain deletion.
   func markDeleted(_ index: Int, by writer: TransactionID, command: UInt32, next: Int? = nil) {
+    recorder?.noteDeletion(index, by: writer, in: self)
     deletedCount += 1
     page(of: index).markDeleted(
       index % HeapPage.rowCountMax, by: writer, command: command, next: next ?? index)
@@ -141,6 +148,7 @@ final class Heap {
     command: UInt32
   ) -> Int {
     let index = versionCount
+    recorder?.noteUpdate(old, by: writer, in: self)
     deletedCount += 1
     page(of: old).markDeleted(old % HeapPage.rowCountMax, by: writer, command: command, next: index)
     writablePage().append(row, RowVersion(xmin: writer, cmin: command, next: index))

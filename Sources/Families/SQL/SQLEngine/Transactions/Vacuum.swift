@@ -24,6 +24,7 @@ struct Vacuum {
     var keptCount = 0
   }
 
+  private let relation: Relation
   private let heap: Heap
   private let indexes: [IndexDefinition]
   /// The catalog version that ``indexes`` came from. If it changes, VACUUM must start over.
@@ -38,6 +39,7 @@ struct Vacuum {
   /// - Returns: nil for a relation without a heap.
   init?(_ relation: Relation, _ database: Database) {
     guard relation.heap != 0, let heap = database.heaps[relation.heap] else { return nil }
+    self.relation = relation
     self.heap = heap
     indexes = relation.indexes.compactMap { database.catalog.index($0) }
     catalogVersion = database.catalog.version
@@ -56,7 +58,8 @@ struct Vacuum {
     let limits = engine.vacuumLimits
     let endedCount = heap.deletedCount - heap.vacuumMark.endedCount
     usesBulkDelete = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
-    while !isDone { vacuumPage(engine.database, limits) }
+    let reader = reader(engine)
+    while !isDone { vacuumPage(engine.database, limits, reader) }
     finishBatch(engine.database)
     if isAutomatic {
       heap.usage.autovacuums.add(at: engine.statementTime)
@@ -69,11 +72,18 @@ struct Vacuum {
   /// Vacuums the next page.
   mutating func step(_ engine: SQLEngine) {
     guard !isDone else { return }
-    vacuumPage(engine.database, engine.vacuumLimits)
+    vacuumPage(engine.database, engine.vacuumLimits, reader(engine))
     finishBatch(engine.database)
   }
 
-  private mutating func vacuumPage(_ database: Database, _ limits: VacuumLimits) {
+  /// Describes the removed versions for views; nil unless one is open.
+  private func reader(_ engine: SQLEngine) -> VersionReader? {
+    heap.recorder == nil ? nil : try? VersionReader(engine, relation)
+  }
+
+  private mutating func vacuumPage(
+    _ database: Database, _ limits: VacuumLimits, _ reader: VersionReader?
+  ) {
     let page = heap.pages[nextPage]
     let first = nextPage * HeapPage.rowCountMax
     nextPage += 1
@@ -85,6 +95,7 @@ struct Vacuum {
     }
     for (slot, version) in page.versions.enumerated() where !version.isRemoved {
       if limits.allowRemoval(of: version, database.transactions) {
+        reader?.noteRemoval(first + slot)
         remove(first + slot, database)
       } else if version.xmax != TransactionManager.none,
         database.transactions.status(of: version.xmax) == .committed

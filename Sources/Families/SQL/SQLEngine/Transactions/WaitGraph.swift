@@ -93,6 +93,7 @@ extension SQLEngine {
         .min { deadlockTimeoutMilliseconds(of: $0) < deadlockTimeoutMilliseconds(of: $1) }
       guard let victim else { return nil }
       let error = deadlock(cycle, seenBy: victim)
+      lastDeadlock = WaitsViewModel.Deadlock(cycle, victim: victim, self)
       guard victim === session else {
         fail(victim, error)
         continue

@@ -34,6 +34,7 @@ final class LookupJoinRun {
       let index = database.indexes[probe.storage]
     else { throw .internalError("an index that is gone") }
     let reader = join.reading.reader(heap)
+    heap.recorder?.noteSearch(of: probe.storage, in: heap)
     let left = try join.outer.open(context)
     return BatchStream { () throws(EngineError) in
       while true {
@@ -85,7 +86,7 @@ final class LookupJoinRun {
       }
       guard progress.pairs.lefts.count >= pairCountMax else { continue }
       progress.foundCount += progress.pairs.lefts.count
-      try flush(&progress, reader)
+      try flush(&progress, heap, reader)
       try context.checkInterrupt()
       if let result = progress.pairs.takeResult() {
         self.progress = progress
@@ -93,17 +94,20 @@ final class LookupJoinRun {
       }
     }
     progress.foundCount += progress.pairs.lefts.count
-    try flush(&progress, reader)
+    try flush(&progress, heap, reader)
     index.usage.scanCount += batch.count
     context.meter?.add(join.inner, loops: batch.count, rows: progress.foundCount)
     return output.finish(batch, progress.pairs)
   }
 
-  private func flush(_ progress: inout Progress, _ reader: HeapReader) throws(EngineError) {
+  private func flush(_ progress: inout Progress, _ heap: Heap, _ reader: HeapReader)
+    throws(EngineError)
+  {
     let rightIndexes = output.shape.rightIndexes
     try output.flush(progress.batch, &progress.pairs, completing: progress.row) { versions in
       reader.columns(at: rightIndexes, of: versions)
-    } found: { _ in
+    } found: { versions in
+      heap.recorder?.noteReads(versions, in: heap)
     }
   }
 

@@ -20,8 +20,9 @@ struct BitmapHeapScan: PlanOperator {
         try context.checkInterrupt()
         let end = min(next + ColumnVector.batchRowCountMax, versions.count)
         defer { next = end }
-        let batch = reader.batch(of: Array(versions[next..<end]))
-        if let result = try filter.apply(batch, context) { return result }
+        let part = Array(versions[next..<end])
+        let batch = reader.batch(of: part)
+        if let result = try filter.apply(batch, of: part, in: heap, context) { return result }
       }
       return nil
     }

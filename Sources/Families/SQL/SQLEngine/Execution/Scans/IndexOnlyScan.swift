@@ -28,7 +28,8 @@ struct IndexOnlyScan: PlanOperator {
     return BatchStream { () throws(EngineError) in
       while let entries = try run.nextEntries() {
         let batch = batch(of: entries, index.order)
-        if let result = try filter.apply(batch, context) { return result }
+        let result = try filter.apply(batch, of: entries.map(\.version), in: heap, context)
+        if let result { return result }
       }
       return nil
     }

@@ -14,7 +14,8 @@ struct IndexScan: PlanOperator {
     let reader = reading.reader(heap)
     return BatchStream { [filter] () throws(EngineError) in
       while let versions = try run.nextVersions() {
-        if let result = try filter.apply(reader.batch(of: versions), context) { return result }
+        let batch = reader.batch(of: versions)
+        if let result = try filter.apply(batch, of: versions, in: heap, context) { return result }
       }
       return nil
     }

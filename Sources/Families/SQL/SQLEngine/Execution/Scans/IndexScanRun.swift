@@ -27,6 +27,7 @@ final class IndexScanRun {
     ranges = try probe.ranges(context)[...]
     reads = SerializableReads(context)
     index.usage.scanCount += 1
+    heap.recorder?.noteSearch(of: storage, in: heap)
   }
 
   /// Returns the next batch of visible row versions, or nil at the end of the scan.

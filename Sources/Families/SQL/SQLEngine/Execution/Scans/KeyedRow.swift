@@ -72,6 +72,7 @@ final class KeyedRow {
     where heap.isVisible(version, to: context.visibility) {
       let row = attributes.map { heap.value(version, $0) }
       guard try accepts(row, context) else { continue }
+      heap.recorder?.noteReads([version], in: heap)
       try take(try items.values(row, context))
       count += 1
     }
@@ -104,6 +105,7 @@ final class KeyedRow {
       }
       found = tree.versions(of: tree.key(values))
     }
+    heap.recorder?.noteSearch(of: index, in: heap)
     if let newest = found.last { heap.prefetch(newest, wanted) }
     context.work.countLookup(in: tree, of: heap, found: found)
     return found

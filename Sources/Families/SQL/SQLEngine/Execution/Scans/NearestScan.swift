@@ -43,7 +43,8 @@ struct NearestScan: PlanOperator {
         context.work.countLookup(in: tree, of: heap, found: versions)
         versions.removeAll { !context.visibility.sees(heap.version($0)) }
         if versions.isEmpty { continue }
-        if let result = try filter.apply(reader.batch(of: versions), context) { return result }
+        let batch = reader.batch(of: versions)
+        if let result = try filter.apply(batch, of: versions, in: heap, context) { return result }
       }
       return nil
     }

@@ -24,12 +24,16 @@ struct PageRuns {
     let keptCount: Int
     let runtimeFilters: ScanRuntimeFilters
     let test: RowTest?
+    /// Whether an open view marks the matching rows.
+    let reportsRows: Bool
   }
 
   /// The batches and work counters produced by one run of pages.
   private struct RunResult: Sendable {
     var batches: [Batch] = []
     var work = WorkCounts()
+    /// The matching rows of each page, by its offset in the run. See ``Task/reportsRows``.
+    var matches: [(offset: Int, slots: [Int]?, rows: [Int]?)] = []
   }
 
   private let task: Task
@@ -54,6 +58,9 @@ struct PageRuns {
     guard let yield = pendingRuns.removeFirst()() else { return nil }
     for page in run(0) { context.work.countPage(page, of: heap) }
     context.work = context.work + yield.work
+    for (offset, slots, rows) in yield.matches {
+      heap.recorder?.noteReads(page: nextPage + offset, slots: slots, at: rows, in: heap)
+    }
     nextPage += run(0).count
     return yield.batches
   }
@@ -65,7 +72,7 @@ struct PageRuns {
 
   private static func read(_ contents: [HeapPage.Content], _ task: Task) -> RunResult? {
     var (yield, filters) = (RunResult(), task.runtimeFilters)
-    for content in contents where content.visibleSlots?.isEmpty != true {
+    for (offset, content) in contents.enumerated() where content.visibleSlots?.isEmpty != true {
       var page = content.batch(of: task.attributes)
       var rows = filters.rows(of: &page, &yield.work)
       if let test = task.test, rows?.isEmpty != true {
@@ -74,6 +81,7 @@ struct PageRuns {
         rows = passing.count == page.count ? nil : passing
       }
       guard rows?.isEmpty != true else { continue }
+      if task.reportsRows { yield.matches.append((offset, content.visibleSlots, rows)) }
       if let last = yield.batches.indices.last, yield.batches[last].isUnderfilled {
         page.append(rows, to: &yield.batches[last])
       } else {

@@ -24,6 +24,16 @@ struct RowFilter {
     return rows?.count ?? batch.count > 0 ? batch.gathering(rows, firstColumns: keptCount) : nil
   }
 
+  /// Filters the rows that an index found, and reports those that pass to an open view.
+  func apply(
+    _ batch: Batch, of versions: @autoclosure () -> [Int], in heap: Heap,
+    _ context: ExecutionContext
+  ) throws(EngineError) -> Batch? {
+    let rows = try rows(of: batch, among: nil, context)
+    heap.recorder?.noteReads(versions(), at: rows, in: heap)
+    return rows?.count ?? batch.count > 0 ? batch.gathering(rows, firstColumns: keptCount) : nil
+  }
+
   /// Returns the given rows that satisfy the conditions. In both the argument and the result, nil
   /// means all rows.
   func rows(of batch: Batch, among rows: [Int]?, _ context: ExecutionContext) throws(EngineError)

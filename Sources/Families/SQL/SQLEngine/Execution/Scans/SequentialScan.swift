@@ -15,6 +15,7 @@ struct SequentialScan: PlanOperator {
     guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
     try SerializableReads(context)?.readTable(heap)
     heap.usage.scanCount += 1
+    heap.recorder?.noteUse(of: heap.collection)
     let run = SequentialScanRun(self, heap, context)
     return BatchStream { () throws(EngineError) in try run.next() }
   }
@@ -82,7 +83,8 @@ private final class SequentialScanRun {
     guard test != nil || filter.condition == nil && !runtimeFilters.isEmpty else { return }
     let task = PageRuns.Task(
       attributes: attributes, keptCount: scan.reading.keptCount,
-      runtimeFilters: runtimeFilters.reactivated, test: test)
+      runtimeFilters: runtimeFilters.reactivated, test: test,
+      reportsRows: heap.recorder?.acceptsReads == true)
     runs = PageRuns(task, of: pages, from: nextPage)
   }
 
@@ -113,7 +115,8 @@ private final class SequentialScanRun {
     nextPage += 1
     context.work.countPage(pages[number], of: heap)
     var page: PageBatch
-    if let slots = pages[number].visibleSlots(context.visibility) {
+    let slots = pages[number].visibleSlots(context.visibility)
+    if let slots {
       if slots.isEmpty { return nil }
       page = PageBatch(reader.batch(ofPage: number, slots: slots))
     } else {
@@ -123,6 +126,7 @@ private final class SequentialScanRun {
     if candidates?.isEmpty == true { return nil }
     for columnIndex in filter.condition?.columns ?? [] { page.unpack(columnIndex) }
     let rows = try filter.rows(of: page.batch, among: candidates, context)
+    heap.recorder?.noteReads(page: number, slots: slots, at: rows, in: heap)
     return rows?.count ?? page.count > 0 ? (page, rows) : nil
   }
 }
