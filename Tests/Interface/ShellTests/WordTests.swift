@@ -81,8 +81,9 @@ import Testing
       ("\\vie", true, "0..<4 keyword", "-", "0..<4 \\view"),
       ("\\view ke", true, "0..<5 keyword", "-", "6..<8 keys key"),
       (
-        "\\view ", true, "0..<5 keyword", "[NAME [ARGUMENT …] [@NODE]] [--json | --live]",
-        "6..<6 keys key --json --live"
+        "\\view ", true, "0..<5 keyword",
+        "[NAME [ARGUMENT …] [@NODE]] [--json | --live | OPTION …]",
+        "6..<6 keys key --json --live --rows --filter --from --open"
       ),
       ("\\pane o", true, "0..<5 keyword", "-", "6..<7"),
       ("\\pane c", true, "0..<5 keyword", "-", "6..<7 close"),
