@@ -75,6 +75,7 @@ final class SearchEngine {
     let call = Call(self, request, arguments)
     if let index = arguments["index"].flatMap({ catalog.indices[$0] }) {
       lastIndexUUID = index.uuid
+      itemRecorder?.noteUse(of: index.documentCollection)
     }
     var response: Response
     do throws(SearchError) { response = try call.run(handler) } catch {
@@ -124,10 +125,14 @@ final class SearchEngine {
 
   private func reopen() throws(EngineError) {
     try log.flushBuffers()
+    let recorder = itemRecorder
     do throws(StorageError) {
       (catalog, log) = try Catalog.open(on: environment.disk, now: now, environment.budget)
     } catch { throw error.engineError }
     catalog.refresh(now: now, environment.budget)
+    // The recorded writes were not committed.
+    recorder?.removeAll()
+    itemRecorder = recorder
   }
 }
 

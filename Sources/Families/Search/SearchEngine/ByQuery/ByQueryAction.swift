@@ -68,7 +68,9 @@ struct ByQueryAction {
   private func find(in indices: [ResolvedIndex]) throws(SearchError) -> [Found] {
     do throws(SearchError) {
       let runner = try SearchRunner(request.search, indices, call.context)
-      return try runner.run(countMax: .max).hits.compactMap { hit in
+      let hits = try runner.run(countMax: .max).hits
+      call.engine.itemRecorder?.noteReads(of: hits, runner, areTermsRead: true)
+      return hits.compactMap { hit in
         let target = runner.targets[hit.target]
         let document = target.readers[hit.reader].segment.stored[Int(hit.document)]
         return document.map { (target.index, $0) }

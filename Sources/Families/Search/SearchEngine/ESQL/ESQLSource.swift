@@ -82,6 +82,8 @@ struct ESQLSource {
       for reader in target.readers {
         let runner = PlanRunner(reader: reader, budget: call.context.budget)
         let matches = try runner.roots(target.plan)
+        call.engine.itemRecorder?.noteReads(
+          of: matches.documents.prefix(max(0, countMax - rows.count)), reader, in: target.index)
         for matchIndex in 0..<matches.count {
           guard rows.count < countMax else { return rows }
           if rows.count % 1024 == 0 { try PlanRunner.poll(call.context.budget) }

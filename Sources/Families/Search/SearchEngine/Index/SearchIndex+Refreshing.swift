@@ -12,6 +12,7 @@ extension SearchIndex {
     reportChange()
     expireDeletions(now: now)
     guard hasChanges else { return }
+    let before = activity?.itemRecorder?.segmentState(of: self)
     refreshCount += 1
     activity?.segmentChangeCount += 1
     for location in pendingDeletions.lazy.compactMap(\.location) {
@@ -24,6 +25,7 @@ extension SearchIndex {
     pendingDeletions = []
     localReaders.removeAll { $0.live.count == 0 }
     flushBuilder()
+    before?.reportChanges(in: self)
     mergeIfNeeded(budget)
   }
 
@@ -84,12 +86,14 @@ extension SearchIndex {
     else {
       return
     }
+    let before = activity?.itemRecorder?.segmentState(of: self)
     let merged = SegmentMerger(Array(localReaders[range])).merge(number: nextSegmentNumber)
     segmentCount += 1
     mergeCount += 1
     activity?.segmentChangeCount += 1
     localReaders.removeSubrange(range)
     adopt(merged, at: range.lowerBound)
+    before?.reportChanges(in: self)
   }
 
   /// The number of documents visible to searches.

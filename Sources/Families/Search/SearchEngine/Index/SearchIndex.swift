@@ -196,6 +196,7 @@ final class SearchIndex {
     builder.add(document, analyzed)
     unsavedCount += 1
     operations.indexed += 1
+    activity?.itemRecorder?.noteWrite(of: document.id, document, in: self)
     retire(documents.put(document))
     lastDocument = document
     if !deletions.isEmpty { deletions[document.id] = nil }
@@ -243,6 +244,7 @@ final class SearchIndex {
   }
 
   func remove(_ id: String, version: Int64, sequenceNumber: Int64, now: Int64) {
+    activity?.itemRecorder?.noteWrite(of: id, nil, in: self)
     retire(documents.remove(id))
     operations.deleted += 1
     deletions[id] = (version, now)

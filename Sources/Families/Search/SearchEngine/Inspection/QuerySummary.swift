@@ -138,6 +138,14 @@ struct QuerySummary: Equatable {
     return [FigureNote("query", line)]
   }
 
+  /// The scores of the hits on one line; nil if the search returned none.
+  var scoreNote: FigureNote? {
+    let scores = hits.map { hit -> FigureText in
+      "doc \(hit.id): \(Self.text(hit.score), .accent)"
+    }
+    return hits.isEmpty ? nil : FigureNote("scores", FigureText(joining: scores, separator: " · "))
+  }
+
   /// A bar for each hit; nil if the search returned none.
   var hitTable: Figure? {
     guard let top = hits.map(\.score).max() else { return nil }

@@ -14,6 +14,8 @@ struct RefreshViewModel: ViewModel {
 
   var rows: [Row]
 
+  init(rows: [Row]) { self.rows = rows }
+
   init(_ catalog: Catalog, now: Int64) {
     rows = catalog.indices.values.sorted { $0.name < $1.name }.map { Row($0, now: now) }
   }
@@ -38,10 +40,13 @@ struct RefreshViewModel: ViewModel {
         meaning: "deleted or replaced documents that searches still find"),
       .init("refresh"),
     ]
-    return .panel(
-      Figure.Panel(
-        title: "refresh", subject: "search", body: .table(FigureTable(headings, rows: lines)),
-        claim: claim, keys: [.init("r", "refresh", "POST /\(Figure.Key.selection)/_refresh")]))
+    return .panel(panel(body: .table(FigureTable(headings, rows: lines))))
+  }
+
+  func panel(body: Figure) -> Figure.Panel {
+    Figure.Panel(
+      title: "refresh", subject: "search", body: body, claim: claim,
+      keys: [.init("r", "refresh", "POST /\(Figure.Key.selection)/_refresh")])
   }
 }
 

@@ -7,10 +7,14 @@ extension SearchEngine {
       Topic(
         "search.index", "the inverted index of a field, and the scores of the last search",
         syntax: "[INDEX [FIELD [PREFIX]]]", pane: 1),
+      Topic("search.documents", "the documents of an index", syntax: "[INDEX]", pane: 2),
+      Topic(
+        "search.intersect", "how the postings lists of several terms are intersected",
+        syntax: "[INDEX FIELD TERM…]"),
       Topic(
         "search.fst", "the terms of a field as a prefix tree", syntax: "[INDEX [FIELD [PREFIX]]]"),
       Topic("search.analyze", "how an analyzer turns text into terms", syntax: "ANALYZER TEXT…"),
-      Topic("search.segments", "the segments of an index", syntax: "[INDEX]", pane: 2),
+      Topic("search.segments", "the segments of an index", syntax: "[INDEX]", pane: 3),
       Topic("search.refresh", "changes that are not yet visible to searches"),
       Topic("search.score", "how the last search scored a document", syntax: "[ID]"),
       Topic("search.translog", "the transaction log, and what a power failure would lose"),
@@ -45,7 +49,7 @@ extension SearchEngine {
     index(uuid: lastIndexUUID) ?? catalog.indices.values.min { $0.name < $1.name }
   }
 
-  private func index(named name: String?) throws(EngineError) -> SearchIndex? {
+  func index(named name: String?) throws(EngineError) -> SearchIndex? {
     guard let name else { return defaultIndex }
     guard let index = catalog.indices[name] else {
       throw EngineError(
@@ -57,7 +61,7 @@ extension SearchEngine {
 
   /// Looks up a field. The default is the last searched field, then the text field with the most
   /// words, then the first keyword field.
-  private func field(named name: String?, of index: SearchIndex) throws(EngineError) -> Field? {
+  func field(named name: String?, of index: SearchIndex) throws(EngineError) -> Field? {
     guard let name else {
       let last = lastFieldName.flatMap(index.mapping.field)
       if let last, last.type.isText || last.type.isKeyword { return last }
@@ -79,6 +83,31 @@ extension SearchEngine {
     return field
   }
 
+  /// The terms that the arguments name, or else those of the last search.
+  private func intersection(_ arguments: [String]) throws(EngineError) -> IntersectionViewModel {
+    guard let name = arguments.first else {
+      guard let search = lastSearch, let index = index(uuid: search.indexUUID) else {
+        return IntersectionViewModel()
+      }
+      let terms = search.lookups.compactMap { lookup in
+        index.mapping.field(lookup.field).map { (field: $0, bytes: lookup.bytes) }
+      }
+      return IntersectionViewModel(index, terms, isFromSearch: true)
+    }
+    guard let index = try index(named: name), arguments.count > 3,
+      let field = try field(named: arguments[1], of: index)
+    else {
+      throw usage(
+        "an index, a field and at least two terms are required",
+        hint: "\\view search.intersect books title quick fox")
+    }
+    guard field.type.isText || field.type.isKeyword else {
+      throw usage("only a text or keyword field has terms to intersect")
+    }
+    let terms = arguments.dropFirst(2).map { (field: field, bytes: Array($0.utf8)) }
+    return IntersectionViewModel(index, terms, isFromSearch: false)
+  }
+
   /// Never refreshes an index: a view shows pending changes as pending.
   func viewModel(of topic: String, arguments: [String]) throws(EngineError) -> any ViewModel {
     switch topic {
@@ -97,6 +126,12 @@ extension SearchEngine {
       }
       let search = lastSearch?.indexUUID == index.uuid ? lastSearch : nil
       return TermsViewModel(index, field, prefix: prefix, search: search, now: now)
+    case "search.documents":
+      guard let index = try index(named: arguments.first) else {
+        return EmptyIndexViewModel(view: "documents")
+      }
+      return DocumentsViewModel(index, now: now)
+    case "search.intersect": return try intersection(arguments)
     case "search.analyze":
       guard arguments.count > 1 else {
         throw usage(
@@ -131,9 +166,10 @@ extension SearchEngine {
 
   func arguments(of topic: String, after words: [String]) -> [String] {
     switch (topic, words.count) {
-    case ("search.index", 0), ("search.fst", 0), ("search.segments", 0):
+    case ("search.index", 0), ("search.fst", 0), ("search.segments", 0), ("search.documents", 0),
+      ("search.intersect", 0):
       catalog.indices.keys.sorted()
-    case ("search.index", 1), ("search.fst", 1):
+    case ("search.index", 1), ("search.fst", 1), ("search.intersect", 1):
       catalog.indices[words[0]]?.mapping.fields.keys.sorted() ?? []
     case ("search.analyze", 0):
       ["standard", "english", "german", "simple", "whitespace", "keyword"]

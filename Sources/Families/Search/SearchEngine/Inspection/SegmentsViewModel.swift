@@ -21,14 +21,14 @@ struct SegmentsViewModel: ViewModel {
   var deletedCount: Int
   var pending: RefreshViewModel.Row
 
-  init(_ index: SearchIndex, now: Int64) {
+  init(_ index: SearchIndex, now: Int64, countMax: Int = Self.countMax) {
     self.index = index.name
     segmentCount = index.readers.count
     mergeCount = index.mergeCount
     pending = RefreshViewModel.Row(index, now: now)
     waitingCount = pending.waitingCount
     deletedCount = index.readers.reduce(0) { $0 + $1.segment.count - $1.live.count }
-    rows = index.readers.suffix(Self.countMax).map { reader in
+    rows = index.readers.suffix(countMax).map { reader in
       Row(
         name: "_\(reader.segment.number)", documentCount: reader.live.count,
         deletedCount: reader.segment.count - reader.live.count,
@@ -60,7 +60,7 @@ struct SegmentsViewModel: ViewModel {
     return Claim(words, .rule(source: "Lucene, LogMergePolicy"))
   }
 
-  func figure() -> Figure {
+  var table: FigureTable {
     let largest = Double(max(1, waitingCount, rows.map(\.documentCount).max() ?? 0))
     var lines = rows.map { row in
       FigureTable.Row(styled: [
@@ -88,14 +88,16 @@ struct SegmentsViewModel: ViewModel {
       .init("terms", alignsRight: true, isOptional: true, meaning: "the terms of all fields"),
       .init("size", alignsRight: true, isOptional: true, meaning: "estimated memory use"),
     ]
-    return .panel(
-      Figure.Panel(
-        title: "segments", subject: "search:\(index)",
-        facts: [counted(segmentCount, "segment"), counted(mergeCount, "merge")],
-        body: .table(
-          FigureTable(
-            headings, rows: lines, omittedCount: segmentCount - rows.count,
-            omittedWhat: "older segments")),
-        claim: claim, keys: Self.keys(for: index)))
+    return FigureTable(
+      headings, rows: lines, omittedCount: segmentCount - rows.count, omittedWhat: "older segments")
   }
+
+  func panel(body: Figure) -> Figure.Panel {
+    Figure.Panel(
+      title: "segments", subject: "search:\(index)",
+      facts: [counted(segmentCount, "segment"), counted(mergeCount, "merge")], body: body,
+      claim: claim, keys: Self.keys(for: index))
+  }
+
+  func figure() -> Figure { .panel(panel(body: .table(table))) }
 }

@@ -2,17 +2,18 @@ import EngineAPI
 
 /// Reads a field's terms and postings across segments, with a bounded amount of work.
 struct TermReader {
-  private static let postingCountMax = 4
   /// Up to this many dictionary entries, distinct terms are counted exactly.
   private static let countedTermsMax = 1000
 
   private let field: Field
-  private let parts: [(reader: SegmentReader, terms: TermIndex)]
+  private let postingCountMax: Int
+  let parts: [(reader: SegmentReader, terms: TermIndex)]
   /// How many more postings may be checked for deleted documents.
-  private var remainingChecks = 50_000
+  private var remainingChecks: Int
 
-  init(_ index: SearchIndex, _ field: Field) {
-    self.field = field
+  init(_ index: SearchIndex, _ field: Field, postingCountMax: Int = 4, checkCountMax: Int = 50_000)
+  {
+    (self.field, self.postingCountMax, remainingChecks) = (field, postingCountMax, checkCountMax)
     parts = index.readers.compactMap { reader in
       reader.segment.fields[field.name].map { (reader, $0.terms) }
     }
@@ -39,16 +40,34 @@ struct TermReader {
 
   /// The first terms with a prefix, in dictionary order.
   func firstTerms(withPrefix prefix: [UInt8], countMax: Int) -> [[UInt8]] {
-    var ranges = parts.map { $0.terms.terms(withPrefix: prefix) }
     var found: [[UInt8]] = []
-    while found.count < countMax {
-      let heads = zip(parts, ranges).map { part, range in range.first.map { part.terms[$0] } }
-      guard let least = heads.compactMap({ $0 }).min(by: { $0.lexicographicallyPrecedes($1) })
-      else { break }
-      for index in heads.indices where heads[index] == least { ranges[index].removeFirst() }
-      found.append(Array(least))
+    scan(prefix: prefix, from: nil, isBackward: false) { term in
+      found.append(term)
+      return found.count < countMax
     }
     return found
+  }
+
+  /// Visits the terms with a prefix by merging the dictionaries, until `visit` returns false.
+  func scan(prefix: [UInt8], from start: [UInt8]?, isBackward: Bool, _ visit: ([UInt8]) -> Bool) {
+    var ranges = parts.map { part -> Range<Int> in
+      let all = part.terms.terms(withPrefix: prefix)
+      guard let start else { return all }
+      return all.clamped(
+        to: isBackward
+          ? 0..<part.terms.lowerBound(start + [0]) : part.terms.lowerBound(start)..<part.terms.count
+      )
+    }
+    while true {
+      let heads = zip(parts, ranges).map { part, range in
+        (isBackward ? range.last : range.first).map { part.terms[$0] }
+      }
+      let next = heads.compactMap { $0 }.min { $0.lexicographicallyPrecedes($1) != isBackward }
+      guard let next, visit(Array(next)) else { return }
+      for index in heads.indices where heads[index] == next {
+        ranges[index] = isBackward ? ranges[index].dropLast() : ranges[index].dropFirst()
+      }
+    }
   }
 
   /// A term with its first postings; nil if no searchable document has it.
@@ -66,7 +85,7 @@ struct TermReader {
         term.documentCount += postings.count(where: isLive)
       }
       for posting in postings.prefix(1000) {
-        guard term.postings.count < Self.postingCountMax else { break }
+        guard term.postings.count < postingCountMax else { break }
         guard isLive(posting) else { continue }
         let root = reader.segment.roots[Int(terms.documents[posting])]
         term.postings.append(

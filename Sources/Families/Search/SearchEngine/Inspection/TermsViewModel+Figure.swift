@@ -2,12 +2,7 @@ import EngineAPI
 
 extension TermsViewModel {
   func figure() -> Figure {
-    var top: [FigureNote] = []
-    if let sample {
-      let tokens = sample.terms.isEmpty ? "no terms" : sample.terms.joined(separator: " ")
-      top.append(FigureNote("analyze", "\"\(sample.text)\" \("→", .dim) \(tokens, .accent)"))
-    }
-    if let text = pending.summary { top.append(FigureNote("refresh", FigureText(text, .warning))) }
+    let top = [sampleNote, pendingNote].compactMap { $0 }
     var bottom: [FigureNote] = []
     if !segments.isEmpty {
       let older = segmentCount > segments.count ? ["\(segmentCount - segments.count) older"] : []
@@ -19,20 +14,40 @@ extension TermsViewModel {
       top.isEmpty ? nil : .notes(top), termTable, bottom.isEmpty ? nil : .notes(bottom),
       query?.hitTable,
     ]
-    let termsFact = (isTermCountExact ? "" : "at least ") + counted(termCount, "term")
-    return .panel(
-      Figure.Panel(
-        title: "index", subject: "search:\(index) \(field)",
-        facts: [counted(documentCount, "doc"), termsFact] + (analyzer.map { [$0] } ?? []),
-        body: .stack(parts.compactMap { $0 }), claim: claim, keys: keys))
+    let explain = Figure.Key("e", "explain hit", "\\view search.score \(Figure.Key.selection)")
+    return .panel(panel(body: .stack(parts.compactMap { $0 }), hitKey: explain))
   }
 
-  private var keys: [Figure.Key] {
-    let explain = Figure.Key("e", "explain hit", "\\view search.score \(Figure.Key.selection)")
-    return [
+  /// The panel above the list of all terms, which has room for two lines.
+  var listPanel: Figure.Panel {
+    let searchNotes = (query?.notes ?? []) + [query?.scoreNote].compactMap { $0 }
+    let notes = [pendingNote].compactMap { $0 } + searchNotes + [sampleNote].compactMap { $0 }
+    return panel(
+      body: notes.isEmpty ? .stack([]) : .notes(Array(notes.prefix(2))),
+      hitKey: .init("e", "explain top hit", "\\view search.score"))
+  }
+
+  private var sampleNote: FigureNote? {
+    guard let sample else { return nil }
+    let tokens = sample.terms.isEmpty ? "no terms" : sample.terms.joined(separator: " ")
+    return FigureNote("analyze", "\"\(sample.text)\" \("→", .dim) \(tokens, .accent)")
+  }
+
+  private var pendingNote: FigureNote? {
+    pending.summary.map { FigureNote("refresh", FigureText($0, .warning)) }
+  }
+
+  private func panel(body: Figure, hitKey: Figure.Key) -> Figure.Panel {
+    let termsFact = (isTermCountExact ? "" : "at least ") + counted(termCount, "term")
+    var keys: [Figure.Key] = [
       .init("s", "search", "GET /\(index)/_search?q=\(field):", isDraft: true),
       .init("a", "analyze", "\\view search.analyze \(analyzer ?? "keyword") ", isDraft: true),
-    ] + (query?.hits.isEmpty == false ? [explain] : []) + SegmentsViewModel.keys(for: index)
+    ]
+    if query?.hits.isEmpty == false { keys.append(hitKey) }
+    return Figure.Panel(
+      title: "index", subject: "search:\(index) \(field)",
+      facts: [counted(documentCount, "doc"), termsFact] + (analyzer.map { [$0] } ?? []), body: body,
+      claim: claim, keys: keys + SegmentsViewModel.keys(for: index))
   }
 
   private var termTable: Figure {
@@ -41,7 +56,15 @@ extension TermsViewModel {
       return .notes([FigureNote("terms", FigureText(text, .dim))])
     }
     let hasPositions = terms.contains { $0.postings.first?.positions.isEmpty == false }
-    let headings: [FigureTable.Heading] = [
+    let omitted = prefix.isEmpty ? max(0, termCount - terms.count) : 0
+    return .table(
+      FigureTable(
+        Self.headings(hasPositions: hasPositions), rows: terms.map(Self.row), omittedCount: omitted,
+        omittedWhat: isTermCountExact ? "terms" : "or more other terms"))
+  }
+
+  static func headings(hasPositions: Bool) -> [FigureTable.Heading] {
+    [
       .init("term", meaning: "a word as the analyzer indexed it"),
       .init("df", alignsRight: true, meaning: "document frequency: the documents with the term"),
       .init(
@@ -49,14 +72,9 @@ extension TermsViewModel {
         meaning: "each document with the term, how often it occurs there (tf), and at which "
           + "positions, counted from 0"),
     ]
-    let omitted = prefix.isEmpty ? max(0, termCount - terms.count) : 0
-    return .table(
-      FigureTable(
-        headings, rows: terms.map(Self.row), omittedCount: omitted,
-        omittedWhat: isTermCountExact ? "terms" : "or more other terms"))
   }
 
-  private static func row(_ term: Term) -> FigureTable.Row {
+  static func row(_ term: Term) -> FigureTable.Row {
     // Generated IDs have 20 characters, so show fewer postings to keep each term on one line.
     let countMax = term.postings.contains { $0.id.count > 10 } ? 2 : term.postings.count
     var postings = term.postings.prefix(countMax).map { posting -> FigureText in

@@ -120,6 +120,7 @@ final class Catalog {
   private func removeIndex(_ name: String) {
     guard let index = indices.removeValue(forKey: name) else { return }
     aliasTable.update(index, from: index.aliases, to: [:])
+    activity.itemRecorder?.noteRemoval(of: index)
     index.activity = nil
     onDemandRefreshes.set(name, due: nil)
     backgroundRefreshes.set(name, due: nil)

@@ -19,6 +19,7 @@ extension DocumentWriter {
     guard let current = index.routedDocument(id, routing: options.routing) else {
       return try upsert(update, id: id, in: index, options)
     }
+    call.engine.itemRecorder?.noteRead(of: current, in: index)
     _ = try version(id, current, index, options)
     guard let old = index.mapping.visibleSource(of: current) else {
       throw SearchError(

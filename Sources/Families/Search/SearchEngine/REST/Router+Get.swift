@@ -51,6 +51,7 @@ extension Router {
         .flatMap { index.isOnShard($0, of: routing) ? $0 : nil }
       index.operations.recordGet(isFound: found != nil)
       guard let document = found else { return (index, nil) }
+      call.engine.itemRecorder?.noteRead(of: document, in: index)
       if let version, version != document.version {
         throw .conflict(
           id,

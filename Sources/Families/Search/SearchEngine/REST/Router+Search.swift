@@ -107,6 +107,7 @@ extension Router {
     do throws(SearchError) {
       let runner = try SearchRunner(request, indices, call.context)
       _ = try runner.run(countMax: 0)
+      call.engine.itemRecorder?.noteReads(of: [], runner, areTermsRead: true)
       call.engine.requestSearch = SearchRecord(
         target: call.arguments["index"], runner, page: [Hit](), isSorted: false)
       var json = JSON.object([])

@@ -112,6 +112,7 @@ struct SearchAction {
           target: call.arguments["index"], runner, page: shown,
           isSorted: !runner.keys.isEmpty || request.fusion != nil))
     }
+    call.engine.itemRecorder?.noteReads(of: shown, runner, areTermsRead: isRecorded)
     let groups = try groupRequests(request, indices)
     let writer = try HitWriter(runner, request.fetch, sortedBy: runner.keys, isTopLevel: true)
     let written = try shown.enumerated().map { (offset, hit) throws(SearchError) in
