@@ -13,6 +13,8 @@ public struct LogViewModel: ViewModel {
   }
 
   public var subject: String
+  /// The view's name without the family prefix.
+  public var title = "wal"
   public var file: String
   public var segmentBase: UInt64
   public var durableLSN: UInt64
@@ -30,7 +32,7 @@ public struct LogViewModel: ViewModel {
 
   public func figure() -> Figure {
     .log(
-      subject: subject,
+      title: title, subject: subject,
       facts: ["end \(Self.text(endLSN))", "flushed \(Self.text(durableLSN))", policy],
       segmentFile: file, segmentSizeBytes: Int(endLSN - segmentBase),
       undurableSizeBytes: Int(endLSN - durableLSN),
@@ -41,7 +43,7 @@ public struct LogViewModel: ViewModel {
   }
 
   public var claim: Claim? {
-    let left = Experiment.Step.inspect("endLSN", of: "\(subject).wal", due: durableLSN)
+    let left = Experiment.Step.inspect("endLSN", of: "\(subject).\(title)", due: durableLSN)
     let words =
       switch unsyncedRecordCount {
       case 0: cut == nil ? "nothing" : "nothing more"
@@ -51,9 +53,7 @@ public struct LogViewModel: ViewModel {
     return Claim("a power failure now would lose \(words)", afterPowerCut: [left])
   }
 
-  private static func text(_ lsn: UInt64) -> String {
-    "0/" + String(lsn, radix: 16, uppercase: true)
-  }
+  private static func text(_ lsn: UInt64) -> String { WriteAheadLog.text(ofLSN: lsn) }
 }
 
 extension WriteAheadLog {
@@ -76,7 +76,7 @@ extension WriteAheadLog {
   }
 
   /// A record of this size is decoded only once while it stays among the newest.
-  private static let largeRecordSizeBytes = 16 << 10
+  static let largeRecordSizeBytes = 16 << 10
 
   /// The newest records of the current segment, oldest first.
   /// - Parameter describe: returns the description of a payload.

@@ -24,18 +24,21 @@ public final class SnapshotLog {
   public let recovery: SnapshotLogRecovery
   private let format: CheckpointFormat
   private let store: any LoggedStore
+  private let viewTitle: String
 
   /// Recovers a store by loading the newest snapshot and replaying the log.
   /// - Parameters:
   ///   - subject: the name of the log's owner, for views.
+  ///   - viewTitle: the name of the log's view, without the family prefix.
   ///   - segmentSizeBytesMax: a checkpoint is due once the log exceeds both this size and the size
   ///     of the last snapshot.
   public init(
     _ format: CheckpointFormat, of store: any LoggedStore, on disk: any Disk, subject: String,
-    segmentSizeBytesMax: Int
+    viewTitle: String = "wal", segmentSizeBytesMax: Int
   ) throws(StorageError) {
     self.format = format
     self.store = store
+    self.viewTitle = viewTitle
     var recovery = SnapshotLogRecovery(subject: subject)
     let snapshot = try format.loadNewest(on: disk, apply: store.apply)
     if snapshot != nil { recovery.snapshotContents = store.contents }
@@ -89,9 +92,17 @@ extension SnapshotLog {
   /// - Parameter policy: a label for the sync policy, such as `sync=every commit`.
   public func viewModel(policy: String) throws(EngineError) -> LogViewModel {
     do throws(StorageError) {
-      return try log.viewModel(
+      var viewModel = try log.viewModel(
         subject: recovery.subject, policy: policy, countMax: 8, cut: recovery.log.cut,
         describe: type(of: store).recordSummary)
+      viewModel.title = viewTitle
+      return viewModel
     } catch { throw error.engineError }
+  }
+
+  /// Lists all records of the log, under the title, facts, claim and keys of its view.
+  public func itemList(of view: any ViewModel) throws(EngineError) -> ItemList? {
+    let store = type(of: store)
+    return try log.itemList(of: view) { _, record in [store.recordSummary(of: record)] }
   }
 }

@@ -31,7 +31,7 @@ public struct SnapshotLogRecovery: ViewModel {
   }
 
   public func figure() -> Figure {
-    let rows = records.map { FigureTable.Row(["\($0.lsn)", $0.words]) }
+    let rows = records.map { FigureTable.Row([WriteAheadLog.text(ofLSN: $0.lsn), $0.words]) }
     return .panel(
       Figure.Panel(
         title: "recovery", subject: subject,

@@ -70,7 +70,8 @@ private struct LogReplayer {
     guard first == lsn else {
       throw .damaged(
         file: LogFormat.fileName(prefix: prefix, base: lsn), offset: 0,
-        reason: "the log begins at \(first), but the snapshot ends at \(lsn): a segment is missing")
+        reason: "the log begins at \(WriteAheadLog.text(ofLSN: first)), but the snapshot ends at "
+          + "\(WriteAheadLog.text(ofLSN: lsn)): a segment is missing")
     }
     // The previous process may have crashed before it synced the directory.
     try onDisk { () throws(DiskError) in try disk.syncNames() }
@@ -157,7 +158,8 @@ private struct LogReplayer {
       guard reader.lsn == next else {
         throw .damaged(
           file: name, offset: reader.offset,
-          reason: "its records end at \(reader.lsn), but the next segment begins at \(next)")
+          reason: "its records end at \(WriteAheadLog.text(ofLSN: reader.lsn)), but the next "
+            + "segment begins at \(WriteAheadLog.text(ofLSN: next))")
       }
       return
     }

@@ -49,7 +49,7 @@ public final class WriteAheadLog {
   public private(set) var durableLSN: LSN
   /// The highest LSN that any write, even a failed one, has tried to reach.
   private var highestLSN: LSN
-  private var buffer: [UInt8] = []
+  private(set) var buffer: [UInt8] = []
   /// The number of records that have not been synced yet.
   public private(set) var unsyncedRecordCount = 0
   public private(set) var syncCount = 0
@@ -62,6 +62,8 @@ public final class WriteAheadLog {
   /// The descriptions of the large records that a view showed last, so that a redraw need not
   /// decode them again.
   var largeRecordTexts: [LSN: String] = [:]
+  /// The index with which views browse the log. It stays empty until a view needs it.
+  var index = LogIndex()
   /// When the current sync interval started.
   public var lastSyncMilliseconds: Int64 = 0
   public var policy = LogPolicy()
@@ -77,6 +79,12 @@ public final class WriteAheadLog {
     writtenLSN = end
     durableLSN = end
     highestLSN = end
+  }
+
+  /// Formats an LSN as all views do, in PostgreSQL's notation: `0/13AD`.
+  public static func text(ofLSN lsn: LSN) -> String {
+    String(lsn >> 32, radix: 16, uppercase: true) + "/"
+      + String(lsn & 0xFFFF_FFFF, radix: 16, uppercase: true)
   }
 
   /// The LSN that the next record will get.
@@ -164,6 +172,7 @@ public final class WriteAheadLog {
     guard lsn < endLSN else { return }
     buffer.removeSubrange(Int(lsn - writtenLSN)...)
     newest.removeAll(from: lsn)
+    index.removeAll(from: lsn)
     largeRecordTexts = [:]
     unsyncedRecordCount -= 1
     segmentRecordCount -= 1
@@ -208,6 +217,7 @@ public final class WriteAheadLog {
     segmentBase = base
     writtenLSN = base
     durableLSN = base
+    index = LogIndex(start: base)
     unsyncedRecordCount = 0
     segmentRecordCount = 0
     assertLSNOrder()
@@ -229,6 +239,7 @@ public final class WriteAheadLog {
     segmentRecordCount -= unsyncedRecordCount
     unsyncedRecordCount = 0
     newest.removeAll(from: durableLSN)
+    index.removeAll(from: durableLSN)
     assertLSNOrder()
     try onDisk { () throws(DiskError) in
       try file.truncate(toSizeBytes: fileOffset(of: durableLSN))

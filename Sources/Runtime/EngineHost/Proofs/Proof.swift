@@ -45,6 +45,15 @@ public struct Proof: ViewModel {
 
   private static func verdict(on line: Line) -> String {
     guard let due = line.due else { return line.found }
-    return line.isAsExpected ? "✓ \(line.found)" : "✗ \(line.found), expected \(due)"
+    let found = text(of: line.found, in: line)
+    return line.isAsExpected ? "✓ \(found)" : "✗ \(found), expected \(text(of: due, in: line))"
+  }
+
+  /// Prints an LSN that a step reads from a view in the view's own notation, such as `0/13AD`.
+  private static func text(of value: String, in line: Line) -> String {
+    guard line.step.hasPrefix("\\view "), line.step.hasSuffix("LSN"), let lsn = UInt64(value)
+    else { return value }
+    return [lsn >> 32, lsn & 0xFFFF_FFFF].map { String($0, radix: 16, uppercase: true) }
+      .joined(separator: "/")
   }
 }

@@ -37,7 +37,7 @@ struct JournalViewModel: ViewModel {
   }
 
   /// Returns a one-line summary of a journal record.
-  private static func summary(_ payload: [UInt8]) -> String {
+  static func summary(_ payload: [UInt8]) -> String {
     var (first, count) = ("", 0)
     OperationLog.visit(.init(timestamp: BSONTimestamp(0), count: 0, bytes: payload)) {
       operation, reader, _ in
@@ -63,11 +63,13 @@ struct JournalViewModel: ViewModel {
   }
 
   func figure() -> Figure {
-    .log(
-      subject: "doc", facts: ["end \(endLSN)", "durable \(durableLSN)"], segmentFile: file,
+    let text = WriteAheadLog.text(ofLSN:)
+    return .log(
+      title: "journal", subject: "doc",
+      facts: ["end \(text(endLSN))", "durable \(text(durableLSN))"], segmentFile: file,
       segmentSizeBytes: segmentSizeBytes, undurableSizeBytes: Int(endLSN - durableLSN),
       columns: [.lsn, .recordLength, .init("record")],
-      records: entries.map { (["\($0.lsn)", "\($0.sizeBytes)", $0.words], $0.isDurable) },
+      records: entries.map { ([text($0.lsn), "\($0.sizeBytes)", $0.words], $0.isDurable) },
       olderRecordCount: olderRecordCount, claim: claim)
   }
 

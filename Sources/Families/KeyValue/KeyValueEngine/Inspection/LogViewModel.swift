@@ -30,12 +30,12 @@ struct LogViewModel: ViewModel {
   func figure() -> Figure {
     .log(
       subject: "kv",
-      facts: ["end \(hex(endLSN))", "synced \(hex(durableLSN))", "appendfsync \(sync)"],
+      facts: ["end \(text(endLSN))", "synced \(text(durableLSN))", "appendfsync \(sync)"],
       segmentFile: segmentFile, segmentSizeBytes: segmentSizeBytes,
       undurableSizeBytes: Int(endLSN - durableLSN),
       columns: [.lsn, .recordLength, .init("record")],
       records: newestRecords.map {
-        ([hex($0.lsn), String($0.sizeBytes), $0.text], $0.isDurable)
+        ([text($0.lsn), String($0.sizeBytes), $0.text], $0.isDurable)
       }, olderRecordCount: olderRecordCount, notes: cut.map { ["at startup, \($0)"] } ?? [],
       claim: claim)
   }
@@ -57,10 +57,15 @@ struct LogViewModel: ViewModel {
     return Claim(words, afterPowerCut: [left])
   }
 
-  private func hex(_ lsn: UInt64) -> String { String(lsn, radix: 16) }
+  private func text(_ lsn: UInt64) -> String { WriteAheadLog.text(ofLSN: lsn) }
 }
 
 extension LogViewModel {
+  /// Returns a one-line summary of a log record.
+  static func summary(_ payload: [UInt8]) -> String {
+    CommandLog.decode(payload).map(RecoveryViewModel.text) ?? ""
+  }
+
   /// Returns nil if the log is not open yet.
   init?(_ engine: KeyValueEngine) throws(EngineError) {
     guard let log = engine.store.log else { return nil }
@@ -73,10 +78,9 @@ extension LogViewModel {
     unsyncedRecordCount = log.unsyncedRecordCount
     sync = engine.keyspace.settings.pointee.logSync.rawValue
     do throws(StorageError) {
-      newestRecords = try log.newestRecords(Self.recordsShownMax) { payload in
-        CommandLog.decode(payload).map(RecoveryViewModel.text) ?? ""
+      newestRecords = try log.newestRecords(Self.recordsShownMax, describe: Self.summary).map {
+        Record(lsn: $0.lsn, sizeBytes: $0.sizeBytes, text: $0.words, isDurable: $0.isDurable)
       }
-      .map { Record(lsn: $0.lsn, sizeBytes: $0.sizeBytes, text: $0.words, isDurable: $0.isDurable) }
     } catch { throw error.engineError }
     olderRecordCount = log.segmentRecordCount - newestRecords.count
     snapshotFile = engine.recoveryReport.snapshotFile

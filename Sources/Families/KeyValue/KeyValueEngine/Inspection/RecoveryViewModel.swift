@@ -42,7 +42,7 @@ struct RecoveryViewModel: ViewModel {
       rows.append(
         FigureTable.Row(["", "\(snapshotFile): \(counted(snapshotKeyCount, "key"))"], role: .dim))
     }
-    rows += newestRecords.map { FigureTable.Row([String($0.lsn, radix: 16), $0.text]) }
+    rows += newestRecords.map { FigureTable.Row([WriteAheadLog.text(ofLSN: $0.lsn), $0.text]) }
     let table = FigureTable(
       [.init("LSN", alignsRight: true), .init("record")], rows: rows,
       omittedCount: log.recordCount - newestRecords.count, omittedWhat: "earlier records")

@@ -287,7 +287,7 @@ extension KeyValueEngine {
     guard !isRingNode else { return "sent the changed keys to their replicas" }
     let changes = trace.changeCount == 1 ? "" : ": \(trace.changeCount) changes in one record"
     return "logged \(counted(trace.logged.count, "byte")) at LSN "
-      + String(trace.logged.lowerBound, radix: 16) + changes
+      + WriteAheadLog.text(ofLSN: trace.logged.lowerBound) + changes
   }
 }
 

@@ -10,7 +10,7 @@ struct JournalViewModel: ViewModel {
     var isDurable: Bool
   }
 
-  private static let recordsShownMax = 8
+  static let recordsShownMax = 8
 
   var segmentFile: String
   var segmentSizeBytes: Int
@@ -30,7 +30,7 @@ struct JournalViewModel: ViewModel {
   var cut: String?
 
   /// Returns nil if the journal is not open yet.
-  init?(_ engine: QueueEngine) {
+  init?(_ engine: QueueEngine, recordCountMax: Int = recordsShownMax) {
     let broker = engine.broker
     guard let log = broker.wal.log else { return nil }
     segmentFile = log.fileName
@@ -39,7 +39,7 @@ struct JournalViewModel: ViewModel {
     durableLSN = log.durableLSN
     unsyncedRecordCount = log.unsyncedRecordCount
     sync = broker.wal.syncPolicy.rawValue
-    newestRecords = log.newestPayloads(Self.recordsShownMax).map { record, payload in
+    newestRecords = log.newestPayloads(recordCountMax).map { record, payload in
       Record(
         lsn: record.lsn, sizeBytes: record.sizeBytes,
         text: JournalEntryFormatter.text(of: payload, broker),
@@ -59,7 +59,7 @@ struct JournalViewModel: ViewModel {
 
   func figure() -> Figure {
     .log(
-      subject: "queue",
+      title: "journal", subject: "queue",
       facts: [
         "on disk \(persistentCount)", "in memory only \(transientCount)", "sync=\(sync)",
       ],
@@ -69,7 +69,7 @@ struct JournalViewModel: ViewModel {
         .init("LSN", alignsRight: true), .init("len", alignsRight: true), .init("record"),
       ],
       records: newestRecords.map {
-        ([String($0.lsn, radix: 16), "\($0.sizeBytes)", $0.text], $0.isDurable)
+        ([WriteAheadLog.text(ofLSN: $0.lsn), "\($0.sizeBytes)", $0.text], $0.isDurable)
       }, notes: cut.map { ["at startup, \($0)"] } ?? [], claim: claim)
   }
 

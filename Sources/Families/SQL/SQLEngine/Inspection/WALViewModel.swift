@@ -42,26 +42,28 @@ struct WALViewModel: ViewModel {
         "durability " + durabilities.map(\.rawValue).joined(separator: ", "),
       ], segmentFile: segmentFile, segmentSizeBytes: segmentSizeBytes,
       undurableSizeBytes: Int(endLSN - durableLSN),
-      columns: [
-        .lsn, .recordLength,
-        .init("txn", alignsRight: true, meaning: "the transaction that wrote the record"),
-        .init("record"),
-      ],
+      columns: [.lsn, .recordLength] + Self.recordColumns,
       records: records.map { record in
-        let transaction = record.text.transaction.isEmpty ? "" : "T\(record.text.transaction)"
-        return (
-          [Self.text(record.lsn), "\(record.sizeBytes)", transaction, Self.describe(record)],
-          record.isDurable
-        )
+        let cells = Self.cells(record.text, durability: record.promise)
+        return ([Self.text(record.lsn), "\(record.sizeBytes)"] + cells, record.isDurable)
       }, olderRecordCount: olderRecordCount, claim: claim)
   }
 
+  static let recordColumns: [FigureTable.Heading] = [
+    .init("txn", alignsRight: true, meaning: "the transaction that wrote the record"),
+    .init("record"),
+  ]
+
+  /// A record's cells under ``recordColumns``.
+  static func cells(_ text: LogRecordSummary, durability: Durability?) -> [String] {
+    [text.transaction.isEmpty ? "" : "T\(text.transaction)", describe(text, durability)]
+  }
+
   /// Formats a record as, for example, `UPDATE stock (A1) qty 9 → 8`.
-  private static func describe(_ record: Record) -> String {
-    let text = record.text
+  private static func describe(_ text: LogRecordSummary, _ durability: Durability?) -> String {
     guard text.operation != "COMMIT" else {
-      guard let promise = record.promise, promise != .fsync else { return text.operation }
-      return "COMMIT (durability \(promise.rawValue))"
+      guard let durability, durability != .fsync else { return text.operation }
+      return "COMMIT (durability \(durability.rawValue))"
     }
     return [text.operation, text.target, text.change].filter { !$0.isEmpty }.joined(separator: " ")
   }
@@ -93,15 +95,12 @@ struct WALViewModel: ViewModel {
   }
 
   /// Formats an LSN in PostgreSQL's notation.
-  static func text(_ lsn: UInt64) -> String {
-    String(lsn >> 32, radix: 16, uppercase: true) + "/"
-      + String(lsn & 0xFFFF_FFFF, radix: 16, uppercase: true)
-  }
+  static func text(_ lsn: UInt64) -> String { WriteAheadLog.text(ofLSN: lsn) }
 }
 
 extension WALViewModel {
   /// Returns nil if the WAL is not open yet.
-  init?(_ engine: SQLEngine) {
+  init?(_ engine: SQLEngine, recordCountMax: Int = recordsShownMax) {
     let database = engine.database
     guard let log = database.log.log else { return nil }
     let session = SQLSession(name: "wal", number: 0, engine: engine)
@@ -114,7 +113,7 @@ extension WALViewModel {
       engine.sessions.contains { $0.settings.durability == level }
     }
     if durabilities.isEmpty { durabilities = [session.settings.durability] }
-    records = log.newestPayloads(Self.recordsShownMax).compactMap { written, payload in
+    records = log.newestPayloads(recordCountMax).compactMap { written, payload in
       guard let record = try? LogRecord(payload) else { return nil }
       return Record(
         lsn: written.lsn, sizeBytes: written.sizeBytes,

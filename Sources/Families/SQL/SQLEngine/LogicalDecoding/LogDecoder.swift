@@ -62,8 +62,7 @@ struct LogDecoder {
         do throws(RecordError) { try read(LogRecord(entry.payload), entry) } catch {
           throw .damaged(
             file: TransactionLog.prefix, offset: error.offset,
-            reason: "at \(entry.lsn): "
-              + error.reason)
+            reason: "at \(LogSequenceNumber.text(entry.lsn)): " + error.reason)
         }
       }
     } catch { throw error.engineError }

@@ -42,7 +42,8 @@ final class Catalog {
     catalog.recoveredDocuments = opening
     defer { catalog.recoveredDocuments = nil }
     let log = try SnapshotLog(
-      format, of: catalog, on: disk, subject: "search", segmentSizeBytesMax: 64 << 20)
+      format, of: catalog, on: disk, subject: "search", viewTitle: "translog",
+      segmentSizeBytesMax: 64 << 20)
     do throws(SearchError) {
       catalog.usedUUIDs.formUnion(try opening.finish(catalog.sorted, on: disk, budget))
     } catch { throw .damaged(file: "log", offset: 0, reason: error.reason) }

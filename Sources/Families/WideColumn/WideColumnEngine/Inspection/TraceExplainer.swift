@@ -89,7 +89,7 @@ struct TraceExplainer {
     let write = explain(trace)
     guard !write.tables.isEmpty else { return ["nothing was written"] }
     return [
-      "appended to the commit log at \(String(trace.lsn, radix: 16))"
+      "appended to the commit log at \(WriteAheadLog.text(ofLSN: trace.lsn))"
         + (write.isDurable ? ", synced" : ", not synced yet")
     ] + write.tables.map { "written to the memtable of \($0.summary)" }
   }

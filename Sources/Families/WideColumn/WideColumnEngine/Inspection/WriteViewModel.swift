@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 /// The effects of a write, as shown by `\why` and TRACING.
 struct WriteViewModel: ViewModel {
@@ -22,7 +23,7 @@ struct WriteViewModel: ViewModel {
   func figure() -> Figure {
     guard !tables.isEmpty else { return .tree(FigureTree("nothing was written")) }
     var steps = [
-      FigureTree("commit log at \(String(lsn, radix: 16))"),
+      FigureTree("commit log at \(WriteAheadLog.text(ofLSN: lsn))"),
       FigureTree("memtables", children: tables.map { FigureTree($0.summary) }),
     ]
     if let claim { steps.append(FigureTree("so: \(claim.words)")) }
