@@ -273,6 +273,11 @@ extension DocumentEngine: ResumingEngine {
     return draws ? nil : CommandAccess(words: words, resources: [.scriptRealm])
   }
 
+  /// Whether part of a command may run JavaScript.
+  func mayRunScripts(_ value: BSONValue) -> Bool {
+    !words(in: [value]).isDisjoint(with: Self.scriptWords)
+  }
+
   /// Collects the strings and field names in `values`, and in the views and validators that they
   /// name.
   private func words(in values: [BSONValue]) -> Set<String> {

@@ -13,6 +13,9 @@ import Storage
 final class DocumentEngine {
   let environment: Environment
   var catalog = Catalog()
+  var itemRecorder: ItemRecorder? { didSet { catalog.itemRecorder = itemRecorder } }
+  /// The last `aggregate` command, for `doc.pipeline`.
+  var lastAggregation: LastAggregation?
   /// The write-ahead log; nil until recovery has read it.
   var wal: WriteAheadLog?
   /// Set while memory holds a change that the disk rejected. The state must then be reloaded.

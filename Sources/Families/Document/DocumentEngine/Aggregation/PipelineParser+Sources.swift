@@ -10,22 +10,26 @@ extension PipelineParser {
     try prepare(stages, command).stream
   }
 
-  func prepare(_ stages: [BSONValue], _ command: Command?) throws(EngineError)
-    -> (stream: DocumentStream, query: PreparedQuery?)
+  /// - Parameter end: receives the results instead of the stream.
+  func prepare(_ stages: [BSONValue], _ command: Command?, into end: (any Stage)? = nil)
+    throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
     let results = ResultList()
+    let last = end ?? results
     if let first = stages.first {
       let (name, value) = try Self.stage(first)
       if let producer = try sourceProducer(name, value) {
-        let rest = try build(Array(stages.dropFirst()), into: results)
+        let rest = try build(Array(stages.dropFirst()), into: last)
         return (DocumentStream(producer, rest, results), nil)
       }
     }
     let collection = context.catalog.collection(namespace)
-    if let collection, collection.isView { return try prepare(view: collection, stages, command) }
+    if let collection, collection.isView {
+      return try prepare(view: collection, stages, command, into: end)
+    }
     if collection == nil, let documents = try context.engine?.virtualDocuments(namespace) {
       return (
-        DocumentStream(ListProducer(documents), try build(stages, into: results), results), nil
+        DocumentStream(ListProducer(documents), try build(stages, into: last), results), nil
       )
     }
     var (filter, used, sort) = (BSONDocument(), 0, BSONDocument())
@@ -49,7 +53,7 @@ extension PipelineParser {
       options: PlanOptions(limit: max(1, limit ?? .max)))
     if !context.parsesStoredDefinition { try query.filter.checkIsPlain(allowsText: true) }
     if !sort.isEmpty, !query.plan.needsSort { used += 1 }
-    let first = try query.checkingOrder(sort, try build(Array(stages[used...]), into: results))
+    let first = try query.checkingOrder(sort, try build(Array(stages[used...]), into: last))
     if let command { query.trace(command, filter) }
     return (DocumentStream(try query.producer(), first, results), query)
   }
@@ -68,7 +72,9 @@ extension PipelineParser {
   }
 
   /// Prepares a pipeline over a view by prepending the view's own pipeline.
-  private func prepare(view: Collection, _ stages: [BSONValue], _ command: Command?)
+  private func prepare(
+    view: Collection, _ stages: [BSONValue], _ command: Command?, into end: (any Stage)?
+  )
     throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
     try context.checkDepth()
@@ -80,7 +86,7 @@ extension PipelineParser {
     // earlier releases accepted.
     if stages.first?.document?.firstName != "$geoNear" { _ = try build(stages, into: ResultList()) }
     return try context.parsingStoredDefinition { () throws(EngineError) in
-      try inner.prepare((view.options["pipeline"]?.array ?? []) + stages, command)
+      try inner.prepare((view.options["pipeline"]?.array ?? []) + stages, command, into: end)
     }
   }
 

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// All collections, by namespace. Each transaction has its own copy.
 final class Catalog {
   private(set) var collections: [Namespace: Collection] = [:] { didSet { version += 1 } }
@@ -10,6 +12,10 @@ final class Catalog {
   private(set) var nextID = 1
   /// Empty unless the engine is a member of a replica set.
   var sessions = SessionTable()
+  /// Set only on the engine's own catalog, not on copies.
+  var itemRecorder: ItemRecorder? {
+    didSet { for collection in collections.values { collection.itemRecorder = itemRecorder } }
+  }
 
   func collection(_ namespace: Namespace) -> Collection? { collections[namespace] }
 
@@ -42,6 +48,8 @@ final class Catalog {
     if let replaced = collections[collection.namespace] { remove(replaced) }
     collections[collection.namespace] = collection
     collectionsByID[collection.id] = collection
+    collection.itemRecorder = itemRecorder
+    itemRecorder?.noteUse(of: collection.itemCollection)
     noteDefinition(of: collection)
     nextID = max(nextID, collection.id + 1)
   }
@@ -52,9 +60,13 @@ final class Catalog {
     guard let removed = collections.removeValue(forKey: collection.namespace) else { return }
     collectionsByID[removed.id] = nil
     expiringIDs.remove(removed.id)
+    if let recorder = removed.itemRecorder { removed.reportDrop(to: recorder) }
+    removed.itemRecorder = nil
   }
 
   func rename(_ collection: Collection, to namespace: Namespace) {
+    // The documents keep their identity, so they are not reported as removed.
+    collection.itemRecorder = nil
     remove(collection)
     collection.namespace = namespace
     add(collection)

@@ -25,6 +25,8 @@ final class Collection {
   private(set) var collation: Collation?
   /// Whether the journal records pre-images of changed documents for change streams.
   private(set) var keepsImages = false
+  /// Set only on the committed collections, not on copies.
+  var itemRecorder: ItemRecorder?
   private var newKeys = KeyList()
   private var oldKeys = KeyList()
 
@@ -58,6 +60,7 @@ final class Collection {
 
   /// Rolls back to the state of an earlier ``copy()``.
   func restore(_ saved: Collection) {
+    if let itemRecorder { reportReplacement(by: saved, to: itemRecorder) }
     setOptions(saved.options)
     setValidator(saved.validator)
     (records, indexes) = (saved.records, saved.indexes)
@@ -118,7 +121,7 @@ final class Collection {
         throw duplicateKeyError(indexes[0], document, other)
       }
       indexes[0].tree.insert(KeyEntry(key, kinds: kinds, record: record))
-      return records.put(document, at: record)
+      return put(document, at: record)
     }
     for slot in indexes.indices {
       try indexes[slot].keys.make(document, into: &newKeys)
@@ -135,7 +138,7 @@ final class Collection {
         indexes[slot].insert(newKeys, record: record)
       }
     }
-    records.put(document, at: record)
+    put(document, at: record)
   }
 
   /// Replaces the document stored under `record`.
@@ -158,6 +161,12 @@ final class Collection {
       indexes[slot].remove(oldKeys, record: record)
       indexes[slot].insert(newKeys, record: record)
     }
+    put(document, at: record)
+  }
+
+  @inline(__always)
+  private func put(_ document: UnsafeRawPointer, at record: Int) {
+    if let itemRecorder { reportWrite(document, at: record, to: itemRecorder) }
     records.put(document, at: record)
   }
 
@@ -167,6 +176,7 @@ final class Collection {
       try indexes[slot].keys.make(old, into: &oldKeys)
       indexes[slot].remove(oldKeys, record: record)
     }
+    if let itemRecorder { reportWrite(nil, at: record, to: itemRecorder) }
     records.remove(record)
   }
 
@@ -234,6 +244,16 @@ final class Collection {
     var index = index
     try fill(&index, context)
     indexes.append(index)
+    if let itemRecorder { reportEntries(of: index, areAdded: true, to: itemRecorder) }
+  }
+
+  func dropIndexes(named names: [String]) {
+    if let itemRecorder {
+      for index in indexes where names.contains(index.name) {
+        reportEntries(of: index, areAdded: false, to: itemRecorder)
+      }
+    }
+    indexes.removeAll { names.contains($0.name) }
   }
 
   /// Rebuilds all indexes from the documents.

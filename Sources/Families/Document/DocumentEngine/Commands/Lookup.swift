@@ -12,6 +12,7 @@ extension Command {
       return nil
     }
     trace = CommandTrace(lookingUp: found, filter, collection)
+    if let recorder = engine.itemRecorder { collection.reportRead(found, index: 0, to: recorder) }
     return .some(found)
   }
 

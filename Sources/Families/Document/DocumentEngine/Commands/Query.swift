@@ -83,6 +83,12 @@ struct PreparedQuery {
   /// Returns a producer of the matching documents, in plan order.
   func producer() throws(EngineError) -> any DocumentProducer {
     guard let collection else { return ListProducer([]) }
+    let producer = try producer(of: collection)
+    guard context.countsIndexUse, context.engine?.itemRecorder != nil else { return producer }
+    return ReportingProducer(producer, collection, plan.path, context)
+  }
+
+  private func producer(of collection: Collection) throws(EngineError) -> any DocumentProducer {
     let probe = HashProbe(collection: collection, context: context)
     if let records = try probe.candidates(for: filter, replacing: plan.path) {
       return CandidateProducer(collection, records, context, test, counts)

@@ -160,7 +160,11 @@ enum ReadCommands {
       let stream = try ChangeStream(request.stages, parser, command)
       return try command.reply(stream, namespace, batchSize: request.batchSize)
     }
+    let aggregation = LastAggregation(request, command)
     let (stream, query) = try parser.prepare(request.stages, command)
+    // A router's documents are gathered for one command, and cannot be read again.
+    let isGathered = command.engine.interceptor != nil && command.catalog !== command.engine.catalog
+    command.engine.lastAggregation = isGathered ? nil : aggregation
     // A pipeline that writes must run now, even if the first batch is empty, because `getMore` does
     // not write to the journal.
     let reply = try command.reply(

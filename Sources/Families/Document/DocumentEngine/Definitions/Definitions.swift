@@ -44,7 +44,7 @@ struct Definitions {
     case "dropIndexes":
       guard let found = catalog.collection(namespace) else { return }
       let names = command["index"]?.array?.compactMap(\.text) ?? []
-      found.indexes.removeAll { names.contains($0.name) }
+      found.dropIndexes(named: names)
     case "collMod":
       guard let found = catalog.collection(namespace) else { return }
       if let options = command["options"]?.document {

@@ -12,6 +12,7 @@ extension DocumentEngine {
         syntax: "[INDEX [COLLECTION]]", pane: 2),
       Topic(
         "doc.plan", "the plan of a session's last query, and what it read", syntax: "[SESSION]"),
+      Topic("doc.pipeline", "the documents that pass through each stage of the last aggregation"),
       Topic("doc.journal", "the journal: its records, and which are durable", pane: 3),
       Topic("doc.oplog", "the operation log (oplog), which change streams read"),
       Topic(
@@ -36,7 +37,10 @@ extension DocumentEngine {
       return IndexViewModel(collection, index)
     case "doc.collection": return CollectionViewModel(try collection(arguments.first))
     case "doc.schema": return SchemaViewModel(try collection(arguments.first))
-    case "doc.index": return try indexSnapshot(arguments[0], in: arguments.dropFirst().first)
+    case "doc.index":
+      let (collection, index) = try index(arguments[0], in: arguments.dropFirst().first)
+      return IndexViewModel(collection, index)
+    case "doc.pipeline": return pipelineViewModel()
     case "doc.plan":
       let client = clients.last { client in
         client.trace != nil && (arguments.first.map { $0 == client.name } ?? true)
@@ -52,7 +56,10 @@ extension DocumentEngine {
       return viewModel
     case "doc.oplog": return OperationLogViewModel(self)
     case "doc.recovery": return recoveryReport
-    case "doc.repair" where !recoveryReport.repairs.isEmpty: return recoveryReport
+    case "doc.repair" where !recoveryReport.repairs.isEmpty:
+      var report = recoveryReport
+      report.view = "repair"
+      return report
     default:
       throw EngineError(
         "view", .reference, "there is no view '\(topic)'",
@@ -61,7 +68,7 @@ extension DocumentEngine {
   }
 
   /// The collection of the newest oplog entry, or else the newest collection.
-  private var lastWritten: Collection? {
+  var lastWritten: Collection? {
     let namespace = operations.live.last?.bytes.withUnsafeBytes { bytes -> String? in
       guard var reader = try? OperationReader(bytes), let operation = try? reader.next() else {
         return nil
@@ -74,7 +81,7 @@ extension DocumentEngine {
   }
 
   /// Finds a collection by its full namespace, or by its unqualified name in any database.
-  private func collection(_ name: String?) throws(EngineError) -> Collection {
+  func collection(_ name: String?) throws(EngineError) -> Collection {
     guard let name else {
       throw EngineError("usage", .usage, "the view needs the name of a collection")
     }
@@ -90,12 +97,11 @@ extension DocumentEngine {
     return found
   }
 
-  private func indexSnapshot(_ name: String, in owner: String?) throws(EngineError) -> any ViewModel
-  {
+  func index(_ name: String, in owner: String?) throws(EngineError) -> (Collection, Index) {
     let collections = owner != nil ? [try collection(owner)] : catalog.sorted
     for collection in collections {
       if let slot = collection.index(named: name) {
-        return IndexViewModel(collection, collection.indexes[slot])
+        return (collection, collection.indexes[slot])
       }
     }
     throw EngineError(

@@ -17,12 +17,13 @@ struct OperationLogViewModel: ViewModel {
   /// A collection name that is not in use.
   var freeName: String
 
-  init(_ engine: DocumentEngine) {
+  /// - Parameter entryCountMax: the number of oplog entries to decode.
+  init(_ engine: DocumentEngine, entryCountMax: Int = Self.operationsShownMax) {
     let log = engine.operations
-    operationCount = log.live.reduce(0) { $0 + $1.count }
+    operationCount = log.operationCount
     sizeBytes = log.sizeBytes
     var entries: [Entry] = []
-    for entry in log.live.suffix(Self.operationsShownMax) {
+    for entry in log.live.suffix(entryCountMax) {
       for document in OperationLog.documents(of: entry) {
         guard case .timestamp(let time)? = document["ts"] else { continue }
         entries.append(

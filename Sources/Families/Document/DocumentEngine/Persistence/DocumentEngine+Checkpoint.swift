@@ -34,7 +34,9 @@ extension DocumentEngine {
   func loadFromDisk() throws(StorageError) {
     let recovery = Recovery(self)
     let log = try recovery.run()
+    if let itemRecorder { catalog.reportReplacement(by: recovery.catalog, to: itemRecorder) }
     catalog = recovery.catalog
+    catalog.itemRecorder = itemRecorder
     let clock = operations.clock
     operations = recovery.operations
     operations.clock = clock

@@ -188,6 +188,26 @@ struct OperationReader {
     term = flags & OperationBatch.termFlag == 0 ? nil : try reader.number() as Int
   }
 
+  /// The position between two operations, at which another reader of the record can resume.
+  struct Position {
+    fileprivate var remainingSizeBytes: Int
+    fileprivate var collection: Int
+    fileprivate var namespace: String
+    fileprivate var uuid: [UInt8]
+  }
+
+  var position: Position {
+    get {
+      Position(
+        remainingSizeBytes: reader.bytes.count - reader.offset, collection: collection,
+        namespace: namespace, uuid: uuid)
+    }
+    set {
+      reader = RecordReader(.init(rebasing: reader.bytes.suffix(newValue.remainingSizeBytes)))
+      (collection, namespace, uuid) = (newValue.collection, newValue.namespace, newValue.uuid)
+    }
+  }
+
   private mutating func document() throws(RecordError) -> BSONDocument {
     BSONDocument(trusting: try reader.array())
   }

@@ -6,18 +6,24 @@ import EngineAPI
 /// It stores raw journal records up to a size limit, and evicts the oldest ones.
 struct OperationLog {
   static let sizeBytesMax = 16 << 20
+  /// The number of operations that ``documents(inBlock:ofEntry:)`` decodes at a time.
+  static let blockCountMax = 64
 
   struct Entry {
     /// The timestamp of the entry's first operation.
     var timestamp: BSONTimestamp
     var count: Int
     var bytes: [UInt8]
+    /// The starts of the blocks after the first, as far as a view has needed them.
+    var blockStarts: [OperationReader.Position] = []
 
     var lastTimestamp: BSONTimestamp { BSONTimestamp(timestamp.word + UInt64(max(count, 1) - 1)) }
   }
 
   private(set) var entries: [Entry] = []
   private(set) var sizeBytes = 0
+  /// The number of operations in the live entries.
+  private(set) var operationCount = 0
   private var first = 0
   /// The timestamp of the newest operation ever logged.
   private(set) var last = BSONTimestamp(0)
@@ -40,6 +46,7 @@ struct OperationLog {
   mutating func append(_ bytes: [UInt8], _ timestamp: BSONTimestamp, count: Int) {
     entries.append(Entry(timestamp: timestamp, count: count, bytes: bytes))
     sizeBytes += bytes.count
+    operationCount += count
     last = BSONTimestamp(
       seconds: timestamp.seconds, increment: timestamp.increment + UInt32(max(count, 1) - 1))
     while sizeBytes > Self.sizeBytesMax, first < entries.count - 1,
@@ -47,8 +54,9 @@ struct OperationLog {
     {
       let old = entries[first]
       sizeBytes -= old.bytes.count
+      operationCount -= old.count
       truncatedThrough = BSONTimestamp(old.timestamp.word + UInt64(max(old.count, 1) - 1))
-      entries[first].bytes = []
+      (entries[first].bytes, entries[first].blockStarts) = ([], [])
       first += 1
     }
     if first > 1024, first * 2 > entries.count {
@@ -67,6 +75,7 @@ struct OperationLog {
   mutating func truncate(after timestamp: BSONTimestamp) {
     let removed = entries(after: timestamp)
     sizeBytes -= removed.reduce(0) { $0 + $1.bytes.count }
+    operationCount -= removed.reduce(0) { $0 + $1.count }
     entries.removeLast(removed.count)
     (clock, last) = (max(clock, last), timestamp)
   }
@@ -90,6 +99,27 @@ struct OperationLog {
       found.append(document(operation, reader, timestamp))
     }
     return found
+  }
+
+  /// Decodes one block of an entry, which may hold a million operations.
+  /// - Parameter index: an index of ``live``.
+  mutating func documents(inBlock block: Int, ofEntry index: Int) -> [BSONDocument] {
+    let (entryBytes, start) = (entries[index].bytes, entries[index].timestamp.word)
+    return entryBytes.withUnsafeBytes { bytes in
+      guard var reader = try? OperationReader(bytes) else { return [] }
+      let known = min(block, entries[index].blockStarts.count)
+      if known > 0 { reader.position = entries[index].blockStarts[known - 1] }
+      for _ in known..<block {
+        for _ in 0..<Self.blockCountMax { _ = try? reader.next() }
+        entries[index].blockStarts.append(reader.position)
+      }
+      var found: [BSONDocument] = []
+      while found.count < Self.blockCountMax, let operation = try? reader.next() {
+        let word = start + UInt64(block * Self.blockCountMax + found.count)
+        found.append(Self.document(operation, reader, BSONTimestamp(word)))
+      }
+      return found
+    }
   }
 
   /// Calls `body` for each operation of an entry.

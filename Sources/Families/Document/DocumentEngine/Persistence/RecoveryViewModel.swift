@@ -11,6 +11,8 @@ struct RecoveryViewModel: ViewModel {
   var documentCount = 0
   /// The repairs made by ``RecordRepair``, one sentence per collection.
   var repairs: [String] = []
+  /// The name of the view that shows the report.
+  var view = "recovery"
 
   var claim: Claim? {
     let found = (log.cut.map { [$0.summary] } ?? []) + repairs
@@ -22,7 +24,7 @@ struct RecoveryViewModel: ViewModel {
   func figure() -> Figure {
     .panel(
       Figure.Panel(
-        title: "recovery", subject: "doc",
+        title: view, subject: "doc",
         facts: [counted(collectionCount, "collection"), counted(documentCount, "document")],
         body: .table(
           FigureTable(

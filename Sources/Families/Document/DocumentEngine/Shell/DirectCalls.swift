@@ -137,6 +137,7 @@ final class DirectCalls {
     guard let record = Command.find(filter, collection, nil) else { return nil }
     try engine.noteLookup(
       CommandTrace(lookingUp: record, BSONDocument(copying: filter.start), collection), client)
+    if let recorder = engine.itemRecorder { collection.reportRead(record, index: 0, to: recorder) }
     return .some(
       record.flatMap { collection.records.document($0) }.map { BSONDocument(copying: $0) })
   }

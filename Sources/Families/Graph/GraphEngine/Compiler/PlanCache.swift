@@ -13,6 +13,7 @@ final class PlanCache {
     let slotCount: Int
     let readsServers: Bool
     let viewModel: PlanViewModel
+    let branches: [PlanBranch]
     let notifications: [QueryNotification]
     fileprivate let statistics: PlanStatistics
     fileprivate var lastUse = 0
@@ -34,6 +35,7 @@ final class PlanCache {
       readsServers = compiler.readsServers
       statistics = compiler.statistics
       self.viewModel = viewModel
+      branches = compiler.branches
       self.notifications = notifications
     }
 
@@ -78,6 +80,8 @@ final class PlanCache {
   }
 
   func remove(_ text: [UInt8]) { (plans[text], last) = (nil, nil) }
+
+  func removeAll() { (plans, last) = ([:], nil) }
 
   func insert(_ plan: Plan, for text: [UInt8]) {
     guard text.count <= Self.textSizeBytesMax else { return }

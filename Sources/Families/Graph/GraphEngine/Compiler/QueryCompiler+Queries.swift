@@ -34,8 +34,15 @@ extension QueryCompiler {
       throw .syntax("CALL { ... } IN TRANSACTIONS in a UNION is not supported", at: call.span)
     }
     var parts: [CompiledQuery] = []
-    for part in query.parts { parts.append(try self.part(part, in: try scope(part), isSubquery)) }
+    var ends = [plan.count]
+    for part in query.parts {
+      parts.append(try self.part(part, in: try scope(part), isSubquery))
+      ends.append(plan.count)
+    }
     guard parts.count > 1 else { return parts[0] }
+    branches.append(
+      PlanBranch(lines: ends[0]..<plan.count, subplans: zip(ends, ends.dropFirst()).map { $0..<$1 })
+    )
     return try union(parts, query, at: query.parts[1].span)
   }
 
@@ -57,6 +64,7 @@ extension QueryCompiler {
       let lineCount = plan.count
       let following = part.clauses.dropFirst(index + 1).first
       let (more, next, returned) = try compile(clause, before: following, in: scope)
+      addBranches(of: clause, from: lineCount)
       // A MATCH meters each of its steps itself.
       let isMatch = if case .match = clause { true } else { false }
       stages += isMatch || plan.count == lineCount ? more : metered(more)
@@ -66,6 +74,25 @@ extension QueryCompiler {
     return CompiledQuery(
       stages: guardingStack(stages), columns: columns, slotCount: slotCount,
       isWriting: part.clauses.contains(where: \.isWriting))
+  }
+
+  /// Records the nesting of the plan lines that a clause has added.
+  private func addBranches(of clause: Clause, from start: Int) {
+    let end = plan.count
+    func add(at line: Int) {
+      branches.append(PlanBranch(lines: line..<end, operatorLine: line, subplans: [line + 1..<end]))
+    }
+    switch clause {
+    case .match(let match) where match.isOptional: add(at: start)
+    case .forEach: add(at: start)
+    case .subquery(let call):
+      if call.isOptional { add(at: start + 1) }
+      add(at: start)
+    case .merge:
+      branches.append(
+        PlanBranch(lines: start..<end, operatorLine: end - 1, subplans: [start..<end - 1]))
+    default: break
+    }
   }
 
   /// Validates the order of the clauses in a query part.
@@ -232,10 +259,11 @@ extension QueryCompiler {
     -> CompiledClause
   {
     if match.isOptional { addLine("Optional") }
-    let (stages, next, newSlots) = try self.match(
+    let (matching, next, newSlots) = try self.match(
       match.patterns, where: match.condition, hints: match.hints, in: scope,
       byBatches: !match.isOptional && !isInExpression,
       order: match.isOptional ? nil : WantedOrder(of: following))
+    let stages = reportsReads ? matching + [Self.reportingReads(of: newSlots)] : matching
     guard match.isOptional else { return (stages, next, nil) }
     return ([optional(stages, newSlots)], next, nil)
   }

@@ -126,9 +126,9 @@ extension QueryCompiler {
   /// Runs `body` without adding plan lines, since operators inside an expression are not shown in
   /// the plan.
   func withoutPlan<Result>(_ body: () throws(EngineError) -> Result) throws(EngineError) -> Result {
-    let (lines, wasInExpression) = (plan, isInExpression)
+    let saved = (plan, branches, isInExpression)
     isInExpression = true
-    defer { (plan, isInExpression) = (lines, wasInExpression) }
+    defer { (plan, branches, isInExpression) = saved }
     return try body()
   }
 }

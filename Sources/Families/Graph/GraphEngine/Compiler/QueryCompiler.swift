@@ -21,6 +21,8 @@ final class QueryCompiler {
   private(set) var slotCount = 0
   /// The plan lines that EXPLAIN shows.
   var plan: [PlanLine] = []
+  /// The nesting of the plan lines. A branch comes after the branches inside it.
+  var branches: [PlanBranch] = []
   /// Set while a bare pattern is allowed as an existence predicate.
   var acceptsPatterns = false
   /// Set while compiling a subquery expression, which runs once per row and usually matches few
@@ -119,6 +121,15 @@ struct PlanLine: Equatable, Sendable {
   var work: StepWork?
   /// For a scan, the slot that it fills.
   var scanSlot: Int?
+}
+
+/// An operator that runs other operators for each of its input rows, such as `Apply`.
+struct PlanBranch {
+  /// The plan lines of the operator and of its subplans.
+  var lines: Range<Int>
+  /// The operator's own line; nil for `Union`, which has none.
+  var operatorLine: Int?
+  var subplans: [Range<Int>]
 }
 
 /// The PROFILE counters of one plan operator.

@@ -11,6 +11,7 @@ extension GraphDatabase {
       Topic(
         "cypher.schema", "labels, and the relationship types that connect them", syntax: "[all]",
         pane: 2),
+      Topic("cypher.plan", "the operator tree of the last query"),
       Topic("cypher.wal", "the write-ahead log, and what a power failure would lose"),
     ]
   }
@@ -26,6 +27,7 @@ extension GraphDatabase {
         throw usage("usage: \\view cypher.schema [all]")
       }
       return SchemaViewModel(store, readsAll: !arguments.isEmpty)
+    case "cypher.plan": return OperatorTreeViewModel(lastQuery)
     case "cypher.wal":
       return try log.viewModel(policy: "sync=every commit")
     default: throw EngineError("reference", .reference, "there is no view '\(topic)'")
@@ -66,7 +68,7 @@ extension GraphDatabase {
 
   /// Finds a node by its ID, or by the text of any of its properties, such as `Ann`. With no
   /// argument, returns the last node used, or else the first one; nil if the graph is empty.
-  private func node(_ word: String?) throws(EngineError) -> NodeID? {
+  func node(_ word: String?) throws(EngineError) -> NodeID? {
     guard let word else {
       if let lastNode, store.contains(lastNode) { return lastNode }
       return store.firstNodes(countMax: 1).first

@@ -29,7 +29,7 @@ extension NeighborhoodViewModel {
       + [FigureNote("store", "\(list) \("(adjacency list)", .dim)")]
   }
 
-  private var keys: [Figure.Key] {
+  var keys: [Figure.Key] {
     let (view, selection) = ("\\view cypher.graph \(number) \(options.depth)", Figure.Key.selection)
     return [
       .init("e", "expand", "MATCH (n) WHERE id(n) = \(selection) RETURN n;"),

@@ -28,6 +28,15 @@ final class GraphDatabase {
   var monitored: GraphDatabase?
   /// The node that a query most recently changed or started from. Views show it by default.
   var lastNode: NodeID?
+  /// The last query that ran or was explained, for `cypher.plan`.
+  var lastQuery: (plan: PlanViewModel, branches: [PlanBranch])?
+  var itemRecorder: ItemRecorder? {
+    didSet {
+      store.itemRecorder = itemRecorder
+      // A plan has stages that report its reads only if it was compiled with a recorder.
+      if (oldValue == nil) != (itemRecorder == nil) { plans.removeAll() }
+    }
+  }
   /// Nil unless this is one server's copy of a cluster's database.
   var replication: ReplicationState?
 

@@ -189,6 +189,7 @@ final class GraphSession: Session {
       lines: compiler.plan, query: Excerpt.line(of: text[...], lengthMax: 300))
     if mode == .explain {
       last?.plan = viewModel
+      database.lastQuery = (viewModel, compiler.branches)
       return outcome(of: viewModel)
     }
     let plan = PlanCache.Plan(
@@ -223,6 +224,7 @@ final class GraphSession: Session {
     if transaction == nil, isMarkedForTermination { throw .terminated() }
     last?.plan = plan.viewModel
     last?.plan?.scans = scans
+    database.lastQuery = (last?.plan ?? plan.viewModel, plan.branches)
     if result.counts == GraphTransaction.Counts() { last?.storeVersion = database.store.version }
     let profile = mode == .profile ? last?.plan?.with(work) : nil
     if packedForm != nil {

@@ -1,3 +1,5 @@
+import EngineAPI
+
 /// A property of a node or a relationship.
 struct Property: Sendable {
   /// The ID of the property key in ``GraphStore/keys``.
@@ -74,6 +76,8 @@ final class GraphStore {
   var transactionID = 0
   /// The virtual nodes and relationships created by the running statement.
   var virtual = VirtualGraph()
+  /// Nil while uncommitted changes are hidden from a reader, which changes no item.
+  var itemRecorder: ItemRecorder?
 
   deinit {
     for number in nodeNumbers {
@@ -171,6 +175,11 @@ final class GraphStore {
 
   /// Creates or overwrites the node with the given ID.
   func put(_ node: NodeID, labelSet: UInt32, properties: [Property]) {
+    if let itemRecorder {
+      return reportWrite(of: [.node(node)], to: itemRecorder) {
+        put(node, labelSet: labelSet, properties: properties)
+      }
+    }
     version &+= 1
     let index = Int(node.number)
     reserve(nodes: index + 1)
@@ -202,6 +211,9 @@ final class GraphStore {
 
   /// - Precondition: the node has no relationships.
   func remove(_ node: NodeID) {
+    if let itemRecorder {
+      return reportWrite(of: [.node(node)], to: itemRecorder) { remove(node) }
+    }
     version &+= 1
     let index = Int(node.number)
     let old = labelSetOfNode[index]
@@ -229,6 +241,11 @@ final class GraphStore {
   func put(
     _ id: RelationshipID, type: UInt32, from start: NodeID, to end: NodeID, properties: [Property]
   ) {
+    if let itemRecorder {
+      return reportWrite(of: items(of: id, ends: (start, end)), to: itemRecorder) {
+        put(id, type: type, from: start, to: end, properties: properties)
+      }
+    }
     version &+= 1
     let index = Int(id.number)
     if firstChangedNode == nil { firstChangedNode = start.number }
@@ -260,6 +277,9 @@ final class GraphStore {
   }
 
   func remove(_ id: RelationshipID) {
+    if let itemRecorder {
+      return reportWrite(of: items(of: id, ends: ends(of: id)), to: itemRecorder) { remove(id) }
+    }
     version &+= 1
     let index = Int(id.number)
     let relationship = relationships[index]

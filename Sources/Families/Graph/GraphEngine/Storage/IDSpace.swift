@@ -59,6 +59,17 @@ struct IDSpace {
     let index = usedPages.partitionPoint { $0 << Self.pageBits < number }
     return index < usedPages.count ? usedPages[index] << Self.pageBits : next
   }
+
+  /// The nearest ID in a used page, from `number` on in one direction; nil if there is none.
+  func nearestInUsedPage(from number: Int, isBackward: Bool) -> Int? {
+    let number = isBackward ? min(number, next - 1) : max(number, 0)
+    guard number >= 0, number < next else { return nil }
+    let page = number >> Self.pageBits
+    if liveCounts[page] > 0 { return number }
+    let index = usedPages.partitionPoint { $0 < page } - (isBackward ? 1 : 0)
+    guard usedPages.indices.contains(index) else { return nil }
+    return usedPages[index] << Self.pageBits + (isBackward ? Self.pageSize - 1 : 0)
+  }
 }
 
 /// The IDs of all nodes or of all relationships, in ascending order. It skips unused pages, so the

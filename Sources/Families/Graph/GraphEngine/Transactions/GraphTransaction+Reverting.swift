@@ -63,6 +63,8 @@ extension GraphTransaction {
     copyingWithin budget: StatementBudget? = nil, _ body: () throws(Failure) -> Result
   ) throws(Failure) -> Result {
     guard hasChanges else { return try body() }
+    let recorder = store.itemRecorder.take()
+    defer { store.itemRecorder = recorder }
     if let committedCopy {
       store.swapContents(with: committedCopy)
       defer { store.swapContents(with: committedCopy) }

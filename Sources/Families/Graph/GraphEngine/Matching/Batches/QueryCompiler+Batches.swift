@@ -21,7 +21,8 @@ extension QueryCompiler {
       }
     }
     guard isWorthIt else { return nil }
-    let isWhole = steps.count == allSteps.count
+    // The stage that reports reads also needs the anonymous nodes and relationships.
+    let isWhole = steps.count == allSteps.count && !reportsReads
     let needed = Self.neededSlots(after: steps, of: graph, isWhole: isWhole)
     let bound = Self.boundColumns(of: steps, graph)
     var columns = bound
