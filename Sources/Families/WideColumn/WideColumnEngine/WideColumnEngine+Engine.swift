@@ -60,3 +60,14 @@ extension WideColumnEngine {
     }
   }
 }
+
+extension WideColumnEngine: BrowsableEngine {
+  var itemRecorder: ItemRecorder? {
+    get { store.reporter?.recorder }
+    set { store.reporter = newValue.map { ItemReporter($0, schema: schema) } }
+  }
+
+  func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
+    try inspector.itemList(of: topic, arguments: arguments)
+  }
+}

@@ -14,9 +14,14 @@ package struct ValidationTree: Sendable {
 
   package init() {}
 
+  /// The index of the leaf that covers a token.
+  package static func leaf(of token: Int64) -> Int {
+    Int(UInt64(bitPattern: token ^ .min) >> UInt64(64 - depth))
+  }
+
   /// Adds a partition. Tokens must come in ascending order.
   package mutating func add(token: Int64, hash: UInt64) {
-    let leaf = Int(UInt64(bitPattern: token ^ .min) >> UInt64(64 - Self.depth))
+    let leaf = Self.leaf(of: token)
     let sum = (sums.last ?? 0) &+ hash
     if leaves.last == leaf {
       sums[sums.count - 1] = sum
@@ -26,7 +31,8 @@ package struct ValidationTree: Sendable {
     }
   }
 
-  private func hash(of range: Range<Int>) -> UInt64 {
+  /// The hash of the node that covers a range of leaves; 0 if they have no data.
+  package func hash(of range: Range<Int>) -> UInt64 {
     func sum(before leaf: Int) -> UInt64 {
       let count = leaves.partitionPoint { $0 < leaf }
       return count == 0 ? 0 : sums[count - 1]

@@ -57,6 +57,8 @@ package final class RingCluster {
   let errors: ReplicationErrors
   let reference = NodeTime.Reference()
   var lastWriteStart: Tick?
+  /// The trees that differed in the last repair of each table, for `\view merkle`.
+  var repairedDifferences: [UInt32: [MerkleComparison]] = [:]
 
   init(
     _ family: Family, _ support: RingSupport, _ settings: RingSettings, _ environment: Environment

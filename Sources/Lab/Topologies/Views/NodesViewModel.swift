@@ -103,7 +103,7 @@ struct NodesViewModel: ViewModel {
 
   /// The keys of a pane whose rows are nodes.
   static let keys: [Figure.Key] = [
-    .init("x", "stop", "\\stop {}"), .init("s", "start", "\\start {}"),
+    .init("x", "stop", "\\stop {}", isDraft: true), .init("s", "start", "\\start {}"),
     .init("p", "partition", "\\partition {}"), .init("h", "heal", "\\heal"),
   ]
 

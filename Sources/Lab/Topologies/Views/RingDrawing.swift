@@ -70,7 +70,7 @@ extension RingViewModel.Node {
 extension Figure.Key {
   /// The fault injection keys of a table whose rows are nodes.
   static let nodeFaults: [Figure.Key] = [
-    .init("x", "stop node", "\\stop {}"), .init("s", "start", "\\start {}"),
+    .init("x", "stop node", "\\stop {}", isDraft: true), .init("s", "start", "\\start {}"),
     .init("p", "partition", "\\partition {}"), .init("h", "heal", "\\heal"),
   ]
   static let addNode = Figure.Key("a", "add node", "\\join")

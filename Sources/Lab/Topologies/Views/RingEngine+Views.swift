@@ -18,6 +18,9 @@ extension RingEngine {
       Topic(
         "\(name).replicas", "the partitions on which replicas differ, or each version of one",
         syntax: "[TABLE] [KEY]"),
+      Topic(
+        "\(name).merkle", "the Merkle trees of two replicas, as a repair compares them",
+        syntax: "[TABLE]"),
       Topic("\(name).messages", "the messages between the nodes for the last statement"),
     ] + NodeViews.topics(of: anyEngine)
   }
@@ -25,7 +28,7 @@ extension RingEngine {
   package func arguments(of topic: String, after words: [String]) -> [String] {
     let name = cluster.family.name
     switch topic {
-    case "\(name).ring", "\(name).replicas":
+    case "\(name).ring", "\(name).replicas", "\(name).merkle":
       let tables = cluster.database.tables
       return words.isEmpty ? tables.filter { !$0.keyspace.isEmpty }.map(\.qualifiedName) : []
     case "\(name).gossip": return words.isEmpty ? cluster.present.map { "@\($0.name)" } : []
@@ -45,6 +48,7 @@ extension RingEngine {
     case "\(name).ring": return try RingViewModel(try RingSubject(arguments, node, in: cluster))
     case "\(name).replicas":
       return try DivergenceViewModel(try RingSubject(arguments, node, in: cluster))
+    case "\(name).merkle": return try MerkleViewModel(try RingSubject(arguments, node, in: cluster))
     case "\(name).gossip":
       guard arguments.isEmpty else { throw .cluster("usage: \\view gossip [@NODE], such as @n2") }
       return GossipViewModel(cluster, observer: try node.map(cluster.presentMember))

@@ -164,9 +164,7 @@ extension LSMTree {
         VersionEdit.Added(level: plan.outputLevel, number: $0.number, sizeBytes: $0.sizeBytes)
       }
     }
-    version = version.changing(
-      adding: tables.map { (plan.outputLevel, $0) }, removing: numbers)
-    plannedCompaction = nil
+    changeVersion(adding: tables.map { (plan.outputLevel, $0) }, removing: numbers)
     writeCounters.moveCount += numbers.count
     for table in plan.inputs {
       events.append(

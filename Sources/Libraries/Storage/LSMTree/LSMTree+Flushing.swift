@@ -26,6 +26,7 @@ extension LSMTree {
   }
 
   private func switchMemtable() {
+    observer?(.memtableSwitch)
     events.append(
       .memtableFull(entryCount: memtable.entryCount, sizeBytes: memtable.sizeBytes))
     flushing = memtable
@@ -161,8 +162,15 @@ extension LSMTree {
           level: $0.level, number: $0.table.number, sizeBytes: $0.table.sizeBytes)
       }
     }
-    version = version.changing(adding: added, removing: removing)
+    changeVersion(adding: added, removing: removing)
+  }
+
+  /// Applies an edit that the manifest has committed.
+  func changeVersion(adding added: [(level: Int, table: SortedTable)], removing: Set<UInt64>) {
+    let old = version
+    version = old.changing(adding: added, removing: removing)
     plannedCompaction = nil
+    if observer != nil { reportTables(replacing: old) }
   }
 
   /// Deletes a failed job's output files, unless a manifest edit might refer to them.

@@ -52,6 +52,8 @@ public final class LSMTree {
   public var bloomBitsPerKey: Int
   /// Polled by long operations, such as skipping dead entries or running a full compaction.
   public var interrupt: InterruptFlag?
+  /// Notified of changes to the tree's structure, for views. It must not change the tree.
+  public var observer: ((LSMTreeChange) -> Void)?
 
   let disk: any Disk
   let time: (any TimeSource)?

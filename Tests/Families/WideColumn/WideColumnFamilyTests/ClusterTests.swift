@@ -1,4 +1,5 @@
 import EngineAPI
+import Rendering
 import ServerKit
 import TestKit
 import Testing
@@ -11,6 +12,11 @@ struct ClusterTests {
   @Test(arguments: try GoldenScript.all(in: "Scripts/Cluster"))
   func `cluster output matches the golden scripts`(script: GoldenScript) throws {
     try ClusterBench.check(script, among: [wideColumnFamily]) { view in
+      if view is MerkleViewModel {
+        let output = TextBuffer()
+        Renderer.unlimited().render(view.figure(), to: output)
+        return output.text.split(separator: "\n").joined(separator: "\n")
+      }
       let versions = (view as? DivergenceViewModel)?.partitions.flatMap(\.versions) ?? []
       return versions.map { "\($0.node): \($0.value ?? "stopped")" }.joined(separator: "; ")
     }

@@ -16,6 +16,7 @@ struct StorageInspector {
       Topic("cql.compaction", "the last compaction, step by step", syntax: "[TABLE]"),
       Topic("cql.sstable", "the blocks and bytes of an SSTable", syntax: "FILE [BLOCK]"),
       Topic("cql.bloom", "each Bloom filter's result for a partition", syntax: "KEY [TABLE]"),
+      Topic("cql.bloombits", "a Bloom filter's bits and a key's probes", syntax: "KEY [TABLE]"),
       Topic("cql.wal", "the commit log: its records, and which of them are synced", pane: 1),
       Topic("cql.partition", "cells, timestamps, TTLs and tombstones", syntax: "KEY [TABLE]"),
       Topic("cql.readpath", "the memtable and SSTables that the last read searched"),
@@ -40,6 +41,9 @@ struct StorageInspector {
     case "cql.bloom":
       let (tree, key) = try partition(arguments, topic)
       return inspect(tree).bloomViewModel(key.prefix, target: inspect(tree).viewTarget(nil, key))
+    case "cql.bloombits":
+      let (tree, key) = try partition(arguments, topic)
+      return tree.tree.bitsViewModel(of: inspect(tree).bloomViewModel(key.prefix))
     case "cql.wal": return try logSnapshot()
     case "cql.partition":
       let (tree, key) = try partition(arguments, topic)
@@ -61,7 +65,7 @@ struct StorageInspector {
   func arguments(of topic: String, after words: [String]) -> [String] {
     switch (topic, words.count) {
     case ("cql.lsm", 0), ("cql.flush", 0), ("cql.compaction", 0), ("cql.bloom", 1),
-      ("cql.partition", 1):
+      ("cql.bloombits", 1), ("cql.partition", 1):
       store.sortedTrees.map(\.table.qualifiedName)
     case ("cql.sstable", 0):
       store.sortedTrees.flatMap { tree in
@@ -77,7 +81,7 @@ struct StorageInspector {
   var lastUsedTree: TableTree? { store.trees[activity.lastTableID] ?? store.sortedTrees.first }
 
   /// The tree of the named table, or of the most recently used table if no name is given.
-  private func tree(_ arguments: [String], at index: Int) throws(EngineError) -> TableTree {
+  func tree(_ arguments: [String], at index: Int) throws(EngineError) -> TableTree {
     guard index < arguments.count else {
       if let lastUsedTree { return lastUsedTree }
       throw EngineError("view", .reference, "there are no tables yet", hint: "CREATE TABLE …")

@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 /// Produces the rows of a SELECT one at a time, by reading the requested partitions and slices and
 /// applying the filter.
@@ -39,6 +40,8 @@ final class RowProducer {
   private(set) var resultCount = 0
   /// Non-nil while reading the partition in which the previous page ended.
   private var resumption: Resumption?
+  /// The tree that is read, if an open view marks the reads of it.
+  var watchedTree: TableTree?
 
   /// - Parameter state: the paging state of the previous page; nil for the first page.
   init(
@@ -126,6 +129,10 @@ final class RowProducer {
       }
       if let view = try nextInPartition() {
         resultCount += 1
+        if let watchedTree {
+          watchedTree.reporter?.noteRead(
+            of: view, tables: current?.cursor.iterator?.tableNumbers ?? [], in: watchedTree)
+        }
         return view
       }
       leavePartition()
@@ -151,6 +158,9 @@ final class RowProducer {
     if case .scan(let scanner, _) = source { trace.add(scanner) }
     if case .index(let reader) = source { trace.add(reader.cursor) }
     source = .done
+    if let watchedTree {
+      watchedTree.reporter?.noteRead(ofTables: trace.tableNumbers.sorted(), in: watchedTree)
+    }
   }
 
   private var limitPerPartition: Int {

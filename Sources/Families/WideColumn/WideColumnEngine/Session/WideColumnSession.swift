@@ -135,6 +135,7 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     if let tree = engine.store.trees[plan.table.id] {
       engine.activity.noteUse(of: plan.table.id)
       trace.mergeCount = tree.mergeCount
+      if tree.reporter != nil, engine.partitionReader.isLocal { producer.watchedTree = tree }
     }
     return SelectRows(plan, producer, context: context.evaluation, trace: trace, after: state)
   }

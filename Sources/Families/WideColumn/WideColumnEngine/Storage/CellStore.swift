@@ -42,6 +42,10 @@ final class CellStore {
   private(set) var orphanCount = 0
   /// Whether the log must be restarted before anything more is appended.
   private var isLogStale: Bool
+  /// Nil unless a view is open.
+  var reporter: ItemReporter? {
+    didSet { for tree in trees.values { tree.reporter = reporter } }
+  }
 
   /// Opens the store and replays the commit log.
   /// - Parameter tables: the tables in the schema, whose trees are opened.
@@ -103,6 +107,7 @@ final class CellStore {
   }
 
   private func connect(_ tree: TableTree) {
+    tree.reporter = reporter
     let log = log
     tree.tree.syncOwnerLog = { position throws(StorageError) in
       if log.log.durableLSN < position { try log.sync() }

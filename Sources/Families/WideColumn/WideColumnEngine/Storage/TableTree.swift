@@ -8,6 +8,14 @@ final class TableTree {
   private let files: PrefixDisk
   /// No range tombstone is newer than this. Nil until it is needed.
   private var rangeTombstoneTimestampMax: Int64?
+  /// Nil unless a view is open.
+  var reporter: ItemReporter? {
+    didSet {
+      tree.observer = nil
+      guard let reporter else { return }
+      tree.observer = { [unowned self] in reporter.note($0, of: self) }
+    }
+  }
 
   /// - Parameter names: the names of the tree's existing files.
   init(
@@ -91,7 +99,13 @@ final class TableTree {
           from: range.lower, to: range.upper, timestamp: timestamp, deletedAtMilliseconds: time)
       }
     }
-    try tree.write(batch, position: position)
+    guard let reporter else {
+      try tree.write(batch, position: position)
+      return
+    }
+    try reporter.reporting(part.changes, to: self) { [batch] () throws(StorageError) in
+      _ = try tree.write(batch, position: position)
+    }
   }
 
   /// Reapplies a mutation from the commit log during recovery.
@@ -104,6 +118,7 @@ final class TableTree {
 
   /// Removes all files of the tree.
   func destroy() throws(StorageError) {
+    reporter?.noteRemoval(of: self)
     try LSMTree.destroy(name: Self.name(table.id), on: files)
   }
 }

@@ -27,7 +27,23 @@ extension RingCluster {
   private static let streamRetryCount = 10
 
   /// Ranges that have the same replicas.
-  private typealias Group = (replicas: [Int], ranges: [ClosedRange<Int64>])
+  typealias RepairGroup = (replicas: [Int], ranges: [ClosedRange<Int64>])
+
+  /// The ranges that a node shares with other replicas.
+  func repairGroups(of table: RingTable, on node: Int, isPrimaryOnly: Bool = false) -> [RepairGroup]
+  {
+    var groups: [RepairGroup] = []
+    for range in placement.ranges(of: node, table.strategy) {
+      let replicas = placement.replicas(of: range.upperBound, table.strategy)
+      guard replicas.count > 1, !isPrimaryOnly || replicas[0] == node else { continue }
+      if let index = groups.firstIndex(where: { $0.replicas == replicas.sorted() }) {
+        groups[index].ranges.append(range)
+      } else {
+        groups.append((replicas.sorted(), [range]))
+      }
+    }
+    return groups
+  }
 
   /// Repairs the ranges that the coordinator replicates. All their replicas must be up.
   /// - Parameter isPrimaryOnly: repair only the ranges for which it is the first replica.
@@ -35,23 +51,18 @@ extension RingCluster {
     _ table: RingTable, isPrimaryOnly: Bool = false, _ run: StatementRun,
     done: @escaping Completion<RepairReport>
   ) {
-    var groups: [Group] = []
+    let groups = repairGroups(of: table, on: run.coordinator, isPrimaryOnly: isPrimaryOnly)
     var report = RepairReport()
-    for range in placement.ranges(of: run.coordinator, table.strategy) {
-      let replicas = placement.replicas(of: range.upperBound, table.strategy)
-      guard replicas.count > 1, !isPrimaryOnly || replicas[0] == run.coordinator else { continue }
-      // The part above the highest token belongs to the range that wraps around.
-      if range.upperBound <= placement.ring.entries.last?.token ?? .max { report.rangeCount += 1 }
-      if let index = groups.firstIndex(where: { $0.replicas == replicas.sorted() }) {
-        groups[index].ranges.append(range)
-      } else {
-        groups.append((replicas.sorted(), [range]))
-      }
-    }
+    // The part above the highest token belongs to the range that wraps around.
+    let highest = placement.ring.entries.last?.token ?? .max
+    report.rangeCount = groups.flatMap(\.ranges).count { $0.upperBound <= highest }
     let live = gossip.liveNodes[run.coordinator]
     let down = NodeSet(groups.flatMap(\.replicas)).nodes.filter { !live.contains($0) }
     guard down.isEmpty else { return done(.failure(repairFailure("is down", down))) }
     changes += 1
+    repairedDifferences = repairedDifferences.filter {
+      $0.key != table.id && database.table($0.key) != nil
+    }
     repair(groups[...], of: table, run, report, done)
   }
 
@@ -62,7 +73,8 @@ extension RingCluster {
   }
 
   private func repair(
-    _ groups: ArraySlice<Group>, of table: RingTable, _ run: StatementRun, _ report: RepairReport,
+    _ groups: ArraySlice<RepairGroup>, of table: RingTable, _ run: StatementRun,
+    _ report: RepairReport,
     _ done: @escaping Completion<RepairReport>
   ) {
     guard let group = groups.first else { return done(.success(report)) }
@@ -71,11 +83,7 @@ extension RingCluster {
       network.request(("VALIDATION_REQ", "VALIDATION_RSP"), from: run.coordinator, to: node) {
         [self] in
         attempt(on: node, run) { (process) throws(EngineError) in
-          var tree = ValidationTree()
-          try process.replica.forEachPartition(of: table.id, in: group.ranges) {
-            tree.add(token: $0.token, hash: $0.digest)
-          }
-          return tree
+          try process.replica.validationTree(of: table.id, in: group.ranges)
         }
       } receive: { [self] (tree: ValidationTree) in
         trees[node] = tree
@@ -96,25 +104,22 @@ extension RingCluster {
   }
 
   private func synchronize(
-    _ group: Group, _ trees: [Int: ValidationTree], of table: RingTable, _ earlier: RepairReport,
+    _ group: RepairGroup, _ trees: [Int: ValidationTree], of table: RingTable,
+    _ earlier: RepairReport,
     done: @escaping Completion<RepairReport>
   ) {
     var report = earlier
     report.treeCount += trees.count
     var pairs: [(leafCount: Int, streams: [RangeStream])] = []
-    for (index, one) in group.replicas.enumerated() {
-      for other in group.replicas[(index + 1)...] {
-        guard let found = trees[other].flatMap({ trees[one]?.differences(from: $0) }) else {
-          continue
-        }
-        report.hashComparisonCount += found.comparisonCount
-        guard !found.ranges.isEmpty else { continue }
-        let ranges = Self.intersection(found.ranges, group.ranges)
-        let streams = [(one, other), (other, one)].map {
-          RangeStream(table, ranges, from: $0, to: $1)
-        }
-        pairs.append((found.ranges.count, streams))
+    for var comparison in MerkleComparison.all(in: group, trees) {
+      report.hashComparisonCount += comparison.hashComparisonCount
+      guard !comparison.leaves.isEmpty else { continue }
+      let (one, other, ranges) = (comparison.nodes[0], comparison.nodes[1], comparison.ranges)
+      comparison.streams = [(one, other), (other, one)].map {
+        RangeStream(table, ranges, from: $0, to: $1)
       }
+      pairs.append((comparison.leaves.count, comparison.streams))
+      repairedDifferences[table.id, default: []].append(comparison)
     }
     let each = Self.gathering(2 * pairs.count + 1) { [pairs, report] result in
       var report = report
@@ -137,15 +142,5 @@ extension RingCluster {
       }
     }
     each(.success(()))
-  }
-
-  /// Intersects two lists of ranges, which must be in ascending order.
-  private static func intersection(_ one: [ClosedRange<Int64>], _ other: [ClosedRange<Int64>])
-    -> [ClosedRange<Int64>]
-  {
-    one.flatMap { range in
-      other[other.partitionPoint { $0.upperBound < range.lowerBound }...]
-        .prefix { $0.lowerBound <= range.upperBound }.map { $0.clamped(to: range) }
-    }
   }
 }
