@@ -3,8 +3,8 @@ import Simulation
 
 /// The Merkle trees of two replicas, as a repair compares them: `\view merkle`.
 ///
-/// It shows the pair of replicas that differ most now. If all agree, it shows the pair that differed
-/// most in the table's last repair.
+/// It shows the pair of replicas that differ most now. If all agree, it shows the pair that
+/// differed most in the table's last repair.
 struct MerkleViewModel: ViewModel {
   /// The same node of both trees.
   struct Branch: Equatable, Sendable {

@@ -9,7 +9,8 @@ import Testing
 @Suite struct ItemListTests {
   private static let setup = [
     "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};",
-    "CREATE TABLE k.t (p int, c int, v int, w text, s int static, l list<int>, PRIMARY KEY (p, c));",
+    "CREATE TABLE k.t (p int, c int, v int, w text, s int static, l list<int>, "
+      + "PRIMARY KEY (p, c));",
     "CREATE INDEX ON k.t (v);",
     "CREATE TABLE k.u (p int PRIMARY KEY, w text) "
       + "WITH compaction = {'class': 'LeveledCompactionStrategy'};",

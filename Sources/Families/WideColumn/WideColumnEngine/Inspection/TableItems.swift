@@ -52,6 +52,8 @@ struct TableItems {
     switch entry.content {
     case .rangeDelete(let delete):
       column = partition(of: entry.key).map { formatter.rangeText(delete, in: $0) } ?? "key range"
+      // Without clustering columns, the row has no name.
+      column = column.split(separator: " ").joined(separator: " ")
       (value, timestamp) = ("✝ range tombstone", delete.timestamp)
       explanation += " Loupe splits range tombstones into fragments where they overlap."
     case .value(let cell):
@@ -88,8 +90,10 @@ struct TableItems {
   }
 
   func rangeText(from smallest: [UInt8], to largest: [UInt8]) -> String {
-    let (first, last) = (rowText(of: smallest), rowText(of: largest))
-    // The exclusive end of a deleted partition is not a valid key.
+    var end = largest
+    // A partition tombstone ends at the successor of the partition's key, which cannot be decoded.
+    if end.first == StorageKey.dataSection, partition(of: end) == nil { end[end.count - 1] &-= 1 }
+    let (first, last) = (rowText(of: smallest), rowText(of: end))
     return first == last ? first : last == "…" ? "\(first) …" : "\(first) … \(last)"
   }
 
