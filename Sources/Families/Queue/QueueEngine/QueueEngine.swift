@@ -136,7 +136,7 @@ final class QueueEngine: Engine {
       // Ignore the error: the recovery below reads the actual state of the disk.
     }
     var outbox = broker.outbox
-    let sessions = broker.connections.sessions
+    let (sessions, recorder) = (broker.connections.sessions, broker.itemRecorder)
     let reason = "a disk write failed, and the broker restarted"
     for connection in broker.connections.sorted {
       let names =
@@ -150,6 +150,8 @@ final class QueueEngine: Engine {
       // While the disk is unreadable, every command that writes fails.
     }
     (broker.outbox, broker.connections.sessions) = (outbox, sessions)
+    broker.itemRecorder = recorder
+    recorder?.noteUnrecordedWrites()
     broker.changeCount += 1
   }
 

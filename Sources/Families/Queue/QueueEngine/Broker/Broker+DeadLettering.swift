@@ -30,6 +30,8 @@ extension Broker {
     deadLetters.beginPublishing()
     defer { deadLetters.endPublishing() }
     let message = letter.republished(at: clock.now / 1000)
+    lastPublication.note(
+      .init(original: letter.message, message: message, death: (letter.queue, letter.reason)))
     var route = route(message, from: letter.exchange, in: letter.host)
     if letter.reason != .rejected {
       route.queues.removeAll { DeadLetter.isCycle(message, to: $0) }

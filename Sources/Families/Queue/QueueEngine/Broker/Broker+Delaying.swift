@@ -28,6 +28,7 @@ extension Broker {
     }
     if exchange.isDurable { wal.write { $0.release(delayed: number) } }
     let message = waiting.released
+    lastPublication.note(.init(original: waiting.message, message: message))
     _ = try deliver(message, by: route(message, from: exchange, in: host), in: host)
   }
 }

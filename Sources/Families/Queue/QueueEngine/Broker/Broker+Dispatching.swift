@@ -57,7 +57,11 @@ extension Broker {
       queue.machineVersion == .classicRules
       ? QueuedMessage.never : queue.expiry(of: message, at: clock.now)
     let entry = QueuedMessage(message: message, sequence: queue.takeSequence(), expiry: deadline)
+    lastPublication.note(
+      .delivered(sequence: entry.sequence, session: consumer.channel.session), of: message,
+      in: queue)
     if !consumer.isAutoAck {
+      itemRecorder?.noteArrival(of: entry, in: queue)
       if queue.stores(message) {
         var kept = entry
         kept.deliveryCount = 1
@@ -103,6 +107,7 @@ extension Broker {
     _ consumer: Consumer?
   ) {
     memory.countUnacked(entry, of: queue)
+    itemRecorder?.noteDelivery(of: entry, from: queue)
     channel.unacked.append(
       Delivery(tag: tag, entry: entry, queue: queue, consumer: consumer, time: clock.now))
     guard !channel.hasTimer else { return }

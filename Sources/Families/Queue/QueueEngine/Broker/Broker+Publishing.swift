@@ -58,6 +58,7 @@ extension Broker {
     changeCount += 1
     if queue.remote != nil, let client = RemoteQueueClient(self) {
       client.forward(message, to: queue)
+      lastPublication.note(.forwarded, of: message, in: queue)
       return true
     }
     if queue.kind == .quorum, let publisher { queue.register(publisher) }
@@ -69,6 +70,7 @@ extension Broker {
         deadLetter(message, .maxLength, from: queue)
       }
       trace.note(queue, .refused)
+      lastPublication.note(.refused, of: message, in: queue)
       return false
     }
     queue.traffic.note(.published, at: clock.now)
@@ -84,12 +86,14 @@ extension Broker {
     if settings.messageLifetime == 0, settings.deadLetterExchange == nil, queue.kind == .classic {
       queue.traffic.note(.expired, at: clock.now)
       trace.note(queue, .expired)
+      lastPublication.note(.expired, of: message, in: queue)
       return true
     }
     let entry = QueuedMessage(
       message: message, sequence: queue.takeSequence(),
       expiry: queue.expiry(of: message, at: clock.now))
     add(entry, to: queue)
+    lastPublication.note(.stored(sequence: entry.sequence), of: message, in: queue)
     trace.note(queue, .queued(position: queue.readyCount))
     if trace.obstacle == nil {
       trace.obstacle = (queue.activeConsumer ?? queue.subscribers.first)?.obstacle
@@ -109,6 +113,7 @@ extension Broker {
       memory.noteTransient(entry, in: queue)
     }
     queue.levels[level].append(entry)
+    itemRecorder?.noteArrival(of: entry, in: queue)
     if queue.levels[level].needsPaging(queue.limits), wal.allowsPaging {
       // If the page write fails, the messages stay in memory.
       try? queue.levels[level].writePages(queue.limits, to: wal.pages)
@@ -118,6 +123,7 @@ extension Broker {
   /// Permanently removes a message from a queue's journal and accounting.
   func discard(_ entry: QueuedMessage, of queue: Queue) {
     if queue.isDeleted || queue.kind == .stream { return }
+    itemRecorder?.noteRemoval(of: entry, from: queue)
     if queue.kind == .quorum { wal.needsMajority = true }
     if queue.stores(entry.message) {
       wal.write { $0.remove(entry, level: queue.level(of: entry.message), from: queue) }

@@ -26,6 +26,7 @@ extension Broker {
     let count = queue.readyCount
     guard count > 0 else { return 0 }
     changeCount += 1
+    itemRecorder?.notePurge(of: queue)
     queue.returned.removeAll()
     for level in queue.levels.indices { queue.levels[level].removeAll(wal.pages) }
     let held = connections.deliveries(of: queue)
@@ -41,6 +42,7 @@ extension Broker {
   /// Deletes a queue with its messages and bindings, and notifies its consumers.
   func delete(_ queue: Queue) {
     guard !queue.isDeleted else { return }
+    itemRecorder?.noteDeletion(of: queue, connections)
     queue.isDeleted = true
     changeCount += 1
     queues.remove(queue)

@@ -118,6 +118,7 @@ extension Broker {
       for var entry in deliveries.map(\.entry).sorted(by: { $0.sequence > $1.sequence }) {
         entry.deliveryCount += 1
         queue.levels[queue.level(of: entry.message)].reinsert(entry)
+        itemRecorder?.noteRequeue(of: entry, to: queue)
       }
     } else {
       for delivery in deliveries { requeue(delivery, toQuorum: queue, isClosing: isClosing) }
@@ -141,11 +142,13 @@ extension Broker {
       if queue.machineVersion == .fifoCredit { delivery.consumer?.giveCredit(1) }
     } else if isClosing || queue.settings.deliveryLimit != nil {
       queue.returned.append(entry)
+      itemRecorder?.noteRequeue(of: entry, to: queue)
     } else {
       discard(entry, of: queue)
       var last = entry
       last.sequence = queue.takeSequence()
       add(last, to: queue)
+      lastPublication.noteMove(of: last, in: queue)
     }
   }
 

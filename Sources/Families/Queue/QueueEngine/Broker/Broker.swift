@@ -33,6 +33,9 @@ final class Broker {
   var changeCount = 0
   /// The trace of the running statement, for `\why`.
   var trace = Trace()
+  var lastPublication = LastPublication()
+  /// Set only while a view is open.
+  var itemRecorder: ItemRecorder?
   /// Nil unless the broker is a node of a cluster.
   var cluster: ClusterContext?
 

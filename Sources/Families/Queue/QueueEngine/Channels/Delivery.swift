@@ -80,6 +80,11 @@ struct UnackedList {
   /// The number of slots: deliveries plus gaps.
   var span: Int { slots.count }
 
+  /// The delivery in a slot, or nil for a gap.
+  subscript(slot slot: Int) -> Delivery? {
+    if case .held(let delivery)? = slots[slot] { delivery } else { nil }
+  }
+
   var all: [Delivery] { prefix(span) }
 
   /// The deliveries in the first `spanMax` slots.

@@ -11,6 +11,7 @@ extension QueueEngine {
       Topic(
         "queue.queue", "a queue's ready messages, and each consumer's prefetch slots",
         syntax: "[NAME [VHOST]]", pane: 2),
+      Topic("queue.route", "the route of the last published message"),
       Topic("queue.journal", "the journal, and which records a crash would lose"),
       Topic("queue.rates", "the message rates of the last minute"),
     ]
@@ -33,12 +34,9 @@ extension QueueEngine {
       let host = try host(arguments.first ?? queue?.host.name)
       return BrokerViewModel(host, of: broker, following: queue)
     case "queue.queue":
-      if let name = arguments.first {
-        let host = try host(arguments.count > 1 ? arguments[1] : nil)
-        return try contents(of: try host.queue(name), now: now)
-      }
-      guard let queue = followedQueue else { return EmptyViewModel() }
+      guard let queue = try viewedQueue(arguments) else { return EmptyViewModel() }
       return try contents(of: queue, now: now)
+    case "queue.route": return try RouteViewModel(broker)
     case "queue.journal":
       if let viewModel = JournalViewModel(self) { return viewModel }
       throw EngineError("reference", .reference, "the journal is not open")
@@ -54,6 +52,12 @@ extension QueueEngine {
     let holder = try ClusterLookup(broker).reachableHolder(of: queue)
     if let log = holder.queue.stream { return StreamViewModel(log, of: holder.queue) }
     return try QueueViewModel(holder.queue, holder.broker, now: now)
+  }
+
+  /// The queue that the arguments of `queue.queue` select; nil if there are no queues.
+  func viewedQueue(_ arguments: [String]) throws(EngineError) -> Queue? {
+    guard let name = arguments.first else { return followedQueue }
+    return try host(arguments.count > 1 ? arguments[1] : nil).queue(name)
   }
 
   /// The queue that was used last, or else the newest.

@@ -9,20 +9,48 @@ extension QueueViewModel {
   private static let holdersShownMax = 8
   private static let unackedShownMax = 8
   private static let slotsShownMax = 4
+  private static let consumersListedMax = 3
 
   func figure() -> Figure {
     var parts: [Figure] = [.notes([FigureNote("ready", readyLine)])]
     if !holders.isEmpty { parts.append(.table(consumerTable)) }
     if let messageTable { parts.append(.table(messageTable)) }
     parts.append(.notes(notes))
+    return .panel(panel(.stack(parts)))
+  }
+
+  private func panel(_ body: Figure) -> Figure.Panel {
     let type = kind == Queue.Kind.quorum.rawValue ? kind : isDurable ? "durable" : "transient"
-    return .panel(
-      Figure.Panel(
-        title: "queue", subject: host == VirtualHost.defaultName ? name : "\(name) in \(host)",
-        facts: [type, "ready \(readyCount)", "unacked \(unackedCount)"], body: .stack(parts),
-        claim: claim, keys: keys,
-        // Skip one-letter names such as `a`, which also occur as ordinary words in the text.
-        participants: holders.prefix(Self.holdersShownMax).map(\.session).filter { $0.count > 1 }))
+    return Figure.Panel(
+      title: "queue", subject: host == VirtualHost.defaultName ? name : "\(name) in \(host)",
+      facts: [type, "ready \(readyCount)", "unacked \(unackedCount)"], body: body, claim: claim,
+      keys: keys,
+      // Skip one-letter names such as `a`, which also occur as ordinary words in the text.
+      participants: holders.prefix(Self.holdersShownMax).map(\.session).filter { $0.count > 1 })
+  }
+
+  /// The panel above the list of messages, with the consumers on one line.
+  ///
+  ///     consumers  c1 3/3 (full)  c2 1/2 (1 free)
+  var listPanel: Figure.Panel {
+    let consumers = holders.filter { !$0.consumer.isEmpty }
+    var texts: [FigureText] = consumers.prefix(Self.consumersListedMax).map { holder in
+      let isLimited = holder.prefetchCount > 0 && !holder.isAutomatic
+      let held = isLimited ? " \(holder.heldCount)/\(holder.prefetchCount)" : ""
+      return "\(holder.session, .participant(holder.session))\(held) (\(Self.state(of: holder)))"
+    }
+    if consumers.count > texts.count {
+      texts.append(FigureText("+\(consumers.count - texts.count) more", .dim))
+    }
+    var notes =
+      texts.isEmpty ? [] : [FigureNote("consumers", .init(joining: texts, separator: "  "))]
+    if let warning = deliveryLimitWarning { notes.append(FigureNote("next nack", warning)) }
+    var panel = panel(notes.isEmpty ? .stack([]) : .notes(notes))
+    // These keys settle the oldest delivery of the selected message's session.
+    for index in panel.keys.indices where ["ack", "nack"].contains(panel.keys[index].label) {
+      panel.keys[index].label += " oldest"
+    }
+    return panel
   }
 
   private static func label(of entry: Entry, _ role: Figure.Role) -> FigureText {
@@ -111,7 +139,8 @@ extension QueueViewModel {
     let held = holders.prefix(Self.holdersShownMax)
       .flatMap { holder in holder.held.map { (session: holder.session, entry: $0) } }
       .sorted { $0.entry.sequence < $1.entry.sequence }.prefix(Self.unackedShownMax)
-    let rows = held.map { row(of: $0.entry, heldBy: $0.session) } + front.map { row(of: $0) }
+    let rows =
+      held.map { Self.row(of: $0.entry, heldBy: $0.session) } + front.map { Self.row(of: $0) }
     guard !rows.isEmpty else { return nil }
     return FigureTable(
       [
@@ -121,7 +150,7 @@ extension QueueViewModel {
       ], rows: rows, omittedCount: readyCount + unackedCount - rows.count, omittedWhat: "messages")
   }
 
-  private func row(of entry: Entry, heldBy session: String? = nil) -> FigureTable.Row {
+  static func row(of entry: Entry, heldBy session: String? = nil) -> FigureTable.Row {
     var sentences = [
       session.map { "It was delivered to \($0) with delivery tag \(entry.deliveryTag ?? 0)." }
         ?? "It waits for a consumer."
@@ -194,7 +223,7 @@ extension QueueViewModel {
       Figure.Key("p", "publish", publish, isDraft: true),
       Figure.Key("c", "add consumer", consume, isDraft: true),
       Figure.Key("a", "ack", "\(selected) ack"), Figure.Key("n", "nack", "\(selected) nack"),
-      Figure.Key("x", "kill consumer", "\(selected) connection.close"),
+      Figure.Key("x", "kill consumer", "\(selected) connection.close", isDraft: true),
       Figure.Key("b", "bind", "queue.bind \(queue) ", isDraft: true),
     ]
   }

@@ -9,7 +9,8 @@ extension QueueViewModel {
   /// The maximum number of deliveries scanned per channel.
   private static let deliveriesScannedMax = 512
 
-  init(_ queue: Queue, _ broker: Broker, now: Int64) throws(EngineError) {
+  /// - Parameter showsReady: false leaves ``front`` empty, so that no page is read.
+  init(_ queue: Queue, _ broker: Broker, now: Int64, showsReady: Bool = true) throws(EngineError) {
     name = queue.name
     host = queue.host.name
     isDurable = queue.isDurable
@@ -24,8 +25,8 @@ extension QueueViewModel {
     settings = queue.settings
     published = queue.traffic.recent(.published, at: now)
     acknowledged = queue.traffic.recent(.acknowledged, at: now)
-    var ready = queue.returned.prefix(Self.readyShownMax)
-    for level in queue.levels.reversed() where ready.count < Self.readyShownMax {
+    var ready = showsReady ? queue.returned.prefix(Self.readyShownMax) : []
+    for level in queue.levels.reversed() where showsReady && ready.count < Self.readyShownMax {
       let wanted = Self.readyShownMax - ready.count
       let entries = try withEngineError { () throws(StorageError) in
         try level.preview(wanted, broker.wal.pages)
@@ -154,7 +155,7 @@ extension QueueViewModel {
 }
 
 extension QueueViewModel.Entry {
-  fileprivate init(_ entry: QueuedMessage, of queue: Queue, tag: UInt64? = nil) {
+  init(_ entry: QueuedMessage, of queue: Queue, tag: UInt64? = nil) {
     sequence = entry.sequence
     text = entry.message.excerpt
     isPersistent = entry.message.isPersistent

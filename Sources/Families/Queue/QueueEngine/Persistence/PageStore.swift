@@ -155,6 +155,19 @@ final class PageStore {
     return entries
   }
 
+  /// The sequence number of a page's first message, from its first bytes and without checking its
+  /// checksum; nil if they cannot be read.
+  func firstSequence(of page: Page) -> UInt64? {
+    let file = try? disk.open(Self.name(page.file), create: false)
+    // Skip the checksum and the format. The count and the sequence number take at most 20 bytes.
+    let bytes = try? file?.read(at: page.offset + 5, count: max(0, min(20, page.sizeBytes - 5)))
+    return bytes?.withUnsafeBytes { bytes -> UInt64? in
+      var reader = RecordReader(bytes)
+      guard (try? reader.number(UInt64.self)) != nil else { return nil }
+      return try? reader.number(UInt64.self)
+    }
+  }
+
   /// The number of pages in use across all files.
   var livePageCount: Int { files.values.reduce(0) { $0 + $1.liveCount } }
 

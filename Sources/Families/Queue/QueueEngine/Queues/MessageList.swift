@@ -27,9 +27,9 @@ struct MessageList {
     static let lazy = Limits(countMax: 4096, sizeBytesMax: 1 << 20, pageCountMax: 4096)
   }
 
-  private var front = Deque<QueuedMessage>()
+  private(set) var front = Deque<QueuedMessage>()
   private(set) var pages = Deque<Page>()
-  private var back = Deque<QueuedMessage>()
+  private(set) var back = Deque<QueuedMessage>()
   private(set) var count = 0
   private(set) var sizeBytes = 0
   private(set) var sizeBytesInMemory = 0

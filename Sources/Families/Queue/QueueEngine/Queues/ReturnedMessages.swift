@@ -1,6 +1,6 @@
 /// The messages requeued to a quorum queue, in requeue order.
 struct ReturnedMessages {
-  private var entries = Deque<QueuedMessage>()
+  private(set) var entries = Deque<QueuedMessage>()
   private(set) var sizeBytes = 0
 
   var count: Int { entries.count }

@@ -105,6 +105,7 @@ struct ConsumeHandler {
   func peek(_ queue: Queue, _ countMax: Int) throws(EngineError) -> [Record] {
     let holder = try ClusterLookup(broker).reachableHolder(of: queue)
     return try holder.queue.ready(countMax, holder.broker.wal.pages).map { entry in
+      broker.itemRecorder?.noteRead(of: entry, in: queue)
       let message = queue.kind == .stream ? queue.deliveredMessage(entry) : entry.message
       let fields = DeliveryRecord.fields(of: message, tag: 0, isRedelivered: entry.isRedelivered)
       return Record(DeliveryRecord.brief(Array(fields.dropFirst())))

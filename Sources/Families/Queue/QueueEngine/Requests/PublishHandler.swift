@@ -28,6 +28,7 @@ struct PublishHandler {
     }
     let message = try message(request)
     broker.trace.begin(message, exchange)
+    broker.lastPublication.begin(message, in: connection.host)
     let route = broker.route(message, from: exchange, in: connection.host)
     broker.trace.note(route, isMandatory: request.has(.mandatory))
     if channel.transaction != nil {

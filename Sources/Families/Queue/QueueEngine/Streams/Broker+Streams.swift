@@ -8,6 +8,8 @@ extension Broker {
     let stored = Self.storedForm(of: message, in: queue)
     wal.needsMajority = true
     trace.note(queue, .appended(offset: log.nextOffset))
+    lastPublication.note(.stored(sequence: log.nextOffset), of: message, in: queue)
+    itemRecorder?.noteAppend(at: log.nextOffset, to: queue)
     wal.write { $0.append(stored, at: clock.now, to: queue) }
     log.append(stored, at: clock.now, wal.allowsPaging ? wal.pages : nil)
     try dispatch(queue)
@@ -46,6 +48,7 @@ extension Broker {
         || clock.now - oldest.newestMilliseconds > settings.ageMillisecondsMax ?? .max
     {
       wal.write { $0.change(.removeSegment, of: queue) }
+      itemRecorder?.noteTruncation(of: queue, before: oldest.firstOffset + UInt64(oldest.count))
       log.removeFirstSegment(wal.pages)
     }
     if log.count < oldCount { trace.note(queue, .truncated(count: oldCount - log.count)) }
@@ -59,6 +62,7 @@ extension Broker {
         let entry = try takeNext(in: log, for: consumer)
       {
         consumer.takeCredit()
+        itemRecorder?.noteRead(of: entry, in: queue)
         send(entry, from: queue, to: consumer)
       }
     }

@@ -38,7 +38,7 @@ final class StreamLog {
 
   private(set) var segments = Deque([Segment(firstOffset: 0)])
   private var blocks = Deque<Block>()
-  private var tail = Deque<QueuedMessage>()
+  private(set) var tail = Deque<QueuedMessage>()
   private var tailSizeBytes = 0
   private(set) var nextOffset: UInt64 = 0
   /// The total size of all segments.

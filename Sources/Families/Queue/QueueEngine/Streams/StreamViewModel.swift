@@ -70,11 +70,26 @@ struct StreamViewModel: ViewModel {
     ]
     let config = FigureText(limits.compactMap { $0 }.joined(separator: " · "))
     parts.append(.notes([FigureNote("config", config)]))
-    return .panel(
-      Figure.Panel(
-        title: "queue", subject: host == VirtualHost.defaultName ? name : "\(name) in \(host)",
-        facts: ["stream", counted(messageCount, "message"), "next offset \(nextOffset)"],
-        body: .stack(parts), claim: claim))
+    return .panel(panel(.stack(parts)))
+  }
+
+  private func panel(_ body: Figure) -> Figure.Panel {
+    Figure.Panel(
+      title: "queue", subject: host == VirtualHost.defaultName ? name : "\(name) in \(host)",
+      facts: ["stream", counted(messageCount, "message"), "next offset \(nextOffset)"], body: body,
+      claim: claim)
+  }
+
+  /// The panel above the list of messages, with the consumers' offsets on one line.
+  var listPanel: Figure.Panel {
+    var texts: [FigureText] = readers.prefix(2).map {
+      "\($0.session, .participant($0.session)) at \($0.nextOffset) (lag \($0.lag))"
+    }
+    guard !texts.isEmpty else { return panel(.stack([])) }
+    if consumerCount > texts.count {
+      texts.append(FigureText("+\(consumerCount - texts.count) more", .dim))
+    }
+    return panel(.notes([FigureNote("consumers", FigureText(joining: texts, separator: "  "))]))
   }
 
   private var segmentTable: FigureTable {

@@ -80,6 +80,7 @@ extension Broker {
     } catch { throw .storage(.device(error)) }
     changeCount += 1
     directSizeBytes += header.sizeBytes
+    itemRecorder?.noteAppend(header, to: partition)
     appendedPartitions.insert(partition.id)
     if partition.segments[0] === partition.active { scheduleExpiry(of: partition) }
     member?.didAppend(to: partition, from: header.baseOffset)
@@ -97,6 +98,7 @@ extension Broker {
       let result = batch.withUnsafeBytes { bytes -> Result<Void, EngineError> in
         guard let header = BatchHeader(bytes) else { return .success(()) }
         partition.accept(bytes, header)
+        itemRecorder?.noteAppend(header, to: partition)
         if let member { return .success(member.didAppend(to: partition, from: header.baseOffset)) }
         do throws(EngineError) {
           return .success(try applyInternalBatch(bytes, header, in: partitionID))
@@ -115,9 +117,11 @@ extension Broker {
       updateEarliestExpiry()
     case .topicDeleted(let number):
       guard let topic = unregister(number) else { return }
+      for partition in topic.partitions { itemRecorder?.noteDeletion(in: partition) }
       removeFiles(of: topic.partitions.map { ($0, $0.segments) })
     case .replaced(let partitionID, let list):
       guard let partition = partition(at: partitionID) else { return }
+      itemRecorder?.noteDeletion(to: list.startOffset, in: partition)
       removeFiles(of: [(partition, partition.replace(with: list))])
     default: applyMetadataChange(change)
     }

@@ -66,6 +66,8 @@ final class Broker {
   var directSizeBytes = 0
   var recovery = RecoveryViewModel()
   var focus = ViewFocus()
+  /// Set only while a view is open.
+  var itemRecorder: ItemRecorder?
 
   /// Opens the broker and recovers its state from disk.
   init(_ environment: Environment) throws(EngineError) {

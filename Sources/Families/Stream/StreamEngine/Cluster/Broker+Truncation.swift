@@ -38,6 +38,8 @@ extension Broker {
       if try log.disk.names().contains(active.indexName) { try log.disk.remove(active.indexName) }
       try log.disk.syncNames()
     } catch { throw .storage(.device(error)) }
+    itemRecorder?.noteDeletion(to: startOffset, in: log)
+    itemRecorder?.noteDeletion(from: summary.endOffset, in: log)
     log.restart(with: log.segments.prefix(closedCount) + [active], startOffset: startOffset)
     try log.visitBatches(from: log.segments[0].summary.baseOffset) { batch, header in
       log.updateProducerState(of: batch, header)

@@ -43,6 +43,7 @@ enum ConsumeCommands {
       limit: .init(
         recordCount: try call.arguments.number("max") ?? Int.max,
         budget: call.engine.environment.budget))
+    call.broker.itemRecorder?.noteReads(of: fetched.messages, in: log)
     let span = StatementPath.Span(
       partition: log.name, start: try call.arguments.number("offset") ?? log.startOffset,
       end: log.endOffset,
@@ -159,7 +160,9 @@ enum ConsumeCommands {
       guard !stretches.isEmpty else { return nil }
       return .rows(
         try LogRows(
-          RecordFeed(stretches, isCommittedOnly: isCommittedOnly, countMax: countMax),
+          RecordFeed(
+            stretches, isCommittedOnly: isCommittedOnly, countMax: countMax,
+            recorder: call.broker.itemRecorder),
           showsHeaders: showsHeaders))
     }
   }

@@ -15,11 +15,13 @@ final class RecordFeed {
   private var ranges: ArraySlice<PartitionRange>
   private let isCommittedOnly: Bool
   private var countLeft: Int
+  private let recorder: ItemRecorder?
   /// Records that have been read but not yet returned.
   private var ready: [StreamEngine.PolledRecord] = []
 
   /// - Parameter countMax: the maximum number of records to return.
-  init(_ ranges: [PartitionRange], isCommittedOnly: Bool, countMax: Int) {
+  init(_ ranges: [PartitionRange], isCommittedOnly: Bool, countMax: Int, recorder: ItemRecorder?) {
+    self.recorder = recorder
     self.ranges = ranges[...]
     self.isCommittedOnly = isCommittedOnly
     countLeft = countMax
@@ -28,6 +30,7 @@ final class RecordFeed {
   /// Creates a feed over records that have already been read.
   init(_ polled: [StreamEngine.PolledRecord]) {
     ranges = []
+    recorder = nil
     isCommittedOnly = false
     countLeft = polled.count
     ready = polled
@@ -62,6 +65,7 @@ final class RecordFeed {
       for message in fetched.messages where message.offset < stretch.end {
         polled.append(.init(partition: stretch.log.name, message: message))
       }
+      recorder?.noteReads(of: fetched.messages, in: stretch.log, before: stretch.end)
       let isAtEnd = fetched.nextOffset >= stretch.end || fetched.nextOffset == stretch.offset
       stretch.offset = fetched.nextOffset
       if !isAtEnd { ranges.insert(stretch, at: ranges.startIndex) }

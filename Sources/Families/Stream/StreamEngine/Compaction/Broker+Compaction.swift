@@ -8,6 +8,7 @@ extension Broker {
   func compact(_ partition: PartitionLog) throws(EngineError) -> LogCleaner.Report {
     if let owner = try owner(of: partition) { return try owner.compact(partition) }
     var cleaner = LogCleaner(partition, now: now, budget: environment.budget)
+    cleaner.collectsDropped = itemRecorder != nil
     let version = (partition.segments.map(\.summary.version).max() ?? 0) + 1
     let old = partition.segments.dropLast().map(\.summary)
     var cleanedCount = 0
@@ -33,6 +34,7 @@ extension Broker {
       for writer in writers { writer.discard() }
       throw error
     }
+    itemRecorder?.noteCompaction(dropping: cleaner.dropped, in: partition)
     partition.lastCleaning = cleaner.report
     return cleaner.report
   }

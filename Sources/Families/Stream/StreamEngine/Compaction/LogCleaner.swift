@@ -19,11 +19,16 @@ struct LogCleaner {
     var sizeBytesAfter = 0
   }
 
+  static let droppedCountMax = 100_000
+
   let partition: PartitionLog
   let now: Int64
   let budget: StatementBudget
   private var offsetMap = OffsetMap()
   private(set) var report = Report()
+  /// Whether to collect the ``dropped`` records, which an open view marks as removed.
+  var collectsDropped = false
+  private(set) var dropped: [ListedRecord] = []
 
   init(_ partition: PartitionLog, now: Int64, budget: StatementBudget) {
     self.partition = partition
@@ -135,6 +140,7 @@ struct LogCleaner {
         }
       }
     }
+    if collectsDropped { collectDropped(from: batch, header, keeping: kept) }
     guard !kept.isEmpty else {
       if isLastOfProducer(header) { try write([], header, horizon: nil, body) }
       return
@@ -150,6 +156,23 @@ struct LogCleaner {
       needsHorizon
       ? now.later(by: partition.settings.deleteRetentionMilliseconds) : header.deleteHorizon
     try write(kept, header, horizon: horizon, body)
+  }
+
+  /// A batch that cannot be decoded must not fail a compaction that would drop it unread.
+  @inline(never)
+  private mutating func collectDropped(
+    from batch: UnsafeRawBufferPointer, _ header: BatchHeader, keeping kept: [Message]
+  ) {
+    var kept = kept[...]
+    try? RecordCursor.withRecords(of: batch, header) { (cursor) throws(EngineError) in
+      while dropped.count < Self.droppedCountMax, let record = try cursor.next() {
+        if record.offset == kept.first?.offset {
+          kept.removeFirst()
+        } else if record.offset >= partition.startOffset {
+          dropped.append(ListedRecord(record, header, partition: partition.id.partition))
+        }
+      }
+    }
   }
 
   private func isKept(_ record: RecordCursor.View, _ isPastHorizon: Bool) -> Bool {

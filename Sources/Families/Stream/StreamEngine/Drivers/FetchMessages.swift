@@ -68,6 +68,7 @@ enum FetchMessages {
           sizeBytesMax: Int(min(limit - sizeBytes, fields.integer("max_bytes"))),
           allowsOversizedFirst: sizeBytes == 0, magic: magic)
         try call.checkCompression(of: batches.bytes, zstdVersion: 10)
+        call.broker.itemRecorder?.noteReads(from: offset, to: batches.end, in: log)
         sizeBytes += Int64(batches.bytes.count)
         let aborted: Value? = isCommittedOnly ? log.aborted(from: offset, to: batches.end) : nil
         return [

@@ -99,9 +99,11 @@ extension StreamEngine {
       default: throw .offsetOutOfRange(position, in: log)
       }
     }
-    return try log.fetch(
+    let fetched = try log.fetch(
       from: position, isCommittedOnly: consumer.isCommittedOnly,
       limit: PartitionLog.FetchLimit(recordCount: countMax, budget: environment.budget))
+    broker.itemRecorder?.noteReads(of: fetched.messages, in: log)
+    return fetched
   }
 
   // MARK: - Committing

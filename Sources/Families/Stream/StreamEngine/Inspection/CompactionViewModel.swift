@@ -38,7 +38,7 @@ struct CompactionViewModel: ViewModel {
         title: "compaction", subject: partition, facts: [policy],
         body: .stack([.bars(bars)] + lines.map { .text($0) }), claim: claim,
         keys: [
-          Figure.Key("c", "compact", "log compact \(partition)"),
+          Figure.Key("c", "compact", "log compact \(partition)", isDraft: true),
           Figure.Key("r", "roll segment", "log roll \(partition)"),
         ]))
   }

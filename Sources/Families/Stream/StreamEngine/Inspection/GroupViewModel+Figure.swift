@@ -218,8 +218,8 @@ extension GroupViewModel {
     return keys + [
       Figure.Key("p", "poll", "\(selected) poll \(option) max=5"),
       Figure.Key("m", "commit", "\(selected) commit \(option)"),
-      Figure.Key("l", "leave", "\(selected) unsubscribe \(option)"),
-      Figure.Key("x", "crash", "\(selected) consumer kill \(option)"),
+      Figure.Key("l", "leave", "\(selected) unsubscribe \(option)", isDraft: true),
+      Figure.Key("x", "crash", "\(selected) consumer kill \(option)", isDraft: true),
     ]
   }
 }

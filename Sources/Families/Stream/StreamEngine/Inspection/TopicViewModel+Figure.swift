@@ -8,6 +8,7 @@ import EngineAPI
 extension TopicViewModel {
   private static let partitionsShownMax = 12
   private static let groupsShownMax = 3
+  private static let offsetsListedMax = 4
   /// The number of segments drawn individually; older ones are merged into one.
   private static let segmentsShownMax = 8
   /// The minimum scale of a bar, so that the first record does not fill it.
@@ -30,14 +31,44 @@ extension TopicViewModel {
         if let reader { lanes.append(Self.lane(of: reader, in: partition, scale)) }
       }
     }
+    return .panel(panel(.stack([.lanes(lanes), .notes(notes(groupCount: groups.count))])))
+  }
+
+  private func panel(_ body: Figure) -> Figure.Panel {
     // The first segment may still contain records before the start offset.
     let recordCount = partitions.reduce(0) { $0 + min($1.recordCount, Int($1.end - $1.start)) }
-    return .panel(
-      Figure.Panel(
-        title: "topic", subject: topic,
-        facts: [counted(partitions.count, "partition"), counted(recordCount, "record")],
-        body: .stack([.lanes(lanes), .notes(notes(groupCount: groups.count))]), claim: claim,
-        keys: keys))
+    return Figure.Panel(
+      title: "topic", subject: topic,
+      facts: [counted(partitions.count, "partition"), counted(recordCount, "record")], body: body,
+      claim: claim, keys: keys)
+  }
+
+  /// The panel above the list of records: the log end offsets, and one group's committed offsets.
+  ///
+  ///     end offset  P0 12  P1 4
+  ///     billing     P0 3  P1 4  lag 9
+  var listPanel: Figure.Panel {
+    let last = min(max(0, lastPartition), partitions.count)
+    let shown = partitions[(last - last % Self.offsetsListedMax)...].prefix(Self.offsetsListedMax)
+    var ends: [FigureText] = shown.map { "\("P\($0.number)", .dim) \($0.end)" }
+    if shown.count < partitions.count {
+      ends.append(FigureText("+\(partitions.count - shown.count) more", .dim))
+    }
+    var notes = [FigureNote("end offset", FigureText(joining: ends, separator: "  "))]
+    let groups = groups
+    if let group = groups.first {
+      let own = readers.filter { $0.group == group }
+      var texts: [FigureText] = own.filter { shown.indices.contains($0.partition) }.map {
+        "\("P\($0.partition)", .dim) \($0.committed)"
+      }
+      let lag = own.reduce(Int64(0)) { $0.later(by: $1.lag) }
+      texts.append(FigureText("lag \(lag)", lag > 0 ? .warning : .good))
+      if groups.count > 1 {
+        texts.append(FigureText("+\(counted(groups.count - 1, "group"))", .dim))
+      }
+      notes.append(FigureNote(group, FigureText(joining: texts, separator: "  ")))
+    }
+    return panel(.notes(notes))
   }
 
   /// The page of partitions that contains the one written last.

@@ -94,7 +94,9 @@ extension KafkaCLI {
     }
     return .rows(
       LineRows(
-        RecordFeed(stretches, isCommittedOnly: isCommittedOnly, countMax: countMax),
+        RecordFeed(
+          stretches, isCommittedOnly: isCommittedOnly, countMax: countMax,
+          recorder: broker.itemRecorder),
         notices: notices, format.line))
   }
 

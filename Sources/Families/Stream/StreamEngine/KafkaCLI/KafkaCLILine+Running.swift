@@ -87,7 +87,9 @@ struct KafkaCLI {
     guard options.has("--print-data-log") || options.has("--deep-iteration") else { return batches }
     let log = try broker.partition(partition)
     let stretch = RecordFeed.PartitionRange(log: log, offset: log.startOffset, end: log.endOffset)
-    return .rows(try LogRows(RecordFeed([stretch], isCommittedOnly: false, countMax: .max)))
+    let feed = RecordFeed(
+      [stretch], isCommittedOnly: false, countMax: .max, recorder: broker.itemRecorder)
+    return .rows(try LogRows(feed))
   }
 
   func measure(isProducer: Bool) throws(EngineError) -> Outcome {

@@ -113,7 +113,9 @@ struct KcatLine {
         stretches.append(RecordFeed.PartitionRange(log: log, offset: start, end: end))
       }
     }
-    let feed = RecordFeed(stretches, isCommittedOnly: isCommittedOnly, countMax: try countMax())
+    let feed = RecordFeed(
+      stretches, isCommittedOnly: isCommittedOnly, countMax: try countMax(),
+      recorder: broker.itemRecorder)
     return .rows(LineRows(feed, notices: shell.fileNotices, line))
   }
 

@@ -76,7 +76,8 @@ extension QueryRunner {
       return start < log.highWatermark
         ? RecordFeed.PartitionRange(log: log, offset: start, end: log.highWatermark) : nil
     }
-    let feed = RecordFeed(stretches, isCommittedOnly: false, countMax: limit ?? Int.max)
+    let feed = RecordFeed(
+      stretches, isCommittedOnly: false, countMax: limit ?? Int.max, recorder: broker.itemRecorder)
     let notices =
       isFromBeginning
       ? [] : ["PRINT does not wait for new records; use PRINT \(name) FROM BEGINNING;"]
