@@ -74,8 +74,8 @@ extension ListedRecord {
       ["timestamp", "\(InstantText.text(ofMilliseconds: message.timestamp)) (\(clock))"],
       [
         "batch",
-        "offsets \(header.baseOffset)–\(header.lastOffset), "
-          + "\(counted(Int(header.recordCount), "record")), \(header.sizeBytes) B",
+        "base offset \(header.baseOffset), \(counted(Int(header.recordCount), "record")), "
+          + "\(header.sizeBytes) B",
       ],
       ["compression", header.attributes.compression?.name ?? "unknown"],
     ]
