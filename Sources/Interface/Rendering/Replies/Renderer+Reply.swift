@@ -41,6 +41,9 @@ extension Renderer {
   /// the rest.
   private func write(terminal reply: Reply, to bytes: inout [UInt8]) {
     let writer = TerminalReply(palette: palette, interrupt: interrupt)
+    if case .bulk(let text) = reply, ReportText.isReport(text) {
+      return writer.write(.verbatim(format: "txt", text), indentation: 0, to: &bytes)
+    }
     guard presentation.hasPrompt, let linesMax = presentation.linesShownMax,
       let ends = ListEnds(of: reply, linesMax: linesMax, width: presentation.width, writer)
     else { return writer.write(reply, indentation: 0, to: &bytes) }

@@ -29,8 +29,7 @@ struct TerminalReply {
       QuotedBytes.append(bytes, to: &output)
       output.append(0x0A)
     case .verbatim(_, let bytes):
-      let lines = VisibleText.lines(bytes[...])
-      append(lines.joined(separator: "\n"), .plain, to: &output)
+      append(ReportText.lines(bytes).joined(separator: "\n"), .plain, to: &output)
     case .array(let elements):
       write(elements, mark: ")", empty: "(empty array)", indentation: indentation, to: &output)
     case .push(let elements):
