@@ -43,6 +43,7 @@ extension KeyValueEngine {
 
   private func evict(_ entry: Entry, databaseIndex: Int, now: Int64) throws(EngineError) {
     let key = entry.key.copied
+    keyspace.watches.marker?.noteRemoval(of: key, databaseIndex: databaseIndex)
     keyspace.databases[databaseIndex].pointee.remove(entry)
     keyspace.statistics.pointee.evictedKeys += 1
     keyspace.recentRemovals.append(KeyRemoval(key: key, reason: "evicted", time: now))

@@ -137,7 +137,7 @@ extension KeyValueEngine {
     let start = time.monotonicNanoseconds
     var (reply, failure) = (Reply.null, EngineError?.none)
     do throws(EngineError) {
-      reply = try command.run(call)
+      reply = try command.execute(call, markedBy: keyspace.watches.marker)
       // An interrupted read may have produced only a partial reply.
       if command.flags.contains(.readOnly) { try call.stopIfInterrupted() }
     } catch {

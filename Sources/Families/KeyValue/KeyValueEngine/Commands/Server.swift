@@ -192,6 +192,8 @@ enum DebugCommand {
       withWord(key) { key in
         guard call.findForWriting(key) == nil else { return }
         withWord(value) { call.setString(key, to: $0, present: nil, expiry: nil) }
+        call.keyspace.watches.marker?.noteCreation(
+          of: key, databaseIndex: call.client.databaseIndex)
       }
     }
     return .ok

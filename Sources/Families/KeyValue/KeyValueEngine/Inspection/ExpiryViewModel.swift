@@ -50,7 +50,7 @@ struct ExpiryViewModel: ViewModel {
     let longest = max(next.map(\.remainingMilliseconds).max() ?? 1, 1)
     let rows = next.map { key in
       let left = key.remainingMilliseconds
-      let role: Figure.Role = left <= 0 ? .bad : left < Self.soonMilliseconds ? .warning : .good
+      let role = Self.role(left)
       return FigureTable.Row(
         styled: [
           FigureText(KeyspaceViewModel.label(key.key)),
@@ -60,26 +60,32 @@ struct ExpiryViewModel: ViewModel {
         ], item: key.key)
     }
     let table = FigureTable(
-      [
-        .init("key"), .init("type", isOptional: true),
-        .init("ttl", alignsRight: true, meaning: "the time until the key expires"),
-        .init("", isOptional: true),
-      ], rows: rows, omittedCount: expiringCount + expiringFieldCount - next.count,
+      Self.headings, rows: rows, omittedCount: expiringCount + expiringFieldCount - next.count,
       omittedWhat: expiringFieldCount == 0 ? "keys with a TTL" : "keys and fields with a TTL")
-    return .panel(
-      Figure.Panel(
-        title: "expiry", subject: "kv:db\(databaseIndex)",
-        facts: [
-          "\(expiringCount) of \(counted(keyCount, "key")) with a TTL", "\(expiredCount) expired",
-        ] + (expiringFieldCount == 0 ? [] : ["\(counted(expiringFieldCount, "field")) with a TTL"]),
-        body: next.isEmpty
-          ? .text("No keys have a TTL. Try SET session abc EX 60.") : .table(table),
-        claim: claim,
-        keys: [
-          .init("t", "TTL", "EXPIRE {} ", isDraft: true),
-          .init("p", "persist", "PERSIST {}", isDraft: true),
-          .init("w", "wait 10 s", "\\clock +10s"),
-        ]))
+    let empty = Figure.text("No keys have a TTL. Try SET session abc EX 60.")
+    return .panel(panel(body: next.isEmpty ? empty : .table(table)))
+  }
+
+  static var headings: [FigureTable.Heading] {
+    [.init("key"), .init("type", isOptional: true), .ttl, .init("", isOptional: true)]
+  }
+
+  static func role(_ remainingMilliseconds: Int64) -> Figure.Role {
+    remainingMilliseconds <= 0 ? .bad : remainingMilliseconds < soonMilliseconds ? .warning : .good
+  }
+
+  func panel(body: Figure) -> Figure.Panel {
+    Figure.Panel(
+      title: "expiry", subject: "kv:db\(databaseIndex)",
+      facts: [
+        "\(expiringCount) of \(counted(keyCount, "key")) with a TTL", "\(expiredCount) expired",
+      ] + (expiringFieldCount == 0 ? [] : ["\(counted(expiringFieldCount, "field")) with a TTL"]),
+      body: body, claim: claim,
+      keys: [
+        .init("t", "TTL", "EXPIRE {} ", isDraft: true),
+        .init("p", "persist", "PERSIST {}", isDraft: true),
+        .init("w", "wait 10 s", "\\clock +10s"),
+      ])
   }
 
   var claim: Claim? {
@@ -156,7 +162,7 @@ extension ExpiryQueue {
 
 extension [Entry] {
   /// The first entries of a binary heap, in order. It visits only the top of the heap.
-  fileprivate func heapTop(_ limit: Int, by time: (Entry) -> Int64) -> [Entry] {
+  func heapTop(_ limit: Int, by time: (Entry) -> Int64) -> [Entry] {
     var result: [Entry] = []
     var candidates = isEmpty ? [] : [0]
     while result.count < limit {

@@ -11,6 +11,9 @@ extension KeyValueEngine {
       Topic("kv.expiry", "the keys with a TTL, soonest to expire first", syntax: "[DB]", pane: 3),
       Topic("kv.encoding", "the memory layout of one value", syntax: "KEY [DB]"),
       Topic(
+        "kv.skiplist", "a sorted set as Redis's skip list: levels, spans and a search",
+        syntax: "KEY [MEMBER|SCORE [DB]]"),
+      Topic(
         "kv.stream",
         "a stream's consumer groups, with lag and pending "
           + "entries", syntax: "KEY [DB]"),
@@ -25,6 +28,7 @@ extension KeyValueEngine {
   func arguments(of topic: String, after words: [String]) -> [String] {
     switch (topic, words.count) {
     case ("kv.encoding", 0): names { _ in true }
+    case ("kv.skiplist", 0): names { $0.isSortedSet }
     case ("kv.stream", 0): names { $0.kind == .stream }
     case ("kv.keyspace", 0), ("kv.expiry", 0):
       (0..<Keyspace.databaseCount)
@@ -66,6 +70,7 @@ extension KeyValueEngine {
           "view", .reference, "'\(arguments[0])' is a \(entry.typeName), not a stream")
       }
       return StreamViewModel(entry, keyspace, databaseIndex: index, now: now)
+    case "kv.skiplist": return try skipList(arguments, now: now)
     case "kv.pubsub": return PublicationViewModel(keyspace, now: now)
     case "kv.memory": return MemoryViewModel(keyspace)
     case "kv.recovery": return recoveryReport
@@ -74,6 +79,23 @@ extension KeyValueEngine {
         "view", .reference, "there is no view '\(topic)'",
         hint: NearestName.hint(topic, among: topics.map(\.name)))
     }
+  }
+
+  private func skipList(_ arguments: [String], now: Int64) throws(EngineError) -> SkipListViewModel
+  {
+    let index = try database(arguments, at: 2)
+    let key = arguments.first.map(QuotedBytes.bytes(ofPlain:))
+    let found = key.flatMap { key in withWord(key) { keyspace.databases[index].pointee.find($0) } }
+    guard let found, found.expiry ?? .max > now else {
+      return SkipListViewModel(key: key.map(QuotedBytes.plain) ?? "", bound: MemoryLimit(keyspace))
+    }
+    guard found.isSortedSet else {
+      throw EngineError(
+        "view", .reference, "'\(arguments[0])' is a \(found.typeName), not a sorted set")
+    }
+    return try SkipListViewModel(
+      keyspace.sortedSet(of: found), searching: arguments.dropFirst().first, keyspace,
+      databaseIndex: index)
   }
 
   /// Resolves the view arguments `KEY [DB]`.
@@ -98,5 +120,24 @@ extension KeyValueEngine {
         "usage", .usage, "'\(arguments[index])' is not a database: databases are numbered 0 to 15")
     }
     return number
+  }
+}
+
+extension KeyValueEngine: BrowsableEngine {
+  var itemRecorder: ItemRecorder? {
+    get { keyspace.watches.marker?.recorder }
+    set {
+      guard newValue !== itemRecorder else { return }
+      keyspace.watches.marker = newValue.map { KeyMarker($0, engine: self) }
+    }
+  }
+
+  func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
+    guard topic == "kv.keyspace" || topic == "kv.expiry" else { return nil }
+    let last = itemRecorder?.lastCollection(withPrefix: KeyList.keyspace.rawValue)
+    let lastIndex = (0..<Keyspace.databaseCount).first { KeyList.keyspace.collection($0) == last }
+    let index = try arguments.isEmpty ? lastIndex ?? 0 : database(arguments, at: 0)
+    let rows = KeyRows(self, databaseIndex: index)
+    return topic == "kv.keyspace" ? rows.keyspaceList() : rows.expiryList()
   }
 }

@@ -46,31 +46,42 @@ struct KeyspaceViewModel: ViewModel {
     if let old { parts.append(bars(old, label: "old", role: .warning)) }
     parts.append(
       keyCount == 0 ? .text("There are no keys yet. Try SET greeting hello.") : .table(keyTable))
+    return .panel(panel(body: .stack(parts)))
+  }
+
+  /// The panel above a list of all keys. Its body has two lines.
+  var listPanel: Figure.Panel {
+    guard let old else { return panel(body: bars(main, label: "table", role: .good)) }
+    return panel(
+      body: .bars([bar(main, label: "new", role: .good), bar(old, label: "old", role: .warning)]))
+  }
+
+  private func panel(body: Figure) -> Figure.Panel {
     let database = databaseIndex == 0 ? "" : " \(databaseIndex)"
-    return .panel(
-      Figure.Panel(
-        title: "keyspace", subject: "kv:db\(databaseIndex)",
-        facts: [counted(keyCount, "key"), "load \(percent(main.fullCount, main.slotCount))"],
-        body: .stack(parts), claim: claim,
-        keys: [
-          .init("s", "set", "SET ", isDraft: true), .init("d", "delete", "DEL {}", isDraft: true),
-          .init("t", "TTL", "EXPIRE {} ", isDraft: true),
-          .init("e", "encoding", "\\view kv.encoding {}" + database),
-        ]))
+    return Figure.Panel(
+      title: "keyspace", subject: "kv:db\(databaseIndex)",
+      facts: [counted(keyCount, "key"), "load \(percent(main.fullCount, main.slotCount))"],
+      body: body, claim: claim,
+      keys: [
+        .init("s", "set", "SET ", isDraft: true), .init("d", "delete", "DEL {}", isDraft: true),
+        .init("t", "TTL", "EXPIRE {} ", isDraft: true),
+        .init("e", "encoding", "\\view kv.encoding {}" + database),
+      ])
   }
 
   private func bars(_ table: Table, label: String, role: Figure.Role) -> Figure {
-    let run = (table.isSampled ? "at least " : "") + "\(table.longestRun)"
     var density = FigureText(table.stretches.map(Self.block).joined(), role)
     if table.isSampled { density.append(" (sampled)", .dim) }
     return .stack([
-      .bars([
-        Bar(
-          label, fraction: Double(table.fullCount) / Double(table.slotCount),
-          text: "\(table.fullCount) of \(table.slotCount) slots, longest run \(run)", role: role)
-      ]),
-      .notes([FigureNote("slots", density)]),
+      .bars([bar(table, label: label, role: role)]), .notes([FigureNote("slots", density)]),
     ])
+  }
+
+  private func bar(_ table: Table, label: String, role: Figure.Role) -> Bar {
+    let run = (table.isSampled ? "at least " : "") + "\(table.longestRun)"
+    return Bar(
+      label, fraction: Double(table.fullCount) / Double(table.slotCount),
+      text: "\(table.fullCount) of \(table.slotCount) slots, longest run \(run)", role: role)
   }
 
   private var keyTable: FigureTable {
@@ -84,11 +95,8 @@ struct KeyspaceViewModel: ViewModel {
     }
     return FigureTable(
       [
-        .init("key"), .init("type"),
-        .init("encoding", isOptional: true, meaning: "the value's layout in memory"),
-        .init("bytes", alignsRight: true, isOptional: true, meaning: "memory for key and value"),
-        .init("home", alignsRight: true, meaning: "the slot where a lookup of the key starts"),
-        .init("ttl", alignsRight: true, meaning: "the time until the key expires"),
+        .init("key"), .init("type"), .encoding, .bytes,
+        .init("home", alignsRight: true, meaning: KeyRows.homeMeaning), .ttl,
       ], rows: rows, omittedCount: keyCount - sampleKeys.count, omittedWhat: "keys")
   }
 

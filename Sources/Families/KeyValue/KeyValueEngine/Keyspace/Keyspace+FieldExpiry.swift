@@ -22,6 +22,8 @@ extension Keyspace {
     let expiring = ExpiringHash(payload: entry.payload)
     guard expiring.nextExpiry <= now, !isReplica || isReplaying else { return true }
     let (hash, key, index) = (hash(of: entry, now: now), entry.key.copied, index(of: database))
+    let noteChange = watches.marker?.beginWrite(to: [DatabaseKey(databaseIndex: index, key: key)])
+    defer { noteChange?() }
     var (names, lastExpiry) = ([[UInt8]](), Int64.min)
     while let field = expiring.queue.first, let expiry = field.expiry, expiry <= now {
       let name = field.key.copied

@@ -148,9 +148,10 @@ final class Keyspace {
     let isStream = entry.kind == .stream
     recentRemovals.append(KeyRemoval(key: key, reason: "expired", time: entry.expiry ?? 0))
     expiredUntil = max(expiredUntil, entry.expiry ?? 0)
+    let index = self.index(of: database)
+    watches.marker?.noteRemoval(of: key, databaseIndex: index)
     database.pointee.remove(entry)
     statistics.pointee.expiredKeys += 1
-    let index = self.index(of: database)
     didExpire?([Array("DEL".utf8), key], index)
     withWord(key) { key in
       watches.signalModifiedKey(key, databaseIndex: index)
@@ -204,6 +205,7 @@ final class Keyspace {
   /// Empties a database and notifies the watchers of its keys.
   func flush(_ index: Int) {
     if !watches.isEmpty {
+      watches.marker?.noteFlush(of: index)
       for entry in databases[index].pointee.table.entries {
         watches.signalModifiedKey(entry.key, databaseIndex: index)
       }
@@ -219,6 +221,7 @@ final class Keyspace {
 
   /// Exchanges the contents of two databases.
   func swap(_ first: Int, _ second: Int) {
+    watches.marker?.noteSwap(of: first, and: second)
     Swift.swap(&databases[first], &databases[second])
   }
 

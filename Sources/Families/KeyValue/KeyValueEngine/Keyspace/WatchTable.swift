@@ -5,8 +5,11 @@ final class WatchTable {
   /// The client-side caching state for CLIENT TRACKING.
   var tracking = KeyTracking()
 
-  /// Whether no session needs to be notified of changes.
-  var isEmpty: Bool { watchers.isEmpty && !tracking.isOn }
+  /// Set while a view is open.
+  var marker: KeyMarker?
+
+  /// Whether no session or view needs to be notified of changes.
+  var isEmpty: Bool { watchers.isEmpty && !tracking.isOn && marker == nil }
 
   func watch(_ key: DatabaseKey, by session: KeyValueSession) {
     if watchers[key, default: []].contains(where: { $0 === session }) { return }
@@ -32,6 +35,7 @@ final class WatchTable {
 
   func signalModifiedKey(_ key: Word, databaseIndex: Int) {
     tracking.invalidate(key)
+    marker?.noteModification(of: key, databaseIndex: databaseIndex)
     guard !watchers.isEmpty else { return }
     for session in watchers[DatabaseKey(databaseIndex: databaseIndex, key: key.copied)] ?? [] {
       session.isDirtyCAS = true

@@ -51,6 +51,30 @@ extension EntryTable {
       .map(\.entry)
   }
 
+  /// Visits entries in hash order until `visit` returns false, from the position of `key`.
+  /// - Complexity: O(entries visited), also during a rehash.
+  func scanByHash(from key: [UInt8]?, isBackward: Bool, _ visit: (Entry) -> Bool) {
+    let startHash = key.map { withWord($0, hash) }
+    // Each round sorts the entries of 16 home slots.
+    let mask = main.shift >= 60 ? UInt64.max : (16 << main.shift) - 1
+    var low = (startHash ?? (isBackward ? .max : 0)) & ~mask
+    while true {
+      var found: [(hash: UInt64, entry: Entry)] = []
+      forEach(from: low, through: low | mask) { found.append(($0, $1)) }
+      found.sort { isBackward ? Self.precedes($1, $0) : Self.precedes($0, $1) }
+      for (hash, entry) in found {
+        if let startHash, let key {
+          let order =
+            hash == startHash ? withWord(key, entry.key.compared) : hash < startHash ? -1 : 1
+          if isBackward ? order > 0 : order < 0 { continue }
+        }
+        guard visit(entry) else { return }
+      }
+      guard isBackward ? low > 0 : low | mask < .max else { return }
+      low = isBackward ? low - mask - 1 : low + mask + 1
+    }
+  }
+
   private static func precedes(
     _ left: (hash: UInt64, entry: Entry), _ right: (hash: UInt64, entry: Entry)
   ) -> Bool {

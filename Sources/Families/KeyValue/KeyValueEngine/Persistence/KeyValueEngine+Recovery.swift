@@ -12,6 +12,9 @@ extension KeyValueEngine {
   /// subscriptions, and settings and statistics carry over. On error the keyspace is unchanged.
   func reload() throws(StorageError) {
     let previous = keyspace
+    // Views must not mark the replayed commands.
+    let marker = previous.watches.marker.take()
+    defer { previous.watches.marker = marker }
     keyspace = Keyspace(
       environment: environment, hashSeed: previous.hashSeed, succeeding: previous)
     keyspace.isReplica = previous.isReplica
@@ -87,7 +90,7 @@ extension KeyValueEngine {
         continue
       }
       let call = Call(keyspace: keyspace, client: session, words: words, now: record.time)
-      _ = try? found.run(call)
+      _ = try? found.execute(call, markedBy: keyspace.watches.marker)
       keyspace.replacedLogCommands = nil
     }
   }

@@ -90,5 +90,6 @@ extension KeyValueEngine {
   private func truncateAndReload() throws(StorageError) {
     try store.log?.rollBackToDurable()
     try reload()
+    keyspace.watches.marker?.noteRollback()
   }
 }

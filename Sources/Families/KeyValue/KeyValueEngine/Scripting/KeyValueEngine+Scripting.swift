@@ -48,6 +48,7 @@ extension KeyValueEngine {
       try repairLog()
       try store.write()
       try reload()
+      keyspace.watches.marker?.noteRollback()
     } catch {
       throw .notLogged(error)
     }

@@ -84,6 +84,10 @@ package final class KeyValueNode {
 
   /// Replaces or removes a value, and invalidates the caches of clients that track its key.
   package func setValue(_ value: EncodedValue?, at address: KeyAddress) throws(EngineError) {
+    let noteChange = keyspace.watches.marker?.beginWrite(to: [
+      DatabaseKey(databaseIndex: address.database, key: address.key)
+    ])
+    defer { noteChange?() }
     if let entry = entry(at: address) { keyspace.databases[address.database].pointee.remove(entry) }
     if let value { try insert(value, at: address) }
     guard !keyspace.watches.isEmpty else { return }
@@ -166,7 +170,7 @@ package final class KeyValueNode {
     }
   }
 
-  /// Runs `work` on empty databases, with logging and eviction disabled.
+  /// Runs `work` on empty databases, with logging, eviction and marks disabled.
   private func withScratchDatabases<Value>(_ work: () throws(EngineError) -> Value)
     throws(EngineError) -> Value
   {
@@ -177,6 +181,8 @@ package final class KeyValueNode {
       keyspace.databases[index].pointee = Database(heap: keyspace.heap, seed: database.table.seed)
     }
     base.store.log = nil
+    let marker = keyspace.watches.marker.take()
+    defer { keyspace.watches.marker = marker }
     if keyspace.settings.pointee.maxMemoryBytes > 0 {
       keyspace.settings.pointee.evictionPolicy = .noEviction
     }
