@@ -101,6 +101,7 @@ extension Workload {
     ],
     arguments: [
       "cql.partition": [(0..<7).map(String.init), ["k.t", "k.t", "k.n"]],
+      "cql.bloombits": [(0..<7).map(String.init), ["k.t", "k.t", "k.n"]],
       "cql.bloom": [(0..<7).map(String.init), ["k.t", "k.t", "k.n"]],
     ],
     nondeterministic: { random in

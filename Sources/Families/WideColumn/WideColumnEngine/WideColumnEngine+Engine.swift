@@ -68,6 +68,6 @@ extension WideColumnEngine: BrowsableEngine {
   }
 
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
-    try inspector.itemList(of: topic, arguments: arguments)
+    try topic == "cql.wal" ? logItemList() : inspector.itemList(of: topic, arguments: arguments)
   }
 }

@@ -4,6 +4,7 @@ import EngineAPI
 extension DocumentEngine: BrowsableEngine {
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
     switch topic {
+    case "doc.journal": return try logItemList()
     case "doc.collection":
       return (arguments.isEmpty ? lastTouched : try collection(arguments.first))?.documentList
     case "doc.index" where arguments.isEmpty:

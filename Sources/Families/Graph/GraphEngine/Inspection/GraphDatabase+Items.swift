@@ -4,6 +4,7 @@ import EngineAPI
 /// they include uncommitted changes.
 extension GraphDatabase: BrowsableEngine {
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
+    if topic == "cypher.wal" { return try logItemList() }
     guard topic == "cypher.graph", arguments.isEmpty else { return nil }
     let center = try node(nil)
     // After the last node is deleted, the list remains for the rows that are marked as removed.

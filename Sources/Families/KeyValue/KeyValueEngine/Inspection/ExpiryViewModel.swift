@@ -84,7 +84,7 @@ struct ExpiryViewModel: ViewModel {
       keys: [
         .init("t", "TTL", "EXPIRE {} ", isDraft: true),
         .init("p", "persist", "PERSIST {}", isDraft: true),
-        .init("w", "wait 10 s", "\\clock +10s"),
+        .init("w", "wait 10 s", "\\advance 10s"),
       ])
   }
 

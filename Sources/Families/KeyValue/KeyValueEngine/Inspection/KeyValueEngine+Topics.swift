@@ -133,6 +133,7 @@ extension KeyValueEngine: BrowsableEngine {
   }
 
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
+    if topic == "kv.wal" { return try logItemList() }
     guard topic == "kv.keyspace" || topic == "kv.expiry" else { return nil }
     let last = itemRecorder?.lastCollection(withPrefix: KeyList.keyspace.rawValue)
     let lastIndex = (0..<Keyspace.databaseCount).first { KeyList.keyspace.collection($0) == last }

@@ -8,6 +8,7 @@ extension QueueEngine: BrowsableEngine {
   }
 
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
+    if topic == "queue.journal" { return try logItemList() }
     do throws(EngineError) {
       switch topic {
       case "queue.queue": return try messageList(arguments)

@@ -8,6 +8,7 @@ extension SearchEngine: BrowsableEngine {
 
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
     switch topic {
+    case "search.translog": return try logItemList()
     case "search.documents": return try listedIndex(arguments)?.documentList(now: now)
     case "search.segments": return try listedIndex(arguments)?.segmentList(now: now)
     case "search.refresh":

@@ -115,6 +115,7 @@ extension StreamEngine: BrowsableEngine {
 
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
     switch topic {
+    case "stream.wal": try logItemList()
     case "stream.topic": try recordList(of: arguments.first)
     default: nil
     }

@@ -151,22 +151,7 @@ struct StorageInspector {
       try store.log.log.viewModel(
         subject: "cql", policy: "sync=\(store.log.policy.rawValue)", countMax: 8,
         cut: store.log.recovery.cut
-      ) { payload in
-        guard let record = CommitLogRecord(payload) else { return "?" }
-        return record.mutation.parts.map { part in
-          let table = tables[part.table]
-          let first = part.changes.first.flatMap { change -> String? in
-            guard let table else { return nil }
-            let writer = CellKeyFormatter(table: table)
-            switch change {
-            case .put(let key, _): return writer.text(of: key)
-            case .delete(let range, _, _): return "✝ \(writer.text(of: range.lower))"
-            }
-          }
-          let count = part.changes.count > 1 ? " +\(part.changes.count - 1)" : ""
-          return "\(table?.qualifiedName ?? "(dropped)") \(first ?? "")\(count)"
-        }.joined(separator: ", ")
-      }
+      ) { CommitLogRecord($0)?.summary(in: tables) ?? "?" }
     }
   }
 }

@@ -8,6 +8,7 @@ extension SQLEngine: BrowsableEngine {
 
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
     switch topic {
+    case "sql.wal": return try logItemList()
     case "sql.mvcc" where arguments.count < 2:
       guard let relation = arguments.isEmpty ? followedTable : try table(named: arguments[0])
       else { return nil }
