@@ -1,10 +1,13 @@
 import EngineAPI
 
 extension QueryCompiler {
-  /// Wraps stages to count their rows and database hits for the most recent plan line.
-  func metered(_ stages: [Stage]) -> [Stage] {
-    guard isProfiling, !plan.isEmpty, !stages.isEmpty else { return stages }
-    let line = plan.count - 1
+  /// Wraps stages to count their rows and database hits for a plan line, unless others do.
+  /// - Parameter line: nil for the most recent one.
+  func metered(_ stages: [Stage], as line: Int? = nil) -> [Stage] {
+    let line = line ?? plan.count - 1
+    guard isProfiling, line >= 0, !stages.isEmpty, meteredLines.insert(line).inserted else {
+      return stages
+    }
     return [
       { next in
         let counted = Flow(

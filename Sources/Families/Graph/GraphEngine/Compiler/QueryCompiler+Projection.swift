@@ -170,16 +170,17 @@ extension QueryCompiler {
           evaluate: try compile(expression, in: scope).evaluate, isDescending: item.isDescending)
       }
       addLine("Sort")
-      stages.append(Sorting.stage(keys, keeping: kept, skip: skip, limit: limit))
+      stages += metered([Sorting.stage(keys, keeping: kept, skip: skip, limit: limit)])
     } else if skip != nil || limit != nil {
       stages.append(Self.pagination(skip: skip, limit: limit))
     }
     if let condition {
       addLine("Filter")
-      stages.append(
+      stages += metered([
         rowStage { (frame, next) throws(EngineError) in
           try condition(frame) ? try next(frame) : true
-        })
+        }
+      ])
     }
     return stages
   }

@@ -67,7 +67,13 @@ extension QueryCompiler {
       addBranches(of: clause, from: lineCount)
       // A MATCH meters each of its steps itself.
       let isMatch = if case .match = clause { true } else { false }
-      stages += isMatch || plan.count == lineCount ? more : metered(more)
+      var counted = isMatch || plan.count == lineCount ? more : metered(more)
+      // These lines precede their subplans, and produce the clause's rows.
+      for line in plan.indices.dropFirst(lineCount).prefix(2)
+      where ["Optional", "Apply"].contains(plan[line].operation) {
+        counted = metered(counted, as: line)
+      }
+      stages += counted
       scope = next
       columns = returned
     }

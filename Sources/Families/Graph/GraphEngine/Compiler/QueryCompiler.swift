@@ -18,6 +18,8 @@ final class QueryCompiler {
   let choices: PlannerChoices
   /// Whether rows and database hits are counted for each plan step (PROFILE).
   let isProfiling: Bool
+  /// The plan lines whose rows a stage counts.
+  var meteredLines: Set<Int> = []
   private(set) var slotCount = 0
   /// The plan lines that EXPLAIN shows.
   var plan: [PlanLine] = []
