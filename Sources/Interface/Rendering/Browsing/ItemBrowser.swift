@@ -119,7 +119,7 @@ public struct ItemBrowser {
       }
     }
     mark(&window, list, recorder, isLog: isLog)
-    let count = list.headings.isEmpty ? nil : list.count
+    let count = isNested || list.headings.isEmpty ? nil : list.count
     window.note = [
       filter.isEmpty ? count.map { counted($0, "item") } : "filter: \(filter)",
       recorder?.isIncomplete == true ? "too many changes to mark all" : nil,

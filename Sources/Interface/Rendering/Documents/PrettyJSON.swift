@@ -6,15 +6,9 @@ struct PrettyJSON {
   static let inlineColumnsMax = 60
 
   let palette: ResultPalette
-  /// If set, any value stays on one line if that is at most this wide.
-  var compactColumns: Int?
 
   func text(of value: JSON, indentation: Int = 0) -> String {
     let blanks = String(repeating: " ", count: indentation)
-    if let compactColumns, case .object = value {
-      let line = scalar(value)
-      if TextWidth.columns(of: line) <= compactColumns { return line }
-    }
     switch value {
     case .array(let elements) where !elements.isEmpty:
       if let line = inline(elements) { return line }
@@ -28,6 +22,23 @@ struct PrettyJSON {
       return "{\n\(lines.joined(separator: ",\n"))\n\(blanks)}"
     case .null: return palette.painted("null", as: .dim)
     default: return scalar(value)
+    }
+  }
+
+  /// Breaks lines only between the elements of the outermost arrays of objects.
+  func compactText(of value: JSON, breaksArrays: Bool = true) -> String {
+    switch value {
+    case .array(let elements) where inline(elements) == nil:
+      let texts = elements.map { compactText(of: $0, breaksArrays: false) }
+      return breaksArrays
+        ? "[\n  \(texts.joined(separator: ",\n  "))\n]" : "[\(texts.joined(separator: ", "))]"
+    case .object(let members):
+      let texts = members.map { member in
+        let name = palette.painted(scalar(.string(member.name)), as: .accent)
+        return "\(name): \(compactText(of: member.value, breaksArrays: breaksArrays))"
+      }
+      return "{\(texts.joined(separator: ", "))}"
+    default: return text(of: value)
     }
   }
 

@@ -9,7 +9,8 @@ extension Renderer {
     defer { sink.flush() }
     let isArray = isShell || presentation.format == .json
     if !isArray, try renderLines(source, to: &sink) { return }
-    let shell = ShellValue(palette: palette)
+    var shell = ShellValue(palette: palette)
+    if presentation.tableWidthMax != nil { shell.lineColumns = presentation.width - 1 }
     var count = 0
     while !sink.isClosed, let batch = try source.nextBatch() {
       for document in batch where !sink.isClosed {
@@ -94,13 +95,19 @@ extension Renderer {
     output.write(Self.newline)
     if response.body.isEmpty { return }
     guard response.isJSON else { return write(plain: response.body, to: output) }
-    var text = PrettyJSON(palette: palette).text(of: response.json)
-    if let width = presentation.tableWidthMax, let linesMax = presentation.linesShownMax,
-      text.utf8.count(where: { $0 == 0x0A }) + 2 > linesMax
-    {
-      text = PrettyJSON(palette: palette, compactColumns: width).text(of: response.json)
-    }
-    output.write(text + "\n")
+    output.write(fittedText(of: response.json) + "\n")
+  }
+
+  /// Indented JSON. Beside panes it is compact instead, if only that fits the window.
+  private func fittedText(of value: JSON) -> String {
+    let printer = PrettyJSON(palette: palette)
+    let text = printer.text(of: value)
+    guard let width = presentation.tableWidthMax, let linesMax = presentation.linesShownMax,
+      text.utf8.count(where: { $0 == 0x0A }) + 2 > linesMax, text.utf8.count < 4 * width * linesMax
+    else { return text }
+    let compact = printer.compactText(of: value)
+    let lines = compact.split(separator: "\n").map(String.init)
+    return Canvas.rowCount(ofColored: lines, columns: width) < linesMax ? compact : text
   }
 
   /// Writes a body that is not JSON, such as a text table, and ends it with a newline.

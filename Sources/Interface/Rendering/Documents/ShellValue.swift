@@ -22,6 +22,8 @@ struct ShellValue {
   static let levelsOnOneLineMax = 3
 
   private let palette: ResultPalette
+  /// Beside panes, where rows are scarce, a document also stays on one line if it fits this width.
+  var lineColumns = 0
 
   init(palette: ResultPalette) { self.palette = palette }
 
@@ -76,6 +78,7 @@ struct ShellValue {
     let start = texts.count + indentation + open.utf8.count + 10
     if depth < Self.levelsOnOneLineMax, !hasLines,
       columns + texts.count + start <= Self.breakColumns
+        || indentation <= 2 && indentation + columns + 2 * texts.count + 2 <= lineColumns
     {
       let line = "\(open) \(texts.joined(separator: ", ")) \(close)"
       return Formatted(text: line, columns: columns + 2 * texts.count + 2, depth: depth + 1)

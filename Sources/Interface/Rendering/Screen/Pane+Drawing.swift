@@ -20,6 +20,10 @@ extension Pane {
     shown = (max(0, inner.rows - pinned.count - header.count), inner.top + header.count)
     revealNewRows(of: drawing)
     top = max(0, min(top, lines.count - shown.count))
+    let position = top
+    // A pane with a single line shows a row rather than the headings.
+    if shown.count == 1, window != nil { top = drawing.selectable.first { $0 > top } ?? top }
+    defer { top = position }
     if let heading = coveringHeading { lines[top] = heading }
     var title = FigureText(panel.title, .accent)
     if !panel.subject.isEmpty { title.append(" \("─", .dim) \(panel.subject)" as FigureText) }

@@ -60,6 +60,7 @@ extension Pane {
   public var pageLines: Int { max(1, shown.count - 1) }
 
   func reveal(_ line: Int) {
+    guard shown.count > 0 else { return }
     let hasHeadings =
       shown.count > 1 && drawing?.body[line].row?.headings.contains { !$0.isEmpty } == true
     top = max(0, min(line - (hasHeadings ? 1 : 0), max(top, line - shown.count + 1)))

@@ -2,7 +2,7 @@
 public enum PaneStack {
   /// The minimum useful height of a pane, including its border.
   private static let rowsMin = 7
-  public static let columnsMin = 56
+  public static let columnsMin = 52
 
   /// Stacks the panes vertically. If they do not all fit and the area is wide, some share a row.
   /// If the area is too short, some panes are hidden.

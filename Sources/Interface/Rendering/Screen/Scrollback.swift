@@ -13,6 +13,7 @@ public final class Scrollback: TextOutput {
   /// Beyond either limit, the older half is dropped.
   private static let lineCountMax = 20_000
   private static let sizeBytesMax = 32 << 20
+  private static let entryRowCountMax = 300
 
   private var lines: [Line] = []
   private var sizeBytes = 0
@@ -66,7 +67,7 @@ public final class Scrollback: TextOutput {
   }
 
   /// Marks the start of a statement.
-  public func beginEntry() { entryStart = droppedCount + lines.count }
+  public func beginEntry() { (entryStart, entryRowCounts) = (droppedCount + lines.count, [:]) }
 
   /// Removes all lines and returns them.
   @discardableResult
@@ -86,13 +87,14 @@ public final class Scrollback: TextOutput {
     min(countMax, rows(count: countMax, columns: columns).count)
   }
 
-  /// The rows of the last statement and its result at a width, up to a limit.
-  public func entryRowCount(columns: Int, countMax: Int) -> Int {
-    if let known = entryRowCounts[columns] { return min(countMax, known) }
-    let entry = lines.dropFirst(max(0, entryStart - droppedCount)).suffix(countMax)
+  /// The rows of the last statement and its result at a width. It stops counting well past any
+  /// window's height.
+  public func entryRowCount(columns: Int) -> Int {
+    if let known = entryRowCounts[columns] { return known }
+    let entry = lines.dropFirst(max(0, entryStart - droppedCount)).suffix(Self.entryRowCountMax)
     let count = entry.reduce(0) { $0 + Cell.rows(of: $1.text, columns: columns).count }
     entryRowCounts[columns] = count
-    return min(countMax, count)
+    return count
   }
 
   /// The width of the widest table of the last statement or the lines just before it. Other text
@@ -114,7 +116,7 @@ public final class Scrollback: TextOutput {
     guard let first = areas.first, first.rows > 0, first.columns > 1 else { return 0 }
     let rows = rows(count: offset + first.rows, columns: areas.map(\.columns).min() ?? 2)
     offset = max(0, min(offset, rows.count - first.rows))
-    hidesEntryStart = droppedCount + lines.count - entryStart > first.rows + 1
+    hidesEntryStart = entryRowCount(columns: first.columns) > first.rows
     let shown = rows.dropFirst(offset).prefix(first.rows).reversed()
     for (index, row) in shown.enumerated() {
       let area = areas[min(row.column, areas.count - 1)]

@@ -6,7 +6,9 @@ import Workbench
 /// Scrolling, filtering and opening the items of a pane, and the view picker.
 extension Screen {
   private func source(inPane index: Int) -> ItemSource? {
-    guard index < slots.count, let view = slots[index].view, !showsBusyFamily else { return nil }
+    guard index < slots.count, let view = slots[index].view, !slots[index].showsFigure,
+      !showsBusyFamily
+    else { return nil }
     // An error is left to the view's figure, which shows it.
     return try? ItemSource(view, in: console.workbench, recorders: console.itemRecorders)
   }
@@ -80,6 +82,27 @@ extension Screen {
 
   func isNested(_ index: Int) -> Bool {
     index < slots.count && slots[index].browser.browser.isNested
+  }
+
+  /// Switches between a view's items and its drawing.
+  func toggleFigure(inPane index: Int) {
+    guard index < slots.count, slots[index].showsFigure || slots[index].pane.window != nil else {
+      return
+    }
+    slots[index].showsFigure.toggle()
+    refresh()
+  }
+
+  /// If the last statement marked only default panes that are hidden, shows the first of them.
+  func revealMarkedPane() {
+    guard focus == nil, console.watch.views.isEmpty else { return }
+    let marked = slots.indices.filter { index in
+      slots[index].pane.window?.rows.contains { $0.content.mark != nil } == true
+    }
+    let boxes = layOut().boxes
+    if let first = marked.first, marked.allSatisfy({ $0 < boxes.count && boxes[$0] == nil }) {
+      lastFocus = first
+    }
   }
 
   // Filters.

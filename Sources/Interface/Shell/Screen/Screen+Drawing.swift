@@ -37,7 +37,9 @@ extension Screen {
     func labels(namingAll: Bool) -> [(key: Character, text: FigureText)] {
       zip("123456789", panes.indices).map { key, index in
         let isShown = index < drawn.boxes.count && drawn.boxes[index] != nil
-        let label = namingAll || !isShown ? "\(key) \(panes[index].panel.title)" : "\(key)"
+        let topic = index < slots.count ? slots[index].view?.topic : nil
+        let name = topic?.split(separator: ".").last.map(String.init) ?? panes[index].panel.title
+        let label = namingAll || !isShown ? "\(key) \(name)" : "\(key)"
         return (key, isShown ? FigureText("[\(label)]", .accent) : FigureText(" \(label) ", .dim))
       } + [("V", FigureText(" V views", .dim))]
     }

@@ -51,7 +51,8 @@ extension Screen {
     hints += [("↑↓", "select"), ("Enter", lists ? "open" : "explain")]
     if lists { hints.append(("/", "filter")) }
     if clock.isPresent { hints += [playHint, (".", "step")] }
-    hints += viewHints + [("z", "zoom"), ("←→", "back, forward")]
+    hints +=
+      viewHints + (lists ? [("D", "drawing")] : []) + [("z", "zoom"), ("←→", "back, forward")]
     let canGoBack = isNested(focus) || !filter(ofPane: focus).isEmpty
     let leave = canGoBack ? ("Esc", "back") : closesWithFocus ? ("q", "close") : ("Esc", "prompt")
     return hints + [("?", "keys"), leave]
@@ -63,6 +64,7 @@ extension Screen {
     ("Tab, Shift-Tab", "switch panes, or sessions at an empty prompt"),
     ("1 to 9, V", "go to a pane by its tab; choose another view"),
     ("Up, Down, Enter", "select a row; Enter opens or explains it, and Esc goes back"),
+    ("D", "switch between a view's items and its drawing"),
     ("/", "show only the rows that contain a text"),
     ("PgUp, PgDn", "scroll the pane, or the transcript at an empty prompt"),
     ("z, 0", "maximize or restore the pane; maximize the prompt"),

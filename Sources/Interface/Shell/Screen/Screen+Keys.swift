@@ -72,6 +72,7 @@ extension Screen {
       move(inPane: index, by: count) { $0.scroll(by: count) }
     case .home, .end: jump(inPane: index, toEnd: key == .end)
     case .enter: if !openSelection(inPane: index) { explainSelection(of: pane) }
+    case .character("D"): toggleFigure(inPane: index)
     case .character("/"): filterDraft = filter(ofPane: index)
     case .character(let character) where character == "V" || ("0"..."9").contains(character):
       return selectTab(character)

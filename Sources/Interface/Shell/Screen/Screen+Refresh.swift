@@ -67,7 +67,11 @@ extension Screen {
       }
       show(view.figure(in: console.workbench), title: view.topic, in: slot)
     }
-    if followsClients { console.itemRecorders.clearMarksAtNextReport() }
+    if followsClients {
+      console.itemRecorders.clearMarksAtNextReport()
+    } else if startsStep {
+      revealMarkedPane()
+    }
   }
 
   /// Whether a pane's engine has a paused statement. The panes then keep their last picture.

@@ -22,6 +22,8 @@ public final class Screen {
     /// Nil for a playback or a side of a comparison.
     var view: Watch.View?
     var browser = ViewBrowser()
+    /// Whether the pane shows the figure that `\view` prints, although the view can list items.
+    var showsFigure = false
   }
 
   /// A session that has its own column.
@@ -167,11 +169,11 @@ public final class Screen {
   var transcriptNeed: ScreenLayout.Need? {
     guard focus == nil else { return nil }
     if isZoomed { return .everything }
-    let rows = scrollback.entryRowCount(columns: size.columns - 4, countMax: size.rows)
+    let rows = scrollback.entryRowCount(columns: size.columns - 4)
     let usual = ScreenLayout(size, mode: mode).textArea.columns
     let columns = max(usual, scrollback.tableColumns)
     // A statement that wraps beside the panes may still fit under them.
-    let narrowRows = scrollback.entryRowCount(columns: columns, countMax: size.rows)
+    let narrowRows = scrollback.entryRowCount(columns: columns)
     return ScreenLayout.Need(
       columns: columns, rows: rows + promptRowCount, narrowRows: narrowRows + promptRowCount)
   }
