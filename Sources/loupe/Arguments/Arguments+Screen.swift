@@ -28,7 +28,7 @@ extension Arguments {
     }
   }
 
-  /// Why the options cannot be honored with or without a terminal; nil if they can.
+  /// The reason that the screen options do not suit this kind of session; nil if they do.
   func screenConflict(isInteractive: Bool) -> String? {
     if picturePath != nil, isInteractive {
       return "--svg draws a script; at the prompt, use \\screenshot FILE.svg"

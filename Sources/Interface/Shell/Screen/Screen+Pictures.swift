@@ -73,7 +73,7 @@ extension Screen {
     return result
   }
 
-  /// Writes the screen, or the transcript of a picture without panes, to an SVG file.
+  /// Writes the screen to an SVG file. If no panes are open, it shows only the transcript.
   public func savePicture(to path: String) throws(EngineError) {
     console.printer.output.flush()
     console.printer.errors.flush()

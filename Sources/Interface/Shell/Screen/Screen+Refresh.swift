@@ -5,7 +5,7 @@ import Workbench
 
 /// Reading the engines' state for the screen.
 extension Screen {
-  /// Cluster time or a playback, as the heading and the keys need it.
+  /// The state of the time controls, for the heading and the key line.
   struct ClockState {
     var isPresent = false
     var isPlaying = false

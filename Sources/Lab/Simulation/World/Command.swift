@@ -7,7 +7,7 @@ package enum Command: Hashable, Sendable {
   case write(key: Int, value: Int)
   case add(key: Int, value: Int)
   case compareAndSet(key: Int, from: Int, to: Int)
-  /// The number of a recorded set of changes that a statement made to the leader's disk.
+  /// The ID of a change set: the writes that one statement made to the leader's disk.
   case step(Int)
   /// Statement text, interpreted by the state machine that applies it.
   case statement(String)

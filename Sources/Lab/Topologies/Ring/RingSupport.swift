@@ -63,7 +63,7 @@ extension RingDatabase {
   package func didGossip(on member: RingMember, in cluster: RingCluster) {}
 }
 
-/// A node's real engine, as the ring uses it.
+/// The ring's interface to the storage engine of one node.
 package protocol Replica: AnyObject {
   var engine: any Engine { get }
   /// Whether a write is durable before the replica acknowledges it.

@@ -12,7 +12,7 @@ package struct SetWorkload {
   package var schema: [String] = []
   /// Statements that run in each new session.
   package var sessionSetup: [String] = []
-  /// Whether the result of the last statement of an addition acknowledges it.
+  /// Whether a write to the set was acknowledged, given the result of its last statement.
   package var isAcknowledged: (Outcome) throws(EngineError) -> Bool = { _ in true }
   /// Why this configuration can lose an acknowledged write; nil if it must not.
   package var lossReason: String?

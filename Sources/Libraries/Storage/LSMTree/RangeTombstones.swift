@@ -42,7 +42,7 @@ struct RangeMark: Equatable, Sendable {
   var timestamp: Int64
   var deletedAtMilliseconds: Int64
 
-  /// The value that an entry's rank is compared with to decide whether it is covered.
+  /// The sequence number or timestamp that decides which entries this tombstone deletes.
   func rank(_ rule: MergeRule) -> UInt64 {
     rule == .newest ? sequence : UInt64(bitPattern: timestamp) ^ 1 << 63
   }

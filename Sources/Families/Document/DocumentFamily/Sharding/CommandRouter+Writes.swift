@@ -166,7 +166,7 @@ extension CommandRouter {
     return .failure(error)
   }
 
-  /// A single write or an upsert that can match on several shards first looks for its documents.
+  /// Targets a single-document write or an upsert by first querying its candidate shards.
   private func narrowedNodes(of write: Write, _ key: ShardKeyPattern) throws(EngineError) -> [Int] {
     guard write.nodes.count > 1, !write.isMulti || write.isUpsert else { return write.nodes }
     let find: BSONDocument = [

@@ -39,7 +39,7 @@ struct Listing: Sendable {
   /// The word after SHOW, in the plural and the singular.
   let nouns: [String]
   let selector: Selector
-  /// The words that may come before the noun.
+  /// The qualifiers that may follow SHOW, as in `SHOW RANGE INDEXES`.
   let filters: [String]
   let procedure: GraphProcedure
   let defaultColumns: [String]

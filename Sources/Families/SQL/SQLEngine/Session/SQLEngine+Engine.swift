@@ -25,7 +25,7 @@ extension SQLEngine {
 
   func flushBuffers() throws(EngineError) {
     isInteractive = true
-    // A node's WAL is replicated, so it must not depend on when the shell is idle.
+    // Skip this in a cluster, where the WAL's contents must not depend on idle time.
     guard failure == nil, replication == nil, let log = database.log.log else { return }
     database.log.appendSequences(database.sequences)
     database.log.append(counters: database.counters)

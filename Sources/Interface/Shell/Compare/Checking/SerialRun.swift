@@ -43,7 +43,7 @@ final class SerialRun {
   /// For each transaction, whether it changed data.
   private(set) var writes: [Bool] = []
 
-  /// Starts with some transactions, whose results are not compared.
+  /// Runs `earlier` as setup transactions, whose results are not compared.
   init(_ context: Context, after earlier: [RecordedTransaction] = [], variantCount: Int = 1)
     throws(EngineError)
   {
