@@ -50,6 +50,10 @@ import Testing
     recorder.noteRead(ItemID("c", "9"))
     #expect(try rows(&browser, list, .touched, recorder) == "n8 ›n9 n10 n11")
     #expect(try rows(&browser, list, .end) == "n999996 n999997 n999998 n999999")
+    browser.scroll(to: "999998")
+    recorder.removeAll()
+    recorder.noteRead(ItemID("c", "999992"))
+    #expect(try rows(&browser, list, .touched, recorder) == "n999991 ›n999992 n999993 n999994")
     #expect(numbers.visitCount < 500)
   }
 

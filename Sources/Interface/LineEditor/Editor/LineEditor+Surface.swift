@@ -36,7 +36,7 @@ extension LineEditor {
   private func screenKey(for event: InputDecoder.Event) -> ScreenKey? {
     switch event {
     case .screen(let key): key
-    case .paste: nil
+    case .paste(let text): .paste(text)
     case .command(let command): screenKey(for: command)
     case .scalar("\u{1B}"): .escape
     case .scalar(let scalar):

@@ -157,7 +157,12 @@ public struct ItemBrowser {
     let wanted = Set((touched + removed).map(\.key))
     if removed.isEmpty, let first = touched.first {
       let indexes = window.rows.indices.filter { wanted.contains(window.rows[$0].key) }
-      if indexes.count == wanted.count, indexes.last ?? 0 < visibleCount - indexes.count { return }
+      // A written row may take three lines.
+      if indexes.count == wanted.count, case .row(let top) = window.anchor,
+        indexes.allSatisfy({ $0 >= top && $0 + 2 * indexes.count < top + visibleCount })
+      {
+        return
+      }
       var near = window
       try reader.read(around: first.key, before: pageCount, after: 2 * pageCount, into: &near)
       let found = near.rows.indices.filter { wanted.contains(near.rows[$0].key) }

@@ -12,6 +12,11 @@ enum FigureChanges {
     func content(_ line: StyledLine) -> [String] {
       line.row?.cells ?? line.plain.split { " ┄─".contains($0) }.map(String.init)
     }
+    // With other columns, every row would differ.
+    guard
+      Set(old.compactMap(\.row?.headings)).isSuperset(of: new.compactMap(\.row?.headings).prefix(1))
+        || !old.contains(where: { $0.row != nil })
+    else { return new.map { _ in nil } }
     let known = Set(old.map(content) + [[]])
     let names = Set(old.compactMap { $0.row?.cells.first })
     let hasTable = new.contains { $0.row != nil }

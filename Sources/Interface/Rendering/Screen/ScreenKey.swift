@@ -1,6 +1,7 @@
 /// A key press or mouse event delivered to the screen.
 public enum ScreenKey: Equatable, Sendable {
   case character(Character)
+  case paste(String)
   case up, down, left, right, pageUp, pageDown, home, end
   case enter, tab, backTab, escape, backspace
   /// Ctrl-O.

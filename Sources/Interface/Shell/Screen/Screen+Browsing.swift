@@ -10,7 +10,8 @@ extension Screen {
       !showsBusyFamily
     else { return nil }
     // An error is left to the view's figure, which shows it.
-    return try? ItemSource(view, in: console.workbench, recorders: console.itemRecorders)
+    let workbench = slots[index].side?.workbench ?? console.workbench
+    return try? ItemSource(view, in: workbench, recorders: console.itemRecorders)
   }
 
   /// Reads a window of items into a pane.
@@ -23,10 +24,11 @@ extension Screen {
     guard let source = source(inPane: index) else { return false }
     let pane = slots[index].pane
     guard
-      let window = try? slots[index].browser.window(
+      var window = try? slots[index].browser.window(
         of: source, request, pageCount: size.rows, visibleCount: pane.pageLines,
         searchesAll: searchesAll)
     else { return false }
+    window.panel = slots[index].titled(window.panel)
     pane.show(window, selecting: key)
     return true
   }
@@ -71,7 +73,11 @@ extension Screen {
   /// - Returns: false if it has neither.
   func goBack(inPane index: Int) -> Bool {
     guard filter(ofPane: index).isEmpty else {
+      let key = panes[index].selectedKey
       setFilter("", inPane: index, searchesAll: false)
+      guard let key else { return true }
+      slots[index].browser.browser.scroll(to: key)
+      loadItems(.surrounding, inPane: index, selecting: key)
       return true
     }
     guard index < slots.count, let key = slots[index].browser.browser.close() else { return false }
@@ -122,6 +128,7 @@ extension Screen {
     var text = draft
     switch key {
     case .character(let character): text.append(character)
+    case .paste(let pasted): text += pasted.prefix(200).filter { !$0.isNewline }
     case .backspace: text = String(text.dropLast())
     case .escape: text = ""
     default: break

@@ -30,7 +30,7 @@ extension Screen {
   }
 
   /// Draws the family, a tab for each pane, and the clock. In a narrow window, the tabs lose their
-  /// names, except for hidden panes.
+  /// names, except for visible panes.
   private func drawHeading(on canvas: inout Canvas) {
     var line: FigureText = " \("loupe", .dim)  \(heading) "
     func width(_ text: FigureText) -> Int { TextWidth.columns(of: text.plain) }
@@ -39,7 +39,7 @@ extension Screen {
         let isShown = index < drawn.boxes.count && drawn.boxes[index] != nil
         let topic = index < slots.count ? slots[index].view?.topic : nil
         let name = topic?.split(separator: ".").last.map(String.init) ?? panes[index].panel.title
-        let label = namingAll || !isShown ? "\(key) \(name)" : "\(key)"
+        let label = namingAll || isShown ? "\(key) \(name)" : "\(key)"
         return (key, isShown ? FigureText("[\(label)]", .accent) : FigureText(" \(label) ", .dim))
       } + [("V", FigureText(" V views", .dim))]
     }

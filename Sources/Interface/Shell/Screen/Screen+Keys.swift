@@ -6,6 +6,7 @@ import Workbench
 extension Screen {
   /// Handles a key, or returns the command that it is bound to.
   public func respond(to key: ScreenKey, isLineEmpty: Bool) -> KeyResponse {
+    if case .paste = key, filterDraft == nil { return .ignored }
     notice = nil
     guard !showsKeys else {
       showsKeys = false
@@ -119,7 +120,7 @@ extension Screen {
       return .handled
     }
     let workbench = console.workbench
-    if index < slots.count, let family = slots[index].view?.familyIndex,
+    if index < slots.count, slots[index].side == nil, let family = slots[index].view?.familyIndex,
       family != workbench.currentFamilyIndex,
       !command.hasPrefix(workbench.familyNames[family] + "/")
     {

@@ -52,12 +52,17 @@ extension Screen {
       let isKnown = old.contains { $0.pane === slot.pane }
       slot.pane.update(figure, title: title, startsStep: startsStep && isKnown)
     }
-    if let figures = specialFigures() {
-      slots = figures.map { slot($0.name, nil) }
-      for (slot, made) in zip(slots, figures) { show(made.figure, title: made.title, in: slot) }
-      return
+    if let (playback, index) = console.player.playback {
+      slots = [slot("playback", nil)]
+      return show(Self.figure(of: playback, at: index), title: playback.title, in: slots[0])
     }
-    slots = views.map { slot($0.name, $0) }
+    slots =
+      console.comparison?.sides.enumerated().map { index, side in
+        let view = view(ofSide: side.console.workbench)
+        var slot = slot("\(index) \(side.setting) \(view?.name ?? "")", view)
+        slot.side = (side.setting, side.console.workbench)
+        return slot
+      } ?? views.map { slot($0.name, $0) }
     for (index, slot) in slots.enumerated() {
       if startsStep { slots[index].browser.browser.beginStep() }
       // Clients' statements must not move the rows that the user is reading.
@@ -65,11 +70,13 @@ extension Screen {
       guard !loadItems(follows ? .touched : .same, inPane: index), let view = slot.view else {
         continue
       }
-      show(view.figure(in: console.workbench), title: view.topic, in: slot)
+      var figure = view.figure(in: slot.side?.workbench ?? console.workbench)
+      if case .panel(let panel) = figure { figure = .panel(slot.titled(panel)) }
+      show(figure, title: slot.side?.setting ?? view.topic, in: slot)
     }
     if followsClients {
       console.itemRecorders.clearMarksAtNextReport()
-    } else if startsStep {
+    } else if startsStep, mode != .comparison {
       revealMarkedPane()
     }
   }
@@ -104,30 +111,10 @@ extension Screen {
       sessions == nil ? .family : .sessions, in: workbench)
   }
 
-  /// The figures of a playback or a comparison; nil if the panes show views.
-  private func specialFigures() -> [(name: String, title: String, figure: Figure)]? {
-    if let (playback, index) = console.player.playback {
-      return [("playback", playback.title, Self.figure(of: playback, at: index))]
-    }
-    if let comparison = console.comparison {
-      return comparison.sides.enumerated().map { index, side in
-        let workbench = side.console.workbench
-        let view =
-          console.watch.views.last
-          ?? Watch.defaultViews(
-            of: workbench.currentFamilyIndex,
-            workbench.isReplicated(workbench.currentFamilyIndex) ? .family : .sessions,
-            in: workbench
-          ).first
-        var figure = view?.figure(in: workbench) ?? .text("")
-        if case .panel(var panel) = figure {
-          (panel.title, panel.subject) = (side.setting, panel.title)
-          figure = .panel(panel)
-        }
-        return ("\(index) \(side.setting) \(view?.name ?? "")", side.setting, figure)
-      }
-    }
-    return nil
+  private func view(ofSide workbench: Workbench) -> Watch.View? {
+    let index = workbench.currentFamilyIndex
+    let kind: Watch.Defaults = workbench.isReplicated(index) ? .family : .sessions
+    return console.watch.views.last ?? Watch.defaultViews(of: index, kind, in: workbench).first
   }
 
   private static func figure(of playback: Playback, at index: Int) -> Figure {

@@ -19,11 +19,21 @@ public final class Screen {
   struct Slot {
     var name: String
     var pane: Pane
-    /// Nil for a playback or a side of a comparison.
+    /// Nil for a playback.
     var view: Watch.View?
+    /// The side of a comparison that the view is of.
+    var side: (setting: String, workbench: Workbench)?
     var browser = ViewBrowser()
     /// Whether the pane shows the figure that `\view` prints, although the view can list items.
     var showsFigure = false
+
+    /// A side's panel is titled with its setting.
+    func titled(_ panel: Figure.Panel) -> Figure.Panel {
+      guard let side else { return panel }
+      var panel = panel
+      (panel.title, panel.subject) = (side.setting, panel.title)
+      return panel
+    }
   }
 
   /// A session that has its own column.

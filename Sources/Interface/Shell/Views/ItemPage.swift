@@ -61,7 +61,8 @@ struct ItemPage: ViewModel, CustomReflectable {
       return next == nil
     }
     if workbench.interrupt.isSet { throw .interrupted() }
-    if let start = options.start, first != start {
+    // A list may accept other spellings of an ID, such as a log position in hexadecimal.
+    if let start = options.start, first != start, try list.open(start) == nil {
       throw EngineError("reference", .reference, "there is no item '\(start)' to start from")
     }
     (self.rows, self.next) = (rows, next)
@@ -76,6 +77,7 @@ struct ItemPage: ViewModel, CustomReflectable {
         table.rows[index].texts.insert(FigureText(rows[index].key, .dim), at: 0)
       }
     }
+    if rows.isEmpty { table.rows = [.divider("no items")] }
     var panel = panel
     panel.body = .stack(
       [panel.body, .table(table)] + (next.map { [.text("next: --from \($0)")] } ?? []))

@@ -6,7 +6,8 @@ extension StorageInspector {
   func itemList(of topic: String, arguments: [String]) throws(EngineError) -> ItemList? {
     guard !store.trees.isEmpty else { return nil }
     switch topic {
-    case "cql.memtable": return lastUsedTree.flatMap(memtableList)
+    case "cql.memtable":
+      return (arguments.isEmpty ? lastUsedTree : try tree(arguments, at: 0)).flatMap(memtableList)
     case "cql.lsm": return lsmList(of: try tree(arguments, at: 0))
     default: return nil
     }
@@ -31,8 +32,9 @@ extension StorageInspector {
   private func memtableList(of tree: TableTree) -> ItemList? {
     let items = TableItems(table: inspect(tree).table)
     guard tree.tree.memtableSizeBytes > 0 || hasRemovals(in: items.memtableCollection),
-      let panel = panel(of: memtableViewModel(), barCountMax: 1)
+      var panel = panel(of: memtableViewModel(), barCountMax: 1)
     else { return nil }
+    panel.subject = "cql:\(inspect(tree).table.qualifiedName)"
     // The number of range tombstone fragments is not stored.
     return ItemList(
       panel, collection: items.memtableCollection, headings: TableItems.entryHeadings, count: nil,
