@@ -38,6 +38,7 @@ import Testing
 
   @Test func `advance moves the clock unless there is a cluster`() {
     let other = ShellHarness()
+    _ = (harness.run("set a 1"), other.run("set a 1"))
     #expect(harness.run("\\advance 2h") == other.run("\\clock +2h"))
     #expect(harness.run("\\timeline").contains("\\advance 2h"))
     #expect(harness.run("\\advance soon").contains("usage: \\advance DURATION"))

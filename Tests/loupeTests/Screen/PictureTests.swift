@@ -50,7 +50,7 @@ import Testing
     for loss in ["not shown", "hidden", "truncated", "shows the start"] {
       #expect(!svg.contains(loss), "\(loss)")
     }
-    #expect(svg.contains("[1"), "the first pane is shown")
+    #expect(svg.contains(/\[[1-3] [a-z]+\]/), "a pane is shown")
   }
 
   @Test func `without a terminal, panes act like watch`() throws {

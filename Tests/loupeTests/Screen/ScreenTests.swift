@@ -95,7 +95,7 @@ import Testing
     }
     #expect(seen.count == 300)
     try terminal.type("/k257\r", until: "filter: k257")
-    try terminal.type(Self.down + "\r", until: "─ k257")
+    try terminal.type(Self.down + "\r", until: "kv:k257")
     #expect(terminal.screen.contains("item257"))
     try terminal.type("\u{7F}", until: "filter: k257")
     try terminal.type("V", until: "add pane")

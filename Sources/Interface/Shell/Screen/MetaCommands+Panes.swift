@@ -10,7 +10,8 @@ extension MetaCommand {
       details: [
         "The default panes depend on the current family and its topology. `+` marks a row "
           + "that the last statement added, `~` one that it changed, `-` one that it removed, and "
-          + "`›` one that it read. If the workbench is already open, `\\panes` restores the default panes.",
+          + "`›` one that it read. If the workbench is already open, `\\panes` restores "
+          + "the default panes.",
         "`\\panes sessions A B` shows up to four sessions side by side, each with its own "
           + "prompt. `\\panes off` returns to the scrolling prompt. If Loupe is not running "
           + "in a terminal, it prints the views after each statement, as `\\watch` does.",

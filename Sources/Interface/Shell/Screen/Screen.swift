@@ -12,7 +12,7 @@ import Workbench
 ///
 /// Invariants:
 /// 1. Drawing never reads an engine, so the screen can be drawn in the middle of a statement.
-///    ``refresh()`` and the keys that browse read one window of rows, whatever the size of the data.
+///    ``refresh()`` and the keys that browse read one window of rows, however large the data is.
 /// 2. A key never changes an engine. It returns a command, which runs as if it had been typed.
 public final class Screen {
   /// A pane with the view that it shows.

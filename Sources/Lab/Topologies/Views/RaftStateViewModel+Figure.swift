@@ -38,7 +38,7 @@ extension RaftStateViewModel {
       .init("node"), .init("role"),
       .init("term", alignsRight: true, isOptional: true, meaning: "the latest term it has seen"),
       .init(
-        "election timer",
+        "election timer", isOptional: true,
         meaning: "the time until it starts an election; a message from the leader resets it"),
       .init(
         title,

@@ -65,8 +65,8 @@ extension SQLRequest {
       return "COPY \(table.text) (\(table.insertableColumnList)) TO STDOUT;"
     }
     return
-      "COPY "
-      + "(SELECT \(table.insertableColumnList) FROM \(table.text) AS \(Deparser.quoted(filter.item.alias))"
+      "COPY (SELECT \(table.insertableColumnList) FROM \(table.text)"
+      + " AS \(Deparser.quoted(filter.item.alias))"
       + " WHERE \(Deparser.text(filter.condition))) TO STDOUT;"
   }
 
