@@ -8,7 +8,7 @@ extension GraphDatabase: BrowsableEngine {
     guard topic == "cypher.graph", arguments.isEmpty else { return nil }
     let center = try node(nil)
     // After the last node is deleted, the list remains for the rows that are marked as removed.
-    let removed = itemRecorder?.keys(in: GraphItem.nodeCollection, marked: [.removed], countMax: 1)
+    var removed: [String]? { itemRecorder?.keys(in: GraphItem.nodeCollection, marked: [.removed]) }
     guard center != nil || removed?.isEmpty == false else { return nil }
     let facts = [
       counted(store.nodeCount, "node"), counted(store.relationshipCount, "relationship"),

@@ -27,7 +27,7 @@ extension QueueEngine: BrowsableEngine {
     let (queue, holder) = try ClusterLookup(broker).reachableHolder(of: viewed)
     let (count, collection) = (queue.readyCount + queue.unackedCount, viewed.collection)
     // A queue that has just lost its last messages still shows them as removed.
-    let removed = itemRecorder?.keys(in: collection, marked: [.removed], countMax: 1) ?? []
+    var removed: [String] { itemRecorder?.keys(in: collection, marked: [.removed]) ?? [] }
     guard count > 0 || !removed.isEmpty else { return nil }
     let panel =
       if let log = queue.stream {

@@ -127,7 +127,7 @@ extension StreamEngine: BrowsableEngine {
     let (records, collection) = (TopicRecords(topic: topic), RecordKey.collection(of: topic.name))
     let count = records.count
     // A topic that has just lost its last records still shows them as removed.
-    let removed = itemRecorder?.keys(in: collection, marked: [.removed], countMax: 1) ?? []
+    var removed: [String] { itemRecorder?.keys(in: collection, marked: [.removed]) ?? [] }
     guard count != 0 || !removed.isEmpty else { return nil }
     return ItemList(
       TopicViewModel(topic, broker).listPanel, collection: collection,
