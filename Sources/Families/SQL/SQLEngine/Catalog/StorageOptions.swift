@@ -3,8 +3,7 @@ import SQLSyntax
 
 /// The storage parameters of `WITH (…)` and `SET (…)`, stored as `name=value`.
 ///
-/// They are validated, stored and dumped. Those that tune PostgreSQL's pages and background workers
-/// have no effect on Loupe's in-memory structures.
+/// They are validated, stored and dumped. Those about pages and VACUUM act on ``HeapLayout``.
 ///
 /// **Source:** PostgreSQL 15, manual, "CREATE TABLE", "Storage Parameters".
 enum StorageOptions {
@@ -138,6 +137,21 @@ enum StorageOptions {
       guard range.contains(number) else { throw outOfBounds(range.lowerBound, range.upperBound) }
     case .choice(let words): guard words.contains(word) else { throw invalid("enum") }
     }
+  }
+
+  private static func value(_ name: String, in stored: [String]) -> Substring? {
+    stored.first { $0.hasPrefix(name + "=") }?.dropFirst(name.count + 1)
+  }
+
+  /// The value of a numeric parameter; nil if it is not set.
+  static func number(_ name: String, in stored: [String]) -> Double? {
+    value(name, in: stored).flatMap { Double($0) }
+  }
+
+  /// Whether a Boolean parameter is set to false.
+  static func isOff(_ name: String, in stored: [String]) -> Bool {
+    guard let word = value(name, in: stored)?.lowercased() else { return false }
+    return ["f", "n", "of", "0"].contains(where: word.hasPrefix)
   }
 
   /// Stored parameters as SQL: `fillfactor='70', fastupdate=off`.
