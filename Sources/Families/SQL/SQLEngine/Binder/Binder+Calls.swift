@@ -55,7 +55,20 @@ extension Binder {
         at: call.name.span,
         hint: "To call a procedure, use CALL.")
     }
-    return try hoistSetCall(.call(resolved.call), at: span)
+    return try hoistSetCall(.call(readingStoredForm(resolved.call)), at: span)
+  }
+
+  /// Makes `pg_column_size` and `pg_column_compression` report a column's stored form.
+  private func readingStoredForm(_ call: BoundCall) -> BoundCall {
+    guard call.name.hasPrefix("pg_column_"), case .column(let id, _)? = call.arguments.first,
+      let origin = tableColumn(id), origin.attribute >= 0,
+      let table = session.catalog.relation(origin.relation), table.kind != .view,
+      let body = ColumnSizeFunctions.body(of: call.name, for: origin.attribute, of: table, session)
+    else { return call }
+    if case .routine = call.body { return call }
+    var stored = call
+    stored.body = .scalar(body)
+    return stored
   }
 
   /// Binds `pg_typeof` and `pg_collation_for`, which the binder evaluates itself.
@@ -64,6 +77,12 @@ extension Binder {
   ) throws(EngineError) -> BoundExpression? {
     if call.name.name.text == "pg_collation_for", arguments.count == 1 {
       return try collationName(of: arguments[0])
+    }
+    // An untyped literal is a C string.
+    if call.name.name.text == "pg_column_size", arguments.count == 1,
+      case .constant(.text(let text), let type) = arguments[0], type.id == .unknown
+    {
+      return .constant(.int(text.count + 1), .int4)
     }
     guard call.name.name.text == "pg_typeof", arguments.count == 1 else { return nil }
     return .constant(session.oids.value(of: arguments[0].type.id.rawValue), SQLType(.regtype))

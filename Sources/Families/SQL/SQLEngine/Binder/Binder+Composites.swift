@@ -173,7 +173,11 @@ extension Binder {
     if value.type.id == .name, parts.count == 1, case .element(let index) = parts[0] {
       return try character(of: value, at: try subscriptIndex(index), base.span)
     }
-    guard let element = typeInfo(value.type)?.elementID else {
+    let coordinate = GeometricText.elementType(of: value.type.id)
+    if coordinate != nil, parts.contains(where: \.isSlice) {
+      throw .sql(.featureNotSupported, "slices of fixed-length arrays not implemented")
+    }
+    guard let element = coordinate ?? typeInfo(value.type)?.elementID else {
       throw .mismatch(
         "cannot subscript type \(typeName(value.type)) because it does not support subscripting",
         at: base.span)

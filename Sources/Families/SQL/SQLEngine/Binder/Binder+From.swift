@@ -201,6 +201,7 @@ extension Binder {
       conversions.append(
         LogicalPlan.Computed(id: id, expression: .column(column.id, column.type)))
       outputs.append(id)
+      copiedColumns.append((id, column.id))
     }
     var columns: [PlanColumn] = []
     for column in self.columns(of: view) where outputs.indices.contains(column.attribute) {

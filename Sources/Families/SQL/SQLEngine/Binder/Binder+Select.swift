@@ -104,6 +104,9 @@ extension Binder {
           name: item.alias?.text ?? Self.outputName(of: item.expression), expression: bound,
           id: newColumn()))
     }
+    for item in items {
+      if case .column(let source, _) = item.expression { copiedColumns.append((item.id, source)) }
+    }
     return items
   }
 

@@ -38,8 +38,10 @@ final class Binder {
   var resolvedNames = NameTable()
   /// The source table column of each plan column, excluding columns inside views.
   private(set) var origins: [ColumnID: ColumnAddress] = [:]
-  /// Like ``origins``, but including views. Filled only with ``tracksDefinitionColumns``.
+  /// Like ``origins``, but including views. Complete only with ``tracksDefinitionColumns``.
   private var definitionOrigins: [ColumnID: ColumnAddress] = [:]
+  /// The output columns of queries and views that only pass on another column.
+  var copiedColumns: [(id: ColumnID, source: ColumnID)] = []
   /// By CTE index, the IDs under which the recursive term reads the CTE's hidden columns.
   var hiddenColumns: [Int: [ColumnID]] = [:]
   /// The role whose privileges are checked inside a view; nil for the session's role.
@@ -80,7 +82,14 @@ final class Binder {
   func recordOrigin(_ id: ColumnID, _ relation: ObjectID, _ attribute: Int) {
     let address = ColumnAddress(relation: relation, attribute: attribute)
     if storedNames == nil { origins[id] = address }
-    if tracksDefinitionColumns { definitionOrigins[id] = address }
+    if tracksDefinitionColumns || storedNames != nil { definitionOrigins[id] = address }
+  }
+
+  /// The table column that a plan column comes from, also through subqueries and views.
+  func tableColumn(_ id: ColumnID) -> ColumnAddress? {
+    // A copy is recorded after its source.
+    let source = copiedColumns.reversed().reduce(id) { $1.id == $0 ? $1.source : $0 }
+    return origins[source] ?? definitionOrigins[source]
   }
 
   /// The table columns that a plan references.
@@ -105,7 +114,7 @@ final class Binder {
   /// Locks a table and records the lock, so that a cached plan can reacquire it.
   func lock(_ relation: ObjectID, _ mode: LockMode) throws(EngineError) {
     locks.append((relation, mode))
-    try session.lock(relation, mode)
+    try readsRows ? session.lockWithIndexes(relation, mode) : session.lock(relation, mode)
   }
 
   /// Resolves a relation name in the current context.

@@ -27,6 +27,7 @@ struct CatalogEditor {
   func put(_ object: CatalogObject) {
     let change = change { $0.put(object) }
     if change.before == nil { session.owners.assignOwner(of: object) }
+    if session.run != nil { TuningNotices(session: session).note(change) }
   }
 
   /// Adds an object whose owner and privileges are already decided.

@@ -206,7 +206,8 @@ extension DefinitionAnalyzer {
     var type = session.access.baseType(of: base.type)
     layout += try subscripts(parts, of: type)
     if !parts.contains(where: \.isSlice), type.id != .jsonb {
-      let element = session.access.typeInfo(type.id)?.elementID
+      let element =
+        GeometricText.elementType(of: type.id) ?? session.access.typeInfo(type.id)?.elementID
       type = SQLType(element ?? .internalChar, modifier: type.modifier)
     }
     return TypedExpression(type, .subscripts, layout)

@@ -29,7 +29,7 @@ struct ExtensionCommands {
     guard let bundle = ExtensionLibrary.named(name) else {
       throw .sql(
         .featureNotSupported, "extension \"\(name)\" is not available", at: statement.name.span,
-        hint: ExtensionLibrary.hint(for: name))
+        hint: "Loupe does not implement it. " + ExtensionLibrary.hint(for: name))
     }
     guard bundle.isTrusted || session.roles.isSuperuser else {
       throw .sql(

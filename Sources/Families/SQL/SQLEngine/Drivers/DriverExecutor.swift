@@ -170,7 +170,7 @@ struct DriverExecutor {
   func run(_ known: DriverStatement, _ values: [SQLValue]) throws(EngineError) -> Outcome {
     guard let statement = known.statement else { throw .internalError("no statement") }
     if let plan = known.plan {
-      for lock in plan.locks { try session.lock(lock.relation, lock.mode) }
+      for lock in plan.locks { try session.lockWithIndexes(lock.relation, lock.mode) }
       if plan.isCurrent(for: session) {
         session.recorder.noteCachedPlan()
         return try plan.run(values, session)

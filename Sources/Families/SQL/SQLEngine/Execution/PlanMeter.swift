@@ -29,6 +29,7 @@ final class PlanMeter {
   private final class Tally {
     var reading = Reading()
     var measuredLoops = 0
+    var sizes: TupleSizes?
   }
 
   private var tallies: [ObjectIdentifier: Tally] = [:]
@@ -37,13 +38,20 @@ final class PlanMeter {
   let isExact: Bool
   /// The tally of the node that is currently running.
   private var current: Tally?
+  /// The time spent on tuple sizes, which is charged to no node.
+  private(set) var overheadNanoseconds: Int64 = 0
 
   init(_ time: any TimeSource, isExact: Bool = false) {
     self.time = time
     self.isExact = isExact
   }
 
-  private var now: Int64 { Int64(clamping: time.monotonicNanoseconds) }
+  private var now: Int64 { Int64(clamping: time.monotonicNanoseconds) - overheadNanoseconds }
+
+  /// Records the sizes of a node's rows, for ``WorkMemory``.
+  func watch(_ node: PlanNode, _ sizes: TupleSizes) { tally(of: node).sizes = sizes }
+
+  func sizes(of node: PlanNode) -> TupleSizes? { tallies[ObjectIdentifier(node)]?.sizes }
 
   func reading(of node: PlanNode) -> Reading {
     guard let tally = tallies[ObjectIdentifier(node)] else { return Reading() }
@@ -90,11 +98,17 @@ final class PlanMeter {
     let before = tally.reading.nanoseconds
     let stream = try span(tally, context, begin)
     var isFirst = true
+    tally.sizes?.beginLoop()
     return BatchStream { () throws(EngineError) in
       let batch = try self.span(tally, context) { () throws(EngineError) in try stream.next() }
       tally.reading.rows += batch?.count ?? 0
       if isFirst { tally.reading.startNanoseconds += tally.reading.nanoseconds - before }
       isFirst = false
+      if let sizes = tally.sizes, let batch {
+        let start = self.now
+        sizes.add(batch)
+        self.overheadNanoseconds += self.now - start
+      }
       return batch
     }
   }

@@ -36,6 +36,7 @@ enum FunctionTables {
       TextSearchFunctions.functions, NetworkFunctions.functions, GeometricFunctions.functions,
       NormalFormFunctions.functions, MoneyFunctions.functions, SnapshotFunctions.functions,
       MiscellaneousFunctions.functions, LockFunctions.functions, NotificationFunctions.functions,
+      TransactionFunctions.functions, WALFunctions.functions, ColumnSizeFunctions.functions,
       ToolFunctions.functions, SlotFunctions.functions, ReplicationFunctions.functions,
       CatalogFunctions.functions, HashFunctions.functions, RelationFunctions.functions,
       InformationFunctions.functions, UsageFunctions.functions, AccessListFunctions.functions,

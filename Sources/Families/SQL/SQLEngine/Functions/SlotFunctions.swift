@@ -15,7 +15,7 @@ enum SlotRequest: Sendable {
 ///
 /// **Source:** PostgreSQL 15, manual, 9.27.6 "Replication Management Functions".
 enum SlotFunctions {
-  static let functions: [FunctionDefinition] = slots + changes + lsnFunctions
+  static let functions: [FunctionDefinition] = slots + changes + [difference]
 
   static let operators: [OperatorDefinition] = [
     operation("pg_lsn - pg_lsn = numeric") { a, _ throws(EngineError) in try distance(a) }
@@ -87,17 +87,9 @@ enum SlotFunctions {
       isConsuming: isConsuming)
   }
 
-  private static let lsnFunctions: [FunctionDefinition] =
-    ["pg_current_wal_lsn", "pg_current_wal_insert_lsn", "pg_current_wal_flush_lsn"].map { name in
-      function("\(name)() pg_lsn", .volatile) { _, context throws(EngineError) in
-        try context.requireWritableWAL()
-        return LogSequenceNumber.value(context.catalog.logEndLSN)
-      }
-    } + [
-      function("pg_wal_lsn_diff(pg_lsn, pg_lsn) numeric") { a, _ throws(EngineError) in
-        try distance(a)
-      }
-    ]
+  private static let difference = function("pg_wal_lsn_diff(pg_lsn, pg_lsn) numeric") {
+    a, _ throws(EngineError) in try distance(a)
+  }
 }
 
 extension CatalogAccess {

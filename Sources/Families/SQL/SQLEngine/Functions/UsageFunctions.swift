@@ -31,7 +31,11 @@ enum UsageFunctions {
   private static let resets: [FunctionDefinition] = [
     sessionFunction("pg_stat_reset() void", .volatile) { _, session throws(EngineError) in
       let reader = CatalogReader(session: session)
-      return try reset(reader.relations.map(\.id) + reader.indexes.map(\.id), "", session)
+      let result = try reset(reader.relations.map(\.id) + reader.indexes.map(\.id), "", session)
+      for counts in [\Database.commitCounts, \.rollbackCounts, \.deadlockCounts] {
+        session.database[keyPath: counts][session.databaseID] = nil
+      }
+      return result
     },
     sessionFunction("pg_stat_reset_single_table_counters(oid) void", .volatile) {
       a, session throws(EngineError) in

@@ -165,7 +165,9 @@ struct LockReader {
 
   private func name(of target: LockTarget) -> String {
     switch target {
-    case .relation(let id): "table \(database.catalog.objects[id]?.name ?? "\(id)")"
+    case .relation(let id):
+      (database.catalog.index(id) == nil ? "table " : "index ")
+        + (database.catalog.objects[id]?.name ?? "\(id)")
     case .advisory(let key, _): "advisory \(key)"
     case .advisoryPair(let high, let low, _): "advisory \(high), \(low)"
     }

@@ -10,18 +10,18 @@ struct PagesViewModel: ViewModel {
     var number: Int
     /// The number of row versions visible to a new snapshot.
     var liveCount: Int
-    /// The number of row versions that were deleted, superseded, or rolled back, and that VACUUM
-    /// will eventually remove.
+    /// The number of row versions that no snapshot can see, and that VACUUM may remove.
     var deadCount: Int
+    /// The number of deleted or superseded row versions that an older snapshot may still see.
+    var retainedCount = 0
     /// The number of row versions inserted or deleted by a transaction in progress.
     var doubtfulCount: Int
     /// The number of row versions already removed by VACUUM, of which only the slots remain.
     var removedCount: Int
-    /// True if every version is visible to all transactions, so scans skip the per-row visibility
-    /// check.
+    /// True if every version is visible to all transactions.
     var isAllVisible: Bool
 
-    var usedCount: Int { liveCount + deadCount + doubtfulCount + removedCount }
+    var usedCount: Int { liveCount + deadCount + retainedCount + doubtfulCount + removedCount }
   }
 
   struct Column: Equatable, Sendable {
@@ -66,11 +66,9 @@ struct PagesViewModel: ViewModel {
     pageSizeRows = HeapPage.rowCountMax
     versionCount = heap.versionCount
     pages = heap.pages.enumerated().map { number, page in
-      Self.page(page, number, visibility)
+      Self.page(page, number, visibility, engine)
     }
-    removableCount = heap.pages.reduce(0) { count, page in
-      count + page.versions.count { !$0.isRemoved && engine.isRemovable($0) }
-    }
+    removableCount = pages.reduce(0) { $0 + $1.deadCount }
     rowCount = heap.pages.reduce(0) { count, page in
       count + page.versions.count { visibility.sees($0) }
     }
@@ -82,18 +80,30 @@ struct PagesViewModel: ViewModel {
     }
   }
 
-  static func page(_ page: HeapPage, _ number: Int, _ visibility: Visibility) -> Page {
+  static func page(_ page: HeapPage, _ number: Int, _ visibility: Visibility, _ engine: SQLEngine)
+    -> Page
+  {
+    let (limits, snapshots) = (engine.vacuumLimits, engine.activeSnapshots)
+    var isSeenByAll = true
     var result = Page(
       number: number, liveCount: 0, deadCount: 0, doubtfulCount: 0,
       removedCount: page.removedCount, isAllVisible: false)
     for version in page.versions where !version.isRemoved {
       switch visibility.state(of: version, index: -1) {
-      case .live: result.liveCount += 1
+      case .live:
+        result.liveCount += 1
+        let writer = visibility.manager.topLevelID(of: version.xmin)
+        if !snapshots.allSatisfy({ $0.includes(writer) }) { isSeenByAll = false }
       case .inProgress: result.doubtfulCount += 1
-      case .dead, .deleted, .replaced, .selfModified: result.deadCount += 1
+      case .dead, .deleted, .replaced, .selfModified:
+        if limits.allowRemoval(of: version, visibility.manager) {
+          result.deadCount += 1
+        } else {
+          result.retainedCount += 1
+        }
       }
     }
-    result.isAllVisible = page.count > 0 && result.liveCount == page.count
+    result.isAllVisible = page.count > 0 && result.liveCount == page.count && isSeenByAll
     return result
   }
 
@@ -155,6 +165,7 @@ struct PagesViewModel: ViewModel {
     let used = page.usedCount
     var words = ["\(page.liveCount) live"]
     if page.deadCount > 0 { words.append("\(page.deadCount) dead") }
+    if page.retainedCount > 0 { words.append("\(page.retainedCount) kept for a snapshot") }
     if page.doubtfulCount > 0 { words.append("\(page.doubtfulCount) in doubt") }
     if page.removedCount > 0 { words.append("\(page.removedCount) removed") }
     if page.isAllVisible { words.append("all visible") }
@@ -162,7 +173,7 @@ struct PagesViewModel: ViewModel {
       "page \(page.number)", fraction: Double(used) / Double(pageSizeRows),
       secondFraction: used == 0 ? 0 : Double(used - page.liveCount) / Double(used),
       text: words.joined(separator: " · "),
-      role: page.deadCount > page.liveCount ? .warning : .plain)
+      role: page.deadCount + page.retainedCount > page.liveCount ? .warning : .plain)
   }
 
   private static func describe(_ storages: [Column.Storage]) -> String {
@@ -172,9 +183,9 @@ struct PagesViewModel: ViewModel {
 
   var claim: Claim? {
     if let claim = reach.claim { return claim }
-    let dead = pages.reduce(0) { $0 + $1.deadCount }
-    guard dead > 0 else { return scanClaim }
-    let versions = counted(dead, "dead version")
+    let old = pages.reduce(0) { $0 + $1.deadCount + $1.retainedCount }
+    guard old > 0 else { return scanClaim }
+    let versions = counted(old, removableCount == old ? "dead version" : "old version")
     guard reach.vacuumWaitsFor.isEmpty else {
       return Claim(
         "a sequential scan must skip \(versions), and VACUUM would wait for "
@@ -182,15 +193,15 @@ struct PagesViewModel: ViewModel {
         shownBy: [.run("VACUUM \(reach.name)", due: "waits")])
     }
     let words =
-      if removableCount == dead {
+      if removableCount == old {
         "a sequential scan must skip \(versions); VACUUM would remove "
-          + "\(dead == 1 ? "it" : "them")"
+          + "\(old == 1 ? "it" : "them")"
       } else if removableCount > 0 {
         "a sequential scan must skip \(versions); VACUUM would remove only "
           + "\(removableCount), because a snapshot may still need the others"
       } else {
         "VACUUM cannot remove \(versions), because a snapshot may still need "
-          + "\(dead == 1 ? "it" : "them")"
+          + "\(old == 1 ? "it" : "them")"
       }
     return Claim(
       words,

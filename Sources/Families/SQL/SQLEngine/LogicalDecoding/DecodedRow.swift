@@ -17,6 +17,15 @@ struct DecodedRow {
       }
   }
 
+  /// The columns whose values an UPDATE has left in the TOAST table. PostgreSQL's WAL has only
+  /// their pointers, so its output plugins cannot report them.
+  func unchangedToastColumns(_ layout: TupleLayout) -> [Int] {
+    layout.tuple(of: old.map { $0 ?? .null }).toasted.filter(\.isExternal).map(\.attribute).filter {
+      guard let before = old[$0], let after = new?[$0] else { return false }
+      return LogRecord.ComparableValue(before) == LogRecord.ComparableValue(after)
+    }
+  }
+
   static func all(of change: LogRecord.RowChange, _ table: TableOutline) throws(EngineError)
     -> [DecodedRow]
   {

@@ -117,8 +117,13 @@ struct DecodedText {
       guard !table.key.isEmpty else { return head + " (no-tuple-data)" }
       return head + (try columns(row.old, only: table.key))
     case .update:
-      let new = try columns(row.new ?? [])
-      guard row.changesKey(of: table) else { return head + new }
+      let omitted = row.unchangedToastColumns(TupleLayout(table.relation, session))
+      let values = (row.new ?? []).enumerated().map { omitted.contains($0) ? nil : $1 }
+      let new = try columns(values)
+      // The old key is logged if it is toasted, so that the consumer can find the row.
+      guard row.changesKey(of: table) || table.key.contains(where: omitted.contains) else {
+        return head + new
+      }
       return head + " old-key:" + (try columns(row.old, only: table.key)) + " new-tuple:" + new
     }
   }

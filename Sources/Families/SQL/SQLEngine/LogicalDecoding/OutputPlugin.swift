@@ -5,7 +5,8 @@ import SQLSyntax
 enum OutputPlugin: String, Sendable {
   /// PostgreSQL's readable format: `table public.data: INSERT: id[integer]:1 data[text]:'1'`.
   case test = "test_decoding"
-  /// One JSON object per row, with its key and columns converted as by `to_jsonb`.
+  /// One JSON object per row, with its key and columns converted as by `to_jsonb`. It always has
+  /// the whole row, including unchanged TOAST values, because `\flow` needs them.
   case json = "json_decoding"
 }
 

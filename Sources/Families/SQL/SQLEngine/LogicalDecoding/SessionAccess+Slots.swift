@@ -105,17 +105,19 @@ extension SessionAccess {
   private func decoded(_ slot: ReplicationSlot, _ budget: StatementBudget) throws(EngineError)
     -> LogDecoder
   {
-    if database.log.unsyncedWrites != .none {
-      do throws(StorageError) {
-        try database.log.sync(now: session.engine.environment.time.nowMilliseconds)
-      } catch {
-        if error.isOutOfSpace, database.log.deferWrite() { throw .diskFull(error) }
-        try session.engine.reloadFromDisk(after: error)
-        session.forgetTransaction()
-        throw .notDurable(error)
-      }
-    }
+    if database.log.unsyncedWrites != .none { try syncLog() }
     return try LogDecoder(slot, session, budget)
+  }
+
+  func syncLog() throws(EngineError) {
+    do throws(StorageError) {
+      try database.log.sync(now: session.engine.environment.time.nowMilliseconds)
+    } catch {
+      if error.isOutOfSpace, database.log.deferWrite() { throw .diskFull(error) }
+      try session.engine.reloadFromDisk(after: error)
+      session.forgetTransaction()
+      throw .notDurable(error)
+    }
   }
 
   private func changes(

@@ -14,9 +14,12 @@ struct TableOutline {
   /// The parent tables of a partition or an inheritance child.
   var parents: [ObjectID]
   var isPartition: Bool
+  /// The whole definition, for the storage parameters that TOAST follows.
+  var relation: Relation
 
   init(_ relation: Relation) {
     (id, schema, name) = (relation.id, relation.schema, relation.name)
+    self.relation = relation
     columns = relation.columns
     key = relation.replicaColumns
     reportsOldRows = relation.replicaIdentity == .full

@@ -75,8 +75,9 @@ struct ReindexCommand {
   {
     for index in indexes {
       try session.lock(index.relation, options.isConcurrent ? .shareUpdateExclusive : .share)
-      try session.lock(index.id, options.isConcurrent ? .shareUpdateExclusive : .accessExclusive)
+      if options.isConcurrent { try session.lock(index.id, .shareUpdateExclusive) }
     }
+    if !options.isConcurrent { try IndexLocks(session: session).lockExclusively(indexes) }
     for var index in indexes {
       guard let relation = session.catalog.relation(index.relation), !relation.isPartitioned else {
         continue

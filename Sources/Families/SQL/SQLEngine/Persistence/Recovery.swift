@@ -24,6 +24,7 @@ final class Recovery {
   var report = RecoveryViewModel()
   var objects: [ObjectID: [UInt8]] = [:]
   var open: [TransactionID: OpenTransaction] = [:]
+  private var committed: [Range<TransactionID>] = []
   private var aborted: [TransactionID] = []
   var counters: LogRecord.Counters
   /// A counter that numbers catalog changes in WAL order.
@@ -95,7 +96,7 @@ final class Recovery {
       running = unfinished.map { (id: $0.id, parts: [$0.id] + $0.open.transactionIDs) }
     }
     database.transactions.restore(
-      nextID: counters.nextTransaction, aborted: aborted, running: running)
+      nextID: counters.nextTransaction, committed: committed, aborted: aborted, running: running)
     try readCatalog()
     database.log.adopt(log, counters, commitCount: report.committedCount)
     guard !engine.isStandby else { return }
@@ -248,6 +249,13 @@ final class Recovery {
   private func commit(_ end: LogRecord.TransactionEnd) {
     advance(to: end.counters)
     report.committedCount += 1
+    for part in end.parts {
+      if let last = committed.last, last.upperBound == part.lowerBound {
+        committed[committed.count - 1] = last.lowerBound..<part.upperBound
+      } else {
+        committed.append(part)
+      }
+    }
     guard let transaction = open.removeValue(forKey: end.transaction) else { return }
     for part in transaction.transactionIDs where !end.includes(part) {
       aborted.append(part)

@@ -18,6 +18,17 @@ import Storage
 /// **Source:** ARIES (Mohan et al., 1992): repeat history, then undo the losers. As in PostgreSQL,
 /// undo only sets the transaction's status, because row versions are never overwritten.
 final class TransactionLog {
+  /// The counters of pg_stat_wal.
+  struct Statistics {
+    var recordCount = 0
+    var sizeBytes = 0
+    /// The number of writes before a commit, because the buffer was full.
+    var fullBufferCount = 0
+    /// The number of syncs before the counters were reset.
+    var earlierSyncCount = 0
+    var resetMicroseconds: Int64?
+  }
+
   static let prefix = "wal"
   /// The WAL buffer is written to disk once it exceeds this size.
   static let bufferSizeBytesMax = 256 << 10
@@ -61,6 +72,7 @@ final class TransactionLog {
   /// Counts the records that change user data or definitions.
   private(set) var recordCount = 0
   private(set) var counters = LogRecord.Counters(nextObject: 0, nextTransaction: 0)
+  var statistics = Statistics()
   var scratch: [UInt8] = []
   var reserve = DiskReserve()
   /// The buffer size that triggers a write before commit. It is raised after a failed write.
@@ -107,6 +119,8 @@ final class TransactionLog {
   func end(isChange: Bool = true) {
     guard let log, failure == nil, !isReadOnly else { return }
     if isChange { recordCount += 1 }
+    statistics.recordCount += 1
+    statistics.sizeBytes += WriteAheadLog.recordHeaderSizeBytes + scratch.count
     log.append(scratch)
     if log.bufferedSizeBytes >= earlyWriteSizeBytes { writeEarly(log) }
   }
@@ -114,6 +128,7 @@ final class TransactionLog {
   /// Writes a full buffer to disk. On failure the buffer is kept; the commit retries the write and
   /// reports the error.
   private func writeEarly(_ log: WriteAheadLog) {
+    statistics.fullBufferCount += 1
     do throws(StorageError) {
       try log.write()
       earlyWriteSizeBytes = Self.bufferSizeBytesMax

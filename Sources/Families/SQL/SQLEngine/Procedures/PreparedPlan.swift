@@ -70,7 +70,7 @@ final class PreparedPlan {
 
   func authorizeAndLock(_ session: SQLSession) throws(EngineError) {
     try write?.check(in: session)
-    for lock in locks { try session.lock(lock.relation, lock.mode) }
+    for lock in locks { try session.lockWithIndexes(lock.relation, lock.mode) }
   }
 
   func context(_ parameters: [SQLValue], _ session: SQLSession, _ visibility: Visibility)

@@ -123,14 +123,6 @@ extension EvaluationContext {
     return session?.replication?.host
   }
 
-  /// - Throws: 55000 on a standby.
-  func requireWritableWAL() throws(EngineError) {
-    guard redo != nil else { return }
-    throw .sql(
-      .objectNotInPrerequisiteState, "recovery is in progress",
-      hint: "WAL control functions cannot be executed during recovery.")
-  }
-
   /// - Throws: 25006 on a standby.
   func refuseDuringRecovery(_ command: String) throws(EngineError) {
     try session?.refuseDuringRecovery(command)

@@ -24,6 +24,8 @@ final class Database {
   var slots: [String: ReplicationSlot] = [:] {
     didSet { log.hasLogicalConsumers = !slots.isEmpty }
   }
+  /// See ``IndexLocks``.
+  var contendedIndexes: [IndexLocks.Contended] = []
   let rowLocks = RowLocks()
   let serializable = SerializableTransactions()
   /// The tables to vacuum after the current statement.
@@ -36,6 +38,7 @@ final class Database {
   /// The number of transactions committed in each database since the engine was opened.
   var commitCounts: [ObjectID: Int] = [:]
   var rollbackCounts: [ObjectID: Int] = [:]
+  var deadlockCounts: [ObjectID: Int] = [:]
 
   /// - Parameter lastVersion: the last version of the catalog that this database replaces.
   init(environment: Environment, lastVersion: Int = 0) {

@@ -18,6 +18,8 @@ final class PreparedStatements {
     var result: [ResultColumn]?
     /// The cached plan, created by the first EXECUTE.
     var plan: StatementPlan?
+    /// The number of times that EXECUTE has run it, always with a generic plan.
+    var executionCount = 0
 
     /// The statement text without its PREPARE prefix.
     var innerText: [UInt8] {
@@ -69,10 +71,10 @@ final class PreparedStatements {
     let session = session
     let (found, values) = try resolve(statement)
     if let plan = found.plan {
-      for lock in plan.locks { try session.lock(lock.relation, lock.mode) }
+      for lock in plan.locks { try session.lockWithIndexes(lock.relation, lock.mode) }
       if plan.isCurrent(for: session) {
         session.recorder.noteCachedPlan()
-        return try plan.run(values, session)
+        return try run(plan, values, named: statement.name.text)
       }
     }
     let plan = try StatementPlan(found.statement, session, parameterTypes: found.types)
@@ -80,7 +82,15 @@ final class PreparedStatements {
       throw .changedResultType()
     }
     byName[statement.name.text]?.plan = plan
-    return try plan.run(values, session)
+    return try run(plan, values, named: statement.name.text)
+  }
+
+  private func run(_ plan: StatementPlan, _ values: [SQLValue], named name: String)
+    throws(EngineError) -> Outcome
+  {
+    let outcome = try plan.run(values, session)
+    byName[name]?.executionCount += 1
+    return outcome
   }
 
   /// Looks up the prepared statement of an EXECUTE and evaluates its arguments.

@@ -253,7 +253,7 @@ extension SQLSession {
       return try self.driver.run(known, run.values)
     }
     guard let plan = run.plan else { return try perform(run.statement, run.values) }
-    for lock in plan.locks { try self.lock(lock.relation, lock.mode) }
+    for lock in plan.locks { try lockWithIndexes(lock.relation, lock.mode) }
     guard plan.catalogVersion != catalogVersion, let text = run.text else {
       return try plan.run(run.values, self)
     }

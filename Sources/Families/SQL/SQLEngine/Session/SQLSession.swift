@@ -58,6 +58,8 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
   var notices: [String] = [] {
     didSet { if let last = notices.last, !settings.sends(notice: last) { notices.removeLast() } }
   }
+  /// The notices that a session gets only once, and has got. See ``noteOnce(_:)``.
+  var sentNotices: [String] = []
   /// Whether the `statement_timeout` timer is running. The setting itself may change mid-statement.
   var isTimed = false
   /// Measures stack depth from the point at which the running statement began.
@@ -152,6 +154,7 @@ final class SQLSession: Session, PromptSupport, ImportExportSupport {
     isEvaluating = true
     defer { isEvaluating = false }
     try settingCommands.change(key, value, isLocal: isLocal)
+    if value != nil { TuningNotices(session: self).note(setting: key, setting(key)) }
     return SQLSettings(setting)
   }
 

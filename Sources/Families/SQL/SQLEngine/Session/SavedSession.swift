@@ -14,6 +14,7 @@ import SQLSyntax
 /// | held cursors | ``Cursor/append(to:)`` |
 /// | temporary objects | ``TemporaryObjects`` |
 /// | activity | ``SessionActivity`` |
+/// | notices | those that are sent only once; omitted if there are none |
 struct SavedSession {
   let session: SQLSession
 
@@ -68,6 +69,9 @@ struct SavedSession {
     bytes.append(list: session.cursors.sorted) { $1.value.append(to: &$0) }
     TemporaryObjects(session).append(to: &bytes)
     session.activity.append(to: &bytes)
+    if !session.sentNotices.isEmpty {
+      bytes.append(list: session.sentNotices) { $0.append(text: $1) }
+    }
     return bytes
   }
 
@@ -114,6 +118,8 @@ struct SavedSession {
     }
     try TemporaryObjects.restore(to: session, &reader)
     if !reader.isAtEnd { session.activity = try SessionActivity(&reader) }
+    guard !reader.isAtEnd else { return }
+    session.sentNotices = try reader.list { (reader) throws(RecordError) in try reader.text() }
   }
 
   private func preparedStatement(_ reader: inout RecordReader, version: UInt8)

@@ -13,6 +13,7 @@ struct SettingCommands {
       if isLocal { session.warnUnlessInBlock("SET LOCAL") }
       let (key, value) = try assignment(statement.target)
       try change(key, value, isLocal: isLocal)
+      if value != nil { TuningNotices(session: session).note(setting: key, session.setting(key)) }
     case .transaction(let modes):
       session.warnUnlessInBlock("SET TRANSACTION")
       try session.apply(modes)
@@ -43,7 +44,10 @@ struct SettingCommands {
   {
     let (key, value) = try assignment(target)
     try SettingNames.requireChangeable(key, in: session)
-    if let value { _ = try SettingRules.canonical(key, [value], current: session.setting(key)) }
+    if let value {
+      let text = try SettingRules.canonical(key, [value], current: session.setting(key))
+      TuningNotices(session: session).note(setting: key, text)
+    }
     return (key, value)
   }
 

@@ -3,9 +3,22 @@ extension SettingDefinition {
   var summary: String {
     if let own = Self.summaries[key] { return own }
     if Self.plannerSwitches.contains(key) { return "Lets the planner use this kind of plan node." }
+    if key.hasPrefix("lc_"), context != .internal { return Self.localeSummary }
     if isFixed { return "Loupe supports only the default value." }
     return context == .internal ? "A read-only property of the server." : "Has no effect in Loupe."
   }
+
+  var hasEffect: Bool {
+    Self.summaries[key] != nil || Self.plannerSwitches.contains(key) || isFixed
+      || Self.unlistedWithEffect.contains(key) || key.hasPrefix("pg_trgm.") || key.hasPrefix("lc_")
+  }
+
+  private static let localeSummary = "Accepts only the locales C, POSIX and en_US."
+
+  private static let unlistedWithEffect = [
+    "role", "seed", "session_authorization", "hnsw.ef_search", "plpgsql.check_asserts",
+    "plpgsql.variable_conflict",
+  ]
 
   private static let plannerSwitches = [
     "enable_seqscan", "enable_indexscan", "enable_indexonlyscan", "enable_bitmapscan",
@@ -23,6 +36,7 @@ extension SettingDefinition {
     "cpu_operator_cost": "The planner's cost of evaluating one operator or function.",
     "cpu_tuple_cost": "The planner's cost of processing one row.",
     "datestyle": "The output format of dates, and the field order of ambiguous input.",
+    "deadlock_timeout": "In a deadlock, the session with the lowest value is the victim.",
     "default_table_access_method": "The access method of new tables; only heap exists.",
     "default_tablespace": "The tablespace of new tables; only pg_default exists.",
     "default_text_search_config": "The text search configuration to use if a call names none.",
@@ -31,6 +45,7 @@ extension SettingDefinition {
     "default_transaction_read_only": "Whether new transactions are read-only.",
     "durability": "When COMMIT syncs the WAL: fsync (at once), group (within 200 ms) or none.",
     "extra_float_digits": "The precision of floating-point output.",
+    "hash_mem_multiplier": "The multiple of work_mem that EXPLAIN ANALYZE allows a hash table.",
     "idle_in_transaction_session_timeout":
       "Disconnects a client that is idle in a transaction for this long; 0 disables it.",
     "idle_session_timeout":
@@ -64,6 +79,7 @@ extension SettingDefinition {
     "transaction_deferrable": "Whether the current transaction is deferrable.",
     "transaction_isolation": "The isolation level of the current transaction.",
     "transaction_read_only": "Whether the current transaction is read-only.",
+    "work_mem": "The size beyond which EXPLAIN ANALYZE reports that a sort or hash would spill.",
     "xmloption": "Whether xml input must be a whole document.",
   ]
 }

@@ -31,8 +31,8 @@ enum StatementStatisticsExtension {
       .volatile
     ) { _, _, context throws(EngineError) in
       let statistics = try session(of: context).engine.statementStatistics
-      let reset = statistics.resetMicroseconds ?? context.statementTime
-      return ListProducer([[.int(Int64(statistics.evictionCount)), .int(reset)]])
+      let reset: SQLValue = statistics.resetMicroseconds.map { .int($0) } ?? .null
+      return ListProducer([[.int(statistics.evictionCount), reset]])
     },
     function(
       "pg_stat_statements_reset(userid: oid, dbid: oid, queryid: int8) void", .volatile,

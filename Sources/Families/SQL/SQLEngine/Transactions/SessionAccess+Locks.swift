@@ -39,6 +39,7 @@ extension SessionAccess {
 
   var transactionNumber: Int64 {
     session.transaction?.isIDExposed = true
+    session.transaction?.hasRequestedID = true
     return Int64(session.transaction?.id ?? 0)
   }
 }

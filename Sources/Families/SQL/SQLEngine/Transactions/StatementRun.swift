@@ -108,6 +108,7 @@ struct StatementSessionState {
   private let sequences: SessionSequences
   private let largeObjects: [LargeObjectDescriptor?]
   private let cursors: [String: Cursor]?
+  private let sentNoticeCount: Int
 
   init(of session: SQLSession) {
     random = session.evaluation.random
@@ -116,6 +117,7 @@ struct StatementSessionState {
     sequences = session.sequences
     largeObjects = session.transaction?.largeObjects ?? []
     cursors = session.cursors.checkpoint()
+    sentNoticeCount = session.sentNotices.count
   }
 
   func restore(to session: SQLSession) {
@@ -127,5 +129,6 @@ struct StatementSessionState {
     session.cursors.restore(cursors ?? [:])
     session.evaluation.notices = []
     session.notices = []
+    session.sentNotices.removeSubrange(sentNoticeCount...)
   }
 }

@@ -117,6 +117,8 @@ final class Transaction {
   var hasChangedSequence = false
   /// Whether the transaction's ID has been exposed, so that it must not be reused.
   var isIDExposed = false
+  /// Whether a function such as `pg_current_xact_id()` has returned the transaction's ID.
+  var hasRequestedID = false
   /// Caches the most recently acquired table lock, which most statements request again.
   var heldLock: (relation: ObjectID, mode: LockMode)?
   /// The transaction's start time, as returned by `now()`.

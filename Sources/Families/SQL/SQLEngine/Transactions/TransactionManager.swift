@@ -47,6 +47,12 @@ final class TransactionManager {
   private var truncationThreshold = statusCountMax
   /// The top-level transactions in progress, in ascending order. Subtransactions are not listed.
   private(set) var running: [TransactionID] = []
+  /// The IDs below this one were assigned before recovery.
+  private var firstAfterRecovery = first
+  /// The IDs that recovery found in commit records or prepared transactions.
+  private var recoveredIDs: [Range<TransactionID>] = []
+  /// The IDs below this one have lost their status through truncation.
+  private var firstRetained = first
 
   /// The next transaction ID to assign.
   var nextID: TransactionID { base + TransactionID(statuses.count) }
@@ -65,6 +71,17 @@ final class TransactionManager {
     guard id >= base else { return id == Self.frozenAborted ? .aborted : .committed }
     let index = Int(id - base)
     return index < statuses.count ? statuses[index] : .aborted
+  }
+
+  /// The status of a transaction; nil if it counts as committed only because no record of it is
+  /// left.
+  func knownStatus(of id: TransactionID) -> Status? {
+    guard id >= Self.first else { return id == Self.none ? nil : .committed }
+    guard id >= firstRetained else { return nil }
+    let status = status(of: id)
+    let isKnown =
+      id >= firstAfterRecovery || status != .committed || recoveredIDs.contains { $0.contains(id) }
+    return isKnown ? status : nil
   }
 
   /// The top-level transaction that an ID belongs to.
@@ -96,11 +113,13 @@ final class TransactionManager {
   /// - Parameter prepared: the prepared transactions and their subtransactions, which stay in
   ///   progress.
   func restore(
-    nextID: TransactionID, aborted: [TransactionID],
+    nextID: TransactionID, committed: [Range<TransactionID>], aborted: [TransactionID],
     running prepared: [(id: TransactionID, parts: [TransactionID])]
   ) {
     let nextID = max(nextID, Self.first)
     base = min(aborted.min() ?? nextID, prepared.map(\.id).min() ?? nextID, nextID)
+    firstAfterRecovery = nextID
+    recoveredIDs = committed + prepared.flatMap { LogRecord.TransactionEnd.ranges($0.parts) }
     let count = Int(nextID - base)
     statuses = Array(repeating: .committed, count: count)
     topLevelIDs = (0..<count).map { base + TransactionID($0) }
@@ -150,7 +169,7 @@ final class TransactionManager {
     if id > base {
       statuses.removeFirst(Int(id - base))
       topLevelIDs.removeFirst(Int(id - base))
-      base = id
+      (base, firstRetained) = (id, id)
     }
     truncationThreshold = 2 * statuses.count + Self.statusCountMax
   }

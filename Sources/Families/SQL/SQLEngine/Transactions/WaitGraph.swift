@@ -93,6 +93,7 @@ extension SQLEngine {
         .min { deadlockTimeoutMilliseconds(of: $0) < deadlockTimeoutMilliseconds(of: $1) }
       guard let victim else { return nil }
       let error = deadlock(cycle, seenBy: victim)
+      database.deadlockCounts[victim.databaseID, default: 0] += 1
       lastDeadlock = WaitsViewModel.Deadlock(cycle, victim: victim, self)
       guard victim === session else {
         fail(victim, error)
@@ -153,7 +154,7 @@ extension SQLEngine {
     }
   }
 
-  private func databaseOID(of relation: ObjectID) -> ObjectID {
+  func databaseOID(of relation: ObjectID) -> ObjectID {
     let catalog = database.catalog
     guard case .database(let id)? = catalog.objects[relation].map(catalog.scope) else { return 0 }
     return DatabaseDefinition.oid(of: id)

@@ -1,10 +1,11 @@
-/// The features of PostgreSQL 16 to 18 that get a hint. Each line has five fields:
+/// The features of PostgreSQL 16 to 18 and of missing extensions that get a hint. Each line has
+/// five fields:
 ///
-///     version | kind | patterns, separated by semicolons | title | advice
+///     version or extension | kind | patterns, separated by semicolons | title | advice
 ///
 /// | Kind | A pattern is |
 /// | --- | --- |
-/// | `function`, `view`, `setting`, `role`, `collation`, `option` | A name that was not found |
+/// | `function`, `view`, `type`, `setting`, `role`, `collation`, `option` | An unknown name |
 /// | `message` | A part of the message in lowercase, and after `&` a part of the statement |
 /// | `syntax` | The tokens around a syntax error, with `^` before the token that failed |
 ///
@@ -12,7 +13,31 @@
 /// string, `1_0` a number with an underscore, and `$` the end of the statement. Without a title,
 /// the hint names the kind and the pattern.
 extension NewerFeature {
-  static let table = [version16, version17, version18].joined(separator: "\n")
+  static let table = [version16, version17, version18, extensions].joined(separator: "\n")
+
+  private static let extensions = """
+    postgis|message|function st_;function postgis_;function addgeometrycolumn(|This function|
+    postgis|type|geometry;geography||
+    cube|type|cube||
+    seg|type|seg||
+    earthdistance|function|ll_to_earth;earth_distance;earth_box||
+    timescaledb|function|create_hypertable;time_bucket;add_retention_policy;\
+    add_compression_policy;show_chunks||PARTITION BY and date_bin() are built in.
+    pg_cron|message|schema "cron" does not;relation "cron.|The schema cron|
+    pg_partman|message|schema "partman" does not;relation "partman.|The schema partman|
+    dblink|message|function dblink|This function|
+    hypopg|message|function hypopg|This function|
+    amcheck|function|bt_index_check;bt_index_parent_check;verify_heapam||
+    pg_buffercache|view|pg_buffercache||
+    pg_prewarm|function|pg_prewarm||
+    pg_freespacemap|function|pg_freespace||
+    pg_visibility|function|pg_visibility;pg_visibility_map;pg_visibility_map_summary;\
+    pg_check_frozen;pg_check_visible||
+    pg_walinspect|function|pg_get_wal_record_info;pg_get_wal_records_info;pg_get_wal_stats||\
+    \\view sql.wal shows the records.
+    pgrowlocks|function|pgrowlocks||\\view sql.locks shows row locks.
+    pg_surgery|function|heap_force_kill;heap_force_freeze||
+    """
 
   private static let version16 = """
     16|syntax|^ 0x*/0o*/0b*|Support for hexadecimal, octal and binary integers|\

@@ -1,7 +1,7 @@
 import EngineAPI
 
-/// A feature of PostgreSQL 16 or later, which fails here as it does in PostgreSQL 15. Its error
-/// gets a hint that names the version.
+/// A feature of PostgreSQL 16 or later, or of an extension that Loupe lacks. It fails as it does in
+/// a plain PostgreSQL 15, and its error gets a hint that names the version or the extension.
 ///
 /// The features are rows of ``table``. They are consulted only after a statement has failed.
 public struct NewerFeature: Sendable {
@@ -20,7 +20,10 @@ public struct NewerFeature: Sendable {
 
   private func hint(for pattern: Substring) -> String {
     let subject = title.isEmpty ? "The \(kind) \(pattern)" : String(title)
-    let fact = "\(subject) was added in PostgreSQL \(version); Loupe implements PostgreSQL 15."
+    let fact =
+      Int(version) == nil
+      ? "\(subject) belongs to the extension \(version), which Loupe does not implement."
+      : "\(subject) was added in PostgreSQL \(version); Loupe implements PostgreSQL 15."
     return advice.isEmpty ? fact : "\(fact) \(advice)"
   }
 
@@ -40,7 +43,7 @@ public struct NewerFeature: Sendable {
 
   /// The error with a hint, if its message is about a newer feature.
   public static func explained(_ error: EngineError, in statement: Span<UInt8>) -> EngineError {
-    guard ["42", "22", "0A"].contains(error.code.prefix(2)) else { return error }
+    guard ["42", "22", "0A", "3F"].contains(error.code.prefix(2)) else { return error }
     let message = error.message.utf8.prefix(200).map(ASCII.lowercased)
     for sign in indicators where message.containsSequence(sign.fragment) {
       if let required = sign.required,
@@ -60,6 +63,7 @@ public struct NewerFeature: Sendable {
     switch kind {
     case "function": ["function \(name)(", "function pg_catalog.\(name)("]
     case "view": ["relation \"\(name)\" does not", "relation \"pg_catalog.\(name)\" does not"]
+    case "type": ["type \"\(name)\" does not", "type \"public.\(name)\" does not"]
     case "setting": ["parameter \"\(name)\""]
     case "role": ["role \"\(name)\" does not"]
     case "collation": ["collation \"\(name)\" for", "collation \"pg_catalog.\(name)\" for"]

@@ -166,6 +166,12 @@ struct ExpressionCompiler {
       case .slice(let low, let high): boundIndexes.append((try add(low), try add(high), true))
       }
     }
+    if GeometricText.elementType(of: base.type.id) != nil {
+      return RowwiseEvaluator(operands, type: type) { (values, _) in
+        guard values.count == 2, !values[0].isNull, !values[1].isNull else { return .null }
+        return GeometricText.element(of: values[0].bytes, at: Int(values[1].integer), type.id)
+      }
+    }
     let isSlice = boundIndexes.contains(where: \.isSlice)
     return RowwiseEvaluator(operands, type: type) { (values, _) in
       guard case .array(let array) = values[0] else { return .null }

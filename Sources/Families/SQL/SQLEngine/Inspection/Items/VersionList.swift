@@ -111,19 +111,20 @@ struct VersionList {
       claim: Claim(
         "a full sequential scan reads \(counted(heap.pages.count, "page")) and checks "
           + counted(heap.storedCount, "row version"), .observation))
-    let titles = ["live", "dead", "in doubt", "removed"]
+    let titles = ["live", "dead", "kept", "in doubt", "removed"]
     return ItemList(
       panel, collection: "pages:\(heap.id)",
       headings: [.init("page")] + titles.map { .init($0, alignsRight: true) }
         + [.init("", isOptional: true)], count: heap.pages.count,
       scan: ItemList.scan(numbers: heap.pages.indices) { number in
-        let page = PagesViewModel.page(heap.pages[number], number, visibility)
+        let page = PagesViewModel.page(heap.pages[number], number, visibility, reader.engine)
         let counts = [
-          number, page.liveCount, page.deadCount, page.doubtfulCount, page.removedCount,
+          number, page.liveCount, page.deadCount, page.retainedCount, page.doubtfulCount,
+          page.removedCount,
         ]
         return FigureTable.Row(
           counts.map { "\($0)" } + [page.isAllVisible ? "all visible" : ""],
-          role: page.deadCount > page.liveCount ? .warning : .plain)
+          role: page.deadCount + page.retainedCount > page.liveCount ? .warning : .plain)
       },
       open: { key in ItemList.number(in: key, among: heap.pages.indices).map(versions(ofPage:)) })
   }

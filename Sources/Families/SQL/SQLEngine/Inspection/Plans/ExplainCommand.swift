@@ -17,7 +17,8 @@ struct ExplainCommand {
     let context = plan.context(parameters, session)
     context.meter = meter
     var rowCount = 0
-    if options.analyzes {
+    if let meter {
+      WorkMemory(plan, meter, session).prepare()
       try plan.write?.check(in: session)
       let stream = try plan.node.open(context)
       while let batch = try stream.next() {
@@ -26,7 +27,7 @@ struct ExplainCommand {
       }
       if !plan.statement.isQuery { rowCount = context.affectedCount }
     }
-    let ended = time.monotonicNanoseconds
+    let ended = time.monotonicNanoseconds - UInt64(meter?.overheadNanoseconds ?? 0)
     session.engine.lastPlanned = session.number
     session.recorder.last.hasPlan = true
     session.recorder.lastPlan = LastPlan(

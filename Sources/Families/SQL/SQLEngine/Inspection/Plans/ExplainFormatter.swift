@@ -85,7 +85,6 @@ struct ExplainFormatter {
           value: .number(Double(actual.exclusiveWork.heapFetches), decimals: 0))
       )
     }
-    addMemory(to: &details)
     return details
   }
 
@@ -115,26 +114,6 @@ struct ExplainFormatter {
       let words = keys.isEmpty ? ["()"] : keys.map { text.text($0) }
       let name = isOneSet || keys.isEmpty ? "Group Key" : "Hash Key"
       details.append(.init(name: name, value: .list(words)))
-    }
-  }
-
-  private func addMemory(to details: inout [PlanTree.Detail]) {
-    guard let actual, actual.loops > 0, actual.memorySizeBytes > 0 else { return }
-    let kibibytes = Double((actual.memorySizeBytes + 1023) / 1024)
-    switch name {
-    case "Sort", "Incremental Sort":
-      details += [
-        .init(
-          name: "Sort Method", value: .text(detail.isTopN ? "top-N heapsort" : "quicksort")),
-        .init(name: "Sort Space Used", value: .number(kibibytes, decimals: 0)),
-        .init(name: "Sort Space Type", value: .text("Memory")),
-      ]
-    case "HashAggregate":
-      details += [
-        .init(name: "Batches", value: .number(1, decimals: 0)),
-        .init(name: "Memory Usage", value: .number(kibibytes, decimals: 0)),
-      ]
-    default: break
     }
   }
 }

@@ -92,9 +92,8 @@ extension PlanText {
     switch (tree.name, detail.name) {
     case ("Hash", "Buckets"): "Hash Buckets"
     case ("Hash", "Batches"): "Hash Batches"
-    case ("Hash", "Memory Usage"): "Peak Memory Usage"
-    case ("HashAggregate", "Batches"): "HashAgg Batches"
-    case ("HashAggregate", "Memory Usage"): "Peak Memory Usage"
+    case (_, "Batches"): "HashAgg Batches"
+    case (_, "Memory Usage"): "Peak Memory Usage"
     default: detail.name
     }
   }

@@ -6,7 +6,7 @@ import EngineAPI
 ///       Hash Cond: (o.customer = c.id)
 ///       ->  Seq Scan on orders o  (cost=0.00..1.03 rows=3 width=8) (actual …)
 ///       ->  Hash  (cost=1.03..1.03 rows=3 width=8) (actual …)
-///             Buckets: 64  Batches: 1  Memory Usage: 1kB
+///             Buckets: 1024  Batches: 1  Memory Usage: 9kB
 ///             ->  Seq Scan on customers c  (cost=0.00..1.03 rows=3 width=8) (actual …)
 ///
 /// **Source:** PostgreSQL 15, `explain.c`, for the wording, order and indentation.
@@ -59,21 +59,46 @@ struct PlanText {
       lines.append("Output: " + tree.outputs.joined(separator: ", "))
     }
     for detail in tree.details where !detail.isVerbose || options.isVerbose {
-      let value = Self.text(of: detail.value)
-      switch detail.name {
-      // Append related measurements to the previous line, as PostgreSQL does.
-      case "Sort Space Used": lines[lines.count - 1] += "  Memory: \(value)kB"
-      case "Sort Space Type": continue
-      case "Batches" where lines.last?.hasPrefix("Buckets") == true:
-        lines[lines.count - 1] += "  Batches: \(value)"
-      case "Memory Usage": lines[lines.count - 1] += "  Memory Usage: \(value)kB"
-      default: lines.append("\(detail.name): \(value)")
+      if !Self.memoryDetails.contains(detail.name) {
+        lines.append("\(detail.name): \(Self.text(of: detail.value))")
       }
     }
+    if let line = memoryLine(of: tree) { lines.append(line) }
     if options.showsBuffers, options.analyzes, let actual = tree.actual, actual.work.pages > 0 {
       lines.append("Buffers: shared hit=\(actual.work.pages)")
     }
     return lines
+  }
+
+  /// The details that share one line.
+  private static let memoryDetails: Set = [
+    "Sort Method", "Sort Space Used", "Sort Space Type", "Buckets", "Original Hash Buckets",
+    "Batches", "Original Hash Batches", "Planned Partitions", "Memory Usage", "Disk Usage",
+  ]
+
+  private func memoryLine(of tree: PlanTree) -> String? {
+    func value(_ name: String) -> String {
+      tree.details.first { $0.name == name }.map { Self.text(of: $0.value) } ?? ""
+    }
+    if !value("Sort Method").isEmpty {
+      return "Sort Method: \(value("Sort Method"))  \(value("Sort Space Type")): "
+        + "\(value("Sort Space Used"))kB"
+    }
+    guard !value("Batches").isEmpty else { return nil }
+    var parts = ["Batches: \(value("Batches"))", "Memory Usage: \(value("Memory Usage"))kB"]
+    if tree.name == "Hash" {
+      parts.insert("Buckets: \(value("Buckets"))", at: 0)
+      let original = [value("Original Hash Buckets"), value("Original Hash Batches")]
+      if original != [value("Buckets"), value("Batches")] {
+        for index in original.indices { parts[index] += " (originally \(original[index]))" }
+      }
+    } else {
+      if value("Batches") != "1" { parts.append("Disk Usage: \(value("Disk Usage"))kB") }
+      if options.showsCosts, value("Planned Partitions") != "0" {
+        parts.insert("Planned Partitions: \(value("Planned Partitions"))", at: 0)
+      }
+    }
+    return parts.joined(separator: "  ")
   }
 
   static func text(of value: PlanTree.Detail.Value) -> String {

@@ -5,6 +5,7 @@
 final class PlanTreeBuilder {
   private let plan: StatementPlan
   private let meter: PlanMeter?
+  private let workMemory: WorkMemory?
   private let session: SQLSession
   /// The names assigned so far to subplans, which are numbered as they are encountered.
   private var subplanNames: [ObjectIdentifier: String] = [:]
@@ -18,6 +19,7 @@ final class PlanTreeBuilder {
     self.plan = plan
     self.session = session
     self.meter = meter
+    workMemory = meter.map { WorkMemory(plan, $0, session) }
     self.isVerbose = isVerbose
     names = PlanNames(plan)
   }
@@ -130,7 +132,7 @@ final class PlanTreeBuilder {
       estimate: PlanTree.Estimate(
         startCost: top.startCost, cost: max(top.cost, node.facts.cost), rows: top.rows,
         widthBytes: outputs.reduce(0) { $0 + plan.widthBytes(of: $1, session) }),
-      actual: actual, details: scribe.details,
+      actual: actual, details: scribe.details + (workMemory?.details(of: node) ?? []),
       outputs: self.outputTexts(for: outputs, of: node),
       conditionText: scribe.conditionText, conditionCount: scribe.conditionCount,
       children: subplans.initial + children + subplans.others)
@@ -143,15 +145,8 @@ final class PlanTreeBuilder {
 
   /// Shows a hash join's hash table statistics on its Hash node.
   private func describeHash(in children: inout [PlanTree], of node: PlanNode) {
-    guard children.count == 2, children[1].name == "Hash", let meter else { return }
-    let reading = meter.reading(of: node)
-    guard reading.bucketCount > 0 else { return }
-    let kibibytes = Double((reading.memorySizeBytes + 1023) / 1024)
-    children[1].details = [
-      .init(name: "Buckets", value: .number(Double(reading.bucketCount), decimals: 0)),
-      .init(name: "Batches", value: .number(1, decimals: 0)),
-      .init(name: "Memory Usage", value: .number(kibibytes, decimals: 0)),
-    ]
+    guard children.count == 2, children[1].name == "Hash", let workMemory else { return }
+    children[1].details = workMemory.hashDetails(of: node, estimate: children[1].estimate)
   }
 
   /// Shows the single-row VALUES of an INSERT as a `Result` node. The insert evaluates it directly.

@@ -18,6 +18,22 @@ extension StatementPlan {
     case .table?, nil: return 4
     }
   }
+
+  /// A column's type; nil for some columns of functions and subqueries.
+  func type(of id: ColumnID, _ session: SQLSession) -> SQLType? {
+    if let source = columnSources[id],
+      let columns = session.catalog.relation(source.relation)?.columns,
+      columns.indices.contains(source.attribute)
+    {
+      return columns[source.attribute].type
+    }
+    return switch columnOrigins[id] {
+    case .expression(let expression)?: expression.type
+    case .aggregate(let call)?: call.types.result
+    case .window(let call)?: call.types.result
+    case .table?, nil: columns.first { $0.id == id }?.type
+    }
+  }
 }
 
 extension SQLType {

@@ -6,8 +6,8 @@ extension SystemTables {
     SystemTable(
       1262, "pg_database",
       "oid oid, datname name, datdba oid, encoding int4=6, datlocprovider char,"
-        + " datistemplate bool, datallowconn bool, datconnlimit int4, datfrozenxid xid=0,"
-        + " datminmxid xid=0, dattablespace oid=1663, datcollate text, datctype text,"
+        + " datistemplate bool, datallowconn bool, datconnlimit int4, datfrozenxid xid=null,"
+        + " datminmxid xid=null, dattablespace oid=1663, datcollate text, datctype text,"
         + " daticulocale text, datcollversion text=null, datacl _aclitem"
     ) { reader in
       reader.catalog.databases.map { database in
@@ -74,7 +74,7 @@ extension SystemTables {
     ]
     let view = transaction?.snapshot ?? session.run?.snapshot
     let horizon: [SQLValue] = [
-      transaction.map { $0.hasWritten ? .int(Int64($0.id)) : .null } ?? .null,
+      session.assignedTransactionID.map { .int(Int64($0)) } ?? .null,
       view.map { .int(Int64($0.running.first ?? $0.xmax)) } ?? .null,
     ]
     let held = viewer.roles.rolesHeld(by: viewer.roles.current.id)

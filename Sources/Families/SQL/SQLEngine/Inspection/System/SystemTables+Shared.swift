@@ -23,7 +23,7 @@ extension SystemTables {
       blks_read int8=0, blks_hit int8, tup_returned int8, tup_fetched int8, tup_inserted int8, \
       tup_updated int8, tup_deleted int8, conflicts int8=null, temp_files int8=0, \
       temp_bytes int8=0, \
-      deadlocks int8=null, checksum_failures int8=null, checksum_last_failure timestamptz=null, \
+      deadlocks int8, checksum_failures int8=null, checksum_last_failure timestamptz=null, \
       blk_read_time float8=null, blk_write_time float8=null, session_time float8=null, \
       active_time float8=null, idle_in_transaction_time float8=null, sessions int8=null, \
       sessions_abandoned int8=null, sessions_fatal int8=null, sessions_killed int8=null, \
@@ -72,6 +72,7 @@ extension SystemTables {
       session.database.rollbackCounts[database.id] ?? 0, total(all, \.pageCount),
       total(all, \.rowCount), total(indexes, \.rowCount), total(all, \.insertCount),
       total(all, \.updateCount), total(all, \.deleteCount),
+      session.database.deadlockCounts[database.id] ?? 0,
     ]
     return [CatalogReader.id(database.oid), .text(database.name)] + counts.map { .int($0) }
   }

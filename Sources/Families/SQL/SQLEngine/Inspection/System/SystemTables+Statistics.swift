@@ -8,10 +8,11 @@ extension SystemTables {
         12_017, "pg_locks", isView: true,
         "locktype text, database oid, relation oid, page int4, tuple int2, virtualxid text,"
           + " transactionid xid, classid oid, objid oid, objsubid int2, virtualtransaction text,"
-          + " pid int4, mode text, granted bool, fastpath bool, waitstart timestamptz"
+          + " pid int4, mode text, granted bool, fastpath bool=null, waitstart timestamptz"
       ) { reader in
         reader.session.observe(.locks) {
           reader.session.engine.holders.flatMap { SystemLocks($0).rows }
+            + PredicateLocks(reader.session.engine).rows
         }
       },
       SystemTable(
@@ -68,7 +69,7 @@ private struct SystemLocks {
       if !session.isHolder {
         rows.append(row(Key(kind: "virtualxid", virtual: virtualID), .exclusive, isGranted: true))
       }
-      if transaction.hasWritten {
+      if session.assignedTransactionID != nil {
         rows.append(
           row(
             Key(kind: "transactionid", transaction: .int(Int64(transaction.id))), .exclusive,
@@ -128,9 +129,52 @@ private struct SystemLocks {
       key.transaction,
     ] + key.parts + [
       virtualID, session.isHolder ? .null : .int(session.number), .text(mode.catalogName),
-      .bool(isGranted), .bool(false),
-      isGranted ? .null : .int(start),
+      .bool(isGranted), isGranted ? .null : .int(start),
     ]
+  }
+}
+
+/// The SIReadLock rows of pg_locks. They outlive a commit until all concurrent transactions end.
+private struct PredicateLocks {
+  private let engine: SQLEngine
+
+  init(_ engine: SQLEngine) { self.engine = engine }
+
+  var rows: [[SQLValue]] {
+    let tracker = engine.database.serializable
+    guard !tracker.all.isEmpty else { return [] }
+    var objects: [ObjectID: ObjectID] = [:]
+    for object in engine.database.catalog.sorted {
+      if let storage = object.storageID { objects[storage] = object.id }
+    }
+    return tracker.all.flatMap { reader -> [[SQLValue]] in
+      let session = engine.holders.first { $0.transaction?.serializable === reader }
+      let pid: SQLValue = session.flatMap { $0.isHolder ? nil : .int($0.number) } ?? .null
+      let virtualID = SQLValue.text("\(max(-1, session?.number ?? -1))/\(reader.id)")
+      return tracker.distinctLocks(of: reader).compactMap { target -> [SQLValue]? in
+        let (kind, storage, page, tuple) = Self.describe(target)
+        guard let id = objects[storage] ?? engine.database.catalog.index(storage)?.id else {
+          return nil
+        }
+        let database = CatalogReader.id(engine.databaseOID(of: id))
+        return [.text(kind), database, CatalogReader.id(id), page, tuple]
+          + [SQLValue](repeating: .null, count: 5)
+          + [virtualID, pid, .text("SIReadLock"), .bool(true), .null]
+      }
+    }
+  }
+
+  /// Loupe locks index keys, and runs of row versions instead of pages, so `page` is null for both.
+  private static func describe(_ target: ReadTarget)
+    -> (kind: String, storage: ObjectID, page: SQLValue, tuple: SQLValue)
+  {
+    switch target {
+    case .heap(let heap): return ("relation", heap, .null, .null)
+    case .page(let storage, _), .index(let storage): return ("page", storage, .null, .null)
+    case .row(let heap, let version):
+      let ctid = TupleID.value(ofVersion: version)
+      return ("tuple", heap, .int(ctid >> 16), .int(ctid & 0xFFFF))
+    }
   }
 }
 

@@ -76,7 +76,7 @@ enum SystemTables {
     + activityTables + statisticsTables
     + listViews
     + InformationSchema.views + ruleTables + searchTables + replicationTables + largeObjectTables
-    + absentTables
+    + absentTables + walTables
     + emptyTables + serverTables + sharedTables
 
   private static let byID: [ObjectID: SystemTable] =

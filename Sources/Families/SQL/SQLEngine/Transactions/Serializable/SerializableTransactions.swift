@@ -113,6 +113,20 @@ final class SerializableTransactions {
     ranges[index, default: []].append(range)
   }
 
+  /// A transaction's locks without those that a coarser lock covers. Its key ranges on an index
+  /// count as one lock.
+  func distinctLocks(of reader: SerializableTransaction) -> [ReadTarget] {
+    let indexes = ranges.filter { $0.value.contains { $0.reader === reader } }.keys.sorted()
+    return reader.targets.filter { target in
+      switch target {
+      case .heap, .index: true
+      case .page(let heap, _): !holds(.heap(heap), reader)
+      case .row(let heap, let version):
+        !holds(.heap(heap), reader) && !holds(.page(heap, version / Self.versionsPerPage), reader)
+      }
+    } + indexes.map(ReadTarget.index).filter { !holds($0, reader) }
+  }
+
   // MARK: - Conflicts
 
   /// Checks for an rw-conflict when a reader does not see another transaction's write.

@@ -38,6 +38,22 @@ enum GeometricText {
     }
   }
 
+  /// The type of `value[n]`; nil for a type that has no subscripts.
+  static func elementType(of type: TypeID) -> TypeID? {
+    switch type {
+    case .point, .line: .float8
+    case .box, .lineSegment: .point
+    default: nil
+    }
+  }
+
+  /// A coordinate, coefficient or point of a stored value, counted from 0.
+  static func element(of text: [UInt8], at index: Int, _ type: TypeID) -> SQLValue {
+    let n = numbers(in: text)
+    guard type == .point else { return n.indices.contains(index) ? .double(n[index]) : .null }
+    return n.indices.contains(2 * index) ? .text(point(n[2 * index], n[2 * index + 1])) : .null
+  }
+
   /// - Parameter layout: the brackets and commas of a text, with an `n` for each number.
   private static func isValid(_ layout: [UInt8], for type: TypeID) -> Bool {
     if type == .line, layout.elementsEqual("{n,n,n}".utf8) { return true }

@@ -1,0 +1,115 @@
+/// A model of the memory that PostgreSQL's sorts and hashes need, and of what they would write to
+/// temporary files beyond `work_mem`. EXPLAIN ANALYZE reports it; Loupe keeps all rows in memory.
+struct WorkMemory {
+  private let plan: StatementPlan
+  private let meter: PlanMeter
+  private let session: SQLSession
+  private let limitBytes: Int
+  private let hashLimitBytes: Int
+
+  init(_ plan: StatementPlan, _ meter: PlanMeter, _ session: SQLSession) {
+    func number(_ name: String) -> Double {
+      NumericSetting.value(of: name, session.setting(name)) ?? 1
+    }
+    (self.plan, self.meter, self.session) = (plan, meter, session)
+    limitBytes = Int(number("work_mem")) * 1024
+    hashLimitBytes = Int(Double(limitBytes) * number("hash_mem_multiplier"))
+  }
+
+  /// Makes the meter record the tuple sizes that the model needs. Call before the plan runs.
+  func prepare() {
+    func visit(_ node: PlanNode) {
+      node.inputs.forEach(visit)
+      guard ["Sort", "Hash"].contains(node.detail.name) || Self.isHashAggregate(node) else {
+        return
+      }
+      let needsOutput = node.detail.isTopN || Self.isHashAggregate(node)
+      for watched in node.inputs + (needsOutput ? [node] : []) {
+        meter.watch(watched, TupleSizes(watched, in: plan, session))
+      }
+    }
+    ([plan.node] + plan.subplans.map(\.node)).forEach(visit)
+  }
+
+  /// UNION is an Append with group keys.
+  private static func isHashAggregate(_ node: PlanNode) -> Bool {
+    node.detail.name == "HashAggregate"
+      || node.detail.name == "Append" && !node.detail.groupKeys.isEmpty
+  }
+
+  private func lengths(of node: PlanNode) -> [Int32] { meter.sizes(of: node)?.lengths ?? [] }
+
+  /// The lines of a Sort or HashAggregate node; empty for other nodes.
+  func details(of node: PlanNode) -> [PlanTree.Detail] {
+    guard meter.reading(of: node).loops > 0, let input = node.inputs.first,
+      let sizes = meter.sizes(of: input)
+    else { return [] }
+    if Self.isHashAggregate(node) { return aggregateDetails(of: node) }
+    guard node.detail.name == "Sort" else { return [] }
+    let output = lengths(of: node)
+    var sort = SortMemory(
+      limitBytes: limitBytes, isDatumSort: sizes.isSingleDatum,
+      bound: node.detail.isTopN ? output.count : nil)
+    return sort.details(input: sizes.lengths, output: output)
+  }
+
+  /// The lines of the Hash node below a hash join.
+  func hashDetails(of join: PlanNode, estimate: PlanTree.Estimate) -> [PlanTree.Detail] {
+    guard let hash = join.inputs.last, let input = hash.inputs.first, meter.sizes(of: input) != nil,
+      meter.reading(of: hash).loops > 0
+    else { return [] }
+    return HashJoinMemory(
+      limitBytes: hashLimitBytes, estimate: estimate,
+      reservesSkew: join.detail.hashConditions.count == 1
+    ).details(tuples: lengths(of: input))
+  }
+
+  private func aggregateDetails(of node: PlanNode) -> [PlanTree.Detail] {
+    let input = node.inputs.flatMap(lengths)
+    let inputSizeBytes = input.reduce(0) { $0 + Int($1) }
+    let inputLength = inputSizeBytes / max(1, input.count)
+    let inputWidth = node.inputs[0].outputs.reduce(0) { $0 + plan.widthBytes(of: $1, session) }
+    let calls = node.outputs.compactMap { id -> AggregateCall? in
+      guard !node.inputs[0].outputs.contains(id),
+        case .aggregate(let call)? = plan.columnOrigins[id]
+      else { return nil }
+      return call
+    }
+    let groups = lengths(of: node)
+    let outputLength = groups.reduce(0) { $0 + Int($1) } / max(1, groups.count)
+    let resultWidth = calls.reduce(0) { $0 + resultSizeBytes(of: $1) }
+    let keyLength = min(max(outputLength - resultWidth, 20), max(inputLength, 20))
+    let states = calls.isEmpty ? 0 : Allocation.chunk(16 * calls.count)
+    var table = HashAggregateMemory(
+      limitBytes: hashLimitBytes, workMemoryBytes: limitBytes,
+      groupSizeBytes: calls.reduce(Allocation.chunk(keyLength) + states) {
+        $0 + stateSizeBytes(of: $1)
+      }, inputWidthBytes: inputWidth)
+    // A spilled row is preceded by its hash value.
+    return table.details(
+      groupCount: groups.count, estimate: node.facts.rows,
+      inputSizeBytes: inputSizeBytes + 4 * input.count)
+  }
+
+  /// The width of an aggregate's result. A variable one is taken from its argument's statistics.
+  private func resultSizeBytes(of call: AggregateCall) -> Int {
+    let fixed = ColumnLayout(call.types.result, session).fixedSizeBytes
+    guard fixed == 0 else { return fixed }
+    guard case .column(let id, _)? = call.arguments.first else { return 32 }
+    return max(8, plan.widthBytes(of: id, session))
+  }
+
+  /// The memory of a transition state that does not fit in a datum.
+  private func stateSizeBytes(of call: AggregateCall) -> Int {
+    let argument = call.types.arguments.first?.id
+    let isStatistical = ["stddev", "var"].contains(where: call.name.hasPrefix)
+    if isStatistical || ["sum", "avg"].contains(call.name) {
+      if argument == .numeric { return Allocation.chunk(144) + 2 * Allocation.chunk(16) }
+      if isStatistical || call.name == "avg" || argument == .int8 { return Allocation.chunk(48) }
+    }
+    // These begin with a buffer of 1 kB.
+    if call.name.hasSuffix("_agg") { return Allocation.chunk(1024) + Allocation.chunk(48) }
+    let isByValue = (1...8).contains(ColumnLayout(call.types.result, session).fixedSizeBytes)
+    return isByValue ? 0 : Allocation.chunk(resultSizeBytes(of: call) + 3)
+  }
+}
