@@ -53,7 +53,24 @@ struct CatalogEditor {
     }
     transaction.hasWritten = true
     session.engine.log(change, of: transaction)
+    updateStorage(after: change)
     return change
+  }
+
+  /// Keeps the usage counters of a table or index that gets new storage, and the page model in step
+  /// with the definitions.
+  private func updateStorage(after change: CatalogChange) {
+    let database = session.database
+    if let old = change.before?.storageID, let new = change.after?.storageID, old != new {
+      if let usage = database.heaps[old]?.usage { database.heaps[new]?.usage = usage }
+      if let usage = database.indexes[old]?.usage { database.indexes[new]?.usage = usage }
+    }
+    var id = change.id
+    if case .index(let index)? = change.after ?? change.before { id = index.relation }
+    guard let table = session.catalog.relation(id), let heap = database.heaps[table.heap],
+      heap.versionCount > 0
+    else { return }
+    heap.layout.adopt(HeapShape(table, session))
   }
 
   /// Rolls back all catalog changes after the first `count`.

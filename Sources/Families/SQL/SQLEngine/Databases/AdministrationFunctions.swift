@@ -74,9 +74,10 @@ enum AdministrationFunctions {
     if !session.roles.rolesHeld(by: session.roles.current.id).contains(Role.readAllStatsID) {
       try session.privileges.require(.connect, on: database.securedObject)
     }
-    let heaps = session.catalog.contents(ofDatabase: database.id).compactMap { object in
-      object.storageID.flatMap { session.database.heaps[$0] }
+    var sizeBytes = 0
+    for case .relation(let relation) in session.catalog.contents(ofDatabase: database.id) {
+      sizeBytes += RelationSizes(session: session).totalSize(of: relation.id) ?? 0
     }
-    return .int(heaps.reduce(0) { $0 + $1.pages.count * 8192 })
+    return .int(sizeBytes)
   }
 }

@@ -9,12 +9,14 @@ struct IndexBuilder {
   /// - Parameter isRecovery: the rows were validated when written, so a function that now fails or
   ///   returns other values must not block startup. A row whose key cannot be computed is skipped,
   ///   since no query could look it up by that key.
-  func fill(_ index: IndexDefinition, _ relation: Relation, isRecovery: Bool = false)
-    throws(EngineError)
-  {
+  /// - Parameter isNew: whether PostgreSQL would build the index too, and so count the table's rows.
+  func fill(
+    _ index: IndexDefinition, _ relation: Relation, isRecovery: Bool = false, isNew: Bool = true
+  ) throws(EngineError) {
     guard let heap = session.database.heaps[relation.heap],
       let tree = session.database.indexes[index.storage]
     else { return }
+    session.completeLayout(of: relation)
     let context = session.plainContext()
     let keys = try IndexKeys(index, relation, session)
     var entries: [TreeKey] = []
@@ -41,7 +43,25 @@ struct IndexBuilder {
       try rejectDuplicates(in: entries, keys, heap, relation, context)
     }
     tree.build(sorted: entries)
+    buildPages(of: index, tree, relation, heap, entries)
+    if isNew, !isRecovery, heap.versionCount > 0 {
+      heap.layout.storeStatistics(heap.layout.census(session.database.transactions))
+    }
     if !index.exclusion.isEmpty, !isRecovery { try requireExclusion(index, relation, heap) }
+  }
+
+  /// Builds the page model of a B-tree.
+  func buildPages(
+    of index: IndexDefinition, _ tree: BTreeIndex, _ relation: Relation, _ heap: Heap,
+    _ entries: [TreeKey]
+  ) {
+    guard index.method == "btree" else { return }
+    var (entries, dead) = (entries, DeadVersions(session.engine))
+    if heap.deletedCount > 0 { entries.removeAll { dead.contains(heap.version($0.version)) } }
+    let tuples = IndexTupleLayout(index, of: relation, session)
+    tree.pages = IndexPages(tree, storage: index.storage, tuples, of: heap, entries: entries)
+    tree.pages?.file.cache = heap.layout.file.cache
+    tree.pages?.log()
   }
 
   /// - Parameter entries: the index entries in key order.

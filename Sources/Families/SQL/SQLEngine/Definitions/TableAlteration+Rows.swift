@@ -31,12 +31,20 @@ extension TableAlteration {
     }
     for id in builder.relation.indexes where isRewritten || !oldIndexes.contains(id) {
       guard var index = session.catalog.index(id) else { continue }
+      let old = oldIndexes.contains(id) ? session.database.indexes[index.storage]?.pages : nil
       session.database.makeIndex(&index)
-      try session.indexBuilder.fill(index, builder.relation)
+      try session.indexBuilder.fill(index, builder.relation, isNew: !keepsFiles || old == nil)
+      if keepsFiles, let old, let pages = session.database.indexes[index.storage]?.pages {
+        pages.restore(old.structure)
+        pages.log()
+      }
       session.catalogEditor.put(.index(index))
     }
     try validateForeignKeys()
   }
+
+  /// Whether PostgreSQL would change only its catalog.
+  private var keepsFiles: Bool { !needsNewVersions && compositeChange == nil }
 
   /// Writes the current rows to a new heap, so that a rollback finds the old one unchanged. As in
   /// PostgreSQL, the table then looks empty to older snapshots.
@@ -66,6 +74,11 @@ extension TableAlteration {
       for evaluator in evaluators { columns.append(try evaluator.evaluate(rows, context)) }
       let converted = Batch(columns: columns, count: rows.count)
       return compositeChange?.converted(converted, of: builder.relation) ?? converted
+    }
+    let heaps = session.database.heaps
+    if keepsFiles, let old = heaps[before.heap], let new = heaps[builder.relation.heap] {
+      new.layout.inherit(old.layout, copied: versions, shape: HeapShape(builder.relation, session))
+      new.layout.file.counts = old.layout.file.counts
     }
     session.catalogEditor.put(.relation(builder.relation))
     session.rewriter.logRewrite(builder.relation)

@@ -11,6 +11,7 @@ struct TableRewriter {
     else { return }
     heap.insert(
       rows.columns, count: rows.count, by: transaction.writerID, command: transaction.commandID)
+    session.completeLayout(of: relation)
   }
 
   /// Like ``append(_:to:)``, but every snapshot sees the rows, however old it is.

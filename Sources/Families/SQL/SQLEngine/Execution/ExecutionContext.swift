@@ -15,6 +15,9 @@ final class ExecutionContext {
   private(set) lazy var operatorState = OperatorState()
   /// Work counters for the execution so far.
   var work = WorkCounts()
+  /// The number of index lookups so far, which ``PageReader`` samples by.
+  var lookupCount = 0
+  lazy var deadVersions = DeadVersions(session.engine)
   /// Per-node instrumentation; nil unless the plan is being measured.
   var meter: PlanMeter?
   /// The number of rows inserted, updated or deleted.

@@ -15,6 +15,8 @@ final class PlanMeter {
     var nanoseconds: Int64 = 0
     /// The work done, including descendants.
     var work = WorkCounts()
+    /// The accesses to the buffer cache model, including descendants.
+    var buffers = BufferUsage()
     /// The peak memory of the node's sort, hash table or groups.
     var memorySizeBytes = 0
     /// The number of buckets in the node's hash table.
@@ -58,8 +60,12 @@ final class PlanMeter {
   }
 
   /// Records work that was done on a node's behalf without running the node.
-  func add(_ node: PlanNode, loops: Int = 0, rows: Int = 0, work: WorkCounts = WorkCounts()) {
+  func add(
+    _ node: PlanNode, loops: Int = 0, rows: Int = 0, work: WorkCounts = WorkCounts(),
+    buffers: BufferUsage = BufferUsage()
+  ) {
     let tally = tally(of: node)
+    tally.reading.buffers = tally.reading.buffers + buffers
     tally.reading.work = tally.reading.work + work
     tally.reading.loops += loops
     tally.reading.rows += rows
@@ -115,8 +121,10 @@ final class PlanMeter {
     let outer = current
     current = tally
     let start = now
-    let before = context.work
+    let (before, database) = (context.work, context.session.database)
+    let buffers = database.bufferUsage
     defer {
+      tally.reading.buffers = tally.reading.buffers + (database.bufferUsage - buffers)
       current = outer
       tally.reading.nanoseconds += now - start
       tally.reading.work = tally.reading.work + (context.work - before)

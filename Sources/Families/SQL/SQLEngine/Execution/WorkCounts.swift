@@ -16,6 +16,8 @@ struct WorkCounts: Equatable, Sendable {
   var filteredPairs = 0
   /// Rows that an index-only scan still had to fetch from the heap.
   var heapFetches = 0
+  /// The 8 kB pages that a bitmap scan visited in the page model.
+  var heapBlocks = 0
   /// Rows inserted, updated or deleted.
   var written = 0
 
@@ -28,23 +30,21 @@ struct WorkCounts: Equatable, Sendable {
   mutating func countPage(_ page: HeapPage, of heap: Heap) {
     heapPages += 1
     versions += page.count
-    heap.usage.pageCount += 1
     heap.usage.rowCount += page.count
   }
 
   /// Counts an index lookup and the heap fetches for the row versions that it found.
-  mutating func countLookup(in index: BTreeIndex, of heap: Heap, found: [Int]) {
+  mutating func countLookup(in index: BTreeIndex, found: [Int]) {
     countEntries(in: index, count: found.count)
-    countFetch(of: found, from: heap)
+    countFetch(of: found)
   }
 
   /// Counts the heap pages read to fetch row versions found by an index.
-  mutating func countFetch(of versions: [Int], from heap: Heap) {
+  mutating func countFetch(of versions: [Int]) {
     var last = -1
     for version in versions where version / HeapPage.rowCountMax != last {
       last = version / HeapPage.rowCountMax
       heapPages += 1
-      heap.usage.pageCount += 1
     }
   }
 
@@ -53,7 +53,6 @@ struct WorkCounts: Equatable, Sendable {
     let height = index.height
     indexPages += height
     versions += count
-    index.usage.pageCount += height
     index.usage.rowCount += count
   }
 
@@ -76,6 +75,7 @@ struct WorkCounts: Equatable, Sendable {
       sieved: operation(sieved, other.sieved), pairs: operation(pairs, other.pairs),
       filteredPairs: operation(filteredPairs, other.filteredPairs),
       heapFetches: operation(heapFetches, other.heapFetches),
+      heapBlocks: operation(heapBlocks, other.heapBlocks),
       written: operation(written, other.written))
   }
 }

@@ -77,32 +77,19 @@ enum ExtensionLibrary {
       HstoreExtension.bundle, LabelTreeExtension.bundle, IntegerArrayExtension.bundle,
       TableFunctions.bundle, LargeObjectExtension.bundle, StandardNumber.bundle,
       VectorExtension.bundle,
-      StatementStatisticsExtension.bundle, DistanceExtension.bundle,
-    ] + withoutFunctions
+      StatementStatisticsExtension.bundle, DistanceExtension.bundle, PageInspectExtension.bundle,
+    ] + PageStatisticsExtensions.bundles + withoutFunctions
 
-  /// Extensions that need no implementation: operator classes, and server inspection tools that do
-  /// not apply to Loupe.
+  /// Extensions that need no implementation: operator classes, and a server tool that does not
+  /// apply to Loupe.
   private static let withoutFunctions: [BundledExtension] = [
     BundledExtension(
       name: "bloom", version: "1.0", comment: "bloom access method - signature file based index"),
     BundledExtension(
       name: "btree_gin", version: "1.3",
       comment: "support for indexing common datatypes in GIN"),
-    tool("pgstattuple", "1.5", "show tuple-level statistics", "\\view sql.pages shows pages"),
-    tool(
-      "pg_buffercache", "1.3", "examine the shared buffer cache",
-      "there is no shared buffer cache"),
-    tool("pg_prewarm", "1.2", "prewarm relation data", "all rows are in memory"),
-    tool("pageinspect", "1.11", "inspect the contents of database pages", "\\view sql.pages does"),
-    tool(
-      "amcheck", "1.3", "functions for verifying relation integrity", "there is no B-tree on disk"),
-  ]
-
-  private static func tool(
-    _ name: String, _ version: String, _ comment: String, _ remark: String
-  ) -> BundledExtension {
     BundledExtension(
-      name: name, version: version, comment: comment,
-      notice: "extension \"\(name)\" has no functions or views here: \(remark)")
-  }
+      name: "amcheck", version: "1.3", comment: "functions for verifying relation integrity",
+      notice: "extension \"amcheck\" has no functions or views here: there is no B-tree on disk"),
+  ]
 }

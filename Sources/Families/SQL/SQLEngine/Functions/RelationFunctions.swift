@@ -33,18 +33,17 @@ enum RelationFunctions {
   }
 
   private static let sizes: [FunctionDefinition] = [
-    size("pg_relation_size") { $0.size(of: $1) }, size("pg_table_size") { $0.size(of: $1) },
+    size("pg_relation_size") { $0.size(of: $1) }, size("pg_table_size") { $0.tableSize(of: $1) },
     size("pg_indexes_size") { $0.indexesSize(of: $1) },
     size("pg_total_relation_size") { $0.totalSize(of: $1) },
     sessionFunction("pg_relation_size(regclass, text) int8", .volatile) {
       a, session throws(EngineError) in
-      guard ["main", "fsm", "vm", "init"].contains(a[1].string) else {
+      guard let fork = RelationSizes.Fork(rawValue: a[1].string) else {
         throw .sql(
           .invalidParameterValue, "invalid fork name",
           hint: "Valid fork names are \"main\", \"fsm\", \"vm\", and \"init\".")
       }
-      let size = RelationSizes(session: session).size(of: a[0].objectID)
-      return size.map { .int(a[1].string == "main" ? $0 : 0) }
+      return RelationSizes(session: session).size(of: a[0].objectID, fork: fork).map { .int($0) }
     },
   ]
 
@@ -116,8 +115,10 @@ enum RelationFunctions {
     sessionFunction("pg_relation_filenode(regclass) oid") { a, session in
       let object = session.catalog.objects[a[0].objectID]
       if case .relation(let relation)? = object, relation.isPartitioned { return nil }
-      return object?.storageID.map(CatalogReader.id)
+      return object?.storageID.map { CatalogReader.id(session.fileNode(of: $0)) }
     },
+    // The rows are in no such file, so there is no path to report.
+    sessionFunction("pg_relation_filepath(regclass) text") { _, _ in nil },
     sessionFunction("pg_sequence_last_value(regclass) int8", .volatile) {
       a, session throws(EngineError) in
       guard let relation = session.catalog.relation(a[0].objectID) else { return nil }

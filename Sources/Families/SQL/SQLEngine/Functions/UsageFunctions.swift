@@ -16,15 +16,25 @@ enum UsageFunctions {
   private static let counts: [FunctionDefinition] = [
     count("numscans") { $0.scanCount }, count("tuples_returned") { $0.rowCount },
     count("tuples_inserted") { $0.insertCount }, count("tuples_updated") { $0.updateCount },
-    count("tuples_deleted") { $0.deleteCount }, count("blocks_fetched") { $0.pageCount },
-    count("blocks_hit") { $0.pageCount }, count("vacuum_count") { $0.vacuums.count },
+    count("tuples_deleted") { $0.deleteCount }, count("tuples_hot_updated") { $0.hotUpdateCount },
+    count("vacuum_count") { $0.vacuums.count },
     count("autovacuum_count") { $0.autovacuums.count }, count("analyze_count") { $0.analyzeCount },
     count("autoanalyze_count") { $0.sampleCount },
+    sessionFunction("pg_stat_get_blocks_fetched(oid) int8") { a, session in
+      let counts = session.bufferCounts(of: a[0].objectID)
+      return .int(counts.hit + counts.read)
+    },
+    sessionFunction("pg_stat_get_blocks_hit(oid) int8") { a, session in
+      .int(session.bufferCounts(of: a[0].objectID).hit)
+    },
     sessionFunction("pg_stat_get_live_tuples(oid) int8") { a, session in
-      .int(session.heap(of: a[0].objectID)?.currentRowCount ?? 0)
+      .int(
+        session.heap(of: a[0].objectID)?.layout.census(session.database.transactions).liveCount ?? 0
+      )
     },
     sessionFunction("pg_stat_get_dead_tuples(oid) int8") { a, session in
-      .int(session.heap(of: a[0].objectID)?.deadVersionCount ?? 0)
+      guard let layout = session.heap(of: a[0].objectID)?.layout else { return .int(0) }
+      return .int(layout.deadCount(in: layout.census(session.database.transactions)))
     },
   ]
 
@@ -50,6 +60,7 @@ enum UsageFunctions {
     }
     for id in ids {
       session.heap(of: id)?.usage = UsageCounts()
+      session.bufferFile(of: id)?.counts = BufferCounts()
       if let index = session.catalog.index(id) {
         session.database.indexes[index.storage]?.usage = UsageCounts()
       }

@@ -57,10 +57,9 @@ extension BTreePages {
     let name = Deparser.quoted(column.column.name)
     let table = ProofTable(relation, engine).name
     let change = "UPDATE ONLY \(table) SET \(name) = \(name) WHERE ctid = "
-    let ctid = String(
-      decoding: TupleID.printed(TupleID.value(ofVersion: entry.version)), as: UTF8.self)
-    // The most recently updated row version is at the end of the table.
-    let again = change + "(SELECT ctid FROM ONLY \(table) ORDER BY 1 DESC LIMIT 1)"
+    let ctid = TupleID.text(of: heap.layout.locations[entry.version])
+    let newest = "ORDER BY xmin::text::int8 DESC, cmin::text::int8 DESC LIMIT 1"
+    let again = change + "(SELECT ctid FROM ONLY \(table) \(newest))"
     switch BTreeIndex.fanOut - leaf.entries.count {
     case 0: return [change + "'\(ctid)'"]
     case 1: return [change + "'\(ctid)'", again]

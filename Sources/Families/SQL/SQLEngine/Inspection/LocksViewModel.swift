@@ -245,8 +245,7 @@ struct LockReader {
       let relation = database.catalog.relations.first(where: { $0.heap == row.heap }),
       !Catalog.isTemporary(relation.schema)
     else { return nil }
-    let ctid = String(
-      decoding: TupleID.printed(TupleID.value(ofVersion: row.version)), as: UTF8.self)
+    let ctid = TupleID.text(of: heap.layout.locations[row.version])
     return LocksViewModel.Obstacle(
       waiter: "a DELETE of \(name(of: row))", holder: session.name,
       statements: ["DELETE FROM \(ProofTable(relation, engine).name) WHERE ctid = '\(ctid)'"])

@@ -69,6 +69,9 @@ struct LogRecordSummary: Equatable, Sendable {
       operation = "ANALYZE"
       target = TableText(heap, database, session).name
     case .note(let note): describe(note, database, session)
+    case .layout(let storage, let record):
+      (operation, change) = record.summary
+      target = Self.name(ofStorage: storage, database, session)
     }
     if change.count > Self.changeLengthMax {
       change = change.prefix(Self.changeLengthMax - 1) + "…"
@@ -102,6 +105,13 @@ struct LogRecordSummary: Equatable, Sendable {
       operation = "COPIED"
       target = TableText(heap, database, session).name
     }
+  }
+
+  private static func name(ofStorage id: ObjectID, _ database: Database, _ session: SQLSession)
+    -> String
+  {
+    let indexes = database.catalog.userRelations.flatMap(\.indexes).map(database.catalog.index)
+    return indexes.first { $0?.storage == id }??.name ?? TableText(id, database, session).name
   }
 
   private static func text(time: Int64) -> String {

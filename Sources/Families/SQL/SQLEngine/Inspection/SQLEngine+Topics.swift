@@ -12,7 +12,11 @@ extension SQLEngine {
         syntax: "[INDEX]", pane: 2),
       Topic("sql.split", "the last page split of an index, step by step", syntax: "[INDEX]"),
       Topic(
-        "sql.pages", "a table's pages, live and dead row versions, and column encodings",
+        "sql.page", "a heap page as PostgreSQL lays it out: line pointers, HOT chains, free space",
+        syntax: "[TABLE [PAGE]]"),
+      Topic("sql.buffers", "a model of the buffer cache: cached and dirty pages, hits and reads"),
+      Topic(
+        "sql.pages", "Loupe's own columnar pages: live and dead row versions, and encodings",
         syntax: "TABLE"),
       Topic(
         "sql.stats", "the planner's statistics: common values, histograms and age",
@@ -54,6 +58,11 @@ extension SQLEngine {
       }
       if isSplit { return try SplitViewModel(self, definition) }
       return try BTreeViewModel(self, definition)
+    case "sql.page":
+      let relation = arguments.isEmpty ? lastWrittenTable : try table(named: arguments[0])
+      guard let relation else { return NoTableViewModel(view: "page") }
+      return try HeapBlockViewModel(self, relation, Array(arguments.dropFirst()))
+    case "sql.buffers": return BuffersViewModel(self)
     case "sql.pages": return try PagesViewModel(self, arguments)
     case "sql.stats": return try StatisticsViewModel(self, arguments)
     case "sql.plan": return try PlanViewModel(self, arguments)
@@ -82,7 +91,7 @@ extension SQLEngine {
     var names: [String] = []
     switch (topic, words.count) {
     case ("sql.btree", 0), ("sql.split", 0): names = indexNames
-    case ("sql.pages", 0), ("sql.mvcc", 0), ("sql.locks", 0), ("sql.stats", 0):
+    case ("sql.page", 0), ("sql.pages", 0), ("sql.mvcc", 0), ("sql.locks", 0), ("sql.stats", 0):
       names = tables.map(\.name).sorted()
     case ("sql.stats", 1):
       let table = tables.first { $0.name == words[0] }

@@ -126,7 +126,7 @@ struct VersionReader {
   }
 
   func ctid(_ index: Int) -> String {
-    String(decoding: TupleID.printed(TupleID.value(ofVersion: index)), as: UTF8.self)
+    TupleID.text(of: heap.layout.locations[index])
   }
 
   private func mark(_ id: TransactionID) -> String {

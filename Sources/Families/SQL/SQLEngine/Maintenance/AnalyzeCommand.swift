@@ -32,6 +32,8 @@ struct AnalyzeCommand {
   func sample(_ relation: Relation, of attributes: Set<Int>?) {
     guard let heap = session.database.heaps[relation.heap] else { return }
     heap.usage.analyzeCount += 1
+    heap.layout.noteAnalyzed(session.database.transactions)
+    session.database.storeIndexStatistics(of: relation, in: session.catalog, session.engine)
     let fresh = TableSampler(
       relation: relation, heap: heap, visibility: session.visibility(),
       now: session.evaluation.statementTime

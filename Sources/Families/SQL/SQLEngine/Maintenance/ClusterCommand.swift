@@ -38,7 +38,7 @@ struct ClusterCommand {
       guard let relation = session.catalog.relation(target.relation), !relation.isPartitioned,
         let index = session.catalog.index(target.index)
       else { continue }
-      try cluster(relation, by: index, isVerbose: isVerbose)
+      try rewrite(relation, by: index, isVerbose: isVerbose)
     }
     return session.tag("CLUSTER")
   }
@@ -82,27 +82,43 @@ struct ClusterCommand {
     return index
   }
 
-  private func cluster(_ relation: Relation, by index: IndexDefinition, isVerbose: Bool)
+  /// Copies the row versions that are still needed to a new file.
+  /// - Parameter index: nil for VACUUM FULL, which keeps the order of the pages.
+  func rewrite(_ relation: Relation, by index: IndexDefinition? = nil, isVerbose: Bool)
     throws(EngineError)
   {
-    guard let old = session.database.heaps[relation.heap],
-      let tree = session.database.indexes[index.storage]
-    else { return }
-    let kept = session.rewriter.neededVersions(of: relation)
+    guard let old = session.database.heaps[relation.heap] else { return }
+    let transactions = session.database.transactions
+    let before = old.layout.census(transactions)
+    var kept = session.rewriter.neededVersions(of: relation)
+    if let tree = index.flatMap({ session.database.indexes[$0.storage] }) {
+      kept = Self.ordered(kept, by: tree)
+    } else {
+      let keys = kept.map { TupleID.value(of: old.layout.locations[$0]) }
+      kept = zip(keys, kept).sorted { $0.0 < $1.0 }.map(\.1)
+    }
     var ordered = relation
-    ordered.heap = try session.rewriter.copy(Self.ordered(kept, by: tree), of: relation)
-    ordered.clusterIndex = index.id
+    ordered.heap = try session.rewriter.copy(kept, of: relation)
+    ordered.clusterIndex = index?.id ?? relation.clusterIndex
     guard let new = session.database.heaps[ordered.heap] else { return }
     session.catalogEditor.put(.relation(ordered))
     session.rewriter.logRewrite(ordered)
     try session.rewriter.replaceIndexes(of: ordered)
     copyStatistics(of: old, for: new, isTemporary: relation.isTemporary)
+    let after = new.layout.census(transactions)
+    // PostgreSQL reports no rewrite to the statistics views, so `n_dead_tup` keeps its value.
+    new.layout.storeStatistics(after) {
+      $0.deadCountOffset = old.layout.deadCount(in: before) - after.deadCount
+      ($0.rowCountAtVacuum, $0.versionCountAtAnalyze) = (after.liveCount, new.versionCount)
+    }
     guard isVerbose else { return }
     let name = "\"\(session.catalog.schemaName(relation.schema)).\(relation.name)\""
-    session.notices.append("INFO:  clustering \(name) using index scan on \"\(index.name)\"")
     session.notices.append(
-      "INFO:  \(name): found \(old.versionCount - kept.count) removable, "
-        + "\(kept.count) nonremovable row versions in \(old.pages.count) pages")
+      index.map { "INFO:  clustering \(name) using index scan on \"\($0.name)\"" }
+        ?? "INFO:  vacuuming \(name)")
+    session.notices.append(
+      "INFO:  \(name): found \(max(0, before.deadCount - after.deadCount)) removable, "
+        + "\(kept.count) nonremovable row versions in \(old.blockCount) pages")
   }
 
   /// Sorts row versions in index order. Versions missing from the index come last, because their

@@ -7,7 +7,11 @@ struct VacuumCommand {
 
   func vacuum(_ statement: VacuumStatement) throws(EngineError) -> Outcome {
     try session.preventInTransactionBlock("VACUUM")
-    let analyzes = try statement.options.last { $0.name.text == "analyze" }?.flag() ?? false
+    func flag(_ name: String) throws(EngineError) -> Bool? {
+      let option = statement.options.last { $0.name.text == name }
+      return option?.value?.text.lowercased() == "auto" ? nil : try option?.flag()
+    }
+    let (analyzes, isFull) = (try flag("analyze") ?? false, try flag("full") ?? false)
     var targets: [(relation: Relation, attributes: Set<Int>?)] = []
     for target in statement.tables {
       let relation = try session.names.relation(named: target.table)
@@ -24,19 +28,30 @@ struct VacuumCommand {
       }
       let attributes = target.columns.compactMap { relation.attribute(named: $0.text) }
       targets.append((relation, attributes.isEmpty ? nil : Set(attributes)))
+      let partitions = relation.isPartitioned ? session.catalog.hierarchy(of: relation.id) : []
+      targets += partitions.filter { $0.id != relation.id }.map { ($0, nil) }
     }
     if statement.tables.isEmpty {
       targets = session.names.relations.filter {
         session.database.heaps[$0.heap] != nil && $0.heap != 0 && mayMaintain($0, "vacuum")
       }.map { ($0, nil) }
     }
-    let isVerbose = statement.options.contains { $0.name.text == "verbose" }
+    for target in targets {
+      try session.lock(target.relation.id, isFull ? .accessExclusive : .shareUpdateExclusive)
+    }
     for (relation, attributes) in targets {
-      try session.lock(relation.id, .shareUpdateExclusive)
-      guard var vacuum = Vacuum(relation, session.database) else { continue }
-      vacuum.run(session.engine)
-      if isVerbose { session.notices.append(vacuum.report.text) }
-      if analyzes { AnalyzeCommand(session: session).sample(relation, of: attributes) }
+      var options = PageVacuum.Options(for: relation)
+      (options.cleansIndexes, options.owner) = (try flag("index_cleanup"), session.number)
+      options.truncates = try flag("truncate") ?? options.truncates
+      if isFull, !relation.isPartitioned {
+        try ClusterCommand(session: session).rewrite(
+          relation, isVerbose: try flag("verbose") == true)
+      } else if var vacuum = Vacuum(relation, session.database) {
+        vacuum.run(session.engine, options)
+        if try flag("verbose") == true { session.notices.append(vacuum.report.text) }
+      }
+      guard analyzes, let current = session.catalog.relation(relation.id) else { continue }
+      AnalyzeCommand(session: session).sample(current, of: attributes)
     }
     return session.tag("VACUUM")
   }
@@ -104,7 +119,7 @@ extension SQLEngine {
       database.vacuumQueue = []
       let reports = vacuumable.compactMap { relation -> String? in
         guard var vacuum = nextVacuum(of: relation.id) else { return nil }
-        vacuum.run(self)
+        vacuum.run(self, PageVacuum.Options(for: relation))
         return vacuum.report.text
       }
       return .tag("VACUUM", notices: reports)

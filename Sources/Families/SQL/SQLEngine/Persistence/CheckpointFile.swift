@@ -15,8 +15,10 @@ import Storage
 /// | 7 statistics | heap, size, bytes encoded by ``StatisticsCodec`` |
 /// | 8 prepared transaction | ID, prepare time, ``PreparedTransaction/State``; its changes are in kind 4 |
 /// | 9 slot | a ``LogicalDecodingRecord`` |
+/// | 10 heap pages | heap, size, ``HeapLayout/encoded`` |
+/// | 11 index pages | index storage, ``IndexStructure`` |
 ///
-/// Older checkpoints lack kinds 6 and 7.
+/// Older checkpoints lack kinds 6, 7, 10 and 11. Their rows are packed into pages as if just loaded.
 ///
 /// Row versions that no transaction can see after a crash are omitted. The others keep their
 /// indices, because the WAL refers to them by index.
@@ -26,6 +28,7 @@ enum CheckpointFile {
   /// The kind of the entries in a chunk.
   enum Kind: UInt8 {
     case counters = 1, object, sequence, running, version, heap, statistics, prepared, slot
+    case heapPages, indexPages
   }
 }
 

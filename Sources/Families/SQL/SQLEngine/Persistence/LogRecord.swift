@@ -21,6 +21,7 @@ import EngineAPI
 /// | statistics | 0x1D | heap, bytes encoded by ``StatisticsCodec`` |
 /// | prepare | 0x1E | end, ``PreparedTransaction/State`` |
 /// | note | 0x1F | ``LogicalDecodingRecord`` |
+/// | layout | 0x22 | heap or index storage, ``LayoutRecord`` |
 ///
 /// A writer is a transaction ID and the offset from it to the ID of the subtransaction (of a
 /// statement or savepoint). An end is the transaction ID, the time in microseconds since 2000, the
@@ -44,10 +45,12 @@ enum LogRecord: Equatable {
   /// PREPARE TRANSACTION. The `TransactionEnd` lists the IDs that COMMIT PREPARED will commit.
   case prepare(TransactionEnd, PreparedTransaction.State)
   case note(LogicalDecodingRecord)
+  case layout(storage: ObjectID, LayoutRecord)
 
   static let version: UInt8 = 0x10
   /// The first byte of an insert record of version 2.
   static let packedInsertHead: UInt8 = 0x21
+  static let layoutHead: UInt8 = 0x22
 
   /// The record type: the low four bits of the first byte.
   enum Kind: UInt8 {
@@ -137,6 +140,11 @@ extension LogRecord {
   init(_ bytes: UnsafeRawBufferPointer) throws(RecordError) {
     var reader = RecordReader(bytes)
     let head = try reader.byte()
+    guard head != Self.layoutHead else {
+      self = .layout(storage: try reader.number(), try LayoutRecord(&reader))
+      try reader.finish()
+      return
+    }
     guard head & 0xF0 == Self.version || head == Self.packedInsertHead else {
       throw RecordError(offset: 0, reason: "a record of version \(head >> 4)")
     }
@@ -236,7 +244,7 @@ extension RecordReader {
   }
 
   /// Reads ascending ranges, each encoded as a gap and a length.
-  fileprivate mutating func ranges<Number: FixedWidthInteger>() throws(RecordError)
+  mutating func ranges<Number: FixedWidthInteger>() throws(RecordError)
     -> [Range<Number>]
   {
     var last: Number = 0

@@ -64,6 +64,7 @@ extension Recovery {
     }
     for relation in relations {
       if relation.kind == .table || relation.kind == .materializedView { _ = heap(relation.heap) }
+      session.completeLayout(of: relation)
       for id in relation.indexes {
         guard let index = database.catalog.index(id) else { continue }
         try fill(index, relation, session)
@@ -87,6 +88,9 @@ extension Recovery {
       throw .damaged(
         file: report.checkpointFile ?? TransactionLog.prefix, offset: 0,
         reason: "index \(index.name) can't be built: \(error.message)")
+    }
+    if let stored = indexStructures[index.storage] {
+      database.indexes[index.storage]?.pages?.restore(stored)
     }
     report.indexCount += 1
   }

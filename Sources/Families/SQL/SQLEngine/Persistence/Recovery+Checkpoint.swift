@@ -14,6 +14,12 @@ extension Recovery {
       size.heap.skip(to: size.versionCount)
       size.heap.restore(deletedCount: size.endedCount, size.mark)
     }
+    for (heap, encoded) in layouts {
+      do throws(RecordError) { try heap.layout.restore(encoded) } catch {
+        throw .damaged(file: checkpoint?.fileName ?? "", offset: error.offset, reason: error.reason)
+      }
+    }
+    layouts = []
     // Older checkpoints have no heap counters, so treat missing row versions as vacuumed.
     if sizes.isEmpty { for heap in database.heaps.values { heap.noteVacuumed() } }
     return checkpoint
@@ -50,6 +56,10 @@ extension Recovery {
         let heap = heap(try reader.number())
         let versionCount = try reader.index()
         sizes.append((heap, versionCount, try reader.index(), try reader.vacuumMark()))
+      case .heapPages: layouts.append((heap(try reader.number()), try reader.array()))
+      case .indexPages:
+        let storage: ObjectID = try reader.number()
+        indexStructures[storage] = try IndexStructure(&reader)
       case .statistics:
         let heap: ObjectID = try reader.number()
         database.statistics.put(try StatisticsCodec.read(try reader.array(), of: heap))

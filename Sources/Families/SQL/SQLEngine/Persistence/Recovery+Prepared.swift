@@ -67,6 +67,7 @@ extension Recovery {
           relation.kind == .table || relation.kind == .materializedView
         {
           _ = heap(relation.heap)
+          holder.completeLayout(of: relation)
         }
       }
       for change in holder.transaction?.catalogChanges ?? [] {

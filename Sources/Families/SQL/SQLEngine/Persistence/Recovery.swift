@@ -32,6 +32,10 @@ final class Recovery {
   private var committedChanges: [ObjectID: Int] = [:]
   /// The counters of the checkpoint's heaps, which cannot be derived from the stored row versions.
   var sizes: [(heap: Heap, versionCount: Int, endedCount: Int, mark: VacuumMark)] = []
+  /// The page models of the checkpoint's heaps, which need all row versions to be loaded.
+  var layouts: [(heap: Heap, encoded: [UInt8])] = []
+  /// The pages of each index, kept until the index has been rebuilt.
+  var indexStructures: [ObjectID: IndexStructure] = [:]
   /// The highest transaction or subtransaction ID that wrote a record.
   private var lastWriter = TransactionManager.none
 
@@ -98,6 +102,8 @@ final class Recovery {
       nextID: counters.nextTransaction, aborted: aborted, running: running)
     try readCatalog()
     database.log.adopt(log, counters, commitCount: report.committedCount)
+    for heap in database.heaps.values { heap.layout.file.cache = database.sharedBuffers }
+    for tree in database.indexes.values { tree.pages?.file.cache = database.sharedBuffers }
     guard !engine.isStandby else { return }
     for heap in database.heaps.values { heap.changes = database.heapLog }
   }
@@ -134,6 +140,7 @@ final class Recovery {
     case .empty(let heap): self.heap(heap).removeAll()
     case .vacuum(let id, let removed, let mark):
       let heap = heap(id)
+      heap.layout.catchUp()
       for stretch in removed {
         for index in stretch.clamped(to: 0..<heap.versionCount) { heap.remove(index) }
       }
@@ -143,6 +150,9 @@ final class Recovery {
     case .note(.slot(let slot)): database.slots[slot.name] = slot
     case .note(.dropped(let name)): database.slots[name] = nil
     case .note: break
+    case .layout(let storage, .indexPages(let structure)): indexStructures[storage] = structure
+    case .layout(let storage, .split(let key)): indexStructures[storage]?.addLeaf(from: key)
+    case .layout(let id, let change): try heap(id).layout.apply(change)
     }
   }
 

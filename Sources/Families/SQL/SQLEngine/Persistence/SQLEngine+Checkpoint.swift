@@ -38,6 +38,7 @@ extension SQLEngine {
       try CheckpointFile.format.remove(before: lsn, on: environment.disk)
       log.noteCheckpoint(counters)
       log.reserve.noteCheckpoint()
+      database.sharedBuffers.checkpoint()
     } catch {
       try reloadFromDisk(after: error)
       throw error.engineError
@@ -100,7 +101,29 @@ extension SQLEngine {
       }
     }
     try write(storageIDs.compactMap { database.heaps[$0] }, &writer)
+    try writePages(of: storageIDs, &writer)
     return try writer.finish()
+  }
+
+  private func writePages(of heapIDs: [ObjectID], _ writer: inout CheckpointRecordWriter)
+    throws(StorageError)
+  {
+    for id in heapIDs {
+      guard let encoded = database.heaps[id]?.layout.encoded else { continue }
+      try writer.add(.heapPages) { bytes in
+        bytes.append(number: id)
+        bytes.append(sized: encoded)
+      }
+    }
+    for storage in database.indexes.keys.sorted() {
+      guard let pages = database.indexes[storage]?.pages, pages.isWorthStoring,
+        pages.heap.layout.file.cache !== database.localBuffers
+      else { continue }
+      try writer.add(.indexPages) { bytes in
+        bytes.append(number: storage)
+        pages.structure.append(to: &bytes)
+      }
+    }
   }
 
   private func write(_ heaps: [Heap], _ writer: inout CheckpointRecordWriter) throws(StorageError) {

@@ -130,7 +130,7 @@ extension TransactionLog {
   func vacuum(heap: ObjectID, removed: [Range<Int>], mark: VacuumMark?) {
     begin(.vacuum)
     scratch.append(number: heap)
-    append(ranges: removed)
+    scratch.append(ranges: removed)
     scratch.append(optional: mark) { $0.append($1) }
     end(isChange: false)
   }
@@ -165,6 +165,17 @@ extension TransactionLog {
 }
 
 extension [UInt8] {
+  /// Appends ascending ranges, each as a gap and a length.
+  mutating func append<Number: FixedWidthInteger>(ranges: [Range<Number>]) {
+    append(count: ranges.count)
+    var last: Number = 0
+    for stretch in ranges {
+      append(count: Int(stretch.lowerBound - last))
+      append(count: stretch.count)
+      last = stretch.upperBound
+    }
+  }
+
   mutating func append(_ mark: VacuumMark) {
     append(count: mark.endedCount)
     append(count: mark.versionCount)

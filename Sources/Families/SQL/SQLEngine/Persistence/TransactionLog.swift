@@ -155,14 +155,14 @@ final class TransactionLog {
 
   var hasAdvancedSequences: Bool { !advancedSequences.isEmpty }
 
-  func append<Number: FixedWidthInteger>(ranges: [Range<Number>]) {
-    scratch.append(count: ranges.count)
-    var last: Number = 0
-    for stretch in ranges {
-      scratch.append(count: Int(stretch.lowerBound - last))
-      scratch.append(count: stretch.count)
-      last = stretch.upperBound
-    }
+  /// Appends a change of the page model. It does not end the current transaction's run of records,
+  /// so a full disk withdraws it with them. The model stays valid without any one record.
+  func append(_ record: LayoutRecord, of storage: ObjectID) {
+    scratch.removeAll(keepingCapacity: true)
+    scratch.append(LogRecord.layoutHead)
+    scratch.append(number: storage)
+    record.append(to: &scratch)
+    end(isChange: false)
   }
 
   func append(counters new: LogRecord.Counters, evenIfUnchanged: Bool = false) {
@@ -199,7 +199,7 @@ final class TransactionLog {
       head.put(varint: UInt64(transaction))
       head.put(signed: time)
     }
-    append(ranges: LogRecord.TransactionEnd.ranges(ids))
+    scratch.append(ranges: LogRecord.TransactionEnd.ranges(ids))
     appendCounters(counters)
     state?.append(to: &scratch)
     end()

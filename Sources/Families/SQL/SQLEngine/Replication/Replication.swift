@@ -63,7 +63,7 @@ extension SQLEngine {
       commit.holder.tearDown()
     }
     resumeUnblocked()
-    autovacuum()
+    freeDeadVersions()
   }
 
   /// Logs the rollback of transactions that ended with a crash or a promotion. Standbys would

@@ -45,6 +45,7 @@ extension StandbyRedo {
     for relation in definitions.ids.compactMap({ database.catalog.relation($0) })
     where relation.heap != 0 && (relation.kind == .table || relation.kind == .materializedView) {
       _ = recovery.heap(relation.heap)
+      session.completeLayout(of: relation)
     }
     for index in definitions.ids.compactMap({ database.catalog.index($0) })
     where database.indexes[index.storage] == nil {
@@ -80,6 +81,7 @@ extension StandbyRedo {
       let row = heap.row(version)
       for (tree, keys) in indexes {
         if let key = try? keys.key(of: row, context) { tree.insert(key, version: version) }
+        tree.pages?.isStale = true
       }
     }
   }

@@ -101,7 +101,7 @@ final class StandbyRedo {
       (replayLSN, doneCount) = (entry.endLSN, doneCount + 1)
     }
     engine.resumeUnblocked()
-    engine.autovacuum()
+    engine.freeDeadVersions()
     if allowsRestartpoint { engine.checkpointIfDue(session) }
     return true
   }
@@ -119,6 +119,10 @@ final class StandbyRedo {
       let heap = recovery.heap(change.heap)
       let first = heap.versionCount
       try recovery.redo(change, local)
+      heap.layout.file.cache = database.sharedBuffers
+      if let table = table(of: heap.id, database).flatMap({ session.catalog.relation($0.id) }) {
+        session.completeLayout(of: table)
+      }
       index(first..<heap.versionCount, of: heap, session)
     case .object(let images, let writer):
       _ = localWriter(writer, database)
@@ -141,6 +145,7 @@ final class StandbyRedo {
     case .note(.slot(let slot)): database.slots[slot.name] = slot
     case .note(.dropped(let name)): database.slots[name] = nil
     case .note: break
+    case .layout(let id, let change): try database.heaps[id]?.layout.apply(change)
     case .rewrite, .fill, .empty: throw RecordError(offset: 0, reason: "it changes rows in place")
     }
     counters.nextObject = max(counters.nextObject, recovery.counters.nextObject)

@@ -14,6 +14,9 @@ final class Database {
     didSet { for heap in heaps.values { heap.recorder = itemRecorder } }
   }
   let statistics = StatisticsStore()
+  let sharedBuffers = BufferCache(capacity: BufferCache.sharedCapacity)
+  /// The buffers of all temporary tables.
+  let localBuffers = BufferCache(capacity: BufferCache.localCapacity)
   private(set) var sequences: [ObjectID: SequenceState] = [:]
   /// The write-ahead log.
   let log = TransactionLog()
@@ -26,7 +29,7 @@ final class Database {
   }
   let rowLocks = RowLocks()
   let serializable = SerializableTransactions()
-  /// The tables to vacuum after the current statement.
+  /// The tables whose dead versions are freed after the current statement.
   var vacuumDue: Set<ObjectID> = []
   /// An incremental vacuum in progress. `vacuumQueue` holds the tables that it has yet to process.
   var vacuum: Vacuum?
@@ -42,6 +45,15 @@ final class Database {
     self.environment = environment
     openedMicroseconds = environment.time.nowMicroseconds
     catalog = Catalog(numbers: CatalogNumbers(lastVersion: lastVersion))
+  }
+
+  deinit {
+    sharedBuffers.tearDown()
+    localBuffers.tearDown()
+  }
+
+  var bufferUsage: BufferUsage {
+    BufferUsage(shared: sharedBuffers.counts, local: localBuffers.counts)
   }
 
   /// The next object ID and transaction ID to assign.
@@ -73,6 +85,7 @@ final class Database {
   func openHeap(_ id: ObjectID, isTemporary: Bool) -> Heap {
     let heap = Heap(id: id)
     if !isTemporary { heap.changes = heapLog }
+    heap.layout.file.cache = isTemporary ? localBuffers : sharedBuffers
     heaps[id] = heap
     heap.recorder = itemRecorder
     itemRecorder?.noteUse(of: heap.collection)
@@ -91,8 +104,9 @@ final class Database {
     for (storage, id) in storages where catalog.objects[id]?.storageID != storage {
       if let heap = heaps.removeValue(forKey: storage) {
         itemRecorder?.noteRelease(of: heap, successor: catalog.relation(id)?.heap)
+        heap.layout.file.cache?.discard(heap.layout.file)
       }
-      indexes[storage] = nil
+      if let file = indexes.removeValue(forKey: storage)?.pages?.file { file.cache?.discard(file) }
       statistics.forget(storage)
     }
   }

@@ -26,6 +26,9 @@ extension SQLEngine {
       guard relation.kind != .view, relation.id >= Catalog.firstUserID else { continue }
       guard let heap = database.heaps[relation.heap] else { return "\(relation.name) has no heap" }
       if let broken = heap.checkInvariants() { return "heap of \(relation.name): \(broken)" }
+      if let broken = heap.layout.checkInvariants(database.transactions) {
+        return "pages of \(relation.name): \(broken)"
+      }
       for id in relation.indexes {
         guard let index = database.catalog.index(id) else { continue }
         if let broken = try check(index, relation, heap) {

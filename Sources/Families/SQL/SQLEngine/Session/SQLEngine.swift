@@ -38,6 +38,8 @@ final class SQLEngine: Engine {
   var pace = StatementPace()
   /// The last value of `clock_timestamp()`. Sessions save it, so a replay continues from it.
   var lastClockReading = Int64.min
+  /// When the next round of ``Autovacuum`` is due. Sessions save it too.
+  var nextAutovacuumMicroseconds = Int64.min
   /// The seed from which each session's random number generator is derived.
   private var seed: UInt64
   /// The change count of the `Database` instances that have been replaced.
@@ -106,7 +108,7 @@ final class SQLEngine: Engine {
   /// which are part of their saved state.
   func reseed(_ seed: UInt64) {
     self.seed = seed
-    if sessions.isEmpty { lastClockReading = .min }
+    if sessions.isEmpty { (lastClockReading, nextAutovacuumMicroseconds) = (.min, .min) }
     for session in sessions { session.forgetPlans() }
     database.statistics.forgetSamples()
     for heap in database.heaps.values { heap.noteImage() }

@@ -45,7 +45,7 @@ extension SQLSession {
       }
     }
     engine.resumeUnblocked()
-    engine.autovacuum()
+    engine.freeDeadVersions()
     return try result.get()
   }
 
@@ -54,6 +54,7 @@ extension SQLSession {
   func start(_ statement: Span<UInt8>, _ parameters: Parameters) -> Result<Outcome, EngineError> {
     let engine = engine
     evaluation.statementTime = engine.statementTime
+    Autovacuum(engine: engine).runIfDue(at: evaluation.statementTime)
     if !evaluation.notices.isEmpty { evaluation.notices = [] }
     if !notices.isEmpty { notices = [] }
     if activity.isTerminated { return .failure(signals.reportTermination()) }

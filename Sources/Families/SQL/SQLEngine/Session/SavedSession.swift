@@ -50,6 +50,7 @@ struct SavedSession {
     }
     bytes.append(list: layers.customKeys.sorted()) { $0.append(text: $1) }
     bytes.append(number: session.engine.lastClockReading)
+    bytes.append(number: session.engine.nextAutovacuumMicroseconds)
     bytes.append(list: session.sequences.values.sorted { $0.key < $1.key }) { bytes, sequence in
       bytes.append(number: sequence.key)
       bytes.append(number: sequence.value)
@@ -147,6 +148,7 @@ struct SavedSession {
       }
       for _ in 0..<(try reader.count()) { layers.customKeys.insert(try reader.text()) }
       session.engine.lastClockReading = try reader.signed()
+      session.engine.nextAutovacuumMicroseconds = try reader.signed()
     }
     session.settings.layers = layers
   }
@@ -217,6 +219,7 @@ struct TemporaryObjects {
       bytes.append(number: heap.version(index).xmin)
       bytes.append(list: heap.row(index)) { ValueCodec.append($1, to: &$0) }
     }
+    bytes.append(optional: heap.layout.encoded) { $0.append(sized: $1) }
   }
 
   static func restore(to session: SQLSession, _ reader: inout RecordReader) throws(RecordError) {
@@ -238,13 +241,16 @@ struct TemporaryObjects {
       let heap = try heap(&reader)
       database.heaps[heap.id] = heap
       heap.recorder = database.itemRecorder
+      heap.layout.file.cache = database.localBuffers
     }
     for relation in session.catalog.relations where relation.schema == session.temporarySchema {
       if relation.onCommit != .preserve { session.hasCommitActions = true }
       for id in relation.indexes {
         guard let index = session.catalog.index(id) else { continue }
         database.openIndex(index)
-        do throws(EngineError) { try session.indexBuilder.fill(index, relation) } catch {
+        do throws(EngineError) {
+          try session.indexBuilder.fill(index, relation, isNew: false)
+        } catch {
           throw reader.makeError("index \(index.name) can't be built: \(error.message)")
         }
       }
@@ -269,6 +275,7 @@ struct TemporaryObjects {
     }
     heap.skip(to: versionCount)
     heap.restore(deletedCount: endedCount, mark)
+    if try reader.flag() { try heap.layout.restore(try reader.array()) }
     return heap
   }
 }

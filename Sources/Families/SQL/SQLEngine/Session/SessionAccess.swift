@@ -113,6 +113,9 @@ final class SessionAccess: CatalogAccess {
   func relationID(named name: String) throws(EngineError) -> UInt32? {
     let parts = NameResolver.names(inList: name, separatedBy: ".")
     guard let last = parts.last else { return nil }
+    if parts.first == "pg_toast", let oid = ObjectID(last.dropFirst("pg_toast_".count)) {
+      return catalog.relation(session.oids.id(of: oid)).flatMap(session.toastID)
+    }
     if parts.count > 1 { try session.privileges.requireUsage(of: Identifier(parts[0])) }
     let schemas =
       parts.count > 1
@@ -124,7 +127,9 @@ final class SessionAccess: CatalogAccess {
   }
 
   func relationName(_ id: UInt32) -> String? {
-    guard let object = catalog.objects[id] else { return nil }
+    guard let object = catalog.objects[id] else {
+      return session.owner(ofToastID: id).map { "pg_toast.pg_toast_\(session.oids.oid(of: $0.id))" }
+    }
     return session.describer.isVisible(object)
       ? Deparser.quoted(object.name) : session.printer.qualifiedName(object)
   }

@@ -1,90 +1,130 @@
-/// The sizes that `pg_relation_size` and related functions report, in bytes.
-///
-/// Tables and indexes are held in memory, in pages of no fixed size. Their sizes are therefore
-/// estimates of what the same row versions would take in PostgreSQL's 8 kB pages.
-///
-/// **Source:** PostgreSQL 15, manual, "Database Page Layout".
+/// The sizes that `pg_relation_size` and related functions report, from the page model
+/// (``HeapLayout``, ``IndexPages``).
 struct RelationSizes {
-  static let pageSizeBytes = 8192
-  private static let usableSizeBytes = 8160
-  private static let pointerSizeBytes = 4
-  private static let rowHeaderSizeBytes = 24
-  private static let entryHeaderSizeBytes = 8
-  private static let indexFillPercent = 90
+  /// The files of a relation.
+  enum Fork: String, CaseIterable { case main, fsm, vm, `init` }
+
+  /// The number of heap pages that one page of the free space map and of the visibility map covers.
+  private static let blocksPerFreeSpacePage = 4069
+  private static let blocksPerVisibilityPage = 32_672
 
   let session: SQLSession
 
-  /// The size of a table, sequence or index itself; nil if no relation has this ID.
-  func size(of id: ObjectID) -> Int? {
-    if let index = session.catalog.index(id) { return pageCount(of: index) * Self.pageSizeBytes }
-    if session.access.userType(TypeID(id))?.relation == nil, isComposite(id) { return 0 }
-    return session.catalog.relation(id).map { pageCount(of: $0) * Self.pageSizeBytes }
+  /// The size of one fork of a table, sequence or index.
+  /// - Returns: nil if no relation has this ID, or if the model has no pages for its kind of index.
+  func size(of id: ObjectID, fork: Fork = .main) -> Int? {
+    pageCount(of: id, fork: fork).map { $0 * HeapBlock.sizeBytes }
+  }
+
+  /// The size of all forks and of the TOAST table with its index.
+  func tableSize(of id: ObjectID) -> Int? {
+    guard let main = size(of: id) else { return nil }
+    let toast = session.catalog.relation(id).flatMap(session.toastID).flatMap(totalSize)
+    return [Fork.fsm, .vm].compactMap { size(of: id, fork: $0) }.reduce(main + (toast ?? 0), +)
   }
 
   func indexesSize(of id: ObjectID) -> Int? {
     if session.catalog.index(id) != nil { return 0 }
-    return session.catalog.relation(id)?.indexes.compactMap(size).reduce(0, +)
+    if let toast = toastTable(id) {
+      // A metapage, leaves of 366 entries, and their parents.
+      let leafCount = (toast.indexEntryCount + 365) / 366
+      return (1 + leafCount + (leafCount > 1 ? (leafCount + 284) / 285 : 0)) * HeapBlock.sizeBytes
+    }
+    return session.catalog.relation(id)?.indexes.compactMap(tableSize).reduce(0, +)
   }
 
-  func totalSize(of id: ObjectID) -> Int? { size(of: id).map { $0 + (indexesSize(of: id) ?? 0) } }
-
-  private func isComposite(_ id: ObjectID) -> Bool {
-    session.access.userType(TypeID(id))?.info.isComposite == true
+  func totalSize(of id: ObjectID) -> Int? {
+    tableSize(of: id).map { $0 + (indexesSize(of: id) ?? 0) }
   }
 
-  private func pageCount(of relation: Relation) -> Int {
-    if relation.kind == .sequence { return 1 }
-    guard let heap = session.database.heaps[relation.heap] else { return 0 }
-    let width = widths(in: relation, heap).values.reduce(Self.rowHeaderSizeBytes, +)
-    return Self.pageCount(items: heap.liveCount, width: width)
+  private func toastTable(_ id: ObjectID) -> ToastTable? {
+    session.owner(ofToastID: id).flatMap { session.database.heaps[$0.heap]?.layout.toast }
   }
 
-  /// Counts a metapage, the leaf pages and the internal pages.
-  private func pageCount(of index: IndexDefinition) -> Int {
-    guard let table = session.catalog.relation(index.relation), !table.isPartitioned,
-      let heap = session.database.heaps[table.heap]
+  private func pageCount(of id: ObjectID, fork: Fork) -> Int? {
+    if let index = session.catalog.index(id) { return fork == .main ? pageCount(of: index) : 0 }
+    if let toast = toastTable(id) {
+      let mapped = toast.pageCount > 1 ? toast.pageCount : 0
+      return fork == .main ? toast.pageCount : fork == .fsm ? Self.freeSpacePageCount(mapped) : 0
+    }
+    guard let relation = session.catalog.relation(id) else {
+      return session.access.userType(TypeID(id))?.info.isComposite == true ? 0 : nil
+    }
+    if relation.kind == .sequence { return fork == .main ? 1 : 0 }
+    guard let layout = session.database.heaps[relation.heap]?.layout else { return 0 }
+    switch fork {
+    case .main: return layout.blocks.count
+    case .fsm: return Self.freeSpacePageCount(layout.freeSpace.categories.count)
+    case .vm:
+      let count = (layout.blocks.count - 1) / Self.blocksPerVisibilityPage + 1
+      return layout.hasVisibilityMap && !layout.blocks.isEmpty ? count : 0
+    case .`init`: return 0
+    }
+  }
+
+  /// The map is a tree of three levels.
+  private static func freeSpacePageCount(_ blockCount: Int) -> Int {
+    blockCount == 0 ? 0 : 3 + (blockCount - 1) / blocksPerFreeSpacePage
+  }
+
+  private func pageCount(of index: IndexDefinition) -> Int? {
+    guard session.catalog.relation(index.relation)?.isPartitioned == false,
+      let tree = session.database.indexes[index.storage]
     else { return 0 }
-    let widths = widths(in: table, heap)
-    let keyWidths = index.keys.map { key in
-      key.attribute.flatMap { widths[$0] } ?? TableSampler.defaultWidth(of: key.bound.type)
-    }
-    let width = (keyWidths + index.included.compactMap { widths[$0] })
-      .reduce(Self.entryHeaderSizeBytes, +)
-    var items = session.database.indexes[index.storage]?.entryCount ?? heap.liveCount
-    var total = 1
-    repeat {
-      items = Self.pageCount(items: items, width: width, fillPercent: Self.indexFillPercent)
-      total += items
-    } while items > 1
-    return total
+    if index.method == "hash" { return Self.hashPageCount(entryCount: tree.entryCount) }
+    guard index.method == "btree" else { return nil }
+    tree.pages?.refresh(session.engine)
+    return tree.pages?.structure.pageCount ?? 1
   }
 
-  /// The average width of each column, by attribute.
-  private func widths(in relation: Relation, _ heap: Heap) -> [Int: Int] {
-    guard heap.liveCount > 0 else { return [:] }
-    let store = session.database.statistics
-    let sample = store.inspecting {
-      store.current(relation, heap, session.visibility(), now: 0)
-    }
-    return Dictionary(
-      uniqueKeysWithValues: relation.liveColumns.map { attribute, column in
-        let width = sample.columns[attribute].map {
-          Double($0.averageWidth) * (1 - $0.nullFraction)
+  /// A metapage, a bitmap page and the buckets, each for 307 entries. Their number doubles, from
+  /// 512 on in four steps. Overflow pages are not modeled.
+  private static func hashPageCount(entryCount: Int) -> Int {
+    let needed = max(2, entryCount / 307)
+    let power = 1 << (Int.bitWidth - (needed - 1).leadingZeroBitCount)
+    return 2 + (power <= 512 ? power : needed.aligned(to: power / 8))
+  }
+}
+
+extension SQLSession {
+  /// The OID of a table's TOAST table, derived from an unused column index.
+  /// - Returns: nil if the table's rows are always short enough, as in PostgreSQL.
+  func toastID(of table: Relation) -> ObjectID? {
+    guard [.table, .materializedView].contains(table.kind), !table.isPartitioned,
+      !SystemTables.isSystem(table)
+    else { return nil }
+    var (sizeBytesMax, isToastable) = (24, false)
+    for (_, column) in table.liveColumns {
+      let (layout, type) = (ColumnLayout(column.type, storage: column.storage, self), column.type)
+      isToastable = isToastable || layout.isVariable && layout.storage != .plain
+      let isLimited = type.modifier != SQLType.noModifier
+      let valueSizeBytesMax =
+        switch type.id {
+        case _ where !layout.isVariable: layout.fixedSizeBytes
+        case .varchar where isLimited, .bpchar where isLimited: 4 * Int(type.modifier)
+        case .numeric where isLimited: 10 + Int(type.modifier >> 16) / 2
+        default: HeapBlock.sizeBytes
         }
-        return (attribute, width.map { Int($0) } ?? TableSampler.defaultWidth(of: column.type))
-      })
+      sizeBytesMax += valueSizeBytesMax
+    }
+    let isNeeded =
+      isToastable && sizeBytesMax > TupleLayout.toastThresholdBytes
+      || table.options.contains { $0.hasPrefix(StorageOptions.toastPrefix) }
+    return isNeeded ? CatalogReader.defaultID(table.id, 2047) : nil
   }
 
-  private static func pageCount(items: Int, width: Int, fillPercent: Int = 100) -> Int {
-    let itemSizeBytes = (width + 7) / 8 * 8 + pointerSizeBytes
-    let capacity = usableSizeBytes * fillPercent / 100
-    guard itemSizeBytes <= capacity / 2 else {
-      // PostgreSQL stores such a wide value out of line, and still fits two entries on an index
-      // page.
-      return fillPercent == 100
-        ? (items * itemSizeBytes + capacity - 1) / capacity : (items + 1) / 2
-    }
-    let perPage = capacity / itemSizeBytes
-    return (items + perPage - 1) / perPage
+  /// The table whose TOAST table has this OID.
+  func owner(ofToastID id: ObjectID) -> Relation? {
+    guard id & 0x4000_07FF == 0x4000_07FF else { return nil }
+    let table =
+      catalog.relation((id & 0x3FFF_FFFF) / 2048)
+      ?? catalog.userRelations.first { CatalogReader.defaultID($0.id, 2047) == id }
+    return table.flatMap { toastID(of: $0) == id ? $0 : nil }
+  }
+
+  /// `relfilenode` of a table's or an index's storage.
+  func fileNode(of storage: ObjectID) -> ObjectID {
+    database.heaps[storage]?.layout.fileNode
+      ?? database.indexes[storage]?.pages?.structure.fileNode ?? storage
   }
 }

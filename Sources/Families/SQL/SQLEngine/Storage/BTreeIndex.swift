@@ -40,6 +40,8 @@ final class BTreeIndex {
   /// The number of levels, including the root and the leaves.
   private(set) var height = 1
   var usage = UsageCounts()
+  /// The pages that PostgreSQL would keep these entries in; nil unless the method is `btree`.
+  var pages: IndexPages?
   /// The most recent operation, for `\view sql.btree`.
   var lastAccess: LastAccess?
   /// The most recent page split, for `\view sql.split`.

@@ -1,5 +1,5 @@
 /// A heap's counters as of its last VACUUM. They are logged and checkpointed, so that a restart
-/// changes neither when autovacuum runs nor the planner's size estimate.
+/// changes neither when dead versions are freed nor the planner's size estimate.
 struct VacuumMark: Equatable, Sendable {
   /// ``Heap/deletedCount`` at the last VACUUM.
   var endedCount = 0
@@ -10,14 +10,11 @@ struct VacuumMark: Equatable, Sendable {
 }
 
 extension Heap {
-  /// Autovacuum runs once the dead versions exceed this threshold plus a percentage of the table's
-  /// rows.
-  ///
-  /// **Source:** PostgreSQL 15, autovacuum_vacuum_threshold and autovacuum_vacuum_scale_factor.
+  /// Dead versions are freed once they exceed this threshold plus a percentage of the table's rows.
   static let vacuumThreshold = 50
   private static let vacuumPercent = 20
 
-  /// Whether this many dead versions exceed the autovacuum threshold.
+  /// Whether this many dead versions are worth freeing.
   func isVacuumWorthwhile(for deadCount: Int) -> Bool {
     deadCount > Self.vacuumThreshold + liveCount * Self.vacuumPercent / 100
   }

@@ -25,6 +25,9 @@ final class Heap {
   /// dead versions and rebuilds the indexes, so its index pages may differ.
   private(set) var mayDifferInCopies = false
 
+  /// The pages that PostgreSQL would keep these versions in.
+  private(set) lazy var layout = HeapLayout(self)
+
   /// The table's usage counters. Only sequential scans count as scans here.
   var usage = UsageCounts()
 
@@ -138,6 +141,8 @@ final class Heap {
     page(of: index).markDeleted(
       index % HeapPage.rowCountMax, by: writer, command: command, next: next ?? index)
     changes?.end(index, of: self, by: writer)
+    layout.end(index, by: writer)
+    if let next { layout.noteUpdate(index, to: next) }
   }
 
   /// Updates a row: sets the old version's xmax and appends the new version.
@@ -190,6 +195,7 @@ final class Heap {
     page.remove(index % HeapPage.rowCountMax)
     if page.removedCount == HeapPage.rowCountMax {
       pages[index / HeapPage.rowCountMax] = vacantPage
+      layout.locations.release(page: index / HeapPage.rowCountMax)
     }
   }
 
@@ -205,6 +211,7 @@ final class Heap {
     versionCount = 0
     deletedCount = 0
     vacuumMark = VacuumMark()
+    layout = HeapLayout(self)
   }
 
   /// Checks the heap's invariants, for tests.

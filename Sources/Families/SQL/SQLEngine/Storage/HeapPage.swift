@@ -240,7 +240,7 @@ final class HeapPage {
   /// Physically removes a version.
   func remove(_ slot: Int) {
     guard !versions[slot].isRemoved else { return }
-    versions[slot] = RowVersion(xmin: TransactionManager.none, cmin: 0, next: versions[slot].next)
+    versions[slot] = versions[slot].removed
     removedCount += 1
     allVisibleBelow = 0
     if removedCount == count { (columns, packed) = ([], []) }

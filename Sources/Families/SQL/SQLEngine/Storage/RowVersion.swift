@@ -19,4 +19,15 @@ struct RowVersion: Equatable, Sendable {
 
   /// Whether the version has been physically removed, leaving an empty slot.
   var isRemoved: Bool { xmin == TransactionManager.none }
+
+  /// The header after removal. It keeps the two transaction IDs in the command IDs, for
+  /// ``formerIDs``.
+  var removed: RowVersion {
+    RowVersion(xmin: TransactionManager.none, cmin: xmin, cmax: xmax, next: next)
+  }
+
+  /// The xmin and xmax that a page view shows, which may outlive the version; 0 if unknown.
+  var formerIDs: (xmin: TransactionID, xmax: TransactionID) {
+    isRemoved ? (cmin, cmax) : (xmin, xmax)
+  }
 }

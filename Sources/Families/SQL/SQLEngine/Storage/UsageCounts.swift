@@ -16,10 +16,10 @@ struct UsageCounts: Equatable, Sendable {
   var scanCount = 0
   /// Row versions that scans visited.
   var rowCount = 0
-  var pageCount = 0
   /// Rows written, including those of transactions that were rolled back.
   var insertCount = 0
   var updateCount = 0
+  var hotUpdateCount = 0
   var deleteCount = 0
   var insertCountAtVacuum = 0
   var vacuums = Runs()

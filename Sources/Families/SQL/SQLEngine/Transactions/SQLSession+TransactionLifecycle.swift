@@ -15,7 +15,7 @@ extension SQLSession {
     }
   }
 
-  /// Considers the write-locked tables for autovacuum, because a rollback leaves dead row versions.
+  /// Considers the write-locked tables for cleanup, because a rollback leaves dead row versions.
   private func noteRollback() {
     for lock in database.locks.held(by: number) where lock.holder.mode >= .rowExclusive {
       if case .relation(let id) = lock.target { database.noteRollback(of: id) }

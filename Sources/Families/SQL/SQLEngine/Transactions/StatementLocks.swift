@@ -35,7 +35,7 @@ struct StatementLocks {
       try lock(refresh.name, refresh.isConcurrent ? .exclusive : .accessExclusive)
       try session.cursors.requireUnused(refresh.name, by: "REFRESH MATERIALIZED VIEW")
     case .vacuum(let vacuum):
-      let isFull = vacuum.options.contains { $0.name.text == "full" }
+      let isFull = try vacuum.options.last { $0.name.text == "full" }?.flag() ?? false
       for table in vacuum.tables {
         try lock(table.table, isFull ? .accessExclusive : .shareUpdateExclusive)
       }

@@ -49,7 +49,7 @@
 ///
 /// **VACUUM** removes dead versions, which no active snapshot can see: their `xmin` aborted, or
 /// every snapshot sees their `xmax` as committed (``Vacuum``). It runs on request, and as
-/// autovacuum after a statement once a table has enough dead versions.
+/// ``Autovacuum``.
 final class Transaction {
   /// A named point that ROLLBACK TO can return to.
   struct Savepoint {

@@ -11,7 +11,7 @@ typealias TransactionID = UInt32
 ///
 /// The status of old transactions is discarded, and they then count as committed. Before that,
 /// versions written by aborted transactions get the xmin ``frozenAborted``
-/// (``SQLEngine/autovacuum()``).
+/// (``SQLEngine/freeDeadVersions()``).
 ///
 /// Invariants:
 /// 1. IDs below ``first`` are reserved: 0 is invalid, 1 counts as aborted, and 2 marks the rows
@@ -47,6 +47,9 @@ final class TransactionManager {
   private var truncationThreshold = statusCountMax
   /// The top-level transactions in progress, in ascending order. Subtransactions are not listed.
   private(set) var running: [TransactionID] = []
+
+  /// A cache: every snapshot, now and later, sees the committed transactions below this ID.
+  var knownHorizon = first
 
   /// The next transaction ID to assign.
   var nextID: TransactionID { base + TransactionID(statuses.count) }

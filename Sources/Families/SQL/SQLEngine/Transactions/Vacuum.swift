@@ -3,13 +3,17 @@
 ///     before   v1 (xmax 5)      v2 (xmax 9)      v3          oldest snapshot sees all below 8
 ///     after    ·                v2               v3
 ///
+/// VACUUM also frees their space in the page model (``PageVacuum``). Between VACUUMs, the engine
+/// frees only the memory of dead versions, as soon as there are enough of them. They stay in the
+/// page model until PostgreSQL would remove them.
+///
 /// VACUUM evaluates no expressions. It finds an entry in a column index by the version's stored
 /// values, or else scans the whole index for entries of removed versions. So it needs no session,
 /// and an index function that fails or has changed its results cannot affect it.
 ///
 /// Invariants:
 /// 1. A version is removed only if its xmin aborted, or if every active snapshot sees its xmax as
-///    committed.
+///    committed and no older transaction that has written is still open.
 /// 2. Between calls, no index has an entry for a removed version.
 /// 3. Removals are logged, so removed versions do not reappear after a restart.
 struct Vacuum {
@@ -32,6 +36,8 @@ struct Vacuum {
   private var nextPage = 0
   /// Whether so many versions are dead that scanning each index once beats a lookup per version.
   private var usesBulkDelete = false
+  /// Whether to keep the versions that the page model still has, because autovacuum is off.
+  private var keepsUnpruned = false
   /// The versions that have been removed but not yet logged, in ascending order.
   private var removed: [Range<Int>] = []
   private(set) var report: Report
@@ -53,14 +59,11 @@ struct Vacuum {
     catalogVersion == database.catalog.version && database.heaps[heap.id] === heap
   }
 
-  /// Vacuums all remaining pages.
-  mutating func run(_ engine: SQLEngine, isAutomatic: Bool = false) {
-    let limits = engine.vacuumLimits
-    let endedCount = heap.deletedCount - heap.vacuumMark.endedCount
-    usesBulkDelete = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
-    let reader = reader(engine)
-    while !isDone { vacuumPage(engine.database, limits, reader) }
-    finishBatch(engine.database)
+  /// Vacuums the whole table.
+  mutating func run(_ engine: SQLEngine, _ options: PageVacuum.Options, isAutomatic: Bool = false) {
+    let counts = vacuumPages(engine, options)
+    freeAll(engine)
+    report = counts ?? report
     if isAutomatic {
       heap.usage.autovacuums.add(at: engine.statementTime)
     } else {
@@ -69,10 +72,31 @@ struct Vacuum {
     heap.usage.insertCountAtVacuum = heap.usage.insertCount
   }
 
+  /// Frees the memory of dead versions, and leaves the page model as it is.
+  mutating func freeMemory(_ engine: SQLEngine) {
+    keepsUnpruned = !relation.allowsAutovacuum
+    freeAll(engine)
+  }
+
   /// Vacuums the next page.
   mutating func step(_ engine: SQLEngine) {
     guard !isDone else { return }
     vacuumPage(engine.database, engine.vacuumLimits, reader(engine))
+    finishBatch(engine.database)
+    if isDone { _ = vacuumPages(engine, PageVacuum.Options(for: relation)) }
+  }
+
+  /// - Returns: nil on a standby, whose pages follow the primary's.
+  private func vacuumPages(_ engine: SQLEngine, _ options: PageVacuum.Options) -> Report? {
+    engine.isStandby ? nil : PageVacuum(relation: relation, heap: heap, engine: engine).run(options)
+  }
+
+  private mutating func freeAll(_ engine: SQLEngine) {
+    let limits = engine.vacuumLimits
+    let endedCount = heap.deletedCount - heap.vacuumMark.endedCount
+    usesBulkDelete = endedCount > max(HeapPage.rowCountMax, heap.liveCount / 16)
+    let reader = reader(engine)
+    while !isDone { vacuumPage(engine.database, limits, reader) }
     finishBatch(engine.database)
   }
 
@@ -95,6 +119,7 @@ struct Vacuum {
     }
     for (slot, version) in page.versions.enumerated() where !version.isRemoved {
       if limits.allowRemoval(of: version, database.transactions) {
+        if keepsUnpruned, heap.layout.line(of: first + slot) != nil { continue }
         reader?.noteRemoval(first + slot)
         remove(first + slot, database)
       } else if version.xmax != TransactionManager.none,
@@ -108,6 +133,8 @@ struct Vacuum {
   }
 
   private mutating func remove(_ version: Int, _ database: Database) {
+    // Recovery needs the values to assign the version a page.
+    if removed.isEmpty { heap.layout.logShape() }
     for index in usesBulkDelete ? [] : indexes {
       guard let attributes = index.attributes else { continue }
       // A partial index may have no entry for the version, which is harmless.
@@ -143,6 +170,19 @@ struct VacuumLimits {
   /// Aborted subtransactions of waiting statements, which will see those writes again when they
   /// rerun.
   var revivable: Set<TransactionID>
+  /// The oldest open or prepared transaction that would have an ID in PostgreSQL. As there, it
+  /// holds back VACUUM even while it has no snapshot.
+  var oldestWriter = TransactionID.max
+
+  /// The lowest transaction ID that a snapshot might not see.
+  var snapshotHorizon: TransactionID {
+    snapshots.reduce(.max) { min($0, $1.running.first ?? .max, $1.xmax) }
+  }
+
+  /// Whether no transaction can need the state before a committed top-level transaction.
+  func allSee(_ id: TransactionID) -> Bool {
+    id < oldestWriter && snapshots.allSatisfy { $0.includes(id) }
+  }
 
   func allowRemoval(of version: RowVersion, _ transactions: TransactionManager) -> Bool {
     if version.isRemoved { return false }
@@ -152,8 +192,7 @@ struct VacuumLimits {
     guard version.xmax != TransactionManager.none,
       transactions.status(of: version.xmax) == .committed
     else { return false }
-    let ended = transactions.topLevelID(of: version.xmax)
-    return snapshots.allSatisfy { $0.includes(ended) }
+    return allSee(transactions.topLevelID(of: version.xmax))
   }
 }
 
@@ -171,7 +210,14 @@ extension SQLEngine {
   var vacuumLimits: VacuumLimits {
     VacuumLimits(
       snapshots: activeSnapshots,
-      revivable: Set(sessions.flatMap { $0.run?.abortedSubtransactions.flatMap { $0 } ?? [] }))
+      revivable: Set(sessions.flatMap { $0.run?.abortedSubtransactions.flatMap { $0 } ?? [] }),
+      oldestWriter: holders.reduce(.max) { oldest, holder in
+        guard let transaction = holder.transaction,
+          transaction.hasWritten || transaction.isIDExposed || holder.isHolder,
+          database.transactions.status(of: transaction.id) == .running
+        else { return oldest }
+        return min(oldest, transaction.id)
+      })
   }
 
   /// The xmin horizon: the lowest transaction ID that an active snapshot might not see.
@@ -185,12 +231,12 @@ extension SQLEngine {
     vacuumLimits.allowRemoval(of: version, database.transactions)
   }
 
-  // MARK: - Autovacuum
+  // MARK: - Freeing memory
 
-  /// Vacuums the tables that have enough dead versions. A table with an open writer is postponed,
+  /// Frees the dead versions of tables that have enough. A table with an open writer is postponed,
   /// because its dead versions are only known once the writer finishes. With several writers the
   /// table may never be idle, so it is postponed only until it has twice the threshold.
-  func autovacuum() {
+  func freeDeadVersions() {
     guard pausedRuns.isEmpty else { return }
     truncateTransactionStatus()
     guard !database.vacuumDue.isEmpty else { return }
@@ -204,7 +250,7 @@ extension SQLEngine {
       guard let relation = database.catalog.relation(id),
         var vacuum = Vacuum(relation, database)
       else { continue }
-      vacuum.run(self, isAutomatic: true)
+      vacuum.freeMemory(self)
     }
   }
 
@@ -235,7 +281,7 @@ extension SQLEngine {
 }
 
 extension Database {
-  /// Schedules a table for autovacuum if enough of its versions have been deleted or updated.
+  /// Schedules a table for cleanup if enough of its versions have been deleted or updated.
   func noteDeletions(in heap: Heap, of relation: ObjectID) {
     let ended = heap.deletedCount - heap.vacuumMark.endedCount
     if ended > Heap.vacuumThreshold, heap.isVacuumWorthwhile(for: ended) {
@@ -243,7 +289,7 @@ extension Database {
     }
   }
 
-  /// After a rollback, schedules a table for autovacuum if it has grown enough since its last
+  /// After a rollback, schedules a table for cleanup if it has grown enough since its last
   /// VACUUM.
   func noteRollback(of relation: ObjectID) {
     guard let heap = catalog.relation(relation).flatMap({ heaps[$0.heap] }) else { return }

@@ -7,10 +7,13 @@ import SQLSyntax
 enum TupleID {
   private static let offsetBitCount: Int64 = 16
 
-  /// The `tid` of the row version at a heap index.
-  static func value(ofVersion index: Int) -> Int64 {
-    Int64(index / HeapPage.rowCountMax) << offsetBitCount
-      | Int64(index % HeapPage.rowCountMax + 1)
+  /// - Parameter location: nil gives PostgreSQL's invalid `tid`.
+  static func value(of location: TupleLocation?) -> Int64 {
+    Int64(location?.block ?? Int(UInt32.max)) << offsetBitCount | Int64(location?.offset ?? 0)
+  }
+
+  static func text(of location: TupleLocation?) -> String {
+    String(decoding: printed(value(of: location)), as: UTF8.self)
   }
 
   static func printed(_ value: Int64) -> [UInt8] {

@@ -60,10 +60,12 @@ final class LookupJoinRun {
     let reads = SerializableReads(context)
     let terms = index.order.terms
     // Charge the lookups to the inner node, not to the join.
-    var lookups = WorkCounts()
+    var (lookups, pages) = (WorkCounts(), PageReader(heap, context))
+    let buffersBefore = context.session.database.bufferUsage
     defer {
       context.work = context.work + lookups
-      context.meter?.add(join.inner, work: lookups)
+      context.meter?.add(
+        join.inner, work: lookups, buffers: context.session.database.bufferUsage - buffersBefore)
     }
     let pairCountMax = JoinOutput.pairCountMax(ofBytes: batch.sizeBytes / max(1, batch.count))
     let (visibility, needsOne) = (context.visibility, output.isSemiOrAnti && join.residual == nil)
@@ -77,7 +79,9 @@ final class LookupJoinRun {
       for (column, term) in zip(progress.keys, terms) { column.appendOrdered(row, term, to: &key) }
       found.removeAll(keepingCapacity: true)
       index.collectAll(beginningWith: key, into: &found)
-      lookups.countLookup(in: index, of: heap, found: found)
+      lookups.countLookup(in: index, found: found)
+      pages.read(index)
+      pages.fetch(found)
       if let reads { try record(progress.keys.map { $0[row] }, found, heap, index, reads) }
       for version in found where heap.isVisible(version, to: visibility) {
         progress.pairs.lefts.append(row)

@@ -12,7 +12,10 @@ struct BitmapHeapScan: PlanOperator {
     guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
     let reader = reading.reader(heap)
     var versions = try source.versions(context)
-    context.work.countFetch(of: versions, from: heap)
+    context.work.countFetch(of: versions)
+    var pages = PageReader(heap, context)
+    let blockCount = pages.fetchInPageOrder(versions)
+    context.work.heapBlocks += blockCount
     versions.removeAll { $0 >= heap.versionCount || !context.visibility.sees(heap.version($0)) }
     var next = 0
     return BatchStream { () throws(EngineError) in

@@ -19,7 +19,7 @@ struct HeapReader {
     var packed: [PackedColumn?] = []
     let columns = outputs.enumerated().map { columnIndex, output in
       let attribute = output.attribute
-      guard attribute >= 0 else { return systemColumn(attribute, page, number, 0..<page.count) }
+      guard attribute >= 0 else { return systemColumn(attribute, number, 0..<page.count) }
       guard let column = page.packedColumn(attribute) else { return page.column(attribute) }
       if packed.isEmpty { packed = Array(repeating: nil, count: outputs.count) }
       packed[columnIndex] = column
@@ -35,7 +35,7 @@ struct HeapReader {
       columns: outputs.map { output in
         output.attribute >= 0
           ? page.column(output.attribute, at: slots)
-          : systemColumn(output.attribute, page, number, slots)
+          : systemColumn(output.attribute, number, slots)
       }, count: slots.count)
   }
 
@@ -67,7 +67,7 @@ struct HeapReader {
     guard attribute >= 0 else {
       return ColumnVector(
         versions.map {
-          heap.version($0).systemValue(attribute, number: $0, in: relation, oid: oid)
+          heap.systemValue(attribute, of: $0, in: relation, oid: oid)
         },
         type: .int8)
     }
@@ -132,7 +132,7 @@ struct HeapReader {
   }
 
   private func systemColumn(
-    _ attribute: Int, _ page: HeapPage, _ number: Int, _ slots: some Sequence<Int>
+    _ attribute: Int, _ number: Int, _ slots: some Sequence<Int>
   ) -> ColumnVector {
     let first = number * HeapPage.rowCountMax
     if attribute == TableScan.System.version {
@@ -144,24 +144,25 @@ struct HeapReader {
     }
     return ColumnVector(
       slots.map {
-        page.versions[$0].systemValue(attribute, number: first + $0, in: relation, oid: oid)
+        heap.systemValue(attribute, of: first + $0, in: relation, oid: oid)
       },
       type: .int8)
   }
 }
 
-extension RowVersion {
+extension Heap {
   /// - Parameter attribute: one of ``TableScan/System``.
-  func systemValue(_ attribute: Int, number: Int, in relation: ObjectID, oid: ObjectID) -> SQLValue
+  func systemValue(_ attribute: Int, of number: Int, in relation: ObjectID, oid: ObjectID)
+    -> SQLValue
   {
     switch attribute {
     case TableScan.System.version: .int(number)
     case TableScan.System.address: .int(RowAddress.encoded(relation, number))
-    case TableScan.System.ctid: .int(TupleID.value(ofVersion: number))
-    case TableScan.System.xmin: .int(Int64(xmin))
-    case TableScan.System.xmax: .int(Int64(xmax))
-    case TableScan.System.cmin: .int(Int64(cmin))
-    case TableScan.System.cmax: .int(Int64(cmax))
+    case TableScan.System.ctid: .int(TupleID.value(of: layout.locations[number]))
+    case TableScan.System.xmin: .int(Int64(version(number).xmin))
+    case TableScan.System.xmax: .int(Int64(version(number).xmax))
+    case TableScan.System.cmin: .int(Int64(version(number).cmin))
+    case TableScan.System.cmax: .int(Int64(version(number).cmax))
     default: .int(Int64(oid))
     }
   }

@@ -16,6 +16,9 @@ final class IndexScanRun {
   private var from: TreeKey?
   private var end: TreeKey?
   private var batchSize = initialBatchSize
+  private var pages: PageReader
+  /// Whether ``pages`` has descended the index for the current range.
+  private var hasDescended = false
 
   init?(_ probe: IndexProbe, _ heap: Heap, _ context: ExecutionContext) throws(EngineError) {
     guard let index = context.session.database.indexes[probe.storage] else { return nil }
@@ -23,6 +26,7 @@ final class IndexScanRun {
     self.index = index
     self.context = context
     storage = probe.storage
+    pages = PageReader(heap, context)
     isBackward = probe.isBackward
     ranges = try probe.ranges(context)[...]
     reads = SerializableReads(context)
@@ -38,7 +42,8 @@ final class IndexScanRun {
         isBackward
         ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
         : index.collect(from: from, to: end, limit: limit, into: &found)
-      context.work.countLookup(in: index, of: heap, found: found)
+      context.work.countLookup(in: index, found: found)
+      pages.fetch(found)
       try recordReads(found)
       found.removeAll { !isVisible($0) }
       return found
@@ -54,6 +59,8 @@ final class IndexScanRun {
         ? index.collectDescending(below: from, downTo: end, limit: limit, into: &found)
         : index.collect(from: from, to: end, limit: limit, into: &found)
       context.work.countEntries(in: index, count: found.count)
+      let fetchCount = pages.checkVisibility(of: found)
+      context.work.heapFetches += fetchCount
       if reads != nil { try recordReads(found.map(\.version)) }
       found.removeAll { !isVisible($0.version) }
       return found
@@ -72,11 +79,17 @@ final class IndexScanRun {
       try context.checkInterrupt()
       if from == nil, !beginNextRange() { return nil }
       guard let from, let end else { return nil }
+      readIndexPage(at: from)
       let found = try readLeaf(from, end, batchSize - batch.count)
       if batch.isEmpty { batch = found } else { batch += found }
     }
     batchSize = min(batchSize * 4, ColumnVector.batchRowCountMax)
     return batch
+  }
+
+  private func readIndexPage(at key: TreeKey) {
+    pages.read(index, at: key, continues: hasDescended)
+    hasDescended = true
   }
 
   private func isVisible(_ version: Int) -> Bool {
@@ -89,6 +102,7 @@ final class IndexScanRun {
     while from != nil || beginNextRange() {
       guard let from, let end else { break }
       try context.checkInterrupt()
+      readIndexPage(at: from)
       self.from =
         isBackward
         ? index.collectDescending(below: from, downTo: end, limit: Int.max, into: &found)
@@ -104,6 +118,7 @@ final class IndexScanRun {
     guard let stretch = ranges.popFirst() else { return false }
     let lower = index.lowerKey(stretch.lower, isInclusive: stretch.isLowerInclusive)
     let upper = index.upperKey(stretch.upper, isInclusive: stretch.isUpperInclusive)
+    hasDescended = false
     from = isBackward ? upper : lower
     end = isBackward ? lower : upper
     reads?.readIndex(

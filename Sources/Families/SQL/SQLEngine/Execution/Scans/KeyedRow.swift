@@ -107,7 +107,10 @@ final class KeyedRow {
     }
     heap.recorder?.noteSearch(of: index, in: heap)
     if let newest = found.last { heap.prefetch(newest, wanted) }
-    context.work.countLookup(in: tree, of: heap, found: found)
+    context.work.countLookup(in: tree, found: found)
+    var pages = PageReader(heap, context)
+    pages.read(tree)
+    pages.fetch(found)
     return found
   }
 

@@ -40,7 +40,7 @@ struct NearestScan: PlanOperator {
     let reader = reading.reader(heap)
     return BatchStream { [filter] () throws(EngineError) in
       while var versions = try rounds.nextVersions(context) {
-        context.work.countLookup(in: tree, of: heap, found: versions)
+        context.work.countLookup(in: tree, found: versions)
         versions.removeAll { !context.visibility.sees(heap.version($0)) }
         if versions.isEmpty { continue }
         let batch = reader.batch(of: versions)

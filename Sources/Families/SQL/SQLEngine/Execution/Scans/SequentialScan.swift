@@ -30,6 +30,8 @@ private final class SequentialScanRun {
   private let pages: [HeapPage]
   private var runtimeFilters: ScanRuntimeFilters
   private var nextPage = 0
+  private var blocks: PageReader
+  private let blockCount: Int
   /// An error from a page that was read ahead. It is thrown only if that page's rows are requested.
   private var deferredError: EngineError?
 
@@ -47,6 +49,7 @@ private final class SequentialScanRun {
     (self.heap, self.context) = (heap, context)
     reader = scan.reading.reader(heap)
     pages = heap.pages
+    (blocks, blockCount) = (PageReader(heap, context), heap.blockCount)
     runtimeFilters = ScanRuntimeFilters(
       context.operatorState.runtimeFilters, for: scan.reading.outputs)
   }
@@ -57,6 +60,7 @@ private final class SequentialScanRun {
       if nextPage >= PageRuns.firstPage, !hasTriedRuns { beginRuns() }
       if let batches = runs?.next(of: heap, context) {
         (ready, nextPage) = (batches.reversed(), runs?.nextPage ?? nextPage)
+        blocks.scan(to: nextPage, of: pages.count, blockCount: blockCount)
         try context.budget.check(
           taking: batches.reduce(StatementBudget.batchSizeBytes) { $0 + $1.sizeBytes })
         continue
@@ -114,6 +118,7 @@ private final class SequentialScanRun {
     let number = nextPage
     nextPage += 1
     context.work.countPage(pages[number], of: heap)
+    blocks.scan(to: nextPage, of: pages.count, blockCount: blockCount)
     var page: PageBatch
     let slots = pages[number].visibleSlots(context.visibility)
     if let slots {

@@ -32,11 +32,14 @@ extension RowWriter {
     _ = try context.session.once {
       let versions = heap.insert(
         columns, count: count, by: transaction.writerID, command: transaction.commandID)
+      heap.layout.insert(columns, as: versions)
       heap.usage.insertCount += count
+      let engine = context.session.engine
       for (tree, keys) in keys {
         for var key in keys {
           key.version += versions.lowerBound
           tree.insert(key)
+          tree.pages?.insert(key, isUpdate: false, engine)
         }
       }
       return .done

@@ -44,6 +44,10 @@ final class RowWriter {
     self.plan = plan
     self.context = context
     heap = plan.heap
+    if heap.layout.catalogVersion != plan.catalogVersion {
+      heap.layout.adopt(HeapShape(plan.relation, session))
+      heap.layout.catalogVersion = plan.catalogVersion
+    }
     self.transaction = transaction
     database = session.database
     triggers = plan.isPlain ? nil : try TriggerSet(plan.relation, context)
@@ -133,15 +137,11 @@ final class RowWriter {
           entries.append((index.tree, key.bytes))
         }
       }
-      let writer = transaction.writerID
-      let command = transaction.commandID
-      let index =
-        if let old {
-          heap.supersede(old.index, old.row, with: row, by: writer, command: command)
-        } else { heap.insert(row, by: writer, command: command) }
-      if old == nil { heap.usage.insertCount += 1 } else { heap.usage.updateCount += 1 }
-      if let first { first.tree.insert(first.key, version: index) }
-      for entry in entries { entry.tree.insert(entry.key, version: index) }
+      let (index, isHot) = store(row, replacing: old)
+      if let first { add(first.key, to: first.tree, for: index, isUpdate: old != nil, isHot) }
+      for entry in entries {
+        add(entry.key, to: entry.tree, for: index, isUpdate: old != nil, isHot)
+      }
       if let old, !database.rowLocks.isEmpty {
         database.rowLocks.copy(
           from: RowLocks.Row(heap: heap.id, version: old.index),
@@ -153,6 +153,32 @@ final class RowWriter {
     guard case .version(let written) = entry else { return }
     lastVersion = written
     if plan.hasLateChecks { try queueChecks(of: row, written, old) }
+  }
+
+  /// Appends a row version to the heap and to its page model.
+  private func store(_ row: [SQLValue], replacing old: VersionedRow?) -> (index: Int, isHot: Bool) {
+    let (writer, command) = (transaction.writerID, transaction.commandID)
+    guard let old else {
+      let index = heap.insert(row, by: writer, command: command)
+      heap.layout.insert(row, as: index)
+      heap.usage.insertCount += 1
+      return (index, false)
+    }
+    let index = heap.supersede(old.index, old.row, with: row, by: writer, command: command)
+    let isHot = heap.layout.update(old.index, old.row, to: index, row, by: writer)
+    heap.usage.updateCount += 1
+    if isHot { heap.usage.hotUpdateCount += 1 }
+    return (index, isHot)
+  }
+
+  /// The engine's tree gets an entry for every version, but the page model none for a HOT update.
+  @inline(__always)
+  private func add(
+    _ key: consuming TreeKey, to tree: BTreeIndex, for version: Int, isUpdate: Bool, _ isHot: Bool
+  ) {
+    key.version = version
+    tree.insert(key)
+    if !isHot { tree.pages?.insert(key, isUpdate: isUpdate, context.session.engine) }
   }
 
   /// Queues the checks that run after all rows have been written.

@@ -242,8 +242,8 @@ final class TableWriter {
       if $0.1 == TableScan.System.xmax, last.lastHadConflict {
         return .int(Int64(last.transaction.writerID))
       }
-      return last.heap.version(index).systemValue(
-        $0.1, number: index, in: last.relation.id,
+      return last.heap.systemValue(
+        $0.1, of: index, in: last.relation.id,
         oid: last.context.session.oids.oid(of: last.relation.id))
     }
   }

@@ -134,6 +134,10 @@ final class WritePlan {
       guard let definition = session.catalog.index(id),
         let tree = session.database.indexes[definition.storage]
       else { continue }
+      // An index that was created with its table has not been filled.
+      if tree.pages == nil, tree.entryCount == 0 {
+        session.indexBuilder.buildPages(of: definition, tree, relation, heap, [])
+      }
       let predicate = try compiler.compile(ifAny: definition.predicate?.bound)
       let isDeferrable = relation.constraints.contains { $0.isDeferrable && $0.index == id }
       indexes.append(

@@ -85,6 +85,10 @@ struct ExplainFormatter {
           value: .number(Double(actual.exclusiveWork.heapFetches), decimals: 0))
       )
     }
+    if let blockCount = actual?.exclusiveWork.heapBlocks, blockCount > 0 {
+      details.append(
+        .init(name: "Exact Heap Blocks", value: .number(Double(blockCount), decimals: 0)))
+    }
     addMemory(to: &details)
     return details
   }

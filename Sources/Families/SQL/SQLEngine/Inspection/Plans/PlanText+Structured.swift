@@ -31,7 +31,12 @@ extension PlanText {
       members.append((Self.name(of: detail, in: tree), Self.item(detail.value)))
     }
     if options.showsBuffers, options.analyzes, let actual = tree.actual {
-      add("Shared Hit Blocks", number: "\(actual.work.pages)")
+      func title(_ word: String) -> String { word.prefix(1).uppercased() + word.dropFirst() }
+      for (kind, counts) in actual.buffers.named {
+        for (name, count) in counts.named {
+          add("\(title(kind)) \(title(name)) Blocks", number: "\(count)")
+        }
+      }
     }
     if !tree.children.isEmpty {
       members.append(("Plans", .list(tree.children.map { structured($0, isRoot: false) })))

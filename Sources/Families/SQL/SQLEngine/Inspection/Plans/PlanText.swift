@@ -64,14 +64,19 @@ struct PlanText {
       // Append related measurements to the previous line, as PostgreSQL does.
       case "Sort Space Used": lines[lines.count - 1] += "  Memory: \(value)kB"
       case "Sort Space Type": continue
+      case "Exact Heap Blocks": lines.append("Heap Blocks: exact=\(value)")
       case "Batches" where lines.last?.hasPrefix("Buckets") == true:
         lines[lines.count - 1] += "  Batches: \(value)"
       case "Memory Usage": lines[lines.count - 1] += "  Memory Usage: \(value)kB"
       default: lines.append("\(detail.name): \(value)")
       }
     }
-    if options.showsBuffers, options.analyzes, let actual = tree.actual, actual.work.pages > 0 {
-      lines.append("Buffers: shared hit=\(actual.work.pages)")
+    if options.showsBuffers, options.analyzes, let buffers = tree.actual?.buffers {
+      let parts = buffers.named.compactMap { kind, counts -> String? in
+        let words = counts.named.filter { $0.count > 0 }.map { "\($0.name)=\($0.count)" }
+        return words.isEmpty ? nil : ([kind] + words).joined(separator: " ")
+      }
+      if !parts.isEmpty { lines.append("Buffers: " + parts.joined(separator: ", ")) }
     }
     return lines
   }

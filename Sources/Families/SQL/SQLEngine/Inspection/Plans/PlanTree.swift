@@ -19,6 +19,7 @@ struct PlanTree: Equatable, Sendable {
     var work: WorkCounts
     /// The work of this node, excluding its descendants.
     var exclusiveWork: WorkCounts
+    var buffers: BufferUsage
     var memorySizeBytes: Int
     var bucketCount: Int
   }

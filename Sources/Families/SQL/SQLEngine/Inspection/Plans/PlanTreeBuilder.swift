@@ -196,7 +196,7 @@ final class PlanTreeBuilder {
     return PlanTree.Actual(
       loops: top.loops, rows: top.rows, startNanoseconds: top.startNanoseconds,
       nanoseconds: top.nanoseconds, work: top.work, exclusiveWork: (top.work - below).clamped,
-      memorySizeBytes: own.memorySizeBytes, bucketCount: own.bucketCount)
+      buffers: top.buffers, memorySizeBytes: own.memorySizeBytes, bucketCount: own.bucketCount)
   }
 
   // MARK: - Subqueries in expressions

@@ -7,7 +7,7 @@ extension SystemTables {
       1259, "pg_class",
       "oid oid, relname name, relnamespace oid, reltype oid, reloftype oid,"
         + " relowner oid, relam oid, relfilenode oid, reltablespace oid, relpages int4,"
-        + " reltuples float4, relallvisible int4=0, reltoastrelid oid,"
+        + " reltuples float4, relallvisible int4, reltoastrelid oid,"
         + " relhasindex bool, relisshared bool, relpersistence char,"
         + " relkind char, relnatts int2, relchecks int2, relhasrules bool,"
         + " relhastriggers bool, relhassubclass bool, relrowsecurity bool,"
@@ -24,7 +24,7 @@ extension SystemTables {
       let relations = reader.relations.map { relation -> [SQLValue] in
         var row = classRow(reader, relation)
         // Set relhastriggers: PostgreSQL enforces a foreign key with triggers on both tables.
-        if !reader.catalog.referrers(of: relation.id).isEmpty { row[19] = .bool(true) }
+        if !reader.catalog.referrers(of: relation.id).isEmpty { row[20] = .bool(true) }
         return row
       }
       return relations + indexes + composites + reader.relations.compactMap { toastRow(reader, $0) }
@@ -107,38 +107,31 @@ extension SystemTables {
       kind: relation.kindLetter, heap: relation.heap, attributes: relation.columns.count,
       options: relation.options.filter { !$0.hasPrefix(StorageOptions.toastPrefix) }
         + (relation.view?.checkOption.map { ["check_option=\($0)"] } ?? []))
-    row[11] = CatalogReader.id(toastID(of: relation) ?? 0)
-    row[12] = .bool(!relation.indexes.isEmpty || !SystemIndex.of(relation.id).isEmpty)
-    row[14] = .text(relation.isTemporary ? "t" : relation.isUnlogged ? "u" : "p")
-    row[17] = .int(
+    row[12] = CatalogReader.id(reader.session.toastID(of: relation) ?? 0)
+    row[13] = .bool(!relation.indexes.isEmpty || !SystemIndex.of(relation.id).isEmpty)
+    row[15] = .text(relation.isTemporary ? "t" : relation.isUnlogged ? "u" : "p")
+    row[18] = .int(
       relation.constraints.filter { if case .check = $0.kind { true } else { false } }.count)
-    row[18] = .bool(
+    row[19] = .bool(
       relation.kind == .view || relation.kind == .materializedView
         || relation.triggers.contains { $0.rule != nil })
-    row[19] = .bool(
+    row[20] = .bool(
       relation.triggers.contains { $0.rule == nil }
         || relation.constraints.contains { if case .foreignKey = $0.kind { true } else { false } })
-    row[24] = .text(relation.replicaIdentityLetter)
-    row[20] = .bool(!reader.catalog.children(of: relation.id).isEmpty)
+    row[25] = .text(relation.replicaIdentityLetter)
+    row[21] = .bool(!reader.catalog.children(of: relation.id).isEmpty)
     let rules = reader.session.privileges.accessRules(of: relation.id)
-    row[21] = .bool(rules?.hasRowSecurity == true)
-    row[22] = .bool(rules?.isRowSecurityForced == true)
-    row[23] = .bool(relation.isPopulated)
-    row[25] = .bool(relation.isPartition)
-    row[26] = reader.accessList(relation.id)
-    row[28] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
+    row[22] = .bool(rules?.hasRowSecurity == true)
+    row[23] = .bool(rules?.isRowSecurityForced == true)
+    row[24] = .bool(relation.isPopulated)
+    row[26] = .bool(relation.isPartition)
+    row[27] = reader.accessList(relation.id)
+    row[29] = CatalogReader.optional(reader.session.printer.partitionBound(of: relation))
     return row
   }
 
-  /// The OID of a table's TOAST table, which Loupe lists only to show its storage parameters. It is
-  /// derived from an unused column index.
-  private static func toastID(of table: Relation) -> ObjectID? {
-    table.options.contains { $0.hasPrefix(StorageOptions.toastPrefix) }
-      ? CatalogReader.defaultID(table.id, 2047) : nil
-  }
-
   private static func toastRow(_ reader: CatalogReader, _ table: Relation) -> [SQLValue]? {
-    guard let id = toastID(of: table) else { return nil }
+    guard let id = reader.session.toastID(of: table) else { return nil }
     let (prefix, schema): (String, ObjectID) = (StorageOptions.toastPrefix, 99)
     return classRow(
       reader, id: id, name: "pg_toast_\(reader.session.oids.oid(of: table.id))", schema: schema,
@@ -155,9 +148,9 @@ extension SystemTables {
       kind: table?.isPartitioned == true ? "I" : "i", heap: index.storage,
       attributes: index.keys.count + index.included.count, options: index.options)
     row[6] = CatalogReader.id(IndexMethod.of(index).id)
-    if table?.isUnlogged == true { row[14] = .text("u") }
-    row[20] = .bool(!reader.catalog.partitions(of: index).isEmpty)
-    row[25] = .bool(index.parent != nil)
+    if table?.isUnlogged == true { row[15] = .text("u") }
+    row[21] = .bool(!reader.catalog.partitions(of: index).isEmpty)
+    row[26] = .bool(index.parent != nil)
     return row
   }
 
@@ -166,12 +159,13 @@ extension SystemTables {
     kind: String, heap: ObjectID, attributes: Int, options: [String]
   ) -> [SQLValue] {
     let isTable = ["r", "m"].contains(kind)
-    let pages = reader.session.database.heaps[heap]
+    let stored = storedStatistics(of: id, kind: kind, storage: heap, reader.session)
     return [
       CatalogReader.id(id), .text(name), CatalogReader.id(schema), CatalogReader.id(type), .int(0),
-      reader.owner(of: id), .int(isTable ? 2 : 0), CatalogReader.id(heap),
-      .int(0), .int(pages?.pages.count ?? 0),
-      .double(pages.map { Double(max(0, $0.versionCount - $0.deletedCount)) } ?? -1), .int(0),
+      reader.owner(of: id), .int(isTable ? 2 : 0),
+      CatalogReader.id(reader.session.fileNode(of: heap)),
+      .int(0), .int(stored.pageCount), .double(Double(stored.rowCount)),
+      .int(stored.allVisibleCount), .int(0),
       .bool(false),
       .bool(false),
       .text(Catalog.isTemporary(schema) ? "t" : "p"), .text(kind), .int(attributes), .int(0),
@@ -179,6 +173,19 @@ extension SystemTables {
       .text(isTable ? "d" : "n"), .bool(false), .null,
       options.isEmpty ? .null : CatalogReader.names(options), .null,
     ]
+  }
+
+  /// The page and row counts as of the last VACUUM or ANALYZE.
+  private static func storedStatistics(
+    of id: ObjectID, kind: String, storage: ObjectID, _ session: SQLSession
+  ) -> HeapLayout.Statistics {
+    if let heap = session.database.heaps[storage] { return heap.layout.statistics }
+    if let index = session.database.indexes[storage]?.pages?.structure, kind == "i" {
+      return .init(pageCount: index.storedPageCount, rowCount: index.storedRowCount)
+    }
+    guard ["i", "S", "t"].contains(kind), id >= Catalog.firstUserID else { return .init() }
+    let sizeBytes = RelationSizes(session: session).size(of: id) ?? 0
+    return .init(pageCount: sizeBytes / HeapBlock.sizeBytes, rowCount: kind == "S" ? 1 : -1)
   }
 
   private static func attributeRows(_ reader: CatalogReader, _ index: IndexDefinition)

@@ -20,7 +20,7 @@ extension SystemTables {
       12_343, "pg_stat_database", isView: true,
       """
       datid oid, datname name, numbackends int4, xact_commit int8, xact_rollback int8, \
-      blks_read int8=0, blks_hit int8, tup_returned int8, tup_fetched int8, tup_inserted int8, \
+      blks_read int8, blks_hit int8, tup_returned int8, tup_fetched int8, tup_inserted int8, \
       tup_updated int8, tup_deleted int8, conflicts int8=null, temp_files int8=0, \
       temp_bytes int8=0, \
       deadlocks int8=null, checksum_failures int8=null, checksum_last_failure timestamptz=null, \
@@ -30,6 +30,23 @@ extension SystemTables {
       stats_reset timestamptz=null
       """
     ) { reader in reader.catalog.databases.map { statistics(of: $0, reader.session) } },
+    // The buffer cache model has no background writer.
+    SystemTable(
+      12_390, "pg_stat_bgwriter", isView: true,
+      """
+      checkpoints_timed int8=0, checkpoints_req int8, checkpoint_write_time float8=null, \
+      checkpoint_sync_time float8=null, buffers_checkpoint int8, buffers_clean int8=0, \
+      maxwritten_clean int8=0, buffers_backend int8, buffers_backend_fsync int8=0, \
+      buffers_alloc int8, stats_reset timestamptz=null
+      """
+    ) { reader in
+      let cache = reader.session.database.sharedBuffers
+      let counts = [
+        cache.checkpointCount, cache.checkpointWriteCount, cache.counts.written,
+        cache.allocationCount,
+      ]
+      return [counts.map { .int($0) }]
+    },
   ]
 
   /// The bootstrap superuser cannot be dropped, so no dependencies on it are listed.
@@ -66,10 +83,12 @@ extension SystemTables {
     func total(_ counts: [UsageCounts], _ count: (UsageCounts) -> Int) -> Int {
       counts.reduce(0) { $0 + count($1) }
     }
+    let buffers = session.catalog.contents(ofDatabase: database.id)
+      .map { session.bufferCounts(of: $0.id) }.reduce(BufferCounts(), +)
     let counts = [
       session.engine.connectedSessions.count { $0.databaseID == database.id },
       session.database.commitCounts[database.id] ?? 0,
-      session.database.rollbackCounts[database.id] ?? 0, total(all, \.pageCount),
+      session.database.rollbackCounts[database.id] ?? 0, buffers.read, buffers.hit,
       total(all, \.rowCount), total(indexes, \.rowCount), total(all, \.insertCount),
       total(all, \.updateCount), total(all, \.deleteCount),
     ]

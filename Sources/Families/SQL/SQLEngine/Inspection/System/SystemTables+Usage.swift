@@ -1,7 +1,7 @@
 /// How tables and indexes have been used since the database was opened.
 ///
-/// All pages are in memory, so every access counts as a cache hit. System tables are computed on
-/// demand and have no counts.
+/// Dead rows and HOT updates come from the page model, and the block counts from the buffer cache
+/// model. System tables are computed on demand and have no counts.
 ///
 /// **Source:** PostgreSQL 15, manual, "The Cumulative Statistics System".
 extension SystemTables {
@@ -12,7 +12,7 @@ extension SystemTables {
       12_300, "stat", "tables",
       """
       seq_scan int8, seq_tup_read int8, idx_scan int8, idx_tup_fetch int8, n_tup_ins int8, \
-      n_tup_upd int8, n_tup_del int8, n_tup_hot_upd int8=0, n_live_tup int8, n_dead_tup int8, \
+      n_tup_upd int8, n_tup_del int8, n_tup_hot_upd int8, n_live_tup int8, n_dead_tup int8, \
       n_mod_since_analyze int8, n_ins_since_vacuum int8, last_vacuum timestamptz, \
       last_autovacuum timestamptz, last_analyze timestamptz, last_autoanalyze timestamptz, \
       vacuum_count int8, autovacuum_count int8, analyze_count int8, autoanalyze_count int8
@@ -21,27 +21,37 @@ extension SystemTables {
     usage(
       12_303, "stat", "indexes",
       "indexrelname name, idx_scan int8, idx_tup_read int8, idx_tup_fetch int8"
-    ) { reader in indexRows(reader) { [$0.scanCount, $0.rowCount, $0.rowCount] } },
+    ) { reader in
+      indexRows(reader) {
+        let usage = reader.session.usage(of: $0)
+        return [usage.scanCount, usage.rowCount, usage.rowCount]
+      }
+    },
     usage(
       12_306, "statio", "tables",
       """
-      heap_blks_read int8=0, heap_blks_hit int8, idx_blks_read int8, idx_blks_hit int8, \
+      heap_blks_read int8, heap_blks_hit int8, idx_blks_read int8, idx_blks_hit int8, \
       toast_blks_read int8=null, toast_blks_hit int8=null, tidx_blks_read int8=null, \
       tidx_blks_hit int8=null
       """
     ) { reader in
       reader.tables.filter { !$0.0.isPartitioned }.map { table, heap in
-        reader.names(of: table) + [
-          .int(heap.usage.pageCount), reader.indexTotal(of: table) { _ in 0 },
-          reader.indexTotal(of: table, \.pageCount),
-        ]
+        let own = heap.layout.file.counts
+        let indexes = table.indexes.map(reader.session.bufferCounts).reduce(BufferCounts(), +)
+        return reader.names(of: table) + [.int(own.read), .int(own.hit)]
+          + [indexes.read, indexes.hit].map { table.indexes.isEmpty ? .null : .int($0) }
       }
     },
     usage(
-      12_309, "statio", "indexes", "indexrelname name, idx_blks_read int8=0, idx_blks_hit int8"
-    ) { reader in indexRows(reader) { [$0.pageCount] } },
-    // A sequence has no pages.
-    usage(12_312, "statio", "sequences", "blks_read int8=0, blks_hit int8=0") { reader in
+      12_309, "statio", "indexes", "indexrelname name, idx_blks_read int8, idx_blks_hit int8"
+    ) { reader in
+      indexRows(reader) {
+        let counts = reader.session.bufferCounts(of: $0)
+        return [counts.read, counts.hit]
+      }
+    },
+    // The buffer cache model leaves out sequences.
+    usage(12_312, "statio", "sequences", "blks_read int8=null, blks_hit int8=null") { reader in
       reader.relations.filter { $0.kind == .sequence }.map(reader.names(of:))
     },
   ]
@@ -60,14 +70,14 @@ extension SystemTables {
     }
   }
 
-  private static func indexRows(_ reader: CatalogReader, _ counts: (UsageCounts) -> [Int])
+  private static func indexRows(_ reader: CatalogReader, _ counts: (ObjectID) -> [Int])
     -> [[SQLValue]]
   {
     reader.tables.filter { !$0.0.isPartitioned }.flatMap { table, _ in
       table.indexes.compactMap(reader.catalog.index).map { index -> [SQLValue] in
         var row = reader.names(of: table) + [.text(index.name)]
         row.insert(CatalogReader.id(index.id), at: 1)
-        return row + counts(reader.session.usage(of: index.id)).map { .int($0) }
+        return row + counts(index.id).map { .int($0) }
       }
     }
   }
@@ -78,9 +88,11 @@ extension SystemTables {
     let usage = heap.usage
     let known = reader.session.database.statistics.cached(heap.id)
     let sampled: SQLValue = known.map { .int($0.sampledMicroseconds) } ?? .null
+    let census = heap.layout.census(reader.session.database.transactions)
     let counts = [
-      usage.insertCount, usage.updateCount, usage.deleteCount, heap.currentRowCount,
-      heap.deadVersionCount, max(0, heap.versionCount - (known?.versionCount ?? 0)),
+      usage.insertCount, usage.updateCount, usage.deleteCount, usage.hotUpdateCount,
+      census.liveCount, heap.layout.deadCount(in: census),
+      max(0, heap.versionCount - (known?.versionCount ?? 0)),
       usage.insertCount - usage.insertCountAtVacuum,
     ]
     let vacuums = [usage.vacuums, usage.autovacuums]
@@ -108,15 +120,18 @@ extension CatalogReader {
   }
 }
 
-extension Heap {
-  var currentRowCount: Int { max(0, versionCount - deletedCount) }
-  var deadVersionCount: Int { max(0, deletedCount - vacuumMark.removedCount) }
-}
-
 extension SQLSession {
   /// The usage counters of a table or index; all zero for any other OID.
   func usage(of id: ObjectID) -> UsageCounts {
     if let index = catalog.index(id) { return database.indexes[index.storage]?.usage ?? .init() }
     return heap(of: id)?.usage ?? .init()
   }
+
+  /// The pages of a table or B-tree index in the buffer cache model.
+  func bufferFile(of id: ObjectID) -> BufferFile? {
+    if let index = catalog.index(id) { return database.indexes[index.storage]?.pages?.file }
+    return heap(of: id)?.layout.file
+  }
+
+  func bufferCounts(of id: ObjectID) -> BufferCounts { bufferFile(of: id)?.counts ?? .init() }
 }

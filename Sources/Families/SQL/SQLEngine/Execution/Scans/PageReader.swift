@@ -1,0 +1,126 @@
+/// Follows one scan through the page model: it counts the buffer accesses that PostgreSQL would
+/// make, and prunes the pages that it would prune.
+///
+/// A statement's first ``exactLookupCountMax`` index lookups are modeled one by one. Of the later
+/// ones, one in ``sampleInterval`` is modeled and counted that many times, unless the statement is
+/// an EXPLAIN ANALYZE. Pruning is never sampled.
+struct PageReader {
+  static let exactLookupCountMax = 1000
+  static let sampleInterval = 32
+
+  private let layout: HeapLayout
+  private let context: ExecutionContext
+  /// The heap page and the leaf that the scan holds. Staying on them is no new access.
+  private var block = -1
+  private var leaf: Int?
+  private var ringCount = 0
+  private var weight = 1
+
+  init(_ heap: Heap, _ context: ExecutionContext) {
+    layout = heap.layout
+    self.context = context
+  }
+
+  /// Reads the share of the table's pages that a sequential scan has reached.
+  /// - Parameter blockCount: the number of pages when the scan began.
+  mutating func scan(to part: Int, of partCount: Int, blockCount: Int) {
+    let end = min(layout.blocks.count, blockCount * part / partCount)
+    guard block + 1 < end else { return }
+    let range = (block + 1)..<end
+    block = end - 1
+    if let cache = layout.file.cache, blockCount > cache.capacity / 4 {
+      cache.read(range, of: layout.file, ringCount: &ringCount)
+    } else {
+      for number in range { layout.file.read(number) }
+    }
+    guard layout.hintedCount > 0 else { return }
+    for number in range where layout.isWorthPruning(number) {
+      layout.pruneIfPossible(number, &context.deadVersions)
+    }
+  }
+
+  /// Starts an index lookup, or continues one at a later key.
+  /// - Parameter key: nil for the tree's last search.
+  mutating func read(_ tree: BTreeIndex, at key: TreeKey? = nil, continues: Bool = false) {
+    sample()
+    guard weight > 0, let pages = tree.pages, let key = key ?? tree.lastAccess?.key else { return }
+    if continues, !pages.fills.isEmpty {
+      let position = pages.structure.position(of: key)
+      guard position != leaf else { return }
+      leaf = position
+      pages.file.read(pages.structure.leaves[position].block, weight: weight)
+    } else {
+      (leaf, block) = (pages.descend(to: key, weight: weight), -1)
+    }
+    if let leaf { pages.noteScan(ofLeaf: leaf) }
+  }
+
+  private mutating func sample() {
+    context.lookupCount &+= 1
+    guard context.lookupCount > Self.exactLookupCountMax, context.meter?.isExact != true else {
+      return
+    }
+    weight = context.lookupCount % Self.sampleInterval == 0 ? Self.sampleInterval : 0
+  }
+
+  /// Visits the pages of the versions that an index has found.
+  mutating func fetch(_ versions: [Int]) {
+    guard weight > 0 || layout.hintedCount > 0 else { return }
+    for version in versions {
+      if let number = layout.locations[version]?.block { visit(number, for: version) }
+    }
+  }
+
+  /// Visits each page of a bitmap once.
+  /// - Returns: the number of pages.
+  mutating func fetchInPageOrder(_ versions: [Int]) -> Int {
+    var found: [(block: Int, version: Int)] = []
+    for version in versions {
+      guard let number = layout.locations[version]?.block, number != found.last?.block else {
+        continue
+      }
+      found.append((number, version))
+    }
+    found.sort { $0.block < $1.block }
+    var count = 0
+    for (number, version) in found where number != block {
+      visit(number, for: version)
+      count += 1
+    }
+    return count
+  }
+
+  /// Visits the pages that the visibility map does not mark, as an index-only scan does. It skips
+  /// the entries that an earlier scan found dead.
+  /// - Returns: the number of heap fetches.
+  mutating func checkVisibility(of entries: [TreeKey]) -> Int {
+    guard weight > 0 || layout.hintedCount > 0 else { return 0 }
+    var count = 0
+    for entry in entries {
+      guard let (line, location) = layout.line(of: entry.version), !line.isKilled,
+        !layout.blocks[location.block].isAllVisible,
+        layout.endsChain(line, context.visibility.manager)
+      else { continue }
+      count += 1
+      if line.state == .dead || line.isEnded,
+        context.deadVersions.contains(layout.header(of: entry.version))
+      {
+        layout.blocks[location.block].lines[location.offset - 1].isKilled = true
+      }
+      visit(location.block, for: entry.version)
+    }
+    return count
+  }
+
+  @inline(__always)
+  private mutating func visit(_ number: Int, for version: Int) {
+    guard number < layout.blocks.count else { return }
+    if number != block, weight > 0 { layout.file.read(number, weight: weight) }
+    block = number
+    // A reopened index lacks dead entries, so they must not decide what is pruned.
+    if layout.isWorthPruning(number), !layout.header(of: version).isDead(context.visibility.manager)
+    {
+      layout.pruneIfPossible(number, &context.deadVersions)
+    }
+  }
+}

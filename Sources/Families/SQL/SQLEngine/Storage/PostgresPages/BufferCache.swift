@@ -1,0 +1,204 @@
+/// The pages of one table or index, as the ``BufferCache`` knows them.
+final class BufferFile {
+  /// The buffer that holds each page, or -1. It replaces PostgreSQL's buffer hash table.
+  fileprivate var buffers: [Int32] = []
+  /// Nil during recovery, so that a reopened database starts with an empty cache.
+  var cache: BufferCache?
+  /// The accesses since the statistics were reset, for `pg_statio_*`.
+  var counts = BufferCounts()
+
+  /// - Parameter weight: the number of accesses that this one represents.
+  @inline(__always)
+  func read(_ block: Int, weight: Int = 1) { cache?.read(block, of: self, weight: weight) }
+
+  /// Marks a page that has just been read as dirty.
+  @inline(__always)
+  func markDirty(_ block: Int) { cache?.markDirty(block, of: self) }
+}
+
+/// Page accesses, as `EXPLAIN (BUFFERS)` reports them.
+struct BufferCounts: Equatable, Sendable {
+  var hit = 0
+  var read = 0
+  var dirtied = 0
+  var written = 0
+
+  static func + (a: Self, b: Self) -> Self { a.combined(b, +) }
+  static func - (a: Self, b: Self) -> Self { a.combined(b, -) }
+
+  private func combined(_ other: Self, _ operation: (Int, Int) -> Int) -> Self {
+    Self(
+      hit: operation(hit, other.hit), read: operation(read, other.read),
+      dirtied: operation(dirtied, other.dirtied), written: operation(written, other.written))
+  }
+
+  var named: [(name: String, count: Int)] {
+    [("hit", hit), ("read", read), ("dirtied", dirtied), ("written", written)]
+  }
+}
+
+/// The accesses to shared buffers, and to the local buffers of temporary tables.
+struct BufferUsage: Equatable, Sendable {
+  var shared = BufferCounts()
+  var local = BufferCounts()
+
+  static func + (a: Self, b: Self) -> Self {
+    Self(shared: a.shared + b.shared, local: a.local + b.local)
+  }
+
+  static func - (a: Self, b: Self) -> Self {
+    Self(shared: a.shared - b.shared, local: a.local - b.local)
+  }
+
+  var named: [(name: String, counts: BufferCounts)] { [("shared", shared), ("local", local)] }
+}
+
+/// A model of PostgreSQL's buffer cache. It tracks which pages would be cached; the rows themselves
+/// are always in memory.
+///
+///                  hand
+///                   ▼
+///     usage    3    1    0    5    2       each access adds 1, up to 5
+///     after    3    0   new   5    2       the hand subtracts 1 until it finds a 0, and evicts it
+///
+/// A sequential scan of a table larger than a quarter of the cache reuses a small ring of buffers,
+/// so that it does not evict everything else.
+///
+/// Invariants:
+/// 1. A buffer holds a page exactly if that page's entry in its ``BufferFile`` names the buffer.
+/// 2. A dirty page is counted as written when it is evicted or checkpointed, and not before.
+///
+/// **Source:** PostgreSQL 15, `storage/buffer/README`. **Differs:** there are no pins and no
+/// background writer, and bulk writes and VACUUM use no ring.
+final class BufferCache {
+  struct Buffer {
+    /// Nil for a free buffer.
+    var file: BufferFile?
+    var block: Int32 = 0
+    var usageCount: UInt8 = 0
+    var isDirty = false
+  }
+
+  /// The defaults of `shared_buffers` and `temp_buffers`.
+  static let sharedCapacity = 16_384
+  static let localCapacity = 1024
+  static let usageCountMax: UInt8 = 5
+  static let ringSize = 32
+
+  let capacity: Int
+  /// Grows to ``capacity`` as buffers are needed.
+  private(set) var buffers: [Buffer] = []
+  private var free: [Int] = []
+  private(set) var hand = 0
+  private(set) var counts = BufferCounts()
+  private(set) var allocationCount = 0
+  private(set) var evictionCount = 0
+  private(set) var checkpointCount = 0
+  private(set) var checkpointWriteCount = 0
+
+  init(capacity: Int) { self.capacity = capacity }
+
+  /// Drops all pages, which breaks the reference cycles with their files.
+  func tearDown() {
+    for index in buffers.indices { clear(index) }
+    (buffers, free, hand) = ([], [], 0)
+  }
+
+  fileprivate func read(_ block: Int, of file: BufferFile, weight: Int) {
+    guard block < file.buffers.count, case let index = Int(file.buffers[block]), index >= 0 else {
+      counts.read &+= weight
+      file.counts.read &+= weight
+      return load(block, of: file, into: victim())
+    }
+    if buffers[index].usageCount < Self.usageCountMax { buffers[index].usageCount &+= 1 }
+    counts.hit &+= weight
+    file.counts.hit &+= weight
+  }
+
+  fileprivate func markDirty(_ block: Int, of file: BufferFile) {
+    guard block < file.buffers.count, case let index = Int(file.buffers[block]), index >= 0,
+      !buffers[index].isDirty
+    else { return }
+    buffers[index].isDirty = true
+    counts.dirtied &+= 1
+  }
+
+  /// Adds a page at the end of a file. PostgreSQL writes it at once, filled with zeros.
+  func extend(_ file: BufferFile, with block: Int) {
+    guard block >= file.buffers.count || file.buffers[block] < 0 else { return }
+    load(block, of: file, into: victim())
+    counts.written += 1
+  }
+
+  /// Reads consecutive pages of a large table through a ring of buffers.
+  /// - Parameter ringCount: the number of buffers in the scan's ring so far.
+  func read(_ blocks: Range<Int>, of file: BufferFile, ringCount: inout Int) {
+    var missCount = blocks.count
+    for block in blocks.clamped(to: file.buffers.indices) where file.buffers[block] >= 0 {
+      let index = Int(file.buffers[block])
+      if buffers[index].usageCount == 0 { buffers[index].usageCount = 1 }
+      missCount &-= 1
+    }
+    let change = BufferCounts(hit: blocks.count - missCount, read: missCount)
+    (counts, file.counts) = (counts + change, file.counts + change)
+    allocationCount += missCount
+    // Each page would replace an earlier one of the scan. Only the ring's first filling changes
+    // what else is cached, so the later pages are not loaded.
+    guard ringCount < Self.ringSize else { return }
+    for block in blocks where ringCount < Self.ringSize {
+      guard block >= file.buffers.count || file.buffers[block] < 0 else { continue }
+      ringCount += 1
+      load(block, of: file, into: victim())
+      allocationCount -= 1
+    }
+  }
+
+  /// A free buffer, or else the first whose usage count the clock sweep finds at zero.
+  private func victim() -> Int {
+    if let index = free.popLast() { return index }
+    if buffers.count < capacity {
+      buffers.append(Buffer())
+      return buffers.count - 1
+    }
+    while buffers[hand].usageCount > 0 {
+      buffers[hand].usageCount -= 1
+      hand = (hand + 1) % capacity
+    }
+    defer { hand = (hand + 1) % capacity }
+    if buffers[hand].isDirty { counts.written += 1 }
+    evictionCount += 1
+    clear(hand)
+    return hand
+  }
+
+  private func load(_ block: Int, of file: BufferFile, into index: Int) {
+    if block >= file.buffers.count {
+      file.buffers += repeatElement(-1, count: block + 1 - file.buffers.count)
+    }
+    file.buffers[block] = Int32(index)
+    buffers[index] = Buffer(file: file, block: Int32(block), usageCount: 1)
+    allocationCount += 1
+  }
+
+  private func clear(_ index: Int) {
+    buffers[index].file?.buffers[Int(buffers[index].block)] = -1
+    buffers[index] = Buffer()
+  }
+
+  /// Frees the buffers of a dropped or truncated file, without writing them.
+  func discard(_ file: BufferFile, from firstBlock: Int = 0) {
+    for index in file.buffers.dropFirst(firstBlock).reversed() where index >= 0 {
+      clear(Int(index))
+      free.append(Int(index))
+    }
+  }
+
+  /// Writes all dirty pages.
+  func checkpoint() {
+    checkpointCount += 1
+    for index in buffers.indices where buffers[index].isDirty {
+      buffers[index].isDirty = false
+      checkpointWriteCount += 1
+    }
+  }
+}

@@ -1,0 +1,243 @@
+/// The 8 kB pages that PostgreSQL would keep a B-tree index in.
+///
+/// The entries stay in the engine's ``BTreeIndex``. A leaf here is only a range of keys and a byte
+/// count. When an insert overflows it, the model reads the range's entries and does what PostgreSQL
+/// does: delete dead entries, merge duplicates, and split if that is not enough.
+///
+/// Splits and deleted pages are logged. Recovery counts each leaf's bytes again, without the dead
+/// entries.
+///
+/// **Source:** PostgreSQL 15, `nbtree/README`, `nbtinsert.c` and `nbtsplitloc.c`. **Differs:** a
+/// leaf's dead entries are counted, not listed, and are deleted all at once.
+final class IndexPages {
+  /// The contents of a leaf.
+  struct Fill {
+    var sizeBytes = 0
+    /// Includes dead entries.
+    var entryCount = 0
+    /// Whether a scan has had the chance to mark the leaf's dead entries since the last cleanup.
+    var wasScanned = false
+  }
+
+  /// The fill factor of internal pages, and of a leaf that holds only one key.
+  private static let internalFillPercent = 70
+  private static let duplicateFillPercent = 96
+
+  unowned let tree: BTreeIndex
+  let heap: Heap
+  let tuples: IndexTupleLayout
+  private let storage: ObjectID
+  private(set) var structure: IndexStructure
+  /// One for each leaf.
+  private(set) var fills: [Fill] = []
+  /// Whether the tree has changed without the model, after recovery or on a standby.
+  var isStale = false
+  /// Whether the WAL has the structure, so that a split needs only a short record.
+  private var isLogged = false
+  let file = BufferFile()
+
+  /// Packs sorted entries into leaves, as CREATE INDEX does.
+  init(
+    _ tree: BTreeIndex, storage: ObjectID, _ tuples: IndexTupleLayout, of heap: Heap,
+    entries: [TreeKey]
+  ) {
+    (self.tree, self.storage, self.tuples, self.heap) = (tree, storage, tuples, heap)
+    let pivot = entries.first.map { tuples.sizeBytes(of: $0, in: heap) } ?? tuples.fixedSizeBytes
+    let fanOut =
+      IndexTupleLayout.capacityBytes * Self.internalFillPercent / 100
+      / ((pivot ?? 24).aligned(to: 8) + HeapBlock.linePointerSizeBytes)
+    structure = IndexStructure(fanOut: max(2, fanOut), fileNode: storage)
+    let postingMax = tuples.isUnique ? 0 : IndexTupleLayout.builtPostingSizeBytesMax
+    let limit = tuples.fillSizeBytes
+    var fill = Fill()
+    tuples.forEachTuple(of: entries, in: heap, postingSizeBytesMax: postingMax) { tuple in
+      if fill.entryCount > 0, fill.sizeBytes + tuple.sizeBytes > limit {
+        fills.append(fill)
+        fill = Fill()
+      }
+      if fill.entryCount == 0 { structure.addLeaf(from: entries[tuple.entries.lowerBound]) }
+      fill.sizeBytes += tuple.sizeBytes
+      fill.entryCount += tuple.entries.count
+    }
+    if fill.entryCount > 0 { fills.append(fill) }
+    (structure.storedPageCount, structure.storedRowCount) = (structure.pageCount, entries.count)
+  }
+
+  /// Continues with the pages that were stored, or that the index had before its table was copied.
+  func restore(_ stored: IndexStructure) {
+    structure = stored
+    fills = stored.leaves.map { _ in Fill() }
+    (isStale, isLogged) = (true, false)
+  }
+
+  /// False for an index that has only ever had one leaf, which recovery simply builds again.
+  var isWorthStoring: Bool { structure.pageCount > 2 || structure.fileNode != storage }
+
+  /// Logs all pages.
+  func log() {
+    guard isWorthStoring, let log = heap.changes?.log else { return }
+    log.append(.indexPages(structure), of: storage)
+    isLogged = true
+  }
+
+  // MARK: - Reads
+
+  /// Reads the pages from the root to the leaf for a key.
+  /// - Returns: the leaf's position; nil if the index has none.
+  @discardableResult
+  func descend(to key: TreeKey, weight: Int = 1) -> Int? {
+    guard !fills.isEmpty else { return nil }
+    let position = structure.position(of: key)
+    for level in structure.levels.indices.reversed() {
+      let pages = structure.levels[level]
+      let index = pages.count == 1 ? 0 : structure.ancestor(ofLeaf: position, inLevel: level)
+      file.read(pages[index], weight: weight)
+    }
+    file.read(structure.leaves[position].block, weight: weight)
+    return position
+  }
+
+  func noteScan(ofLeaf position: Int) { fills[position].wasScanned = true }
+
+  /// The entries of a leaf that PostgreSQL would keep: one for each HOT chain that is not dead.
+  /// - Parameter includesDead: whether to add the dead ones that the engine's tree still has.
+  func entries(ofLeaf position: Int, _ dead: inout DeadVersions, includesDead: Bool = false)
+    -> [TreeKey]
+  {
+    let access = tree.lastAccess
+    defer { tree.lastAccess = access }
+    let isLast = position == structure.leaves.count - 1
+    let end = isLast ? TreeKey.above([]) : structure.leaves[position + 1].lowest
+    var entries: [TreeKey] = []
+    entries.reserveCapacity(fills[position].entryCount + 1)
+    var from: TreeKey? = structure.leaves[position].lowest
+    while let lower = from {
+      from = tree.collect(from: lower, to: end, limit: .max, into: &entries)
+    }
+    if entries.last == end { entries.removeLast() }
+    let layout = heap.layout
+    entries.removeAll { entry in
+      let header = layout.header(of: entry.version)
+      let isDead = dead.contains(header)
+      guard isDead ? includesDead : header.xmax != TransactionManager.none,
+        let line = layout.line(of: entry.version)?.line
+      else { return isDead }
+      return !layout.endsChain(line, dead.transactions)
+    }
+    return entries
+  }
+
+  // MARK: - Writes
+
+  /// Accounts for an entry that has just been added to the tree.
+  /// - Parameter isUpdate: whether the entry is for a new version of an existing row.
+  func insert(_ key: TreeKey, isUpdate: Bool, _ engine: SQLEngine) {
+    guard !isStale else { return refresh(engine) }
+    if fills.isEmpty { addLeaf(from: key, Fill()) }
+    guard let position = descend(to: key) else { return }
+    file.markDirty(structure.leaves[position].block)
+    let size = tuples.sizeBytes(of: key, in: heap) + HeapBlock.linePointerSizeBytes
+    fills[position].sizeBytes += size
+    fills[position].entryCount += 1
+    // Every leaf but the last also holds a high key.
+    let capacity = IndexTupleLayout.capacityBytes - (position == fills.count - 1 ? 0 : size)
+    guard fills[position].sizeBytes > capacity else { return }
+    var dead = DeadVersions(engine)
+    let entries = self.entries(ofLeaf: position, &dead)
+    let deletes = isUpdate || fills[position].wasScanned
+    let deadCount = deletes ? 0 : max(0, fills[position].entryCount - entries.count)
+    makeRoom(inLeaf: position, entries, deadCount: deadCount, capacity: capacity)
+  }
+
+  /// Counts the bytes of every leaf again if the model has missed changes.
+  func refresh(_ engine: SQLEngine) {
+    guard isStale else { return }
+    isStale = false
+    if fills.isEmpty, tree.entryCount > 0 { addLeaf(from: .below([]), Fill()) }
+    var dead = DeadVersions(engine)
+    for position in fills.indices.reversed() {
+      let entries = self.entries(ofLeaf: position, &dead)
+      makeRoom(inLeaf: position, entries, deadCount: 0, capacity: IndexTupleLayout.capacityBytes)
+    }
+  }
+
+  /// Deduplicates a leaf, and splits it if it still does not fit.
+  private func makeRoom(inLeaf position: Int, _ entries: [TreeKey], deadCount: Int, capacity: Int) {
+    var items: [IndexTupleLayout.Tuple] = []
+    items.reserveCapacity(entries.count)
+    tuples.forEachTuple(
+      of: entries, in: heap, postingSizeBytesMax: IndexTupleLayout.postingSizeBytesMax
+    ) { items.append($0) }
+    // Assume that the dead entries are spread evenly among the others.
+    func scaled(_ amount: Int) -> Int { amount + amount * deadCount / max(1, entries.count) }
+    let total = items.reduce(0) { $0 + $1.sizeBytes }
+    fills[position] = Fill(sizeBytes: scaled(total), entryCount: entries.count + deadCount)
+    guard scaled(total) > capacity, items.count > 1 else { return }
+    var limit = min(scaled(total) / 2, tuples.fillSizeBytes)
+    if entries[0].hasKey(of: entries[entries.count - 1]) {
+      limit = IndexTupleLayout.capacityBytes * Self.duplicateFillPercent / 100
+    } else if position == fills.count - 1 {
+      limit = tuples.fillSizeBytes
+    }
+    var (current, left, part) = (position, total, Fill())
+    for item in items {
+      if part.entryCount > 0, scaled(part.sizeBytes + item.sizeBytes) > limit {
+        fills[current] = Fill(
+          sizeBytes: scaled(part.sizeBytes), entryCount: scaled(part.entryCount))
+        left -= part.sizeBytes
+        let first = item.entries.lowerBound
+        current = addLeaf(
+          from: entries[first],
+          Fill(sizeBytes: scaled(left), entryCount: scaled(entries.count - first)))
+        guard scaled(left) > capacity else { return }
+        part = Fill()
+      }
+      part.sizeBytes += item.sizeBytes
+      part.entryCount += item.entries.count
+    }
+  }
+
+  @discardableResult
+  private func addLeaf(from lowest: TreeKey, _ fill: Fill) -> Int {
+    let before = structure.pageCount
+    let position = structure.addLeaf(from: lowest)
+    fills.insert(fill, at: position)
+    for block in before..<structure.pageCount { file.cache?.extend(file, with: block) }
+    file.markDirty(structure.leaves[position].block)
+    if isLogged { heap.changes?.log.append(.split(lowest), of: storage) } else { log() }
+    return position
+  }
+
+  /// Removes the dead entries, and deletes the leaves that become empty. The file never shrinks.
+  func vacuum(_ engine: SQLEngine) {
+    refresh(engine)
+    var dead = DeadVersions(engine)
+    var (leaves, kept, deleted) = ([IndexStructure.Leaf](), [Fill](), [Int]())
+    for (position, old) in fills.enumerated() {
+      let count = entries(ofLeaf: position, &dead).count
+      // The rightmost leaf is never deleted.
+      guard count > 0 || position == fills.count - 1 else {
+        deleted.append(structure.leaves[position].block)
+        continue
+      }
+      leaves.append(structure.leaves[position])
+      let size = old.sizeBytes * min(count, old.entryCount) / max(1, old.entryCount)
+      kept.append(Fill(sizeBytes: size, entryCount: count))
+    }
+    guard !leaves.isEmpty else { return }
+    leaves[0].lowest = .below([])
+    let isChanged = !deleted.isEmpty || !structure.deleted.isEmpty
+    structure.reusable = (structure.reusable + structure.deleted).sorted(by: >)
+    (structure.leaves, structure.deleted, fills) = (leaves, deleted, kept)
+    if isChanged { log() }
+  }
+
+  /// Stores the current page count in `pg_class`.
+  func storeStatistics(rowCount: Int, _ engine: SQLEngine) {
+    refresh(engine)
+    guard structure.storedPageCount != structure.pageCount || structure.storedRowCount != rowCount
+    else { return }
+    (structure.storedPageCount, structure.storedRowCount) = (structure.pageCount, rowCount)
+    log()
+  }
+}
