@@ -68,7 +68,7 @@ final class WideColumnEngine: Engine {
     planner = StatementPlanner(schema: schema)
     partitionReader = PartitionReader(store: store, node: node)
     systemTables = SystemTableReader(
-      schema: schema, node: node, activity: activity, settings: settings)
+      store: store, schema: schema, node: node, activity: activity, settings: settings)
     derived = DerivedUpdates(schema: schema, partitionReader: partitionReader, clock: clock)
     mutationWriter = MutationWriter(store: store, derived: derived, node: node, activity: activity)
     indexEntries = IndexEntryWriter(store: store, clock: clock, mutationWriter: mutationWriter)
@@ -96,7 +96,9 @@ final class WideColumnEngine: Engine {
   var explainer: TraceExplainer { TraceExplainer(store: store, schema: schema, node: node) }
 
   var nodetool: LocalNodetool {
-    LocalNodetool(store: store, schema: schema, node: node, activity: activity)
+    LocalNodetool(
+      store: store, schema: schema, node: node, activity: activity,
+      partition: partition(ofKeyText:in:))
   }
 
   var inspector: StorageInspector {

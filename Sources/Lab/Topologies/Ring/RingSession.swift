@@ -94,8 +94,7 @@ package final class RingSession: Session {
   private static func adding(_ lines: [String], to outcome: Outcome) -> Outcome {
     switch outcome {
     case .tag(let text, let notices): return .tag(text, notices: notices + lines)
-    case .rows(let rows as FetchedRows) where !lines.isEmpty:
-      rows.tag = ((rows.tag.map { [$0] } ?? []) + lines).joined(separator: "\n")
+    case .rows(let rows as FetchedRows): rows.notices += lines
     default: break
     }
     return outcome

@@ -27,6 +27,28 @@ import WideColumnFamily
     }
   }
 
+  @Test func `drivers see the snitch of the cluster`() throws {
+    let bench = try ClusterBench(wideColumnFamily, "cluster nodes=4 racks=2")
+    guard case .array(let parts)? = try send("DESCRIBE CLUSTER", to: bench),
+      case .bulk(let body)? = parts.first
+    else { throw EngineError("test", .usage, "DESCRIBE CLUSTER returned no rows") }
+    #expect(String(decoding: body, as: UTF8.self).hasSuffix("GossipingPropertyFileSnitch"))
+  }
+
+  @Test(arguments: [
+    ("SELECT abs(k) FROM s.t", "5.0"), ("ALTER TABLE s.t ALTER k DROP MASKED", "5.0"),
+    ("SELECT k FROM s.t GROUP BY floor(k, 1h)", "4.1"),
+    ("SELECT k FROM s.t WHERE k BETWEEN 1 AND 2", "6.0"),
+  ])
+  func `a newer feature names its version`(text: String, version: String) throws {
+    let bench = try ClusterBench(wideColumnFamily, "cluster nodes=3")
+    _ = bench.run(
+      "CREATE KEYSPACE s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};")
+    _ = bench.run("CREATE TABLE s.t (k int PRIMARY KEY);")
+    let error = #expect(throws: EngineError.self) { try send(text, to: bench) }
+    #expect(error?.hint?.contains("needs Cassandra \(version)") == true)
+  }
+
   @Test(arguments: ["peers", "peers_v2"])
   func `drivers see no peers`(table: String) throws {
     let bench = try ClusterBench(wideColumnFamily, "cluster nodes=3")

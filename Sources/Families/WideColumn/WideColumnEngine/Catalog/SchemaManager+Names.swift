@@ -10,6 +10,13 @@ extension SchemaManager {
       throw .noKeyspace(at: name.span)
     }
     if let table = VirtualTables.table(keyspace, name.name) { return table }
+    if VirtualTables.isSystem(keyspace) {
+      let names = VirtualTables.schema(of: keyspace).tables.keys.sorted()
+      throw .invalidRequest(
+        "table \(name.name) does not exist", at: name.span,
+        hint: "Loupe has only some of Cassandra's system tables. In \(keyspace), it has "
+          + (names.isEmpty ? "none." : "\(names.joined(separator: ", "))."))
+    }
     guard let schema = catalog.keyspaces[keyspace] else {
       let nearest = NearestName.find(keyspace, among: catalog.keyspaces.keys.sorted())
       throw .unknownKeyspace(keyspace, at: name.span, nearest: nearest)

@@ -1,6 +1,5 @@
 import DataFormats
 import EngineAPI
-import Storage
 
 /// The cluster as a statement sees it: in `nodetool`, `system.local` and `system.peers`.
 package protocol ClusterAccess {
@@ -17,18 +16,25 @@ package protocol ClusterAccess {
   func noteChange()
   /// Notifies the drivers of the other nodes of a schema change.
   func announce(schemaChange text: String)
-  /// Runs a command that involves other nodes or the ring.
-  /// - Parameter tables: the ids of the tables that it applies to.
-  func run(_ command: NodetoolCommand, tables: [UInt32]) throws(EngineError) -> String
+  /// All nodes, including those that are joining or down.
+  var members: [NodeStatus] { get }
+  /// The share of the ring that each node replicates, keyed by name; its share of the tokens if
+  /// there is no keyspace. Nil if the keyspaces are replicated differently.
+  func shares(of keyspaces: [StorageNode.Keyspace]) -> [String: Double]?
+  func replicas(of token: Int64, in table: UInt32) -> [ClusterNode]
+  /// - Returns: the lines of the report.
+  func repair(_ tables: [UInt32], isPrimaryOnly: Bool) throws(EngineError) -> [String]
+  /// - Returns: the lines of the report.
+  func cleanUp(_ tables: [UInt32]) throws(EngineError) -> [String]
 }
 
 /// A node's row in the system tables.
 package struct ClusterNode {
   let name: String
-  private let address: String
-  private let dataCenter: String
-  private let rack: String
-  private let tokens: [Int64]
+  let address: String
+  let dataCenter: String
+  let rack: String
+  let tokens: [Int64]
   private let port: Int?
   private let listensAtAddress: Bool
 
@@ -44,14 +50,23 @@ package struct ClusterNode {
     (self.port, self.dataCenter, self.rack) = (port, dataCenter, rack)
   }
 
+  /// A node without a cluster.
+  static var standalone: ClusterNode {
+    ClusterNode(
+      name: "local", address: "127.0.0.1", port: nil, listensAtAddress: true,
+      dataCenter: ReplicationReader.dataCenter, rack: "rack1", tokens: [.min])
+  }
+
+  var hostID: [UInt8] {
+    var id = [UInt64(1), 2].flatMap { BigEndian.bytes(StableHash.hash(Array(name.utf8), seed: $0)) }
+    // The version and variant of a random UUID.
+    (id[6], id[8]) = (id[6] & 0x0F | 0x40, id[8] & 0x3F | 0x80)
+    return id
+  }
+
   /// The columns of `system.local`, `peers` and `peers_v2` that differ from a standalone node's.
   /// - Parameter server: the address for clients, if the nodes share one.
   func cells(at server: InetEndpoint) -> [String: [UInt8]?] {
-    var hostID = [UInt64(1), 2].flatMap {
-      BigEndian.bytes(StableHash.hash(Array(name.utf8), seed: $0))
-    }
-    // The version and variant of a random UUID.
-    (hostID[6], hostID[8]) = (hostID[6] & 0x0F | 0x40, hostID[8] & 0x3F | 0x80)
     let texts = tokens.map { String($0) }.sorted().map { Array($0.utf8) }
     var cells: [String: [UInt8]?] = [
       "data_center": Array(dataCenter.utf8), "rack": Array(rack.utf8), "host_id": hostID,
@@ -83,28 +98,5 @@ extension StorageNode {
     package var factors: [String: Int]
   }
 
-  package static var clusterName: String { NodeContext.clusterName }
-  package static var partitioner: String { NodeContext.partitioner }
-
-  package var keyspaces: [Keyspace] {
-    core.schema.catalog.sortedKeyspaces.map { keyspace in
-      let factors = keyspace.replication.options.map { ($0.key, Int($0.value) ?? 0) }
-      return Keyspace(
-        name: keyspace.name, strategy: keyspace.replication.strategy,
-        factors: Dictionary(factors) { first, _ in first })
-    }
-  }
-
-  package var schemaVersion: String { UUIDText.text(core.schema.version) }
-
-  /// The size of its SSTables. As in Cassandra, memtables and the commit log do not count.
-  package var load: String {
-    let levels = core.store.sortedTrees.flatMap { $0.tree.viewModel(subject: "").levels }
-    let bytes = levels.reduce(0) { $0 + $1.sizeBytes }
-    return switch bytes {
-    case ..<1024: "\(bytes) B"
-    case ..<(1 << 20): "\(Math.format(Double(bytes) / 1024, decimals: 1)) KiB"
-    default: "\(Math.format(Double(bytes) / 1_048_576, decimals: 1)) MiB"
-    }
-  }
+  package var load: String { core.store.load }
 }

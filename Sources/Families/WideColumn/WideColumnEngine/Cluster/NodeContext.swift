@@ -9,7 +9,9 @@ import EngineAPI
 final class NodeContext {
   static let clusterName = "Loupe Cluster"
   static let partitioner = "Murmur3Partitioner"
-  static let snitch = "SimpleSnitch"
+  static let releaseVersion = "4.0.0"
+  /// The host ID of a standalone engine.
+  static let hostID = [UInt8](repeating: 0x10, count: 16)
 
   /// The names that NetworkTopologyStrategy accepts.
   let dataCenters: [String]
@@ -17,6 +19,8 @@ final class NodeContext {
   var coordinator: (any Coordinator)?
   /// Set while this engine coordinates a statement from the prompt in a cluster.
   var cluster: (any ClusterAccess)?
+  /// The cluster's snitch, which drivers see even when the other nodes are hidden from them.
+  var snitch = "SimpleSnitch"
   /// The address at which the current driver reached this engine.
   var serverAddress = InetEndpoint()
 

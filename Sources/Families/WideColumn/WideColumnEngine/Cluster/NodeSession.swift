@@ -49,7 +49,10 @@ package final class NodeSession {
   }
 
   /// Exposes the cluster to statements until it is set to nil.
-  package func setCluster(_ cluster: (any ClusterAccess)?) { node.core.node.cluster = cluster }
+  package func setCluster(_ cluster: (any ClusterAccess)?) {
+    node.core.node.cluster = cluster
+    if let cluster { node.core.node.snitch = cluster.snitch }
+  }
 
   /// Makes the node's engine read and write through a coordinator, until it is set to nil.
   package func setCoordinator(_ coordinator: (any Coordinator)?) {

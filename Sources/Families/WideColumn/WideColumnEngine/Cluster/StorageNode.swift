@@ -173,10 +173,10 @@ package final class StorageNode {
     return (column - 2, column)
   }
 
-  /// Records a read that this node served, for `\view cql.readpath`.
+  /// Records a read that this node served, for `\view cql.readpath` and `nodetool`.
   package func noteRead(
     of table: UInt32, _ iterators: [LSMIterator], partition: [UInt8]?, partitionCount: Int,
-    rowCount: Int
+    rowCount: Int, slice: (liveRowCount: Int, tombstoneCount: Int)
   ) {
     let trace = ReadTrace()
     (trace.tableID, trace.table) = (table, core.schema.tablesByID[table]?.qualifiedName ?? "")
@@ -185,6 +185,13 @@ package final class StorageNode {
     (trace.rowCount, trace.resultCount) = (rowCount, rowCount)
     for iterator in iterators { trace.add(iterator.counters, iterator.tableNumbers) }
     trace.mergeCount = core.store.trees[table]?.mergeCount ?? 0
+    if partition != nil {
+      core.store.trees[table]?.metrics.noteRead(sstableCount: trace.tableNumbers.count)
+    }
+    core.store.trees[table]?.metrics.noteSlice(
+      rowCount: slice.liveRowCount,
+      tombstoneCount: slice.tombstoneCount + trace.counters.coveredSteppedOver,
+      now: core.environment.time.nowMilliseconds)
     core.activity.record(trace)
     core.activity.noteUse(of: table)
   }

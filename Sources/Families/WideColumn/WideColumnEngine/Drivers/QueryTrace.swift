@@ -2,7 +2,7 @@ import EngineAPI
 
 /// The trace of a driver's request, as shown in `system_traces`.
 ///
-/// Steps are not timed individually, so all of them report the statement's total elapsed time.
+/// Steps are not timed individually, so their `source_elapsed` and `thread` are null.
 struct QueryTrace: Equatable, Sendable {
   static let countMax = 100
 
@@ -39,8 +39,6 @@ struct QueryTrace: Equatable, Sendable {
         "event_id": UUIDValue.timeUUID(ticks: start + UInt64(index), lower: 1 << 63),
         "activity": Array(step.utf8), "source": server.address,
         "source_port": BigEndian.bytes(server.port),
-        "source_elapsed": BigEndian.bytes(durationMicroseconds),
-        "thread": Array("Native-Transport-Requests-1".utf8),
       ]
     }
   }

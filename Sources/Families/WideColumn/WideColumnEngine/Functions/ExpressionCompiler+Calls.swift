@@ -118,7 +118,8 @@ extension ExpressionCompiler {
       throw .invalidRequest(
         scope == nil ? "Unknown function \(name.text) called" : "Unknown function '\(name.text)'",
         at: name.span,
-        hint: hint(name.name, among: FunctionRegistry.names))
+        hint: NewerFeatures.hint(function: name.name)
+          ?? hint(name.name, among: FunctionRegistry.names))
     }
     if candidates.count == 1 {
       try check(arguments, of: candidates[0], at: name.span)

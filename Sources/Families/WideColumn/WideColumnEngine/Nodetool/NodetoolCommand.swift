@@ -7,6 +7,10 @@ package struct NodetoolCommand {
   package private(set) var arguments: [String] = []
   /// Whether `repair -pr` was given, which repairs only the primary range.
   package private(set) var isPrimaryOnly = false
+  /// Set by `tablestats -H`.
+  private(set) var isHumanReadable = false
+  /// Set by `info -T`.
+  private(set) var showsAllTokens = false
 
   /// - Parameter line: the text after the word `nodetool`.
   init(_ line: [UInt8]) throws(EngineError) {
@@ -17,7 +21,11 @@ package struct NodetoolCommand {
       case (.repair, "-pr"), (.repair, "--partitioner-range"): isPrimaryOnly = true
       // Every repair is a full repair.
       case (.repair, "-full"), (.repair, "--full"): break
-      case (.getEndpoints, _) where arguments.count == 2: arguments.append(word)
+      case (.tableStats, "-H"), (.tableStats, "--human-readable"): isHumanReadable = true
+      // It reports cells, so there are no sizes to format.
+      case (.compactionStats, "-H"), (.compactionStats, "--human-readable"): break
+      case (.info, "-T"), (.info, "--tokens"): showsAllTokens = true
+      case _ where verb.takesKey && arguments.count == 2: arguments.append(word)
       case _ where word.hasPrefix("-"): throw usageError("does not support the option '\(word)'")
       default: arguments.append(word)
       }
@@ -40,7 +48,8 @@ package struct NodetoolCommand {
       let raw = rest.prefix { !ASCII.isSpace($0) }
       let isDashes = raw.elementsEqual("--".utf8)
       // In Cassandra's nodetool, `--` must precede a key that begins with `-`.
-      let isBeforeKey = words.count < 4 && words.first == NodetoolVerb.getEndpoints.rawValue
+      let isBeforeKey =
+        words.count < 4 && words.first.flatMap(NodetoolVerb.init(word:))?.takesKey == true
       if !isBeforeKey, isDashes || raw.starts(with: "//".utf8) { return words }
       let word = try takeWord(from: &rest)
       if !isDashes { words.append(word) }

@@ -5,13 +5,25 @@ package enum NodetoolVerb: String, CaseIterable, Sendable {
   case status, ring
   case getEndpoints = "getendpoints"
   case describeCluster = "describecluster"
+  case info, version
+  case tableStats = "tablestats"
+  case tableHistograms = "tablehistograms"
+  case getSSTables = "getsstables"
+  case compactionStats = "compactionstats"
+  case compactionHistory = "compactionhistory"
   case flush, compact, repair, cleanup, help
+
+  /// Whether its arguments are a keyspace, a table and a partition key.
+  var takesKey: Bool { self == .getEndpoints || self == .getSSTables }
 
   var syntax: String {
     switch self {
     case .status, .ring: "[KEYSPACE]"
-    case .getEndpoints: "KEYSPACE TABLE KEY"
-    case .describeCluster: ""
+    case .getEndpoints, .getSSTables: "KEYSPACE TABLE KEY"
+    case .describeCluster, .version, .compactionStats, .compactionHistory: ""
+    case .info: "[-T]"
+    case .tableStats: "[-H] [KEYSPACE[.TABLE]…]"
+    case .tableHistograms: "[KEYSPACE TABLE | KEYSPACE.TABLE]"
     case .flush, .compact, .cleanup: "[KEYSPACE [TABLE…]]"
     case .repair: "[-pr] [-full] [KEYSPACE [TABLE…]]"
     case .help: "[COMMAND]"
@@ -21,9 +33,10 @@ package enum NodetoolVerb: String, CaseIterable, Sendable {
   var argumentCounts: ClosedRange<Int> {
     switch self {
     case .status, .ring, .help: 0...1
-    case .getEndpoints: 3...3
-    case .describeCluster: 0...0
-    case .flush, .compact, .repair, .cleanup: 0...Int.max
+    case .getEndpoints, .getSSTables: 3...3
+    case .describeCluster, .info, .version, .compactionStats, .compactionHistory: 0...0
+    case .tableHistograms: 0...2
+    case .tableStats, .flush, .compact, .repair, .cleanup: 0...Int.max
     }
   }
 
@@ -33,6 +46,13 @@ package enum NodetoolVerb: String, CaseIterable, Sendable {
     case .ring: "Lists the tokens in ring order with their nodes."
     case .getEndpoints: "Lists the replicas of a partition key (a:b if composite)."
     case .describeCluster: "Shows schema versions, node counts and replication."
+    case .info: "Shows this node's ID, load, uptime, cache and tokens."
+    case .version: "Shows the Cassandra version that Loupe reports."
+    case .tableStats: "Shows SSTables, memtables, reads and writes per table."
+    case .tableHistograms: "Shows SSTables per read, partition sizes and cell counts."
+    case .getSSTables: "Lists the SSTables that contain a partition key."
+    case .compactionStats: "Shows pending and running compactions."
+    case .compactionHistory: "Lists the compactions since startup."
     case .flush: "Writes this node's memtables to SSTables."
     case .compact: "Merges this node's SSTables and purges old tombstones."
     case .repair: "Compares replicas by Merkle trees and streams differences."
@@ -43,8 +63,17 @@ package enum NodetoolVerb: String, CaseIterable, Sendable {
 
   var usage: String { "nodetool \(rawValue)" + (syntax.isEmpty ? "" : " \(syntax)") }
 
+  /// Also accepts the older names `cfstats` and `cfhistograms`.
+  init?(word: String) {
+    let name = word.lowercased()
+    self.init(rawValue: name.hasPrefix("cf") ? "table" + name.dropFirst(2) : name)
+  }
+
   static func named(_ name: String) throws(EngineError) -> NodetoolVerb {
-    if let verb = NodetoolVerb(rawValue: name.lowercased()) { return verb }
+    if let verb = NodetoolVerb(word: name) { return verb }
+    if let (message, hint) = refusal(of: name.lowercased()) {
+      throw EngineError("unsupported", .unsupported, message, hint: hint)
+    }
     guard !name.hasPrefix("-") else {
       throw EngineError(
         "usage", .usage, "nodetool takes no option '\(name)' before its command",
@@ -52,17 +81,8 @@ package enum NodetoolVerb: String, CaseIterable, Sendable {
     }
     throw EngineError(
       "usage", .usage, "Loupe's nodetool has no command '\(name)'",
-      hint: replacements(of: name) ?? NearestName.hint(name, among: allCases.map(\.rawValue))
+      hint: NearestName.hint(name, among: allCases.map(\.rawValue))
         ?? "`nodetool help` lists the commands.")
-  }
-
-  private static func replacements(of name: String) -> String? {
-    switch name {
-    case "decommission", "removenode": "`\\leave NODE` removes a node."
-    case "bootstrap", "join": "`\\join` adds a node."
-    case "stopdaemon": "`\\stop NODE` stops a node."
-    default: nil
-    }
   }
 
   static var manualPages: [ManualPage] {

@@ -44,7 +44,7 @@ extension CQLParser {
     let location = TextPosition(of: token.start, in: text)
     let text =
       "line \(location.line):\(location.column) \(message)\(snippet(from: start ?? position))"
-    return .syntax(text, at: span(of: token), hint: hint(among: candidates))
+    return .syntax(text, at: span(of: token), hint: newerSyntaxHint ?? hint(among: candidates))
   }
 
   private func hint(among candidates: [String]) -> String? {

@@ -1,4 +1,5 @@
 import EngineAPI
+import Storage
 
 /// Opens cursors and reads individual rows, so that its callers work the same on a standalone
 /// engine and in a cluster. It keeps no state between calls.
@@ -34,7 +35,7 @@ final class PartitionReader {
   ) throws(EngineError) -> CellCursor {
     let whole = KeyRange(prefix: partition)
     let filterPrefix = Array(partition.prefix(StorageKey.filterSizeBytes))
-    return try cursor(table.id, whole, filterPrefix: filterPrefix) {
+    let cursor = try cursor(table.id, whole, filterPrefix: filterPrefix) {
       var ranges = [whole]
       if let rows, rows != [KeyRange(prefix: StorageKey.rows(in: partition))] {
         let statics = KeyRange(prefix: StorageKey.staticRow(in: partition))
@@ -43,6 +44,10 @@ final class PartitionReader {
       return CellRead(
         table: table.id, scope: .partition(partition), ranges: ranges, rowLimit: limit)
     }
+    if let iterator = cursor.iterator {
+      store.trees[table.id]?.metrics.noteRead(sstableCount: iterator.tableNumbers.count)
+    }
+    return cursor
   }
 
   /// The static columns of a partition; nil if none has a value.

@@ -146,8 +146,24 @@ final class RowProducer {
     if budget.interrupt.isSet { throw .interrupted() }
   }
 
+  /// A driver's page can end in the middle of a slice.
+  deinit {
+    if let now = current, !now.isShared { noteSlice(now.cursor, rowCount: now.rowCount) }
+    if case .scan(let scanner, _) = source { noteSlice(scanner, rowCount: trace.rowCount) }
+  }
+
+  private func noteSlice(_ cursor: CellCursor, rowCount: Int) {
+    guard let counters = cursor.iterator?.counters else { return }
+    partitionReader.store.trees[plan.table.id]?.metrics.noteSlice(
+      rowCount: rowCount,
+      tombstoneCount: counters.tombstonesSteppedOver + counters.coveredSteppedOver, now: now)
+  }
+
   private func leavePartition() {
-    if let now = current, !now.isShared { trace.add(now.cursor) }
+    if let now = current, !now.isShared {
+      trace.add(now.cursor)
+      noteSlice(now.cursor, rowCount: now.rowCount)
+    }
     previous = current.map { ($0.key.bytes, $0.resultCount) }
     current = nil
   }
@@ -155,7 +171,10 @@ final class RowProducer {
   /// Ends the read and adds the counters of any open cursors to the trace.
   func finish() {
     leavePartition()
-    if case .scan(let scanner, _) = source { trace.add(scanner) }
+    if case .scan(let scanner, _) = source {
+      trace.add(scanner)
+      noteSlice(scanner, rowCount: trace.rowCount)
+    }
     if case .index(let reader) = source { trace.add(reader.cursor) }
     source = .done
     if let watchedTree {

@@ -10,9 +10,7 @@ final class SelectRows: RowSource {
   static let sortedRowCountMax = 1_000_000
 
   let columns: [Column]
-  /// The trace of the read, if TRACING is on.
-  var tag: String? { tracing?() }
-  var tracing: (() -> String)?
+  let tag: String? = nil
   private let plan: SelectPlan
   private let producer: RowProducer
   private let context: EvaluationContext

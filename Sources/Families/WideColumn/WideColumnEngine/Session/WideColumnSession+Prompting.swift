@@ -78,15 +78,18 @@ struct CompletionSource {
       CompletionList.Candidate($0.rawValue, summary: $0.summary)
     }
     guard let first = words.first else { return verbs }
-    guard let verb = NodetoolVerb(rawValue: first.lowercased()) else { return [] }
+    guard let verb = NodetoolVerb(word: first) else { return [] }
     if words.last == "-" { return verb == .repair ? keywords(["full", "pr"]) : [] }
     // The lexer splits an option into `-` and a word.
     let names = zip(words, words.dropFirst()).filter { $0 != "-" && $1 != "-" }.map(\.1)
-    guard names.count < (verb == .getEndpoints ? 2 : verb.argumentCounts.upperBound) else {
+    guard names.count < (verb.takesKey ? 2 : verb.argumentCounts.upperBound) else {
       return []
     }
     if verb == .help { return verbs }
-    return names.first.map(tables(of:))
+    // The arguments of tablestats are qualified names.
+    let keyspace =
+      verb != .tableStats ? names.first : names.last == "." ? names.dropLast().last : nil
+    return keyspace.map(tables(of:))
       ?? keyspaces.filter { !VirtualTables.isSystem($0.text) }
   }
 

@@ -24,10 +24,34 @@ extension WideColumnSession {
   /// The outcome of a write at the prompt.
   /// - Parameter rows: the `[applied]` result of a lightweight transaction.
   func outcome(ofWrite rows: TypedRows?) -> Outcome {
-    if let rows { return .rows(rows.list) }
-    guard isTracing, engine.node.coordinator == nil, case .write(let trace)? = lastTrace else {
-      return .tag("", notices: [])
+    var notices: [String] = []
+    if isTracing, engine.node.coordinator == nil, case .write(let trace)? = lastTrace {
+      notices = Self.tracingNotices(engine.explainer.steps(of: trace))
     }
-    return .tag("", notices: Self.tracingNotices(engine.explainer.steps(of: trace)))
+    guard let list = rows?.list else { return .tag("", notices: notices) }
+    list.notices = notices
+    return .rows(list)
   }
+}
+
+/// The rows of a SELECT with its trace as notices. The trace is complete only after the last row,
+/// so all rows are read at once.
+final class TracedRows: RowSource {
+  let columns: [Column]
+  let tag: String? = nil
+  let notices: [String]
+  private var batches: ArraySlice<RowBatch> = []
+
+  init(
+    _ rows: SelectRows, _ explainer: TraceExplainer, _ budget: StatementBudget
+  ) throws(EngineError) {
+    while let batch = try rows.nextBatch() {
+      if !batches.isEmpty { try budget.checkLimits(taking: StatementBudget.batchSizeBytes) }
+      batches.append(batch)
+    }
+    columns = rows.columns
+    notices = WideColumnSession.tracingNotices(explainer.steps(of: rows.trace))
+  }
+
+  func nextBatch() throws(EngineError) -> RowBatch? { batches.popFirst() }
 }

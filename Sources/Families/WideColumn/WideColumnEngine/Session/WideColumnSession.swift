@@ -18,6 +18,8 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   var isListening = false
   /// The trace of the last statement; nil before the first one and after a failure.
   var lastTrace: StatementTrace?
+  /// The options without effect that this session has already been notified of.
+  private var reportedOptions: Set<String> = []
   /// The text of the last `SELECT`.
   private(set) var lastReadText: [UInt8] = []
 
@@ -99,7 +101,8 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
     default:
       _ = try engine.changeSchemaAndNotify(statement, context)
       lastTrace = .definition(context.summary)
-      return .tag("", notices: [])
+      let inert = InertOptions.names(in: statement).filter { reportedOptions.insert($0).inserted }
+      return .tag("", notices: inert.map { "\($0) is stored but has no effect in Loupe" })
     }
   }
 
@@ -111,11 +114,8 @@ final class WideColumnSession: Session, PromptSupport, ImportExportSupport {
   private func read(_ plan: SelectPlan, _ context: StatementContext) throws(EngineError) -> Outcome
   {
     let rows = try open(plan, context)
-    if isTracing, engine.node.coordinator == nil {
-      let (explainer, trace) = (engine.explainer, rows.trace)
-      rows.tracing = { Self.tracingNotices(explainer.steps(of: trace)).joined(separator: "\n") }
-    }
-    return .rows(rows)
+    guard isTracing, engine.node.coordinator == nil else { return .rows(rows) }
+    return .rows(try TracedRows(rows, engine.explainer, engine.environment.budget))
   }
 
   /// Starts executing a SELECT.

@@ -33,6 +33,7 @@ final class CellStore {
   let environment: Environment
   let schema: SchemaStore
   let log: CommitLog
+  let openedMilliseconds: Int64
   /// The latest generated timestamp that has been recorded on disk.
   private(set) var lastTimestamp: Int64
   private(set) var trees: [UInt32: TableTree] = [:]
@@ -54,6 +55,7 @@ final class CellStore {
   ) throws(StorageError) {
     self.environment = environment
     self.schema = schema
+    openedMilliseconds = environment.time.nowMilliseconds
     var names = try Self.treeFiles(on: environment.disk)
     var trees: [UInt32: TableTree] = [:]
     for table in tables {
@@ -147,7 +149,11 @@ final class CellStore {
     let record = CommitLogRecord(lastTimestamp: lastTimestamp, mutation: mutation)
     let position = try log.append(record)
     note(lastTimestamp: lastTimestamp)
-    for part in mutation.parts { try trees[part.table]?.apply(part, position: position) }
+    for part in mutation.parts {
+      guard let tree = trees[part.table] else { continue }
+      try tree.apply(part, position: position)
+      tree.metrics.noteWrite(part.changes)
+    }
   }
 
   /// Performs all the disk I/O that a write may need, other than appending to the log.

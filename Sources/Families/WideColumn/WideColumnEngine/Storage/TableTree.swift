@@ -9,19 +9,17 @@ final class TableTree {
   /// No range tombstone is newer than this. Nil until it is needed.
   private var rangeTombstoneTimestampMax: Int64?
   /// Nil unless a view is open.
-  var reporter: ItemReporter? {
-    didSet {
-      tree.observer = nil
-      guard let reporter else { return }
-      tree.observer = { [unowned self] in reporter.note($0, of: self) }
-    }
-  }
+  var reporter: ItemReporter?
+  var metrics = TableMetrics()
+  /// False with the compaction option `'enabled': 'false'`, when writes start no compaction.
+  private(set) var compactsItself: Bool
 
   /// - Parameter names: the names of the tree's existing files.
   init(
     _ table: TableSchema, _ environment: Environment, names: [String]
   ) throws(StorageError) {
     self.table = table
+    compactsItself = table.properties.isCompactionEnabled
     files = PrefixDisk(environment.disk, prefix: Self.name(table.id), names: names)
     var options = LSMTreeOptions(name: Self.name(table.id))
     options.mergeRule = .cell
@@ -36,7 +34,22 @@ final class TableTree {
     options.bloomBitsPerKey = table.properties.bloomBitsPerKey
     tree = try LSMTree.open(on: files, options: options, time: environment.time)
     tree.interrupt = environment.interrupt
+    tree.observer = { [unowned self, time = environment.time] in note($0, now: time.nowMilliseconds)
+    }
   }
+
+  private func note(_ change: LSMTreeChange, now: Int64) {
+    reporter?.note(change, of: self)
+    // A flush removes no SSTable, and a move to another level keeps its number.
+    guard case .tables(let removed, let added) = change, let first = removed.first,
+      !added.contains(where: { $0.number == first.number })
+    else { return }
+    metrics.noteCompaction(
+      of: table.id, from: removed.reduce(0) { $0 + $1.sizeBytes },
+      to: added.reduce(0) { $0 + $1.sizeBytes }, now: now)
+  }
+
+  var sstableSizeBytes: Int { tree.tableSummaries.reduce(0) { $0 + $1.sizeBytes } }
 
   private static func graceMilliseconds(_ table: TableSchema) -> Int64 {
     Int64(table.properties.graceSeconds) * 1000
@@ -55,6 +68,7 @@ final class TableTree {
     if strategy != table.properties.compactionStrategy { try tree.setCompaction(strategy) }
     tree.tombstoneGraceMilliseconds = Self.graceMilliseconds(changed)
     tree.bloomBitsPerKey = changed.properties.bloomBitsPerKey
+    compactsItself = changed.properties.isCompactionEnabled
     table = changed
   }
 
@@ -85,6 +99,7 @@ final class TableTree {
       // large.
       if tree.isFlushing { try tree.flush() } else { try tree.startFlush() }
     }
+    guard compactsItself || tree.isFlushing else { return }
     try tree.step(maxEntries: changeCount * CellStore.mergedEntriesPerChange)
   }
 
@@ -129,6 +144,10 @@ extension TableProperties {
     let chance = self["bloom_filter_fp_chance"].flatMap { Double($0) } ?? 0.01
     guard chance > 0, chance < 1 else { return 0 }
     return Int((-Math.log(chance) / (0.693_147 * 0.693_147)).rounded(.up))
+  }
+
+  var isCompactionEnabled: Bool {
+    optionText("enabled", in: self["compaction"] ?? "")?.lowercased() != "false"
   }
 
   /// The compaction strategy that `WITH compaction = {…}` selects.

@@ -11,7 +11,7 @@ extension SchemaDescriber {
     case .cluster:
       return Self.rows(
         ["cluster", "partitioner", "snitch"],
-        [[NodeContext.clusterName, NodeContext.partitioner, NodeContext.snitch]])
+        [[NodeContext.clusterName, NodeContext.partitioner, node.snitch]])
     case .keyspaces:
       let names = schema.catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces
       return Self.rows(Self.listed, names.map { [$0, "keyspace", $0] })

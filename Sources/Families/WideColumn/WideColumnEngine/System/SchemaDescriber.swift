@@ -17,9 +17,8 @@ struct SchemaDescriber {
     let current = context.evaluation.keyspace
     switch description {
     case .cluster:
-      let snitch = node.cluster?.snitch ?? NodeContext.snitch
       return "Cluster: \(NodeContext.clusterName)\nPartitioner: \(NodeContext.partitioner)\n"
-        + "Snitch: \(snitch)"
+        + "Snitch: \(node.snitch)"
     case .keyspaces:
       let names = schema.catalog.sortedKeyspaces.map(\.name) + VirtualTables.keyspaces
       return names.map(CQLType.quotedIfNeeded).joined(separator: "  ")

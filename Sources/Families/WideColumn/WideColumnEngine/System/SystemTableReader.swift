@@ -3,6 +3,7 @@ import EngineAPI
 /// Generates the contents of the system tables from the engine's current state.
 /// ``VirtualTables`` defines their columns.
 struct SystemTableReader {
+  let store: CellStore
   let schema: SchemaManager
   let node: NodeContext
   let activity: RecentActivity
@@ -45,6 +46,7 @@ struct SystemTableReader {
     case "dropped_columns": return each { $0.sortedTables.flatMap(droppedCells) }
     case "settings":
       return settings.rows.map { ["name": bytes($0.name), "value": bytes($0.value)] }
+    case "compaction_history": return store.sortedTrees.flatMap(compactionCells)
     case "sessions": return activity.driverTraces.events.map(\.cells)
     case "events": return activity.driverTraces.events.flatMap(\.eventCells)
     default: return []
@@ -75,11 +77,11 @@ struct SystemTableReader {
       "key": bytes("local"), "bootstrapped": bytes("COMPLETED"),
       "broadcast_address": node.serverAddress.address, "broadcast_port": number(7000),
       "cluster_name": bytes(NodeContext.clusterName), "cql_version": bytes("3.4.5"),
-      "data_center": bytes(ReplicationReader.dataCenter), "gossip_generation": number(1),
-      "host_id": [UInt8](repeating: 0x10, count: 16), "listen_address": node.serverAddress.address,
+      "data_center": bytes(ReplicationReader.dataCenter),
+      "host_id": NodeContext.hostID, "listen_address": node.serverAddress.address,
       "listen_port": number(7000), "native_protocol_version": bytes("5"),
       "partitioner": bytes("org.apache.cassandra.dht.\(NodeContext.partitioner)"),
-      "rack": bytes("rack1"), "release_version": bytes("4.0.0"),
+      "rack": bytes("rack1"), "release_version": bytes(NodeContext.releaseVersion),
       "rpc_address": node.serverAddress.address,
       "rpc_port": number(node.serverAddress.port), "schema_version": schema.version,
       "tokens": Composite.value(ofElements: [bytes("-9223372036854775808")]),
@@ -194,6 +196,18 @@ private func viewCells(_ table: TableSchema, _ base: TableSchema?) -> [String: [
     "include_all_columns": [table.view?.includesAllColumns == true ? 1 : 0],
     "where_clause": bytes(table.view?.whereClause ?? ""),
   ]) { $1 }
+}
+
+private func compactionCells(_ tree: TableTree) -> [[String: [UInt8]?]] {
+  tree.metrics.compactions.events.map {
+    [
+      "id": $0.id, "keyspace_name": bytes(tree.table.keyspace),
+      "columnfamily_name": bytes(tree.table.name),
+      "compacted_at": BigEndian.bytes($0.atMilliseconds),
+      "bytes_in": BigEndian.bytes(Int64($0.inputSizeBytes)),
+      "bytes_out": BigEndian.bytes(Int64($0.outputSizeBytes)),
+    ]
+  }
 }
 
 private func droppedCells(_ table: TableSchema) -> [[String: [UInt8]?]] {

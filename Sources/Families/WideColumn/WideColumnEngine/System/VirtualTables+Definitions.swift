@@ -39,7 +39,16 @@ extension VirtualTables {
     ("type", .text),
   ]
 
-  static let definitions: [Definition] = system + schema + tracing + virtual
+  static let definitions: [Definition] = system + schema + tracing + virtual + [history]
+
+  /// It is last, because the position of a definition determines the table's ID.
+  private static let history = Definition(
+    "system", "compaction_history", 1, 0,
+    [
+      ("id", .uuid), ("bytes_in", .bigint), ("bytes_out", .bigint), ("columnfamily_name", .text),
+      ("compacted_at", .timestamp), ("keyspace_name", .text),
+      ("rows_merged", .map(key: .int, value: .bigint, isFrozen: false)),
+    ])
 
   private static let system: [Definition] = [
     Definition(

@@ -47,7 +47,7 @@ final class CassandraConnection: RingConnection {
     followClient()
     session.setCoordinator(
       StatementCoordinator(cluster, database, session, run, waiter: run.waiter))
-    session.setCluster(Nodetool(cluster: cluster, database: database, statement: run, node: node))
+    session.setCluster(Nodetool(cluster: cluster, database: database, statement: run))
     defer { session.setCluster(nil) }
     let outcome = try statement.run(in: session.session)
     if case .tag = outcome { isSettingPossible = run.operations.isEmpty }

@@ -84,7 +84,7 @@ final class CassandraReplica: Replica {
     if isClient {
       node.noteRead(
         of: table, scan.iterators, partition: partition, partitionCount: page.partitions.count,
-        rowCount: scan.count)
+        rowCount: scan.count, slice: (scan.liveCount, scan.deadCellCount))
     }
     return page
   }
@@ -125,6 +125,11 @@ private struct Scan {
   /// The key prefix of the current row or partition.
   private var unit: [UInt8]?
 
+  /// The number of rows or partitions with a live cell, and the position of the last one.
+  private(set) var liveCount = 0
+  private var lastLive = 0
+  private(set) var deadCellCount = 0
+
   init(node: StorageNode, table: UInt32, limit: CassandraReplica.Limit, isReversed: Bool) {
     (self.node, self.table, self.limit, self.isReversed) = (node, table, limit, isReversed)
   }
@@ -143,6 +148,11 @@ private struct Scan {
       if !iterator.isTombstone || !isPurgeable(iterator.value) {
         guard admit(iterator.key) else { break }
         cells.append(ReplicaCell(key: iterator.key, value: iterator.value))
+      }
+      if iterator.isTombstone {
+        deadCellCount += 1
+      } else if lastLive != count {
+        (liveCount, lastLive) = (liveCount + 1, count)
       }
       try isReversed ? iterator.previous() : iterator.next()
     }

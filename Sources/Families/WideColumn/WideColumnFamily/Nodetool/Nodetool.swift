@@ -11,8 +11,6 @@ struct Nodetool: ClusterAccess {
   let cluster: RingCluster
   let database: CassandraRing
   let statement: StatementRun
-  /// The coordinator's engine.
-  let node: StorageNode
 
   var coordinator: RingMember { cluster.members[statement.coordinator] }
 
@@ -60,31 +58,32 @@ struct Nodetool: ClusterAccess {
 
   func noteChange() { cluster.changes += 1 }
 
-  func run(_ command: NodetoolCommand, tables ids: [UInt32]) throws(EngineError) -> String {
+  var members: [NodeStatus] {
+    cluster.present.map { member in
+      let isUp = cluster.gossip.liveNodes[coordinator.id].contains(member.id)
+      return NodeStatus(
+        describe(member),
+        member.status == .joining ? .joining : member.status == .leaving ? .leaving : .normal,
+        isUp: isUp, load: isUp ? (member.replica as? CassandraReplica)?.node.load : nil)
+    }
+  }
+
+  func shares(of keyspaces: [StorageNode.Keyspace]) -> [String: Double]? {
+    let strategies = keyspaces.map { database.strategy(named: $0.strategy, factors: $0.factors) }
+    guard strategies.allSatisfy({ $0 == strategies[0] }) else { return nil }
+    let shares = cluster.placement.ring.ownership(strategies.first ?? .simple(1))
+    return Dictionary(zip(cluster.members.map(\.name), shares)) { first, _ in first }
+  }
+
+  func replicas(of token: Int64, in id: UInt32) -> [ClusterNode] {
+    guard let table = database.table(id) else { return [] }
+    return cluster.placement.replicas(of: token, table.strategy).map {
+      describe(cluster.members[$0])
+    }
+  }
+
+  func cleanUp(_ ids: [UInt32]) throws(EngineError) -> [String] {
     let tables = ids.compactMap(database.table)
-    let lines: [String] =
-      switch command.verb {
-      case .status: status(of: command.arguments.first)
-      case .ring: ring(of: command.arguments.first)
-      case .describeCluster: description()
-      case .getEndpoints: try endpoints(of: command.arguments[2], in: tables)
-      case .repair: try repair(tables, isPrimaryOnly: command.isPrimaryOnly)
-      case .cleanup: try cleanUp(tables)
-      // The engine runs these.
-      case .flush, .compact, .help: []
-      }
-    return lines.joined(separator: "\n")
-  }
-
-  private func endpoints(of key: String, in tables: [RingTable]) throws(EngineError) -> [String] {
-    guard let table = tables.first else { return [] }
-    let token = try node.partition(ofKeyText: key, in: table.id).token
-    let replicas = cluster.placement.replicas(of: token, table.strategy).map { cluster.members[$0] }
-    guard !replicas.isEmpty else { return ["Keyspace '\(table.keyspace)' has no replicas."] }
-    return Self.aligned(replicas.map { [$0.address, $0.name] })
-  }
-
-  private func cleanUp(_ tables: [RingTable]) throws(EngineError) -> [String] {
     var count = 0
     for table in tables { count += try cluster.cleanUp(table, on: coordinator) }
     return [
@@ -92,7 +91,8 @@ struct Nodetool: ClusterAccess {
     ]
   }
 
-  private func repair(_ tables: [RingTable], isPrimaryOnly: Bool) throws(EngineError) -> [String] {
+  func repair(_ ids: [UInt32], isPrimaryOnly: Bool) throws(EngineError) -> [String] {
+    let tables = ids.compactMap(database.table)
     let ranges = isPrimaryOnly ? "its primary ranges" : "all ranges that it replicates"
     var lines = ["Starting a full repair on \(coordinator.name) of \(ranges)"]
     for table in tables {

@@ -1,14 +1,12 @@
 import EngineAPI
 
-extension StorageNode {
-  /// The token and key prefix of a partition, given its key as `nodetool getendpoints` takes it.
+extension WideColumnEngine {
+  /// Parses a partition key as `nodetool getendpoints` takes it.
   ///
   /// A scalar is written without quotes, and a collection, tuple or user type as a CQL literal. The
   /// values of a composite key are separated by `:`, and `\:` is a colon inside one of them.
-  package func partition(ofKeyText text: String, in id: UInt32) throws(EngineError)
-    -> (token: Int64, prefix: [UInt8])
+  func partition(ofKeyText text: String, in table: TableSchema) throws(EngineError) -> PartitionKey
   {
-    guard let table = core.schema.tablesByID[id] else { throw .missingTree(id) }
     guard !text.isEmpty else { throw .invalidRequest("Key may not be empty") }
     let columns = Array(table.partitionColumns)
     let parts = columns.count == 1 ? [text] : Self.components(of: text)
@@ -23,8 +21,7 @@ extension StorageNode {
     for (part, column) in zip(parts, columns) {
       values.append(try value(of: part, for: column, in: table))
     }
-    let key = try PartitionKey(checked: values)
-    return (key.token, key.prefix)
+    return try PartitionKey(checked: values)
   }
 
   private static func components(of text: String) -> [String] {
@@ -50,7 +47,7 @@ extension StorageNode {
     default: return try column.type.value(parsing: text)
     }
     var parser = CQLParser(Array(text.utf8))
-    let evaluation = core.context(keyspace: table.keyspace).evaluation
+    let evaluation = context(keyspace: table.keyspace).evaluation
     let receiver = Receiver(name: column.name, type: column.type)
     // A function call could consume random numbers, and looking up a key must change nothing.
     let hasCall = parser.tokens.indices.contains {
