@@ -164,7 +164,7 @@ extension KeyValueEngine {
     }
     guard let failure else { return reply }
     keyspace.statistics.pointee.commands[index].failed += 1
-    throw failure
+    throw MissingCommands.explaining(failure, of: command.name, words)
   }
 
   /// Handles a clock that moved back to before the expiry time of a deleted key. Replay would
@@ -179,9 +179,7 @@ extension KeyValueEngine {
   private func recordStatistics(_ index: Int, duration: UInt64, _ call: Call, in keyspace: Keyspace)
   {
     let statistics = keyspace.statistics
-    statistics.pointee.commandsProcessed += 1
-    statistics.pointee.commands[index].calls += 1
-    statistics.pointee.commands[index].nanoseconds += duration
+    statistics.pointee.noteCall(of: index, nanoseconds: duration, now: call.now)
     let limit = keyspace.settings.pointee.slowlogMicroseconds
     if limit >= 0, duration >= UInt64(limit) * 1000 {
       keyspace.slowlog.add(call.words, nanoseconds: duration, now: call.now, session: call.client)

@@ -1,3 +1,4 @@
+import EngineAPI
 import TestKit
 import Testing
 
@@ -14,5 +15,15 @@ import Testing
     }
     let harness = try Harness()
     try script.check(beforeBlock: { try harness.reset() }, harness.run)
+  }
+
+  @Test(arguments: [
+    ("SET k v IFEQ w", true), ("BITOP DIFF d a b", true), ("XADD s ACKED * f v", true),
+    ("SET ifeq v NOSUCH", false),
+  ])
+  func `an option of Redis 8 gets a hint`(command: String, isNewer: Bool) throws {
+    let harness = try Harness()
+    let error = #expect(throws: EngineError.self) { try harness.session().execute(command) }
+    #expect((error?.hint?.contains("an option of Redis 8") == true) == isNewer)
   }
 }

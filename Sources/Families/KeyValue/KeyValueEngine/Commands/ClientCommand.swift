@@ -109,7 +109,9 @@ enum ClientCommand {
     if session.tracking != nil { flags += "t" }
     if !session.touchesKeys { flags += "T" }
     let last = session.lastTrace.commandIndex
-    let command = last < 0 ? "NULL" : CommandTable.shared.commands[last].name
+    var command = last < 0 ? "NULL" : CommandTable.shared.commands[last].name
+    // The trace of the caller's own command is not complete yet.
+    if session === call.client { command = "client|\(call[1].text.lowercased())" }
     return "id=\(session.id) addr=\(address(of: session)) laddr=loupe name="
       + String(decoding: session.clientName, as: UTF8.self)
       + " flags=\(flags.isEmpty ? "N" : flags) db=\(session.databaseIndex)"

@@ -226,6 +226,10 @@ enum ConfigCommand {
         throw .reply("ERR CONFIG SET failed (possibly related to argument '\(name)') - \(fault)")
       }
     }
+    let isReplicated = call.client.engine.delegate != nil
+    call.client.inertSettings = names.sorted().filter {
+      settings.inert[$0] != nil && !(isReplicated && ReplicationSetting(name: $0) != nil)
+    }
     call.keyspace.settings.pointee = settings
     call.keyspace.slowlog.lengthMax = settings.slowlogLengthMax
     call.keyspace.slowlog.trim()

@@ -2,7 +2,8 @@ import Containers
 import EngineAPI
 import Storage
 
-/// INFO: sections of `name:value` lines.
+/// INFO: sections of `name:value` lines. A field that Loupe does not measure is left out, such as
+/// the process's resident memory and processor time.
 enum InfoCommand {
   private static let standard = [
     "server", "clients", "memory", "persistence", "stats", "replication", "cpu", "modules",
@@ -34,32 +35,32 @@ enum InfoCommand {
     let standalone = lines(of: section, call)
     guard let own = call.client.engine.delegate?.infoLines(of: section) else { return standalone }
     guard section != "replication" else { return own }
-    return standalone.map { line in
-      let name = String(line.prefix { $0 != ":" }) + ":"
-      return own.first { $0.hasPrefix(name) } ?? line
-    }
+    func name(_ line: String) -> Substring { line.prefix { $0 != ":" } }
+    return standalone.map { line in own.first { name($0) == name(line) } ?? line }
+      + own.filter { line in !standalone.contains { name($0) == name(line) } }
   }
 
   private static func lines(of section: String, _ call: Call) -> [String] {
     let statistics = call.keyspace.statistics.pointee
+    let inert = call.keyspace.settings.pointee.inert
     switch section {
     case "server":
       let uptime = max(0, call.now - statistics.openedMilliseconds) / 1000
       return [
         "redis_version:\(ServerIdentity.version)", "redis_git_sha1:00000000", "redis_git_dirty:0",
         "redis_mode:standalone", "os:Loupe", "arch_bits:64",
-        "run_id:\(runID(call.keyspace.hashSeed))", "tcp_port:0",
+        "run_id:\(runID(call.keyspace.hashSeed))",
         "server_time_usec:\(call.now * 1000)", "uptime_in_seconds:\(uptime)",
-        "uptime_in_days:\(uptime / 86_400)", "hz:10", "configured_hz:10",
+        "uptime_in_days:\(uptime / 86_400)", "configured_hz:\(inert["hz"] ?? "10")",
         "lru_clock:\(Keyspace.secondsClock(call.now))", "config_file:", "io_threads_active:0",
       ]
     case "clients":
       return [
         "connected_clients:\(call.client.engine.sessions.count)", "cluster_connections:0",
-        "maxclients:\(call.keyspace.settings.pointee.inert["maxclients"] ?? "10000")",
+        "maxclients:\(inert["maxclients"] ?? "10000")",
         "blocked_clients:\(call.keyspace.waits.count)",
         "tracking_clients:\(call.keyspace.watches.tracking.sessions.count)",
-        "clients_in_timeout_table:0",
+        "clients_in_timeout_table:\(call.keyspace.waits.timedCount)",
       ]
     case "memory": return memory(call)
     case "persistence": return persistence(call)
@@ -68,16 +69,9 @@ enum InfoCommand {
       return [
         "role:master", "connected_slaves:0", "master_failover_state:no-failover",
         "master_replid:\(runID(call.keyspace.hashSeed))", "master_repl_offset:0",
-        "second_repl_offset:-1", "repl_backlog_active:0", "repl_backlog_size:1048576",
+        "second_repl_offset:-1", "repl_backlog_active:0",
+        "repl_backlog_size:\(inert["repl-backlog-size"] ?? "1048576")",
         "repl_backlog_first_byte_offset:0", "repl_backlog_histlen:0",
-      ]
-    case "cpu":
-      let nanoseconds = (0..<CommandTable.shared.commands.count).reduce(UInt64(0)) {
-        $0 + statistics.commands[$1].nanoseconds
-      }
-      return [
-        "used_cpu_sys:0.000000",
-        "used_cpu_user:\(Math.format(Double(nanoseconds) / 1e9, decimals: 6))",
       ]
     case "errorstats":
       return statistics.errorCounts.sorted { $0.key < $1.key }.map {
@@ -110,19 +104,20 @@ enum InfoCommand {
     let used = call.keyspace.heap.usedBytes
     let settings = call.keyspace.settings.pointee
     let peak = max(used, call.keyspace.statistics.pointee.peakMemoryBytes)
-    let share = Math.format(Double(used) * 100 / Double(max(peak, 1)), decimals: 2)
+    let overhead = call.keyspace.tableSizeBytes
+    func percent(_ part: Int, of whole: Int) -> String {
+      Math.format(Double(part) * 100 / Double(max(whole, 1)), decimals: 2) + "%"
+    }
     return [
       "used_memory:\(used)", "used_memory_human:\(MemorySize.text(used))",
-      "used_memory_rss:\(used)", "used_memory_rss_human:\(MemorySize.text(used))",
       "used_memory_peak:\(peak)", "used_memory_peak_human:\(MemorySize.text(peak))",
-      "used_memory_peak_perc:\(share)%",
-      "used_memory_overhead:0", "used_memory_startup:0", "used_memory_dataset:\(used)",
-      "used_memory_dataset_perc:100.00%",
+      "used_memory_peak_perc:\(percent(used, of: peak))",
+      "used_memory_overhead:\(overhead)", "used_memory_dataset:\(used - overhead)",
+      "used_memory_dataset_perc:\(percent(used - overhead, of: used))",
     ] + scripts(call) + [
       "maxmemory:\(settings.maxMemoryBytes)",
       "maxmemory_human:\(MemorySize.text(settings.maxMemoryBytes))",
-      "maxmemory_policy:\(settings.evictionPolicy.rawValue)", "mem_fragmentation_ratio:1.00",
-      "mem_fragmentation_bytes:0", "mem_allocator:counted",
+      "maxmemory_policy:\(settings.evictionPolicy.rawValue)", "mem_allocator:counted",
       "active_defrag_running:0", "lazyfree_pending_objects:0",
     ]
   }
@@ -134,16 +129,19 @@ enum InfoCommand {
       "loading:0", "async_loading:0",
       "rdb_changes_since_last_save:\(statistics.changeCount - statistics.changeCountAtSnapshot)",
       "rdb_bgsave_in_progress:0", "rdb_last_save_time:\(statistics.lastSnapshotSeconds)",
-      "rdb_last_bgsave_status:ok", "rdb_last_bgsave_time_sec:0",
+      "rdb_last_bgsave_status:\(statistics.hasLastSaveFailed ? "err" : "ok")",
+      "rdb_last_bgsave_time_sec:\(statistics.lastSnapshotDurationSeconds)",
       "rdb_current_bgsave_time_sec:-1", "aof_enabled:1", "aof_rewrite_in_progress:0",
-      "aof_rewrite_scheduled:0", "aof_last_rewrite_time_sec:0",
+      "aof_rewrite_scheduled:0",
+      "aof_last_rewrite_time_sec:\(statistics.lastSnapshotDurationSeconds)",
       "aof_current_rewrite_time_sec:-1",
       "aof_last_write_status:\(call.client.engine.store.health.isHealthy ? "ok" : "err")",
       "aof_last_bgrewrite_status:"
         + (call.client.engine.store.rewriteFailure == nil ? "ok" : "err"),
       "aof_current_size:\(log?.segmentSizeBytes ?? 0)",
       "aof_buffer_length:\(log?.bufferedSizeBytes ?? 0)",
-      "aof_pending_bio_fsync:\(log?.unsyncedRecordCount ?? 0)",
+      // The log is synced in the foreground, so no job ever waits.
+      "aof_pending_bio_fsync:0",
     ]
   }
 
@@ -151,7 +149,8 @@ enum InfoCommand {
     [
       "total_connections_received:\(statistics.sessionsOpened)",
       "total_commands_processed:\(statistics.commandsProcessed)",
-      "instantaneous_ops_per_sec:0", "rejected_connections:0", "sync_full:0", "sync_partial_ok:0",
+      "instantaneous_ops_per_sec:\(statistics.commandsPerSecond(now: call.now))",
+      "rejected_connections:0", "sync_full:0", "sync_partial_ok:0",
       "sync_partial_err:0",
       "expired_subkeys:\(statistics.expiredFields)",
       "expired_keys:\(statistics.expiredKeys)", "evicted_keys:\(statistics.evictedKeys)",

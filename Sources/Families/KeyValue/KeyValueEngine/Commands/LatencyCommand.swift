@@ -89,10 +89,9 @@ enum LatencyCommand {
     for (index, command) in CommandTable.shared.commands.enumerated() {
       let counts = call.keyspace.statistics.pointee.commands[index]
       guard counts.calls > 0, wanted.isEmpty || wanted.contains(command.name) else { continue }
-      let mean = Int64(counts.nanoseconds) / Int64(counts.calls) / 1000
-      var bucket: Int64 = 1
-      while bucket < mean { bucket *= 2 }
-      let buckets: [Reply] = [.integer(bucket), .integer(Int64(counts.calls))]
+      let buckets = call.keyspace.statistics.pointee.latencyHistogram(of: index).flatMap {
+        [Reply.integer(Int64($0.microseconds)), .integer(Int64($0.count))]
+      }
       fields.append(.text(command.name))
       fields.append(
         call.client.fields([

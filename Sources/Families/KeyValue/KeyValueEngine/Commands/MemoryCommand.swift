@@ -45,15 +45,27 @@ enum MemoryCommand {
   private static func stats(_ call: Call) -> Reply {
     let used = Int64(call.keyspace.heap.usedBytes)
     let keys = Int64(call.keyspace.keyCount)
+    let overhead = Int64(call.keyspace.tableSizeBytes)
     let fields: [Reply] = [
       .text("peak.allocated"),
       .integer(max(used, Int64(call.keyspace.statistics.pointee.peakMemoryBytes))),
       .text("total.allocated"), .integer(used),
+      .text("overhead.total"), .integer(overhead),
       .text("keys.count"), .integer(keys),
       .text("keys.bytes-per-key"), .integer(keys == 0 ? 0 : used / keys),
-      .text("dataset.bytes"), .integer(used),
+      .text("dataset.bytes"), .integer(used - overhead),
     ]
     return call.client.protocolVersion == 3 ? .map(fields) : .array(fields)
+  }
+}
+
+extension Keyspace {
+  /// The slots of the databases' hash tables, which `\view kv.memory` shows as `tables`.
+  var tableSizeBytes: Int {
+    (0..<Self.databaseCount).reduce(0) { total, index in
+      let table = databases[index].pointee.table
+      return total + (table.main.slotCount + (table.old?.slotCount ?? 0)) * 8
+    }
   }
 }
 

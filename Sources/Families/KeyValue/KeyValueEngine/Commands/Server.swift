@@ -156,6 +156,11 @@ enum DebugCommand {
     case "reload":
       try call.client.engine.checkpoint()
       try call.client.engine.recover()
+      // Redis's snapshot has the access clocks only under a policy that uses them.
+      let policy = call.keyspace.settings.pointee.evictionPolicy
+      if policy.usesFrequency || policy == .allKeysLRU || policy == .volatileLRU {
+        call.client.engine.keyspace.copyAccessClocks(from: call.keyspace)
+      }
       return .ok
     default:
       throw .reply(

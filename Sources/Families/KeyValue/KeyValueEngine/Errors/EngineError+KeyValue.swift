@@ -57,9 +57,13 @@ extension EngineError {
 
   static func unknownCommand(_ words: Words, nearest: String?) -> EngineError {
     let arguments = words.dropFirst().prefix(20).map { "'\($0.text.prefix(128))' " }.joined()
-    return reply(
-      "ERR unknown command '\(words[0].text.prefix(128))', with args beginning with: \(arguments)",
-      .reference, hint: nearest.map { "Did you mean `\($0.uppercased())`?" })
+    let name = String(words[0].text.prefix(128))
+    let message = "ERR unknown command '\(name)', with args beginning with: \(arguments)"
+    // Clients detect a missing feature by the start of this message, and they never see a hint.
+    if let explanation = MissingCommands.explanation(of: name) {
+      return reply("\(message)(\(explanation))", .reference)
+    }
+    return reply(message, .reference, hint: nearest.map { "Did you mean `\($0.uppercased())`?" })
   }
 
   static func unknownSubcommand(_ word: Word, of command: String) -> EngineError {

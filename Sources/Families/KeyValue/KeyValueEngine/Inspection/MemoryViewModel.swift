@@ -106,13 +106,12 @@ extension MemoryViewModel {
     evictableCount = bound.evictableCount
     isEvictionDue = bound.isEvictionDue
     evictedCount = keyspace.statistics.pointee.evictedKeys
-    tableBytes = 0
+    tableBytes = keyspace.tableSizeBytes
     isSampled = keyspace.keyCount > Self.keysExaminedMax
     var byEncoding: [String: Kind] = [:]
     var left = Self.keysExaminedMax
     for index in 0..<Keyspace.databaseCount {
       let table = keyspace.databases[index].pointee.table
-      tableBytes += (table.main.slotCount + (table.old?.slotCount ?? 0)) * Self.slotSizeBytes
       for entry in table.entries.prefix(left) {
         left -= 1
         let name = "\(entry.typeName) \(entry.encodingName)"

@@ -27,6 +27,23 @@ extension Keyspace {
       ? Self.minutesClock(now) << 8 | Self.frequencyInitial : Self.secondsClock(now)
   }
 
+  /// Initializes the access clocks of the keys from a snapshot, which does not store them.
+  func markAllNew(now: Int64) {
+    for index in 0..<Self.databaseCount {
+      databases[index].pointee.table.forEach { markNew($0, now: now) }
+    }
+  }
+
+  /// Gives each key the access clock that it has in another keyspace.
+  func copyAccessClocks(from other: Keyspace) {
+    for index in 0..<Self.databaseCount {
+      databases[index].pointee.table.forEach { entry in
+        guard let old = other.databases[index].pointee.find(entry.key) else { return }
+        entry.accessClock = old.accessClock
+      }
+    }
+  }
+
   /// Seconds since the last access.
   func idleSeconds(_ entry: Entry, now: Int64) -> Int64 {
     Int64((Self.secondsClock(now) &- entry.accessClock) & 0xFF_FFFF)

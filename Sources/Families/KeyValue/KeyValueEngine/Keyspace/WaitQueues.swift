@@ -25,6 +25,9 @@ final class WaitQueues {
 
   var hasReadyKeys: Bool { !ready.isEmpty }
 
+  /// The number of waits that have a timeout.
+  var timedCount: Int { deadlines.count { !$0.isPostponed } }
+
   /// The earliest deadline.
   var nextDeadline: Int64? { deadlines.isEmpty ? nil : deadlines[0].deadline }
 

@@ -9,20 +9,25 @@ extension KeyValueEngine {
       try repairLog()
       try writeSnapshot()
     } catch {
+      keyspace.statistics.pointee.hasLastSaveFailed = true
       throw .notLogged(error)
     }
   }
 
   func writeSnapshot() throws(StorageError) {
     guard let log = store.log else { return }
+    let start = environment.time.monotonicNanoseconds
     try store.sync(at: environment.time.nowMilliseconds)
     try log.checkpoint(SnapshotFile.format) { (writer) throws(StorageError) in
       try SnapshotFile.write(keyspace, to: &writer)
     }
+    let duration = environment.time.monotonicNanoseconds &- start
+    keyspace.statistics.pointee.lastSnapshotDurationSeconds = Int(duration / 1_000_000_000)
     noteSnapshot()
   }
 
   func noteSnapshot() {
+    keyspace.statistics.pointee.hasLastSaveFailed = false
     keyspace.statistics.pointee.changeCountAtSnapshot = keyspace.changeCount
     keyspace.statistics.pointee.lastSnapshotSeconds = environment.time.nowMilliseconds / 1000
   }

@@ -68,10 +68,13 @@ extension KeyValueEngine {
       guard let record = CommandLog.decode(payload) else {
         throw RecordError(offset: 0, reason: "a record is not one of commands")
       }
+      // The keys of the snapshot must not seem more recently used than those of the log.
+      if newest.isEmpty { keyspace.markAllNew(now: record.time) }
       replay(record, for: replayer)
       if newest.count == RecoveryViewModel.recordsShownMax { newest.removeFirst() }
       newest.append((lsn, record))
     }
+    if newest.isEmpty { keyspace.markAllNew(now: environment.time.nowMilliseconds) }
     recoveryReport.newestRecords = newest.map {
       RecoveryViewModel.Line(lsn: $0.lsn, text: RecoveryViewModel.text($0.record))
     }

@@ -52,6 +52,10 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
   var ownedEngine: KeyValueEngine?
   /// Set by CLIENT TRACKING.
   var tracking: KeyTracking.Options?
+  /// The settings without effect to which the last CONFIG SET gave a value other than the default.
+  var inertSettings: [String] = []
+  /// Those that the session has already been notified of.
+  private var reportedSettings: Set<String> = []
   var splitter = WordSplitter()
   /// The trace of the last command, for `\why`.
   var lastTrace = Trace()
@@ -208,7 +212,18 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
 
   private func execute(line text: Word) throws(EngineError) -> Outcome {
     guard let words = try words(of: text) else { return .reply(.null) }
-    return try engine.execute(words, for: self)
+    let outcome = try engine.execute(words, for: self)
+    return inertSettings.isEmpty ? outcome : addingNotices(to: outcome)
+  }
+
+  /// Only the prompt has notices, and only a tag can carry them. Drivers get Redis's reply.
+  @inline(never)
+  private func addingNotices(to outcome: Outcome) -> Outcome {
+    defer { inertSettings = [] }
+    guard case .reply(.ok) = outcome else { return outcome }
+    let names = inertSettings.filter { reportedSettings.insert($0).inserted }
+    guard !names.isEmpty else { return outcome }
+    return .tag("OK", notices: names.map { "\($0) is stored but has no effect in Loupe" })
   }
 
   /// Splits a statement into words, which are valid until the next split. Returns nil if there are
