@@ -46,6 +46,7 @@ struct CommandTable: Sendable {
   }
 
   func unknownCommandError(_ words: [Word]) -> EngineError {
+    if let refusal = MissingTools.refusal(of: words) { return refusal }
     let typed = words.first?.text ?? ""
     let visible = commands.filter { !$0.isHidden }
     if commandGroups.contains(Self.normalized(typed)) {

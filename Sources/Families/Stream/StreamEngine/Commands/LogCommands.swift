@@ -117,9 +117,17 @@ enum LogCommands {
     let log = try call.partition()
     let start = try call.arguments.number("from", as: Int64.self) ?? log.startOffset
     let countMax = try call.arguments.number("max", as: Int.self, atLeast: 1) ?? 100
+    return .records(try batches(of: log, from: start, countMax: countMax, call.engine))
+  }
+
+  static func batches(
+    of log: PartitionLog, from start: Int64, to end: Int64 = .max, countMax: Int = .max,
+    _ engine: StreamEngine
+  ) throws(EngineError) -> [Record] {
     var records: [Record] = []
     try log.visitBatches(from: max(start, log.startOffset)) { (batch, header) throws(EngineError) in
-      try call.engine.environment.budget.charge(1024)
+      guard header.baseOffset < end else { return false }
+      try engine.environment.budget.charge(1024)
       let type: String =
         header.isControl
         ? TransactionMarker(batch: batch, header).map { $0.isCommit ? "COMMIT" : "ABORT" } ?? "-"
@@ -134,7 +142,7 @@ enum LogCommands {
       ])
       return records.count < countMax
     }
-    return .records(records)
+    return records
   }
 
   private static func append(_ call: Call) throws(EngineError) -> Outcome {

@@ -64,13 +64,16 @@ enum PerformanceCommands {
     _ count: Int, _ sizeBytes: Int, since start: UInt64, _ call: Call
   ) -> Outcome {
     let end = call.engine.environment.time.monotonicNanoseconds
-    let seconds = max(Double(end &- start) / 1e9, 1e-9)
+    // No time passes on a virtual clock, so there is no rate.
+    let seconds = Double(end &- start) / 1e9
     return .records([
       [
         "records": .number(count), "mb": .double(rounded(Double(sizeBytes) / 1_048_576)),
         "seconds": .double(rounded(seconds)),
-        "records_per_second": .number(Int(min(Double(count) / seconds, 1e15))),
-        "mb_per_second": .double(rounded(Double(sizeBytes) / 1_048_576 / seconds)),
+        "records_per_second": seconds > 0
+          ? .number(Int(min(Double(count) / seconds, 1e15))) : .null,
+        "mb_per_second": seconds > 0
+          ? .double(rounded(Double(sizeBytes) / 1_048_576 / seconds)) : .null,
       ]
     ])
   }

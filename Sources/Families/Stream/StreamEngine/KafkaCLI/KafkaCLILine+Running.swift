@@ -17,6 +17,7 @@ extension KafkaCLILine {
     case .leaderElection: return try shell.electLeaders()
     case .reassignPartitions: return try shell.reassignPartitions()
     case .metadataQuorum: return try shell.describeQuorum()
+    case .logDirectories: return try shell.describeDirectories()
     case .dumpLog: return try shell.dumpLog()
     case .producerTest, .consumerTest: return try shell.measure(isProducer: tool == .producerTest)
     case .deleteRecords: return try shell.deleteRecords()
@@ -63,7 +64,7 @@ struct KafkaCLI {
     }
   }
 
-  // MARK: - Transactions, files, performance
+  // MARK: - Transactions and performance
 
   func transactions() throws(EngineError) -> Outcome {
     switch options.action {
@@ -74,22 +75,6 @@ struct KafkaCLI {
       let partition = try options.number("--partition") ?? 0
       return try run("log.producers", on: "\(try options.required("--topic"))/\(partition)")
     }
-  }
-
-  /// Runs `kafka-dump-log --files /var/kafka/orders-0/00000000000000000000.log`.
-  func dumpLog() throws(EngineError) -> Outcome {
-    let files = try options.required("--files")
-    guard !files.contains(",") else { throw Self.unsupported("Option --files takes one file here") }
-    let path = files.split(separator: "/")
-    guard let name = path.dropLast().last ?? path.last, let partition = TopicPartition(String(name))
-    else { throw .usage("the path must include the partition's directory: orders-0/…") }
-    let batches = try run("log.dump", on: "\(partition.topic)/\(partition.partition)")
-    guard options.has("--print-data-log") || options.has("--deep-iteration") else { return batches }
-    let log = try broker.partition(partition)
-    let stretch = RecordFeed.PartitionRange(log: log, offset: log.startOffset, end: log.endOffset)
-    let feed = RecordFeed(
-      [stretch], isCommittedOnly: false, countMax: .max, recorder: broker.itemRecorder)
-    return .rows(try LogRows(feed))
   }
 
   func measure(isProducer: Bool) throws(EngineError) -> Outcome {

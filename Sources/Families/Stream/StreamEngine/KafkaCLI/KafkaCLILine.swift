@@ -24,6 +24,7 @@ struct KafkaCLILine {
     case getOffsets = "kafka-get-offsets"
     case deleteRecords = "kafka-delete-records"
     case dumpLog = "kafka-dump-log"
+    case logDirectories = "kafka-log-dirs"
     case transactions = "kafka-transactions"
     case producerTest = "kafka-producer-perf-test"
     case consumerTest = "kafka-consumer-perf-test"
@@ -44,7 +45,7 @@ struct KafkaCLILine {
   }
 
   /// Shell prompts and wrapper commands that may precede a tool's name.
-  private static let commandPrefixes: Set<String> = [
+  static let commandPrefixes: Set<String> = [
     "$", "%", ">", "sudo", "docker", "podman", "kubectl",
   ]
 

@@ -15,6 +15,7 @@ extension KafkaCLILine.Tool {
     case .reassignPartitions: .reassignPartitions
     case .metadataQuorum: .metadataQuorum
     case .dumpLog: .dumpLog
+    case .logDirectories: .logDirectories
     case .transactions: .transactions
     case .producerTest: .producerTest
     case .consumerTest: .consumerTest
@@ -141,6 +142,10 @@ extension ToolSyntax {
       --transaction-log-decoder --cluster-metadata-decoder --key-decoder-class
       --value-decoder-class --skip-record-metadata
       """)
+
+  fileprivate static let logDirectories = ToolSyntax(
+    actions: ["--describe": "--topic-list= --broker-list="],
+    common: "--bootstrap-server=* --command-config=")
 
   fileprivate static let transactions = ToolSyntax(
     actions: [
