@@ -77,7 +77,11 @@ final class QueueEngine: Engine {
     if name == ManagementRequest.command {
       return try ManagementAPI.run(try ManagementRequest(words: words), self)
     }
-    guard let (tool, arguments) = ToolLine.find(words) else { throw QueueManual.unknown(name) }
+    guard let (tool, arguments) = ToolLine.find(words) else {
+      let isProgram = name.hasPrefix("rabbitmq-")
+      throw (isProgram ? MissingFeatures.refusal(ofCommand: name) : nil)
+        ?? QueueManual.unknown(name)
+    }
     switch tool {
     case AdminTool.name: return try AdminTool.run(arguments, session)
     case ControlTool.queuesToolName:

@@ -28,6 +28,9 @@ enum ControlTool {
     as tool: String = name
   ) throws(EngineError) -> Outcome {
     let tasks = tool == Self.name ? Self.subcommands : queuesToolSubcommands
+    // A missing command is reported before its options, which are unknown too.
+    let first = parts.first.map { String(decoding: $0, as: UTF8.self) } ?? ""
+    if let refusal = MissingFeatures.refusal(ofCommand: first) { throw refusal }
     var arguments = try ToolArguments(parts, of: tool, known: knownOptions)
     arguments.attachment = attachment
     guard let name = arguments.words.first else {
@@ -87,6 +90,7 @@ enum ControlTool {
   }
 
   private static func unknown(_ name: String, isCluster: Bool) -> EngineError {
+    if let refusal = MissingFeatures.refusal(ofCommand: name) { return refusal }
     let changesNodes = ["stop", "stop_app", "start_app", "shutdown"].contains(name)
     if isCluster, changesNodes || name.contains("cluster") || name.contains("sync_queue") {
       return EngineError(

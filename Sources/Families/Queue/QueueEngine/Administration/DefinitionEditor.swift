@@ -98,6 +98,7 @@ struct DefinitionEditor {
     try Policy.check(policy.definition, isOperatorPolicy: isOperators)
     if isAddingNewDefinition { try Policy.checkEnumValues(policy.definition) }
     if broker.cluster != nil { try ClusterContext.check(policy.definition) }
+    broker.inertSettings.formUnion(InertSettings.names(inPolicy: policy.definition))
     if isOperators {
       host.operatorPolicies.removeAll { $0.name == policy.name }
       host.operatorPolicies.append(policy)
@@ -128,7 +129,9 @@ struct DefinitionEditor {
     let isDelayed = type == Exchange.delayedType
     let kindName = isDelayed ? arguments[field: "x-delayed-type"]?.string ?? "" : type
     guard let kind = Exchange.Kind(rawValue: kindName) else {
-      throw .usage("unknown exchange type '\(type)' of exchange '\(name)'")
+      throw .usage(
+        "unknown exchange type '\(type)' of exchange '\(name)'",
+        hint: MissingFeatures.hint(exchangeType: type))
     }
     let exchange = Exchange(
       name: name, kind: kind, isDelayed: isDelayed, isDurable: definition.flag("durable"),
@@ -160,6 +163,9 @@ struct DefinitionEditor {
     let number =
       broker.wal.isReplaying ? definition.number("number").map { UInt64($0.magnitude) } : nil
     let queue = broker.makeQueue(plan, number: number, in: host)
+    if isAddingNewDefinition {
+      broker.inertSettings.formUnion(InertSettings.names(inArguments: plan.arguments))
+    }
     if queue.isDurable { broker.wal.define(.queue(queue)) }
   }
 

@@ -49,7 +49,7 @@ extension ControlTool {
   }
 
   static func cells(of queue: Queue, _ broker: Broker) -> ListRows.Cells {
-    let ready = queue.readyCount
+    let (ready, resident) = (queue.readyCount, inMemory(queue))
     let policy = queue.host.policies.first { $0.name == queue.policy }
     let bounds = queue.host.operatorPolicies.first { $0.name == queue.operatorPolicy }
     let definition = PolicyValues(policy, bounds).fields.json.serialized()
@@ -65,18 +65,28 @@ extension ControlTool {
       ("single_active_consumer_tag", queue.activeConsumer?.tag ?? ""),
       ("messages_ready", "\(ready)"), ("messages_unacknowledged", "\(queue.unackedCount)"),
       ("messages", "\(ready + queue.unackedCount)"),
-      (
-        "messages_ram",
-        "\(queue.levels.reduce(queue.unackedCount) { $0 + $1.countInMemory })"
-      ),
+      ("messages_ram", "\(resident.count)"),
       ("messages_persistent", "\(persistentCount(of: queue, broker))"),
       ("message_bytes", "\(queue.readySizeBytes + queue.unackedSizeBytes)"),
       ("message_bytes_ready", "\(queue.readySizeBytes)"),
       ("message_bytes_unacknowledged", "\(queue.unackedSizeBytes)"),
       ("consumers", "\(queue.consumerCount)"),
-      ("memory", "\(queue.levels.reduce(0) { $0 + $1.countInMemory } * 128)"),
+      ("memory", "\(resident.sizeBytes + resident.count * MemoryUsage.entrySizeBytes)"),
       ("state", "running"), ("type", queue.kind.rawValue),
     ]
+  }
+
+  /// The messages that are not paged out, and the size of their bodies.
+  private static func inMemory(_ queue: Queue) -> (count: Int, sizeBytes: Int) {
+    if let tail = queue.stream?.tail.elements {
+      return (tail.count, tail.reduce(0) { $0 + $1.sizeBytes })
+    }
+    return (
+      queue.levels.reduce(queue.unackedCount + queue.returned.count) { $0 + $1.countInMemory },
+      queue.levels.reduce(queue.unackedSizeBytes + queue.returned.sizeBytes) {
+        $0 + $1.sizeBytesInMemory
+      }
+    )
   }
 
   private static func persistentCount(of queue: Queue, _ broker: Broker) -> Int {

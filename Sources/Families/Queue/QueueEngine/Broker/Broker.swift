@@ -33,6 +33,8 @@ final class Broker {
   var changeCount = 0
   /// The trace of the running statement, for `\why`.
   var trace = Trace()
+  /// The settings without effect in the last queues and policies defined, for the prompt's notices.
+  var inertSettings: Set<String> = []
   var lastPublication = LastPublication()
   /// Set only while a view is open.
   var itemRecorder: ItemRecorder?

@@ -42,7 +42,8 @@ struct Policy {
         throw .usage(
           "Validation failed: [{\(ErlangText.binary(field.name)),\(ErlangText.term(field.value))}] "
             + "are not recognised policy settings",
-          hint: NearestName.hint(field.name, among: isOperatorPolicy ? operatorKeys : keys))
+          hint: MissingFeatures.hint(policyKey: field.name)
+            ?? NearestName.hint(field.name, among: isOperatorPolicy ? operatorKeys : keys))
       }
       let isValid =
         numericKeys.contains(field.name)

@@ -87,7 +87,8 @@ struct ExchangeHandler {
       let known = Exchange.Kind.allCases.map(\.rawValue) + [Exchange.delayedType]
       throw .amqp(
         .commandInvalid, "unknown exchange type '\(plan.type)'",
-        hint: NearestName.hint(plan.type, among: known)
+        hint: MissingFeatures.hint(exchangeType: plan.type) ?? NearestName.hint(
+          plan.type, among: known)
           ?? "types are \(known.joined(separator: ", "))")
     }
     return (kind, false)

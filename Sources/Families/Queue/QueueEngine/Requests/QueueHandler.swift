@@ -74,6 +74,7 @@ struct QueueHandler {
     // An exclusive queue is never durable, because its connection cannot survive a restart.
     plan.isDurable = plan.isDurable && !plan.isExclusive
     let queue = broker.makeQueue(plan, in: host)
+    broker.inertSettings = Set(InertSettings.names(inArguments: plan.arguments))
     broker.queues.noteUse(of: queue)
     if plan.isExclusive {
       queue.owner = connection

@@ -16,6 +16,8 @@ final class QueueSession: Session {
   /// The tags of consumers on a real broker whose deliveries are shown without default-valued
   /// fields.
   var briefConsumers: Set<String> = []
+  /// The settings without effect that the session has already been notified of.
+  var reportedSettings: Set<String> = []
 
   init(name: String, engine: QueueEngine) {
     self.name = name
@@ -58,7 +60,10 @@ final class QueueSession: Session {
       throw .usage("commands take no parameters; put the values in the command")
     }
     let (words, attachment) = try Self.split(statement)
-    return try engine.execute(words, attachment: attachment, for: self)
+    engine.broker.inertSettings = []
+    let outcome = try engine.execute(words, attachment: attachment, for: self)
+    let inert = engine.broker.inertSettings
+    return inert.isEmpty ? outcome : addingNotices(for: inert.sorted(), to: outcome)
   }
 
   /// Splits a statement into the command's words and the attached file that follows it.

@@ -9,7 +9,7 @@ struct MemoryUsage {
   private(set) var unackedCount = 0
 
   /// The approximate per-message overhead in bytes.
-  private static let entrySizeBytes = 128
+  static let entrySizeBytes = 128
 
   /// Updates the transient byte counts after an in-memory-only message is added or removed.
   mutating func noteTransient(_ entry: QueuedMessage, in queue: Queue, isRemoved: Bool = false) {

@@ -1,0 +1,58 @@
+import EngineAPI
+
+/// The queue arguments and policy keys that Loupe stores but does not act on.
+enum InertSettings {
+  private static let keys = [
+    "max-in-memory-length", "max-in-memory-bytes", "queue-version", "dead-letter-strategy",
+    "queue-leader-locator", "queue-master-locator",
+  ]
+  /// The values that describe what Loupe does anyway.
+  private static let honored = ["at-most-once", "client-local"]
+
+  /// Includes the `x-` arguments of plugins and of later versions, which RabbitMQ 3.10 ignores too.
+  static func names(inArguments arguments: FieldTable) -> [String] {
+    let known = QueueArguments.classic + QueueArguments.quorum + QueueArguments.stream
+    return arguments.filter {
+      $0.name.hasPrefix("x-")
+        && (!known.contains($0.name) || isInert(String($0.name.dropFirst(2)), $0.value))
+    }.map(\.name)
+  }
+
+  static func names(inPolicy definition: FieldTable) -> [String] {
+    definition.filter {
+      isInert($0.name, $0.value) || $0.name == "initial-cluster-size" || $0.name.hasPrefix("ha-")
+        || $0.name.hasPrefix("federation-")
+    }.map(\.name)
+  }
+
+  private static func isInert(_ key: String, _ value: FieldValue) -> Bool {
+    keys.contains(key) && !honored.contains(value.string ?? "")
+  }
+}
+
+extension QueueSession {
+  /// Adds a notice for each setting without effect that this session uses for the first time.
+  func addingNotices(for names: [String], to outcome: Outcome) -> Outcome {
+    let notices = names.filter { reportedSettings.insert($0).inserted }.map {
+      "\($0) is stored but has no effect in Loupe"
+    }
+    guard !notices.isEmpty else { return outcome }
+    switch outcome {
+    case .tag(let text, let own): return .tag(text, notices: own + notices)
+    // Records cannot carry notices, so the result of `queue.declare` becomes a row.
+    case .records(let records) where records.count == 1:
+      var batch = RowBatch(columnCount: 3)
+      batch.append(records[0].text("queue"))
+      for name in ["messages", "consumers"] {
+        guard case .int64(let count)? = records[0][field: name] else { return outcome }
+        batch.append("\(count)")
+      }
+      let counts = ["messages", "consumers"].map { Column($0, type: "integer", kind: .number) }
+      let rows = RowList(
+        columns: [Column("queue", type: "text", kind: .text)] + counts, batch: batch)
+      rows.notices = notices
+      return .rows(rows)
+    default: return outcome
+    }
+  }
+}
