@@ -64,6 +64,7 @@ public final class FamilyHarness {
         try runCommand(line.dropFirst().split(separator: " ").map(String.init), to: output)
       } else {
         try renderer.render(try execute(line), to: output)
+        renderer.render(noticesOf: .tag("", notices: last?.session.takeNotices() ?? []), to: output)
       }
     } catch {
       hadDiskError = error.category == .device

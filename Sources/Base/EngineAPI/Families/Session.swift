@@ -35,6 +35,10 @@ public protocol Session: AnyObject {
   /// - Returns: the number of bytes examined or skipped, which need not be passed again.
   func prefetch(_ text: Span<UInt8>) -> Int
 
+  /// The last statement's notices, if its outcome is a reply or records, which have no room for any.
+  /// A second call returns none.
+  func takeNotices() -> [String]
+
   // MARK: - Canceling and closing
 
   /// Cancels the session's blocked statement, after Ctrl-C or a closed connection.
@@ -84,6 +88,8 @@ extension Session {
   public func execute(pipeline input: Span<UInt8>, into results: inout PipelineResults) {}
 
   public func prefetch(_ text: Span<UInt8>) -> Int { text.count }
+
+  public func takeNotices() -> [String] { [] }
 
   /// Does nothing by default, for families whose statements never block.
   public func cancelWait() {}

@@ -5,8 +5,10 @@ import Workbench
 
 /// Asynchronous events: finished waits and incoming messages.
 extension Console {
-  /// Shows the results of unblocked statements and any incoming messages.
+  /// Shows a statement's remaining notices, the results of unblocked statements and any incoming
+  /// messages.
   func showEvents(of session: HostedSession) {
+    printer.warn(session.session.takeNotices())
     show(session.host.takeEvents(), beside: session)
   }
 

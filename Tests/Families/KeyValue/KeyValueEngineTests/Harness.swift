@@ -85,6 +85,7 @@ final class Harness {
     var lines: [String] = []
     do throws(EngineError) {
       lines.append(rendered(try session(name).execute(command)))
+      lines += session(name).takeNotices().map { "NOTICE: \($0)" }
     } catch {
       lines.append(rendered(error))
     }

@@ -212,18 +212,15 @@ final class KeyValueSession: Session, PromptSupport, ImportExportSupport {
 
   private func execute(line text: Word) throws(EngineError) -> Outcome {
     guard let words = try words(of: text) else { return .reply(.null) }
-    let outcome = try engine.execute(words, for: self)
-    return inertSettings.isEmpty ? outcome : addingNotices(to: outcome)
+    return try engine.execute(words, for: self)
   }
 
-  /// Only the prompt has notices, and only a tag can carry them. Drivers get Redis's reply.
-  @inline(never)
-  private func addingNotices(to outcome: Outcome) -> Outcome {
+  func takeNotices() -> [String] {
+    guard !inertSettings.isEmpty else { return [] }
     defer { inertSettings = [] }
-    guard case .reply(.ok) = outcome else { return outcome }
-    let names = inertSettings.filter { reportedSettings.insert($0).inserted }
-    guard !names.isEmpty else { return outcome }
-    return .tag("OK", notices: names.map { "\($0) is stored but has no effect in Loupe" })
+    return inertSettings.filter { reportedSettings.insert($0).inserted }.map {
+      "\($0) is stored but has no effect in Loupe"
+    }
   }
 
   /// Splits a statement into words, which are valid until the next split. Returns nil if there are

@@ -31,28 +31,12 @@ enum InertSettings {
 }
 
 extension QueueSession {
-  /// Adds a notice for each setting without effect that this session uses for the first time.
-  func addingNotices(for names: [String], to outcome: Outcome) -> Outcome {
-    let notices = names.filter { reportedSettings.insert($0).inserted }.map {
+  /// A notice for each setting without effect that this session has used for the first time.
+  func takeNotices() -> [String] {
+    guard !inertSettings.isEmpty else { return [] }
+    defer { inertSettings = [] }
+    return inertSettings.filter { reportedSettings.insert($0).inserted }.map {
       "\($0) is stored but has no effect in Loupe"
-    }
-    guard !notices.isEmpty else { return outcome }
-    switch outcome {
-    case .tag(let text, let own): return .tag(text, notices: own + notices)
-    // Records cannot carry notices, so the result of `queue.declare` becomes a row.
-    case .records(let records) where records.count == 1:
-      var batch = RowBatch(columnCount: 3)
-      batch.append(records[0].text("queue"))
-      for name in ["messages", "consumers"] {
-        guard case .int64(let count)? = records[0][field: name] else { return outcome }
-        batch.append("\(count)")
-      }
-      let counts = ["messages", "consumers"].map { Column($0, type: "integer", kind: .number) }
-      let rows = RowList(
-        columns: [Column("queue", type: "text", kind: .text)] + counts, batch: batch)
-      rows.notices = notices
-      return .rows(rows)
-    default: return outcome
     }
   }
 }

@@ -16,7 +16,8 @@ final class QueueSession: Session {
   /// The tags of consumers on a real broker whose deliveries are shown without default-valued
   /// fields.
   var briefConsumers: Set<String> = []
-  /// The settings without effect that the session has already been notified of.
+  /// The settings without effect that the last command used, and those already reported.
+  var inertSettings: [String] = []
   var reportedSettings: Set<String> = []
 
   init(name: String, engine: QueueEngine) {
@@ -62,8 +63,8 @@ final class QueueSession: Session {
     let (words, attachment) = try Self.split(statement)
     engine.broker.inertSettings = []
     let outcome = try engine.execute(words, attachment: attachment, for: self)
-    let inert = engine.broker.inertSettings
-    return inert.isEmpty ? outcome : addingNotices(for: inert.sorted(), to: outcome)
+    if !engine.broker.inertSettings.isEmpty { inertSettings = engine.broker.inertSettings.sorted() }
+    return outcome
   }
 
   /// Splits a statement into the command's words and the attached file that follows it.

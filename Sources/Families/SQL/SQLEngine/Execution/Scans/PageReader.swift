@@ -13,6 +13,7 @@ struct PageReader {
   /// The heap page and the leaf that the scan holds. Staying on them is no new access.
   private var block = -1
   private var leaf: Int?
+  private var hasPostingLists = false
   private var ringCount = 0
   private var weight = 1
 
@@ -52,7 +53,9 @@ struct PageReader {
     } else {
       (leaf, block) = (pages.descend(to: key, weight: weight), -1)
     }
-    if let leaf { pages.noteScan(ofLeaf: leaf) }
+    guard let leaf else { return }
+    pages.noteScan(ofLeaf: leaf)
+    hasPostingLists = pages.fills[leaf].postingSizeBytesMax > 0
   }
 
   private mutating func sample() {
@@ -91,18 +94,19 @@ struct PageReader {
   }
 
   /// Visits the pages that the visibility map does not mark, as an index-only scan does. It skips
-  /// the entries that an earlier scan found dead.
+  /// the entries that an earlier scan found dead. A posting list can be marked only as a whole.
   /// - Returns: the number of heap fetches.
   mutating func checkVisibility(of entries: [TreeKey]) -> Int {
     guard weight > 0 || layout.hintedCount > 0 else { return 0 }
     var count = 0
-    for entry in entries {
+    for (index, entry) in entries.enumerated() {
       guard let (line, location) = layout.line(of: entry.version), !line.isKilled,
         !layout.blocks[location.block].isAllVisible,
         layout.endsChain(line, context.visibility.manager)
       else { continue }
       count += 1
-      if line.state == .dead || line.isEnded,
+      let isInList = hasPostingLists && index + 1 < entries.count && entries[index + 1].hasKey(of: entry)
+      if line.state == .dead || line.isEnded, !isInList,
         context.deadVersions.contains(layout.header(of: entry.version))
       {
         layout.blocks[location.block].lines[location.offset - 1].isKilled = true

@@ -74,9 +74,7 @@ struct IndexPageReader {
     var dead = DeadVersions(session.engine)
     let entries = pages.entries(ofLeaf: position, &dead, includesDead: true)
     let (heap, tuples) = (pages.heap, pages.tuples)
-    // Duplicates are merged only once they would not fit otherwise.
-    let plain = entries.reduce(0) { $0 + tuples.sizeBytes(of: $1, in: heap) + 4 }
-    let limit = plain > pages.fills[position].sizeBytes ? IndexTupleLayout.postingSizeBytesMax : 0
+    let limit = pages.fills[position].postingSizeBytesMax
     var items: [Item] = []
     tuples.forEachTuple(of: entries, in: heap, postingSizeBytesMax: limit) { tuple in
       let rows = entries[tuple.entries].compactMap { heap.layout.indexedLocation(of: $0.version) }

@@ -46,10 +46,8 @@ enum PageStatisticsExtensions {
     }
     let layout = try PageFunction.table(name, session).heap.layout
     var (live, dead) = ((count: 0, sizeBytes: 0), (count: 0, sizeBytes: 0))
-    var (freeSizeBytes, removable) = (0, DeadVersions(session.engine))
+    var freeSizeBytes = 0
     for number in layout.blocks.indices {
-      // This is a sequential scan, so it prunes.
-      if layout.isWorthPruning(number) { layout.pruneIfPossible(number, &removable) }
       for line in layout.lines(of: number) where line.state == .normal {
         if layout.header(of: line.version).isDead(session.database.transactions) {
           dead = (dead.count + 1, dead.sizeBytes + line.sizeBytes)

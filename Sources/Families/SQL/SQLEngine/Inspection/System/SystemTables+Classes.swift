@@ -185,7 +185,9 @@ extension SystemTables {
     }
     guard ["i", "S", "t"].contains(kind), id >= Catalog.firstUserID else { return .init() }
     let sizeBytes = RelationSizes(session: session).size(of: id) ?? 0
-    return .init(pageCount: sizeBytes / HeapBlock.sizeBytes, rowCount: kind == "S" ? 1 : -1)
+    let table = session.catalog.index(id).flatMap { session.heap(of: $0.relation) }
+    let rowCount = table.map { max(0, $0.layout.statistics.rowCount) } ?? (kind == "S" ? 1 : -1)
+    return .init(pageCount: sizeBytes / HeapBlock.sizeBytes, rowCount: rowCount)
   }
 
   private static func attributeRows(_ reader: CatalogReader, _ index: IndexDefinition)

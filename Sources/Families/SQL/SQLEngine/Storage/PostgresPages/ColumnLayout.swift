@@ -4,8 +4,8 @@ import EngineAPI
 /// compress them or move them out of line.
 ///
 /// **Source:** PostgreSQL 15, manual, "Database Page Layout"; `numeric.c`, `array.h` and `jsonb.h`.
-/// **Differs:** the sizes of composite values, and of types that Loupe keeps as text (such as
-/// `tsvector`), are estimates.
+/// **Differs:** the sizes of ranges, composite values and the types that Loupe keeps as text (such
+/// as `tsvector`) are estimates.
 struct ColumnLayout: Equatable, Sendable {
   /// The letters of `pg_attribute.attstorage`.
   enum Storage: UInt8 { case plain = 0x70, external = 0x65, extended = 0x78, main = 0x6D }

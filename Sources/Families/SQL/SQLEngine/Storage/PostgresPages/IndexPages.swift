@@ -17,6 +17,8 @@ final class IndexPages {
     var entryCount = 0
     /// Whether a scan has had the chance to mark the leaf's dead entries since the last cleanup.
     var wasScanned = false
+    /// The limit with which duplicates were last merged; 0 if they have not been.
+    var postingSizeBytesMax = 0
   }
 
   /// The fill factor of internal pages, and of a leaf that holds only one key.
@@ -49,11 +51,11 @@ final class IndexPages {
     structure = IndexStructure(fanOut: max(2, fanOut), fileNode: storage)
     let postingMax = tuples.isUnique ? 0 : IndexTupleLayout.builtPostingSizeBytesMax
     let limit = tuples.fillSizeBytes
-    var fill = Fill()
+    var fill = Fill(postingSizeBytesMax: postingMax)
     tuples.forEachTuple(of: entries, in: heap, postingSizeBytesMax: postingMax) { tuple in
       if fill.entryCount > 0, fill.sizeBytes + tuple.sizeBytes > limit {
         fills.append(fill)
-        fill = Fill()
+        fill = Fill(postingSizeBytesMax: postingMax)
       }
       if fill.entryCount == 0 { structure.addLeaf(from: entries[tuple.entries.lowerBound]) }
       fill.sizeBytes += tuple.sizeBytes
@@ -171,7 +173,12 @@ final class IndexPages {
     // Assume that the dead entries are spread evenly among the others.
     func scaled(_ amount: Int) -> Int { amount + amount * deadCount / max(1, entries.count) }
     let total = items.reduce(0) { $0 + $1.sizeBytes }
-    fills[position] = Fill(sizeBytes: scaled(total), entryCount: entries.count + deadCount)
+    func fill(_ sizeBytes: Int, _ entryCount: Int) -> Fill {
+      Fill(
+        sizeBytes: scaled(sizeBytes), entryCount: scaled(entryCount),
+        postingSizeBytesMax: items.count < entries.count ? IndexTupleLayout.postingSizeBytesMax : 0)
+    }
+    fills[position] = fill(total, entries.count)
     guard scaled(total) > capacity, items.count > 1 else { return }
     var limit = min(scaled(total) / 2, tuples.fillSizeBytes)
     if entries[0].hasKey(of: entries[entries.count - 1]) {
@@ -182,13 +189,10 @@ final class IndexPages {
     var (current, left, part) = (position, total, Fill())
     for item in items {
       if part.entryCount > 0, scaled(part.sizeBytes + item.sizeBytes) > limit {
-        fills[current] = Fill(
-          sizeBytes: scaled(part.sizeBytes), entryCount: scaled(part.entryCount))
+        fills[current] = fill(part.sizeBytes, part.entryCount)
         left -= part.sizeBytes
         let first = item.entries.lowerBound
-        current = addLeaf(
-          from: entries[first],
-          Fill(sizeBytes: scaled(left), entryCount: scaled(entries.count - first)))
+        current = addLeaf(from: entries[first], fill(left, entries.count - first))
         guard scaled(left) > capacity else { return }
         part = Fill()
       }
@@ -214,6 +218,7 @@ final class IndexPages {
     var dead = DeadVersions(engine)
     var (leaves, kept, deleted) = ([IndexStructure.Leaf](), [Fill](), [Int]())
     for (position, old) in fills.enumerated() {
+      file.read(structure.leaves[position].block)
       let count = entries(ofLeaf: position, &dead).count
       // The rightmost leaf is never deleted.
       guard count > 0 || position == fills.count - 1 else {
@@ -222,7 +227,9 @@ final class IndexPages {
       }
       leaves.append(structure.leaves[position])
       let size = old.sizeBytes * min(count, old.entryCount) / max(1, old.entryCount)
-      kept.append(Fill(sizeBytes: size, entryCount: count))
+      if count < old.entryCount { file.markDirty(structure.leaves[position].block) }
+      kept.append(
+        Fill(sizeBytes: size, entryCount: count, postingSizeBytesMax: old.postingSizeBytesMax))
     }
     guard !leaves.isEmpty else { return }
     leaves[0].lowest = .below([])
