@@ -16,6 +16,9 @@ final class QueueSession: Session {
   /// The tags of consumers on a real broker whose deliveries are shown without default-valued
   /// fields.
   var briefConsumers: Set<String> = []
+  /// The settings without effect that the last command used, and those already reported.
+  var inertSettings: [String] = []
+  var reportedSettings: Set<String> = []
 
   init(name: String, engine: QueueEngine) {
     self.name = name
@@ -58,7 +61,10 @@ final class QueueSession: Session {
       throw .usage("commands take no parameters; put the values in the command")
     }
     let (words, attachment) = try Self.split(statement)
-    return try engine.execute(words, attachment: attachment, for: self)
+    engine.broker.inertSettings = []
+    let outcome = try engine.execute(words, attachment: attachment, for: self)
+    if !engine.broker.inertSettings.isEmpty { inertSettings = engine.broker.inertSettings.sorted() }
+    return outcome
   }
 
   /// Splits a statement into the command's words and the attached file that follows it.

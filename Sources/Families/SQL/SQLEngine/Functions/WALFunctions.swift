@@ -80,7 +80,8 @@ enum WALFunctions {
         earlierSyncCount: log.log?.syncCount ?? 0, resetMicroseconds: session.engine.microseconds)
     // Loupe neither archives nor prefetches, so these have no counts.
     case "archiver", "recovery_prefetch": break
-    case "bgwriter": throw .unsupported("resetting pg_stat_bgwriter")
+    case "bgwriter":
+      session.database.writerReset = (session.database.writerCounts, session.engine.microseconds)
     default:
       throw .sql(
         .invalidParameterValue, "unrecognized reset target: \"\(target)\"",

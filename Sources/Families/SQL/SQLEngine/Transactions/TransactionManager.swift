@@ -11,7 +11,7 @@ typealias TransactionID = UInt32
 ///
 /// The status of old transactions is discarded, and they then count as committed. Before that,
 /// versions written by aborted transactions get the xmin ``frozenAborted``
-/// (``SQLEngine/autovacuum()``).
+/// (``SQLEngine/freeDeadVersions()``).
 ///
 /// Invariants:
 /// 1. IDs below ``first`` are reserved: 0 is invalid, 1 counts as aborted, and 2 marks the rows
@@ -53,6 +53,9 @@ final class TransactionManager {
   private var recoveredIDs: [Range<TransactionID>] = []
   /// The IDs below this one have lost their status through truncation.
   private var firstRetained = first
+
+  /// A cache: every snapshot, now and later, sees the committed transactions below this ID.
+  var knownHorizon = first
 
   /// The next transaction ID to assign.
   var nextID: TransactionID { base + TransactionID(statuses.count) }

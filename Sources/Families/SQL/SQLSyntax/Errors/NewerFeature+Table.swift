@@ -28,11 +28,6 @@ extension NewerFeature {
     dblink|message|function dblink|This function|
     hypopg|message|function hypopg|This function|
     amcheck|function|bt_index_check;bt_index_parent_check;verify_heapam||
-    pg_buffercache|view|pg_buffercache||
-    pg_prewarm|function|pg_prewarm||
-    pg_freespacemap|function|pg_freespace||
-    pg_visibility|function|pg_visibility;pg_visibility_map;pg_visibility_map_summary;\
-    pg_check_frozen;pg_check_visible||
     pg_walinspect|function|pg_get_wal_record_info;pg_get_wal_records_info;pg_get_wal_stats||\
     \\view sql.wal shows the records.
     pgrowlocks|function|pgrowlocks||\\view sql.locks shows row locks.

@@ -59,13 +59,19 @@ struct PlanText {
       lines.append("Output: " + tree.outputs.joined(separator: ", "))
     }
     for detail in tree.details where !detail.isVerbose || options.isVerbose {
-      if !Self.memoryDetails.contains(detail.name) {
+      if detail.name == "Exact Heap Blocks" {
+        lines.append("Heap Blocks: exact=\(Self.text(of: detail.value))")
+      } else if !Self.memoryDetails.contains(detail.name) {
         lines.append("\(detail.name): \(Self.text(of: detail.value))")
       }
     }
     if let line = memoryLine(of: tree) { lines.append(line) }
-    if options.showsBuffers, options.analyzes, let actual = tree.actual, actual.work.pages > 0 {
-      lines.append("Buffers: shared hit=\(actual.work.pages)")
+    if options.showsBuffers, options.analyzes, let buffers = tree.actual?.buffers {
+      let parts = buffers.named.compactMap { kind, counts -> String? in
+        let words = counts.named.filter { $0.count > 0 }.map { "\($0.name)=\($0.count)" }
+        return words.isEmpty ? nil : ([kind] + words).joined(separator: " ")
+      }
+      if !parts.isEmpty { lines.append("Buffers: " + parts.joined(separator: ", ")) }
     }
     return lines
   }

@@ -152,7 +152,7 @@ private struct PredicateLocks {
       let pid: SQLValue = session.flatMap { $0.isHolder ? nil : .int($0.number) } ?? .null
       let virtualID = SQLValue.text("\(max(-1, session?.number ?? -1))/\(reader.id)")
       return tracker.distinctLocks(of: reader).compactMap { target -> [SQLValue]? in
-        let (kind, storage, page, tuple) = Self.describe(target)
+        let (kind, storage, page, tuple) = describe(target)
         guard let id = objects[storage] ?? engine.database.catalog.index(storage)?.id else {
           return nil
         }
@@ -165,15 +165,17 @@ private struct PredicateLocks {
   }
 
   /// Loupe locks index keys, and runs of row versions instead of pages, so `page` is null for both.
-  private static func describe(_ target: ReadTarget)
+  private func describe(_ target: ReadTarget)
     -> (kind: String, storage: ObjectID, page: SQLValue, tuple: SQLValue)
   {
     switch target {
     case .heap(let heap): return ("relation", heap, .null, .null)
     case .page(let storage, _), .index(let storage): return ("page", storage, .null, .null)
     case .row(let heap, let version):
-      let ctid = TupleID.value(ofVersion: version)
-      return ("tuple", heap, .int(ctid >> 16), .int(ctid & 0xFFFF))
+      guard let location = engine.database.heaps[heap]?.layout.locations[version] else {
+        return ("tuple", heap, .null, .null)
+      }
+      return ("tuple", heap, .int(Int(location.block)), .int(Int(location.offset)))
     }
   }
 }
