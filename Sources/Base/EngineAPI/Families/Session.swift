@@ -35,7 +35,7 @@ public protocol Session: AnyObject {
   /// - Returns: the number of bytes examined or skipped, which need not be passed again.
   func prefetch(_ text: Span<UInt8>) -> Int
 
-  /// The last statement's notices, if its outcome is a reply or records, which have no room for any.
+  /// The notices of the last statement whose outcome, a reply or records, has no room for them.
   /// A second call returns none.
   func takeNotices() -> [String]
 

@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  @Test func `a bulk load stores runs, which updates and recovery handle like other pages`() throws {
+  @Test func `a bulk load stores runs, which behave like other pages`() throws {
     let harness = try Harness()
     for line in [
       "CREATE TABLE t (id int PRIMARY KEY, pad text)",

@@ -9,7 +9,7 @@ struct IndexBuilder {
   /// - Parameter isRecovery: the rows were validated when written, so a function that now fails or
   ///   returns other values must not block startup. A row whose key cannot be computed is skipped,
   ///   since no query could look it up by that key.
-  /// - Parameter isNew: whether PostgreSQL would build the index too, and so count the table's rows.
+  /// - Parameter isNew: whether PostgreSQL would build the index too, and count the table's rows.
   func fill(
     _ index: IndexDefinition, _ relation: Relation, isRecovery: Bool = false, isNew: Bool = true
   ) throws(EngineError) {

@@ -16,10 +16,7 @@ struct LogRecordSummary: Equatable, Sendable {
   static let changeLengthMax = 300
 
   init(_ record: LogRecord, _ database: Database, _ session: SQLSession) {
-    transaction = ""
-    operation = ""
-    target = ""
-    change = ""
+    (transaction, operation, target, change) = ("", "", "", "")
     switch record {
     case .change(let rows, let writer):
       transaction = String(writer.transaction)

@@ -198,9 +198,9 @@ struct PagesViewModel: ViewModel {
           + "\(old == 1 ? "it" : "them")"
       } else if removableCount > 0 {
         "a sequential scan must skip \(versions); VACUUM would remove only "
-          + "\(removableCount), because a snapshot may still need the others"
+          + "\(removableCount), because an open transaction may still need the others"
       } else {
-        "VACUUM cannot remove \(versions), because a snapshot may still need "
+        "VACUUM cannot remove \(versions), because an open transaction may still need "
           + "\(old == 1 ? "it" : "them")"
       }
     return Claim(

@@ -31,6 +31,8 @@ struct TransactionsViewModel: ViewModel {
   var rows: [Row]
   var nextID: TransactionID
   var waits: Waits
+  /// The sessions whose transactions hold back VACUUM because they have written or locked a row.
+  var writers: [String]
 
   init(_ engine: SQLEngine) {
     let database = engine.database
@@ -57,6 +59,7 @@ struct TransactionsViewModel: ViewModel {
     }
     nextID = database.transactions.nextID
     waits = Waits(engine)
+    writers = engine.holders.filter { $0.writerHorizon != nil }.map(\.name)
   }
 
   func figure() -> Figure {
@@ -145,9 +148,10 @@ struct TransactionsViewModel: ViewModel {
     return nil
   }
 
-  /// States which sessions' snapshots would keep VACUUM from removing rows deleted from now on.
+  /// States which sessions would keep VACUUM from removing rows deleted from now on.
   private var vacuumClaim: Claim {
-    let holders = rows.filter(\.keepsView).map(\.session)
+    let blocking = rows.filter { $0.keepsView || writers.contains($0.session) }
+    let holders = blocking.map(\.session)
     let removable = { (count: Int) in
       Experiment.Step.inspect(
         "removableCount", of: "sql.pages", ["vacuum_proof"], due: count)
@@ -162,11 +166,15 @@ struct TransactionsViewModel: ViewModel {
           + "deletion commits",
         shownBy: steps + [removable(1)])
     }
-    let isOne = holders.count == 1
+    let held = blocking.allSatisfy(\.keepsView) ? "an older snapshot" : "an older transaction open"
+    // Closing a session does not end a prepared transaction.
+    let release =
+      blocking.contains { $0.state == .prepared }
+      ? [] : holders.map(Experiment.Step.close) + [removable(1)]
     return Claim(
       "VACUUM cannot remove rows that are deleted from now on, because "
-        + "\(Self.list(holders)) still \(isOne ? "holds" : "hold") an older snapshot",
-      shownBy: steps + [removable(0)] + holders.map(Experiment.Step.close) + [removable(1)])
+        + "\(Self.list(holders)) still \(holders.count == 1 ? "holds" : "hold") \(held)",
+      shownBy: steps + [removable(0)] + release)
   }
 
   private static func list(_ names: [String]) -> String {

@@ -134,7 +134,7 @@ extension VersionsViewModel {
       }
       let reason =
         holders.isEmpty
-        ? "an older snapshot"
+        ? "an older transaction"
         : "the \(agreeing(holders.count, "snapshot")) of "
           + holders.map(\.session).joined(separator: ", ")
       texts.append("keeps \(names(kept), .warning) for \(reason)")

@@ -74,19 +74,22 @@ extension PageVacuum.Options {
 
 extension Database {
   /// The page models of a table's B-tree indexes.
-  func indexPages(of relation: Relation, in own: Catalog? = nil) -> [IndexPages] {
+  func indexPages(of relation: Relation) -> [IndexPages] {
     relation.indexes.compactMap {
-      (own ?? catalog).index($0).flatMap { indexes[$0.storage]?.pages }
+      catalog.index($0).flatMap { indexes[$0.storage]?.pages }
     }
   }
 
   /// Updates `relpages` and `reltuples` of a table's indexes.
   func storeIndexStatistics(of relation: Relation, in own: Catalog? = nil, _ engine: SQLEngine) {
-    guard let rowCount = heaps[relation.heap]?.layout.statistics.rowCount else { return }
+    guard let heap = heaps[relation.heap] else { return }
     for case let index? in relation.indexes.map((own ?? catalog).index) {
-      guard let tree = indexes[index.storage] else { continue }
-      let count = index.predicate == nil ? rowCount : min(rowCount, tree.entryCount)
-      tree.pages?.storeStatistics(rowCount: max(0, count), engine)
+      guard let tree = indexes[index.storage], let pages = tree.pages else { continue }
+      let count =
+        index.predicate == nil
+        ? heap.layout.statistics.rowCount
+        : tree.entries.count { !heap.layout.header(of: $0.version).isDead(transactions) }
+      pages.storeStatistics(rowCount: max(0, count), engine)
     }
   }
 }

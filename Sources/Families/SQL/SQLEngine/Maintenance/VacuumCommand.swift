@@ -3,6 +3,10 @@ import SQLSyntax
 
 /// Runs the VACUUM statement. ``Vacuum`` removes the dead row versions of each table.
 struct VacuumCommand {
+  private static let ignoredOptions = [
+    "skip_locked", "freeze", "disable_page_skipping", "process_toast", "parallel",
+  ]
+
   let session: SQLSession
 
   func vacuum(_ statement: VacuumStatement) throws(EngineError) -> Outcome {
@@ -82,6 +86,9 @@ struct VacuumCommand {
     }
     for name in options.map(\.name) where !known.contains(name.text) {
       throw .sql(.syntaxError, "unrecognized \(command) option \"\(name.text)\"", at: name.span)
+    }
+    for name in options.map(\.name.text) where Self.ignoredOptions.contains(name) {
+      session.noteOnce("\(command) option \(name.uppercased()) has no effect in Loupe")
     }
     for table in tables {
       let relation = try session.names.relation(named: table.table)

@@ -18,7 +18,7 @@ import Storage
 /// | 10 heap pages | heap, size, ``HeapLayout/encoded`` |
 /// | 11 index pages | index storage, ``IndexStructure`` |
 ///
-/// Older checkpoints lack kinds 6, 7, 10 and 11. Their rows are packed into pages as if just loaded.
+/// Older checkpoints lack kinds 6, 7, 10 and 11. Their rows get pages as if just loaded.
 ///
 /// Row versions that no transaction can see after a crash are omitted. The others keep their
 /// indices, because the WAL refers to them by index.

@@ -89,8 +89,11 @@ extension Recovery {
         file: report.checkpointFile ?? TransactionLog.prefix, offset: 0,
         reason: "index \(index.name) can't be built: \(error.message)")
     }
+    let pages = database.indexes[index.storage]?.pages
     if let stored = indexStructures[index.storage] {
-      database.indexes[index.storage]?.pages?.restore(stored)
+      pages?.restore(stored)
+    } else {
+      pages?.restoreUnstored()
     }
     report.indexCount += 1
   }

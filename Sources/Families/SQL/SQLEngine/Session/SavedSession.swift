@@ -6,7 +6,7 @@ import SQLSyntax
 ///
 /// | Part | Contents |
 /// | --- | --- |
-/// | version | 2; version 1 lacks the time and columns of prepared statements |
+/// | version | 3; version 1 lacks the time and columns of prepared statements, and 2 the page model |
 /// | session | its number, the current user, the state of its random number generator |
 /// | settings | assigned values; since version 2, initial values, custom names and the clock |
 /// | sequences | the last value of each, and the sequence used last |
@@ -20,7 +20,7 @@ struct SavedSession {
 
   /// The maximum number of cursor and temporary table rows that a saved session can hold.
   private static let savedRowCountMax = 10_000
-  private static let savedVersion: UInt8 = 2
+  private static let savedVersion: UInt8 = 3
 
   /// Empty, because ``encoded`` holds all the state; nil if the session cannot be saved.
   var restoreStatements: [String]? {
@@ -117,7 +117,7 @@ struct SavedSession {
       let cursor = try Cursor(&reader)
       session.cursors[cursor.name] = cursor
     }
-    try TemporaryObjects.restore(to: session, &reader)
+    try TemporaryObjects.restore(to: session, &reader, hasPages: version >= 3)
     if !reader.isAtEnd { session.activity = try SessionActivity(&reader) }
     guard !reader.isAtEnd else { return }
     session.sentNotices = try reader.list { (reader) throws(RecordError) in try reader.text() }
@@ -154,8 +154,8 @@ struct SavedSession {
       }
       for _ in 0..<(try reader.count()) { layers.customKeys.insert(try reader.text()) }
       session.engine.lastClockReading = try reader.signed()
-      session.engine.nextAutovacuumMicroseconds = try reader.signed()
     }
+    if version >= 3 { session.engine.nextAutovacuumMicroseconds = try reader.signed() }
     session.settings.layers = layers
   }
 
@@ -168,120 +168,5 @@ struct SavedSession {
       }
     } catch { throw reader.makeError("'\(text)' is not a statement: \(error.message)") }
     throw reader.makeError("'\(text)' is no statement")
-  }
-}
-
-/// Serializes the objects in a session's temporary schema, including table rows.
-///
-/// The format has three parts: the objects in dependency order (``ObjectCodec``), the state of each
-/// sequence, and each heap's counters (``VacuumMark``) and visible row versions (index, xmin and
-/// values).
-struct TemporaryObjects {
-  private let session: SQLSession
-  private let objects: [CatalogObject]
-
-  init(_ session: SQLSession) {
-    self.session = session
-    let schema = session.temporarySchema
-    objects =
-      session.catalog.objects[schema] == nil
-      ? []
-      : session.catalog.sorted.filter { $0.id == schema || $0.schemaID == schema }
-  }
-
-  private var storageIDs: [ObjectID] {
-    objects.compactMap {
-      if case .relation(let relation) = $0, relation.heap != 0 { relation.heap } else { nil }
-    }
-  }
-
-  var heaps: [Heap] { storageIDs.compactMap { session.database.heaps[$0] } }
-
-  func append(to bytes: inout [UInt8]) {
-    let encoded = objects.map(ObjectCodec.encoded)
-    let order = encoded.indices.sorted {
-      let orders = [$0, $1].map { ObjectCodec.loadOrder(of: encoded[$0]) }
-      return orders[0] != orders[1] ? orders[0] < orders[1] : $0 < $1
-    }
-    bytes.append(list: order) { $0.append(sized: encoded[$1]) }
-    let sequences = session.database.sequences
-    bytes.append(list: storageIDs.filter { sequences[$0] != nil }) { bytes, id in
-      bytes.append(number: id)
-      bytes.append(number: sequences[id]?.last ?? 0)
-      bytes.append(flag: sequences[id]?.isCalled ?? false)
-    }
-    bytes.append(list: heaps) { append($1, to: &$0) }
-  }
-
-  private func append(_ heap: Heap, to bytes: inout [UInt8]) {
-    bytes.append(number: heap.id)
-    bytes.append(count: heap.versionCount)
-    bytes.append(count: heap.deletedCount)
-    bytes.append(heap.vacuumMark)
-    let visibility = session.visibility()
-    let live = (0..<heap.versionCount).filter { visibility.sees(heap.version($0)) }
-    bytes.append(list: live) { bytes, index in
-      bytes.append(count: index)
-      bytes.append(number: heap.version(index).xmin)
-      bytes.append(list: heap.row(index)) { ValueCodec.append($1, to: &$0) }
-    }
-    bytes.append(optional: heap.layout.encoded) { $0.append(sized: $1) }
-  }
-
-  static func restore(to session: SQLSession, _ reader: inout RecordReader) throws(RecordError) {
-    let encoded = try reader.list { (reader) throws(RecordError) in try reader.array() }
-    // The first pass skips domain constraints, which may call functions that are restored later.
-    for isSecondPass in [false, true] {
-      for bytes in encoded where !isSecondPass || ObjectCodec.loadOrder(of: bytes) == 1 {
-        session.catalogEditor.put(
-          try ObjectReader.object(bytes, session, skipsExpressions: !isSecondPass))
-      }
-    }
-    let database = session.database
-    for _ in 0..<(try reader.count()) {
-      database.setSequence(
-        try reader.number(), SequenceState(last: try reader.signed(), isCalled: try reader.flag()),
-        isTemporary: true)
-    }
-    for _ in 0..<(try reader.count()) {
-      let heap = try heap(&reader)
-      database.heaps[heap.id] = heap
-      heap.recorder = database.itemRecorder
-      heap.layout.file.cache = database.localBuffers
-    }
-    for relation in session.catalog.relations where relation.schema == session.temporarySchema {
-      if relation.onCommit != .preserve { session.hasCommitActions = true }
-      for id in relation.indexes {
-        guard let index = session.catalog.index(id) else { continue }
-        database.openIndex(index)
-        do throws(EngineError) {
-          try session.indexBuilder.fill(index, relation, isNew: false)
-        } catch {
-          throw reader.makeError("index \(index.name) can't be built: \(error.message)")
-        }
-      }
-    }
-  }
-
-  private static func heap(_ reader: inout RecordReader) throws(RecordError) -> Heap {
-    let heap = Heap(id: try reader.number())
-    let versionCount = try reader.index()
-    let endedCount = try reader.index()
-    let mark = try reader.vacuumMark()
-    for _ in 0..<(try reader.count()) {
-      let index = try reader.index()
-      guard index >= heap.versionCount else {
-        throw reader.makeError("a version that is there already")
-      }
-      heap.skip(to: index)
-      let writer: TransactionID = try reader.number()
-      heap.insert(
-        try reader.list { (reader) throws(RecordError) in try reader.value() }, by: writer,
-        command: 0)
-    }
-    heap.skip(to: versionCount)
-    heap.restore(deletedCount: endedCount, mark)
-    if try reader.flag() { try heap.layout.restore(try reader.array()) }
-    return heap
   }
 }

@@ -28,6 +28,13 @@ extension SettingDefinition {
 
   private static let summaries: [String: String] = [
     "application_name": "The client's name in pg_stat_activity.",
+    "autovacuum": "Autovacuum is always on, except for tables with autovacuum_enabled = off.",
+    "autovacuum_analyze_scale_factor":
+      "The share of changed rows that starts an automatic ANALYZE.",
+    "autovacuum_analyze_threshold": "The number of changed rows that starts an automatic ANALYZE.",
+    "autovacuum_naptime": "The time between two rounds of autovacuum.",
+    "autovacuum_vacuum_scale_factor": "The share of dead rows that starts an automatic VACUUM.",
+    "autovacuum_vacuum_threshold": "The number of dead rows that starts an automatic VACUUM.",
     "bytea_output": "The output format of bytea values.",
     "check_function_bodies": "Whether CREATE FUNCTION checks the function's body.",
     "client_encoding": "The character encoding that the client uses.",
@@ -71,6 +78,7 @@ extension SettingDefinition {
     "server_version": "The PostgreSQL version that Loupe implements.",
     "server_version_num": "The PostgreSQL version as an integer.",
     "session_replication_role": "If replica, ordinary triggers and foreign key checks are skipped.",
+    "shared_buffers": "The size of the buffer cache model.",
     "standard_conforming_strings": "If off, a backslash in a string literal starts an escape.",
     "statement_timeout": "The longest time that a statement may take; 0 disables it.",
     "synchronous_commit": "Whether COMMIT waits for the disk and for standbys.",

@@ -20,6 +20,7 @@ struct TuningNotices {
     "fillfactor", "vacuum_truncate", "autovacuum_enabled", "autovacuum_vacuum_threshold",
     "autovacuum_vacuum_scale_factor", "autovacuum_vacuum_insert_threshold",
     "autovacuum_vacuum_insert_scale_factor", "security_barrier", "security_invoker",
+    "autovacuum_analyze_threshold", "autovacuum_analyze_scale_factor", "vacuum_index_cleanup",
     "toast_tuple_target", "deduplicate_items", "pages_per_range", "m", "ef_construction",
   ]
 

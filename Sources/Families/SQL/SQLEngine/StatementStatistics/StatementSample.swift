@@ -7,6 +7,7 @@ final class StatementSample {
   let statement: NormalizedStatement
   private(set) var walRecordCount = 0
   private(set) var walSizeBytes = 0
+  private(set) var buffers = BufferUsage()
   private let startNanoseconds: UInt64
   /// False for a statement whose tag has a number that PostgreSQL does not count as rows.
   private let countsRows: Bool
@@ -47,7 +48,9 @@ final class StatementSample {
   {
     let log = session.database.log
     let (recordCount, start) = (log.recordCount, log.log?.endLSN ?? 0)
+    let (database, before) = (session.database, session.database.bufferUsage)
     func addLogged() {
+      buffers = buffers + (database.bufferUsage - before)
       walRecordCount += log.recordCount - recordCount
       walSizeBytes += max(0, Int(log.log?.endLSN ?? 0) - Int(start))
     }

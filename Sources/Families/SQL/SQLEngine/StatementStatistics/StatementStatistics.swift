@@ -24,6 +24,7 @@ final class StatementStatistics {
     let number: Int
     var callCount = 0
     var rowCount = 0
+    var buffers = BufferUsage()
     var walRecordCount = 0
     var walSizeBytes = 0
     var minMilliseconds = Double.infinity
@@ -74,6 +75,8 @@ final class StatementStatistics {
     }
     entries[key]?.add(milliseconds: sample.elapsedMilliseconds(in: session))
     entries[key]?.rowCount += rowCount
+    let buffers = entries[key]?.buffers ?? BufferUsage()
+    entries[key]?.buffers = buffers + sample.buffers
     entries[key]?.walRecordCount += sample.walRecordCount
     entries[key]?.walSizeBytes += sample.walSizeBytes
   }

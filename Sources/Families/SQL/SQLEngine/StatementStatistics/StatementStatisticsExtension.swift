@@ -4,8 +4,8 @@ import SQLSyntax
 /// The functions and views of `pg_stat_statements`.
 ///
 /// **Source:** PostgreSQL 15, manual, appendix "pg_stat_statements".
-/// **Differs:** the execution time includes planning. The columns about planning, buffers and JIT
-/// compilation are 0, because all rows are in memory and nothing is compiled.
+/// **Differs:** the execution time includes planning. The block counts come from the buffer cache
+/// model. The columns about planning, temporary files and JIT compilation are 0.
 enum StatementStatisticsExtension {
   static let name = "pg_stat_statements"
 
@@ -99,6 +99,10 @@ enum StatementStatisticsExtension {
       entry.key.role == reader || session.roles.isSuperuser
       || session.roles.rolesHeld(by: reader).contains(Role.readAllStatsID)
     let (ids, callCount) = (identifiers(entry.key), Double(entry.callCount))
+    var blocks: [String: Int] = [:]
+    for (kind, counts) in entry.buffers.named {
+      for (name, count) in counts.named { blocks["\(kind)_blks_\(name)"] = count }
+    }
     return outputs.map { column -> SQLValue in
       switch column.name {
       case "userid": .int(ids[0])
@@ -115,7 +119,7 @@ enum StatementStatisticsExtension {
       case "stddev_exec_time": .double((entry.squaredDeviation / callCount).squareRoot())
       case "wal_records": .int(Int64(entry.walRecordCount))
       case "wal_bytes": .numeric(Numeric(Int64(entry.walSizeBytes)))
-      default: column.type == .float8 ? .double(0) : .int(0)
+      default: column.type == .float8 ? .double(0) : .int(blocks[column.name] ?? 0)
       }
     }
   }

@@ -163,76 +163,8 @@ struct Vacuum {
   }
 }
 
-/// The snapshots and subtransactions whose row versions VACUUM must keep.
-struct VacuumLimits {
-  /// The snapshots in use.
-  var snapshots: [MVCCSnapshot]
-  /// Aborted subtransactions of waiting statements, which will see those writes again when they
-  /// rerun.
-  var revivable: Set<TransactionID>
-  /// The oldest open or prepared transaction that would have an ID in PostgreSQL. As there, it
-  /// holds back VACUUM even while it has no snapshot.
-  var oldestWriter = TransactionID.max
-
-  /// The lowest transaction ID that a snapshot might not see.
-  var snapshotHorizon: TransactionID {
-    snapshots.reduce(.max) { min($0, $1.running.first ?? .max, $1.xmax) }
-  }
-
-  /// Whether no transaction can need the state before a committed top-level transaction.
-  func allSee(_ id: TransactionID) -> Bool {
-    id < oldestWriter && snapshots.allSatisfy { $0.includes(id) }
-  }
-
-  func allowRemoval(of version: RowVersion, _ transactions: TransactionManager) -> Bool {
-    if version.isRemoved { return false }
-    if transactions.status(of: version.xmin) == .aborted {
-      return revivable.isEmpty || !revivable.contains(version.xmin)
-    }
-    guard version.xmax != TransactionManager.none,
-      transactions.status(of: version.xmax) == .committed
-    else { return false }
-    return allSee(transactions.topLevelID(of: version.xmax))
-  }
-}
-
+/// Frees the memory of dead versions between VACUUMs.
 extension SQLEngine {
-  /// The snapshots in use by any statement, transaction or cursor.
-  var activeSnapshots: [MVCCSnapshot] {
-    [pulledRows?.view].compactMap { $0 }
-      + sessions.flatMap { session -> [MVCCSnapshot] in
-        let kept =
-          session.transaction.map { [$0.snapshot].compactMap { $0 } + $0.heldSnapshots } ?? []
-        return kept + (session.run?.snapshot.map { [$0] } ?? [])
-      }
-  }
-
-  var vacuumLimits: VacuumLimits {
-    VacuumLimits(
-      snapshots: activeSnapshots,
-      revivable: Set(sessions.flatMap { $0.run?.abortedSubtransactions.flatMap { $0 } ?? [] }),
-      oldestWriter: holders.reduce(.max) { oldest, holder in
-        guard let transaction = holder.transaction,
-          transaction.hasWritten || transaction.isIDExposed || holder.isHolder,
-          database.transactions.status(of: transaction.id) == .running
-        else { return oldest }
-        return min(oldest, transaction.id)
-      })
-  }
-
-  /// The xmin horizon: the lowest transaction ID that an active snapshot might not see.
-  var horizon: TransactionID {
-    let next = database.transactions.nextID
-    return activeSnapshots.map { view in min(view.running.first ?? view.xmax, view.xmax) }.min()
-      ?? next
-  }
-
-  func isRemovable(_ version: RowVersion) -> Bool {
-    vacuumLimits.allowRemoval(of: version, database.transactions)
-  }
-
-  // MARK: - Freeing memory
-
   /// Frees the dead versions of tables that have enough. A table with an open writer is postponed,
   /// because its dead versions are only known once the writer finishes. With several writers the
   /// table may never be idle, so it is postponed only until it has twice the threshold.

@@ -105,7 +105,8 @@ struct PageReader {
         layout.endsChain(line, context.visibility.manager)
       else { continue }
       count += 1
-      let isInList = hasPostingLists && index + 1 < entries.count && entries[index + 1].hasKey(of: entry)
+      let hasNext = index + 1 < entries.count
+      let isInList = hasPostingLists && hasNext && entries[index + 1].hasKey(of: entry)
       if line.state == .dead || line.isEnded, !isInList,
         context.deadVersions.contains(layout.header(of: entry.version))
       {

@@ -12,7 +12,8 @@ extension SystemTables {
         + " relkind char, relnatts int2, relchecks int2, relhasrules bool,"
         + " relhastriggers bool, relhassubclass bool, relrowsecurity bool,"
         + " relforcerowsecurity bool, relispopulated bool, relreplident char,"
-        + " relispartition bool, relrewrite oid=0, relfrozenxid xid=0, relminmxid xid=0,"
+        + " relispartition bool, relrewrite oid=0, relfrozenxid xid=null,"
+        + " relminmxid xid=null,"
         + " relacl _aclitem, reloptions _text, relpartbound pg_node_tree"
     ) { reader in
       let indexes = reader.indexes.map { classRow(reader, $0) }

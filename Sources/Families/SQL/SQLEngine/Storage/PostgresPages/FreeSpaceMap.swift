@@ -1,5 +1,5 @@
-/// The free space of each heap page, in steps of 32 bytes, as VACUUM or a failed insert last saw it.
-/// Pruning does not update it.
+/// The free space of each heap page, in steps of 32 bytes, as VACUUM or a failed insert last saw
+/// it. Pruning does not update it.
 ///
 /// A search starts after the page that the last one found, so successive inserts move through the
 /// table.

@@ -72,8 +72,21 @@ final class IndexPages {
     (isStale, isLogged) = (true, false)
   }
 
-  /// False for an index that has only ever had one leaf, which recovery simply builds again.
-  var isWorthStoring: Bool { structure.pageCount > 2 || structure.fileNode != storage }
+  /// Continues after recovery with an index whose pages were not stored. It has never been counted,
+  /// and had at most one leaf, unless it comes from a release without the page model.
+  func restoreUnstored() {
+    (structure.storedPageCount, structure.storedRowCount) = (1, 0)
+    guard fills.count > 1, fills.reduce(0, { $0 + $1.sizeBytes }) <= IndexTupleLayout.capacityBytes
+    else { return }
+    var single = IndexStructure(fanOut: structure.fanOut, fileNode: storage)
+    single.addLeaf(from: .below([]))
+    restore(single)
+  }
+
+  /// False if ``restoreUnstored()`` gives the same pages.
+  var isWorthStoring: Bool {
+    structure.pageCount > 2 || structure.fileNode != storage || structure.storedPageCount > 1
+  }
 
   /// Logs all pages.
   func log() {

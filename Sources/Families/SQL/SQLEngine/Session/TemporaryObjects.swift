@@ -1,0 +1,131 @@
+import EngineAPI
+
+/// Serializes the objects in a session's temporary schema, including table rows.
+///
+/// The format has four parts: the objects in dependency order (``ObjectCodec``); the state of each
+/// sequence; each heap's counters (``VacuumMark``), visible row versions (index, xmin and values)
+/// and pages; and the pages of each index.
+struct TemporaryObjects {
+  private let session: SQLSession
+  private let objects: [CatalogObject]
+
+  init(_ session: SQLSession) {
+    self.session = session
+    let schema = session.temporarySchema
+    objects =
+      session.catalog.objects[schema] == nil
+      ? []
+      : session.catalog.sorted.filter { $0.id == schema || $0.schemaID == schema }
+  }
+
+  private var storageIDs: [ObjectID] {
+    objects.compactMap {
+      if case .relation(let relation) = $0, relation.heap != 0 { relation.heap } else { nil }
+    }
+  }
+
+  var heaps: [Heap] { storageIDs.compactMap { session.database.heaps[$0] } }
+
+  func append(to bytes: inout [UInt8]) {
+    let encoded = objects.map(ObjectCodec.encoded)
+    let order = encoded.indices.sorted {
+      let orders = [$0, $1].map { ObjectCodec.loadOrder(of: encoded[$0]) }
+      return orders[0] != orders[1] ? orders[0] < orders[1] : $0 < $1
+    }
+    bytes.append(list: order) { $0.append(sized: encoded[$1]) }
+    let sequences = session.database.sequences
+    bytes.append(list: storageIDs.filter { sequences[$0] != nil }) { bytes, id in
+      bytes.append(number: id)
+      bytes.append(number: sequences[id]?.last ?? 0)
+      bytes.append(flag: sequences[id]?.isCalled ?? false)
+    }
+    bytes.append(list: heaps) { append($1, to: &$0) }
+    let indexes = objects.compactMap(\.storageID).compactMap { storage in
+      session.database.indexes[storage]?.pages.map { (storage: storage, pages: $0.structure) }
+    }
+    bytes.append(list: indexes) { bytes, index in
+      bytes.append(number: index.storage)
+      index.pages.append(to: &bytes)
+    }
+  }
+
+  private func append(_ heap: Heap, to bytes: inout [UInt8]) {
+    bytes.append(number: heap.id)
+    bytes.append(count: heap.versionCount)
+    bytes.append(count: heap.deletedCount)
+    bytes.append(heap.vacuumMark)
+    let visibility = session.visibility()
+    let live = (0..<heap.versionCount).filter { visibility.sees(heap.version($0)) }
+    bytes.append(list: live) { bytes, index in
+      bytes.append(count: index)
+      bytes.append(number: heap.version(index).xmin)
+      bytes.append(list: heap.row(index)) { ValueCodec.append($1, to: &$0) }
+    }
+    bytes.append(optional: heap.layout.encoded) { $0.append(sized: $1) }
+  }
+
+  static func restore(to session: SQLSession, _ reader: inout RecordReader, hasPages: Bool)
+    throws(RecordError)
+  {
+    let encoded = try reader.list { (reader) throws(RecordError) in try reader.array() }
+    // The first pass skips domain constraints, which may call functions that are restored later.
+    for isSecondPass in [false, true] {
+      for bytes in encoded where !isSecondPass || ObjectCodec.loadOrder(of: bytes) == 1 {
+        session.catalogEditor.put(
+          try ObjectReader.object(bytes, session, skipsExpressions: !isSecondPass))
+      }
+    }
+    let database = session.database
+    for _ in 0..<(try reader.count()) {
+      database.setSequence(
+        try reader.number(), SequenceState(last: try reader.signed(), isCalled: try reader.flag()),
+        isTemporary: true)
+    }
+    for _ in 0..<(try reader.count()) {
+      let heap = try heap(&reader, hasPages: hasPages)
+      database.heaps[heap.id] = heap
+      heap.recorder = database.itemRecorder
+      heap.layout.file.cache = database.localBuffers
+    }
+    for relation in session.catalog.relations where relation.schema == session.temporarySchema {
+      if relation.onCommit != .preserve { session.hasCommitActions = true }
+      session.completeLayout(of: relation)
+      for id in relation.indexes {
+        guard let index = session.catalog.index(id) else { continue }
+        database.openIndex(index)
+        do throws(EngineError) {
+          try session.indexBuilder.fill(index, relation, isNew: false)
+        } catch {
+          throw reader.makeError("index \(index.name) can't be built: \(error.message)")
+        }
+      }
+    }
+    for _ in 0..<(hasPages ? try reader.count() : 0) {
+      let (storage, structure) = (try reader.number(ObjectID.self), try IndexStructure(&reader))
+      database.indexes[storage]?.pages?.restore(structure)
+    }
+  }
+
+  private static func heap(_ reader: inout RecordReader, hasPages: Bool) throws(RecordError) -> Heap
+  {
+    let heap = Heap(id: try reader.number())
+    let versionCount = try reader.index()
+    let endedCount = try reader.index()
+    let mark = try reader.vacuumMark()
+    for _ in 0..<(try reader.count()) {
+      let index = try reader.index()
+      guard index >= heap.versionCount else {
+        throw reader.makeError("a version that is there already")
+      }
+      heap.skip(to: index)
+      let writer: TransactionID = try reader.number()
+      heap.insert(
+        try reader.list { (reader) throws(RecordError) in try reader.value() }, by: writer,
+        command: 0)
+    }
+    heap.skip(to: versionCount)
+    heap.restore(deletedCount: endedCount, mark)
+    if hasPages, try reader.flag() { try heap.layout.restore(try reader.array()) }
+    return heap
+  }
+}
