@@ -18,11 +18,14 @@ final class LiteralSlots {
   /// Set if a literal was bound with two types or its sign is unknown. The plan cannot be shared.
   var isContradictory = false
 
-  init(_ literals: [StatementShape.Literal]) {
+  /// - Parameter kept: the one-based numbers of literals that must stay in the plan.
+  init(_ literals: [StatementShape.Literal], keeping kept: Set<Int> = []) {
     self.literals = literals
     slots = literals.map { _ in Slot() }
     var numbers: [Int32: Int] = [:]
-    for (number, literal) in literals.enumerated() { numbers[Int32(literal.end)] = number }
+    for (number, literal) in literals.enumerated() where !kept.contains(number + 1) {
+      numbers[Int32(literal.end)] = number
+    }
     self.numbers = numbers
   }
 

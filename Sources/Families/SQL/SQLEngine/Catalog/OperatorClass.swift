@@ -1,7 +1,7 @@
 /// An operator class, which makes a type indexable by an access method: a row of pg_opclass.
 ///
-/// The classes decide which indexes CREATE INDEX accepts and how it reports them. Every index is
-/// stored as a B+tree in the order of its key's type, whichever class it has.
+/// The classes decide which indexes CREATE INDEX accepts and how it reports them. A pattern class
+/// also changes the order of a B+tree, and a GIN class selects an ``InvertedClass``.
 ///
 /// **Source:** PostgreSQL 15, manual, "Operator Classes and Operator Families", and the lists of
 /// built-in classes for each method. **Differs:** the OIDs are Loupe's own.

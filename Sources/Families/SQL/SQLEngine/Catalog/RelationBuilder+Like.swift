@@ -120,6 +120,7 @@ extension RelationBuilder {
     index.method = other.method
     index.options = other.options
     session.database.makeIndex(&index)
+    session.database.indexes[index.storage]?.lossy = index.makeLossyIndex(session)
     session.catalogEditor.put(.index(index))
     relation.indexes.append(index.id)
     session.catalogEditor.put(.relation(relation))

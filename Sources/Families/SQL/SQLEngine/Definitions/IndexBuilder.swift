@@ -5,7 +5,8 @@ import SQLSyntax
 struct IndexBuilder {
   let session: SQLSession
 
-  /// Bulk-loads an index: sorts the keys of all rows, then builds the tree in one pass.
+  /// Bulk-loads an index: sorts the keys of all rows, then builds the tree in one pass. A GIN or
+  /// BRIN index takes the rows one by one.
   /// - Parameter isRecovery: the rows were validated when written, so a function that now fails or
   ///   returns other values must not block startup. A row whose key cannot be computed is skipped,
   ///   since no query could look it up by that key.
@@ -20,7 +21,19 @@ struct IndexBuilder {
     let context = session.plainContext()
     let keys = try IndexKeys(index, relation, session)
     var entries: [TreeKey] = []
-    entries.reserveCapacity(heap.liveCount)
+    let lossy = index.makeLossyIndex(session)
+    if lossy == nil { entries.reserveCapacity(heap.liveCount) }
+    func add(_ slots: [Int], ofPage number: Int) throws(EngineError) {
+      guard let lossy else {
+        return try keys.append(slots, ofPage: number, of: heap, context, to: &entries)
+      }
+      let (columns, slots) = try keys.keys(slots, ofPage: number, of: heap, context)
+      for (row, slot) in slots.enumerated() {
+        try context.checkInterrupt(atRow: row)
+        let version = number * HeapPage.rowCountMax + slot
+        lossy.insert(columns.map { $0[row] }, version: version, in: heap)
+      }
+    }
     for (number, page) in heap.pages.enumerated() {
       try context.checkInterrupt()
       let first = number * HeapPage.rowCountMax
@@ -28,13 +41,11 @@ struct IndexBuilder {
         context.visibility.state(of: page.versions[slot], index: first + slot) != .dead
       }
       do throws(EngineError) {
-        try keys.append(slots, ofPage: number, of: heap, context, to: &entries)
+        try add(slots, ofPage: number)
       } catch {
         guard isRecovery, ![.limit, .interrupted].contains(error.category) else { throw error }
         for slot in slots {
-          do throws(EngineError) {
-            try keys.append([slot], ofPage: number, of: heap, context, to: &entries)
-          } catch { continue }
+          do throws(EngineError) { try add([slot], ofPage: number) } catch { continue }
         }
       }
     }
@@ -43,6 +54,7 @@ struct IndexBuilder {
       try rejectDuplicates(in: entries, keys, heap, relation, context)
     }
     tree.build(sorted: entries)
+    tree.lossy = lossy
     buildPages(of: index, tree, relation, heap, entries)
     if isNew, !isRecovery, heap.versionCount > 0 {
       heap.layout.storeStatistics(heap.layout.census(session.database.transactions))

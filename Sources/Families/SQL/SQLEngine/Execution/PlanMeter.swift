@@ -21,6 +21,10 @@ final class PlanMeter {
     var memorySizeBytes = 0
     /// The number of buckets in the node's hash table.
     var bucketCount = 0
+    /// The candidates of a bitmap heap scan that failed the recheck.
+    var failedRecheckCount = 0
+    /// The heap blocks that a bitmap heap scan read whole.
+    var lossyBlockCount = 0
   }
 
   /// Unless ``isExact`` is set, only this many loops per node are timed, because reading the clock
@@ -84,6 +88,12 @@ final class PlanMeter {
     guard let current else { return }
     current.reading.memorySizeBytes = max(current.reading.memorySizeBytes, memorySizeBytes)
     current.reading.bucketCount = max(current.reading.bucketCount, bucketCount)
+  }
+
+  /// Adds to the counts of the running bitmap heap scan.
+  func record(failedRecheckCount: Int = 0, lossyBlockCount: Int = 0) {
+    current?.reading.failedRecheckCount += failedRecheckCount
+    current?.reading.lossyBlockCount += lossyBlockCount
   }
 
   func measuring(

@@ -5,8 +5,7 @@ import TextAnalysis
 ///
 ///     'cat' → "  c" " ca" "cat" "at "
 ///
-/// **Source:** PostgreSQL 15, manual, "pg_trgm". Queries that would use a trigram index run as
-/// scans here, with the same results.
+/// **Source:** PostgreSQL 15, manual, "pg_trgm".
 enum TrigramExtension {
   static let bundle = BundledExtension(
     name: "pg_trgm", version: "1.6",
@@ -20,15 +19,53 @@ enum TrigramExtension {
     var trigrams: [[UInt8]] = []
     var wordStarts: [Int] = []
     let scalars = UTF8Text.scalars(Folding.lowercased(text))
-    let words = scalars.split { !$0.properties.isAlphabetic && $0.properties.numericType == nil }
-    for word in words {
+    for word in scalars.split(whereSeparator: { !isInWord($0) }) {
       wordStarts.append(trigrams.count)
-      let padded: [Unicode.Scalar] = [" ", " "] + word + [" "]
-      for start in 0..<(padded.count - 2) {
-        trigrams.append(UTF8Text.bytes(padded[start..<(start + 3)]))
-      }
+      trigrams += windows(of: [" ", " "] + word + [" "])
     }
     return (trigrams, wordStarts)
+  }
+
+  private static func isInWord(_ scalar: Unicode.Scalar) -> Bool {
+    guard !scalar.isASCII else {
+      return ("a"..."z").contains(scalar) || ("0"..."9").contains(scalar)
+    }
+    return scalar.properties.isAlphabetic || scalar.properties.numericType != nil
+  }
+
+  private static func windows(of scalars: [Unicode.Scalar]) -> [[UInt8]] {
+    scalars.indices.dropLast(2).map { UTF8Text.bytes(scalars[$0..<($0 + 3)]) }
+  }
+
+  /// A string's trigrams, with duplicates.
+  static func trigrams(of text: [UInt8]) -> [[UInt8]] { sequence(text).trigrams }
+
+  /// The trigrams that every match of a LIKE or ILIKE pattern has. A word is not padded where it
+  /// touches a wildcard, because it may continue there.
+  /// - Parameter isUnicode: whether a collation folds the case. It may treat i and sigma
+  ///   differently from the index, so they count as wildcards.
+  static func trigrams(ofLike pattern: [UInt8], _ isUnicode: Bool) -> [[UInt8]] {
+    var trigrams: [[UInt8]] = []
+    var word: [Unicode.Scalar] = [" ", " "]
+    var rest = UTF8Text.scalars(Folding.lowercased(pattern))[...]
+    func endWord() {
+      if word.last.map(isInWord) == true { trigrams += windows(of: word + [" "]) }
+      word = [" ", " "]
+    }
+    while let first = rest.popFirst() {
+      guard let scalar = first == "\\" ? rest.popFirst() : first else { return [] }
+      if first == "%" || first == "_" || isUnicode && "iı\u{307}σς".unicodeScalars.contains(scalar)
+      {
+        trigrams += windows(of: word)
+        word = []
+      } else if isInWord(scalar) {
+        word.append(scalar)
+      } else {
+        endWord()
+      }
+    }
+    endWord()
+    return trigrams
   }
 
   private static func jaccardIndex(_ common: Int, _ a: Int, _ b: Int) -> Double {
@@ -71,7 +108,7 @@ enum TrigramExtension {
     return best
   }
 
-  private static func threshold(_ name: String, _ context: EvaluationContext) -> Double {
+  static func threshold(_ name: String, _ context: EvaluationContext) -> Double {
     let usual = ["similarity": 0.3, "word_similarity": 0.6, "strict_word_similarity": 0.5]
     return context.catalog.setting("pg_trgm.\(name)_threshold").flatMap { Double($0) }
       ?? usual[name] ?? 0.3

@@ -1,7 +1,9 @@
 import EngineAPI
+import SQLSyntax
 
 /// Functions that report the properties of PostgreSQL's index access methods. Tools use them to
-/// read the sort order of index columns. An unknown property is NULL.
+/// read the sort order of index columns. An unknown property is NULL. The maintenance functions of
+/// GIN and BRIN are here too.
 ///
 /// **Source:** PostgreSQL 15, manual, "System Catalog Information Functions".
 enum IndexPropertyFunctions {
@@ -30,7 +32,24 @@ enum IndexPropertyFunctions {
         property(a[2].string.lowercased(), ofColumn: Int(a[1].integer) - 1, in: $0)
       }.map { .bool($0) }
     },
+    maintenance("gin_clean_pending_list(regclass) int8", of: "gin"),
+    maintenance("brin_summarize_new_values(regclass) int4", of: "brin"),
   ]
+
+  /// A function that finishes an index's deferred work and returns its amount. That is always 0,
+  /// because a write updates GIN and BRIN indexes at once.
+  private static func maintenance(_ signature: String, of method: String) -> FunctionDefinition {
+    sessionFunction(signature, .volatile) { a, session throws(EngineError) in
+      guard let index = session.catalog.index(a[0].objectID) else {
+        guard let relation = session.catalog.relation(a[0].objectID) else { return nil }
+        throw .sql(.wrongObjectType, "\"\(relation.name)\" is not an index")
+      }
+      guard index.method == method else {
+        throw .sql(.wrongObjectType, "\"\(index.name)\" is not a \(method.uppercased()) index")
+      }
+      return .int(0)
+    }
+  }
 
   private static func property(_ name: String, ofColumn column: Int, in index: IndexDefinition)
     -> Bool?

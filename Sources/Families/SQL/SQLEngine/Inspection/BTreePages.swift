@@ -111,7 +111,7 @@ struct BTreePages {
     let entries = (start..<end).map { position in
       let index = node.entries[position].version
       return BTreeViewModel.Leaf.Entry(
-        key: text.text(ofVersion: index),
+        key: text.entryText(ofVersion: index),
         isTouched: position == entryIndex && tree.lastAccess?.kind != .removal,
         isDead: isDead(index, engine))
     }

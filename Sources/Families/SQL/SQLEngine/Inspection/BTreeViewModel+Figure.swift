@@ -14,6 +14,7 @@ extension BTreeViewModel {
   /// The entries around the last access, and its path from the root.
   var notes: [FigureNote] {
     var notes = entryCount == 0 ? [] : [FigureNote("p\(leaf.number)", leafText)]
+    if let layout { notes.insert(FigureNote("keys", FigureText(layout)), at: 0) }
     if let touch { notes.append(FigureNote("last", FigureText(Self.description(touch, columns)))) }
     return notes
   }

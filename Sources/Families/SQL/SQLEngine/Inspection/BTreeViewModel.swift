@@ -41,6 +41,9 @@ struct BTreeViewModel: ViewModel {
   var index: String
   var table: String
   var columns: [String]
+  /// The keys with their directions, and the INCLUDE columns. Nil if all keys are ascending and
+  /// nothing is included.
+  var layout: String?
   var isUnique: Bool
   var height: Int
   var pageCount: Int
@@ -89,6 +92,7 @@ struct BTreeViewModel: ViewModel {
     index = definition.name
     table = text.relation.name
     columns = text.columns
+    layout = text.layout
     isUnique = definition.isUnique
     height = tree.height
     pageCount = reader.pageCount
@@ -117,6 +121,7 @@ extension SQLEngine {
 
   /// The tree of an index, and the formatter of its keys.
   func pages(of definition: IndexDefinition) throws(EngineError) -> (BTreeIndex, IndexKeyText) {
+    guard !definition.isLossy else { throw definition.wrongView("a B+tree") }
     guard let tree = database.indexes[definition.storage],
       let text = try IndexKeyText(definition, self)
     else {

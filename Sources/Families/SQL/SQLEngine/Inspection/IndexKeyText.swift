@@ -6,6 +6,7 @@ struct IndexKeyText {
 
   let relation: Relation
   let columns: [String]
+  private let definition: IndexDefinition
   private let heap: Heap
   private let session: SQLSession
   private let keys: [any Evaluator]
@@ -17,19 +18,43 @@ struct IndexKeyText {
       let heap = engine.database.heaps[relation.heap]
     else { return nil }
     self.relation = relation
+    self.definition = definition
     self.heap = heap
     session = SQLSession(name: "view", number: 0, engine: engine)
     columns = definition.keys.map { key in
       key.attribute.map { relation.columns[$0].name } ?? "(expression)"
     }
-    types = definition.keys.map(\.bound.type)
+    let included = definition.included.map { BoundExpression.column($0, relation.columns[$0].type) }
+    let expressions = definition.keys.map(\.bound) + included
+    types = expressions.map(\.type)
     keys = try ExpressionCompiler(Array(relation.columns.indices), session.plainPlanner())
-      .compile(definition.keys.map(\.bound))
+      .compile(expressions)
+  }
+
+  /// `shop, day DESC INCLUDE (amount)`; nil if that says no more than ``columns``.
+  var layout: String? {
+    let keys = zip(columns, definition.keys).map { name, key in
+      let nulls = key.nullsFirst ? " NULLS FIRST" : " NULLS LAST"
+      return name + (key.isDescending ? " DESC" : "")
+        + (key.nullsFirst == key.isDescending ? "" : nulls)
+    }
+    let included = definition.included.map { relation.columns[$0].name }
+    guard keys != columns || !included.isEmpty else { return nil }
+    return keys.joined(separator: ", ")
+      + (included.isEmpty ? "" : " INCLUDE (\(included.joined(separator: ", ")))")
+  }
+
+  /// A leaf entry: its key, and any INCLUDE values in parentheses.
+  func entryText(ofVersion version: Int) -> String {
+    guard keys.count > columns.count else { return text(ofVersion: version) }
+    return text(ofVersion: version) + "(\(text(ofVersion: version, columns.count..<keys.count)))"
   }
 
   /// Returns a row version's key values, truncated for display, or `·` if the version has been
   /// removed.
-  func text(ofVersion version: Int) -> String {
+  func text(ofVersion version: Int) -> String { text(ofVersion: version, columns.indices) }
+
+  private func text(ofVersion version: Int, _ positions: Range<Int>) -> String {
     guard version >= 0, version < heap.versionCount, !heap.version(version).isRemoved else {
       return "·"
     }
@@ -37,7 +62,7 @@ struct IndexKeyText {
     while row.count < relation.columns.count { row.append(.null) }
     let context = session.plainContext()
     var parts: [String] = []
-    for (key, type) in zip(keys, types) {
+    for (key, type) in zip(keys[positions], types[positions]) {
       guard let value = try? key.value(row, context), !value.isNull else {
         parts.append("null")
         continue

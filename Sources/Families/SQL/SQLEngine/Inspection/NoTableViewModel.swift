@@ -9,8 +9,13 @@ struct NoTableViewModel: ViewModel {
 
   func figure() -> Figure {
     let create = "CREATE TABLE stock (sku text PRIMARY KEY, qty int);"
+    let isLossy = view == "gin" || view == "brin"
     let words =
-      table.map { "Table \($0) has no B+tree index. Add one with CREATE INDEX." }
+      table.map {
+        isLossy
+          ? "There is no \(view.uppercased()) index. Add one with CREATE INDEX … USING \(view)."
+          : "Table \($0) has no B+tree index. Add one with CREATE INDEX."
+      }
       ?? "There are no tables yet. Try \(create)"
     let key: Figure.Key =
       table == nil

@@ -280,6 +280,8 @@ struct Misestimate: Equatable, Sendable {
       return "the statistics give a poor selectivity estimate for this condition"
     }
     switch node.name {
+    case "Bitmap Index Scan" where node.conditionCount == 1:
+      return "the statistics give a poor selectivity estimate for this condition"
     case "Function Scan", "ProjectSet":
       return "the planner can only guess how many rows a function returns"
     case "CTE Scan", "WorkTable Scan", "Recursive Union":

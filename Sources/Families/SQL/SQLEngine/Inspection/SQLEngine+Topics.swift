@@ -11,6 +11,8 @@ extension SQLEngine {
         "sql.btree", "the pages of an index, and the path of the last search or insert",
         syntax: "[INDEX]", pane: 2),
       Topic("sql.split", "the last page split of an index, step by step", syntax: "[INDEX]"),
+      Topic("sql.gin", "the keys of a GIN index and their posting lists", syntax: "[INDEX]"),
+      Topic("sql.brin", "the block ranges of a BRIN index and their summaries", syntax: "[INDEX]"),
       Topic(
         "sql.page", "a heap page as PostgreSQL lays it out: line pointers, HOT chains, free space",
         syntax: "[TABLE [PAGE]]"),
@@ -58,6 +60,8 @@ extension SQLEngine {
       }
       if isSplit { return try SplitViewModel(self, definition) }
       return try BTreeViewModel(self, definition)
+    case "sql.gin": return try lossyIndexView(method: "gin", arguments.first)
+    case "sql.brin": return try lossyIndexView(method: "brin", arguments.first)
     case "sql.page":
       let relation = arguments.isEmpty ? lastWrittenTable : try table(named: arguments[0])
       guard let relation else { return NoTableViewModel(view: "page") }
@@ -91,6 +95,8 @@ extension SQLEngine {
     var names: [String] = []
     switch (topic, words.count) {
     case ("sql.btree", 0), ("sql.split", 0): names = indexNames
+    case ("sql.gin", 0): names = lossyIndexes(method: "gin").map(\.name).sorted()
+    case ("sql.brin", 0): names = lossyIndexes(method: "brin").map(\.name).sorted()
     case ("sql.page", 0), ("sql.pages", 0), ("sql.mvcc", 0), ("sql.locks", 0), ("sql.stats", 0):
       names = tables.map(\.name).sorted()
     case ("sql.stats", 1):
@@ -118,10 +124,11 @@ extension SQLEngine {
     return lastWrittenTable.flatMap { storedIndexes(of: $0).first }
   }
 
-  /// A table's indexes that have pages, beginning with its primary key.
+  /// A table's B+tree indexes that have pages, beginning with its primary key.
   func storedIndexes(of table: Relation) -> [IndexDefinition] {
     ([table.primaryKeyIndex].compactMap { $0 } + table.indexes)
-      .compactMap(database.catalog.index).filter { database.indexes[$0.storage] != nil }
+      .compactMap(database.catalog.index)
+      .filter { !$0.isLossy && database.indexes[$0.storage] != nil }
   }
 
   /// Whether a session at the prompt is connected to the database of an object. Views prefer such

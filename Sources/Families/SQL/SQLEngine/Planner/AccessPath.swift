@@ -29,6 +29,7 @@ struct AccessPath {
 /// The tree of bitmap index scans that feeds a bitmap heap scan.
 indirect enum BitmapPath {
   case index(IndexPath, rows: Double, cost: Double)
+  case lossy(LossyPath, rows: Double, cost: Double)
   case and([BitmapPath], rows: Double, cost: Double)
   /// A BitmapOr over the branches of an OR. `position` is the OR's index in the scan's conditions.
   case or([Branch], position: Int, rows: Double, cost: Double)
@@ -40,13 +41,37 @@ indirect enum BitmapPath {
 
   var rows: Double {
     switch self {
-    case .index(_, let rows, _), .and(_, let rows, _), .or(_, _, let rows, _): rows
+    case .index(_, let rows, _), .lossy(_, let rows, _), .and(_, let rows, _),
+      .or(_, _, let rows, _):
+      rows
     }
   }
 
   var cost: Double {
     switch self {
-    case .index(_, _, let cost), .and(_, _, let cost), .or(_, _, _, let cost): cost
+    case .index(_, _, let cost), .lossy(_, _, let cost), .and(_, _, let cost),
+      .or(_, _, _, let cost):
+      cost
+    }
+  }
+
+  /// The positions of the conditions that a GIN or BRIN index applies outside an OR. A partial
+  /// index's predicate comes first, because it may guard the others.
+  var rechecked: [Int] {
+    switch self {
+    case .index, .or: []
+    case .lossy(let path, _, _): path.implied + path.searched
+    case .and(let parts, _, _): parts.flatMap(\.rechecked)
+    }
+  }
+
+  /// Whether the bitmap identifies whole heap blocks instead of rows.
+  var hasWholeBlocks: Bool {
+    switch self {
+    case .index: false
+    case .lossy(let path, _, _): path.index.method == "brin"
+    case .and(let parts, _, _): parts.allSatisfy(\.hasWholeBlocks)
+    case .or(let branches, _, _, _): branches.allSatisfy(\.path.hasWholeBlocks)
     }
   }
 
@@ -56,6 +81,7 @@ indirect enum BitmapPath {
   ) {
     switch self {
     case .index(let path, _, _): return (path.used(of: conditions), path.covered)
+    case .lossy(let path, _, _): return (path.searched.map { conditions[$0] }, path.covered)
     case .and(let parts, _, _):
       let all = parts.map { $0.used(of: conditions) }
       return (all.flatMap(\.conditions), all.reduce(into: []) { $0.formUnion($1.positions) })
@@ -94,7 +120,8 @@ struct AccessPathSearch {
       }
     }
     let found = IndexPath.all(table, conditions)
-    for path in found + ordered(found) {
+    // Only a bitmap scan can fall back to reading the table if a pattern has no prefix.
+    for path in found.filter({ !$0.dependsOnPatterns }) + ordered(found) {
       for way in indexAccessPaths(path) { consider(way) }
     }
     if let path = bitmap(found) { consider(path) }
@@ -120,7 +147,18 @@ struct AccessPathSearch {
   private func sequential() -> AccessPath {
     AccessPath(
       method: .sequential, startupCost: PlannerSettings.penalty(settings.allowsSequentialScan),
-      totalCost: settings.sequentialScan(size, conditionCount: conditions.count))
+      totalCost: settings.sequentialScan(size, conditionCount: conditions.count + parsingCost))
+  }
+
+  /// The cost of the conditions' calls to `to_tsvector`, each of which counts as 100 operators.
+  private var parsingCost: Int {
+    100
+      * conditions.count { condition in
+        condition.contains { part in
+          guard case .call(let call) = part else { return false }
+          return call.name == "to_tsvector" && !part.isFixed
+        }
+      }
   }
 
   /// Index paths that are useful only for their order: unconditional scans and backward scans.
@@ -132,7 +170,7 @@ struct AccessPathSearch {
       var backward = path
       backward.isBackward = true
       for candidate in [path, backward] where candidate.isOrdered {
-        let isKnown = !candidate.isBackward && candidate.hasConditions
+        let isKnown = !candidate.isBackward && candidate.hasConditions && !path.dependsOnPatterns
         if !isKnown,
           wanted.terms.isSatisfied(by: candidate.order(table), fixed: candidate.fixed(table))
         {
@@ -146,7 +184,7 @@ struct AccessPathSearch {
   /// The fraction of the table's rows that an index path selects.
   private func selectivity(of path: IndexPath) -> Double {
     if path.isUnique { return 1 / max(size.rows, 1) }
-    return planner.selectivity(path.covered.sorted().map { conditions[$0] })
+    return path.selectivity(conditions, planner)
   }
 
   private func indexAccessPaths(_ path: IndexPath) -> [AccessPath] {
@@ -156,7 +194,8 @@ struct AccessPathSearch {
     func way(isIndexOnly: Bool) -> AccessPath {
       let price = settings.indexScan(
         size, share: selectivity(of: path), correlation: correlation(path),
-        conditionCount: path.covered.count, filterCount: rest, isIndexOnly: isIndexOnly,
+        conditionCount: path.covered.count + 2 * path.prefixes.count,
+        filterCount: rest + parsingCost, isIndexOnly: isIndexOnly,
         loops: loops)
       let penalty = PlannerSettings.penalty(
         isIndexOnly ? settings.allowsIndexOnlyScan : settings.allowsIndexScan)
@@ -169,11 +208,9 @@ struct AccessPathSearch {
   }
 
   private func isCovering(_ index: IndexDefinition) -> Bool {
-    guard index.keys.allSatisfy({ KeyDecoding.canDecode($0.bound.type.comparedAs) }) else {
-      return false
-    }
-    let keys = index.keys.compactMap(\.attribute)
-    return !keys.isEmpty && neededColumns.allSatisfy { keys.contains($0) }
+    let stored = index.keys.compactMap(\.attribute) + index.included
+    return index.method == "btree" && !stored.isEmpty
+      && neededColumns.allSatisfy { stored.contains($0) }
   }
 
   private func correlation(_ path: IndexPath) -> Double {
@@ -187,11 +224,14 @@ struct AccessPathSearch {
 
   private func bitmap(_ found: [IndexPath]) -> AccessPath? {
     var singles: [(path: BitmapPath, covered: Set<Int>)] = []
-    for path in found { singles.append((leaf(path, conditions), path.covered)) }
+    for path in found { singles.append((leaf(path, conditions), path.served)) }
+    for path in LossyPath.all(table, conditions) {
+      singles.append((leaf(path, conditions), path.covered))
+    }
     for (position, condition) in conditions.enumerated() {
       if let path = disjunction(condition, at: position) { singles.append((path, [position])) }
     }
-    singles.sort { $0.path.rows < $1.path.rows }
+    singles.sort { ($0.path.rows, $0.path.cost) < ($1.path.rows, $1.path.cost) }
     guard let first = singles.first else { return nil }
     var chosen = [first.path]
     var covered = first.covered
@@ -212,10 +252,10 @@ struct AccessPathSearch {
   }
 
   private func leaf(_ path: IndexPath, _ conditions: [BoundExpression]) -> BitmapPath {
-    let used = path.covered.sorted().map { conditions[$0] }
-    let share = path.isUnique ? 1 / max(size.rows, 1) : planner.selectivity(used)
+    let share = path.isUnique ? 1 / max(size.rows, 1) : path.selectivity(conditions, planner)
     let price = settings.indexScan(
-      size, share: share, correlation: 0, conditionCount: used.count, filterCount: 0,
+      size, share: share, correlation: 0,
+      conditionCount: path.covered.count + 2 * path.prefixes.count, filterCount: 0,
       isIndexOnly: true, loops: loops)
     return .index(path, rows: max(1, size.rows * share), cost: price.entries)
   }
@@ -226,7 +266,9 @@ struct AccessPathSearch {
     var parts: [BitmapPath.Branch] = []
     for branch in branches {
       let own = branch.conjuncts
-      let paths = IndexPath.all(table, own).map { leaf($0, own) }
+      let paths =
+        IndexPath.all(table, own).map { leaf($0, own) }
+        + LossyPath.all(table, own).map { leaf($0, own) }
       guard let path = paths.min(by: { $0.rows < $1.rows }) else { return nil }
       parts.append(BitmapPath.Branch(path: path, conditions: own))
     }
@@ -237,7 +279,8 @@ struct AccessPathSearch {
 
   private func heapScan(_ path: BitmapPath) -> AccessPath {
     let price = settings.bitmapHeap(
-      size, found: path.rows, conditionCount: 1, filterCount: max(0, conditions.count - 1),
+      size, found: path.rows, conditionCount: 1,
+      filterCount: max(0, conditions.count - 1) + parsingCost,
       bitmap: path.cost)
     return AccessPath(method: .bitmap(path), startupCost: price.start, totalCost: price.total)
   }

@@ -31,14 +31,37 @@ struct IndexPath {
   var rechecked: Set<Int> = []
   /// The covered conditions that a partial index's predicate implies and its keys do not test.
   var implied: Set<Int> = []
+  /// The patterns whose prefixes are among ``bounds``. Their conditions are not covered.
+  var prefixes: [PrefixRange] = []
   /// Whether the key after the equalities must be non-NULL.
   var excludesNulls = false
   /// Whether the index is scanned backward.
   var isBackward = false
 
-  /// The conditions that EXPLAIN shows as `Index Cond`.
+  /// The covered conditions that the index's keys test.
   func used(of conditions: [BoundExpression]) -> [BoundExpression] {
     covered.subtracting(implied).sorted().map { conditions[$0] }
+  }
+
+  /// The conditions that EXPLAIN shows as `Index Cond`.
+  func searched(of conditions: [BoundExpression]) -> [BoundExpression] {
+    used(of: conditions) + prefixes.flatMap(\.conditions)
+  }
+
+  /// The positions of the conditions that limit the scan.
+  var served: Set<Int> { covered.union(prefixes.map(\.position)) }
+
+  /// Whether only patterns that are not known yet limit the scan, so it may read the whole index.
+  var dependsOnPatterns: Bool {
+    equal.isEmpty && !prefixes.isEmpty && bounds.count == 2 * prefixes.count
+      && prefixes.allSatisfy { $0.known == nil }
+  }
+
+  /// The fraction of the table's rows that the scan reads from the index.
+  func selectivity(_ conditions: [BoundExpression], _ planner: Planner) -> Double {
+    prefixes.reduce(planner.selectivity(covered.sorted().map { conditions[$0] })) {
+      $0 * $1.selectivity(planner)
+    }
   }
 
   /// Whether the scan returns at most one row.
@@ -67,14 +90,8 @@ struct IndexPath {
   static func path(
     _ index: IndexDefinition, _ table: ScannedTable, _ conditions: [BoundExpression]
   ) -> IndexPath? {
-    var path = IndexPath(index: index)
-    if let predicate = index.predicate {
-      for part in predicate.bound.conjuncts {
-        guard let position = conditions.firstIndex(where: { table.byAttribute($0).matches(part) })
-        else { return nil }
-        path.implied.insert(position)
-      }
-    }
+    guard let implied = table.conditions(implying: index, among: conditions) else { return nil }
+    var path = IndexPath(index: index, implied: implied)
     for key in index.keys {
       guard let term = path.matchEquality(key, table, conditions) else {
         path.matchRange(table, conditions)
@@ -121,10 +138,17 @@ struct IndexPath {
           Bound(values: row.values, isStart: row.isGreater != key.isDescending, isInclusive: true))
         rechecked.insert(position)
       } else {
+        if let range = PrefixRange(condition, at: position, key, table) { add(range, of: key) }
         continue
       }
       covered.insert(position)
     }
+  }
+
+  private mutating func add(_ range: PrefixRange, of key: IndexDefinition.Key) {
+    prefixes.append(range)
+    bounds.append(Bound(values: [range.lower], isStart: !key.isDescending, isInclusive: true))
+    bounds.append(Bound(values: [range.upper], isStart: key.isDescending, isInclusive: false))
   }
 
   /// The sort order of the scan's output, up to the first key that its columns cannot express.
@@ -132,7 +156,9 @@ struct IndexPath {
     guard isOrdered else { return [] }
     var terms: [SortTerm] = []
     for key in index.keys.dropFirst(equal.count) {
-      guard let expression = table.byColumn(key.bound) else { break }
+      guard let expression = table.byColumn(key.bound),
+        key.storedType.comparedAs == key.bound.type.comparedAs
+      else { break }
       terms.append(
         SortTerm(
           expression: expression, isDescending: key.isDescending != isBackward,
@@ -149,6 +175,6 @@ struct IndexPath {
 }
 
 extension IndexDefinition {
-  /// Whether the planner can use an index of this access method.
+  /// Whether the planner can look up keys in this index as in a B+tree.
   var isSearchable: Bool { method == "btree" || method == "hash" && exclusion.isEmpty }
 }

@@ -95,16 +95,17 @@ final class PlanCache {
 
   /// Plans the statement with its literals as parameters. Errors are ignored here; the uncached
   /// path raises them again.
-  private func make(_ text: UnsafeBufferPointer<UInt8>, _ key: UInt64, _ session: SQLSession)
-    -> (plan: StatementPlan, values: [SQLValue])?
-  {
+  /// - Parameter kept: the literals that stay in the plan, because an index expression has them.
+  private func make(
+    _ text: UnsafeBufferPointer<UInt8>, _ key: UInt64, _ session: SQLSession,
+    keeping kept: Set<Int> = []
+  ) -> (plan: StatementPlan, values: [SQLValue])? {
     shapes[key] = .unsuitable
-    let slots = LiteralSlots(shape.literals)
+    let slots = LiteralSlots(shape.literals, keeping: kept)
     guard let parsed = try? SQLText.parse(Span(_unsafeElements: text), for: session),
       let plan = try? StatementPlan(
         parsed.statement, session, parameterTypes: slots.parameterTypes, literals: slots),
-      !slots.isContradictory,
-      plan.cost <= Self.genericCostMax || !slots.slots.contains(where: \.isParameter)
+      !slots.isContradictory
     else { return nil }
     var fixed: [(number: Int, text: [UInt8])] = []
     for (number, slot) in slots.slots.enumerated() where !slot.isParameter {
@@ -112,6 +113,13 @@ final class PlanCache {
     }
     let entry = Entry(shape.key, plan, slots.slots, fixed: fixed)
     guard let values = values(entry, text, session) else { return nil }
+    if kept.isEmpty {
+      let needed = plan.parameters(completingIndexesWith: values, session)
+      if !needed.isEmpty { return make(text, key, session, keeping: needed) }
+    }
+    guard plan.cost <= Self.genericCostMax || !slots.slots.contains(where: \.isParameter) else {
+      return nil
+    }
     shapes[key] = .planned(entry)
     return (plan, values)
   }

@@ -127,8 +127,10 @@ extension Planner {
     guard conditions.contains(where: \.mayFail),
       let relation = session.catalog.relation(scan.relation)
     else { return [] }
-    return IndexPath.all(ScannedTable(relation, scan, session), conditions)
-      .reduce(into: []) { $0.formUnion($1.covered) }
+    let table = ScannedTable(relation, scan, session)
+    var positions = Set(LossyPath.all(table, conditions).flatMap(\.covered))
+    for path in IndexPath.all(table, conditions) { positions.formUnion(path.served) }
+    return positions
   }
 }
 

@@ -8,6 +8,8 @@ extension Planner {
     static let equality = 0.005
     static let inequality = 1.0 / 3
     static let pattern = 0.05
+    /// Containment, a text search, or a pattern that is not known yet.
+    static let match = 0.005
     static let range = 0.005
     static let other = 1.0 / 3
     static let arrayLength = 10
@@ -84,8 +86,9 @@ extension Planner {
     case .isNull(let operand, let isNegated):
       let share = statistics(of: operand)?.nullFraction ?? 0.005
       return isNegated ? 1 - share : share
-    case .call(let call) where call.isOperator && call.arguments.count == 2:
-      return selectivity(of: call)
+    case .call(let call) where call.arguments.count == 2:
+      return matchSelectivity(call)
+        ?? (call.isOperator ? selectivity(of: call) : DefaultEstimate.other)
     case .quantified(let quantified):
       guard !quantified.isAll, let count = length(of: quantified.array) else { return 0.5 }
       let each = statistics(of: quantified.left)?.equalitySelectivity ?? DefaultEstimate.equality

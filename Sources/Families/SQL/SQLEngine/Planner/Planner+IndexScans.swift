@@ -27,7 +27,7 @@ extension Planner {
     let rest = path.residual(of: reading.conditions)
     node.detail.index = NodeDetail.IndexName(
       id: path.index.id, name: path.index.name, isBackward: path.isBackward)
-    node.detail.indexConditions = path.used(of: reading.conditions)
+    node.detail.indexConditions = path.searched(of: reading.conditions)
     node.detail.filter = rest
     node.reading = IndexReading(path: path, reading: reading, residual: rest)
   }
@@ -39,15 +39,48 @@ extension Planner {
     -> PlanNode
   {
     let source = try bitmapNode(path, reading, reading.conditions)
-    let filter = try RowFilter(reading, reading.conditions, self)
+    let (conditions, rechecked) = (reading.conditions, path.rechecked)
+    let others = conditions.indices.filter { !rechecked.contains($0) }
+    let scan = BitmapHeapScan(
+      source: source, reading: reading,
+      recheck: try RowFilter(reading, rechecked.map { conditions[$0] }, self),
+      filter: try RowFilter(reading, others.map { conditions[$0] }, self),
+      hasWholeBlocks: path.hasWholeBlocks)
+    var operation: any PlanOperator = scan
+    if let test = try patternTest(path, reading) {
+      let sequential = SequentialScan(
+        reading: reading, filter: try RowFilter(reading, conditions, self),
+        mayReadAhead: isReadOnly)
+      operation = PatternScan(bitmap: scan, sequential: sequential, matchesEveryRow: test)
+    }
     let node = PlanNode(
       "Bitmap Heap Scan", reading.columns, inputs: [source], scanned: reading.relationID,
-      running: BitmapHeapScan(source: source, reading: reading, filter: filter))
+      running: operation)
     let used = path.used(of: reading.conditions)
     node.detail.recheckConditions = used.conditions
     node.detail.filter = reading.conditions.indices.filter { !used.positions.contains($0) }
       .map { reading.conditions[$0] }
     return node
+  }
+
+  /// For a path that depends on patterns that are not known yet, a test of whether they rule out no
+  /// row; otherwise nil.
+  private func patternTest(_ path: BitmapPath, _ reading: TableReading) throws(EngineError)
+    -> ((ExecutionContext) throws(EngineError) -> Bool)?
+  {
+    let compiler = ExpressionCompiler([], self)
+    switch path {
+    case .index(let index, _, _) where index.dependsOnPatterns:
+      let prefixes = try compiler.compile(index.prefixes.map(\.lower))
+      return { (context) throws(EngineError) in
+        try prefixes.values([], context).allSatisfy { !$0.isNull && $0.bytes.isEmpty }
+      }
+    case .lossy(let index, _, _)
+    where index.searched.allSatisfy({ reading.conditions[$0].patternMatch != nil }):
+      let scan = try LossyIndexScan(index, reading.relationID, compiler)
+      return { (context) throws(EngineError) in try scan.matchesEveryRow(context) }
+    default: return nil
+    }
   }
 
   /// A node that outputs row version indices in ascending order, without duplicates.
@@ -62,7 +95,13 @@ extension Planner {
         "Bitmap Index Scan", [], scanned: reading.relationID,
         running: BitmapIndexScan(probe: probe, relationID: reading.relationID))
       node.detail.index = NodeDetail.IndexName(id: index.index.id, name: index.index.name)
-      node.detail.indexConditions = index.used(of: conditions)
+      node.detail.indexConditions = index.searched(of: conditions)
+    case .lossy(let index, _, _):
+      node = PlanNode(
+        "Bitmap Index Scan", [], scanned: reading.relationID,
+        running: try LossyIndexScan(index, reading.relationID, ExpressionCompiler([], self)))
+      node.detail.index = NodeDetail.IndexName(id: index.index.id, name: index.index.name)
+      node.detail.indexConditions = index.searched.map { conditions[$0] }
     case .and(let parts, _, _):
       var inputs: [PlanNode] = []
       for part in parts { inputs.append(try bitmapNode(part, reading, conditions)) }

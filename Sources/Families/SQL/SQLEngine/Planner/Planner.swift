@@ -36,6 +36,8 @@ final class Planner {
   /// Whether the statement has no side effects, so that when and how many rows it reads is
   /// unobservable.
   private(set) var isReadOnly = false
+  /// The selectivities that took an evaluation of the condition on a column's statistics.
+  var sampledSelectivities: [(condition: BoundExpression, share: Double)] = []
   private var nextColumn: ColumnID
 
   init(

@@ -3,7 +3,12 @@ struct ScannedTable {
   let relation: Relation
   let oid: ObjectID
   let scan: TableScan
+  /// The B-tree and hash indexes.
   let indexes: [IndexDefinition]
+  /// The GIN and BRIN indexes.
+  let lossyIndexes: [IndexDefinition]
+  /// For use during planning only. A session owns its cached plans.
+  unowned let session: SQLSession
   /// The column IDs of this scan.
   let columnIDs: Set<ColumnID>
   private let attributes: [ColumnID: Int]
@@ -12,9 +17,12 @@ struct ScannedTable {
     self.relation = relation
     oid = session.oids.oid(of: relation.id)
     self.scan = scan
-    indexes = relation.indexes.compactMap { session.catalog.index($0) }.filter { index in
-      index.isSearchable && session.database.indexes[index.storage] != nil
+    self.session = session
+    let stored = relation.indexes.compactMap { session.catalog.index($0) }.filter {
+      session.database.indexes[$0.storage] != nil
     }
+    indexes = stored.filter(\.isSearchable)
+    lossyIndexes = stored.filter(\.isLossy)
     columnIDs = Set(scan.outputs.map(\.id))
     var attributes: [ColumnID: Int] = [:]
     for output in scan.outputs { attributes[output.id] = output.attribute }
@@ -57,9 +65,27 @@ struct ScannedTable {
   private func isUsable(_ value: BoundExpression, _ type: TypeID, _ key: IndexDefinition.Key)
     -> Bool
   {
-    Self.areKeyCompatible(type, key.bound.type.id) && value.columns.isDisjoint(with: columnIDs)
-      && !value.isVolatile
+    Self.areKeyCompatible(type, key.bound.type.id) && isKnownAtStart(value)
+  }
+
+  /// Whether a value can be computed once, before the scan starts.
+  func isKnownAtStart(_ value: BoundExpression) -> Bool {
+    value.columns.isDisjoint(with: columnIDs) && !value.isVolatile
       && !value.contains { if case .subquery(let query) = $0 { !query.isInitPlan } else { false } }
+  }
+
+  /// The positions of the conditions that repeat a partial index's predicate; nil if a part of it
+  /// is missing.
+  func conditions(implying index: IndexDefinition, among conditions: [BoundExpression]) -> Set<Int>?
+  {
+    var positions: Set<Int> = []
+    for part in index.predicate?.bound.conjuncts ?? [] {
+      guard let position = conditions.firstIndex(where: { byAttribute($0).matches(part) }) else {
+        return nil
+      }
+      positions.insert(position)
+    }
+    return positions
   }
 
   /// Matches `key op value`, in either operand order.
@@ -72,7 +98,7 @@ struct ScannedTable {
     let mirrored = ["=": "=", "<": ">", ">": "<", "<=": ">=", ">=": "<="]
     guard let other = mirrored[call.name] else { return nil }
     let (a, b) = (call.arguments[0], call.arguments[1])
-    guard key.bound.type.hasCollation(of: a.type, forEquality: call.name == "=") else { return nil }
+    guard key.storedType.hasCollation(of: a.type, forEquality: call.name == "=") else { return nil }
     if isKey(a, key), isUsable(b, b.type.id, key) { return (call.name, b) }
     if isKey(b, key), isUsable(a, a.type.id, key) { return (other, a) }
     return nil

@@ -80,7 +80,8 @@ extension StandbyRedo {
     for version in versions where !heap.version(version).isRemoved {
       let row = heap.row(version)
       for (tree, keys) in indexes {
-        if let key = try? keys.key(of: row, context) { tree.insert(key, version: version) }
+        guard let key = try? keys.key(of: row, context) else { continue }
+        tree.insert(key, version: version, in: heap)
         tree.pages?.isStale = true
       }
     }

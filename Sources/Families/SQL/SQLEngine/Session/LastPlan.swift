@@ -18,12 +18,7 @@ struct LastPlan {
   var visibility: Visibility?
 
   /// An expression with its parameters replaced by their values.
-  func inlined(_ expression: BoundExpression) -> BoundExpression {
-    if case .parameter(let number, let type) = expression, parameters.indices.contains(number - 1) {
-      return .constant(parameters[number - 1], type)
-    }
-    return expression.mapChildren { inlined($0) }
-  }
+  func inlined(_ expression: BoundExpression) -> BoundExpression { expression.inlining(parameters) }
 
   /// Conditions of a scan, as EXPLAIN prints them.
   func text(of conditions: [BoundExpression], at node: PlanNode, _ session: SQLSession) -> String {

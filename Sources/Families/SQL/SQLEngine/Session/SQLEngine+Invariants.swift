@@ -7,7 +7,7 @@ import EngineAPI
 /// 2. Every table has a heap, every index has a B-tree, and every sequence has a state.
 /// 3. An index has exactly one entry, with the correct key, for each row version that has not been
 ///    removed and that satisfies the index predicate. Versions from aborted transactions may be
-///    missing if the index was built later.
+///    missing if the index was built later. A GIN or BRIN index finds each of these versions.
 /// 4. No session waits for a transaction that has ended.
 extension SQLEngine {
   /// - Returns: a description of the first violated invariant, or nil. Used by tests.
@@ -48,6 +48,7 @@ extension SQLEngine {
     let session = SQLSession(name: "check", number: 0, engine: self)
     let keys = try IndexKeys(index, relation, session)
     let context = session.plainContext()
+    if let lossy = tree.lossy { return try check(lossy, keys, heap, context) }
     var expected: [TreeKey] = []
     for (number, page) in heap.pages.enumerated() {
       let slots = page.versions.indices.filter { !page.versions[$0].isRemoved }
@@ -65,5 +66,17 @@ extension SQLEngine {
     let first = zip(expected, found).first { $0 != $1 }
     return "\(found.count) entries for \(expected.count) versions; the first to differ: "
       + "\(first.map { "\($0.1.version) where \($0.0.version) belongs" } ?? "at the end")"
+  }
+
+  private func check(
+    _ index: any LossyIndex, _ keys: IndexKeys, _ heap: Heap, _ context: ExecutionContext
+  ) throws(EngineError) -> String? {
+    for version in 0..<heap.versionCount where !heap.version(version).isRemoved {
+      guard database.transactions.status(of: heap.version(version).xmin) != .aborted,
+        let values = try keys.key(of: heap.row(version), context)
+      else { continue }
+      if !index.covers(values, version: version, in: heap) { return "it misses \(version)" }
+    }
+    return nil
   }
 }

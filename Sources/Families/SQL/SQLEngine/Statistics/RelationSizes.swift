@@ -72,7 +72,7 @@ struct RelationSizes {
       let tree = session.database.indexes[index.storage]
     else { return 0 }
     if index.method == "hash" { return Self.hashPageCount(entryCount: tree.entryCount) }
-    guard index.method == "btree" else { return nil }
+    guard index.method == "btree" else { return IndexMethodSizes.pageCount(of: index, session) }
     tree.pages?.refresh(session.engine)
     return tree.pages?.structure.pageCount ?? 1
   }

@@ -53,6 +53,8 @@ final class BTreeIndex {
   var lastPosition = 0
   /// Nil unless this is a vector index that has been searched.
   var vectorCache: VectorIndexCache?
+  /// The contents of a GIN or BRIN index. Its tree stays empty, and passes removals on.
+  var lossy: (any LossyIndex)?
 
   /// A record of the tree's most recent operation.
   struct LastAccess {
@@ -76,6 +78,12 @@ final class BTreeIndex {
       return TreeKey(number, version: version)
     }
     return TreeKey(KeyEncoding.encode(CollectionOfOne(value), order), version: version)
+  }
+
+  /// Indexes a row version that is already in the heap.
+  func insert(_ values: [SQLValue], version: Int, in heap: Heap) {
+    if let lossy { return lossy.insert(values, version: version, in: heap) }
+    insert(values, version: version)
   }
 
   func insert(_ values: [SQLValue], version: Int) {
@@ -217,6 +225,10 @@ final class BTreeIndex {
   /// - Returns: whether the entry existed.
   @discardableResult
   func remove(_ values: [SQLValue], version: Int) -> Bool {
+    if let lossy {
+      lossy.remove(version: version)
+      return true
+    }
     let key = key(values, version: version)
     guard remove(key, from: root) else { return false }
     lastAccess = LastAccess(kind: .removal, key: key)
@@ -241,6 +253,7 @@ final class BTreeIndex {
   /// Scans the whole index and removes the entries of dead row versions, like `btbulkdelete`.
   /// - Complexity: O(entries).
   func removeEntries(where isDead: (_ version: Int) -> Bool) {
+    if let lossy { return lossy.removeEntries(where: isDead) }
     removeEntries(below: root, isDead)
     if entryCount == 0 { return removeAll() }
     collapseRoot()

@@ -3,8 +3,7 @@ import EngineAPI
 /// Functions and operators for `tsvector` and `tsquery`.
 ///
 /// **Source:** PostgreSQL 15, manual, "Text Search Functions and Operators".
-/// **Differs:** `ts_stat`, `ts_rewrite` and `ts_debug` are not implemented, and a GIN index is
-/// scanned in full.
+/// **Differs:** `ts_stat`, `ts_rewrite` and `ts_debug` are not implemented.
 enum TextSearchFunctions {
   static var functions: [FunctionDefinition] {
     documents + queries + changes + ranks + headlines + sets

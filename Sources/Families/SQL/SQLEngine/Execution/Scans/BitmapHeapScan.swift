@@ -5,8 +5,12 @@ struct BitmapHeapScan: PlanOperator {
   /// The bitmap node that supplies the row version numbers.
   let source: PlanNode
   let reading: TableReading
-  /// Rechecks all conditions, because the bitmap does not record which OR branch matched.
+  /// The conditions of GIN and BRIN indexes, whose candidates may not satisfy them.
+  let recheck: RowFilter
+  /// All other conditions, because the bitmap does not record which OR branch matched.
   let filter: RowFilter
+  /// Whether the bitmap is lossy: it has all rows of each heap block that may contain a match.
+  let hasWholeBlocks: Bool
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
     guard let heap = context.session.heap(of: reading.relationID) else { return .empty }
@@ -15,7 +19,11 @@ struct BitmapHeapScan: PlanOperator {
     context.work.countFetch(of: versions)
     var pages = PageReader(heap, context)
     let blockCount = pages.fetchInPageOrder(versions)
-    context.work.heapBlocks += blockCount
+    if hasWholeBlocks {
+      context.meter?.record(lossyBlockCount: blockCount)
+    } else {
+      context.work.heapBlocks += blockCount
+    }
     versions.removeAll { $0 >= heap.versionCount || !context.visibility.sees(heap.version($0)) }
     var next = 0
     return BatchStream { () throws(EngineError) in
@@ -23,8 +31,14 @@ struct BitmapHeapScan: PlanOperator {
         try context.checkInterrupt()
         let end = min(next + ColumnVector.batchRowCountMax, versions.count)
         defer { next = end }
-        let part = Array(versions[next..<end])
-        let batch = reader.batch(of: part)
+        var part = Array(versions[next..<end])
+        var batch = reader.batch(of: part)
+        if let rows = try recheck.rows(of: batch, among: nil, context) {
+          context.work.filtered -= part.count - rows.count
+          context.meter?.record(failedRecheckCount: part.count - rows.count)
+          if rows.isEmpty { continue }
+          (part, batch) = (rows.map { part[$0] }, batch.gathering(rows))
+        }
         if let result = try filter.apply(batch, of: part, in: heap, context) { return result }
       }
       return nil

@@ -1,6 +1,10 @@
 import EngineAPI
 
 /// Reads all output columns from the index, and visits the heap only to check visibility.
+///
+/// An entry keeps no second copy of a value that its encoded key cannot restore, such as that of an
+/// INCLUDE column. It shares the value with its row version, and reading it counts as no heap
+/// access.
 struct IndexOnlyScan: PlanOperator {
   private let probe: IndexProbe
   private let relationID: ObjectID
@@ -9,6 +13,8 @@ struct IndexOnlyScan: PlanOperator {
   /// The index key position of each output column.
   private let keyPositions: [Int]
   private let types: [SQLType]
+  /// Nil if all output columns can be decoded from the key.
+  private let shared: TableReading?
 
   init(_ probe: IndexProbe, _ path: IndexPath, _ reading: TableReading, _ filter: RowFilter) {
     self.probe = probe
@@ -18,6 +24,11 @@ struct IndexOnlyScan: PlanOperator {
       path.index.keys.firstIndex { $0.attribute == output.attribute } ?? 0
     }
     types = keyPositions.map { path.index.keys[$0].bound.type }
+    let keys = path.index.keys
+    let isDecodable =
+      keys.allSatisfy { KeyDecoding.canDecode($0.storedType.comparedAs) }
+      && reading.outputs.allSatisfy { output in keys.contains { $0.attribute == output.attribute } }
+    shared = isDecodable ? nil : reading
   }
 
   func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
@@ -27,7 +38,8 @@ struct IndexOnlyScan: PlanOperator {
     else { return .empty }
     return BatchStream { () throws(EngineError) in
       while let entries = try run.nextEntries() {
-        let batch = batch(of: entries, index.order)
+        let batch =
+          shared?.reader(heap).batch(of: entries.map(\.version)) ?? batch(of: entries, index.order)
         let result = try filter.apply(batch, of: entries.map(\.version), in: heap, context)
         if let result { return result }
       }

@@ -7,7 +7,7 @@ struct IndexKeys {
   private let columnCount: Int
   /// The columns that the keys and the predicate read.
   private let attributes: [Int]
-  private let keys: [any Evaluator]
+  private let evaluators: [any Evaluator]
   private let predicate: (any Evaluator)?
   private let order: KeyOrder
 
@@ -17,7 +17,7 @@ struct IndexKeys {
     self.definition = definition
     columnCount = relation.columns.count
     let compiler = ExpressionCompiler(Array(relation.columns.indices), session.plainPlanner())
-    keys = try compiler.compile(definition.keys.map(\.bound))
+    evaluators = try compiler.compile(definition.keys.map(\.bound))
     predicate = try compiler.compile(ifAny: definition.predicate?.bound)
     order = definition.order
     var named: Set<ColumnID> = []
@@ -32,7 +32,7 @@ struct IndexKeys {
     let batch = Batch(row: row + [SQLValue](repeating: .null, count: missing))
     if let predicate, try !predicate.evaluate(batch, context).isTrue(at: 0) { return nil }
     var key: [SQLValue] = []
-    for evaluator in keys { key.append(try evaluator.evaluate(batch, context)[0]) }
+    for evaluator in evaluators { key.append(try evaluator.evaluate(batch, context)[0]) }
     return key
   }
 
@@ -42,6 +42,23 @@ struct IndexKeys {
     _ slots: [Int], ofPage number: Int, of heap: Heap, _ context: ExecutionContext,
     to entries: inout [TreeKey]
   ) throws(EngineError) {
+    let (columns, slots) = try keys(slots, ofPage: number, of: heap, context)
+    let first = number * HeapPage.rowCountMax
+    var bytes: [UInt8] = []
+    for (row, slot) in slots.enumerated() {
+      bytes.removeAll(keepingCapacity: true)
+      for index in columns.indices {
+        columns[index].appendOrdered(row, order.terms[index], to: &bytes)
+      }
+      entries.append(TreeKey(bytes, version: first + slot))
+    }
+  }
+
+  /// Computes the keys of the row versions in the given slots of a page.
+  /// - Returns: one column for each key, and the slots that satisfy the index predicate.
+  func keys(_ slots: [Int], ofPage number: Int, of heap: Heap, _ context: ExecutionContext)
+    throws(EngineError) -> (columns: [ColumnVector], slots: [Int])
+  {
     let page = heap.pages[number]
     var slots = slots
     let isWhole = slots.count == page.count
@@ -57,18 +74,10 @@ struct IndexKeys {
       batch = batch.gathering(kept, only: attributes)
       slots = kept.map { slots[$0] }
     }
-    guard !slots.isEmpty else { return }
+    guard !slots.isEmpty else { return ([], []) }
     var columns: [ColumnVector] = []
-    for evaluator in keys { columns.append(try evaluator.evaluate(batch, context)) }
-    let first = number * HeapPage.rowCountMax
-    var bytes: [UInt8] = []
-    for (row, slot) in slots.enumerated() {
-      bytes.removeAll(keepingCapacity: true)
-      for index in columns.indices {
-        columns[index].appendOrdered(row, order.terms[index], to: &bytes)
-      }
-      entries.append(TreeKey(bytes, version: first + slot))
-    }
+    for evaluator in evaluators { columns.append(try evaluator.evaluate(batch, context)) }
+    return (columns, slots)
   }
 }
 
@@ -78,7 +87,7 @@ extension IndexDefinition {
     KeyOrder(
       terms: keys.map { key in
         KeyOrder.Term(
-          type: key.bound.type.comparedAs, isDescending: key.isDescending,
+          type: key.storedType.comparedAs, isDescending: key.isDescending,
           nullsFirst: key.nullsFirst)
       })
   }

@@ -143,7 +143,7 @@ struct References {
       })
     else { return nil }
     for id in target.indexes {
-      guard let index = session.catalog.index(id), index.predicate == nil,
+      guard let index = session.catalog.index(id), index.predicate == nil, !index.isLossy,
         let attributes = index.attributes, attributes.count == key.targetColumns.count,
         index.hasEquality(of: target),
         let tree = session.database.indexes[index.storage]
@@ -221,7 +221,7 @@ struct References {
       visibility.sees(heap.version(version)) && matches(heap, version, values, columns, relation)
     }
     for id in relation.indexes {
-      guard let index = session.catalog.index(id), index.predicate == nil,
+      guard let index = session.catalog.index(id), index.predicate == nil, !index.isLossy,
         let attributes = index.attributes, let ordered = session.database.indexes[index.storage],
         Set(attributes.prefix(columns.count)) == Set(columns), index.hasEquality(of: relation)
       else { continue }

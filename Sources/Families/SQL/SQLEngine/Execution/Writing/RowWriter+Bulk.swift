@@ -29,6 +29,11 @@ extension RowWriter {
       context.writtenRow = nil
       return
     }
+    var others: [[(tree: BTreeIndex, values: [SQLValue])]] = []
+    for row in 0..<(plan.lossyIndexes.isEmpty ? 0 : count) {
+      try context.checkInterrupt(atRow: row)
+      others.append(try lossyKeys(of: columns.map { $0[row] }, false))
+    }
     _ = try context.session.once {
       let versions = heap.insert(
         columns, count: count, by: transaction.writerID, command: transaction.commandID)
@@ -41,6 +46,9 @@ extension RowWriter {
           tree.insert(key)
           tree.pages?.insert(key, isUpdate: false, engine)
         }
+      }
+      for (version, keys) in zip(versions, others) {
+        for (tree, values) in keys { tree.insert(values, version: version, in: heap) }
       }
       return .done
     }

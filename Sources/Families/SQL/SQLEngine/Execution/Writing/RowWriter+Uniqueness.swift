@@ -6,7 +6,7 @@ extension RowWriter {
   /// get an entry or, if no key changed, none does.
   func changesKeys(_ old: VersionedRow?, _ row: [SQLValue]) throws(EngineError) -> Bool {
     guard let before = old?.row else { return true }
-    for index in plan.indexes {
+    for index in plan.indexes + plan.lossyIndexes {
       let order = index.definition.order
       switch (try index.key(before, context), try index.key(row, context)) {
       case (nil, nil): continue

@@ -137,11 +137,13 @@ final class RowWriter {
           entries.append((index.tree, key.bytes))
         }
       }
+      let others = plan.lossyIndexes.isEmpty ? [] : try lossyKeys(of: row, entersIndexes)
       let (index, isHot) = store(row, replacing: old)
       if let first { add(first.key, to: first.tree, for: index, isUpdate: old != nil, isHot) }
       for entry in entries {
         add(entry.key, to: entry.tree, for: index, isUpdate: old != nil, isHot)
       }
+      for (tree, values) in others { tree.insert(values, version: index, in: heap) }
       if let old, !database.rowLocks.isEmpty {
         database.rowLocks.copy(
           from: RowLocks.Row(heap: heap.id, version: old.index),
@@ -179,6 +181,20 @@ final class RowWriter {
     key.version = version
     tree.insert(key)
     if !isHot { tree.pages?.insert(key, isUpdate: isUpdate, context.session.engine) }
+  }
+
+  /// A row's values for each GIN and BRIN index that includes it.
+  /// - Parameter checksReaders: whether to look for serializable transactions that read the index.
+  func lossyKeys(of row: [SQLValue], _ checksReaders: Bool) throws(EngineError)
+    -> [(tree: BTreeIndex, values: [SQLValue])]
+  {
+    var keys: [(tree: BTreeIndex, values: [SQLValue])] = []
+    for index in plan.lossyIndexes {
+      guard let values = try index.key(row, context) else { continue }
+      if checksReaders { try tracker?.insert(values, into: index.storage) }
+      keys.append((index.tree, values))
+    }
+    return keys
   }
 
   /// Queues the checks that run after all rows have been written.

@@ -105,7 +105,10 @@ final class WritePlan {
   let columnCount: Int
   let heap: Heap
   let catalogVersion: Int
+  /// The B+tree indexes.
   let indexes: [Index]
+  /// The GIN and BRIN indexes, which enforce no constraints and take values, not encoded keys.
+  let lossyIndexes: [Index]
   let checks: [(name: String, condition: any Evaluator)]
   let generated: [(attribute: Int, value: any Evaluator)]
   /// The NOT NULL columns.
@@ -146,7 +149,8 @@ final class WritePlan {
           predicate: predicate,
           exclusion: try Exclusion(definition, isImmediate: !isDeferrable, session)))
     }
-    self.indexes = indexes
+    self.indexes = indexes.filter { !$0.definition.isLossy }
+    lossyIndexes = indexes.filter(\.definition.isLossy)
     var checks: [(name: String, condition: any Evaluator)] = []
     var foreignKeys: [(constraint: Constraint, key: ForeignKey)] = []
     for constraint in relation.constraints.sorted(by: { $0.name < $1.name }) {

@@ -6,6 +6,8 @@ struct ExplainFormatter {
   private let filter: [BoundExpression]
   private let text: ExpressionText
   private let actual: PlanTree.Actual?
+  /// The node's own measurements, if it was measured.
+  var reading: PlanMeter.Reading?
 
   init(
     _ node: PlanNode, _ detail: NodeDetail, _ folded: [BoundExpression],
@@ -71,6 +73,8 @@ struct ExplainFormatter {
     add("Index Cond", detail.indexConditions)
     add("Order By", detail.indexOrder)
     add("Recheck Cond", detail.recheckConditions)
+    addRemoved(
+      "Rows Removed by Index Recheck", reading?.failedRecheckCount, detail.recheckConditions)
     add("Merge Cond", detail.mergeConditions.map { oriented($0) })
     add("Hash Cond", detail.hashConditions.map { oriented($0) })
     add("Join Filter", detail.joinFilter)
@@ -78,6 +82,9 @@ struct ExplainFormatter {
       "Rows Removed by Join Filter", actual?.exclusiveWork.filteredPairs, detail.joinFilter)
     add("Filter", filter)
     addRemoved("Rows Removed by Filter", actual?.exclusiveWork.filtered, filter)
+    if let count = reading?.lossyBlockCount, count > 0 {
+      details.append(.init(name: "Lossy Heap Blocks", value: .number(Double(count), decimals: 0)))
+    }
     if name == "Index Only Scan", let actual, actual.loops > 0 {
       details.append(
         .init(

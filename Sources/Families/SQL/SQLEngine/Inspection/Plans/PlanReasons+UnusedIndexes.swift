@@ -18,7 +18,7 @@ extension PlanReasons {
 
   private func reason(_ index: IndexDefinition, _ node: PlanNode, _ table: ScannedTable) -> String?
   {
-    let conditions = node.detail.filter
+    let conditions = node.detail.filter.map { $0.patternMatch == nil ? $0 : last.inlined($0) }
     func using(_ key: IndexDefinition.Key) -> [BoundExpression] {
       let columns = Set(key.bound.columns.compactMap(table.column))
       return conditions.filter { !$0.columns.isDisjoint(with: columns) }
@@ -29,6 +29,7 @@ extension PlanReasons {
     if let distance = VectorDistance.of(index) {
       return "a vector index serves only ORDER BY with \(distance.symbol) and a LIMIT"
     }
+    if index.isLossy { return reason(lossy: index, node, table) }
     guard index.isSearchable else {
       return "unlike PostgreSQL, Loupe does not use \(index.method) indexes in queries"
     }
@@ -36,40 +37,51 @@ extension PlanReasons {
       if index.method == "hash", index.predicate == nil {
         return "a hash index supports only equality conditions on its key"
       }
-      let predicate = index.predicate.flatMap { table.byColumn($0.bound) }
-      return "it is a partial index, and the query does not include its predicate"
-        + (predicate.map { " " + last.text(of: [$0], at: node, session) } ?? "")
+      return missingPredicate(of: index, node, table)
     }
     if path.hasConditions { return cost(of: path, node, table.relation) }
-    let name =
-      first.attribute.map { table.relation.columns[$0].name }
-      ?? table.byColumn(first.bound).map { last.text(of: [$0], at: node, session) }
-      ?? "an expression"
+    let name = name(of: first, node, table)
     guard let condition = using(first).first else {
       return "its leading column is \(name), and the query has no condition on that column"
     }
     return mismatch(condition, first, named: name, table)
   }
 
+  func missingPredicate(of index: IndexDefinition, _ node: PlanNode, _ table: ScannedTable)
+    -> String
+  {
+    let predicate = index.predicate.flatMap { table.byColumn($0.bound) }
+    return "it is a partial index, and the query does not include its predicate"
+      + (predicate.map { " " + last.text(of: [$0], at: node, session) } ?? "")
+  }
+
+  func name(of key: IndexDefinition.Key, _ node: PlanNode, _ table: ScannedTable) -> String {
+    key.attribute.map { table.relation.columns[$0].name }
+      ?? table.byColumn(key.bound).map { last.text(of: [$0], at: node, session) }
+      ?? "an expression"
+  }
+
+  /// Why reading this fraction of a table through an index is not worthwhile.
+  func cause(share: Double, _ size: TableSize) -> String {
+    if size.rows <= Self.smallRowCountMax { return "the table is small" }
+    guard share >= Self.highSelectivityMin else {
+      return "the planner estimated that it would not be faster"
+    }
+    return "the condition is not selective "
+      + "(an estimated \(PlanText.integerText(share * 100))% of the rows)"
+  }
+
   /// Why an index that can serve the conditions lost to the sequential scan.
   private func cost(of path: IndexPath, _ node: PlanNode, _ relation: Relation) -> String {
     guard planner.settings.allowsIndexScan else { return "enable_indexscan is off" }
     let (used, size) = (path.used(of: node.detail.filter), planner.tableSize(relation))
-    let share = planner.selectivity(used)
+    let share = path.prefixes.reduce(planner.selectivity(used)) { $0 * $1.selectivity(planner) }
     let price = planner.settings.indexScan(
       size, share: share,
       correlation: path.index.keys[0].attribute.map { correlation(relation, $0) } ?? 0,
       conditionCount: used.count, filterCount: node.detail.filter.count - used.count,
       isIndexOnly: false)
-    let cause =
-      if size.rows <= Self.smallRowCountMax {
-        "the table is small"
-      } else if share >= Self.highSelectivityMin {
-        "the condition is not selective "
-          + "(an estimated \(PlanText.integerText(share * 100))% of the rows)"
-      } else {
-        "the planner estimated that it would not be faster"
-      }
+    let cause = cause(share: share, size)
     guard price.total > node.facts.cost else { return cause }
     return "\(cause); an index scan would cost \(PlanText.cost(price.total)), and the sequential "
       + "scan costs \(PlanText.cost(node.facts.cost))"
@@ -80,6 +92,9 @@ extension PlanReasons {
     _ condition: BoundExpression, _ key: IndexDefinition.Key, named name: String,
     _ table: ScannedTable
   ) -> String {
+    if let match = condition.patternMatch, table.isKey(match.subject, key) {
+      return reason(match.pattern, match.syntax, key, table)
+    }
     guard key.attribute != nil else {
       return "it indexes \(name), and the query does not compare that expression with a value"
     }
@@ -91,7 +106,8 @@ extension PlanReasons {
       return planner.tableSize(table.relation).rows <= Self.smallRowCountMax
         ? "the table is small" : "the planner estimated that it would not be faster"
     }
-    let other = "Loupe uses an index only if \(name) is compared using =, <, <=, >, >= or IN"
+    let other =
+      "Loupe uses a B+tree only if \(name) is compared using =, <, <=, >, >=, IN or a prefix"
     guard case .call(let call) = condition, call.isOperator, call.arguments.count == 2 else {
       return other
     }
@@ -109,7 +125,6 @@ extension PlanReasons {
         + "\(name); that requires an expression index"
     default: return "the condition uses \(name) inside an expression"
     }
-    if ["~~", "~~*"].contains(call.name) { return pattern(call.arguments[1]) }
     if call.arguments.allSatisfy({ !$0.columns.isDisjoint(with: table.columnIDs) }) {
       return "the condition compares \(name) with a value from the same row"
     }
@@ -117,12 +132,24 @@ extension PlanReasons {
       ? "\(name) is compared with a correlated subquery, a volatile value or another type" : other
   }
 
-  private func pattern(_ pattern: BoundExpression) -> String {
-    if case .constant(.text(let bytes), _) = last.inlined(pattern).withoutRelabeling,
-      bytes.first == UInt8(ascii: "%") || bytes.first == UInt8(ascii: "_")
+  /// Why a pattern does not limit the scan of a B+tree to a range.
+  private func reason(
+    _ pattern: BoundExpression, _ syntax: PatternPrefix.Syntax, _ key: IndexDefinition.Key,
+    _ table: ScannedTable
+  ) -> String {
+    guard table.isKnownAtStart(pattern) else { return "the pattern may differ for each row" }
+    if case .text(let bytes)? = planner.knownValue(pattern),
+      PatternPrefix(bytes, syntax).text.isEmpty
     {
-      return "the pattern starts with a wildcard, so there is no prefix to look up"
+      if syntax != .regularExpression, bytes.first.map("%_".utf8.contains) == true {
+        return "the pattern starts with a wildcard, so there is no prefix to look up"
+      }
+      return syntax == .caselessLike
+        ? "ILIKE matches both cases of a letter, so its matches are not one key range"
+        : "the pattern has no fixed prefix to look up"
     }
-    return "Loupe does not use indexes for pattern matching; PostgreSQL can for a fixed prefix"
+    guard key.storedType.comparedAs.isCollated else { return "the pattern is NULL" }
+    return "its collation does not keep values with the same prefix together; an index with "
+      + "text_pattern_ops would"
   }
 }

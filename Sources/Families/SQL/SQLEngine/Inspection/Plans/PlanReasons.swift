@@ -198,17 +198,25 @@ struct PlanReasons {
     let full = planner.settings.sequentialScan(
       planner.tableSize(relation),
       conditionCount: max(detail.indexConditions.count, 1) + detail.filter.count)
-    let index = detail.index?.name ?? node.inputs.first?.detail.index?.name ?? "the index"
-    let conditions =
-      detail.indexConditions.isEmpty ? detail.recheckConditions : detail.indexConditions
+    let source = detail.index == nil ? node.inputs.first?.detail : detail
+    let index = source?.index?.name ?? "the index"
+    let conditions = source?.index == nil ? detail.recheckConditions : source?.indexConditions ?? []
     let columns = names(in: conditions, of: node).joined(separator: ", ")
     guard detail.indexOrder.isEmpty else {
       return ["\(index) returns the nearest vectors first, which avoids a sort"]
     }
-    guard !conditions.isEmpty else {
+    guard !conditions.isEmpty || detail.index == nil else {
       return ["\(index) is read in key order, which can avoid a sort"]
     }
-    let found = max(1, all * planner.selectivity(conditions))
+    // The range of a prefix stands for its pattern, which the filter has.
+    let patterns = detail.filter.filter { condition in
+      guard let subject = condition.patternMatch?.subject else { return false }
+      return conditions.contains { $0.children.first?.matches(subject) == true }
+    }
+    let searched = conditions.filter { condition in
+      !patterns.contains { $0.children[0].matches(condition.children.first ?? condition) }
+    }
+    let found = max(1, all * planner.selectivity(searched + patterns))
     var sentence =
       "\(index) looks up \(columns): about \(PlanText.integerText(found)) of "
       + "\(estimated(all, "row")), at a cost of \(PlanText.cost(node.facts.cost)); a "
@@ -216,7 +224,10 @@ struct PlanReasons {
     if detail.name == "Index Only Scan" {
       sentence += "; the index contains every column that the query needs"
     }
-    var sentences = [sentence]
+    var sentences = [sentence] + lossySentences(node)
+    if !patterns.isEmpty, sentences.count == 1 {
+      sentences.append("all matches start with the pattern's prefix, so they form one key range")
+    }
     if !detail.filter.isEmpty {
       let rest = names(in: detail.filter, of: node).joined(separator: ", ")
       sentences.append(

@@ -59,8 +59,9 @@ struct PlanText {
       lines.append("Output: " + tree.outputs.joined(separator: ", "))
     }
     for detail in tree.details where !detail.isVerbose || options.isVerbose {
-      if detail.name == "Exact Heap Blocks" {
-        lines.append("Heap Blocks: exact=\(Self.text(of: detail.value))")
+      if detail.name.hasSuffix(" Heap Blocks") {
+        lines.append(
+          "Heap Blocks: \(detail.name.prefix(5).lowercased())=\(Self.text(of: detail.value))")
       } else if !Self.memoryDetails.contains(detail.name) {
         lines.append("\(detail.name): \(Self.text(of: detail.value))")
       }

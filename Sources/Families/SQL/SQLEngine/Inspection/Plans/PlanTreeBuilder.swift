@@ -120,7 +120,8 @@ final class PlanTreeBuilder {
     if isDistinctUnion { children = [appendNode(node, children)] }
     let actual = self.actual(of: node, folded, excluding: subplans.initial + subplans.others)
     let text = expressionText(of: node)
-    let scribe = ExplainFormatter(node, detail, folded.filter, text, actual)
+    var scribe = ExplainFormatter(node, detail, folded.filter, text, actual)
+    scribe.reading = meter?.reading(of: node)
     let target = detail.target
     let top = folded.top?.facts ?? node.facts
     return PlanTree(

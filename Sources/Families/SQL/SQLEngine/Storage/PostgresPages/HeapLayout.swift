@@ -61,7 +61,7 @@ final class HeapLayout {
   var hasVisibilityMap = false
   let file = BufferFile()
   /// For each new version of an update that recovery has replayed, the old one.
-  private var pendingUpdates: [Int: Int] = [:]
+  var pendingUpdates: [Int: Int] = [:]
 
   init(_ heap: Heap) {
     self.heap = heap
@@ -278,57 +278,6 @@ final class HeapLayout {
     version < heap.versionCount
       ? heap.version(version) : RowVersion(xmin: TransactionManager.none, cmin: 0, next: version)
   }
-
-  // MARK: - Catching up
-
-  /// Records an update that recovery has replayed, for ``catchUp()``.
-  func noteUpdate(_ old: Int, to version: Int) {
-    if version >= locations.count { pendingUpdates[version] = old }
-  }
-
-  /// Assigns pages to the versions that were added without one: by recovery, or by a statement that
-  /// fills a new heap.
-  func catchUp() {
-    guard let columnCount = shape?.tuples.columns.count, locations.count < heap.versionCount
-    else { return }
-    while locations.count < heap.versionCount {
-      let first = locations.count
-      let (number, slot) = first.quotientAndRemainder(dividingBy: HeapPage.rowCountMax)
-      let page = heap.pages[number]
-      var end = slot
-      while end < page.count, !page.versions[end].isRemoved,
-        pendingUpdates.isEmpty || pendingUpdates[first + end - slot] == nil
-      { end += 1 }
-      if end - slot >= 16 {
-        let slots = Array(slot..<end)
-        let columns = (0..<columnCount).map {
-          slots.count == page.count ? page.column($0) : page.column($0, at: slots)
-        }
-        insert(columns, as: first..<(first + slots.count))
-      } else if page.removedCount == HeapPage.rowCountMax {
-        locations.skip(to: (number + 1) * HeapPage.rowCountMax)
-      } else {
-        catchUp(with: first)
-      }
-      for version in first..<locations.count where heap.deletedCount > 0 {
-        let xmax = heap.version(version).xmax
-        if xmax != TransactionManager.none { self.end(version, by: xmax) }
-      }
-    }
-    pendingUpdates = [:]
-  }
-
-  private func catchUp(with version: Int) {
-    let header = heap.version(version)
-    guard !header.isRemoved else { return locations.skip(to: version + 1) }
-    guard let old = pendingUpdates[version], !heap.version(old).isRemoved else {
-      return insert(heap.row(version), as: version)
-    }
-    // The old version may have been deleted since this update aborted.
-    let isCurrent = heap.version(old).next == version
-    _ = update(old, heap.row(old), to: version, heap.row(version), by: header.xmin)
-    if !isCurrent { end(old, by: heap.version(old).xmax) }
-  }
 }
 
 extension Heap {
@@ -336,14 +285,4 @@ extension Heap {
 
   /// The page of a version; 0 if it has none.
   func block(ofVersion version: Int) -> Int { layout.locations[version]?.block ?? 0 }
-
-  /// The versions in a range of pages that have not been removed, in no particular order.
-  func versions(inBlocks range: Range<Int>) -> [Int] {
-    var found: [Int] = []
-    for block in layout.blocks[range.clamped(to: layout.blocks.indices)] {
-      found += block.run
-      for line in block.lines where line.state == .normal { found.append(line.version) }
-    }
-    return found.filter { !layout.header(of: $0).isRemoved }
-  }
 }

@@ -55,6 +55,20 @@ struct TupleLocations {
     if (page + 1) * HeapPage.rowCountMax <= count { chunks[page] = [] }
   }
 
+  /// The versions that were assigned to some pages, in ascending order. Pruning does not affect the
+  /// result, so it is complete for a standby's old snapshots too.
+  func versions(inBlocks isWanted: (Int) -> Bool) -> [Int] {
+    var found: [Int] = []
+    for (page, entries) in chunks.enumerated() {
+      let first = page * HeapPage.rowCountMax
+      for (index, entry) in entries.enumerated() where isWanted(Int(entry.block)) {
+        let end = index + 1 < entries.count ? Int(entries[index + 1].slot) : HeapPage.rowCountMax
+        found += (first + Int(entry.slot))..<min(first + end, count)
+      }
+    }
+    return found
+  }
+
   subscript(version: Int) -> TupleLocation? {
     guard version < count else { return nil }
     let slot = version % HeapPage.rowCountMax

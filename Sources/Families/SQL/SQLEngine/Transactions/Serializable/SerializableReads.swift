@@ -42,6 +42,9 @@ struct SerializableReads {
         isUpperInclusive: isUpperInclusive))
   }
 
+  /// Records a search of a GIN or BRIN index, which conflicts with any insert into it.
+  func readWholeIndex(_ id: ObjectID) { tracker.addLock(.index(id), by: transaction) }
+
   /// Records a row version fetched through an index.
   func readRow(_ heap: Heap, _ version: Int) throws(EngineError) {
     if try read(heap.version(version)) { tracker.addRowLock(heap.id, version, by: transaction) }

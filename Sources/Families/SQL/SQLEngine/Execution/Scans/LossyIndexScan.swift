@@ -1,0 +1,57 @@
+import EngineAPI
+
+/// The Bitmap Index Scan of a GIN or BRIN index. It returns the row version numbers of the
+/// candidates, in ascending order.
+struct LossyIndexScan: PlanOperator {
+  private let storage: ObjectID
+  private let relationID: ObjectID
+  private let terms: [(condition: LossyCondition, value: (any Evaluator)?)]
+
+  init(_ path: LossyPath, _ relationID: ObjectID, _ compiler: ExpressionCompiler)
+    throws(EngineError)
+  {
+    storage = path.index.storage
+    self.relationID = relationID
+    terms = try path.terms.map { (term) throws(EngineError) in
+      (
+        LossyCondition(keyPosition: term.keyPosition, symbol: term.symbol),
+        try compiler.compile(ifAny: term.value)
+      )
+    }
+  }
+
+  private func conditions(_ context: ExecutionContext) throws(EngineError) -> [LossyCondition] {
+    try terms.map { (term) throws(EngineError) in
+      var condition = term.condition
+      condition.value = try term.value?.value([], context) ?? .null
+      return condition
+    }
+  }
+
+  /// Whether the conditions give a GIN index no key to look up in this execution.
+  func matchesEveryRow(_ context: ExecutionContext) throws(EngineError) -> Bool {
+    guard let index = context.session.database.indexes[storage]?.lossy as? InvertedIndex else {
+      return false
+    }
+    for condition in try conditions(context) {
+      let query = try index.classes[condition.keyPosition].query(condition, context.session)
+      if !query.matchesEveryRow { return false }
+    }
+    return true
+  }
+
+  func open(_ context: ExecutionContext) throws(EngineError) -> BatchStream {
+    guard let heap = context.session.heap(of: relationID),
+      let index = context.session.database.indexes[storage], let lossy = index.lossy
+    else { return .empty }
+    let found = try lossy.candidates(for: try conditions(context), in: heap, context)
+    index.usage.scanCount += 1
+    heap.recorder?.noteSearch(of: storage, in: heap)
+    context.work.countEntries(in: index, count: found.count)
+    if let reads = SerializableReads(context) {
+      reads.readWholeIndex(storage)
+      for version in found { try reads.readRow(heap, version) }
+    }
+    return .over(versions: found)
+  }
+}
