@@ -166,9 +166,15 @@ struct HeapBlockViewModel: ViewModel {
             "SELECT pg_relation_size(\(Deparser.literal(reach.name))) / 8192", due: "\(pageCount)")
         ])
     }
-    let freed = "VACUUM would free \(counted(deadCount - heldCount, "dead item")) in this page"
+    let items = counted(deadCount, "dead item")
+    let words =
+      switch heldCount {
+      case 0: "VACUUM would free \(items) in this page"
+      case deadCount: "an open transaction keeps VACUUM from freeing \(items) in this page"
+      default: "an open transaction keeps VACUUM from freeing \(heldCount) of \(items) in this page"
+      }
     return Claim(
-      heldCount == 0 ? freed : "\(freed); an open transaction holds back \(heldCount)",
+      words,
       shownBy: [
         .run("VACUUM (INDEX_CLEANUP ON, TRUNCATE OFF) \(reach.name)", due: "VACUUM"),
         .inspect("deadCount", of: "sql.page", [reach.name, "\(number)"], due: heldCount),

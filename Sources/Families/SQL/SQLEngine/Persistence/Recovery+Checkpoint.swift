@@ -14,11 +14,7 @@ extension Recovery {
       size.heap.skip(to: size.versionCount)
       size.heap.restore(deletedCount: size.endedCount, size.mark)
     }
-    for (heap, encoded) in layouts {
-      do throws(RecordError) { try heap.layout.restore(encoded) } catch {
-        throw .damaged(file: checkpoint?.fileName ?? "", offset: error.offset, reason: error.reason)
-      }
-    }
+    for (heap, encoded) in layouts { heap.layout.restore(encoded) }
     layouts = []
     // Older checkpoints have no heap counters, so treat missing row versions as vacuumed.
     if sizes.isEmpty { for heap in database.heaps.values { heap.noteVacuumed() } }

@@ -153,7 +153,7 @@ final class Recovery {
     case .note: break
     case .layout(let storage, .indexPages(let structure)): indexStructures[storage] = structure
     case .layout(let storage, .split(let key)): indexStructures[storage]?.addLeaf(from: key)
-    case .layout(let id, let change): try heap(id).layout.apply(change)
+    case .layout(let id, let change): heap(id).layout.apply(change)
     }
   }
 
@@ -244,6 +244,7 @@ final class Recovery {
   func heap(_ id: ObjectID) -> Heap {
     if let heap = database.heaps[id] { return heap }
     let heap = Heap(id: id)
+    heap.rowLocks = database.rowLocks
     database.heaps[id] = heap
     counters.nextObject = max(counters.nextObject, id + 1)
     return heap

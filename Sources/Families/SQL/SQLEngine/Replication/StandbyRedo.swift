@@ -145,7 +145,7 @@ final class StandbyRedo {
     case .note(.slot(let slot)): database.slots[slot.name] = slot
     case .note(.dropped(let name)): database.slots[name] = nil
     case .note: break
-    case .layout(let id, let change): try database.heaps[id]?.layout.apply(change)
+    case .layout(let id, let change): database.heaps[id]?.layout.apply(change)
     case .rewrite, .fill, .empty: throw RecordError(offset: 0, reason: "it changes rows in place")
     }
     counters.nextObject = max(counters.nextObject, recovery.counters.nextObject)

@@ -91,6 +91,7 @@ final class Database {
     let heap = Heap(id: id)
     if !isTemporary { heap.changes = heapLog }
     heap.layout.file.cache = isTemporary ? localBuffers : sharedBuffers
+    heap.rowLocks = rowLocks
     heaps[id] = heap
     heap.recorder = itemRecorder
     itemRecorder?.noteUse(of: heap.collection)

@@ -125,7 +125,7 @@ struct TemporaryObjects {
     }
     heap.skip(to: versionCount)
     heap.restore(deletedCount: endedCount, mark)
-    if hasPages, try reader.flag() { try heap.layout.restore(try reader.array()) }
+    if hasPages, try reader.flag() { heap.layout.restore(try reader.array()) }
     return heap
   }
 }

@@ -36,6 +36,8 @@ final class Heap {
   var liveCount: Int { versionCount - vacuumMark.removedCount }
   /// Writes changes to the WAL; nil for temporary tables and during WAL replay.
   var changes: HeapLog?
+  /// The database's row locks, which PostgreSQL stores in `xmax`.
+  var rowLocks: RowLocks?
   /// Receives the versions that statements read and write; nil unless a view is open.
   var recorder: ItemRecorder?
 

@@ -160,10 +160,17 @@ extension Heap {
     case TableScan.System.address: .int(RowAddress.encoded(relation, number))
     case TableScan.System.ctid: .int(TupleID.value(of: layout.locations[number]))
     case TableScan.System.xmin: .int(Int64(version(number).xmin))
-    case TableScan.System.xmax: .int(Int64(version(number).xmax))
+    case TableScan.System.xmax: .int(Int64(locker(of: number) ?? version(number).xmax))
     case TableScan.System.cmin: .int(Int64(version(number).cmin))
     case TableScan.System.cmax: .int(Int64(version(number).cmax))
     default: .int(Int64(oid))
     }
+  }
+
+  /// The transaction that holds an explicit lock on a version that has not been ended.
+  private func locker(of number: Int) -> TransactionID? {
+    guard let rowLocks, !rowLocks.isEmpty, version(number).xmax == TransactionManager.none
+    else { return nil }
+    return rowLocks.holders[RowLocks.Row(heap: id, version: number)]?.last?.subtransaction
   }
 }

@@ -77,19 +77,19 @@ struct PageReader {
   /// Visits each page of a bitmap once.
   /// - Returns: the number of pages.
   mutating func fetchInPageOrder(_ versions: [Int]) -> Int {
-    var found: [(block: Int, version: Int)] = []
+    var found: [Int] = []
     for version in versions {
-      guard let number = layout.locations[version]?.block, number != found.last?.block else {
-        continue
-      }
-      found.append((number, version))
+      guard let number = layout.locations[version]?.block else { continue }
+      if number != found.last { found.append(number) }
     }
-    found.sort { $0.block < $1.block }
+    found.sort()
     var count = 0
-    for (number, version) in found where number != block {
-      visit(number, for: version)
-      count += 1
+    for number in found where number != block && number < layout.blocks.count {
+      layout.file.read(number)
+      (block, count) = (number, count + 1)
     }
+    weight = 0
+    fetch(versions)
     return count
   }
 

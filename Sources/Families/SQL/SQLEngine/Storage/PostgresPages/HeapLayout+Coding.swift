@@ -31,13 +31,16 @@ extension HeapLayout {
   }
 
   /// Replaces the layout with a stored one. The heap must have the versions that it describes.
-  func restore(_ encoded: [UInt8]) throws(RecordError) {
-    try encoded.withUnsafeBytes { bytes -> Result<Void, RecordError> in
+  ///
+  /// An invalid layout must not keep the rows from opening, so they then get new pages.
+  func restore(_ encoded: [UInt8]) {
+    let isValid = encoded.withUnsafeBytes { bytes in
       var reader = RecordReader(bytes)
-      do throws(RecordError) { return .success(try restore(&reader)) } catch {
-        return .failure(error)
-      }
-    }.get()
+      return (try? restore(&reader)) != nil
+    }
+    guard !isValid else { return }
+    (blocks, locations, freeSpace, toast) = ([], TupleLocations(), FreeSpaceMap(), ToastTable())
+    (targetBlock, hintedCount) = (nil, 0)
   }
 
   private func restore(_ reader: inout RecordReader) throws(RecordError) {

@@ -118,8 +118,7 @@ extension HeapLayout {
   func commit(_ record: LayoutRecord) {
     if case .statistics = record {} else { logShape() }
     heap.changes?.log.append(record, of: heap.id)
-    // Only a record from the disk can be malformed.
-    try? apply(record)
+    apply(record)
   }
 
   /// Logs the shape if the WAL lacks it. From then on, recovery assigns pages as it goes.
@@ -130,7 +129,7 @@ extension HeapLayout {
     isShapeLogged = heap.changes != nil
   }
 
-  func apply(_ record: LayoutRecord) throws(RecordError) {
+  func apply(_ record: LayoutRecord) {
     switch record {
     case .shape(let new):
       catchUp()
@@ -144,7 +143,7 @@ extension HeapLayout {
       applyVacuum(removesDeadLines: removesDeadLines, visible: visible, truncates: truncates)
     case .statistics(let new): statistics = new
     case .heapPages(let encoded):
-      try restore(encoded)
+      restore(encoded)
       isShapeLogged = true
     case .indexPages, .split: break
     }
