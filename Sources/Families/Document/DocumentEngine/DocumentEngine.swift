@@ -56,7 +56,7 @@ final class DocumentEngine {
   let openedMilliseconds: Int64
   /// The most recent update document and its compiled plan, cached by ``updatePlan(_:_:)``.
   var lastUpdate: (document: BSONDocument, plan: UpdatePlan)?
-  /// The number of commands run, by command name.
+  /// The number of operations run, by command name.
   var commandCounts: [String: Int] = [:]
   /// The time elapsed in the running statement, as last observed by a script. Commands add it to
   /// their clock so that `$$NOW` never precedes an earlier `new Date()`.

@@ -56,7 +56,7 @@ private final class Tripwire: MemoryGauge {
     project("{$filter: {input: '$a', cond: {$size: {$map: {input: '$a', in: {$size: '$a'}}}}}}"),
     project(reduce(1000, "0", reduce(1000, "0", reduce(1000, "0", "'$$value'")))),
     "db.c.aggregate([{$set: {b: '$a', c: '$a'}}, {$unwind: '$a'}, {$unwind: '$b'},"
-      + " {$unwind: '$c'}, {$match: {none: 1}}]).toArray()",
+      + " {$unwind: '$c'}, {$match: {c: 'no'}}]).toArray()",
     "db.c.aggregate([{$set: {b: 'x'.repeat(5000)}}, {$unwind: '$a'}, {$unset: '_id'},"
       + " {$out: 'c'}])",
     "db.c.findOneAndUpdate({}, [{$set: {x: \(reduce(1000, "0", reduce(1000, "0", "'$a'")))}}])",

@@ -27,7 +27,8 @@ struct AccumulatorParser {
     case "$top", "$bottom", "$topN", "$bottomN": return try topAccumulator(name, value)
     case "$median", "$percentile": return try quantile(name, value)
     case "$accumulator": return try script(value)
-    default: throw .server(15952, "unknown group operator '\(name)'")
+    default:
+      throw .server(15952, "unknown group operator '\(name)'" + MissingFeature.remark(about: name))
     }
   }
 

@@ -4,7 +4,7 @@ import EngineAPI
 extension PipelineParser {
   /// Prepares a pipeline over the collection for execution.
   ///
-  /// Leading `$match` and `$sort` stages determine the access path.
+  /// After ``PipelineOptimizer``, leading `$match` and `$sort` stages determine the access path.
   /// - Parameter command: records the chosen access path. Nil for a subpipeline.
   func stream(_ stages: [BSONValue], _ command: Command?) throws(EngineError) -> DocumentStream {
     try prepare(stages, command).stream
@@ -14,13 +14,15 @@ extension PipelineParser {
   func prepare(_ stages: [BSONValue], _ command: Command?, into end: (any Stage)? = nil)
     throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
+    let (stages, report) = (PipelineOptimizer.optimized(stages), command?.pipelineReport)
     let results = ResultList()
     let last = end ?? results
     if let first = stages.first {
       let (name, value) = try Self.stage(first)
       if let producer = try sourceProducer(name, value) {
-        let rest = try build(Array(stages.dropFirst()), into: last)
-        return (DocumentStream(producer, rest, results), nil)
+        let entry = report?.add([first]).first
+        let rest = try build(Array(stages.dropFirst()), into: last, report: report)
+        return (DocumentStream(producer, entry?.counting(rest) ?? rest, results), nil)
       }
     }
     let collection = context.catalog.collection(namespace)
@@ -28,9 +30,8 @@ extension PipelineParser {
       return try prepare(view: collection, stages, command, into: end)
     }
     if collection == nil, let documents = try context.engine?.virtualDocuments(namespace) {
-      return (
-        DocumentStream(ListProducer(documents), try build(stages, into: last), results), nil
-      )
+      let first = try build(stages, into: last, report: report)
+      return (DocumentStream(ListProducer(documents), first, results), nil)
     }
     var (filter, used, sort) = (BSONDocument(), 0, BSONDocument())
     while used < stages.count, let match = stages[used].document?["$match"]?.document,
@@ -53,7 +54,9 @@ extension PipelineParser {
       options: PlanOptions(limit: max(1, limit ?? .max)))
     if !context.parsesStoredDefinition { try query.filter.checkIsPlain(allowsText: true) }
     if !sort.isEmpty, !query.plan.needsSort { used += 1 }
-    let first = try query.checkingOrder(sort, try build(Array(stages[used...]), into: last))
+    if let report { (report.filter, report.sort) = (filter, sort) }
+    let first = try query.checkingOrder(
+      sort, try build(Array(stages[used...]), into: last, report: report))
     if let command { query.trace(command, filter) }
     return (DocumentStream(try query.producer(), first, results), query)
   }

@@ -27,16 +27,23 @@ struct PipelineParser {
     self.namespace = namespace
   }
 
+  static let stageCountMax = 1000
+
   /// Builds `stages` into a chain that feeds `last`, and returns its first stage.
-  func build(_ stages: [BSONValue], into last: any Stage) throws(EngineError) -> any Stage {
-    guard stages.count <= 1000 else {
+  /// - Parameter report: counts each stage's output, for `explain`.
+  func build(_ stages: [BSONValue], into last: any Stage, report: PipelineReport? = nil)
+    throws(EngineError) -> any Stage
+  {
+    guard stages.count <= Self.stageCountMax else {
       throw .server(7_749_501, "Pipeline length must be no longer than 1000 stages.")
     }
     try context.checkDepth()
     try context.spend()
     var factories: [StageFactory] = []
     var (index, isTrimmed) = (0, false)
+    let entries = report?.add(stages)
     while index < stages.count {
+      defer { if let entry = entries?[max(0, index - 1)] { factories.append(counting(entry)) } }
       let (name, value) = try Self.stage(stages[index])
       if !isTrimmed, Self.copyingNames.contains(name) {
         isTrimmed = true
@@ -80,6 +87,10 @@ struct PipelineParser {
   private static let copyingNames = [
     "$unwind", "$lookup", "$sort", "$sample", "$addFields", "$set",
   ]
+
+  private func counting(_ entry: PipelineReport.Entry) -> StageFactory {
+    { (next) throws(EngineError) in entry.counting(next) }
+  }
 
   private func trimming(to names: [String]) -> StageFactory {
     { (next) throws(EngineError) in TrimStage(keeping: names, next) }
@@ -140,15 +151,17 @@ struct PipelineParser {
     case "$search", "$searchMeta", "$vectorSearch":
       throw .server(
         .commandNotSupported, "\(name) needs MongoDB Atlas", hint: "use $text with a text index")
-    case "$listSearchIndexes", "$shardedDataDistribution", "$listSampledQueries",
-      "$changeStreamSplitLargeEvent":
+    case "$listSearchIndexes":
+      throw .server(
+        .commandNotSupported, "\(name) is not supported" + MissingFeature.remark(about: name))
+    case "$shardedDataDistribution", "$listSampledQueries", "$changeStreamSplitLargeEvent":
       throw .server(
         .commandNotSupported, "\(name) is not supported: Loupe does not implement this stage")
     case _ where Self.sourceNames.contains(name):
       throw .server(40602, "\(name) is only valid as the first stage in a pipeline.")
     default:
       throw .server(
-        40324, "Unrecognized pipeline stage name: '\(name)'",
+        40324, "Unrecognized pipeline stage name: '\(name)'" + MissingFeature.remark(about: name),
         hint: NearestName.hint(name, among: Self.names))
     }
   }

@@ -141,7 +141,9 @@ struct WindowParser {
       }
       if !Self.accumulatorNames.contains(name) {
         try context.refuseUnlessStored(
-          .server(.failedToParse, "Unrecognized window function, \(name)"))
+          .server(
+            .failedToParse,
+            "Unrecognized window function, \(name)" + MissingFeature.remark(about: name)))
       }
       _ = try accumulators.parse(name, operand)
       if name == "$count" { return unary("$sum", .constant(.int32(1)), bounds) }

@@ -48,16 +48,15 @@ enum Administration {
     "authenticate": ["mechanism", "user"], "enableSharding": ["primaryShard"],
   ]
 
+  static let ignoredParameters = [
+    "logLevel", "logComponentVerbosity", "quiet", "maxTransactionLockRequestTimeoutMillis",
+  ]
+
   @Sendable
   private static func setParameter(_ command: Command) throws(EngineError) -> BSONDocument {
     try command.requireAdminDatabase()
     let unknown = try command.readData { (options) throws(EngineError) in
-      // Loupe has no server log, and its transactions never wait for a lock.
-      for name in [
-        "logLevel", "logComponentVerbosity", "quiet", "maxTransactionLockRequestTimeoutMillis",
-      ] {
-        try options.ignoreHint(name, .any)
-      }
+      for name in ignoredParameters { try options.ignoreHint(name, .any) }
     }
     guard let name = unknown.firstName else { return [:] }
     throw .server(.invalidOptions, "attempted to set unrecognized parameter [\(name)]")

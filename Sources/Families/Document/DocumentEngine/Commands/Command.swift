@@ -12,6 +12,8 @@ final class Command {
   var trace = CommandTrace()
   /// The `hint` of `aggregate`, for the query that feeds its pipeline.
   var hint: BSONValue?
+  /// Set by `explain`, to learn how a pipeline is compiled and what its stages emit.
+  var pipelineReport: PipelineReport?
   /// The number of documents in the reply's cursor batch.
   var batchCount: Int?
 

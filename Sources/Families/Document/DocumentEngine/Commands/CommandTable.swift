@@ -35,6 +35,10 @@ enum CommandTable {
     for name in ["mapReduce", "mapreduce"] { entries[name] = Entry(handler: MapReduce.run) }
     entries["count"] = Entry(handler: ReadCommands.count)
     entries["explain"] = Entry(handler: Explainer.explain)
+    for name in IneffectiveSettings.commandNames {
+      guard let handler = entries[name]?.handler else { continue }
+      entries[name]?.handler = IneffectiveSettings.noting(handler)
+    }
     return entries
   }()
 
@@ -46,7 +50,7 @@ enum CommandTable {
 
   static func unknownCommandError(_ name: String) -> EngineError {
     .server(
-      .commandNotFound, "no such command: '\(name)'",
+      .commandNotFound, "no such command: '\(name)'" + MissingFeature.remark(about: name),
       hint: NearestName.hint(name, among: entries.keys.sorted()))
   }
 }

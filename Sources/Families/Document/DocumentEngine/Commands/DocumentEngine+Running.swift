@@ -29,7 +29,7 @@ extension DocumentEngine {
       return try entry.handler(command).setting("ok", .double(1))
     }
     try recoverFromWALFailure()
-    commandCounts[name, default: 0] += 1
+    commandCounts[name, default: 0] += Self.operationCount(of: document, named: name)
     guard let interceptor, !skipsInterceptor else {
       return try execute(document, entry, named: name, in: database, session: client)
     }
@@ -39,6 +39,17 @@ extension DocumentEngine {
       InterceptedCommand(
         name: name, document: document, database: database, entry: entry, engine: self,
         client: client))
+  }
+
+  /// As in MongoDB's `opcounters`, each document or statement of a batch counts as an operation.
+  private static func operationCount(of command: BSONDocument, named name: String) -> Int {
+    guard name == "insert" || name == "update" || name == "delete" else { return 1 }
+    return command.withView { view in
+      guard let batch = view.field(name == "insert" ? "documents" : name + "s"),
+        batch.type == .array
+      else { return 1 }
+      return batch.elementCount
+    }
   }
 
   /// - Parameter gathered: the collections to read instead of the engine's own.

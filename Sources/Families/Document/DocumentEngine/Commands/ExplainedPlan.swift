@@ -21,11 +21,13 @@ struct ExplainedPlan {
     var isFastCount: Bool { root == "COUNT" && filter.isEmpty && !isHinted }
   }
 
-  let shape: Shape
+  var shape: Shape
   let collection: Collection?
   let path: AccessPath
   /// The execution statistics, or nil if the plan did not run.
   var counts: ExecutionCounts?
+  /// Whether a trial ended before the in-memory sort had read all its input.
+  var hasUnfinishedSort = false
 
   /// Returns the names of the stages that find and sort documents, outermost first.
   static func stageNames(_ plan: QueryPlan) -> [String] {
@@ -68,6 +70,7 @@ struct ExplainedPlan {
     if projectsFirst { wrap(projectionName, projection) }
     if !isOrdered {
       if shape.limit > 0 { returned = min(returned, shape.limit.saturatingAdd(shape.skip)) }
+      if hasUnfinishedSort { returned = 0 }
       wrap("SORT", sortFields)
     }
     if shape.skip > 0, scan?.skip ?? 0 == 0 {
@@ -91,7 +94,7 @@ struct ExplainedPlan {
   }
 
   private var sortFields: BSONDocument {
-    var fields: BSONDocument = ["sortPattern": .document(shape.sort), "memLimit": 104_857_600]
+    var fields: BSONDocument = ["sortPattern": .document(shape.sort)]
     if shape.limit > 0 {
       fields.append("limitAmount", .integer(shape.limit.saturatingAdd(shape.skip)))
     }

@@ -3,75 +3,100 @@ import EngineAPI
 /// The `explain` command, which reports a query's plan and execution statistics.
 ///
 /// **Source:** MongoDB 7.0 manual, "Explain Results".
-enum Explainer {
+struct Explainer {
+  enum Verbosity: String, CaseIterable { case queryPlanner, executionStats, allPlansExecution }
+
+  private let command: Command
+  private let verbosity: Verbosity
+  private let report = PipelineReport()
+  private let startMilliseconds: Int64
+
+  private var runs: Bool { verbosity != .queryPlanner }
+
+  init(_ command: Command, _ verbosity: Verbosity) {
+    (self.command, self.verbosity) = (command, verbosity)
+    startMilliseconds = command.engine.environment.time.readElapsedMilliseconds() ?? 0
+    command.pipelineReport = report
+  }
+
   @Sendable
   static func explain(_ command: Command) throws(EngineError) -> BSONDocument {
     guard let inner = command["explain"]?.document, let name = inner.names.first else {
       throw .server(.typeMismatch, "The 'explain' command requires an object argument")
     }
     let verbosity = try command.read { (options) throws(EngineError) in
-      try options.choice(
-        "verbosity", among: ["queryPlanner", "executionStats", "allPlansExecution"])
+      try options.choice("verbosity", among: Verbosity.allCases.map(\.rawValue))
     }
     command.context.countsIndexUse = false
     let explained = Command(command.engine, command.client, name: name, inner, command.context)
-    let runs = verbosity != "queryPlanner"
-    defer { command.trace.isPlanOnly = !runs }
-    switch name {
-    case "find":
-      let namespace = try explained.namespace()
-      let request = try FindRequest(explained, on: explained.catalog.collection(namespace))
-      let (stream, query) = try ReadCommands.prepareFind(request, explained, namespace)
-      let count = runs ? try stream.all().count : 0
+    let explainer = Explainer(explained, verbosity.flatMap(Verbosity.init) ?? .allPlansExecution)
+    defer {
       command.trace = explained.trace
-      let shape = ExplainedPlan.Shape(
-        filter: request.filter, sort: request.sort, projection: request.projection,
-        skip: request.skip, limit: request.limit, returnsKey: request.returnsKey,
-        isHinted: request.hint != nil)
-      return reply(explained, namespace, query, shape, returned: runs ? count : nil)
-    case "aggregate":
-      defer { command.trace = explained.trace }
-      return try aggregate(try AggregateRequest(explained), explained, runs: runs)
-    case "count", "distinct", "update", "delete", "findAndModify":
-      defer { command.trace = explained.trace }
-      return try selection(explained, runs: runs)
+      command.trace.isPlanOnly = !explainer.runs
+    }
+    switch name {
+    case "find": return try explainer.find()
+    case "aggregate": return try explainer.aggregate(try AggregateRequest(explained))
+    case "count", "distinct", "update", "delete", "findAndModify": return try explainer.selection()
     default:
       throw .server(.commandNotSupported, "Explain failed due to unknown command: \(name)")
     }
   }
 
-  static func aggregate(_ request: AggregateRequest, _ command: Command, runs: Bool = false)
-    throws(EngineError) -> BSONDocument
-  {
-    let namespace = request.namespace
-    let parser = PipelineParser(
-      command.context, try Query.scope(request.lets, command.context), writer: nil, namespace)
-    let read = request.isWriting ? Array(request.stages.dropLast()) : request.stages
-    let (stream, query) = try parser.prepare(read, command)
+  private func find() throws(EngineError) -> BSONDocument {
+    let namespace = try command.namespace()
+    let collection = command.catalog.collection(namespace)
+    let request = try FindRequest(command, on: collection)
+    let (stream, query) = try ReadCommands.prepareFind(request, command, namespace)
+    if collection?.isView == true { return try pipeline(stream, query, namespace) }
+    let shape = ExplainedPlan.Shape(
+      filter: request.filter, sort: request.sort, projection: request.projection,
+      skip: request.skip, limit: request.limit, returnsKey: request.returnsKey,
+      isHinted: request.hint != nil)
     let count = runs ? try stream.all().count : 0
-    let shape = shape(ofPipeline: read.compactMap(\.document))
-    return reply(command, namespace, query, shape, returned: runs ? count : nil)
+    return finished(sections(namespace, query, shape, returned: count))
   }
 
-  /// The first stages of a pipeline, which become part of the query's plan.
-  private static func shape(ofPipeline pipeline: [BSONDocument]) -> ExplainedPlan.Shape {
-    var (shape, rest) = (ExplainedPlan.Shape(), pipeline[...])
-    func take(_ name: String) -> BSONValue? {
-      rest.first?[name] == nil ? nil : rest.popFirst()?[name]
+  func aggregate(_ request: AggregateRequest) throws(EngineError) -> BSONDocument {
+    let read = request.isWriting ? Array(request.stages.dropLast()) : request.stages
+    return try pipeline(read, on: request.namespace, lets: request.lets)
+  }
+
+  private func pipeline(_ stages: [BSONValue], on namespace: Namespace, lets: BSONDocument = [:])
+    throws(EngineError) -> BSONDocument
+  {
+    let parser = PipelineParser(
+      command.context, try Query.scope(lets, command.context), writer: nil, namespace)
+    let (stream, query) = try parser.prepare(stages, command)
+    return try pipeline(stream, query, namespace)
+  }
+
+  /// Reports a pipeline's query at the top level, and again under `stages` if other stages follow.
+  private func pipeline(_ stream: DocumentStream, _ query: PreparedQuery?, _ namespace: Namespace)
+    throws(EngineError) -> BSONDocument
+  {
+    func described(_ stage: BSONValue, _ count: Int?) -> BSONValue {
+      guard runs, let count, let document = stage.document else { return stage }
+      return .document(document.setting("nReturned", .integer(count)))
     }
-    while let match = take("$match")?.document {
-      for (name, value) in match { shape.filter.append(name, value) }
+    let count = runs ? try stream.all().count : 0
+    guard let query else {
+      return finished(["stages": .array(report.entries.map { described($0.stage, $0.outputCount) })]
+      )
     }
-    shape.sort = take("$sort")?.document ?? [:]
-    shape.skip = take("$skip")?.integer ?? 0
-    shape.limit = take("$limit")?.integer ?? 0
-    shape.projection = take("$project")?.document ?? [:]
-    return shape
+    let (shape, last, rest) = report.split(query.plan)
+    let source = query.collection?.namespace ?? namespace
+    var reply = sections(source, query, shape, returned: count)
+    guard !rest.isEmpty else { return finished(reply) }
+    let read = last?.outputCount ?? query.counts.returned
+    let cursor: BSONValue = ["$cursor": .document(sections(source, query, shape, returned: read))]
+    let stages = [described(cursor, read)] + rest.map { described($0.stage, $0.outputCount) }
+    reply.append("stages", .array(stages))
+    return finished(reply)
   }
 
   /// Explains how `count`, `distinct` or a write selects its documents. Nothing is written.
-  private static func selection(_ command: Command, runs: Bool) throws(EngineError) -> BSONDocument
-  {
+  private func selection() throws(EngineError) -> BSONDocument {
     let namespace = try command.namespace()
     let collection = command.catalog.collection(namespace)
     var (shape, options, neededPaths) = (ExplainedPlan.Shape(), PlanOptions(), [String]?.none)
@@ -79,6 +104,11 @@ enum Explainer {
     if command.name == "count" || command.name == "distinct" {
       let request = try SummaryRequest(command, on: collection)
       (shape.filter, hint) = (request.filter, request.hint)
+      if collection?.isView == true {
+        command.hint = hint
+        let counting: [BSONValue] = command.name == "count" ? [["$count": "n"]] : []
+        return try pipeline([["$match": .document(request.filter)]] + counting, on: namespace)
+      }
       if command.name == "count" {
         (shape.root, neededPaths) = ("COUNT", [])
         if request.limit > 0 { options.limit = request.limit.saturatingAdd(request.skip) }
@@ -106,36 +136,54 @@ enum Explainer {
       runs && !shape.isFastCount
       ? try query.records(limit: query.plan.needsSort ? .max : options.limit).count : 0
     let returned = command.name == "findAndModify" ? min(count, 1) : shape.root == nil ? count : 0
-    return reply(command, namespace, query, shape, returned: runs ? returned : nil)
+    return finished(sections(namespace, query, shape, returned: returned))
   }
 
-  /// - Parameter returned: the number of documents returned, or nil if the plan did not run.
-  private static func reply(
-    _ command: Command, _ namespace: Namespace, _ query: PreparedQuery?,
-    _ shape: ExplainedPlan.Shape, returned: Int?
+  /// The `queryPlanner` section, and `executionStats` if the plan ran.
+  private func sections(
+    _ namespace: Namespace, _ query: PreparedQuery?, _ shape: ExplainedPlan.Shape, returned: Int
   ) -> BSONDocument {
-    func tree(_ path: AccessPath?, _ counts: ExecutionCounts? = nil) -> BSONValue {
-      let plan = ExplainedPlan(
+    func plan(_ path: AccessPath?, _ counts: ExecutionCounts? = nil) -> ExplainedPlan {
+      ExplainedPlan(
         shape: shape, collection: query?.collection, path: path ?? .nothing, counts: counts)
-      return .document(plan.tree)
     }
     let planner: BSONValue = [
       "namespace": .string(namespace.text), "indexFilterSet": false,
-      "parsedQuery": .document(shape.filter), "winningPlan": tree(query?.plan.path),
-      "rejectedPlans": .array((query?.plan.rejected ?? []).map { tree($0) }),
+      "parsedQuery": .document(shape.filter), "winningPlan": .document(plan(query?.plan.path).tree),
+      "rejectedPlans": .array((query?.plan.rejected ?? []).map { .document(plan($0).tree) }),
     ]
-    var reply: BSONDocument = ["explainVersion": "1", "queryPlanner": planner]
-    if let returned {
-      let counts = query?.counts ?? ExecutionCounts()
-      reply.append(
-        "executionStats",
-        [
-          "executionSuccess": true, "nReturned": .integer(returned), "executionTimeMillis": 0,
-          "totalKeysExamined": .integer(counts.keysExamined),
-          "totalDocsExamined": .integer(counts.documentsExamined),
-          "executionStages": tree(query?.plan.path, counts),
-        ])
+    guard runs else { return ["queryPlanner": planner] }
+    let counts = query?.counts ?? ExecutionCounts()
+    let now = command.engine.environment.time.readElapsedMilliseconds() ?? startMilliseconds
+    var statistics: BSONDocument = [
+      "executionSuccess": true, "nReturned": .integer(returned),
+      "executionTimeMillis": .integer(Int(now - startMilliseconds)),
+      "totalKeysExamined": .integer(counts.keysExamined),
+      "totalDocsExamined": .integer(counts.documentsExamined),
+      "executionStages": .document(plan(query?.plan.path, counts).tree),
+    ]
+    if verbosity == .allPlansExecution {
+      let trials = (query?.plan.trials ?? []).map { trial -> BSONValue in
+        var candidate = plan(trial.path, trial.counts)
+        candidate.hasUnfinishedSort = trial.hasUnfinishedSort
+        // The trial runs only the stages that find documents.
+        candidate.shape.root = nil
+        let tree = candidate.tree
+        return [
+          "nReturned": tree["nReturned"] ?? 0,
+          "totalKeysExamined": .integer(trial.counts.keysExamined),
+          "totalDocsExamined": .integer(trial.counts.documentsExamined),
+          "executionStages": .document(tree),
+        ]
+      }
+      statistics.append("allPlansExecution", .array(trials))
     }
+    return ["queryPlanner": planner, "executionStats": .document(statistics)]
+  }
+
+  private func finished(_ sections: BSONDocument) -> BSONDocument {
+    var reply: BSONDocument = ["explainVersion": "1"]
+    for (name, value) in sections { reply.append(name, value) }
     reply.append("command", .document(command.document))
     reply.append("serverInfo", .document(Administration.serverInfo))
     return reply

@@ -31,7 +31,7 @@ enum ReadCommands {
     let (skip, limit) = (request.skip, request.limit)
     let collection = command.catalog.collection(namespace)
     if let collection, collection.isView {
-      return (try viewStream(request, command, collection), nil)
+      return try viewStream(request, command, collection)
     }
     let scope = try Query.scope(request.lets, context)
     let results = ResultList()
@@ -105,7 +105,7 @@ enum ReadCommands {
 
   /// Runs `find` on a view by appending equivalent stages to the view's pipeline.
   private static func viewStream(_ request: FindRequest, _ command: Command, _ view: Collection)
-    throws(EngineError) -> DocumentStream
+    throws(EngineError) -> (stream: DocumentStream, query: PreparedQuery?)
   {
     guard !request.showsRecordID, !request.returnsKey, request.minimum == nil,
       request.maximum == nil
@@ -126,7 +126,7 @@ enum ReadCommands {
     command.hint = isNatural ? .document(request.sort) : request.hint
     let parser = PipelineParser(
       command.context, try Query.scope(request.lets, command.context), writer: nil, view.namespace)
-    return try parser.stream(stages, command)
+    return try parser.prepare(stages, command)
   }
 
   // MARK: - Pipelines
@@ -143,7 +143,7 @@ enum ReadCommands {
     if request.isExplained {
       command.trace.isPlanOnly = true
       command.context.countsIndexUse = false
-      return try Explainer.aggregate(request, command)
+      return try Explainer(command, .queryPlanner).aggregate(request)
     }
     if command.client.transaction != nil, command["autocommit"] != nil,
       request.isWriting || request.isWatching

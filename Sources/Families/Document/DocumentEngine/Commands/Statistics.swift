@@ -101,16 +101,22 @@ enum Statistics {
     let engine = command.engine
     let uptime = command.context.nowMilliseconds - engine.openedMilliseconds
     let counts = engine.commandCounts
+    let counted = ["insert", "find", "update", "delete", "getMore"]
+    let otherCount = counts.reduce(0) { counted.contains($1.key) ? $0 : $0 + $1.value }
+    // A logical session's name starts with its connection's. "server" runs JavaScript in queries.
+    let connections = Set(engine.clients.map { $0.name.prefix { $0 != " " } }).subtracting([
+      "server"
+    ])
     let status: BSONDocument = [
       "host": "loupe", "version": .string(Administration.version), "process": "loupe",
       "uptime": .double(Double(uptime / 1000)), "uptimeMillis": .int64(uptime),
       "localTime": .date(command.context.nowMilliseconds),
-      "connections": ["current": .integer(engine.clients.count)],
+      "connections": ["current": .integer(connections.count)],
       "opcounters": [
         "insert": .integer(counts["insert"] ?? 0), "query": .integer(counts["find"] ?? 0),
         "update": .integer(counts["update"] ?? 0), "delete": .integer(counts["delete"] ?? 0),
         "getmore": .integer(counts["getMore"] ?? 0),
-        "command": .integer(counts.values.reduce(0, +)),
+        "command": .integer(otherCount),
       ],
       "transactions": ["currentOpen": .integer(engine.openTransactions.count)],
       "metrics": ["cursor": ["open": ["total": .integer(engine.cursors.count)]]],

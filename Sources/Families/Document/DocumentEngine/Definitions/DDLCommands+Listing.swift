@@ -111,13 +111,24 @@ extension DDLCommands {
       keys.append(index.name, .integer(index.tree.count))
       details.append(index.name, ["valid": .bool(broken == nil)])
     }
+    var (next, noncompliantCount) = (0, 0)
+    while let validator = collection.validator,
+      let (record, document) = collection.records.next(from: next)
+    {
+      next = record + 1
+      try command.context.spend()
+      if (try? validator(document)) != true { noncompliantCount += 1 }
+    }
+    let warning: BSONValue =
+      "Detected one or more documents not compliant with the collection's schema."
     return [
       "ns": .string(collection.namespace.text), "uuid": .binary(collection.uuid, subtype: 4),
-      "nInvalidDocuments": 0, "nNonCompliantDocuments": 0,
+      "nInvalidDocuments": 0, "nNonCompliantDocuments": .integer(noncompliantCount),
       "nrecords": .integer(collection.records.count),
       "nIndexes": .integer(collection.indexes.count),
       "keysPerIndex": .document(keys), "indexDetails": .document(details),
-      "valid": .bool(errors.isEmpty), "repaired": false, "readTimestamp": .null, "warnings": [],
+      "valid": .bool(errors.isEmpty), "repaired": false, "readTimestamp": .null,
+      "warnings": noncompliantCount > 0 ? [warning] : [],
       "errors": .array(errors),
     ]
   }

@@ -182,7 +182,9 @@ struct ExpressionParser {
     }
     let collated = context.collation.flatMap { ExpressionLibrary.collated(first.name, $0) }
     guard let found = collated ?? ExpressionLibrary.table[first.name] else {
-      throw .server(.invalidPipelineOperator, "Unrecognized expression '\(first.name)'")
+      throw .server(
+        .invalidPipelineOperator,
+        "Unrecognized expression '\(first.name)'" + MissingFeature.remark(about: first.name))
     }
     return try parse(found, first.name, first.value)
   }

@@ -25,6 +25,8 @@ struct PipelineViewModel: ViewModel {
   var skippedStages: [String] = []
   /// Whether the input was cut off at ``inputCountMax``.
   var isPartial = false
+  /// Whether conditions of a `$match` were moved or merged.
+  var isOptimized = false
   var error: String?
 
   func figure() -> Figure {
@@ -41,6 +43,10 @@ struct PipelineViewModel: ViewModel {
     var notes = steps.flatMap(notes)
     notes += skippedStages.map { FigureNote($0, FigureText("not run again", .warning)) }
     if let error { notes.append(FigureNote("error", FigureText(error, .bad))) }
+    if isOptimized {
+      let text = "The optimizer moved $match conditions as far toward the source as it could."
+      notes.append(FigureNote("order", FigureText(text, .dim)))
+    }
     let method =
       "Loupe ran the stages again, without combining them, on "
       + (isPartial ? "the first \(Self.inputCountMax) documents." : "the current committed data.")
@@ -124,7 +130,9 @@ extension DocumentEngine {
     (context.collation, context.countsIndexUse) = (aggregation.collation, false)
     let parser = PipelineParser(
       context, try Query.scope(request.lets, context), writer: nil, namespace)
-    let stages = request.stages.prefix {
+    let optimized = PipelineOptimizer.optimized(request.stages)
+    viewModel.isOptimized = optimized != request.stages
+    let stages = optimized.prefix {
       !mayRunScripts($0) && !["$out", "$merge"].contains($0.document?.firstName)
     }
     let firstName = stages.first?.document?.firstName ?? ""
@@ -156,7 +164,7 @@ extension DocumentEngine {
       viewModel.steps[index].inputCount = viewModel.steps[index - 1].outputCount
     }
     viewModel.isPartial = source.isCutOff
-    viewModel.skippedStages = request.stages.dropFirst(stages.count).compactMap {
+    viewModel.skippedStages = optimized.dropFirst(stages.count).compactMap {
       $0.document?.firstName
     }
   }

@@ -125,6 +125,7 @@ struct QueryPlan {
   /// The documents must still be sorted.
   var needsSort: Bool
   var rejected: [AccessPath] = []
+  var trials: [PlanTrial.Result] = []
 
   var isIdentity: Bool { if case .identity = path { true } else { false } }
 

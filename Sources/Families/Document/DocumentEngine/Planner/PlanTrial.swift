@@ -12,8 +12,16 @@ struct PlanTrial {
 
   let planner: Planner
 
+  /// The work that a candidate did during the trial, for `allPlansExecution`.
+  struct Result {
+    let path: AccessPath
+    let counts: ExecutionCounts
+    let hasUnfinishedSort: Bool
+  }
+
   /// One candidate's progress.
   private final class Run {
+    let path: AccessPath
     let producer: IndexProducer
     let counts = ExecutionCounts()
     let results = CountingStage()
@@ -28,6 +36,7 @@ struct PlanTrial {
       for position in scans.indices where scans[position].order == .keys {
         scans[position].order = .none
       }
+      self.path = if case .index = path { .index(scans[0]) } else { path }
       isBlocking = !planner.sort.isEmpty && scans[0].order == .none
       isCovered = scans[0].isCovered
       producer = IndexProducer(planner.collection, scans, planner.context, test, counts)
@@ -56,8 +65,10 @@ struct PlanTrial {
     }
   }
 
-  func winner(among candidates: [AccessPath]) throws(EngineError) -> Int {
-    guard candidates.count > 1 else { return 0 }
+  /// - Returns: the winner's position, and each candidate's result, the winner's first. A single
+  ///   candidate needs no trial, and has no result.
+  func run(_ candidates: [AccessPath]) throws(EngineError) -> (winner: Int, results: [Result]) {
+    guard candidates.count > 1 else { return (0, []) }
     let test = FilterCompiler(planner.context).compile(
       .and(planner.conjuncts.filter(\.hasOnlyPaths)))
     let runs = candidates.map { Run($0, planner, test) }
@@ -71,6 +82,12 @@ struct PlanTrial {
         best = min(best, run.totalWork ?? .max)
       }
     }
-    return runs.indices.min { runs[$0].rank < runs[$1].rank } ?? 0
+    let winner = runs.indices.min { runs[$0].rank < runs[$1].rank } ?? 0
+    var results = runs.map {
+      Result(
+        path: $0.path, counts: $0.counts, hasUnfinishedSort: $0.isBlocking && $0.totalWork == nil)
+    }
+    results.insert(results.remove(at: winner), at: 0)
+    return (winner, results)
   }
 }

@@ -57,8 +57,11 @@ struct Planner {
     guard !candidates.isEmpty else {
       return QueryPlan(path: try areaPath() ?? .scan(isForward: true), needsSort: !sort.isEmpty)
     }
-    let winner = candidates.remove(at: try PlanTrial(planner: self).winner(among: candidates))
-    return plan(winner, rejected: candidates)
+    let trial = try PlanTrial(planner: self).run(candidates)
+    let winner = candidates.remove(at: trial.winner)
+    var chosen = plan(winner, rejected: candidates)
+    chosen.trials = trial.results
+    return chosen
   }
 
   func plan(_ path: AccessPath, rejected: [AccessPath] = []) -> QueryPlan {
@@ -143,7 +146,7 @@ struct Planner {
         scan.fields.contains { paths.contains($0.path) }
       }
       guard !usable.isEmpty else { return nil }
-      scans.append(usable[try PlanTrial(planner: planner).winner(among: usable.map { .index($0) })])
+      scans.append(usable[try PlanTrial(planner: planner).run(usable.map { .index($0) }).winner])
     }
     return scans
   }

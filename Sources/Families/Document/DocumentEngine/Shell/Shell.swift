@@ -117,6 +117,12 @@ final class Shell {
     let command = connection.addingSessionFields(command)
     if let server { return try relay(command, in: database, connection, to: server) }
     let reply = try engine.run(command, in: database, session: connection.client)
+    // `createIndex()` returns only a name, which would hide the note.
+    if command.firstName == "createIndexes", let note = reply["note"]?.text,
+      note.hasSuffix("WiredTiger")
+    {
+      try? realm.write(line: "Note: \(note).")
+    }
     // As in the drivers, the error of a single write comes first.
     guard var error = engine.unmetWriteConcern(of: command, connection.client),
       reply["writeErrors"] == nil

@@ -124,14 +124,48 @@ final class ExplainableObject: HostObject {
 
   let className = "Explainable"
 
+  private static func this(_ call: Invocation) throws(ScriptError) -> ExplainableObject {
+    guard let receiver = call.this.object?.host as? ExplainableObject else {
+      throw call.realm.typeError("this method needs an explainable collection")
+    }
+    return receiver
+  }
+
+  /// The cursor methods that can follow `explain().find()`.
+  private static let chainedNames = [
+    "hint", "sort", "limit", "skip", "projection", "project", "collation", "min", "max",
+    "returnKey", "showRecordId", "batchSize", "comment", "maxTimeMS", "allowDiskUse", "readPref",
+    "readConcern", "pretty",
+  ]
+
+  /// Explains a cursor's query. The result has hidden methods that change the cursor and explain
+  /// it again, so that it can be both read and chained.
+  private func plan(of cursor: ScriptValue) throws(ScriptError) -> ScriptValue {
+    let shell = collection.shell
+    func invoke(_ name: String, _ arguments: [ScriptValue]) throws(ScriptError) -> ScriptValue {
+      let method = shell.prototype(.cursor).ownValue(name) ?? .undefined
+      return try shell.realm.call(method, this: cursor, arguments)
+    }
+    let plan = try invoke("explain", [.string(verbosity)])
+    guard let object = plan.object else { return plan }
+    for name in Self.chainedNames {
+      let method: NativeFunction = { call throws(ScriptError) in
+        _ = try invoke(name, Array(call.arguments))
+        return try self.plan(of: cursor)
+      }
+      shell.realm.addMethods(to: object, [name: method])
+    }
+    let finish: NativeFunction = { call in call.this }
+    shell.realm.addMethods(to: object, ["finish": finish, "next": finish])
+    return plan
+  }
+
   /// Builds a method that wraps its command in `explain`.
   private static func explaining(
     _ make: @escaping (Invocation, CollectionObject) throws(ScriptError) -> BSONDocument
   ) -> NativeFunction {
     { call throws(ScriptError) in
-      guard let receiver = call.this.object?.host as? ExplainableObject else {
-        throw call.realm.typeError("this method needs an explainable collection")
-      }
+      let receiver = try this(call)
       let shell = receiver.collection.shell
       let command = try make(call, receiver.collection)
       return .object(
@@ -160,7 +194,11 @@ final class ExplainableObject: HostObject {
 
   static var methods: KeyValuePairs<String, NativeFunction> {
     [
-      "find": explaining { call, collection throws(ScriptError) in try collection.findCommand(call)
+      "find": { call throws(ScriptError) in
+        let receiver = try this(call)
+        let collection = receiver.collection
+        let cursor = CursorObject(collection.database, try collection.findCommand(call))
+        return try receiver.plan(of: collection.shell.cursor(cursor))
       },
       "aggregate": explaining("aggregate", ["pipeline"]), "count": explaining("count", ["query"]),
       "distinct": explaining("distinct", ["key", "query"]),
